@@ -3,7 +3,7 @@
 use crate::sim::prelude::*;
 
 /// The `nth` message from one process to another, counted from 0.
-pub fn message(from: ProcessId, to: ProcessId, nth: u32) -> MessageId {
+pub fn nth_message(from: ProcessId, to: ProcessId, nth: u32) -> MessageId {
     MessageId { from, to, nth, copy: 0 }
 }
 
@@ -13,11 +13,11 @@ pub fn at(millis: u64) -> When {
 }
 
 /// Adds a fault, `millis` milliseconds after the start.
-pub fn fault(plan: Plan, millis: u64, fault: Fault) -> Plan {
+pub fn with_fault(plan: Plan, millis: u64, fault: Fault) -> Plan {
     plan.at(ms(millis)).fault(fault)
 }
 
 /// Adds requests, each with its time in ms and its process.
-pub fn requests<R: Copy + Into<(u8, u32)>>(plan: Plan, order: &[(u64, ProcessId, R)]) -> Plan {
+pub fn with_requests<R: Copy + Into<(u8, u32)>>(plan: Plan, order: &[(u64, ProcessId, R)]) -> Plan {
     order.iter().fold(plan, |plan, &(time, process, request)| plan.at(ms(time)).request(process, request))
 }

@@ -5,7 +5,7 @@ use std::borrow::Borrow;
 use crate::sim::prelude::*;
 
 /// Greatest number of processes that are named one by one.
-const NAMED: usize = 6;
+const MAX_NAMED: usize = 6;
 
 /// “A, B and C”; where they are many, “7 processes”.
 pub fn names(processes: impl IntoIterator<Item: Borrow<ProcessId>>) -> String {
@@ -16,20 +16,20 @@ pub fn names(processes: impl IntoIterator<Item: Borrow<ProcessId>>) -> String {
 /// “A, B and C”; where they are many, these words.
 pub fn names_or(processes: impl IntoIterator<Item: Borrow<ProcessId>>, many: &str) -> String {
     let names: Vec<String> = processes.into_iter().map(|process| process.borrow().to_string()).collect();
-    if names.len() > NAMED { many.to_owned() } else { listed(&names) }
+    if names.len() > MAX_NAMED { many.to_owned() } else { join_with_and(&names) }
 }
 
 /// “its own, B’s and C’s”: from whom a process has something.
-pub fn whose(me: ProcessId, from: impl IntoIterator<Item: Borrow<ProcessId>>) -> String {
+pub fn possessives(me: ProcessId, from: impl IntoIterator<Item: Borrow<ProcessId>>) -> String {
     let (own, others): (Vec<ProcessId>, Vec<ProcessId>) =
         from.into_iter().map(|process| *process.borrow()).partition(|process| *process == me);
     let own = own.iter().map(|_| "its own".to_owned());
     let whose: Vec<String> = own.chain(others.iter().map(|process| format!("{process}’s"))).collect();
-    listed(&whose)
+    join_with_and(&whose)
 }
 
 /// “x, y and z”
-pub fn listed(parts: &[String]) -> String {
+pub fn join_with_and(parts: &[String]) -> String {
     match parts {
         [first @ .., last] if !first.is_empty() => format!("{} and {last}", first.join(", ")),
         _ => parts.concat(),
@@ -45,7 +45,7 @@ pub fn all_others_have(processes: u16) -> String {
 }
 
 /// How long the timer that fires had been set.
-pub fn waited<A: Algorithm>(step: &StepView<'_, A>) -> Time {
+pub fn timer_duration<A: Algorithm>(step: &StepView<'_, A>) -> Time {
     match step.cause {
         StepCause::Timer { waited, .. } => Time(waited),
         _ => Time::ZERO,
@@ -53,7 +53,7 @@ pub fn waited<A: Algorithm>(step: &StepView<'_, A>) -> Time {
 }
 
 /// “A, B and C”; where they are more than three, “4 neighbours”.
-pub fn neighbours(processes: impl IntoIterator<Item: Borrow<ProcessId>>) -> String {
+pub fn neighbour_names(processes: impl IntoIterator<Item: Borrow<ProcessId>>) -> String {
     let all: Vec<ProcessId> = processes.into_iter().map(|process| *process.borrow()).collect();
     if all.len() > 3 { format!("{} neighbours", all.len()) } else { names(all) }
 }

@@ -2,7 +2,7 @@
 
 use crate::support::steps::ask;
 use crate::support::{Dice, Run};
-use orrery::algorithms::partitioning::consistent_hashing::ring::{PLACES, Ring};
+use orrery::algorithms::partitioning::consistent_hashing::ring::{RING_SIZE, Ring};
 use orrery::catalog::CatalogEntry;
 use orrery::faults::Fault;
 use orrery::links::{Network, process_random_below};
@@ -67,7 +67,7 @@ fn who_joins_takes_the_part_before_its_token() {
     (0..7).for_each(|node| ring.join(ProcessId(node), [10 * u32::from(node)]));
     let (x, before) = (ProcessId(7), ring.clone());
     ring.join(x, [5]);
-    for key in 0..PLACES {
+    for key in 0..RING_SIZE {
         let (old, new) = (before.owner(key), ring.owner(key));
         assert_eq!(new, if (1..=5).contains(&key) { Some(x) } else { old }, "key {key}");
         assert!(new != Some(x) || old == Some(ProcessId(1)), "key {key}");
@@ -79,7 +79,7 @@ fn putting_a_key_takes_one_message_and_joining_two_delays() {
     for processes in [3, 5, 9] {
         let mut run = Run::new(entry(), &plan(processes, processes - 1));
         let mut sent = Vec::new();
-        for key in (0..PLACES).step_by(20) {
+        for key in (0..RING_SIZE).step_by(20) {
             ask(&mut run, 0, PUT, key);
             sent.push(settle(&mut run));
         }
@@ -100,7 +100,7 @@ fn putting_a_key_takes_one_message_and_joining_two_delays() {
 fn ring(seed: u64, nodes: u16, tokens: u32) -> Ring {
     let mut ring = Ring::default();
     for node in ProcessId::all(nodes) {
-        ring.join(node, (0..tokens).map(|token| process_random_below(seed, node, token, u64::from(PLACES)) as u32));
+        ring.join(node, (0..tokens).map(|token| process_random_below(seed, node, token, u64::from(RING_SIZE)) as u32));
     }
     ring
 }
@@ -112,9 +112,9 @@ fn few_keys_move_on_a_ring_and_most_with_modulo() {
     for nodes in [2_u16, 4, 8] {
         let moved = |seed| {
             let (before, after) = (ring(seed, nodes, 2), ring(seed, nodes + 1, 2));
-            (0..PLACES).filter(|key| before.owner(*key) != after.owner(*key)).count() as u64
+            (0..RING_SIZE).filter(|key| before.owner(*key) != after.owner(*key)).count() as u64
         };
-        let (all, due) = ((0..SEEDS).map(moved).sum::<u64>(), SEEDS * u64::from(PLACES) / u64::from(nodes + 1));
+        let (all, due) = ((0..SEEDS).map(moved).sum::<u64>(), SEEDS * u64::from(RING_SIZE) / u64::from(nodes + 1));
         assert!(all.abs_diff(due) * 10 < due, "{nodes} nodes: {all} keys moved, not about {due}");
         let n = u32::from(nodes);
         let modulo = (0..n * (n + 1)).filter(|key| key % n != key % (n + 1)).count() as u32;
@@ -128,13 +128,13 @@ fn virtual_nodes_even_out_the_shares() {
     let greatest = |tokens| {
         let share = |seed| {
             let ring = ring(seed, 4, tokens);
-            let of = |node| (0..PLACES).filter(|key| ring.owner(*key) == Some(node)).count();
+            let of = |node| (0..RING_SIZE).filter(|key| ring.owner(*key) == Some(node)).count();
             ProcessId::all(4).map(of).max().unwrap_or_default()
         };
         (0..100).map(share).sum::<usize>() / 100
     };
     let [one, few, many] = [1, 8, 32].map(greatest);
-    assert!(one > 170 && few < 145 && many < 120, "of {PLACES}, the greatest share is {one}, {few}, {many}");
+    assert!(one > 170 && few < 145 && many < 120, "of {RING_SIZE}, the greatest share is {one}, {few}, {many}");
 }
 
 fn random_run(plan: &Plan, dice: &mut Dice) -> Run {
@@ -142,7 +142,7 @@ fn random_run(plan: &Plan, dice: &mut Dice) -> Run {
     for _ in 0..120 {
         let process = ProcessId(dice.below(usize::from(plan.processes)) as u16);
         let action = match dice.below(12) {
-            0..=3 => Action::Request { process, offer: PUT, argument: dice.below(PLACES as usize) as u32 },
+            0..=3 => Action::Request { process, offer: PUT, argument: dice.below(RING_SIZE as usize) as u32 },
             4 => Action::Request { process, offer: JOIN, argument: 0 },
             5 => Action::Request { process, offer: LEAVE, argument: 0 },
             _ => {

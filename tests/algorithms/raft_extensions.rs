@@ -35,7 +35,11 @@ fn an_entry_is_committed_when_each_group_has_a_majority_of_it() {
         (&[1, 2, 3], &[2, 3, 4], &[100, 99, 0, 101], 99),
     ];
     for (old, new, held, committed) in cases {
-        assert_eq!(members(old, new).held(|server| held[server.index()]), committed, "{old:?} {new:?} {held:?}");
+        assert_eq!(
+            members(old, new).majority_index(|server| held[server.index()]),
+            committed,
+            "{old:?} {new:?} {held:?}"
+        );
     }
 }
 
@@ -56,8 +60,8 @@ fn an_election_is_won_when_each_group_says_yes() {
 fn who_joins_with_an_empty_log_holds_the_others_up() {
     let four = members(&[], &[1, 2, 3, 4]);
     assert_eq!(four.new.majority(), 3);
-    assert_eq!(four.held(|server| [7, 7, 0, 0][server.index()]), 0);
-    assert_eq!(four.held(|server| [7, 7, 0, 7][server.index()]), 7);
+    assert_eq!(four.majority_index(|server| [7, 7, 0, 0][server.index()]), 0);
+    assert_eq!(four.majority_index(|server| [7, 7, 0, 7][server.index()]), 7);
     let joint = members(&[1, 2, 3], &[4, 5, 6, 7, 8, 9, 10, 11, 12]);
     assert_eq!(joint.groups().map(Group::majority).collect::<Vec<_>>(), [2, 5]);
 }

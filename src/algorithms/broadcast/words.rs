@@ -1,12 +1,12 @@
 //! Words for the messages that are broadcast.
 
-use super::reliable::{BroadcastId, name};
-use crate::algorithms::words::listed;
+use super::reliable::{BroadcastId, broadcast_name};
+use crate::algorithms::words::join_with_and;
 
 /// “A1, B1 and A2”; where they are many, “5 messages”.
-pub fn messages(keys: &[BroadcastId]) -> String {
+pub fn message_names(keys: &[BroadcastId]) -> String {
     match keys.len() {
-        0..=3 => listed(&keys.iter().copied().map(name).collect::<Vec<_>>()),
+        0..=3 => join_with_and(&keys.iter().copied().map(broadcast_name).collect::<Vec<_>>()),
         many => format!("{many} messages"),
     }
 }

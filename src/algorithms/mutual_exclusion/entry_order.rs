@@ -7,13 +7,13 @@ use crate::sim::prelude::*;
 pub struct EntryOrder {
     latest: Option<LamportTimestamp>,
     /// The entry before, and the one with a smaller stamp that came after it.
-    disorder: Option<(LamportTimestamp, LamportTimestamp)>,
+    first_inversion: Option<(LamportTimestamp, LamportTimestamp)>,
 }
 
 impl EntryOrder {
-    pub(super) fn enter(&mut self, stamp: LamportTimestamp) {
+    pub(super) fn record_entry(&mut self, stamp: LamportTimestamp) {
         if let Some(before) = self.latest.filter(|before| *before > stamp) {
-            self.disorder = self.disorder.or(Some((before, stamp)));
+            self.first_inversion = self.first_inversion.or(Some((before, stamp)));
         }
         self.latest = Some(stamp);
     }
@@ -21,7 +21,7 @@ impl EntryOrder {
     /// Stronger than an order among requests that wait at the same time: whoever asks after somebody's entry has answered
     /// that request before, and so carries a greater stamp.
     pub(super) fn violation(&self) -> Option<Violation> {
-        let (before, after) = self.disorder?;
+        let (before, after) = self.first_inversion?;
         let [before, after] = [before, after].map(|stamp| stamp.to_value());
         let sentence = format!("the request {after} entered after the request {before}");
         Some(Violation { process: None, variable: "stamp", sentence })

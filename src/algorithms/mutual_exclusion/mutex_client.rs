@@ -27,7 +27,7 @@ pub enum Request {
 
 impl Request {
     /// Why a process in this state cannot be asked for it.
-    pub fn refused(self, state: State) -> Option<&'static str> {
+    pub fn refusal_in(self, state: State) -> Option<&'static str> {
         match (self, state) {
             (Request::Enter, State::Released) | (Request::Leave, State::Held) => None,
             (Request::Enter, State::Wanted) => Some("it has asked already"),
@@ -38,7 +38,10 @@ impl Request {
 }
 
 /// Violation of mutual exclusion, if two processes are inside. Only the process that just moved can have entered.
-pub(super) fn two_inside<A: Algorithm>(view: &GlobalState<'_, A>, is_inside: fn(&A) -> bool) -> Option<Violation> {
+pub(super) fn exclusion_violation<A: Algorithm>(
+    view: &GlobalState<'_, A>,
+    is_inside: fn(&A) -> bool,
+) -> Option<Violation> {
     let (id, _) = view.touched().filter(|(_, process)| is_inside(process))?;
     let (other, _) = view.live().find(|(other, process)| *other != id && is_inside(process))?;
     let sentence = format!("{id} is in the critical section while {other} is");
@@ -46,12 +49,12 @@ pub(super) fn two_inside<A: Algorithm>(view: &GlobalState<'_, A>, is_inside: fn(
 }
 
 /// Requests in the order of their timestamps, for display.
-pub(super) fn stamps(requests: &Set<LamportTimestamp>) -> Value {
+pub(super) fn stamps_value(requests: &Set<LamportTimestamp>) -> Value {
     Value::List(requests.iter().map(ToValue::to_value).collect())
 }
 
 /// Progress of an algorithm with a token towards nobody waiting. Any crash may have taken the token or cut its path.
-pub(super) fn waiting_for_token<A: Algorithm>(
+pub(super) fn token_wait_progress<A: Algorithm>(
     view: &GlobalState<'_, A>,
     is_waiting: fn(&A) -> bool,
 ) -> LivenessProgress {
@@ -65,6 +68,6 @@ pub(super) fn waiting_for_token<A: Algorithm>(
 }
 
 /// Adds requests to enter to a plan, each with its time in ms and its process.
-pub(super) fn asks(plan: Plan, order: &[(u64, ProcessId)]) -> Plan {
+pub(super) fn with_enter_requests(plan: Plan, order: &[(u64, ProcessId)]) -> Plan {
     order.iter().fold(plan, |plan, &(time, process)| plan.at(ms(time)).request(process, Request::Enter))
 }

@@ -3,7 +3,7 @@
 use crate::sim::prelude::*;
 
 /// Why a process does not do what a client asks of it.
-pub(super) fn refused(me: ProcessId, reason: &str) -> Option<String> {
+pub(super) fn tell_refusal(me: ProcessId, reason: &str) -> Option<String> {
     Some(match reason {
         "it has asked already" | "it is inside already" => {
             format!("{me} has asked already, or is inside: asking again changes nothing.")

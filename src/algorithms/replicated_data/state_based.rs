@@ -14,9 +14,9 @@ pub enum Timer {
 
 /// Turn of the replica that is sent the next state.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Turn(u16);
+pub struct RoundRobin(u16);
 
-impl Turn {
+impl RoundRobin {
     /// Next receiver: the others in the order of a ring, beginning with the one after `me`.
     pub fn next(&mut self, me: ProcessId, replicas: u16) -> ProcessId {
         let step = self.0 + 1;

@@ -5,17 +5,17 @@ use crate::sim::prelude::*;
 
 /// Who plays which part: servers come first, then the process that watches them, and clients last.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Parts {
+pub struct Roles {
     servers: u16,
-    count: u16,
+    processes: u16,
 }
 
-impl Parts {
+impl Roles {
     /// There are at least two servers, however many clients the plan wants.
-    pub fn of(settings: &PlanSettings<'_>) -> Parts {
+    pub fn of(settings: &PlanSettings<'_>) -> Roles {
         let count = settings.processes();
         let clients = u16::try_from(settings.number("clients")).unwrap_or(1);
-        Parts { servers: count.saturating_sub(clients + 1).max(2), count }
+        Roles { servers: count.saturating_sub(clients + 1).max(2), processes: count }
     }
 
     pub fn servers(self) -> impl DoubleEndedIterator<Item = ProcessId> + Clone {
@@ -27,7 +27,7 @@ impl Parts {
     }
 
     pub fn clients(self) -> impl DoubleEndedIterator<Item = ProcessId> + Clone {
-        ProcessId::all(self.count).filter(move |process| process.0 > self.servers)
+        ProcessId::all(self.processes).filter(move |process| process.0 > self.servers)
     }
 }
 
@@ -88,7 +88,7 @@ macro_rules! impl_service_indication {
 
             fn sentence(&self) -> String {
                 match self {
-                    Self::Begins(request) => format!("begins to {}", request.words()),
+                    Self::Begins(request) => format!("begins to {}", request.text()),
                     Self::Returns(answer) => format!("has read {}", answer.value),
                     Self::Written(answer) => format!("has written {}", answer.value),
                     $($variant => $sentence,)*
@@ -150,22 +150,22 @@ impl CommandLog {
 
     /// The place of this command, from 1, if it is there.
     pub fn find(&self, command: &Command) -> Option<u32> {
-        self.0.iter().position(|known| known == command).map(|place| place as u32 + 1)
+        self.0.iter().position(|known| known == command).map(|index| index as u32 + 1)
     }
 
-    /// Value of the variable after the first `place` commands.
-    pub fn value(&self, place: u32) -> u32 {
+    /// Value of the variable after the first `count` commands.
+    pub fn value(&self, count: u32) -> u32 {
         let written = |command: &Command| match command.what {
             Request::Write(value) => Some(value),
             Request::Read => None,
         };
-        self.0.iter().take(place as usize).rev().find_map(written).unwrap_or(0)
+        self.0.iter().take(count as usize).rev().find_map(written).unwrap_or(0)
     }
 
     /// The answer to the command at this place, from 1, with its client.
-    pub fn answer(&self, place: u32) -> Option<(ProcessId, Answer)> {
-        let command = self.0.get(place.checked_sub(1)? as usize)?;
-        Some((command.client, Answer { number: command.number, value: self.value(place), place }))
+    pub fn answer(&self, seq: u32) -> Option<(ProcessId, Answer)> {
+        let command = self.0.get(seq.checked_sub(1)? as usize)?;
+        Some((command.client, Answer { number: command.number, value: self.value(seq), place: seq }))
     }
 
     pub fn is_prefix_of(&self, other: &CommandLog) -> bool {
@@ -174,10 +174,10 @@ impl CommandLog {
 
     /// One cell for each command. The first ones are settled.
     pub fn cells(&self, settled: u32) -> Vec<LogCell> {
-        let cell = |(command, place): (&Command, u32)| LogCell {
+        let cell = |(command, seq): (&Command, u32)| LogCell {
             text: command.short(),
             tint: u32::from(command.client.0) + 1,
-            settled: place <= settled,
+            settled: seq <= settled,
         };
         self.0.iter().zip(1..).map(cell).collect()
     }
@@ -199,12 +199,12 @@ impl Command {
     }
 
     pub fn parts(&self) -> [(&'static str, Value); 2] {
-        [("number", self.number.to_value()), ("command", Value::text(self.what.words()))]
+        [("number", self.number.to_value()), ("command", Value::text(self.what.text()))]
     }
 }
 
 impl Request {
-    pub fn words(&self) -> String {
+    pub fn text(&self) -> String {
         match self {
             Request::Read => "read".to_owned(),
             Request::Write(value) => format!("write {value}"),
@@ -220,33 +220,33 @@ impl Answer {
 
 /// What the observer remembers of operations, to judge whether they could have happened one after the other.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Order {
+pub struct AtomicityMonitor {
     /// Of each operation under way: the greatest place of all that had ended when it began.
-    open: Map<ProcessId, u32>,
-    greatest: u32,
+    seq_at_begin: Map<ProcessId, u32>,
+    greatest_seq: u32,
     /// The value that clients were told for each place.
     values: Map<u32, u32>,
     /// The first answer that fits no order, with the greatest place that had ended before and the value told before.
-    wrong: Option<(ProcessId, Answer, u32, u32)>,
+    wrong_answer: Option<(ProcessId, Answer, u32, u32)>,
 }
 
-impl Order {
+impl AtomicityMonitor {
     pub fn begin(&mut self, client: ProcessId) {
-        self.open.insert(client, self.greatest);
+        self.seq_at_begin.insert(client, self.greatest_seq);
     }
 
     /// A write comes after all that had ended before it began, and a read misses none of it.
-    pub fn end(&mut self, client: ProcessId, answer: Answer, writes: bool) {
-        let ended = self.open.remove(&client).unwrap_or(0);
+    pub fn end(&mut self, client: ProcessId, answer: Answer, is_write: bool) {
+        let ended = self.seq_at_begin.remove(&client).unwrap_or(0);
         let told = *self.values.get_or_insert_with(answer.place, || answer.value);
-        if answer.place < ended + u32::from(writes) || told != answer.value {
-            self.wrong.get_or_insert((client, answer, ended, told));
+        if answer.place < ended + u32::from(is_write) || told != answer.value {
+            self.wrong_answer.get_or_insert((client, answer, ended, told));
         }
-        self.greatest = self.greatest.max(answer.place);
+        self.greatest_seq = self.greatest_seq.max(answer.place);
     }
 
     pub fn violation(&self) -> Option<Violation> {
-        let (client, Answer { value, place, .. }, ended, told) = self.wrong?;
+        let (client, Answer { value, place, .. }, ended, told) = self.wrong_answer?;
         let sentence = if told == value {
             format!("{client}'s answer is as of command {place}, and one that ended before is as of command {ended}")
         } else {

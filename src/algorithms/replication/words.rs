@@ -3,7 +3,7 @@
 use super::client::{Command, Request};
 
 /// “A’s write of 1”, “A’s read”
-pub fn named(Command { client, what, .. }: &Command) -> String {
+pub fn command_text(Command { client, what, .. }: &Command) -> String {
     match what {
         Request::Read => format!("{client}’s read"),
         Request::Write(value) => format!("{client}’s write of {value}"),

@@ -34,18 +34,18 @@ impl sim::Request for Request {
     fn from_offer(offer: u8, _: u32) -> Option<Self> {
         match offer {
             0..6 => Some(Request::Send(ProcessId(u16::from(offer)))),
-            LOCAL => Some(Request::Local),
+            LOCAL_INDEX => Some(Request::Local),
             _ => None,
         }
     }
 
     fn receiver(offer: u8) -> Option<ProcessId> {
-        (offer < LOCAL).then_some(ProcessId(u16::from(offer)))
+        (offer < LOCAL_INDEX).then_some(ProcessId(u16::from(offer)))
     }
 }
 
 /// The place of the local event among the requests on offer; the one of “send to” is the receiver's.
-pub const LOCAL: u8 = 6;
+pub const LOCAL_INDEX: u8 = 6;
 
 impl Request {
     /// Why a process that can send to `others` does not take this.
@@ -59,7 +59,7 @@ impl Request {
 
 /// Kind of an event of a process.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum LocalEvent {
+pub enum ClockEvent {
     Local,
     /// It sent its message with this number, from 1.
     Sent(u32),
@@ -70,16 +70,16 @@ pub enum LocalEvent {
 /// An event has happened, and this is its stamp.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Stamped<S> {
-    pub happening: LocalEvent,
+    pub happening: ClockEvent,
     pub stamp: S,
 }
 
 impl<S: Clone + Eq + Hash + Display + 'static> sim::Indication for Stamped<S> {
     fn name(&self) -> &'static str {
         match self.happening {
-            LocalEvent::Local => "local",
-            LocalEvent::Sent(_) => "send",
-            LocalEvent::Received(..) => "receive",
+            ClockEvent::Local => "local",
+            ClockEvent::Sent(_) => "send",
+            ClockEvent::Received(..) => "receive",
         }
     }
 
@@ -90,9 +90,9 @@ impl<S: Clone + Eq + Hash + Display + 'static> sim::Indication for Stamped<S> {
     fn sentence(&self) -> String {
         let stamp = &self.stamp;
         match self.happening {
-            LocalEvent::Local => format!("has a local event, stamped {stamp}"),
-            LocalEvent::Sent(number) => format!("sends its message {number}, stamped {stamp}"),
-            LocalEvent::Received(from, number) => format!("receives message {number} of {from}, stamped {stamp}"),
+            ClockEvent::Local => format!("has a local event, stamped {stamp}"),
+            ClockEvent::Sent(number) => format!("sends its message {number}, stamped {stamp}"),
+            ClockEvent::Received(from, number) => format!("receives message {number} of {from}, stamped {stamp}"),
         }
     }
 }
@@ -101,25 +101,25 @@ pub const A: ProcessId = ProcessId(0);
 pub const B: ProcessId = ProcessId(1);
 pub const C: ProcessId = ProcessId(2);
 
-fn at(plan: Plan, ms: u64, act: Action) -> Plan {
-    plan.then(When::At(Time(ms * MILLISECOND)), act)
+fn with_action(plan: Plan, ms: u64, action: Action) -> Plan {
+    plan.then(When::At(Time(ms * MILLISECOND)), action)
 }
 
 pub fn send(plan: Plan, ms: u64, process: ProcessId, to: ProcessId) -> Plan {
-    at(plan, ms, Action::Request { process, offer: to.0 as u8, argument: 0 })
+    with_action(plan, ms, Action::Request { process, offer: to.0 as u8, argument: 0 })
 }
 
-pub fn local(plan: Plan, ms: u64, process: ProcessId) -> Plan {
-    at(plan, ms, Action::Request { process, offer: LOCAL, argument: 0 })
+pub fn local_event(plan: Plan, ms: u64, process: ProcessId) -> Plan {
+    with_action(plan, ms, Action::Request { process, offer: LOCAL_INDEX, argument: 0 })
 }
 
-pub fn fault(plan: Plan, ms: u64, fault: Fault) -> Plan {
-    at(plan, ms, Action::Fault(fault))
+pub fn with_fault(plan: Plan, ms: u64, fault: Fault) -> Plan {
+    with_action(plan, ms, Action::Fault(fault))
 }
 
 /// Coulouris, Dollimore, Kindberg and Blair's six events, figure 14.5: a and b at A, b sends to B, which receives it as
 /// c and sends d to C; there e comes before the receipt f and is concurrent with all of a to d.
 pub fn six_events(plan: Plan) -> Plan {
-    let plan = local(plan, 0, C);
-    send(send(local(plan, 0, A), 10, A, B), 30, B, C)
+    let plan = local_event(plan, 0, C);
+    send(send(local_event(plan, 0, A), 10, A, B), 30, B, C)
 }

@@ -5,7 +5,7 @@
 
 use std::rc::Rc;
 
-use super::clock_client::{LocalEvent, Stamped};
+use super::clock_client::{ClockEvent, Stamped};
 use crate::clocks::VectorClock;
 use crate::model::{Map, ProcessId};
 
@@ -29,13 +29,13 @@ pub struct ClockHistory<S> {
     /// The events of each process, in order. Shared, because a recording keeps many states of a history.
     lanes: Vec<Vec<Rc<Event<S>>>>,
     /// By sender and number of a message: the place of its sending in the sender's lane.
-    sent: Map<(ProcessId, u32), u32>,
-    latest: Option<ProcessId>,
+    send_indices: Map<(ProcessId, u32), u32>,
+    latest_process: Option<ProcessId>,
 }
 
 impl<S> Default for ClockHistory<S> {
     fn default() -> Self {
-        ClockHistory { lanes: Vec::new(), sent: Map::new(), latest: None }
+        ClockHistory { lanes: Vec::new(), send_indices: Map::new(), latest_process: None }
     }
 }
 
@@ -45,71 +45,71 @@ impl<S: Clone> ClockHistory<S> {
         self.lanes.resize_with(usize::from(count), Vec::new);
         let last = self.lanes[process.index()].last();
         let mut past = last.map_or_else(|| VectorClock::new(count), |last| last.past.clone());
-        if let LocalEvent::Received(from, number) = event.happening
-            && let Some(&sending) = self.sent.get(&(from, number))
+        if let ClockEvent::Received(from, number) = event.happening
+            && let Some(&sending) = self.send_indices.get(&(from, number))
         {
             past.merge(&self.lanes[from.index()][sending as usize].past);
         }
         past.tick(process);
         let lane = &mut self.lanes[process.index()];
-        if let LocalEvent::Sent(number) = event.happening {
-            self.sent.insert((process, number), lane.len() as u32);
+        if let ClockEvent::Sent(number) = event.happening {
+            self.send_indices.insert((process, number), lane.len() as u32);
         }
         lane.push(Rc::new(Event { stamp: event.stamp.clone(), past }));
-        self.latest = Some(process);
+        self.latest_process = Some(process);
     }
 
     /// The event that was filed last.
     pub fn latest(&self) -> Option<StampedEvent<'_, S>> {
-        let process = self.latest?;
-        self.named(process, self.lanes[process.index()].len() as u32)
+        let process = self.latest_process?;
+        self.event_at(process, self.lanes[process.index()].len() as u32)
     }
 
     /// All stamped events, process by process.
     pub fn all(&self) -> impl Iterator<Item = StampedEvent<'_, S>> {
         let lanes = ProcessId::all(self.lanes.len() as u16).zip(&self.lanes);
         lanes.flat_map(move |(process, lane)| {
-            (1..=lane.len() as u32).filter_map(move |number| self.named(process, number))
+            (1..=lane.len() as u32).filter_map(move |number| self.event_at(process, number))
         })
     }
 
     /// Of each process the last event that happened before the latest one. What holds for these and is transitive
     /// holds for all that happened before it.
-    pub fn before(&self) -> impl Iterator<Item = StampedEvent<'_, S>> {
-        self.past().filter_map(|(process, number)| self.named(process, number))
+    pub fn causal_predecessors(&self) -> impl Iterator<Item = StampedEvent<'_, S>> {
+        self.past_counts().filter_map(|(process, number)| self.event_at(process, number))
     }
 
     /// How many of the events that happened before the latest one are like this, where the last events of a process are
     /// like it, if any.
-    pub fn count_before(&self, is_like: impl Fn(&S) -> bool) -> usize {
+    pub fn count_before(&self, predicate: impl Fn(&S) -> bool) -> usize {
         let newest_first = |(process, number): (ProcessId, u32)| {
-            (1..=number).rev().filter_map(move |number| self.named(process, number))
+            (1..=number).rev().filter_map(move |number| self.event_at(process, number))
         };
-        self.past().map(|past| newest_first(past).take_while(|event| is_like(event.stamp)).count()).sum()
+        self.past_counts().map(|past| newest_first(past).take_while(|event| predicate(event.stamp)).count()).sum()
     }
 
     /// First event of each process that neither is the latest event nor happened before it.
-    pub fn first_beside(&self) -> impl Iterator<Item = StampedEvent<'_, S>> {
-        let latest = self.latest;
-        let others = self.past().filter(move |&(process, _)| Some(process) != latest);
-        others.filter_map(|(process, number)| self.named(process, number + 1))
+    pub fn first_concurrent(&self) -> impl Iterator<Item = StampedEvent<'_, S>> {
+        let latest = self.latest_process;
+        let others = self.past_counts().filter(move |&(process, _)| Some(process) != latest);
+        others.filter_map(|(process, number)| self.event_at(process, number + 1))
     }
 
     /// Last event of each other process.
     pub fn last_of_others(&self) -> impl Iterator<Item = StampedEvent<'_, S>> {
-        let others = ProcessId::all(self.lanes.len() as u16).filter(|process| Some(*process) != self.latest);
-        others.filter_map(|process| self.named(process, self.lanes[process.index()].len() as u32))
+        let others = ProcessId::all(self.lanes.len() as u16).filter(|process| Some(*process) != self.latest_process);
+        others.filter_map(|process| self.event_at(process, self.lanes[process.index()].len() as u32))
     }
 
     /// The earlier events of the process that had the latest one.
-    pub fn earlier(&self) -> impl DoubleEndedIterator<Item = StampedEvent<'_, S>> {
+    pub fn earlier_own_events(&self) -> impl DoubleEndedIterator<Item = StampedEvent<'_, S>> {
         let (process, number) = self.latest().map_or((ProcessId(0), 1), |latest| (latest.process, latest.number));
-        (1..number).filter_map(move |number| self.named(process, number))
+        (1..number).filter_map(move |number| self.event_at(process, number))
     }
 
     /// Number of each process's events that happened before the latest one.
-    fn past(&self) -> impl Iterator<Item = (ProcessId, u32)> + '_ {
-        let latest = self.latest.and_then(|process| Some((process, self.lanes[process.index()].last()?)));
+    fn past_counts(&self) -> impl Iterator<Item = (ProcessId, u32)> + '_ {
+        let latest = self.latest_process.and_then(|process| Some((process, self.lanes[process.index()].last()?)));
         latest.into_iter().flat_map(|(own, event)| {
             let counts = event.past.0.iter().enumerate();
             counts.map(move |(index, &known)| {
@@ -119,9 +119,9 @@ impl<S: Clone> ClockHistory<S> {
         })
     }
 
-    fn named(&self, process: ProcessId, number: u32) -> Option<StampedEvent<'_, S>> {
-        let place = (number as usize).checked_sub(1)?;
-        let event = self.lanes.get(process.index())?.get(place)?;
+    fn event_at(&self, process: ProcessId, number: u32) -> Option<StampedEvent<'_, S>> {
+        let index = (number as usize).checked_sub(1)?;
+        let event = self.lanes.get(process.index())?.get(index)?;
         Some(StampedEvent { process, number, stamp: &event.stamp })
     }
 }

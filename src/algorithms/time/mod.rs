@@ -13,7 +13,7 @@ mod words;
 use crate::model::{MILLISECOND, SECOND, Value};
 
 /// A difference of two times, in microseconds, as a person reads it: “+4.5 ms”, “−10 min”.
-fn signed(micros: i64) -> Value {
+fn signed_duration(micros: i64) -> Value {
     const MINUTE: u64 = 60 * SECOND;
     let sign = match micros {
         0 => "",
@@ -25,9 +25,9 @@ fn signed(micros: i64) -> Value {
         SECOND..MINUTE => (SECOND, "s"),
         _ => (MINUTE, "min"),
     };
-    let (whole, part) = (micros.unsigned_abs() / unit, micros.unsigned_abs() % unit * 1_000 / unit);
-    Value::text(match part {
+    let (whole, thousandths) = (micros.unsigned_abs() / unit, micros.unsigned_abs() % unit * 1_000 / unit);
+    Value::text(match thousandths {
         0 => format!("{sign}{whole} {name}"),
-        _ => format!("{sign}{whole}.{part:03} {name}"),
+        _ => format!("{sign}{whole}.{thousandths:03} {name}"),
     })
 }

@@ -13,7 +13,7 @@ impl Appearance for Spanner {
         let (name, style) = match self {
             Self::Shard(shard) if shard.lock.is_some() => ("locked", RoleStyle::Holder),
             Self::Shard(_) => ("shard", RoleStyle::Coordinator),
-            Self::Client(client) if client.open.is_some() => ("asking", RoleStyle::Candidate),
+            Self::Client(client) if client.open_request.is_some() => ("asking", RoleStyle::Candidate),
             Self::Client(_) => ("client", RoleStyle::Plain),
         };
         Role { name, style }
@@ -26,9 +26,10 @@ impl Appearance for Spanner {
     fn holdings(&self, own: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
         let held = Holdings::from_summary(&self.summary(own.processes));
         let Self::Shard(shard) = self else { return Some(held) };
-        let ahead = shard.lock.as_ref().and_then(|writing| writing.at.checked_sub(own.clock.0)).filter(|by| *by > 0);
-        let (words, result) = ahead.map_or(("", String::new()), |by| ("ahead by", Time(by).to_string()));
-        Some(Holdings { label: words.to_owned(), result, ..held })
+        let ahead =
+            shard.lock.as_ref().and_then(|writing| writing.timestamp.checked_sub(own.clock.0)).filter(|by| *by > 0);
+        let (label, result) = ahead.map_or(("", String::new()), |by| ("ahead by", Time(by).to_string()));
+        Some(Holdings { label: label.to_owned(), result, ..held })
     }
 
     fn summary(&self, _: u16) -> ProcessSummary {
@@ -36,11 +37,14 @@ impl Appearance for Spanner {
         match self {
             Self::Shard(shard) => {
                 (summary.cells, summary.first) = (shard.versions.cells(), 1);
-                let timestamp = shard.lock.as_ref().filter(|writing| writing.at > 0).map(|writing| Time(writing.at));
+                let timestamp =
+                    shard.lock.as_ref().filter(|writing| writing.timestamp > 0).map(|writing| Time(writing.timestamp));
                 summary.notes.extend(timestamp.map(|at| ("timestamp", Value::Time(at))));
             }
             Self::Client(client) => {
-                summary.notes.extend(client.open.map(|request| ("wants to", Value::text(request.words()))));
+                summary
+                    .notes
+                    .extend(client.open_request.map(|request| ("wants to", Value::text(request.description()))));
             }
         }
         summary
@@ -56,11 +60,14 @@ impl Variables for Spanner {
                     Variable::volatile("versions", shard.versions.to_value()),
                     Variable::volatile("last", Time(shard.last).to_value()),
                     Variable::volatile("lock", shard.lock.as_ref().map(|writing| name(writing.id)).to_value()),
-                    Variable::volatile("reads that wait", shard.reads.len() as u32),
+                    Variable::volatile("reads that wait", shard.waiting_reads.len() as u32),
                 ]
             }
             Self::Client(client) => {
-                vec![Variable::volatile("operation", client.open.map(|request| request.words()).to_value())]
+                vec![Variable::volatile(
+                    "operation",
+                    client.open_request.map(|request| request.description()).to_value(),
+                )]
             }
         }
     }

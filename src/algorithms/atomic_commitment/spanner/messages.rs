@@ -10,36 +10,36 @@ pub enum Message {
     Write { number: u32, value: u32, both: bool },
     #[message("PREPARE", "PREP", Ask)]
     Prepare {
-        #[field(name = "transaction", with = named)]
+        #[field(name = "transaction", with = transaction_value)]
         transaction: TransactionId,
         value: u32,
     },
     /// I have locked it, and it may have no smaller timestamp than this.
     #[message("PREPARED", "PRPD", Answer)]
     Prepared {
-        #[field(name = "transaction", with = named)]
+        #[field(name = "transaction", with = transaction_value)]
         transaction: TransactionId,
-        #[field(name = "timestamp", with = time)]
+        #[field(name = "timestamp", with = time_value)]
         at: u64,
     },
     #[message("COMMIT", "COMM", Special)]
     Commit {
-        #[field(name = "transaction", with = named)]
+        #[field(name = "transaction", with = transaction_value)]
         transaction: TransactionId,
-        #[field(name = "timestamp", with = time)]
+        #[field(name = "timestamp", with = time_value)]
         at: u64,
     },
     /// To a client: it is committed.
     #[message("DONE", "DONE", Answer)]
     Done {
         number: u32,
-        #[field(name = "timestamp", with = time)]
+        #[field(name = "timestamp", with = time_value)]
         at: u64,
     },
     #[message("READ", "READ", Ask)]
     Read {
         number: u32,
-        #[field(name = "timestamp", with = time)]
+        #[field(name = "timestamp", with = time_value)]
         at: u64,
     },
     #[message("VALUE", "VAL", Answer)]
@@ -60,7 +60,7 @@ pub enum Request {
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Indication)]
 pub enum Indication {
-    #[indication("begin", Note, "begins to {_0.words()}")]
+    #[indication("begin", Note, "begins to {_0.description()}")]
     Begins(Request),
     #[indication("commit", Decide, "has written, with the timestamp {Time(*at)}")]
     Written { at: u64 },
@@ -69,7 +69,7 @@ pub enum Indication {
 }
 
 impl Request {
-    pub(super) fn words(&self) -> String {
+    pub(super) fn description(&self) -> String {
         match self {
             Request::WriteX(value) => format!("write x = {value}"),
             Request::WriteY(value) => format!("write y = {value}"),
@@ -79,10 +79,10 @@ impl Request {
     }
 }
 
-fn named((client, number): &TransactionId) -> Value {
+fn transaction_value((client, number): &TransactionId) -> Value {
     Value::text(format!("{client}{number}"))
 }
 
-fn time(micros: &u64) -> Value {
+fn time_value(micros: &u64) -> Value {
     Value::Time(Time(*micros))
 }

@@ -40,11 +40,11 @@ pub enum Spanner {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Client {
     /// Number of its last transaction.
-    number: u32,
-    open: Option<Request>,
+    last_number: u32,
+    open_request: Option<Request>,
     /// The time at which it reads, and what it has read there.
-    reads_at: u64,
-    read: Map<ProcessId, u32>,
+    read_timestamp: u64,
+    read_values: Map<ProcessId, u32>,
 }
 
 /// A transaction, by its client and its number there.
@@ -70,7 +70,7 @@ pub struct Options {
 type Ctx<'a> = Context<'a, Spanner>;
 
 /// Earliest and latest time that it can be now, in microseconds.
-fn now(ctx: &Ctx<'_>) -> (u64, u64) {
+fn now_interval(ctx: &Ctx<'_>) -> (u64, u64) {
     let (now, epsilon) = (ctx.now().0, ctx.options().epsilon);
     (now.saturating_sub(epsilon), now + epsilon)
 }
@@ -113,14 +113,14 @@ impl Algorithm for Spanner {
     fn on_request(&mut self, request: Request, ctx: &mut Ctx<'_>) {
         match (self.refusal(&request), self) {
             (None, Self::Client(client)) => client.begin(request, ctx),
-            (reason, _) => ctx.ignore(reason.unwrap_or(NO_CLIENT)),
+            (reason, _) => ctx.ignore(reason.unwrap_or(NOT_A_CLIENT)),
         }
     }
 
     fn refusal(&self, _: &Request) -> Option<&'static str> {
         match self {
-            Self::Shard(_) => Some(NO_CLIENT),
-            Self::Client(client) => client.open.is_some().then_some("its last transaction has not ended"),
+            Self::Shard(_) => Some(NOT_A_CLIENT),
+            Self::Client(client) => client.open_request.is_some().then_some("its last transaction has not ended"),
         }
     }
 
@@ -141,30 +141,30 @@ impl Algorithm for Spanner {
     }
 }
 
-const NO_CLIENT: &str = "only clients have transactions";
+const NOT_A_CLIENT: &str = "only clients have transactions";
 
 impl Client {
     fn begin(&mut self, request: Request, ctx: &mut Ctx<'_>) {
-        self.number += 1;
-        self.open = Some(request);
+        self.last_number += 1;
+        self.open_request = Some(request);
         ctx.indicate(Indication::Begins(request));
-        let number = self.number;
-        let (whom, value, both) = match request {
+        let number = self.last_number;
+        let (shard, value, both) = match request {
             Request::WriteX(value) => (X, value, false),
             Request::WriteY(value) => (Y, value, false),
             Request::WriteBoth(value) => (X, value, true),
             Request::ReadBoth => {
                 ctx.step("read");
-                (self.reads_at, self.read) = (now(ctx).1, Map::new());
-                return ctx.send_all([X, Y], &Message::Read { number, at: self.reads_at });
+                (self.read_timestamp, self.read_values) = (now_interval(ctx).1, Map::new());
+                return ctx.send_all([X, Y], &Message::Read { number, at: self.read_timestamp });
             }
         };
         ctx.step("write");
-        ctx.send(whom, Message::Write { number, value, both });
+        ctx.send(shard, Message::Write { number, value, both });
     }
 
     fn upon_done(&mut self, number: u32, at: u64, ctx: &mut Ctx<'_>) {
-        if number != self.number || self.open.take().is_none() {
+        if number != self.last_number || self.open_request.take().is_none() {
             return ctx.ignore("that transaction is over");
         }
         ctx.step("end");
@@ -172,14 +172,14 @@ impl Client {
     }
 
     fn upon_value(&mut self, from: ProcessId, number: u32, value: u32, ctx: &mut Ctx<'_>) {
-        if number != self.number || self.open != Some(Request::ReadBoth) {
+        if number != self.last_number || self.open_request != Some(Request::ReadBoth) {
             return ctx.ignore("that transaction is over");
         }
         ctx.step("end");
-        self.read.insert(from, value);
-        if let (Some(&x), Some(&y)) = (self.read.get(&X), self.read.get(&Y)) {
-            self.open = None;
-            ctx.indicate(Indication::Read { x, y, at: self.reads_at });
+        self.read_values.insert(from, value);
+        if let (Some(&x), Some(&y)) = (self.read_values.get(&X), self.read_values.get(&Y)) {
+            self.open_request = None;
+            ctx.indicate(Indication::Read { x, y, at: self.read_timestamp });
         }
     }
 }

@@ -7,30 +7,30 @@ use crate::sim::prelude::*;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Ghost {
     /// The greatest of a write, and of a read.
-    greatest: (u64, u64),
+    max_timestamps: (u64, u64),
     /// Of each transaction under way, the greatest of those that had ended when it began.
-    open: Map<ProcessId, (u64, u64)>,
+    max_at_begin: Map<ProcessId, (u64, u64)>,
     /// The first that got a smaller one, with both.
-    inverted: Option<(ProcessId, u64, u64)>,
+    inversion: Option<(ProcessId, u64, u64)>,
 }
 
 impl Ghost {
     pub(super) fn observe(&mut self, client: ProcessId, indication: &Indication) {
-        let (at, writes) = match *indication {
+        let (at, is_write) = match *indication {
             Indication::Begins(_) => {
-                self.open.insert(client, self.greatest);
+                self.max_at_begin.insert(client, self.max_timestamps);
                 return;
             }
             Indication::Written { at } => (at, true),
             Indication::Read { at, .. } => (at, false),
         };
         // Two reads need not be in order: whatever the first has seen, the second sees too.
-        let (written, read) = self.open.remove(&client).unwrap_or_default();
-        let before = if writes { written.max(read) } else { written };
-        if at <= before && (writes || at < before) {
-            self.inverted.get_or_insert((client, at, before));
+        let (written, read) = self.max_at_begin.remove(&client).unwrap_or_default();
+        let before = if is_write { written.max(read) } else { written };
+        if at <= before && (is_write || at < before) {
+            self.inversion.get_or_insert((client, at, before));
         }
-        let greatest = if writes { &mut self.greatest.0 } else { &mut self.greatest.1 };
+        let greatest = if is_write { &mut self.max_timestamps.0 } else { &mut self.max_timestamps.1 };
         *greatest = at.max(*greatest);
     }
 }
@@ -60,7 +60,7 @@ pub fn all() -> &'static [Property<Spanner>] {
 type Global<'a> = GlobalState<'a, Spanner>;
 
 fn external_consistency(view: &Global<'_>) -> Option<Violation> {
-    let (client, at, before) = view.ghost().inverted?;
+    let (client, at, before) = view.ghost().inversion?;
     let (at, before) = (Time(at), Time(before));
     let sentence = format!("{client}'s transaction has timestamp {at}, and one that had ended before has {before}");
     Some(Violation { process: Some(client), variable: "operation", sentence })
@@ -68,12 +68,12 @@ fn external_consistency(view: &Global<'_>) -> Option<Violation> {
 
 fn past_stays(view: &Global<'_>) -> Option<Violation> {
     let (id, Spanner::Shard(shard)) = view.touched()? else { return None };
-    let sentence = format!("{id} writes at {}, and a later time was read already", Time(shard.missed.0?));
+    let sentence = format!("{id} writes at {}, and a later time was read already", Time(shard.missed_write.0?));
     Some(Violation { process: Some(id), variable: "versions", sentence })
 }
 
 fn every_transaction_ends(view: &Global<'_>) -> LivenessProgress {
-    let asks = |process: &Spanner| matches!(process, Spanner::Client(client) if client.open.is_some());
+    let asks = |process: &Spanner| matches!(process, Spanner::Client(client) if client.open_request.is_some());
     let Some((id, _)) = view.live().find(|(_, process)| asks(process)) else { return LivenessProgress::Reached };
     match ProcessId::all(view.count()).find(|&process| !view.is_up(process)) {
         Some(down) => LivenessProgress::Blocked(format!("{id} waits for an answer, and {down} is crashed")),

@@ -1,6 +1,6 @@
 //! A shard's part: it has one variable, and lets one transaction after the other write it.
 
-use super::{Ctx, Message, Timer, TransactionId, Versions, Y, now};
+use super::{Ctx, Message, Timer, TransactionId, Versions, Y, now_interval};
 use crate::sim::prelude::*;
 
 /// A shard's variables.
@@ -10,30 +10,30 @@ pub struct Shard {
     /// No timestamp up to this one is given out any more.
     pub(super) last: u64,
     /// The transaction that has the lock, and those that wait for it.
-    pub(super) lock: Option<Writing>,
-    pub(super) queue: Vec<Writing>,
+    pub(super) lock: Option<PendingWrite>,
+    pub(super) queue: Vec<PendingWrite>,
     /// Reads that wait until nothing can be written any more at their time.
-    pub(super) reads: Vec<(ProcessId, u32, u64)>,
+    pub(super) waiting_reads: Vec<(ProcessId, u32, u64)>,
     /// For observers: the latest time at which something was read, and a version that came later with an earlier time.
-    pub(super) served: Unhashed<u64>,
-    pub(super) missed: Unhashed<Option<u64>>,
+    pub(super) max_read_timestamp: Unhashed<u64>,
+    pub(super) missed_write: Unhashed<Option<u64>>,
 }
 
 /// A transaction that writes here.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Writing {
+pub struct PendingWrite {
     pub(super) id: TransactionId,
     pub(super) value: u32,
-    pub(super) part: Part,
+    pub(super) role: ShardRole,
     /// The latest time that it could be when the request came.
-    requested: u64,
+    requested_at: u64,
     /// Its timestamp, or the least that it may get; 0 before that is known.
-    pub(super) at: u64,
+    pub(super) timestamp: u64,
 }
 
 /// Part of a shard in a transaction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Part {
+pub enum ShardRole {
     Alone,
     /// The other shard writes too, and this one decides when.
     Coordinator,
@@ -44,12 +44,12 @@ impl Shard {
     pub(super) fn on_message(&mut self, from: ProcessId, message: Message, ctx: &mut Ctx<'_>) {
         match message {
             Message::Write { number, value, both } => {
-                let part = if both { Part::Coordinator } else { Part::Alone };
-                self.enqueue((from, number), value, part, ctx);
+                let role = if both { ShardRole::Coordinator } else { ShardRole::Alone };
+                self.enqueue((from, number), value, role, ctx);
             }
-            Message::Prepare { transaction, value } => self.enqueue(transaction, value, Part::Participant, ctx),
+            Message::Prepare { transaction, value } => self.enqueue(transaction, value, ShardRole::Participant, ctx),
             Message::Prepared { transaction, at } => match self.lock.as_ref() {
-                Some(writing) if writing.id == transaction => self.choose(at, ctx),
+                Some(writing) if writing.id == transaction => self.choose_timestamp(at, ctx),
                 _ => ctx.ignore("that transaction is over"),
             },
             Message::Commit { transaction, at } => match self.lock.take() {
@@ -67,17 +67,17 @@ impl Shard {
                     ctx.step("promise");
                     self.last = self.last.max(at);
                 }
-                self.reads.push((from, number, at));
+                self.waiting_reads.push((from, number, at));
                 self.serve_reads(ctx);
             }
             Message::Done { .. } | Message::Value { .. } => ctx.ignore("it is meant for a client"),
         }
     }
 
-    fn enqueue(&mut self, id: TransactionId, value: u32, part: Part, ctx: &mut Ctx<'_>) {
-        let (earliest, latest) = now(ctx);
+    fn enqueue(&mut self, id: TransactionId, value: u32, role: ShardRole, ctx: &mut Ctx<'_>) {
+        let (earliest, latest) = now_interval(ctx);
         let requested = if ctx.options().earliest { earliest } else { latest };
-        self.queue.push(Writing { id, value, part, requested, at: 0 });
+        self.queue.push(PendingWrite { id, value, role, requested_at: requested, timestamp: 0 });
         self.lock_next(ctx);
     }
 
@@ -87,29 +87,29 @@ impl Shard {
         }
         ctx.step("lock");
         let mut writing = self.queue.remove(0);
-        let (transaction, value, part) = (writing.id, writing.value, writing.part);
-        if part == Part::Participant {
+        let (transaction, value, role) = (writing.id, writing.value, writing.role);
+        if role == ShardRole::Participant {
             ctx.step("prepare");
             self.last += 1;
-            writing.at = self.last;
+            writing.timestamp = self.last;
             ctx.send(super::X, Message::Prepared { transaction, at: self.last });
         }
         self.lock = Some(writing);
-        match part {
-            Part::Alone => self.choose(0, ctx),
-            Part::Coordinator => ctx.send(Y, Message::Prepare { transaction, value }),
-            Part::Participant => {}
+        match role {
+            ShardRole::Alone => self.choose_timestamp(0, ctx),
+            ShardRole::Coordinator => ctx.send(Y, Message::Prepare { transaction, value }),
+            ShardRole::Participant => {}
         }
     }
 
     /// Chooses the timestamp, and waits until that time has certainly passed.
-    fn choose(&mut self, prepared: u64, ctx: &mut Ctx<'_>) {
+    fn choose_timestamp(&mut self, prepared: u64, ctx: &mut Ctx<'_>) {
         let Some(writing) = &mut self.lock else { return };
         ctx.step("choose");
-        writing.at = prepared.max(writing.requested).max(self.last + 1);
-        self.last = writing.at;
+        writing.timestamp = prepared.max(writing.requested_at).max(self.last + 1);
+        self.last = writing.timestamp;
         // Until the earliest time that it can be is later.
-        let wait = (writing.at + 1 + ctx.options().epsilon).saturating_sub(ctx.now().0);
+        let wait = (writing.timestamp + 1 + ctx.options().epsilon).saturating_sub(ctx.now().0);
         if wait == 0 || ctx.options().no_wait {
             return self.upon_wait_over(ctx);
         }
@@ -117,22 +117,22 @@ impl Shard {
     }
 
     pub(super) fn upon_wait_over(&mut self, ctx: &mut Ctx<'_>) {
-        let Some(writing) = self.lock.take_if(|writing| writing.part != Part::Participant) else {
+        let Some(writing) = self.lock.take_if(|writing| writing.role != ShardRole::Participant) else {
             return ctx.ignore("nothing waits to be committed");
         };
         ctx.step("commit");
-        let (transaction, at) = (writing.id, writing.at);
+        let (transaction, at) = (writing.id, writing.timestamp);
         let (client, number) = transaction;
-        if writing.part == Part::Coordinator {
+        if writing.role == ShardRole::Coordinator {
             ctx.send(Y, Message::Commit { transaction, at });
         }
         ctx.send(client, Message::Done { number, at });
         self.apply(&writing, at, ctx);
     }
 
-    fn apply(&mut self, writing: &Writing, at: u64, ctx: &mut Ctx<'_>) {
-        if at <= self.served.0 {
-            self.missed = Unhashed(Some(at));
+    fn apply(&mut self, writing: &PendingWrite, at: u64, ctx: &mut Ctx<'_>) {
+        if at <= self.max_read_timestamp.0 {
+            self.missed_write = Unhashed(Some(at));
         }
         self.versions.add(at, writing.value);
         self.last = self.last.max(at);
@@ -143,13 +143,14 @@ impl Shard {
     /// Answers reads at times at which nothing can be written any more.
     fn serve_reads(&mut self, ctx: &mut Ctx<'_>) {
         let at_once = ctx.options().answer_at_once;
-        let pending = self.lock.as_ref().filter(|writing| writing.at > 0 && !at_once).map(|writing| writing.at);
+        let pending =
+            self.lock.as_ref().filter(|writing| writing.timestamp > 0 && !at_once).map(|writing| writing.timestamp);
         let safe = pending.map_or(self.last, |pending| self.last.min(pending - 1));
-        let (due, waiting): (Vec<_>, Vec<_>) = self.reads.iter().copied().partition(|(_, _, at)| *at <= safe);
-        self.reads = waiting;
+        let (due, waiting): (Vec<_>, Vec<_>) = self.waiting_reads.iter().copied().partition(|(_, _, at)| *at <= safe);
+        self.waiting_reads = waiting;
         for (client, number, at) in due {
             ctx.step("answer");
-            self.served.0 = self.served.0.max(at);
+            self.max_read_timestamp.0 = self.max_read_timestamp.0.max(at);
             ctx.send(client, Message::Value { number, value: self.versions.at(at) });
         }
     }

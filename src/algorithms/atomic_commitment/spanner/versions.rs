@@ -9,14 +9,14 @@ pub struct Versions(Vec<(u64, u32)>);
 impl Versions {
     /// Adds a version. They need not come in order.
     pub fn add(&mut self, at: u64, value: u32) {
-        let place = self.0.partition_point(|(other, _)| *other <= at);
-        self.0.insert(place, (at, value));
+        let index = self.0.partition_point(|(other, _)| *other <= at);
+        self.0.insert(index, (at, value));
     }
 
     /// The value at this time.
     pub fn at(&self, time: u64) -> u32 {
         let later = self.0.partition_point(|(at, _)| *at <= time);
-        later.checked_sub(1).map_or(0, |place| self.0[place].1)
+        later.checked_sub(1).map_or(0, |index| self.0[index].1)
     }
 
     pub fn latest(&self) -> u32 {

@@ -11,26 +11,26 @@ pub fn tell(step: &StepView<'_, Spanner>) -> Option<String> {
             Some(format!("{from}’s message comes too late: that is over."))
         }
         _ if step.ignore_reason().is_some() => None,
-        Spanner::Client(is) => client(step, from, is),
-        Spanner::Shard(is) => shard(step, from, is),
+        Spanner::Client(after) => tell_client(step, from, after),
+        Spanner::Shard(after) => tell_shard(step, from, after),
     }
 }
 
-fn client(step: &StepView<'_, Spanner>, from: ProcessId, is: &Client) -> Option<String> {
+fn tell_client(step: &StepView<'_, Spanner>, from: ProcessId, after: &Client) -> Option<String> {
     let me = step.me;
     Some(match &step.cause {
         StepCause::Request(Request::ReadBoth) => {
             format!("{me} wants to read x and y as of one time: {me} asks both shards.")
         }
         StepCause::Request(request) => {
-            format!("{me} wants to {}: {me} asks {}.", request.words(), step.sent().next()?.0)
+            format!("{me} wants to {}: {me} asks {}.", request.description(), step.sent().next()?.0)
         }
         StepCause::Message { message: Message::Done { at, .. }, .. } => {
             format!("{from} has answered: {me}’s write is done, with timestamp {}.", Time(*at))
         }
-        StepCause::Message { .. } => match (is.read.get(&X), is.read.get(&Y)) {
+        StepCause::Message { .. } => match (after.read_values.get(&X), after.read_values.get(&Y)) {
             (Some(x), Some(y)) => {
-                format!("Both have answered: {me} reads x = {x} and y = {y}, as of {}.", Time(is.reads_at))
+                format!("Both have answered: {me} reads x = {x} and y = {y}, as of {}.", Time(after.read_timestamp))
             }
             (Some(_), None) => format!("{from} has answered: {me} still waits for {Y}."),
             _ => format!("{from} has answered: {me} still waits for {X}."),
@@ -39,7 +39,7 @@ fn client(step: &StepView<'_, Spanner>, from: ProcessId, is: &Client) -> Option<
     })
 }
 
-fn shard(step: &StepView<'_, Spanner>, from: ProcessId, is: &Shard) -> Option<String> {
+fn tell_shard(step: &StepView<'_, Spanner>, from: ProcessId, after: &Shard) -> Option<String> {
     let me = step.me;
     let variable = if me == X { "x" } else { "y" };
     let done = step.sent().find_map(|(to, message)| match message {
@@ -48,7 +48,7 @@ fn shard(step: &StepView<'_, Spanner>, from: ProcessId, is: &Shard) -> Option<St
     });
     let readers: Set<ProcessId> =
         step.sent().filter(|(_, message)| matches!(message, Message::Value { .. })).map(|(to, _)| to).collect();
-    let chosen = is.lock.as_ref().map(|writing| writing.at);
+    let chosen = after.lock.as_ref().map(|writing| writing.timestamp);
     Some(match &step.cause {
         StepCause::Timer { .. } => {
             let (client, at) = done?;

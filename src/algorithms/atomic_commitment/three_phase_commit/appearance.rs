@@ -9,7 +9,7 @@ impl Appearance for ThreePhaseCommit {
 
     fn role(&self) -> Role {
         let style = match self.state {
-            _ if self.coordinates() && !self.is_decided() => {
+            _ if self.is_coordinator() && !self.is_decided() => {
                 return Role { name: "coordinator", style: RoleStyle::Coordinator };
             }
             Phase::Initial => RoleStyle::Plain,
@@ -29,7 +29,7 @@ impl Appearance for ThreePhaseCommit {
     fn holdings(&self, own: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
         let held = match self.state {
             Phase::Initial => Holdings::default(),
-            Phase::Wait if self.coordinates() => Holdings::default(),
+            Phase::Wait if self.is_coordinator() => Holdings::default(),
             Phase::Wait => Holdings::state("in doubt"),
             Phase::Prepared => Holdings::state("all have said yes"),
             Phase::Committed => Holdings::settled("commits"),
@@ -41,7 +41,7 @@ impl Appearance for ThreePhaseCommit {
 
     fn summary(&self, processes: u16) -> ProcessSummary {
         let mut summary = ProcessSummary::default();
-        if !self.coordinates() || self.is_decided() {
+        if !self.is_coordinator() || self.is_decided() {
             return summary;
         }
         summary.notes.push(("state", self.state.label().into()));
@@ -58,7 +58,7 @@ impl Appearance for ThreePhaseCommit {
     fn counts_for(&self, from: ProcessId, message: &Message) -> Option<u8> {
         let awaited = match message {
             Message::Vote { yes } => *yes && self.collects_votes(),
-            Message::Ack => self.coordinates() && !self.is_decided() && !self.collects_votes(),
+            Message::Ack => self.is_coordinator() && !self.is_decided() && !self.collects_votes(),
             _ => false,
         };
         (awaited && !self.answered.contains(&from)).then_some(0)

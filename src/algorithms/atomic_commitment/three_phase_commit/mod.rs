@@ -35,7 +35,7 @@ pub struct ThreePhaseCommit {
     /// As the coordinator: who has voted yes, or acknowledged, since it last asked.
     answered: Set<ProcessId>,
     #[variable(name = "will vote no")]
-    refusing: bool,
+    will_vote_no: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Label)]
@@ -140,7 +140,7 @@ impl Algorithm for ThreePhaseCommit {
 
     fn on_start(ctx: &mut Ctx<'_>) -> Self {
         let (id, answered) = (ctx.me(), Set::new());
-        ThreePhaseCommit { id, state: Phase::Initial, coordinator: COORDINATOR, answered, refusing: false }
+        ThreePhaseCommit { id, state: Phase::Initial, coordinator: COORDINATOR, answered, will_vote_no: false }
     }
 
     /// Outside the assumptions: it only listens for the outcome.
@@ -173,7 +173,7 @@ impl Algorithm for ThreePhaseCommit {
         match (self.refusal(&request), request) {
             (Some(reason), _) => ctx.ignore(reason),
             (None, Request::Commit) => self.upon_commit_request(ctx),
-            (None, Request::Refuse) => self.refusing = true,
+            (None, Request::Refuse) => self.will_vote_no = true,
         }
     }
 
@@ -181,7 +181,7 @@ impl Algorithm for ThreePhaseCommit {
         match request {
             Request::Commit if self.id != COORDINATOR => Some("only the coordinator begins"),
             Request::Refuse if self.id == COORDINATOR => Some("the coordinator does not vote"),
-            Request::Refuse if self.refusing => Some("it will vote no already"),
+            Request::Refuse if self.will_vote_no => Some("it will vote no already"),
             _ if self.state != Phase::Initial => Some("there is one transaction in a run"),
             _ => None,
         }
@@ -219,7 +219,7 @@ impl ThreePhaseCommit {
     fn upon_commit_request(&mut self, ctx: &mut Ctx<'_>) {
         ctx.step("begin");
         self.state = Phase::Wait;
-        self.ask(&Message::CanCommit, ctx);
+        self.ask_followers(&Message::CanCommit, ctx);
     }
 
     /// Processes after this one in the order of names: all others that may be up.
@@ -228,7 +228,7 @@ impl ThreePhaseCommit {
         ctx.others().filter(move |&process| process > id)
     }
 
-    fn ask(&mut self, message: &Message, ctx: &mut Ctx<'_>) {
+    fn ask_followers(&mut self, message: &Message, ctx: &mut Ctx<'_>) {
         self.answered.clear();
         ctx.send_all(self.followers(ctx), message);
         ctx.set_timer(Timer::AnswersDue, ctx.options().answer_timeout);
@@ -253,12 +253,12 @@ impl ThreePhaseCommit {
                 return self.decide(ctx);
             }
             ctx.step("pre-commit");
-            self.ask(&Message::PreCommit, ctx);
+            self.ask_followers(&Message::PreCommit, ctx);
         }
     }
 
     fn upon_ack(&mut self, from: ProcessId, ctx: &mut Ctx<'_>) {
-        if self.is_decided() || !self.coordinates() {
+        if self.is_decided() || !self.is_coordinator() {
             return ctx.ignore("it does not wait for that");
         }
         ctx.step("ack");
@@ -281,11 +281,11 @@ impl ThreePhaseCommit {
             _ => (Phase::Aborted, Message::Abort),
         };
         ctx.step(if outcome == Phase::Committed { "commit" } else { "abort" });
-        self.settle(outcome, ctx);
+        self.apply_outcome(outcome, ctx);
         ctx.send_all(self.followers(ctx), &message);
     }
 
-    fn settle(&mut self, outcome: Phase, ctx: &mut Ctx<'_>) {
+    fn apply_outcome(&mut self, outcome: Phase, ctx: &mut Ctx<'_>) {
         self.state = outcome;
         ctx.cancel_timer(Timer::AnswersDue);
         ctx.cancel_timer(Timer::CoordinatorDue);
@@ -299,10 +299,10 @@ impl ThreePhaseCommit {
         if self.state != Phase::Initial {
             return ctx.ignore("another coordinator was faster");
         }
-        if self.refusing {
+        if self.will_vote_no {
             ctx.step("vote-no");
             ctx.indicate(Indication::VotesNo);
-            self.settle(Phase::Aborted, ctx);
+            self.apply_outcome(Phase::Aborted, ctx);
             return ctx.send(from, Message::Vote { yes: false });
         }
         ctx.step("vote-yes");
@@ -315,7 +315,7 @@ impl ThreePhaseCommit {
     /// PRE-COMMIT, or WAIT from a coordinator that has taken over.
     fn upon_move(&mut self, from: ProcessId, state: Phase, ctx: &mut Ctx<'_>) {
         if self.is_decided() {
-            return self.answer(from, ctx);
+            return self.send_outcome(from, ctx);
         }
         if from < self.coordinator {
             return ctx.ignore("it takes that coordinator for crashed");
@@ -333,7 +333,7 @@ impl ThreePhaseCommit {
             return ctx.ignore("it has decided already");
         }
         ctx.step("outcome");
-        self.settle(outcome, ctx);
+        self.apply_outcome(outcome, ctx);
     }
 
     fn upon_coordinator_due(&mut self, ctx: &mut Ctx<'_>) {
@@ -341,9 +341,9 @@ impl ThreePhaseCommit {
         self.coordinator = ProcessId(self.coordinator.0 + 1);
         if ctx.options().decide_alone {
             let outcome = if self.state == Phase::Prepared { Phase::Committed } else { Phase::Aborted };
-            return self.settle(outcome, ctx);
+            return self.apply_outcome(outcome, ctx);
         }
-        if self.coordinates() {
+        if self.is_coordinator() {
             return self.take_over(ctx);
         }
         ctx.step("help");
@@ -353,9 +353,9 @@ impl ThreePhaseCommit {
 
     fn upon_help(&mut self, from: ProcessId, ctx: &mut Ctx<'_>) {
         if self.is_decided() {
-            return self.answer(from, ctx);
+            return self.send_outcome(from, ctx);
         }
-        if self.coordinates() {
+        if self.is_coordinator() {
             return ctx.ignore("it coordinates already");
         }
         self.take_over(ctx);
@@ -372,15 +372,15 @@ impl ThreePhaseCommit {
         if ctx.options().skip_first_phase || self.followers(ctx).next().is_none() {
             return self.decide(ctx);
         }
-        self.ask(if prepared { &Message::PreCommit } else { &Message::Wait }, ctx);
+        self.ask_followers(if prepared { &Message::PreCommit } else { &Message::Wait }, ctx);
     }
 
-    fn answer(&self, to: ProcessId, ctx: &mut Ctx<'_>) {
+    fn send_outcome(&self, to: ProcessId, ctx: &mut Ctx<'_>) {
         ctx.step("answer");
         ctx.send(to, if self.state == Phase::Committed { Message::Commit } else { Message::Abort });
     }
 
-    fn coordinates(&self) -> bool {
+    fn is_coordinator(&self) -> bool {
         self.coordinator == self.id && self.state != Phase::Recovered
     }
 

@@ -30,7 +30,7 @@ pub fn all() -> &'static [Property<ThreePhaseCommit>] {
                 "agreement",
                 "All processes that decide decide alike, also counting those that crash afterwards.",
                 agreement,
-            ).with_label("all decide the same").with_evidence(|view| first_of(&view.ghost().committed, &view.ghost().aborted)),
+            ).with_label("all decide the same").with_evidence(|view| evidence_between(&view.ghost().committed, &view.ghost().aborted)),
             Property::always(
                 "commit validity",
                 "The transaction commits only if every participant voted yes.",
@@ -41,13 +41,13 @@ pub fn all() -> &'static [Property<ThreePhaseCommit>] {
                 "Once somebody has committed, everybody who is up knows that all have voted yes. So nobody needs to wait \
                  for a process that has crashed.",
                 no_commit_beside_doubt,
-            ).with_label("first all must know of every yes").with_evidence(doubt),
+            ).with_label("first all must know of every yes").with_evidence(doubt_evidence),
             Property::eventually(
                 "everyone decides",
                 "Whoever takes part and stays up decides, whoever else crashes.",
                 everyone_decides,
             ).with_label("all decide, whoever crashes")
-            .within(last_termination),
+            .within(termination_bound),
         ]
     }
 }
@@ -85,17 +85,17 @@ fn everyone_decides(view: &Global<'_>) -> LivenessProgress {
 }
 
 /// At worst the last process asks all others in vain before it takes over.
-fn last_termination(view: &Global<'_>, delay: u64) -> u64 {
+fn termination_bound(view: &Global<'_>, delay: u64) -> u64 {
     let options = view.options();
     u64::from(view.count()) * options.coordinator_timeout + 2 * options.answer_timeout + 4 * delay
 }
 
-fn first_of(some: &Set<ProcessId>, others: &Set<ProcessId>) -> Evidence {
+fn evidence_between(some: &Set<ProcessId>, others: &Set<ProcessId>) -> Evidence {
     Evidence::between(some.iter().next().copied().zip(others.iter().next().copied()))
 }
 
 /// A process that has committed, and one that still has to wait.
-fn doubt(view: &Global<'_>) -> Evidence {
+fn doubt_evidence(view: &Global<'_>) -> Evidence {
     let in_doubt = view.live().filter(|(_, process)| matches!(process.state, Phase::Initial | Phase::Wait));
-    first_of(&view.ghost().committed, &in_doubt.map(|(id, _)| id).collect())
+    evidence_between(&view.ghost().committed, &in_doubt.map(|(id, _)| id).collect())
 }

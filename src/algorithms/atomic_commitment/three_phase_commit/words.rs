@@ -1,24 +1,25 @@
 //! Steps of three-phase commit in words, for somebody who watches a run.
 
 use super::*;
-use crate::algorithms::words::{all_others_have, waited};
+use crate::algorithms::words::{all_others_have, timer_duration};
 
 /// Sentence for a step; none where general words do.
 pub fn tell(step: &StepView<'_, ThreePhaseCommit>) -> Option<String> {
-    let (me, is) = (step.me, step.after);
-    let was = step.before.unwrap_or(is);
+    let (me, after) = (step.me, step.after);
+    let before = step.before.unwrap_or(after);
     if let Some(reason) = step.ignore_reason() {
-        return ignored(me, step.sender()?, reason);
+        return tell_ignored(me, step.sender()?, reason);
     }
     let from = step.sender().unwrap_or(me);
-    let (all, time) = (all_others_have(step.processes), waited(step));
-    let after_me = step.processes - 1 - me.0;
-    let (have, commits, knows) = (is.answered.len(), is.state == Phase::Committed, was.state == Phase::Prepared);
+    let (all_have, time) = (all_others_have(step.processes), timer_duration(step));
+    let followers = step.processes - 1 - me.0;
+    let (have, commits, knows) =
+        (after.answered.len(), after.state == Phase::Committed, before.state == Phase::Prepared);
     let outcome = if commits { "commit" } else { "abort" };
-    let before = was.coordinator;
+    let old_coordinator = before.coordinator;
     Some(match &step.cause {
         _ if step.ran_line("vote") && step.ran_line("commit") => {
-            format!("{all} voted yes: {me} commits at once, before the others know it.")
+            format!("{all_have} voted yes: {me} commits at once, before the others know it.")
         }
         _ if step.ran_line("vote") && step.ran_line("abort") => {
             format!("{from} votes no, and one no is enough: {me} aborts and tells the others.")
@@ -29,7 +30,7 @@ pub fn tell(step: &StepView<'_, ThreePhaseCommit>) -> Option<String> {
         _ if step.ran_line("ack") && step.ran_line("abort") => {
             format!("All whom {me} has asked now wait like {me}: {me} decides to abort.")
         }
-        _ if step.ran_line("take-over") && is.is_decided() => match (after_me, commits) {
+        _ if step.ran_line("take-over") && after.is_decided() => match (followers, commits) {
             (0, true) => format!("{me} is the last in line and knows that all voted yes: {me} commits."),
             (0, false) => format!("{me} is the last in line and does not know that all voted yes: {me} aborts."),
             (_, true) => format!("{me} takes over, knows that all voted yes, and commits at once without asking."),
@@ -40,21 +41,23 @@ pub fn tell(step: &StepView<'_, ThreePhaseCommit>) -> Option<String> {
             format!("{me} can commit and votes yes: now {me} waits for word from {from}.")
         }
         _ if step.ran_line("vote-no") => format!("{me} cannot commit: {me} votes no and aborts at once."),
-        _ if step.ran_line("pre-commit") => format!("{all} voted yes: {me} tells them so before anyone commits."),
+        _ if step.ran_line("pre-commit") => format!("{all_have} voted yes: {me} tells them so before anyone commits."),
         _ if step.ran_line("vote") => {
-            format!("{from} votes yes: {me} has {have} of {after_me} votes and needs them all.")
+            format!("{from} votes yes: {me} has {have} of {followers} votes and needs them all.")
         }
         _ if step.ran_line("answers-due") => {
             format!("Some have not answered after {time}: {me} believes that they are down, and {outcome}s.")
         }
-        _ if step.ran_line("ack") => format!("{from} confirms: {me} has {have} of {after_me} answers."),
-        _ if step.ran_line("move") && is.state == Phase::Prepared => {
+        _ if step.ran_line("ack") => format!("{from} confirms: {me} has {have} of {followers} answers."),
+        _ if step.ran_line("move") && after.state == Phase::Prepared => {
             format!("{from} says that all voted yes: {me} is ready to commit and says so.")
         }
         _ if step.ran_line("move") => format!("{from} has taken over and is in doubt: {me} now listens to {from}."),
         _ if step.ran_line("outcome") => format!("{from} has decided to {outcome}: {me} {outcome}s too."),
         StepCause::Timer { .. } if step.ran_line("take-over") => {
-            format!("No word from {before} for {time}: {me} believes that {before} is down, and takes over.")
+            format!(
+                "No word from {old_coordinator} for {time}: {me} believes that {old_coordinator} is down, and takes over."
+            )
         }
         _ if step.ran_line("take-over") && knows => {
             format!("{from} asks {me} for help: {me} takes over and tells the others that all voted yes.")
@@ -63,8 +66,10 @@ pub fn tell(step: &StepView<'_, ThreePhaseCommit>) -> Option<String> {
             format!("{from} asks {me} for help: {me} takes over and is in doubt too.")
         }
         _ if step.ran_line("help") => {
-            let next = is.coordinator;
-            format!("No word from {before} for {time}: {me} believes that {before} is down, and asks {next} for help.")
+            let next = after.coordinator;
+            format!(
+                "No word from {old_coordinator} for {time}: {me} believes that {old_coordinator} is down, and asks {next} for help."
+            )
         }
         _ if step.ran_line("coordinator-due") => match commits {
             true => format!("{me} knows that all voted yes and waits no longer: {me} commits alone."),
@@ -76,7 +81,7 @@ pub fn tell(step: &StepView<'_, ThreePhaseCommit>) -> Option<String> {
     })
 }
 
-fn ignored(me: ProcessId, from: ProcessId, reason: &str) -> Option<String> {
+fn tell_ignored(me: ProcessId, from: ProcessId, reason: &str) -> Option<String> {
     Some(match reason {
         "decided already" => format!("{from}’s vote comes too late: {me} has decided already."),
         "it has decided already" => format!("{me} has decided already: {from}’s message changes nothing."),

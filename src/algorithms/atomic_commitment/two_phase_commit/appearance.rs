@@ -21,8 +21,8 @@ impl Appearance for TwoPhaseCommit {
 
     fn badge(&self) -> Option<Badge> {
         let number = match self {
-            Self::Coordinator(coordinator) => coordinator.latest(),
-            Self::Cohort(cohort) => cohort.latest(),
+            Self::Coordinator(coordinator) => coordinator.latest_transaction(),
+            Self::Cohort(cohort) => cohort.latest_transaction(),
         };
         (number > 0).then_some(Badge { letter: 'T', number })
     }

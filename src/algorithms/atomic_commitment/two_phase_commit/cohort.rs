@@ -8,17 +8,17 @@ use crate::sim::prelude::*;
 pub struct Cohort {
     log: Log,
     /// Will it vote no when it is asked next?
-    refusing: bool,
+    will_vote_no: bool,
 }
 
 type Ctx<'a> = Context<'a, TwoPhaseCommit>;
 
 impl Cohort {
     pub(super) fn upon_refuse(&mut self, ctx: &mut Ctx<'_>) {
-        if self.refusing {
+        if self.will_vote_no {
             return ctx.ignore("it will vote no already");
         }
-        self.refusing = true;
+        self.will_vote_no = true;
     }
 
     pub(super) fn upon_prepare(&mut self, transaction: Transaction, ctx: &mut Ctx<'_>) {
@@ -27,7 +27,7 @@ impl Cohort {
             Phase::Prepared => return ctx.ignore("has voted already"),
             Phase::Decided(_) => return ctx.ignore("knows the outcome already"),
         }
-        if std::mem::take(&mut self.refusing) {
+        if std::mem::take(&mut self.will_vote_no) {
             self.vote_no(transaction, ctx);
         } else {
             self.vote_yes(transaction, ctx);
@@ -48,7 +48,7 @@ impl Cohort {
     fn vote_no(&mut self, transaction: Transaction, ctx: &mut Ctx<'_>) {
         ctx.step("vote-no");
         ctx.indicate(Indication::Voted { transaction, yes: false });
-        self.settle(transaction, Outcome::Abort, ctx);
+        self.apply_outcome(transaction, Outcome::Abort, ctx);
         ctx.send(COORDINATOR, Message::Vote { transaction, yes: false });
     }
 
@@ -57,14 +57,14 @@ impl Cohort {
     pub(super) fn upon_decision(&mut self, transaction: Transaction, outcome: Outcome, ctx: &mut Ctx<'_>) {
         if self.log.outcome(transaction).is_none() {
             ctx.step("decision");
-            self.settle(transaction, outcome, ctx);
+            self.apply_outcome(transaction, outcome, ctx);
         }
         ctx.step("acknowledge");
         ctx.send(COORDINATOR, Message::Ack(transaction));
     }
 
     /// Forces the outcome to the log and lets go of the locks.
-    fn settle(&mut self, transaction: Transaction, outcome: Outcome, ctx: &mut Ctx<'_>) {
+    fn apply_outcome(&mut self, transaction: Transaction, outcome: Outcome, ctx: &mut Ctx<'_>) {
         self.log.records.insert(transaction, Phase::Decided(outcome));
         ctx.store(self.log.clone());
         ctx.indicate(Indication::Decided { transaction, outcome, by_coordinator: false });
@@ -80,7 +80,7 @@ impl Cohort {
         if ctx.options().cohort_timeout_abort {
             ctx.step("inquire");
             let in_doubt: Vec<_> = self.in_doubt().collect();
-            return in_doubt.into_iter().for_each(|transaction| self.settle(transaction, Outcome::Abort, ctx));
+            return in_doubt.into_iter().for_each(|transaction| self.apply_outcome(transaction, Outcome::Abort, ctx));
         }
         self.inquire(ctx);
     }
@@ -98,7 +98,7 @@ impl Cohort {
             Phase::Prepared => return ctx.ignore("in doubt itself"),
             Phase::Init => {
                 ctx.step("answer-init");
-                self.settle(transaction, Outcome::Abort, ctx);
+                self.apply_outcome(transaction, Outcome::Abort, ctx);
                 Outcome::Abort
             }
             Phase::Decided(outcome) => outcome,
@@ -108,7 +108,7 @@ impl Cohort {
     }
 
     pub(super) fn upon_recovery(log: Log, ctx: &mut Ctx<'_>) -> Self {
-        let mut cohort = Cohort { log, refusing: false };
+        let mut cohort = Cohort { log, will_vote_no: false };
         if cohort.in_doubt().next().is_some() {
             ctx.step("recover");
             cohort.inquire(ctx);
@@ -126,21 +126,21 @@ impl Cohort {
         self.log.phase(transaction)
     }
 
-    pub(super) fn is_refusing(&self) -> bool {
-        self.refusing
+    pub(super) fn will_vote_no(&self) -> bool {
+        self.will_vote_no
     }
 
-    pub(super) fn latest(&self) -> Transaction {
+    pub(super) fn latest_transaction(&self) -> Transaction {
         self.log.records.keys().next_back().copied().unwrap_or(0)
     }
 
     /// Doubt about an older transaction counts for more than the latest outcome.
-    fn shown(&self) -> Phase {
-        if self.in_doubt().next().is_some() { Phase::Prepared } else { self.log.phase(self.latest()) }
+    fn shown_phase(&self) -> Phase {
+        if self.in_doubt().next().is_some() { Phase::Prepared } else { self.log.phase(self.latest_transaction()) }
     }
 
     pub(super) fn role(&self) -> Role {
-        let phase = self.shown();
+        let phase = self.shown_phase();
         let style = match phase {
             Phase::Init => RoleStyle::Plain,
             Phase::Prepared => RoleStyle::Candidate,
@@ -152,7 +152,7 @@ impl Cohort {
     }
 
     pub(super) fn variables(&self) -> Vec<Variable> {
-        let Self { log, refusing } = self;
+        let Self { log, will_vote_no: refusing } = self;
         let mut variables = log.variables();
         variables.push(Variable::volatile("will vote no", *refusing));
         variables
@@ -160,7 +160,7 @@ impl Cohort {
 
     /// Phase of the latest transaction that it has heard of, for display.
     pub(super) fn held(&self) -> Holdings {
-        match self.log.phase(self.latest()) {
+        match self.log.phase(self.latest_transaction()) {
             Phase::Init => Holdings::default(),
             Phase::Prepared => Holdings::state("in doubt"),
             Phase::Decided(outcome) => Holdings::settled(format!("{}s", outcome.name())),
@@ -172,7 +172,7 @@ impl Cohort {
         if self.in_doubt().next().is_some() {
             summary.notes.push(("locks", "held, in doubt".into()));
         }
-        if self.refusing {
+        if self.will_vote_no {
             summary.notes.push(("next vote", "no".into()));
         }
         summary

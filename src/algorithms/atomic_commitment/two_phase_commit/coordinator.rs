@@ -8,9 +8,9 @@ use crate::sim::prelude::*;
 pub struct Coordinator {
     log: Log,
     /// The transaction whose votes are being collected.
-    voting: Option<Transaction>,
-    yes: Set<ProcessId>,
-    no: Set<ProcessId>,
+    voting_on: Option<Transaction>,
+    voted_yes: Set<ProcessId>,
+    voted_no: Set<ProcessId>,
     /// By transaction: who has not acknowledged the decision.
     unacked: Map<Transaction, Set<ProcessId>>,
 }
@@ -23,33 +23,33 @@ impl Coordinator {
             return ctx.ignore("the votes of the last transaction are not in yet");
         }
         ctx.step("begin");
-        let transaction = self.log.latest + 1;
-        self.log.latest = transaction;
-        self.voting = Some(transaction);
-        self.yes.clear();
-        self.no.clear();
+        let transaction = self.log.latest_transaction + 1;
+        self.log.latest_transaction = transaction;
+        self.voting_on = Some(transaction);
+        self.voted_yes.clear();
+        self.voted_no.clear();
         ctx.store(self.log.clone());
         ctx.send_all(ctx.others(), &Message::Prepare(transaction));
         ctx.set_timer(Timer::VotesDue, ctx.options().vote_timeout);
     }
 
     pub(super) fn upon_vote(&mut self, from: ProcessId, transaction: Transaction, yes: bool, ctx: &mut Ctx<'_>) {
-        if self.voting != Some(transaction) {
+        if self.voting_on != Some(transaction) {
             return ctx.ignore("decided already");
         }
         ctx.step("vote");
         if yes {
-            self.yes.insert(from);
+            self.voted_yes.insert(from);
         } else {
-            self.no.insert(from);
+            self.voted_no.insert(from);
         }
         self.try_decide(transaction, ctx);
     }
 
     fn try_decide(&mut self, transaction: Transaction, ctx: &mut Ctx<'_>) {
-        if !self.no.is_empty() {
+        if !self.voted_no.is_empty() {
             self.decide(transaction, Outcome::Abort, ctx);
-        } else if ctx.others().all(|cohort| self.yes.contains(&cohort)) {
+        } else if ctx.others().all(|cohort| self.voted_yes.contains(&cohort)) {
             let outcome = if ctx.options().always_abort { Outcome::Abort } else { Outcome::Commit };
             self.decide(transaction, outcome, ctx);
         }
@@ -57,25 +57,26 @@ impl Coordinator {
 
     /// Had it a yes from everybody whom it has just told its decision?
     pub(super) fn has_every_yes(&self, transaction: Transaction) -> bool {
-        self.no.is_empty() && self.unacked.get(&transaction).is_some_and(|told| told.len() == self.yes.len())
+        self.voted_no.is_empty()
+            && self.unacked.get(&transaction).is_some_and(|told| told.len() == self.voted_yes.len())
     }
 
     pub(super) fn upon_votes_due(&mut self, ctx: &mut Ctx<'_>) {
-        let Some(transaction) = self.voting else { return ctx.ignore("decided already") };
+        let Some(transaction) = self.voting_on else { return ctx.ignore("decided already") };
         ctx.step("votes-due");
         self.decide(transaction, Outcome::Abort, ctx);
     }
 
     fn decide(&mut self, transaction: Transaction, outcome: Outcome, ctx: &mut Ctx<'_>) {
         ctx.step(outcome.name());
-        self.voting = None;
+        self.voting_on = None;
         ctx.cancel_timer(Timer::VotesDue);
         self.log.records.insert(transaction, Phase::Decided(outcome));
         if !ctx.options().no_force_decision {
             ctx.store(self.log.clone());
         }
         ctx.indicate(Indication::Decided { transaction, outcome, by_coordinator: true });
-        let to = ctx.others().filter(|cohort| !self.no.contains(cohort)).collect();
+        let to = ctx.others().filter(|cohort| !self.voted_no.contains(cohort)).collect();
         self.announce(transaction, outcome, to, ctx);
         if ctx.options().no_force_decision {
             ctx.store(self.log.clone());
@@ -119,7 +120,7 @@ impl Coordinator {
     /// The votes are gone with the crash, and a late yes is no reason to wait: what is not decided is aborted.
     pub(super) fn upon_recovery(log: Log, ctx: &mut Ctx<'_>) -> Self {
         let mut coordinator = Coordinator { log, ..Coordinator::default() };
-        for transaction in 1..=coordinator.log.latest {
+        for transaction in 1..=coordinator.log.latest_transaction {
             let cohorts = ctx.others().collect();
             match coordinator.log.outcome(transaction) {
                 None => {
@@ -137,15 +138,15 @@ impl Coordinator {
     }
 
     pub(super) fn is_voting(&self) -> bool {
-        self.voting.is_some()
+        self.voting_on.is_some()
     }
 
-    pub(super) fn voting(&self) -> Option<Transaction> {
-        self.voting
+    pub(super) fn voting_on(&self) -> Option<Transaction> {
+        self.voting_on
     }
 
-    pub(super) fn latest(&self) -> Transaction {
-        self.log.latest
+    pub(super) fn latest_transaction(&self) -> Transaction {
+        self.log.latest_transaction
     }
 
     pub(super) fn role(&self) -> Role {
@@ -153,7 +154,7 @@ impl Coordinator {
     }
 
     pub(super) fn variables(&self) -> Vec<Variable> {
-        let Self { log, voting, yes, no, unacked } = self;
+        let Self { log, voting_on: voting, voted_yes: yes, voted_no: no, unacked } = self;
         let missing: Set<ProcessId> = unacked.values().flatten().copied().collect();
         let mut variables = log.variables();
         variables.extend([
@@ -167,10 +168,12 @@ impl Coordinator {
 
     pub(super) fn counts_for(&self, from: ProcessId, message: &Message) -> Option<u8> {
         let counts = match *message {
-            Message::Vote { transaction, yes: true } => self.voting == Some(transaction) && !self.yes.contains(&from),
+            Message::Vote { transaction, yes: true } => {
+                self.voting_on == Some(transaction) && !self.voted_yes.contains(&from)
+            }
             Message::Ack(transaction) => {
                 let missing = self.unacked.get(&transaction).is_some_and(|missing| missing.contains(&from));
-                missing && !self.is_voting() && transaction == self.log.latest
+                missing && !self.is_voting() && transaction == self.log.latest_transaction
             }
             _ => false,
         };
@@ -178,7 +181,7 @@ impl Coordinator {
     }
 
     pub(super) fn held(&self, processes: u16) -> Holdings {
-        match self.log.outcome(self.log.latest) {
+        match self.log.outcome(self.log.latest_transaction) {
             _ if self.is_voting() => Holdings::default().with_count(HeldCount::from_summary(&self.summary(processes))),
             Some(outcome) => Holdings::settled(format!("{}s", outcome.name())),
             None => Holdings::default(),
@@ -191,12 +194,12 @@ impl Coordinator {
             |label: &str, have: usize| QuorumProgress { label: label.to_owned(), have: have as u16, of, enough: of };
         let mut summary = ProcessSummary { cells: self.log.cells(), ..ProcessSummary::default() };
         if self.is_voting() {
-            summary.pips.push(pips("yes votes", self.yes.len()));
-            summary.quorum = self.yes.iter().copied().collect();
-        } else if let Some(missing) = self.unacked.get(&self.log.latest) {
+            summary.pips.push(pips("yes votes", self.voted_yes.len()));
+            summary.quorum = self.voted_yes.iter().copied().collect();
+        } else if let Some(missing) = self.unacked.get(&self.log.latest_transaction) {
             summary.pips.push(pips("acknowledged", usize::from(of).saturating_sub(missing.len())));
         }
-        if let Some(outcome) = self.log.outcome(self.log.latest) {
+        if let Some(outcome) = self.log.outcome(self.log.latest_transaction) {
             summary.notes.push(("decision", outcome.name().into()));
         }
         summary

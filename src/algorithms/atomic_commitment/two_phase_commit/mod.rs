@@ -60,7 +60,7 @@ pub type Transaction = u32;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Log {
     /// The coordinator's: the number of the latest transaction, so that none is given out twice.
-    latest: Transaction,
+    latest_transaction: Transaction,
     records: Map<Transaction, Phase>,
     /// The coordinator's: transactions that every participant has acknowledged.
     ended: Set<Transaction>,
@@ -199,7 +199,7 @@ impl Algorithm for TwoPhaseCommit {
             (Self::Coordinator(coordinator), Request::Commit) => {
                 coordinator.is_voting().then_some("the votes of the last transaction are not in yet")
             }
-            (Self::Cohort(cohort), Request::Refuse) => cohort.is_refusing().then_some("it will vote no already"),
+            (Self::Cohort(cohort), Request::Refuse) => cohort.will_vote_no().then_some("it will vote no already"),
             (Self::Coordinator(_), Request::Refuse) => Some("the coordinator does not vote"),
             (Self::Cohort(_), Request::Commit) => Some("only the coordinator begins a transaction"),
         }
@@ -221,7 +221,7 @@ impl Algorithm for TwoPhaseCommit {
 impl Variables for Log {
     /// Only the coordinator numbers transactions; a participant's log has nothing but records.
     fn variables(&self) -> Vec<Variable> {
-        let Log { latest, records, ended } = self;
+        let Log { latest_transaction: latest, records, ended } = self;
         let record = |(t, phase): (&Transaction, &Phase)| Value::text(format!("{t}: {}", phase.name()));
         let mut variables = vec![Variable::durable("log", Value::List(records.iter().map(record).collect()))];
         if *latest > 0 {
@@ -247,7 +247,7 @@ impl Log {
     /// One cell for each transaction: the pages of the log.
     fn cells(&self) -> Vec<LogCell> {
         let cell = |(&t, phase): (&Transaction, &Phase)| LogCell {
-            text: format!("{t}{}", phase.letter()),
+            text: format!("{t}{}", phase.symbol()),
             tint: t,
             settled: matches!(phase, Phase::Decided(_)),
         };
@@ -291,7 +291,7 @@ impl Phase {
         }
     }
 
-    fn letter(self) -> char {
+    fn symbol(self) -> char {
         match self {
             Phase::Init => '·',
             Phase::Prepared => '?',

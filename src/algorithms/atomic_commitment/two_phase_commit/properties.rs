@@ -6,12 +6,12 @@ use crate::sim::prelude::*;
 /// What the observer remembers of every transaction, also of processes that have crashed since.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Ghost {
-    yes: Map<Transaction, Set<ProcessId>>,
+    voted_yes: Map<Transaction, Set<ProcessId>>,
     decided: Map<(Transaction, ProcessId), Outcome>,
     /// The first process that decided otherwise than another on a transaction.
     conflict: Option<(Transaction, ProcessId)>,
     /// First process that changed its decision, with the transaction.
-    changed: Option<(Transaction, ProcessId)>,
+    reversal: Option<(Transaction, ProcessId)>,
     latest_commit: Option<(Transaction, ProcessId)>,
     /// The first transaction that was aborted although every participant's yes had arrived.
     needless_abort: Added<Option<Transaction>>,
@@ -21,7 +21,7 @@ impl Ghost {
     pub(super) fn observe(&mut self, process: ProcessId, state: &TwoPhaseCommit, indication: &Indication) {
         match *indication {
             Indication::Voted { transaction, yes: true } => {
-                self.yes.get_or_insert_with(transaction, Set::new).insert(process);
+                self.voted_yes.get_or_insert_with(transaction, Set::new).insert(process);
             }
             Indication::Voted { yes: false, .. } => {}
             Indication::Decided { transaction, outcome, .. } => {
@@ -36,12 +36,12 @@ impl Ghost {
     }
 
     fn decide(&mut self, transaction: Transaction, process: ProcessId, outcome: Outcome) {
-        if self.opposed(transaction, process, outcome).is_some() {
+        if self.opposite_decision(transaction, process, outcome).is_some() {
             self.conflict = self.conflict.or(Some((transaction, process)));
         }
         let before = self.decided.insert((transaction, process), outcome);
         if before.is_some_and(|before| before != outcome) {
-            self.changed = self.changed.or(Some((transaction, process)));
+            self.reversal = self.reversal.or(Some((transaction, process)));
         }
         if outcome == Outcome::Commit {
             self.latest_commit = Some((transaction, process));
@@ -49,10 +49,15 @@ impl Ghost {
     }
 
     /// Another process that decided otherwise, and how.
-    fn opposed(&self, transaction: Transaction, process: ProcessId, outcome: Outcome) -> Option<(ProcessId, Outcome)> {
+    fn opposite_decision(
+        &self,
+        transaction: Transaction,
+        process: ProcessId,
+        outcome: Outcome,
+    ) -> Option<(ProcessId, Outcome)> {
         let range = (transaction, ProcessId(0))..=(transaction, ProcessId(u16::MAX));
-        let mut decided = self.decided.range(range).map(|(&(_, other), &otherwise)| (other, otherwise));
-        decided.find(|&(other, otherwise)| other != process && otherwise != outcome)
+        let mut decided = self.decided.range(range).map(|(&(_, other), &other_outcome)| (other, other_outcome));
+        decided.find(|&(other, other_outcome)| other != process && other_outcome != outcome)
     }
 }
 
@@ -64,12 +69,12 @@ pub fn all() -> &'static [Property<TwoPhaseCommit>] {
                 "AC1: all processes that decide on a transaction decide alike, also counting those that crash \
                  afterwards.",
                 agreement,
-            ).with_label("all decide the same").with_evidence(two_outcomes),
+            ).with_label("all decide the same").with_evidence(agreement_evidence),
             Property::always(
                 "commit validity",
                 "AC3: a transaction commits only if every participant voted yes.",
                 commit_validity,
-            ).with_label("no commit without every yes").with_evidence(missing_yes),
+            ).with_label("no commit without every yes").with_evidence(missing_yes_evidence),
             Property::always(
                 "stable decisions",
                 "AC2: a decision is never reversed, also not by a crash.",
@@ -95,16 +100,17 @@ type Global<'a> = GlobalState<'a, TwoPhaseCommit>;
 fn agreement(view: &Global<'_>) -> Option<Violation> {
     let (transaction, process) = view.ghost().conflict?;
     let outcome = *view.ghost().decided.get(&(transaction, process))?;
-    let (other, otherwise) = view.ghost().opposed(transaction, process, outcome)?;
+    let (other, other_outcome) = view.ghost().opposite_decision(transaction, process, outcome)?;
     let verb = |outcome| if outcome == Outcome::Commit { "committed" } else { "aborted" };
-    let sentence = format!("{process} {} transaction {transaction}, {other} {} it", verb(outcome), verb(otherwise));
+    let sentence = format!("{process} {} transaction {transaction}, {other} {} it", verb(outcome), verb(other_outcome));
     Some(Violation { process: Some(process), variable: "log", sentence })
 }
 
 /// A process commits one transaction at a time, so the latest commit is the one to look at.
 fn commit_validity(view: &Global<'_>) -> Option<Violation> {
     let (transaction, process) = view.ghost().latest_commit?;
-    let said_yes = |cohort: &ProcessId| view.ghost().yes.get(&transaction).is_some_and(|yes| yes.contains(cohort));
+    let said_yes =
+        |cohort: &ProcessId| view.ghost().voted_yes.get(&transaction).is_some_and(|yes| yes.contains(cohort));
     let cohort = cohorts(view).find(|cohort| !said_yes(cohort))?;
     let sentence = format!("{process} committed transaction {transaction}, but {cohort} did not vote yes");
     Some(Violation { process: Some(process), variable: "log", sentence })
@@ -118,14 +124,14 @@ fn abort_validity(view: &Global<'_>) -> Option<Violation> {
 }
 
 fn stable_decisions(view: &Global<'_>) -> Option<Violation> {
-    let (transaction, process) = view.ghost().changed?;
+    let (transaction, process) = view.ghost().reversal?;
     let sentence = format!("{process} changed its decision on transaction {transaction}");
     Some(Violation { process: Some(process), variable: "log", sentence })
 }
 
 fn everyone_decides(view: &Global<'_>) -> LivenessProgress {
     if let Some(TwoPhaseCommit::Coordinator(coordinator)) = view.process(COORDINATOR)
-        && let Some(transaction) = coordinator.voting()
+        && let Some(transaction) = coordinator.voting_on()
     {
         return LivenessProgress::NotYet(format!("{COORDINATOR} still collects votes on transaction {transaction}"));
     }
@@ -154,19 +160,19 @@ fn live_cohorts<'a>(view: &'a Global<'_>) -> impl Iterator<Item = (ProcessId, &'
     })
 }
 
-fn two_outcomes(view: &Global<'_>) -> Evidence {
+fn agreement_evidence(view: &Global<'_>) -> Evidence {
     let pair = view.ghost().conflict.and_then(|(transaction, process)| {
         let outcome = *view.ghost().decided.get(&(transaction, process))?;
-        let (other, _) = view.ghost().opposed(transaction, process, outcome)?;
+        let (other, _) = view.ghost().opposite_decision(transaction, process, outcome)?;
         Some((process, other))
     });
     Evidence::between(pair)
 }
 
 /// A process that has committed, and a participant that has not said yes.
-fn missing_yes(view: &Global<'_>) -> Evidence {
+fn missing_yes_evidence(view: &Global<'_>) -> Evidence {
     let pair = view.ghost().latest_commit.and_then(|(transaction, process)| {
-        let yes = view.ghost().yes.get(&transaction);
+        let yes = view.ghost().voted_yes.get(&transaction);
         let cohort = cohorts(view).find(|cohort| yes.is_none_or(|yes| !yes.contains(cohort)))?;
         Some((process, cohort))
     });

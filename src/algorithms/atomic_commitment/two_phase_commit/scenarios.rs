@@ -1,7 +1,7 @@
 //! The runs that come with two-phase commit.
 
 use super::card::CARD;
-use crate::algorithms::script::{at, fault};
+use crate::algorithms::script::{at, with_fault};
 use crate::sim::prelude::*;
 
 /// The places among the requests on offer.
@@ -49,7 +49,7 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
             look: "B, C and D ask one another again and again, and each is in doubt itself. For all they know, A may \
                    have committed or aborted before it fell. They wait with their locks held: blocked, not wrong. \
                    Recover A to free them.",
-            ..fault(commit(Plan::new(&CARD), 0), 15, Fault::Crash { process: A })
+            ..with_fault(commit(Plan::new(&CARD), 0), 15, Fault::Crash { process: A })
                 .shows(11..33, ExpectedOutcome::Blocks("everyone decides"))
         },
         BuiltinScenario {
@@ -59,7 +59,7 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
                        forgotten?",
             look: "A knows only that transaction 1 began. Nothing in the log means abort: it forces that decision and \
                    tells everybody, and the locks are free after one message delay.",
-            ..recover(fault(commit(Plan::new(&CARD), 0), 15, Fault::Crash { process: A }), 130, A)
+            ..recover(with_fault(commit(Plan::new(&CARD), 0), 15, Fault::Crash { process: A }), 130, A)
                 .shows(21..28, DECIDES)
         },
         BuiltinScenario {
@@ -139,7 +139,7 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
                    itself for a participant that never voted, and aborts. With the rule on, C would be in doubt too and \
                    ask for itself.",
             ..recover(
-                fault(
+                with_fault(
                     commit(mid_broadcast(Plan::new(&CARD).variant("no-force-prepared")), 0),
                     15,
                     Fault::Crash { process: C },
@@ -161,16 +161,16 @@ fn commit(plan: Plan, ms: u64) -> Plan {
 }
 
 fn recover(plan: Plan, ms: u64, process: ProcessId) -> Plan {
-    fault(plan, ms, Fault::Recover { process })
+    with_fault(plan, ms, Fault::Recover { process })
 }
 
 fn hold(plan: Plan, ms: u64, message: MessageId) -> Plan {
-    fault(plan, ms, Fault::Hold { message })
+    with_fault(plan, ms, Fault::Hold { message })
 }
 
 /// The coordinator will crash right after its first DECISION.
 fn mid_broadcast(plan: Plan) -> Plan {
-    fault(plan, 0, Fault::CrashAfterSends { process: A, sends: 1, kind: Some(DECISION) })
+    with_fault(plan, 0, Fault::CrashAfterSends { process: A, sends: 1, kind: Some(DECISION) })
 }
 
 /// The coordinator crashes when it has one vote, and the other is on its way.
@@ -187,12 +187,12 @@ fn one_no() -> Plan {
 
 fn not_asked_yet() -> Plan {
     let prepare = MessageId { from: A, to: D, nth: 0, copy: 0 };
-    let plan = fault(commit(Plan::new(&CARD), 0), 5, Fault::Drop { message: prepare });
-    fault(plan, 15, Fault::Crash { process: A })
+    let plan = with_fault(commit(Plan::new(&CARD), 0), 5, Fault::Drop { message: prepare });
+    with_fault(plan, 15, Fault::Crash { process: A })
 }
 
 fn cohort_crash() -> Plan {
-    let plan = commit(fault(Plan::new(&CARD), 0, Fault::Crash { process: D }), 0);
+    let plan = commit(with_fault(Plan::new(&CARD), 0, Fault::Crash { process: D }), 0);
     let plan = commit(recover(plan, 130, D), 140);
-    recover(fault(plan, 155, Fault::Crash { process: C }), 190, C)
+    recover(with_fault(plan, 155, Fault::Crash { process: C }), 190, C)
 }

@@ -1,21 +1,21 @@
 //! Steps of two-phase commit in words, for somebody who watches a run.
 
 use super::*;
-use crate::algorithms::words::{all_others_have, names, waited};
+use crate::algorithms::words::{all_others_have, names, timer_duration};
 
 /// Sentence for a step; none where general words do.
 pub fn tell(step: &StepView<'_, TwoPhaseCommit>) -> Option<String> {
     match step.after {
-        _ if step.ignore_reason().is_some() => ignored(step),
-        TwoPhaseCommit::Coordinator(is) => coordinator(step, is),
-        TwoPhaseCommit::Cohort(is) => cohort(step, is),
+        _ if step.ignore_reason().is_some() => tell_ignored(step),
+        TwoPhaseCommit::Coordinator(after) => tell_coordinator(step, after),
+        TwoPhaseCommit::Cohort(after) => tell_cohort(step, after),
     }
 }
 
-fn coordinator(step: &StepView<'_, TwoPhaseCommit>, is: &Coordinator) -> Option<String> {
+fn tell_coordinator(step: &StepView<'_, TwoPhaseCommit>, after: &Coordinator) -> Option<String> {
     let (me, others) = (step.me, step.processes - 1);
     let from = step.sender().unwrap_or(me);
-    let all = all_others_have(step.processes);
+    let all_have = all_others_have(step.processes);
     // Participants whose answer would still count.
     let missing = |state: &TwoPhaseCommit, answer: &Message| -> Vec<ProcessId> {
         ProcessId::all(step.processes).skip(1).filter(|other| state.counts_for(*other, answer).is_some()).collect()
@@ -26,18 +26,18 @@ fn coordinator(step: &StepView<'_, TwoPhaseCommit>, is: &Coordinator) -> Option<
             format!("{me} is back and finds no decision in its log: {me} decides to abort.")
         }
         _ if step.ran_line("resend") => {
-            let outcome = told(step)?.name();
+            let outcome = sent_outcome(step)?.name();
             format!("{me} is back and finds “{outcome}” in its log: {me} tells all once more.")
         }
-        _ if step.ran_line("commit") => format!("{all} voted yes: {me} decides to commit."),
+        _ if step.ran_line("commit") => format!("{all_have} voted yes: {me} decides to commit."),
         _ if step.ran_line("votes-due") => {
-            let vote = Message::Vote { transaction: is.latest(), yes: true };
+            let vote = Message::Vote { transaction: after.latest_transaction(), yes: true };
             let silent = names(missing(step.before?, &vote));
-            format!("No vote from {silent} after {}: {me} decides to abort.", waited(step))
+            format!("No vote from {silent} after {}: {me} decides to abort.", timer_duration(step))
         }
         StepCause::Message { message: Message::Vote { yes, .. }, .. } if step.ran_line("abort") => match yes {
             false => format!("{from} votes no, and one no is enough: {me} decides to abort."),
-            true => format!("{all} voted yes, but {me} ignores the votes here: {me} decides to abort."),
+            true => format!("{all_have} voted yes, but {me} ignores the votes here: {me} decides to abort."),
         },
         StepCause::Message { message: vote @ Message::Vote { .. }, .. } if step.ran_line("vote") => {
             if step.before?.counts_for(from, vote).is_none() {
@@ -55,16 +55,18 @@ fn coordinator(step: &StepView<'_, TwoPhaseCommit>, is: &Coordinator) -> Option<
                 missing => format!("{from} confirms the decision: {me} still waits for {}.", names(missing)),
             }
         }
-        _ if step.ran_line("answer") => format!("{me} knows the decision and tells {from}: {}.", told(step)?.name()),
+        _ if step.ran_line("answer") => {
+            format!("{me} knows the decision and tells {from}: {}.", sent_outcome(step)?.name())
+        }
         _ => return None,
     })
 }
 
-fn cohort(step: &StepView<'_, TwoPhaseCommit>, is: &Cohort) -> Option<String> {
+fn tell_cohort(step: &StepView<'_, TwoPhaseCommit>, after: &Cohort) -> Option<String> {
     let me = step.me;
     let from = step.sender().unwrap_or(me);
-    let was = |transaction| match step.before {
-        Some(TwoPhaseCommit::Cohort(was)) => was.phase(transaction),
+    let before = |transaction| match step.before {
+        Some(TwoPhaseCommit::Cohort(before)) => before.phase(transaction),
         _ => Phase::Init,
     };
     Some(match step.cause {
@@ -73,8 +75,8 @@ fn cohort(step: &StepView<'_, TwoPhaseCommit>, is: &Cohort) -> Option<String> {
         }
         _ if step.ran_line("vote-no") => format!("{me} cannot commit: {me} votes no and aborts at once."),
         StepCause::Message { message: &Message::Decision { transaction, outcome }, .. } => {
-            let (name, was) = (outcome.name(), was(transaction));
-            match was {
+            let (name, before) = (outcome.name(), before(transaction));
+            match before {
                 Phase::Decided(done) if done != outcome => {
                     format!("{from} says “{name}”, but {me} has done the opposite: that is final.")
                 }
@@ -87,16 +89,18 @@ fn cohort(step: &StepView<'_, TwoPhaseCommit>, is: &Cohort) -> Option<String> {
         _ if step.ran_line("recover") => {
             format!("{me} is back and finds its yes in the log: {me} asks all for the decision.")
         }
-        _ if step.ran_line("inquire") && is.in_doubt().next().is_none() => {
-            format!("No decision after {}: {me} gives up and aborts without asking anybody.", waited(step))
+        _ if step.ran_line("inquire") && after.in_doubt().next().is_none() => {
+            format!("No decision after {}: {me} gives up and aborts without asking anybody.", timer_duration(step))
         }
         _ if step.ran_line("inquire") => {
-            format!("No decision after {}: {me} is in doubt and asks all others.", waited(step))
+            format!("No decision after {}: {me} is in doubt and asks all others.", timer_duration(step))
         }
         _ if step.ran_line("answer-init") => {
             format!("{me} has not voted, so nobody can have committed: {me} aborts and tells {from}.")
         }
-        _ if step.ran_line("answer") => format!("{me} knows the decision and tells {from}: {}.", told(step)?.name()),
+        _ if step.ran_line("answer") => {
+            format!("{me} knows the decision and tells {from}: {}.", sent_outcome(step)?.name())
+        }
         StepCause::Request(Request::Refuse) => {
             format!("Something goes wrong at {me}: {me} will vote no next time.")
         }
@@ -105,14 +109,14 @@ fn cohort(step: &StepView<'_, TwoPhaseCommit>, is: &Cohort) -> Option<String> {
 }
 
 /// Decision that the process tells somebody in this step.
-fn told(step: &StepView<'_, TwoPhaseCommit>) -> Option<Outcome> {
+fn sent_outcome(step: &StepView<'_, TwoPhaseCommit>) -> Option<Outcome> {
     step.sent().find_map(|(_, message)| match message {
         Message::Decision { outcome, .. } => Some(*outcome),
         _ => None,
     })
 }
 
-fn ignored(step: &StepView<'_, TwoPhaseCommit>) -> Option<String> {
+fn tell_ignored(step: &StepView<'_, TwoPhaseCommit>) -> Option<String> {
     let me = step.me;
     if step.ignore_reason()? == "the votes of the last transaction are not in yet" {
         return Some(format!("{me} still collects votes: a new request must wait."));

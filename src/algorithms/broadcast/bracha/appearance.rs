@@ -8,7 +8,7 @@ impl Appearance for Bracha {
     const NEXT: &'static str = "pbft";
 
     fn role(&self) -> Role {
-        let (name, style) = match (self.delivered, self.ready) {
+        let (name, style) = match (self.delivered, self.sent_ready) {
             (Some(_), _) => ("delivered", RoleStyle::Informed),
             (None, Some(_)) => ("ready", RoleStyle::Candidate),
             (None, None) => ("waiting", RoleStyle::Plain),
@@ -21,14 +21,14 @@ impl Appearance for Bracha {
     }
 
     fn holdings(&self, own: &LocalEnv, options: &Options) -> Option<Holdings> {
-        let m = self.about()?;
+        let m = self.shown_content()?;
         let members = |said: &Map<ProcessId, Content>| -> Vec<ProcessId> {
             said.iter().filter(|(_, other)| **other == m).map(|(&process, _)| process).collect()
         };
-        let count = match self.ready {
-            Some(_) => HeldCount::new("ready", &members(&self.readies), (enough_readies(own.processes), own.processes)),
+        let count = match self.sent_ready {
+            Some(_) => HeldCount::new("ready", &members(&self.readies), (ready_quorum(own.processes), own.processes)),
             None => {
-                let enough = enough_echoes(own.processes, options);
+                let enough = echo_quorum(own.processes, options);
                 HeldCount::new("echo", &members(&self.echoes), (enough, own.processes))
             }
         };
@@ -40,16 +40,16 @@ impl Appearance for Bracha {
 
     fn summary(&self, processes: u16) -> ProcessSummary {
         let mut summary = ProcessSummary::default();
-        if let Some(m) = self.about() {
+        if let Some(m) = self.shown_content() {
             let pips = |label: &str, said: &Map<ProcessId, Content>, enough| QuorumProgress {
                 label: format!("{label} {m}"),
-                have: count(said, m),
+                have: count_senders(said, m),
                 of: processes,
                 enough,
             };
-            let enough = (processes + most_liars(processes)) / 2 + 1;
+            let enough = (processes + max_faulty(processes)) / 2 + 1;
             summary.pips.push(pips("echo", &self.echoes, enough));
-            summary.pips.push(pips("ready for", &self.readies, enough_readies(processes)));
+            summary.pips.push(pips("ready for", &self.readies, ready_quorum(processes)));
         }
         summary.notes.extend(self.delivered.map(|m| ("delivered", m.to_value())));
         summary
@@ -57,25 +57,25 @@ impl Appearance for Bracha {
 
     fn counts_for(&self, from: ProcessId, message: &Message) -> Option<u8> {
         match *message {
-            Message::Echo(m) if self.about() == Some(m) && !self.echoes.contains_key(&from) => Some(0),
-            Message::Ready(m) if self.about() == Some(m) && !self.readies.contains_key(&from) => Some(1),
+            Message::Echo(m) if self.shown_content() == Some(m) && !self.echoes.contains_key(&from) => Some(0),
+            Message::Ready(m) if self.shown_content() == Some(m) && !self.readies.contains_key(&from) => Some(1),
             _ => None,
         }
     }
 }
 
-fn enough_readies(processes: u16) -> u16 {
-    2 * most_liars(processes) + 1
+fn ready_quorum(processes: u16) -> u16 {
+    2 * max_faulty(processes) + 1
 }
 
 impl Bracha {
     /// The message that the pictures count for: what it is ready for, else what it was told, else what the others say.
-    fn about(&self) -> Option<Content> {
+    fn shown_content(&self) -> Option<Content> {
         let heard = || self.echoes.values().chain(self.readies.values()).next().copied();
-        self.delivered.or(self.ready).or(self.echoed).or_else(heard)
+        self.delivered.or(self.sent_ready).or(self.sent_echo).or_else(heard)
     }
 }
 
-pub(super) fn by_process(said: &Map<ProcessId, Content>) -> Value {
+pub(super) fn contents_value(said: &Map<ProcessId, Content>) -> Value {
     said.iter().map(|(process, m)| format!("{process}: {m}")).collect::<Vec<String>>().to_value()
 }

@@ -31,15 +31,15 @@ pub struct Bracha {
     /// At the sender: what it has sent.
     sent: Option<Content>,
     #[variable(name = "sentEcho")]
-    echoed: Option<Content>,
+    sent_echo: Option<Content>,
     #[variable(name = "sentReady")]
-    ready: Option<Content>,
+    sent_ready: Option<Content>,
     delivered: Option<Content>,
     /// What each process repeats.
-    #[variable(with = appearance::by_process)]
+    #[variable(with = appearance::contents_value)]
     echoes: Map<ProcessId, Content>,
     /// What each process is ready to deliver.
-    #[variable(with = appearance::by_process)]
+    #[variable(with = appearance::contents_value)]
     readies: Map<ProcessId, Content>,
 }
 
@@ -117,7 +117,7 @@ impl Algorithm for Bracha {
     }
 
     fn unmet_assumption(settings: &PlanSettings<'_>) -> Option<&'static str> {
-        let tolerated = usize::from(most_liars(settings.processes()));
+        let tolerated = usize::from(max_faulty(settings.processes()));
         (settings.faulty_processes().len() > tolerated)
             .then_some("assumes that fewer than a third of all processes fail or lie")
     }
@@ -144,24 +144,24 @@ const NOT_SENDER: &str = "only the sender broadcasts";
 const SENT_ALREADY: &str = "it has sent its message already";
 
 /// Greatest f with N > 3f.
-fn most_liars(processes: u16) -> u16 {
+fn max_faulty(processes: u16) -> u16 {
     (processes - 1) / 3
 }
 
 /// Least number of processes that is more than (N + f) / 2: two different messages cannot both have this quorum of ECHOs, because
 /// then more than f processes would have sent both.
-fn enough_echoes(processes: u16, options: &Options) -> u16 {
-    if options.half_echo { processes.div_ceil(2) } else { (processes + most_liars(processes)) / 2 + 1 }
+fn echo_quorum(processes: u16, options: &Options) -> u16 {
+    if options.half_echo { processes.div_ceil(2) } else { (processes + max_faulty(processes)) / 2 + 1 }
 }
 
 /// Number of processes that say this.
-fn count(said: &Map<ProcessId, Content>, m: Content) -> u16 {
+fn count_senders(said: &Map<ProcessId, Content>, m: Content) -> u16 {
     said.values().filter(|other| **other == m).count() as u16
 }
 
 impl Bracha {
     fn upon_send(&mut self, from: ProcessId, m: Content, ctx: &mut Context<'_, Self>) {
-        if from != SENDER || self.echoed.is_some() {
+        if from != SENDER || self.sent_echo.is_some() {
             return ctx.ignore("only the sender's first message counts");
         }
         self.echo(m, ctx);
@@ -169,7 +169,7 @@ impl Bracha {
 
     fn echo(&mut self, m: Content, ctx: &mut Context<'_, Self>) {
         ctx.step("echo");
-        self.echoed = Some(m);
+        self.sent_echo = Some(m);
         ctx.send_all(ctx.others(), &Message::Echo(m));
         self.upon_echo(ctx.me(), m, ctx);
     }
@@ -180,19 +180,19 @@ impl Bracha {
         }
         ctx.step("count echo");
         self.echoes.insert(from, m);
-        if count(&self.echoes, m) < enough_echoes(ctx.count(), ctx.options()) {
+        if count_senders(&self.echoes, m) < echo_quorum(ctx.count(), ctx.options()) {
             return;
         }
         if ctx.options().no_ready {
             self.deliver(m, ctx);
-        } else if self.ready.is_none() {
+        } else if self.sent_ready.is_none() {
             ctx.step("ready");
-            self.get_ready(m, ctx);
+            self.send_ready(m, ctx);
         }
     }
 
-    fn get_ready(&mut self, m: Content, ctx: &mut Context<'_, Self>) {
-        self.ready = Some(m);
+    fn send_ready(&mut self, m: Content, ctx: &mut Context<'_, Self>) {
+        self.sent_ready = Some(m);
         ctx.send_all(ctx.others(), &Message::Ready(m));
         self.upon_ready(ctx.me(), m, ctx);
     }
@@ -203,12 +203,12 @@ impl Bracha {
         }
         ctx.step("count ready");
         self.readies.insert(from, m);
-        let liars = most_liars(ctx.count());
-        if count(&self.readies, m) > liars && self.ready.is_none() && !ctx.options().no_amplification {
+        let liars = max_faulty(ctx.count());
+        if count_senders(&self.readies, m) > liars && self.sent_ready.is_none() && !ctx.options().no_amplification {
             ctx.step("join");
-            self.get_ready(m, ctx);
+            self.send_ready(m, ctx);
         }
-        if count(&self.readies, m) > 2 * liars {
+        if count_senders(&self.readies, m) > 2 * liars {
             self.deliver(m, ctx);
         }
     }

@@ -1,6 +1,6 @@
 //! What Byzantine reliable broadcast promises, as long as fewer than a third of all processes fail or lie.
 
-use super::{Bracha, Content, SENDER, most_liars};
+use super::{Bracha, Content, SENDER, max_faulty};
 use crate::sim::prelude::*;
 
 pub fn all() -> &'static [Property<Bracha>] {
@@ -35,18 +35,18 @@ pub fn all() -> &'static [Property<Bracha>] {
 
 type Global<'a> = GlobalState<'a, Bracha>;
 
-fn correct<'a>(view: &'a Global<'_>) -> impl Iterator<Item = (ProcessId, &'a Bracha)> + 'a {
+fn correct_processes<'a>(view: &'a Global<'_>) -> impl Iterator<Item = (ProcessId, &'a Bracha)> + 'a {
     view.live().filter(|(id, _)| view.is_correct(*id))
 }
 
-fn delivered<'a>(view: &'a Global<'_>) -> impl Iterator<Item = (ProcessId, Content)> + 'a {
-    correct(view).filter_map(|(id, process)| Some((id, process.delivered?)))
+fn deliveries<'a>(view: &'a Global<'_>) -> impl Iterator<Item = (ProcessId, Content)> + 'a {
+    correct_processes(view).filter_map(|(id, process)| Some((id, process.delivered?)))
 }
 
 fn agreement(view: &Global<'_>) -> Option<Violation> {
-    let (first, m) = delivered(view).next()?;
-    let (other, differs) = delivered(view).find(|(_, content)| *content != m)?;
-    let sentence = format!("{first} delivers {m}, {other} delivers {differs}");
+    let (first, m) = deliveries(view).next()?;
+    let (other, other_m) = deliveries(view).find(|(_, content)| *content != m)?;
+    let sentence = format!("{first} delivers {m}, {other} delivers {other_m}");
     Some(Violation { process: Some(other), variable: "delivered", sentence })
 }
 
@@ -55,7 +55,7 @@ fn integrity(view: &Global<'_>) -> Option<Violation> {
         return None;
     }
     let sent = view.process(SENDER)?.sent;
-    let (id, m) = delivered(view).find(|(_, m)| Some(*m) != sent)?;
+    let (id, m) = deliveries(view).find(|(_, m)| Some(*m) != sent)?;
     let sentence = format!("{id} delivers {m}, and {SENDER} has never sent that");
     Some(Violation { process: Some(id), variable: "delivered", sentence })
 }
@@ -66,15 +66,15 @@ fn validity(view: &Global<'_>) -> LivenessProgress {
 }
 
 fn totality(view: &Global<'_>) -> LivenessProgress {
-    if delivered(view).next().is_some() { all_deliver(view) } else { LivenessProgress::Reached }
+    if deliveries(view).next().is_some() { all_deliver(view) } else { LivenessProgress::Reached }
 }
 
 fn all_deliver(view: &Global<'_>) -> LivenessProgress {
-    let Some((id, _)) = correct(view).find(|(_, process)| process.delivered.is_none()) else {
+    let Some((id, _)) = correct_processes(view).find(|(_, process)| process.delivered.is_none()) else {
         return LivenessProgress::Reached;
     };
-    let failed = view.count() - correct(view).count() as u16;
-    if failed > most_liars(view.count()) {
+    let failed = view.count() - correct_processes(view).count() as u16;
+    if failed > max_faulty(view.count()) {
         return LivenessProgress::Blocked(format!("{id} has delivered nothing, and too many others are down or lie"));
     }
     LivenessProgress::NotYet(format!("{id} has delivered nothing"))

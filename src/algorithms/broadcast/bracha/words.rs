@@ -5,9 +5,9 @@ use super::*;
 
 /// Sentence for a step; none where general words do.
 pub fn tell(step: &StepView<'_, Bracha>) -> Option<String> {
-    let (me, is) = (step.me, step.after);
+    let (me, after) = (step.me, step.after);
     if let Some(reason) = step.ignore_reason() {
-        return ignored(step, reason);
+        return tell_ignored(step, reason);
     }
     let (from, message) = match &step.cause {
         StepCause::Message { from, message } => (*from, (*message).clone()),
@@ -16,7 +16,7 @@ pub fn tell(step: &StepView<'_, Bracha>) -> Option<String> {
         }
         _ => return None,
     };
-    let liars = most_liars(step.processes);
+    let liars = max_faulty(step.processes);
     Some(match message {
         Message::Send(m) if step.ran_line("deliver") => {
             format!("{from} says {m}, as enough others do: {me} repeats it, and delivers {m}.")
@@ -28,7 +28,7 @@ pub fn tell(step: &StepView<'_, Bracha>) -> Option<String> {
             format!("{from} says {m}. It may say something else to others: {me} tells all what it heard.")
         }
         Message::Echo(m) => {
-            let have = count(&is.echoes, m);
+            let have = count_senders(&after.echoes, m);
             match have {
                 _ if step.ran_line("deliver") && !step.ran_line("ready") => {
                     format!("{have} of {} repeat {m}: here that is enough, and {me} delivers {m}.", step.processes)
@@ -39,7 +39,7 @@ pub fn tell(step: &StepView<'_, Bracha>) -> Option<String> {
                 _ if step.ran_line("ready") => {
                     format!("{have} of {} repeat {m}: {me} is ready to deliver {m}, and says so.", step.processes)
                 }
-                _ if is.ready.is_some() => {
+                _ if after.sent_ready.is_some() => {
                     format!("{from} repeats {m}: that changes nothing, for {me} is ready already.")
                 }
                 _ if from == SENDER => format!("{from} repeats its own {m}: that makes {have} of {}.", step.processes),
@@ -47,7 +47,7 @@ pub fn tell(step: &StepView<'_, Bracha>) -> Option<String> {
             }
         }
         Message::Ready(m) => {
-            let have = count(&is.readies, m);
+            let have = count_senders(&after.readies, m);
             match have {
                 _ if step.ran_line("join") && step.ran_line("deliver") => {
                     format!("More are ready for {m} than can lie: {me} joins them, and delivers {m}.")
@@ -58,14 +58,14 @@ pub fn tell(step: &StepView<'_, Bracha>) -> Option<String> {
                 _ if step.ran_line("deliver") => {
                     format!("{have} of {} are ready for {m}: {me} delivers {m}.", step.processes)
                 }
-                _ if is.delivered.is_some() => format!("{from} is ready for {m}: {me} has delivered already."),
+                _ if after.delivered.is_some() => format!("{from} is ready for {m}: {me} has delivered already."),
                 _ => format!("{from} is ready for {m}: that makes {have}, and {me} needs {}.", 2 * liars + 1),
             }
         }
     })
 }
 
-fn ignored(step: &StepView<'_, Bracha>, reason: &str) -> Option<String> {
+fn tell_ignored(step: &StepView<'_, Bracha>, reason: &str) -> Option<String> {
     let me = step.me;
     Some(match (reason, step.sender()) {
         (NOT_SENDER, _) => format!("Only {SENDER} broadcasts here: {me} repeats what {SENDER} says."),

@@ -15,20 +15,23 @@ impl Appearance for Causal {
     }
 
     fn holdings(&self, _: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
-        let delivered = self.delivered.iter().map(|key| HeldCell::new("", name(*key)));
-        let waiting =
-            self.buffer.iter().map(|(j, message)| HeldCell::pending("", name((*j, message.stamp[j.index()]))));
+        let delivered = self.delivered.iter().map(|key| HeldCell::new("", broadcast_name(*key)));
+        let waiting = self
+            .buffer
+            .iter()
+            .map(|(j, message)| HeldCell::pending("", broadcast_name((*j, message.stamp[j.index()]))));
         Some(Holdings::cells(delivered.chain(waiting)))
     }
 
     fn summary(&self, _: u16) -> ProcessSummary {
-        let cell = |key: BroadcastId, settled| LogCell { text: name(key), tint: u32::from(key.0.0) + 1, settled };
+        let cell =
+            |key: BroadcastId, settled| LogCell { text: broadcast_name(key), tint: u32::from(key.0.0) + 1, settled };
         let mut summary = ProcessSummary::default();
         summary.cells.extend(self.delivered.iter().map(|&key| cell(key, true)));
         summary.cells.extend(self.buffer.iter().map(|(j, message)| cell((*j, message.stamp[j.index()]), false)));
         summary.vector = self.v.iter().map(|&number| VectorEntry { number, news: false }).collect();
-        if let Some(missing) = self.buffer.first().and_then(|(j, message)| self.missing(*j, message)) {
-            summary.notes.push(("waits for", Value::text(name(missing))));
+        if let Some(missing) = self.buffer.first().and_then(|(j, message)| self.first_missing(*j, message)) {
+            summary.notes.push(("waits for", Value::text(broadcast_name(missing))));
         }
         summary
     }
@@ -39,6 +42,6 @@ impl Appearance for Causal {
     }
 }
 
-pub(super) fn names(held: &[(ProcessId, Stamped)]) -> Value {
+pub(super) fn buffer_value(held: &[(ProcessId, Stamped)]) -> Value {
     held.iter().map(|(j, message)| message.name(*j)).collect::<Vec<String>>().to_value()
 }

@@ -1,6 +1,6 @@
 //! What the processes of a causal broadcast say, are asked and tell.
 
-use crate::algorithms::broadcast::reliable::{self, BroadcastId, Payload, name};
+use crate::algorithms::broadcast::reliable::{self, BroadcastId, Payload, broadcast_name};
 use crate::sim;
 use crate::sim::prelude::*;
 
@@ -14,7 +14,7 @@ pub struct Stamped {
 impl Stamped {
     /// Its name, if `j` has sent it.
     pub fn name(&self, j: ProcessId) -> String {
-        name((j, self.stamp[j.index()]))
+        broadcast_name((j, self.stamp[j.index()]))
     }
 }
 
@@ -35,18 +35,23 @@ pub struct Request(#[argument("m", 0..=999, default = 1)] pub u32);
 
 /// Delivers this message.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Indication)]
-#[indication("deliver", Deliver, "delivers {number} ({name(*key)})")]
+#[indication("deliver", Deliver, "delivers {number} ({broadcast_name(*key)})")]
 pub struct Indication {
     pub key: BroadcastId,
     pub number: u32,
 }
 
-const BELOW: &[MessageKind] = <reliable::Message<Stamped> as sim::Message>::KINDS;
+const RELIABLE_KINDS: &[MessageKind] = <reliable::Message<Stamped> as sim::Message>::KINDS;
 
 impl sim::Message for Message {
     // A message is the algorithm's own; that it is passed on is the affair of the broadcast below.
-    const KINDS: &'static [MessageKind] =
-        &[BELOW[0], BELOW[1].deeper(1), BELOW[2].deeper(1), BELOW[3].deeper(1), BELOW[4].deeper(1)];
+    const KINDS: &'static [MessageKind] = &[
+        RELIABLE_KINDS[0],
+        RELIABLE_KINDS[1].deeper(1),
+        RELIABLE_KINDS[2].deeper(1),
+        RELIABLE_KINDS[3].deeper(1),
+        RELIABLE_KINDS[4].deeper(1),
+    ];
 
     fn kind(&self) -> u16 {
         self.0.kind()

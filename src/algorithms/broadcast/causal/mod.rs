@@ -19,7 +19,7 @@ pub use messages::{Indication, Message, Request, Stamped};
 pub use properties::Ghost;
 pub use scenarios::scenarios;
 
-use crate::algorithms::broadcast::reliable::{self, Broadcast, BroadcastId, Data, Deliver, Reliable, name};
+use crate::algorithms::broadcast::reliable::{self, Broadcast, BroadcastId, Data, Deliver, Reliable, broadcast_name};
 use crate::algorithms::failure_detection::heartbeat;
 use crate::sim::prelude::*;
 
@@ -33,7 +33,7 @@ pub struct Causal {
     #[variable(skip)]
     received: PerProcess,
     /// What came too early, with its sender.
-    #[variable(with = appearance::names)]
+    #[variable(with = appearance::buffer_value)]
     buffer: Vec<(ProcessId, Stamped)>,
     /// In the order of their delivery.
     #[variable(with = super::values::id_list)]
@@ -90,10 +90,10 @@ impl Algorithm for Causal {
 
     fn on_start(ctx: &mut Ctx<'_>) -> Self {
         let (reliable, _) = ctx.call(Reliable::on_start);
-        let none = PerProcess::zero(ctx.count());
+        let zeros = PerProcess::zero(ctx.count());
         Causal {
-            v: none.clone(),
-            received: none,
+            v: zeros.clone(),
+            received: zeros,
             buffer: Vec::new(),
             delivered: Vec::new(),
             reliable,
@@ -108,13 +108,13 @@ impl Algorithm for Causal {
     }
 
     fn on_message(&mut self, from: ProcessId, Message(message): Message, ctx: &mut Ctx<'_>) {
-        let ((), heard) = ctx.call(|ctx| self.reliable.on_message(from, message, ctx));
-        self.upon_delivery(heard, ctx);
+        let ((), deliveries) = ctx.call(|ctx| self.reliable.on_message(from, message, ctx));
+        self.upon_delivery(deliveries, ctx);
     }
 
     fn on_timer(&mut self, timer: reliable::Timer, ctx: &mut Ctx<'_>) {
-        let ((), heard) = ctx.call(|ctx| self.reliable.on_timer(timer, ctx));
-        self.upon_delivery(heard, ctx);
+        let ((), deliveries) = ctx.call(|ctx| self.reliable.on_timer(timer, ctx));
+        self.upon_delivery(deliveries, ctx);
     }
 
     fn on_request(&mut self, Request(number): Request, ctx: &mut Ctx<'_>) {
@@ -124,8 +124,8 @@ impl Algorithm for Causal {
         self.received[me.index()] += 1;
         let stamped = Stamped { stamp: self.v.clone(), number };
         self.deliver(me, &stamped, ctx);
-        let ((), heard) = ctx.call(|ctx| self.reliable.on_request(Broadcast(stamped), ctx));
-        self.upon_delivery(heard, ctx);
+        let ((), deliveries) = ctx.call(|ctx| self.reliable.on_request(Broadcast(stamped), ctx));
+        self.upon_delivery(deliveries, ctx);
     }
 
     fn idle_variant(id: &str, settings: &PlanSettings<'_>) -> Option<&'static str> {
@@ -152,8 +152,8 @@ impl Algorithm for Causal {
 }
 
 impl Causal {
-    fn upon_delivery(&mut self, heard: Vec<Deliver<Stamped>>, ctx: &mut Ctx<'_>) {
-        for Deliver(Data { key: (j, _), payload }) in heard {
+    fn upon_delivery(&mut self, deliveries: Vec<Deliver<Stamped>>, ctx: &mut Ctx<'_>) {
+        for Deliver(Data { key: (j, _), payload }) in deliveries {
             // The own message was delivered when it was broadcast.
             if j != ctx.me() {
                 ctx.step("receive");
@@ -169,8 +169,10 @@ impl Causal {
     }
 
     fn drain(&mut self, ctx: &mut Ctx<'_>) {
-        while let Some(place) = self.buffer.iter().position(|(j, message)| self.is_due(*j, message, ctx.options())) {
-            let (j, message) = self.buffer.remove(place);
+        while let Some(index) =
+            self.buffer.iter().position(|(j, message)| self.is_deliverable(*j, message, ctx.options()))
+        {
+            let (j, message) = self.buffer.remove(index);
             ctx.step("deliver");
             let count = &mut self.v[j.index()];
             *count = message.stamp[j.index()].max(*count);
@@ -182,7 +184,7 @@ impl Causal {
     }
 
     /// Whether all that comes before this message of `j` has been delivered.
-    fn is_due(&self, j: ProcessId, message: &Stamped, options: &Options) -> bool {
+    fn is_deliverable(&self, j: ProcessId, message: &Stamped, options: &Options) -> bool {
         let (stamp, v) = (&message.stamp, &self.v);
         let seen = if options.count_received { &self.received } else { v };
         let next = if options.gaps { stamp[j.index()] > v[j.index()] } else { stamp[j.index()] == v[j.index()] + 1 };
@@ -191,10 +193,10 @@ impl Causal {
     }
 
     /// The first message that this one of `j` has to wait for.
-    fn missing(&self, j: ProcessId, message: &Stamped) -> Option<BroadcastId> {
+    fn first_missing(&self, j: ProcessId, message: &Stamped) -> Option<BroadcastId> {
         let before = |k: ProcessId| message.stamp[k.index()] - u32::from(k == j);
-        let short = |k: &ProcessId| self.v[k.index()] < before(*k);
-        let k = ProcessId::all(self.v.len() as u16).find(short)?;
+        let is_behind = |k: &ProcessId| self.v[k.index()] < before(*k);
+        let k = ProcessId::all(self.v.len() as u16).find(is_behind)?;
         Some((k, self.v[k.index()] + 1))
     }
 

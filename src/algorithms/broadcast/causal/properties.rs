@@ -1,7 +1,7 @@
 //! What FIFO and causal-order broadcast promise.
 
 use super::Causal;
-use crate::algorithms::broadcast::reliable::{BroadcastId, Deliveries, name};
+use crate::algorithms::broadcast::reliable::{BroadcastId, Deliveries, broadcast_name};
 use crate::sim::prelude::*;
 
 /// What the observer remembers: the causal past of every message, and the first delivery out of order.
@@ -12,9 +12,9 @@ pub struct Ghost {
     past: Map<BroadcastId, RangeSet>,
     delivered: Map<ProcessId, RangeSet>,
     /// Violation of a sender's order: a process, the message that it delivered, and the one that was due before.
-    fifo: Option<(ProcessId, BroadcastId, BroadcastId)>,
+    fifo_violation: Option<(ProcessId, BroadcastId, BroadcastId)>,
     /// The same, out of causal order.
-    causal: Option<(ProcessId, BroadcastId, BroadcastId)>,
+    causal_violation: Option<(ProcessId, BroadcastId, BroadcastId)>,
 }
 
 impl Ghost {
@@ -29,11 +29,11 @@ impl Ghost {
             self.past.insert(key, past);
         } else if let Some(past) = self.past.get(&key) {
             let missing = past.first_missing_in(delivered);
-            self.causal = self.causal.or(missing.map(|missing| (process, key, missing)));
+            self.causal_violation = self.causal_violation.or(missing.map(|missing| (process, key, missing)));
         }
         let before = (key.0, key.1.saturating_sub(1));
         if before.1 > 0 && !delivered.contains(&before) {
-            self.fifo = self.fifo.or(Some((process, key, before)));
+            self.fifo_violation = self.fifo_violation.or(Some((process, key, before)));
         }
         delivered.insert(key);
     }
@@ -45,13 +45,13 @@ pub fn all() -> &'static [Property<Causal>] {
             Property::<Causal>::always(
                 "FIFO order",
                 "The messages of one sender are delivered in the order of their sending.",
-                |view| out_of_order(view.ghost().fifo),
+                |view| order_violation(view.ghost().fifo_violation),
             )
             .with_label("each sender’s messages in order"),
             Property::<Causal>::always(
                 "causal order",
                 "Nobody delivers a message before one that may have caused it.",
-                |view| out_of_order(view.ghost().causal),
+                |view| order_violation(view.ghost().causal_violation),
             )
             .with_label("no answer before its question")
             .unless(|view| {
@@ -74,14 +74,14 @@ pub fn all() -> &'static [Property<Causal>] {
                 nothing_waits,
             )
             .with_label("nothing waits without end")
-            .within(|view, delay| view.options().reliable.detector.detection(delay) + 2 * delay),
+            .within(|view, delay| view.options().reliable.detector.detection_bound(delay) + 2 * delay),
         ]
     }
 }
 
-fn out_of_order(found: Option<(ProcessId, BroadcastId, BroadcastId)>) -> Option<Violation> {
+fn order_violation(found: Option<(ProcessId, BroadcastId, BroadcastId)>) -> Option<Violation> {
     let (process, key, before) = found?;
-    let sentence = format!("{process} delivered {} before {}", name(key), name(before));
+    let sentence = format!("{process} delivered {} before {}", broadcast_name(key), broadcast_name(before));
     Some(Violation { process: Some(process), variable: "delivered", sentence })
 }
 
@@ -89,13 +89,14 @@ fn out_of_order(found: Option<(ProcessId, BroadcastId, BroadcastId)>) -> Option<
 /// delivered by anybody.
 fn nothing_waits(view: &GlobalState<'_, Causal>) -> LivenessProgress {
     let correct = || view.live().filter(|(_, process)| !process.recovered);
-    let comes = |key: BroadcastId| view.is_up(key.0) || correct().any(|(_, process)| process.delivered.contains(&key));
+    let will_arrive =
+        |key: BroadcastId| view.is_up(key.0) || correct().any(|(_, process)| process.delivered.contains(&key));
     let mut progress = LivenessProgress::Reached;
     for (id, process) in correct() {
         for (j, message) in &process.buffer {
-            let Some(missing) = process.missing(*j, message) else { continue };
-            let why = format!("{} waits at {id} for {}", message.name(*j), name(missing));
-            if comes(missing) {
+            let Some(missing) = process.first_missing(*j, message) else { continue };
+            let why = format!("{} waits at {id} for {}", message.name(*j), broadcast_name(missing));
+            if will_arrive(missing) {
                 return LivenessProgress::NotYet(why);
             }
             progress = LivenessProgress::Blocked(format!("{why}, which nobody has who is up"));

@@ -1,7 +1,7 @@
 //! The runs that come with causal-order broadcast.
 
 use super::card::CARD;
-use crate::algorithms::script::{at, fault};
+use crate::algorithms::script::{at, with_fault};
 use crate::sim::prelude::*;
 
 const ORDERED: ExpectedOutcome = ExpectedOutcome::Holds { reached: &["nothing waits for ever"] };
@@ -104,7 +104,7 @@ fn over_best_effort() -> Plan {
 /// The first message from `from` to `to` is late by `ms`.
 fn late(plan: Plan, ms: u64, from: ProcessId, to: ProcessId, by: u64) -> Plan {
     let message = MessageId { from, to, nth: 0, copy: 0 };
-    fault(plan, ms, Fault::Delay { message, micros: by * MILLISECOND })
+    with_fault(plan, ms, Fault::Delay { message, micros: by * MILLISECOND })
 }
 
 /// A asks, B answers, and the question reaches C after the answer.
@@ -115,7 +115,7 @@ fn question_answer(order: i64) -> Plan {
 
 /// A's question reaches only B, which answers.
 fn crash(plan: Plan) -> Plan {
-    let plan = fault(plan, 0, Fault::CrashAfterSends { process: A, sends: 1, kind: Some(0) });
+    let plan = with_fault(plan, 0, Fault::CrashAfterSends { process: A, sends: 1, kind: Some(0) });
     broadcast(broadcast(plan, 0, A, 1), 12, B, 2)
 }
 

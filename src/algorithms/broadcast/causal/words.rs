@@ -1,24 +1,24 @@
 //! Steps of causal broadcast in words, for somebody who watches a run.
 
 use super::*;
-use crate::algorithms::broadcast::words::messages;
+use crate::algorithms::broadcast::words::message_names;
 
 /// Sentence for a step; none where general words do.
 pub fn tell(step: &StepView<'_, Causal>) -> Option<String> {
-    let (me, is, was) = (step.me, step.after, step.before?);
+    let (me, after, before) = (step.me, step.after, step.before?);
     match &step.cause {
         StepCause::Request(_) => {
-            let m = name((me, is.v[me.index()]));
-            Some(match &was.delivered[..] {
+            let m = broadcast_name((me, after.v[me.index()]));
+            Some(match &before.delivered[..] {
                 [] => format!("{me} broadcasts {m}, its first message: {me} delivers {m} and sends it to all others."),
                 [last] => {
-                    let last = name(*last);
+                    let last = broadcast_name(*last);
                     format!("{me} has delivered {last}, and now broadcasts {m}: {m} says that {last} comes first.")
                 }
                 all => {
-                    let before = all.len();
+                    let count = all.len();
                     format!(
-                        "{me} has delivered {before} messages, and now broadcasts {m}: {m} says that they come first."
+                        "{me} has delivered {count} messages, and now broadcasts {m}: {m} says that they come first."
                     )
                 }
             })
@@ -28,29 +28,29 @@ pub fn tell(step: &StepView<'_, Causal>) -> Option<String> {
             message: Message(reliable::Message::Data(data) | reliable::Message::Relay(data)),
         } => match step.ignore_reason() {
             Some(_) => Some(format!("{me} has this message already: the copy from {from} changes nothing.")),
-            None => arrived(step, was, data.key.0, &data.payload),
+            None => tell_arrival(step, before, data.key.0, &data.payload),
         },
         _ => None,
     }
 }
 
-fn arrived(step: &StepView<'_, Causal>, was: &Causal, origin: ProcessId, message: &Stamped) -> Option<String> {
-    let (me, is) = (step.me, step.after);
+fn tell_arrival(step: &StepView<'_, Causal>, before: &Causal, origin: ProcessId, message: &Stamped) -> Option<String> {
+    let (me, after) = (step.me, step.after);
     let m = message.name(origin);
-    let missing = |state: &Causal| state.missing(origin, message).map(name);
-    Some(match is.delivered.get(was.delivered.len()..)? {
-        [] => match missing(is) {
+    let missing = |state: &Causal| state.first_missing(origin, message).map(broadcast_name);
+    Some(match after.delivered.get(before.delivered.len()..)? {
+        [] => match missing(after) {
             Some(missing) => {
                 format!("{m} comes after {missing}, and {me} does not have {missing} yet: {me} lets {m} wait.")
             }
             None => format!("{m} is older than what {me} has delivered from {origin}: {m} waits for ever."),
         },
-        [_] if missing(was).is_some() => {
-            let missing = missing(was)?;
+        [_] if missing(before).is_some() => {
+            let missing = missing(before)?;
             format!("{me} does not wait for {missing} here, which comes before {m}: {me} delivers {m}.")
         }
-        [_] => match is.buffer.first() {
-            Some((other, held)) if let Some(still) = is.missing(*other, held).map(name) => {
+        [_] => match after.buffer.first() {
+            Some((other, held)) if let Some(still) = after.first_missing(*other, held).map(broadcast_name) => {
                 let held = held.name(*other);
                 format!("{me} has all that comes before {m} and delivers {m}. {held} still waits for {still}.")
             }
@@ -60,7 +60,7 @@ fn arrived(step: &StepView<'_, Causal>, was: &Causal, origin: ProcessId, message
             _ => format!("{me} has delivered all that comes before {m}: {me} delivers {m} too."),
         },
         [_, waited] => {
-            let waited = messages(&[*waited]);
+            let waited = message_names(&[*waited]);
             format!("{waited} waited for {m}, and {m} is here now: {me} delivers {m}, then {waited}.")
         }
         [_, others @ ..] => {

@@ -18,10 +18,11 @@ impl Appearance for Isis {
 
     /// What was delivered, then the queue: dashed until the number is final.
     fn summary(&self, _: u16) -> ProcessSummary {
-        let cell = |key: BroadcastId, settled| LogCell { text: name(key), tint: u32::from(key.0.0) + 1, settled };
+        let cell =
+            |key: BroadcastId, settled| LogCell { text: broadcast_name(key), tint: u32::from(key.0.0) + 1, settled };
         let mut summary = ProcessSummary::default();
         summary.cells.extend(self.delivered.iter().map(|&key| cell(key, true)));
-        let queue = self.in_order();
+        let queue = self.sorted_queue();
         summary.cells.extend(queue.iter().map(|(key, queued)| cell(*key, queued.is_final)));
         summary.notes.push(("clock", self.clock.into()));
         if !queue.is_empty() {
@@ -44,25 +45,25 @@ impl Appearance for Isis {
 }
 
 impl Isis {
-    fn in_order(&self) -> Vec<(BroadcastId, &Queued)> {
+    fn sorted_queue(&self) -> Vec<(BroadcastId, &Queued)> {
         let mut queue: Vec<_> = self.queue.iter().map(|(&key, queued)| (key, queued)).collect();
         queue.sort_by_key(|(key, queued)| (queued.stamp, *key));
         queue
     }
 }
 
-pub(super) fn queue(queue: &Map<BroadcastId, Queued>) -> Value {
+pub(super) fn queue_value(queue: &Map<BroadcastId, Queued>) -> Value {
     let entry = |(key, queued): (&BroadcastId, &Queued)| {
         let (number, process) = queued.stamp;
-        format!("{}: {number} by {process}{}", name(*key), if queued.is_final { ", final" } else { "" })
+        format!("{}: {number} by {process}{}", broadcast_name(*key), if queued.is_final { ", final" } else { "" })
     };
     queue.iter().map(entry).collect::<Vec<String>>().to_value()
 }
 
-pub(super) fn proposals(proposals: &Map<BroadcastId, Map<ProcessId, u32>>) -> Value {
+pub(super) fn proposals_value(proposals: &Map<BroadcastId, Map<ProcessId, u32>>) -> Value {
     let entry = |(key, numbers): (&BroadcastId, &Map<ProcessId, u32>)| {
         let numbers: Vec<String> = numbers.iter().map(|(process, number)| format!("{process} {number}")).collect();
-        format!("{}: {}", name(*key), numbers.join(", "))
+        format!("{}: {}", broadcast_name(*key), numbers.join(", "))
     };
     proposals.iter().map(entry).collect::<Vec<String>>().to_value()
 }

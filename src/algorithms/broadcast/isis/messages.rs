@@ -21,11 +21,11 @@ pub enum Message {
     Final {
         #[field(name = "message", with = id_value)]
         key: BroadcastId,
-        #[field(name = "number", with = stamped)]
+        #[field(name = "number", with = stamp_value)]
         stamp: Stamp,
     },
 }
 
-fn stamped((number, process): &Stamp) -> Value {
+fn stamp_value((number, process): &Stamp) -> Value {
     Value::text(format!("{number}, by {process}"))
 }

@@ -17,7 +17,7 @@ pub use messages::Message;
 pub use scenarios::scenarios;
 
 use super::sequencer::{Ghost, Indication, Request};
-use crate::algorithms::broadcast::reliable::{BroadcastId, Data, name};
+use crate::algorithms::broadcast::reliable::{BroadcastId, Data, broadcast_name};
 use crate::sim::prelude::*;
 
 /// A number, and the process that proposed it.
@@ -32,10 +32,10 @@ pub struct Isis {
     sent: u32,
     /// The greatest number that it has seen or proposed.
     clock: u32,
-    #[variable(with = appearance::queue)]
+    #[variable(with = appearance::queue_value)]
     queue: Map<BroadcastId, Queued>,
     /// As the sender: who has proposed which number for a message of its own.
-    #[variable(with = appearance::proposals)]
+    #[variable(with = appearance::proposals_value)]
     proposals: Map<BroadcastId, Map<ProcessId, u32>>,
     #[variable(with = super::values::id_list)]
     delivered: Vec<BroadcastId>,
@@ -154,24 +154,24 @@ impl Isis {
         self.proposals.remove(&key);
         if let Some(stamp) = greatest {
             ctx.send_all(ctx.others(), &Message::Final { key, stamp });
-            self.settle(key, stamp, ctx);
+            self.finalise(key, stamp, ctx);
         }
     }
 
     fn upon_final(&mut self, key: BroadcastId, stamp: Stamp, ctx: &mut Ctx<'_>) {
-        self.settle(key, stamp, ctx);
+        self.finalise(key, stamp, ctx);
         if self.queue.contains_key(&key) {
             ctx.step("hold");
             ctx.buffer();
         }
     }
 
-    fn settle(&mut self, key: BroadcastId, stamp: Stamp, ctx: &mut Ctx<'_>) {
+    fn finalise(&mut self, key: BroadcastId, stamp: Stamp, ctx: &mut Ctx<'_>) {
         let Some(queued) = self.queue.get_mut(&key) else { return ctx.ignore("it does not know the message") };
         ctx.step("final");
         (queued.stamp, queued.is_final) = (stamp, true);
         self.clock = self.clock.max(stamp.0);
-        while let Some(key) = self.due(ctx.options()) {
+        while let Some(key) = self.next_deliverable(ctx.options()) {
             let Some(queued) = self.queue.remove(&key) else { return };
             ctx.step("deliver");
             self.delivered.push(key);
@@ -180,7 +180,7 @@ impl Isis {
     }
 
     /// The first message of the queue, if its number is final.
-    fn due(&self, options: &Options) -> Option<BroadcastId> {
+    fn next_deliverable(&self, options: &Options) -> Option<BroadcastId> {
         let order = |key: BroadcastId, (number, process): Stamp| match options.own_first_on_tie {
             true => (number, ProcessId(u16::from(key.0 != self.id)), key),
             false => (number, process, key),

@@ -1,7 +1,7 @@
 //! What total-order broadcast by agreed numbers promises.
 
 use super::Isis;
-use crate::algorithms::broadcast::reliable::name;
+use crate::algorithms::broadcast::reliable::broadcast_name;
 use crate::sim::prelude::*;
 
 pub fn all() -> &'static [Property<Isis>] {
@@ -37,13 +37,13 @@ pub fn all() -> &'static [Property<Isis>] {
 
 fn everybody_delivers(view: &GlobalState<'_, Isis>) -> LivenessProgress {
     let members = || view.live().filter(|(_, process)| !process.recovered);
-    let late = view.ghost().deliveries().all().find_map(|(key, by)| {
+    let reason = view.ghost().deliveries().all().find_map(|(key, by)| {
         let (id, _) = members().find(|(id, _)| !by.contains(id))?;
-        Some(format!("{id} has not delivered {}", name(key)))
+        Some(format!("{id} has not delivered {}", broadcast_name(key)))
     });
-    let Some(late) = late else { return LivenessProgress::Reached };
+    let Some(reason) = reason else { return LivenessProgress::Reached };
     match ProcessId::all(view.count()).find(|&process| !view.is_up(process)) {
-        Some(down) => LivenessProgress::Blocked(format!("{late}, and {down} is crashed")),
-        None => LivenessProgress::NotYet(late),
+        Some(down) => LivenessProgress::Blocked(format!("{reason}, and {down} is crashed")),
+        None => LivenessProgress::NotYet(reason),
     }
 }

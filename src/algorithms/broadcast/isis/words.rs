@@ -1,19 +1,19 @@
 //! Steps of total-order broadcast by agreed numbers in words, for somebody who watches a run.
 
 use super::*;
-use crate::algorithms::broadcast::words::messages;
+use crate::algorithms::broadcast::words::message_names;
 
 /// Sentence for a step; none where general words do.
 pub fn tell(step: &StepView<'_, Isis>) -> Option<String> {
-    let (me, is, was) = (step.me, step.after, step.before?);
-    let (old, own) = (was.clock, is.clock);
+    let (me, after, before) = (step.me, step.after, step.before?);
+    let (old, own) = (before.clock, after.clock);
     Some(match &step.cause {
         StepCause::Request(_) => {
-            let m = name((me, is.sent));
+            let m = broadcast_name((me, after.sent));
             format!("{me} sends {m} to all others and asks for a number. {me} itself proposes {own}.")
         }
         StepCause::Message { message: Message::Data(Data { key, .. }), .. } => {
-            let m = name(*key);
+            let m = broadcast_name(*key);
             match old {
                 0 => format!("{me} has seen no number yet: {me} proposes {own} for {m}."),
                 _ => format!("The highest number that {me} has seen is {old}: {me} proposes {own} for {m}."),
@@ -23,11 +23,11 @@ pub fn tell(step: &StepView<'_, Isis>) -> Option<String> {
             if step.ignore_reason().is_some() {
                 return Some(format!("{from} proposes a number for a message that has one already: nothing changes."));
             }
-            let m = name(*key);
-            let proposals = was.proposals.get(key)?;
+            let m = broadcast_name(*key);
+            let proposals = before.proposals.get(key)?;
             let k = proposals.values().copied().chain([*number]).max()?;
             let agreed = format!("All have proposed for {m}, and {k} is the highest");
-            match is.delivered.get(was.delivered.len()..)? {
+            match after.delivered.get(before.delivered.len()..)? {
                 _ if !step.ran_line("agree") => {
                     let have = proposals.len() + usize::from(!proposals.contains_key(from));
                     format!(
@@ -35,9 +35,9 @@ pub fn tell(step: &StepView<'_, Isis>) -> Option<String> {
                         step.processes
                     )
                 }
-                [] => format!("{agreed}. But {} may still come before {m}.", first(is)?),
+                [] => format!("{agreed}. But {} may still come before {m}.", queue_head_name(after)?),
                 [_] => format!("{agreed}: {me} tells all, and delivers {m}."),
-                all => format!("{agreed}: {me} delivers {}.", messages(all)),
+                all => format!("{agreed}: {me} delivers {}.", message_names(all)),
             }
         }
         StepCause::Message { from, message: Message::Final { key, stamp } } => {
@@ -46,25 +46,28 @@ pub fn tell(step: &StepView<'_, Isis>) -> Option<String> {
                     "{from} tells {me} a number for a message that {me} does not have: nothing changes."
                 ));
             }
-            settled(step, was, *key, *stamp)?
+            tell_final(step, before, *key, *stamp)?
         }
         _ => return None,
     })
 }
 
 /// Name of the message that stands before all others that wait.
-fn first(state: &Isis) -> Option<String> {
+fn queue_head_name(state: &Isis) -> Option<String> {
     let (key, _) = state.queue.iter().min_by_key(|(key, queued)| (queued.stamp, **key))?;
-    Some(name(*key))
+    Some(broadcast_name(*key))
 }
 
 /// A process hears which number is final.
-fn settled(step: &StepView<'_, Isis>, was: &Isis, key: BroadcastId, stamp: Stamp) -> Option<String> {
-    let (me, is, m, k) = (step.me, step.after, name(key), stamp.0);
-    let waiting = is.queue.values().map(|queued| queued.stamp).min();
-    let number = |key: &BroadcastId| was.queue.get(key).map(|queued| queued.stamp);
-    Some(match is.delivered.get(was.delivered.len()..)? {
-        [] => format!("{k} is final for {m}, but {} may still come before {m}: {me} lets {m} wait.", first(is)?),
+fn tell_final(step: &StepView<'_, Isis>, before: &Isis, key: BroadcastId, stamp: Stamp) -> Option<String> {
+    let (me, after, m, k) = (step.me, step.after, broadcast_name(key), stamp.0);
+    let waiting = after.queue.values().map(|queued| queued.stamp).min();
+    let number = |key: &BroadcastId| before.queue.get(key).map(|queued| queued.stamp);
+    Some(match after.delivered.get(before.delivered.len()..)? {
+        [] => format!(
+            "{k} is final for {m}, but {} may still come before {m}: {me} lets {m} wait.",
+            queue_head_name(after)?
+        ),
         [_] if waiting.is_some_and(|(number, _)| number < k) => {
             format!("{k} is final for {m}: {me} delivers {m}, whatever else waits.")
         }
@@ -73,12 +76,12 @@ fn settled(step: &StepView<'_, Isis>, was: &Isis, key: BroadcastId, stamp: Stamp
         }
         [_] => format!("{k} is final for {m}, and nothing can come before {m} any more: {me} delivers {m}."),
         [one, other] if *one == key && number(other).is_some_and(|(number, by)| number == k && by > stamp.1) => {
-            let (other, by) = (name(*other), number(other)?.1);
+            let (other, by) = (broadcast_name(*other), number(other)?.1);
             format!(
                 "{m} and {other} both have {k}. {} proposed it for {m}, {by} for {other}: {me} delivers {m} first.",
                 stamp.1
             )
         }
-        all => format!("{k} is final for {m}, and now the order is clear: {me} delivers {}.", messages(all)),
+        all => format!("{k} is final for {m}, and now the order is clear: {me} delivers {}.", message_names(all)),
     })
 }

@@ -16,7 +16,8 @@ impl<P: Payload> Appearance for Reliable<P> {
     }
 
     fn summary(&self, _: u16) -> ProcessSummary {
-        let cell = |key: BroadcastId| LogCell { text: name(key), tint: u32::from(key.0.0) + 1, settled: true };
+        let cell =
+            |key: BroadcastId| LogCell { text: broadcast_name(key), tint: u32::from(key.0.0) + 1, settled: true };
         let mut summary =
             ProcessSummary { cells: self.delivered.iter().map(cell).collect(), ..ProcessSummary::default() };
         if !self.crashed.is_empty() {
@@ -29,8 +30,9 @@ impl<P: Payload> Appearance for Reliable<P> {
 impl<P: Payload> Variables for Reliable<P> {
     fn variables(&self) -> Vec<Variable> {
         let Self { n, delivered, from, crashed, detector, recovered: _ } = self;
-        let list =
-            |keys: &mut dyn Iterator<Item = BroadcastId>| Value::List(keys.map(|key| Value::text(name(key))).collect());
+        let list = |keys: &mut dyn Iterator<Item = BroadcastId>| {
+            Value::List(keys.map(|key| Value::text(broadcast_name(key))).collect())
+        };
         let mut variables =
             vec![Variable::volatile("n", *n), Variable::volatile("delivered", list(&mut delivered.iter()))];
         if let Some(detector) = detector {

@@ -58,7 +58,7 @@ pub struct Deliver<P>(pub Data<P>);
 pub const NUMBER: RequestArgument = RequestArgument { name: "m", min: 0, max: 999, default: 1 };
 
 /// The name of a message in words: "A2" is the second broadcast of A.
-pub fn name((origin, number): BroadcastId) -> String {
+pub fn broadcast_name((origin, number): BroadcastId) -> String {
     format!("{origin}{number}")
 }
 

@@ -14,7 +14,7 @@ mod words;
 #[doc(hidden)]
 pub use crate::former::algorithms::reliable::*;
 pub use card::{CARD, RELAYS};
-pub use messages::{Broadcast, BroadcastId, Data, Deliver, Message, NUMBER, Payload, Timer, name};
+pub use messages::{Broadcast, BroadcastId, Data, Deliver, Message, NUMBER, Payload, Timer, broadcast_name};
 pub use properties::Deliveries;
 pub use scenarios::scenarios;
 
@@ -46,7 +46,7 @@ pub enum RelayMode {
 
 #[derive(Clone, Copy, Debug, Options)]
 pub struct Options {
-    #[option(with = relays)]
+    #[option(with = relay_mode)]
     pub relays: RelayMode,
     #[option(used = heartbeat::CARD)]
     pub detector: heartbeat::Options,
@@ -108,12 +108,14 @@ impl<P: Payload> Algorithm for Reliable<P> {
     fn on_message(&mut self, from: ProcessId, message: Message<P>, ctx: &mut Ctx<'_, P>) {
         match message {
             Message::Data(data) | Message::Relay(data) => self.upon_data(data, ctx),
-            Message::Detector(message) => self.detect(ctx, |detector, ctx| detector.on_message(from, message, ctx)),
+            Message::Detector(message) => {
+                self.run_detector(ctx, |detector, ctx| detector.on_message(from, message, ctx))
+            }
         }
     }
 
     fn on_timer(&mut self, Timer(timer): Timer, ctx: &mut Ctx<'_, P>) {
-        self.detect(ctx, |detector, ctx| detector.on_timer(timer, ctx));
+        self.run_detector(ctx, |detector, ctx| detector.on_timer(timer, ctx));
     }
 
     fn on_request(&mut self, Broadcast(payload): Broadcast<P>, ctx: &mut Ctx<'_, P>) {
@@ -179,10 +181,14 @@ impl<P: Payload> Reliable<P> {
     }
 
     /// Lets the detector handle an event, and acts on what it indicates.
-    fn detect(&mut self, ctx: &mut Ctx<'_, P>, event: impl FnOnce(&mut Heartbeat, &mut Context<'_, Heartbeat>)) {
+    fn run_detector(
+        &mut self,
+        ctx: &mut Ctx<'_, P>,
+        handler: impl FnOnce(&mut Heartbeat, &mut Context<'_, Heartbeat>),
+    ) {
         let Some(detector) = &mut self.detector else { return ctx.ignore("there is no detector in this mode") };
-        let ((), heard) = ctx.call(|ctx| event(detector, ctx));
-        for indication in heard {
+        let ((), indications) = ctx.call(|ctx| handler(detector, ctx));
+        for indication in indications {
             match indication {
                 heartbeat::Indication::Suspect(p) => self.upon_crash(p, ctx),
                 heartbeat::Indication::Restore(p) => _ = self.crashed.remove(&p),
@@ -203,7 +209,7 @@ impl<P: Payload> Reliable<P> {
     }
 }
 
-fn relays(settings: &PlanSettings<'_>) -> RelayMode {
+fn relay_mode(settings: &PlanSettings<'_>) -> RelayMode {
     match settings.number("relays") {
         0 => RelayMode::BestEffort,
         1 => RelayMode::Lazy,

@@ -1,6 +1,6 @@
 //! What reliable broadcast promises.
 
-use super::{BroadcastId, RelayMode, Reliable, name};
+use super::{BroadcastId, RelayMode, Reliable, broadcast_name};
 use crate::sim::prelude::*;
 
 /// What the observer remembers: who has delivered what, and the first delivery that should not have been.
@@ -9,43 +9,43 @@ use crate::sim::prelude::*;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Deliveries {
     /// Of each message: the digest of what was broadcast, and who has delivered it.
-    by: Map<BroadcastId, (u64, Set<ProcessId>)>,
-    twice: Option<(ProcessId, BroadcastId)>,
-    invented: Option<(ProcessId, BroadcastId)>,
+    messages: Map<BroadcastId, (u64, Set<ProcessId>)>,
+    first_duplicate: Option<(ProcessId, BroadcastId)>,
+    first_invented: Option<(ProcessId, BroadcastId)>,
 }
 
 impl Deliveries {
     /// For algorithms whose senders do not deliver first.
     pub fn broadcast(&mut self, key: BroadcastId, digest: u64) {
-        self.by.insert(key, (digest, Set::new()));
+        self.messages.insert(key, (digest, Set::new()));
     }
 
     pub fn deliver(&mut self, process: ProcessId, key: BroadcastId, digest: u64) {
-        let new = !self.by.contains_key(&key);
-        let (sent, by) = self.by.get_or_insert_with(key, || (digest, Set::new()));
+        let new = !self.messages.contains_key(&key);
+        let (sent, delivered_by) = self.messages.get_or_insert_with(key, || (digest, Set::new()));
         if (new && process != key.0) || *sent != digest {
-            self.invented = self.invented.or(Some((process, key)));
+            self.first_invented = self.first_invented.or(Some((process, key)));
         }
-        if !by.insert(process) {
-            self.twice = self.twice.or(Some((process, key)));
+        if !delivered_by.insert(process) {
+            self.first_duplicate = self.first_duplicate.or(Some((process, key)));
         }
     }
 
     pub fn duplication(&self) -> Option<Violation> {
-        let (process, key) = self.twice?;
-        let sentence = format!("{process} delivered {} twice", name(key));
+        let (process, key) = self.first_duplicate?;
+        let sentence = format!("{process} delivered {} twice", broadcast_name(key));
         Some(Violation { process: Some(process), variable: "delivered", sentence })
     }
 
     pub fn creation(&self) -> Option<Violation> {
-        let (process, key) = self.invented?;
-        let sentence = format!("{process} delivered {}, which {} has not broadcast so", name(key), key.0);
+        let (process, key) = self.first_invented?;
+        let sentence = format!("{process} delivered {}, which {} has not broadcast so", broadcast_name(key), key.0);
         Some(Violation { process: Some(process), variable: "delivered", sentence })
     }
 
     /// Every message with all who have delivered it.
     pub fn all(&self) -> impl Iterator<Item = (BroadcastId, &Set<ProcessId>)> {
-        self.by.iter().map(|(&key, (_, by))| (key, by))
+        self.messages.iter().map(|(&key, (_, delivered_by))| (key, delivered_by))
     }
 }
 
@@ -65,18 +65,22 @@ pub fn all<P: super::Payload>() -> &'static [Property<Reliable<P>>] {
             Property::eventually(
                 "validity",
                 "What a correct process broadcasts all correct processes deliver.",
-                |view| missing(view, |correct, key, _| correct.contains(&key.0)),
+                |view| delivery_progress(view, |correct, key, _| correct.contains(&key.0)),
             )
             .with_label("who stays up reaches all")
             .within(|_, delay| delay),
             Property::eventually(
                 "agreement",
                 "Lazy and eager: what one correct process delivers all correct processes deliver.",
-                |view| missing(view, |correct, _, by| by.iter().any(|process| correct.contains(process))),
+                |view| {
+                    delivery_progress(view, |correct, _, delivered_by| {
+                        delivered_by.iter().any(|process| correct.contains(process))
+                    })
+                },
             )
             .with_label("what one has, all get")
             .under(Synchrony::Asynchronous, crate::model::FailureModel::CrashStop)
-            .within(repair),
+            .within(agreement_bound),
         ]
     }
 }
@@ -84,23 +88,25 @@ pub fn all<P: super::Payload>() -> &'static [Property<Reliable<P>>] {
 type Global<'a, P> = GlobalState<'a, Reliable<P>>;
 
 /// Is there a message that meets the condition and that a correct process has not delivered?
-fn missing<P: super::Payload>(
+fn delivery_progress<P: super::Payload>(
     view: &Global<'_, P>,
-    counts: fn(&Set<ProcessId>, BroadcastId, &Set<ProcessId>) -> bool,
+    is_required: fn(&Set<ProcessId>, BroadcastId, &Set<ProcessId>) -> bool,
 ) -> LivenessProgress {
     let correct: Set<ProcessId> = view.live().filter(|(_, state)| !state.recovered).map(|(id, _)| id).collect();
-    for (key, by) in view.ghost().all().filter(|(key, by)| counts(&correct, *key, by)) {
-        if let Some(id) = correct.iter().find(|id| !by.contains(id)) {
-            return LivenessProgress::NotYet(format!("{id} has not delivered {}", name(key)));
+    for (key, delivered_by) in
+        view.ghost().all().filter(|(key, delivered_by)| is_required(&correct, *key, delivered_by))
+    {
+        if let Some(id) = correct.iter().find(|id| !delivered_by.contains(id)) {
+            return LivenessProgress::NotYet(format!("{id} has not delivered {}", broadcast_name(key)));
         }
     }
     LivenessProgress::Reached
 }
 
 /// How long it takes at most after the last crash until all have what one has.
-fn repair<P: super::Payload>(view: &Global<'_, P>, delay: u64) -> u64 {
+fn agreement_bound<P: super::Payload>(view: &Global<'_, P>, delay: u64) -> u64 {
     let detection = match view.options().relays {
-        RelayMode::Lazy => view.options().detector.detection(delay),
+        RelayMode::Lazy => view.options().detector.detection_bound(delay),
         RelayMode::BestEffort | RelayMode::Eager => 0,
     };
     detection + 2 * delay

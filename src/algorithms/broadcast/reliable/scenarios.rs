@@ -1,7 +1,7 @@
 //! The runs that come with reliable broadcast.
 
 use super::CARD;
-use crate::algorithms::script::{at, fault};
+use crate::algorithms::script::{at, with_fault};
 use crate::sim::prelude::*;
 
 const AGREED: ExpectedOutcome = ExpectedOutcome::Holds { reached: &["agreement", "validity"] };
@@ -49,8 +49,8 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
                    worse.",
             ..{
                 let plan = Plan::new(&CARD).set("relays", 1);
-                let plan = fault(plan, 40, Fault::Isolate { group: vec![A] });
-                let plan = fault(plan, 160, Fault::HealAll);
+                let plan = with_fault(plan, 40, Fault::Isolate { group: vec![A] });
+                let plan = with_fault(plan, 160, Fault::HealAll);
                 broadcast(broadcast(plan, 170, A, 7), 175, A, 8)
             }
             .shows(118..220, AGREED)
@@ -91,6 +91,6 @@ fn broadcast(plan: Plan, ms: u64, process: ProcessId, argument: u32) -> Plan {
 /// A broadcasts and crashes after two sends.
 fn crash_in_broadcast(relays: i64) -> Plan {
     let plan = Plan::new(&CARD).set("relays", relays);
-    let plan = fault(plan, 25, Fault::CrashAfterSends { process: A, sends: 2, kind: Some(0) });
+    let plan = with_fault(plan, 25, Fault::CrashAfterSends { process: A, sends: 2, kind: Some(0) });
     broadcast(plan, 25, A, 7)
 }

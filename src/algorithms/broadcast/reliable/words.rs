@@ -8,22 +8,22 @@ pub fn tell<P: Payload>(step: &StepView<'_, Reliable<P>>) -> Option<String> {
     let me = step.me;
     Some(match &step.cause {
         StepCause::Request(_) => {
-            let m = name((me, step.after.n));
+            let m = broadcast_name((me, step.after.n));
             format!("{me} broadcasts {m}: {me} delivers {m} and sends it to all others.")
         }
         StepCause::Message { from, message: Message::Data(data) | Message::Relay(data) } => {
-            arrived(step, *from, data.key)?
+            tell_arrival(step, *from, data.key)?
         }
         StepCause::Message { from, .. } if step.ignore_reason() == Some("no suspicion is taken back") => {
             format!("{from} gives a sign, but {me} never takes a suspicion back: nothing changes.")
         }
-        StepCause::Message { from, message: Message::Detector(message) } => detected(step).or_else(|| {
+        StepCause::Message { from, message: Message::Detector(message) } => tell_detection(step).or_else(|| {
             step.ignore_reason().is_none().then(|| match message {
                 heartbeat::Message::Ping(_) => format!("{from} asks whether {me} is up, and {me} answers."),
                 _ => format!("{me} hears from {from}: {from} is up."),
             })
         })?,
-        StepCause::Timer { .. } => detected(step).or_else(|| match step.ran_line("ping") {
+        StepCause::Timer { .. } => tell_detection(step).or_else(|| match step.ran_line("ping") {
             true => Some(format!("{me} asks all others whether they are up.")),
             false => step.ran_line("beat").then(|| format!("{me} tells all others that {me} is up.")),
         })?,
@@ -31,8 +31,8 @@ pub fn tell<P: Payload>(step: &StepView<'_, Reliable<P>>) -> Option<String> {
     })
 }
 
-fn arrived<P: Payload>(step: &StepView<'_, Reliable<P>>, from: ProcessId, key: BroadcastId) -> Option<String> {
-    let (me, origin, m) = (step.me, key.0, name(key));
+fn tell_arrival<P: Payload>(step: &StepView<'_, Reliable<P>>, from: ProcessId, key: BroadcastId) -> Option<String> {
+    let (me, origin, m) = (step.me, key.0, broadcast_name(key));
     let again = step.before?.delivered.contains(&key);
     let relays = step.sent().next().is_some();
     Some(match step.ignore_reason() {
@@ -61,12 +61,12 @@ fn arrived<P: Payload>(step: &StepView<'_, Reliable<P>>, from: ProcessId, key: B
 }
 
 /// What the failure detector has found out.
-fn detected<P: Payload>(step: &StepView<'_, Reliable<P>>) -> Option<String> {
-    let (me, is, was) = (step.me, step.after, step.before?);
-    let gone: Vec<&ProcessId> = is.crashed.iter().filter(|p| !was.crashed.contains(*p)).collect();
-    let back: Vec<&ProcessId> = was.crashed.iter().filter(|p| !is.crashed.contains(*p)).collect();
-    let has_some = |p: ProcessId| is.from.range((p, 0)..=(p, u32::MAX)).next().is_some();
-    Some(match (&gone[..], &back[..]) {
+fn tell_detection<P: Payload>(step: &StepView<'_, Reliable<P>>) -> Option<String> {
+    let (me, after, before) = (step.me, step.after, step.before?);
+    let suspected: Vec<&ProcessId> = after.crashed.iter().filter(|p| !before.crashed.contains(*p)).collect();
+    let restored: Vec<&ProcessId> = before.crashed.iter().filter(|p| !after.crashed.contains(*p)).collect();
+    let has_some = |p: ProcessId| after.from.range((p, 0)..=(p, u32::MAX)).next().is_some();
+    Some(match (&suspected[..], &restored[..]) {
         ([], [p]) => format!("{p} is up after all: {me} no longer believes that {p} is down."),
         ([], _) => return None,
         ([p], _) if step.ran_line("repair") => match step.sent().next() {
@@ -76,13 +76,13 @@ fn detected<P: Payload>(step: &StepView<'_, Reliable<P>>) -> Option<String> {
             None => format!("{me} hears nothing from {p}, and still sends {p}’s messages to nobody."),
         },
         (_, _) if step.ran_line("repair") => {
-            let count = gone.len();
+            let count = suspected.len();
             format!("{me} hears nothing from {count} others, and sends on what it has of them, in case they crashed.")
         }
         ([p], _) if has_some(**p) => {
             format!("{me} believes that {p} is down, and still sends nobody what came from {p} before.")
         }
         ([p], _) => format!("{me} believes that {p} is down, and has no message of {p} to send on."),
-        _ => format!("{me} hears nothing from {}, and believes that they are down.", names(gone)),
+        _ => format!("{me} hears nothing from {}, and believes that they are down.", names(suspected)),
     })
 }

@@ -19,20 +19,23 @@ impl Appearance for TotalOrder {
 
     /// What was delivered, then what waits: a dot stands for a number that has not arrived.
     fn summary(&self, _: u16) -> ProcessSummary {
-        let cell = |key: BroadcastId, settled| LogCell { text: name(key), tint: u32::from(key.0.0) + 1, settled };
+        let cell =
+            |key: BroadcastId, settled| LogCell { text: broadcast_name(key), tint: u32::from(key.0.0) + 1, settled };
         let missing = || LogCell { text: "·".to_owned(), tint: 0, settled: false };
         let mut summary = ProcessSummary { first: 1, ..ProcessSummary::default() };
         summary.cells.extend(self.delivered.iter().map(|&key| cell(key, true)));
         let last = self.order.keys().next_back().copied().unwrap_or(0);
         let waiting = self.next..=last;
-        summary.cells.extend(waiting.map(|place| self.order.get(&place).map_or_else(missing, |&key| cell(key, false))));
+        summary
+            .cells
+            .extend(waiting.map(|number| self.order.get(&number).map_or_else(missing, |&key| cell(key, false))));
         let unnumbered = self.received.keys().filter(|key| self.order.values().all(|numbered| numbered != *key));
-        let unnumbered: Vec<String> = unnumbered.map(|&key| name(key)).collect();
+        let unnumbered: Vec<String> = unnumbered.map(|&key| broadcast_name(key)).collect();
         if !unnumbered.is_empty() {
             summary.notes.push(("no number", unnumbered.to_value()));
         }
         if self.id == SEQUENCER {
-            summary.notes.push(("n", self.last.into()));
+            summary.notes.push(("n", self.last_number.into()));
         }
         summary
     }
@@ -46,10 +49,10 @@ impl Appearance for TotalOrder {
     }
 }
 
-pub(super) fn received(received: &Map<BroadcastId, u32>) -> Value {
-    received.keys().map(|&key| name(key)).collect::<Vec<String>>().to_value()
+pub(super) fn received_value(received: &Map<BroadcastId, u32>) -> Value {
+    received.keys().map(|&key| broadcast_name(key)).collect::<Vec<String>>().to_value()
 }
 
-pub(super) fn order(order: &Map<u32, BroadcastId>) -> Value {
-    order.iter().map(|(place, &key)| format!("{place}: {}", name(key))).collect::<Vec<String>>().to_value()
+pub(super) fn order_value(order: &Map<u32, BroadcastId>) -> Value {
+    order.iter().map(|(number, &key)| format!("{number}: {}", broadcast_name(key))).collect::<Vec<String>>().to_value()
 }

@@ -1,6 +1,6 @@
 //! What the processes of a sequencer's group say, are asked and tell.
 
-use crate::algorithms::broadcast::reliable::{BroadcastId, Data, name};
+use crate::algorithms::broadcast::reliable::{BroadcastId, Data, broadcast_name};
 use crate::algorithms::broadcast::values::{data_fields, id_value};
 use crate::sim::prelude::*;
 
@@ -37,8 +37,8 @@ pub struct Request(#[argument("m", 0..=999, default = 1)] pub u32);
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Indication)]
 pub enum Indication {
-    #[indication("broadcast", Note, "broadcasts {_0.payload} ({name(_0.key)})")]
+    #[indication("broadcast", Note, "broadcasts {_0.payload} ({broadcast_name(_0.key)})")]
     Broadcast(Data<u32>),
-    #[indication("deliver", Deliver, "delivers {_0.payload} ({name(_0.key)})")]
+    #[indication("deliver", Deliver, "delivers {_0.payload} ({broadcast_name(_0.key)})")]
     Deliver(Data<u32>),
 }

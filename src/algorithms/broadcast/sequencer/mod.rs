@@ -19,7 +19,7 @@ pub use messages::{Indication, Message, Request};
 pub use properties::Ghost;
 pub use scenarios::scenarios;
 
-use crate::algorithms::broadcast::reliable::{BroadcastId, Data, name};
+use crate::algorithms::broadcast::reliable::{BroadcastId, Data, broadcast_name};
 use crate::sim::prelude::*;
 
 /// The process that numbers all messages.
@@ -34,14 +34,14 @@ pub struct TotalOrder {
     sent: u32,
     /// n: the last number that it has given out, as the sequencer.
     #[variable(name = "n")]
-    last: u32,
+    last_number: u32,
     /// The number of the message that it will deliver next.
     next: u32,
     /// What has arrived and is not delivered.
-    #[variable(with = appearance::received)]
+    #[variable(with = appearance::received_value)]
     received: Map<BroadcastId, u32>,
     /// Which message has which number, from `next` on.
-    #[variable(with = appearance::order)]
+    #[variable(with = appearance::order_value)]
     order: Map<u32, BroadcastId>,
     #[variable(with = super::values::id_list)]
     delivered: Vec<BroadcastId>,
@@ -81,7 +81,7 @@ impl Algorithm for TotalOrder {
         TotalOrder {
             id: ctx.me(),
             sent: 0,
-            last: 0,
+            last_number: 0,
             next: 1,
             received: Map::new(),
             order: Map::new(),
@@ -98,9 +98,9 @@ impl Algorithm for TotalOrder {
     fn on_message(&mut self, _: ProcessId, message: Message, ctx: &mut Ctx<'_>) {
         match message {
             Message::Submit(data) => self.upon_submit(data, ctx),
-            Message::Sequenced { place, data } => self.upon_sequenced(place, data, ctx),
+            Message::Sequenced { place: number, data } => self.upon_sequenced(number, data, ctx),
             Message::Data(data) => self.upon_data(data, ctx),
-            Message::Order { place, key } => self.upon_order(place, key, ctx),
+            Message::Order { place: number, key } => self.upon_order(number, key, ctx),
         }
     }
 
@@ -131,7 +131,7 @@ impl TotalOrder {
         }
         let sequencer = sequencer_of(self.id, ctx);
         if self.id == sequencer {
-            self.number(data, ctx);
+            self.assign_number(data, ctx);
         } else if ctx.options().sender_broadcasts {
             ctx.step("send-to-all");
             ctx.send_all(ctx.others(), &Message::Data(data.clone()));
@@ -143,25 +143,25 @@ impl TotalOrder {
     }
 
     fn upon_submit(&mut self, data: Data<u32>, ctx: &mut Ctx<'_>) {
-        self.number(data, ctx);
+        self.assign_number(data, ctx);
     }
 
     /// As the sequencer: the message gets the next number, and goes to everybody with it.
-    fn number(&mut self, data: Data<u32>, ctx: &mut Ctx<'_>) {
+    fn assign_number(&mut self, data: Data<u32>, ctx: &mut Ctx<'_>) {
         ctx.step("number");
-        self.last += 1;
-        ctx.send_all(ctx.others(), &Message::Sequenced { place: self.last, data: data.clone() });
-        self.order.insert(self.last, data.key);
+        self.last_number += 1;
+        ctx.send_all(ctx.others(), &Message::Sequenced { place: self.last_number, data: data.clone() });
+        self.order.insert(self.last_number, data.key);
         self.received.insert(data.key, data.payload);
         self.deliver_in_order(ctx);
     }
 
-    fn upon_sequenced(&mut self, place: u32, data: Data<u32>, ctx: &mut Ctx<'_>) {
+    fn upon_sequenced(&mut self, number: u32, data: Data<u32>, ctx: &mut Ctx<'_>) {
         ctx.step("sequenced");
-        self.order.insert(place, data.key);
+        self.order.insert(number, data.key);
         self.received.insert(data.key, data.payload);
         self.deliver_in_order(ctx);
-        self.note_waiting(place, ctx);
+        self.note_waiting(number, ctx);
     }
 
     fn upon_data(&mut self, data: Data<u32>, ctx: &mut Ctx<'_>) {
@@ -170,9 +170,9 @@ impl TotalOrder {
         self.received.insert(key, data.payload);
         if self.id == sequencer_of(key.0, ctx) {
             ctx.step("order");
-            self.last += 1;
-            self.order.insert(self.last, key);
-            ctx.send_all(ctx.others(), &Message::Order { place: self.last, key });
+            self.last_number += 1;
+            self.order.insert(self.last_number, key);
+            ctx.send_all(ctx.others(), &Message::Order { place: self.last_number, key });
         }
         self.deliver_in_order(ctx);
         if self.received.contains_key(&key) {
@@ -180,19 +180,19 @@ impl TotalOrder {
         }
     }
 
-    fn upon_order(&mut self, place: u32, key: BroadcastId, ctx: &mut Ctx<'_>) {
+    fn upon_order(&mut self, number: u32, key: BroadcastId, ctx: &mut Ctx<'_>) {
         ctx.step("ordered");
-        self.order.insert(place, key);
+        self.order.insert(number, key);
         self.deliver_in_order(ctx);
-        self.note_waiting(place, ctx);
+        self.note_waiting(number, ctx);
     }
 
     fn deliver_in_order(&mut self, ctx: &mut Ctx<'_>) {
-        while let Some((place, data)) = self.due(ctx.options()) {
+        while let Some((number, data)) = self.next_deliverable(ctx.options()) {
             ctx.step("deliver");
-            self.order.remove(&place);
+            self.order.remove(&number);
             self.received.remove(&data.key);
-            self.next = self.next.max(place + 1);
+            self.next = self.next.max(number + 1);
             // With the variant `own-first` it was delivered long ago.
             if !(ctx.options().own_first && data.key.0 == self.id) {
                 self.deliver(&data, ctx);
@@ -201,16 +201,16 @@ impl TotalOrder {
     }
 
     /// The message with the next number, once both are here.
-    fn due(&self, options: &Options) -> Option<(u32, Data<u32>)> {
+    fn next_deliverable(&self, options: &Options) -> Option<(u32, Data<u32>)> {
         let mut numbered = self.order.iter();
-        let (&place, key) = numbered.find(|&(&place, key)| {
-            (place == self.next || options.deliver_on_arrival) && self.received.contains_key(key)
+        let (&number, key) = numbered.find(|&(&number, key)| {
+            (number == self.next || options.deliver_on_arrival) && self.received.contains_key(key)
         })?;
-        Some((place, Data { key: *key, payload: *self.received.get(key)? }))
+        Some((number, Data { key: *key, payload: *self.received.get(key)? }))
     }
 
-    fn note_waiting(&self, place: u32, ctx: &mut Ctx<'_>) {
-        if self.order.contains_key(&place) {
+    fn note_waiting(&self, number: u32, ctx: &mut Ctx<'_>) {
+        if self.order.contains_key(&number) {
             ctx.step("hold");
             ctx.buffer();
         }

@@ -1,7 +1,7 @@
 //! What total-order broadcast promises.
 
 use super::{Indication, SEQUENCER, TotalOrder};
-use crate::algorithms::broadcast::reliable::{BroadcastId, Deliveries, name};
+use crate::algorithms::broadcast::reliable::{BroadcastId, Deliveries, broadcast_name};
 use crate::sim::prelude::*;
 
 /// What the observer remembers: the longest sequence that anybody has delivered, and the first who left it.
@@ -10,7 +10,7 @@ pub struct Ghost {
     deliveries: Deliveries,
     sequence: Vec<BroadcastId>,
     /// Divergence: a process, the message that it delivered, and the one that another process has at that place.
-    parted: Option<(ProcessId, BroadcastId, BroadcastId)>,
+    divergence: Option<(ProcessId, BroadcastId, BroadcastId)>,
 }
 
 impl Ghost {
@@ -20,10 +20,10 @@ impl Ghost {
             Indication::Broadcast(data) => self.deliveries.broadcast(data.key, u64::from(data.payload)),
             Indication::Deliver(data) => {
                 self.deliveries.deliver(process, data.key, u64::from(data.payload));
-                let place = delivered.iter().position(|key| *key == data.key).unwrap_or(0);
-                match self.sequence.get(place) {
+                let index = delivered.iter().position(|key| *key == data.key).unwrap_or(0);
+                match self.sequence.get(index) {
                     Some(other) if *other != data.key => {
-                        self.parted = self.parted.or(Some((process, data.key, *other)));
+                        self.divergence = self.divergence.or(Some((process, data.key, *other)));
                     }
                     Some(_) => {}
                     None => self.sequence.push(data.key),
@@ -37,8 +37,9 @@ impl Ghost {
     }
 
     pub fn total_order(&self) -> Option<Violation> {
-        let (process, key, other) = self.parted?;
-        let sentence = format!("{process} delivered {} where another process has {}", name(key), name(other));
+        let (process, key, other) = self.divergence?;
+        let sentence =
+            format!("{process} delivered {} where another process has {}", broadcast_name(key), broadcast_name(other));
         Some(Violation { process: Some(process), variable: "delivered", sentence })
     }
 }
@@ -78,14 +79,14 @@ type Global<'a> = GlobalState<'a, TotalOrder>;
 
 fn everybody_delivers(view: &Global<'_>) -> LivenessProgress {
     let members = || view.live().filter(|(_, process)| !process.recovered);
-    let late = view.ghost().deliveries.all().find_map(|(key, by)| {
+    let reason = view.ghost().deliveries.all().find_map(|(key, by)| {
         let (id, _) = members().find(|(id, _)| !by.contains(id))?;
-        Some(format!("{id} has not delivered {}", name(key)))
+        Some(format!("{id} has not delivered {}", broadcast_name(key)))
     });
-    let Some(late) = late else { return LivenessProgress::Reached };
+    let Some(reason) = reason else { return LivenessProgress::Reached };
     match ProcessId::all(view.count()).find(|&process| !view.is_up(process)) {
-        Some(SEQUENCER) => LivenessProgress::Blocked(format!("{late}, and {SEQUENCER}, the sequencer, is crashed")),
-        Some(down) => LivenessProgress::Blocked(format!("{late}, and {down} is crashed")),
-        None => LivenessProgress::NotYet(late),
+        Some(SEQUENCER) => LivenessProgress::Blocked(format!("{reason}, and {SEQUENCER}, the sequencer, is crashed")),
+        Some(down) => LivenessProgress::Blocked(format!("{reason}, and {down} is crashed")),
+        None => LivenessProgress::NotYet(reason),
     }
 }

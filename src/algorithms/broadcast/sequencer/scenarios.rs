@@ -2,7 +2,7 @@
 
 use super::Request;
 use super::card::CARD;
-use crate::algorithms::script::message;
+use crate::algorithms::script::nth_message;
 use crate::links::PRESETS;
 use crate::sim::prelude::*;
 
@@ -33,7 +33,7 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
             headline: "B broadcast 1 and then 2, and 2 reached A first: may everybody deliver 2 before 1?",
             look: "Yes: everybody does the same, and that is all that total order asks for. To keep each sender's order as \
                    well, the links to the sequencer must keep it.",
-            ..broadcast(broadcast(unordered(), 0, B, 1).at(ms(1)).delay(message(B, A, 0), ms(20)), 5, B, 2)
+            ..broadcast(broadcast(unordered(), 0, B, 1).at(ms(1)).delay(nth_message(B, A, 0), ms(20)), 5, B, 2)
                 .shows(4..12, DELIVERS)
         },
         BuiltinScenario {
@@ -63,7 +63,7 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
                    links that deliver once. Whoever sends again after a timeout must tell a copy by its name.",
             ..broadcast(Plan::new(&CARD), 0, B, 1)
                 .at(ms(1))
-                .fault(Fault::Duplicate { message: message(B, A, 0) })
+                .fault(Fault::Duplicate { message: nth_message(B, A, 0) })
                 .shows(3..11, ExpectedOutcome::Unpromised("no duplication"))
         },
         BuiltinScenario {
@@ -103,7 +103,7 @@ fn unordered() -> Plan {
 }
 
 fn slow_submit() -> Plan {
-    let plan = broadcast(Plan::new(&CARD), 0, B, 1).at(ms(1)).delay(message(B, A, 0), ms(15));
+    let plan = broadcast(Plan::new(&CARD), 0, B, 1).at(ms(1)).delay(nth_message(B, A, 0), ms(15));
     broadcast(plan, 2, D, 2)
 }
 
@@ -111,10 +111,10 @@ fn slow_submit() -> Plan {
 fn missing_number(plan: Plan) -> Plan {
     let plan = plan.network(unordered().network);
     let plan = broadcast(broadcast(broadcast(plan, 0, B, 1), 5, D, 2), 8, B, 3);
-    plan.at(ms(11)).delay(message(A, C, 0), ms(30))
+    plan.at(ms(11)).delay(nth_message(A, C, 0), ms(30))
 }
 
 fn sender_broadcasts() -> Plan {
     let plan = broadcast(broadcast(unordered().set("method", 1), 0, D, 1), 5, B, 2);
-    plan.at(ms(6)).delay(message(B, C, 0), ms(20))
+    plan.at(ms(6)).delay(nth_message(B, C, 0), ms(20))
 }

@@ -1,17 +1,17 @@
 //! Steps of total-order broadcast with a sequencer in words, for somebody who watches a run.
 
 use super::*;
-use crate::algorithms::broadcast::words::messages;
+use crate::algorithms::broadcast::words::message_names;
 
 /// Sentence for a step; none where general words do.
 pub fn tell(step: &StepView<'_, TotalOrder>) -> Option<String> {
-    let (me, is, was) = (step.me, step.after, step.before?);
-    let new = is.delivered.get(was.delivered.len()..)?;
-    let place = |key: &BroadcastId| was.order.iter().find(|(_, known)| *known == key).map(|(place, _)| *place);
+    let (me, after, before) = (step.me, step.after, step.before?);
+    let new = after.delivered.get(before.delivered.len()..)?;
+    let place = |key: &BroadcastId| before.order.iter().find(|(_, known)| *known == key).map(|(place, _)| *place);
     Some(match &step.cause {
-        StepCause::Request(_) if step.ran_line("number") => numbered(step, was, (me, is.sent)),
+        StepCause::Request(_) if step.ran_line("number") => tell_numbering(step, before, (me, after.sent)),
         StepCause::Request(_) => {
-            let m = name((me, is.sent));
+            let m = broadcast_name((me, after.sent));
             match step.sent().next()? {
                 _ if !new.is_empty() => {
                     format!("{me} has a new message, {m}, and delivers {m} at once, before {m} has a number.")
@@ -22,12 +22,12 @@ pub fn tell(step: &StepView<'_, TotalOrder>) -> Option<String> {
                 _ => format!("{me} sends {m} to all others. {m} has no number yet, so nobody may deliver {m}."),
             }
         }
-        StepCause::Message { message: Message::Submit(data), .. } => numbered(step, was, data.key),
+        StepCause::Message { message: Message::Submit(data), .. } => tell_numbering(step, before, data.key),
         StepCause::Message { message: Message::Data(data), .. } => {
-            let m = name(data.key);
+            let m = broadcast_name(data.key);
             match (new, place(&data.key)) {
                 _ if step.ran_line("order") => {
-                    let k = is.last;
+                    let k = after.last_number;
                     format!(
                         "{m} is the next to reach {me}: {me} gives {m} number {k}, and sends the number to all others."
                     )
@@ -35,29 +35,31 @@ pub fn tell(step: &StepView<'_, TotalOrder>) -> Option<String> {
                 ([_], Some(k)) => {
                     format!("{me} knew already that {m} is number {k}: now {m} is here, and {me} delivers {m}.")
                 }
-                (_, Some(k)) => ordered(step, was, data.key, k),
+                (_, Some(k)) => tell_ordered(step, before, data.key, k),
                 (_, None) => format!("{me} has {m}, but no number for {m} yet: {me} lets {m} wait."),
             }
         }
         StepCause::Message { message: Message::Order { place: k, key }, .. } => {
-            let m = name(*key);
-            match was.received.contains_key(key) {
+            let m = broadcast_name(*key);
+            match before.received.contains_key(key) {
                 false => format!("{me} knows that {m} is number {k}, but {m} has not come yet: {me} waits for {m}."),
                 true if new.len() == 1 => {
                     format!("{m} has waited at {me}, and now gets number {k}: {me} delivers {m}.")
                 }
-                true => ordered(step, was, *key, *k),
+                true => tell_ordered(step, before, *key, *k),
             }
         }
-        StepCause::Message { message: Message::Sequenced { place, data }, .. } => ordered(step, was, data.key, *place),
+        StepCause::Message { message: Message::Sequenced { place, data }, .. } => {
+            tell_ordered(step, before, data.key, *place)
+        }
         _ => return None,
     })
 }
 
 /// The sequencer gives a message its number.
-fn numbered(step: &StepView<'_, TotalOrder>, was: &TotalOrder, key: BroadcastId) -> String {
-    let (me, m, k) = (step.me, name(key), step.after.last);
-    let is_known = was.delivered.contains(&key) || was.order.values().any(|known| *known == key);
+fn tell_numbering(step: &StepView<'_, TotalOrder>, before: &TotalOrder, key: BroadcastId) -> String {
+    let (me, m, k) = (step.me, broadcast_name(key), step.after.last_number);
+    let is_known = before.delivered.contains(&key) || before.order.values().any(|known| *known == key);
     match step.ran_line("deliver") {
         _ if is_known => format!("{m} reaches {me} a second time, and {me} does not notice: {m} gets number {k} too."),
         false => format!("{me} gives {m} number {k} and sends both to all, but lacks a smaller number: {m} waits."),
@@ -67,10 +69,10 @@ fn numbered(step: &StepView<'_, TotalOrder>, was: &TotalOrder, key: BroadcastId)
 }
 
 /// A process has both a message and its number.
-fn ordered(step: &StepView<'_, TotalOrder>, was: &TotalOrder, key: BroadcastId, k: u32) -> String {
-    let (me, is, m) = (step.me, step.after, name(key));
-    let next = was.next;
-    match is.delivered.get(was.delivered.len()..).unwrap_or_default() {
+fn tell_ordered(step: &StepView<'_, TotalOrder>, before: &TotalOrder, key: BroadcastId, k: u32) -> String {
+    let (me, after, m) = (step.me, step.after, broadcast_name(key));
+    let next = before.next;
+    match after.delivered.get(before.delivered.len()..).unwrap_or_default() {
         [] if step.ran_line("deliver") => {
             format!("{m} has number {k} now, but {me} has delivered its own {m} long ago.")
         }
@@ -83,6 +85,6 @@ fn ordered(step: &StepView<'_, TotalOrder>, was: &TotalOrder, key: BroadcastId, 
         }
         [_] if k == 1 => format!("{m} has number 1: {me} delivers {m} as the first message."),
         [_] => format!("{m} has number {k}, and {me} has delivered all before it: {me} delivers {m}."),
-        all => format!("Number {k} was missing, and is here now: {me} delivers {}, in this order.", messages(all)),
+        all => format!("Number {k} was missing, and is here now: {me} delivers {}, in this order.", message_names(all)),
     }
 }

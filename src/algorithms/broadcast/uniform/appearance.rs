@@ -18,15 +18,20 @@ impl Appearance for Uniform {
     fn summary(&self, processes: u16) -> ProcessSummary {
         let cell = |&key: &BroadcastId| {
             let settled = self.delivered.contains(&key);
-            LogCell { text: name(key), tint: u32::from(key.0.0) + 1, settled }
+            LogCell { text: broadcast_name(key), tint: u32::from(key.0.0) + 1, settled }
         };
         let mut summary =
             ProcessSummary { cells: self.pending.keys().map(cell).collect(), ..ProcessSummary::default() };
-        if let Some(key) = &self.told_of() {
+        if let Some(key) = &self.shown_message() {
             summary.quorum = self.ack.get(key).map(|ack| ack.iter().copied().collect()).unwrap_or_default();
             let have = summary.quorum.len() as u16;
             let enough = if self.detector.is_some() { 0 } else { processes / 2 + 1 };
-            summary.pips.push(QuorumProgress { label: format!("have {}", name(*key)), have, of: processes, enough });
+            summary.pips.push(QuorumProgress {
+                label: format!("have {}", broadcast_name(*key)),
+                have,
+                of: processes,
+                enough,
+            });
         }
         if !self.crashed.is_empty() {
             summary.notes.push(("crashed", Value::processes(&self.crashed)));
@@ -42,16 +47,18 @@ impl Appearance for Uniform {
     fn counts_for(&self, from: ProcessId, message: &Message) -> Option<u8> {
         let Message::Data(reliable::Message::Data(Data { payload, .. })) = message else { return None };
         let known = self.ack.get(&payload.key).is_some_and(|ack| ack.contains(&from));
-        (!known && self.told_of() == Some(payload.key)).then_some(0)
+        (!known && self.shown_message() == Some(payload.key)).then_some(0)
     }
 }
 
 impl Variables for Uniform {
     fn variables(&self) -> Vec<Variable> {
         let Self { n, pending, ack, delivered, crashed, best_effort, detector, recovered: _ } = self;
-        let list =
-            |keys: &mut dyn Iterator<Item = BroadcastId>| Value::List(keys.map(|key| Value::text(name(key))).collect());
-        let acks = ack.iter().map(|(&key, by)| Value::text(format!("{}: {}", name(key), Value::processes(by))));
+        let list = |keys: &mut dyn Iterator<Item = BroadcastId>| {
+            Value::List(keys.map(|key| Value::text(broadcast_name(key))).collect())
+        };
+        let acks =
+            ack.iter().map(|(&key, by)| Value::text(format!("{}: {}", broadcast_name(key), Value::processes(by))));
         let mut variables = vec![
             Variable::volatile("n", *n),
             Variable::volatile("pending", list(&mut pending.keys().copied())),

@@ -1,6 +1,6 @@
 //! What the processes of a uniform broadcast say, wait for, are asked and tell.
 
-use crate::algorithms::broadcast::reliable::{self, BroadcastId, Payload, name};
+use crate::algorithms::broadcast::reliable::{self, BroadcastId, Payload, broadcast_name};
 use crate::algorithms::failure_detection::heartbeat;
 use crate::sim;
 use crate::sim::prelude::*;
@@ -14,7 +14,7 @@ pub struct Original {
 
 impl Payload for Original {
     fn value(&self) -> Value {
-        Value::text(format!("{}: {}", name(self.key), self.number))
+        Value::text(format!("{}: {}", broadcast_name(self.key), self.number))
     }
 }
 

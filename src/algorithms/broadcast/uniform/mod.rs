@@ -15,7 +15,7 @@ pub use messages::{Indication, Message, Original, Request, Timer};
 pub use scenarios::scenarios;
 
 use crate::algorithms::broadcast::reliable::{
-    self, Broadcast, BroadcastId, Data, Deliver, Deliveries, RelayMode, Reliable, name,
+    self, Broadcast, BroadcastId, Data, Deliver, Deliveries, RelayMode, Reliable, broadcast_name,
 };
 use crate::algorithms::failure_detection::heartbeat::{self, Heartbeat};
 use crate::sim::prelude::*;
@@ -42,7 +42,7 @@ pub struct Uniform {
 pub struct Options {
     #[option(name = "mode", equals = 1)]
     all_ack: bool,
-    #[option(with = best_effort)]
+    #[option(with = best_effort_options)]
     best_effort: reliable::Options,
     #[option(used = heartbeat::CARD)]
     detector: heartbeat::Options,
@@ -123,15 +123,17 @@ impl Algorithm for Uniform {
     fn on_message(&mut self, from: ProcessId, message: Message, ctx: &mut Ctx<'_>) {
         match message {
             Message::Data(message) => {
-                let ((), heard) = ctx.call(|ctx| self.best_effort.on_message(from, message, ctx));
-                self.upon_data(heard, ctx);
+                let ((), deliveries) = ctx.call(|ctx| self.best_effort.on_message(from, message, ctx));
+                self.upon_data(deliveries, ctx);
             }
-            Message::Detector(message) => self.detect(ctx, |detector, ctx| detector.on_message(from, message, ctx)),
+            Message::Detector(message) => {
+                self.run_detector(ctx, |detector, ctx| detector.on_message(from, message, ctx))
+            }
         }
     }
 
     fn on_timer(&mut self, Timer(timer): Timer, ctx: &mut Ctx<'_>) {
-        self.detect(ctx, |detector, ctx| detector.on_timer(timer, ctx));
+        self.run_detector(ctx, |detector, ctx| detector.on_timer(timer, ctx));
     }
 
     fn on_request(&mut self, Request(number): Request, ctx: &mut Ctx<'_>) {
@@ -140,7 +142,7 @@ impl Algorithm for Uniform {
         let key = (ctx.me(), self.n);
         ctx.indicate(Indication::Broadcast(Original { key, number }));
         self.pass_on(Original { key, number }, ctx);
-        self.deliver(key, ctx);
+        self.try_deliver(key, ctx);
     }
 
     fn unmet_assumption(settings: &PlanSettings<'_>) -> Option<&'static str> {
@@ -179,36 +181,36 @@ impl Algorithm for Uniform {
 
 impl Uniform {
     /// The message whose copies the summary counts: the first that waits, else the last.
-    fn told_of(&self) -> Option<BroadcastId> {
+    fn shown_message(&self) -> Option<BroadcastId> {
         let newest = || self.pending.keys().next_back().copied();
-        self.waiting().next().or_else(newest)
+        self.undelivered().next().or_else(newest)
     }
 
     /// Best-effort broadcast; the own copy arrives at once.
     fn pass_on(&mut self, original: Original, ctx: &mut Ctx<'_>) {
         self.pending.insert(original.key, original.number);
-        let ((), heard) = ctx.call(|ctx| self.best_effort.on_request(Broadcast(original), ctx));
-        self.acknowledge(&heard, ctx);
+        let ((), deliveries) = ctx.call(|ctx| self.best_effort.on_request(Broadcast(original), ctx));
+        self.record_acks(&deliveries, ctx);
     }
 
-    fn acknowledge(&mut self, heard: &[Deliver<Original>], ctx: &mut Ctx<'_>) {
-        for Deliver(Data { key: (q, _), payload: original }) in heard {
+    fn record_acks(&mut self, deliveries: &[Deliver<Original>], ctx: &mut Ctx<'_>) {
+        for Deliver(Data { key: (q, _), payload: original }) in deliveries {
             ctx.step("ack");
             self.ack.get_or_insert_with(original.key, Set::new).insert(*q);
         }
     }
 
-    fn upon_data(&mut self, heard: Vec<Deliver<Original>>, ctx: &mut Ctx<'_>) {
-        self.acknowledge(&heard, ctx);
+    fn upon_data(&mut self, deliveries: Vec<Deliver<Original>>, ctx: &mut Ctx<'_>) {
+        self.record_acks(&deliveries, ctx);
         let mut new = Vec::new();
-        for Deliver(Data { payload: original, .. }) in heard {
+        for Deliver(Data { payload: original, .. }) in deliveries {
             let key = original.key;
             if !self.pending.contains_key(&key) {
                 ctx.step("pass on");
                 new.push(key);
                 self.pass_on(original, ctx);
             }
-            self.deliver(key, ctx);
+            self.try_deliver(key, ctx);
         }
         if new.iter().any(|key| !self.delivered.contains(key)) {
             ctx.buffer();
@@ -216,16 +218,16 @@ impl Uniform {
     }
 
     /// Lets the detector handle an event, and acts on what it indicates.
-    fn detect(&mut self, ctx: &mut Ctx<'_>, event: impl FnOnce(&mut Heartbeat, &mut Context<'_, Heartbeat>)) {
+    fn run_detector(&mut self, ctx: &mut Ctx<'_>, handler: impl FnOnce(&mut Heartbeat, &mut Context<'_, Heartbeat>)) {
         let Some(detector) = &mut self.detector else { return ctx.ignore("there is no detector in this mode") };
-        let ((), heard) = ctx.call(|ctx| event(detector, ctx));
-        for indication in heard {
+        let ((), indications) = ctx.call(|ctx| handler(detector, ctx));
+        for indication in indications {
             match indication {
                 heartbeat::Indication::Suspect(p) => {
                     ctx.step("crash");
                     self.crashed.insert(p);
-                    let waiting: Vec<BroadcastId> = self.waiting().collect();
-                    waiting.into_iter().for_each(|key| self.deliver(key, ctx));
+                    let waiting: Vec<BroadcastId> = self.undelivered().collect();
+                    waiting.into_iter().for_each(|key| self.try_deliver(key, ctx));
                 }
                 heartbeat::Indication::Restore(p) => _ = self.crashed.remove(&p),
             }
@@ -233,13 +235,13 @@ impl Uniform {
     }
 
     /// Pending messages that are not delivered yet, in order.
-    fn waiting(&self) -> impl Iterator<Item = BroadcastId> + '_ {
+    fn undelivered(&self) -> impl Iterator<Item = BroadcastId> + '_ {
         self.pending.keys().copied().filter(|key| !self.delivered.contains(key))
     }
 
     /// Delivers this message if enough others have it. That is asked where it can have come about: when somebody has passed it on,
     /// and when somebody has crashed.
-    fn deliver(&mut self, key: BroadcastId, ctx: &mut Ctx<'_>) {
+    fn try_deliver(&mut self, key: BroadcastId, ctx: &mut Ctx<'_>) {
         let Some(&number) = self.pending.get(&key) else { return };
         if !self.delivered.contains(&key) && self.enough(key, ctx) {
             ctx.step("deliver");
@@ -262,7 +264,7 @@ impl Uniform {
 }
 
 /// Below, nobody relays: this algorithm does so itself.
-fn best_effort(settings: &PlanSettings<'_>) -> reliable::Options {
+fn best_effort_options(settings: &PlanSettings<'_>) -> reliable::Options {
     use crate::sim::prelude::Options;
     let mut options: reliable::Options = Options::from_settings(&settings.below(&reliable::CARD));
     options.relays = RelayMode::BestEffort;

@@ -1,7 +1,7 @@
 //! The runs that come with uniform reliable broadcast.
 
 use super::card::CARD;
-use crate::algorithms::script::{at, fault};
+use crate::algorithms::script::{at, with_fault};
 use crate::sim::prelude::*;
 
 const AGREED: ExpectedOutcome = ExpectedOutcome::Holds { reached: &["uniform agreement", "validity"] };
@@ -33,8 +33,8 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
             look: "B passes the message on, and with that the three that are left are the majority they need. Nobody \
                    waits for a particular process, so it does not matter which two have crashed.",
             ..{
-                let plan = fault(Plan::new(&CARD), 0, Fault::Crash { process: C });
-                broadcast(fault(plan, 5, crash_after(1)), 5, A, 7)
+                let plan = with_fault(Plan::new(&CARD), 0, Fault::Crash { process: C });
+                broadcast(with_fault(plan, 5, crash_after(1)), 5, A, 7)
             }
             .shows(4..18, AGREED)
         },
@@ -45,7 +45,7 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
             look: "Each knows that two have the message, and for all they know the other three are only slow. Nothing \
                    wrong is delivered, because nothing is: with no majority up, waiting is all that is left.",
             ..{
-                let crash = |plan, process| fault(plan, 0, Fault::Crash { process: ProcessId(process) });
+                let crash = |plan, process| with_fault(plan, 0, Fault::Crash { process: ProcessId(process) });
                 broadcast(crash(crash(crash(Plan::new(&CARD), 2), 3), 4), 5, A, 7)
             }
             .shows(5..13, ExpectedOutcome::Blocks("validity"))
@@ -59,7 +59,7 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
                    half may crash here, but the timeouts have to be right.",
             ..{
                 let plan = Plan::new(&CARD).processes(4).set("mode", 1);
-                broadcast(fault(plan, 12, Fault::Crash { process: C }), 15, A, 7)
+                broadcast(with_fault(plan, 12, Fault::Crash { process: C }), 15, A, 7)
             }
             .shows(32..110, AGREED)
         },
@@ -71,9 +71,9 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
                    perfect detector that cannot happen; across a cut no detector is perfect.",
             ..{
                 let plan = Plan::new(&CARD).processes(3).set("mode", 1);
-                let plan = fault(plan, 5, Fault::Isolate { group: vec![A] });
-                let plan = fault(broadcast(plan, 110, A, 7), 115, Fault::Crash { process: A });
-                fault(plan, 120, Fault::HealAll)
+                let plan = with_fault(plan, 5, Fault::Isolate { group: vec![A] });
+                let plan = with_fault(broadcast(plan, 110, A, 7), 115, Fault::Crash { process: A });
+                with_fault(plan, 120, Fault::HealAll)
             }
             .shows(30..150, ExpectedOutcome::Unpromised("uniform agreement"))
         },
@@ -108,9 +108,10 @@ fn crash_after(sends: u32) -> Fault {
 
 /// A reaches only B, and B crashes before anything that it passes on arrives.
 fn both_crash() -> Plan {
-    let plan = broadcast(fault(Plan::new(&CARD), 0, crash_after(1)), 0, A, 7);
-    let plan = fault(plan, 12, Fault::Crash { process: B });
-    let lost =
-        |plan, to| fault(plan, 13, Fault::Drop { message: MessageId { from: B, to: ProcessId(to), nth: 0, copy: 0 } });
+    let plan = broadcast(with_fault(Plan::new(&CARD), 0, crash_after(1)), 0, A, 7);
+    let plan = with_fault(plan, 12, Fault::Crash { process: B });
+    let lost = |plan, to| {
+        with_fault(plan, 13, Fault::Drop { message: MessageId { from: B, to: ProcessId(to), nth: 0, copy: 0 } })
+    };
     (2..5).fold(plan, lost)
 }

@@ -5,13 +5,13 @@ use crate::algorithms::words::names;
 
 /// Sentence for a step; none where general words do.
 pub fn tell(step: &StepView<'_, Uniform>) -> Option<String> {
-    let (me, is, was) = (step.me, step.after, step.before?);
+    let (me, after, before) = (step.me, step.after, step.before?);
     let (count, need) = (step.processes, step.processes / 2 + 1);
     Some(match &step.cause {
         StepCause::Request(_) => {
-            let m = name((me, is.n));
-            match (is.delivered.contains(&(me, is.n)), is.detector.is_some()) {
-                (true, _) if is.crashed.len() + 1 == usize::from(count) => {
+            let m = broadcast_name((me, after.n));
+            match (after.delivered.contains(&(me, after.n)), after.detector.is_some()) {
+                (true, _) if after.crashed.len() + 1 == usize::from(count) => {
                     format!("{me} believes that all others are down: {me} sends {m} out, and delivers {m} at once.")
                 }
                 (true, _) => format!("{me} waits for nobody here: {me} delivers {m} at once, and sends {m} to all."),
@@ -22,15 +22,17 @@ pub fn tell(step: &StepView<'_, Uniform>) -> Option<String> {
         StepCause::Message { from, message: Message::Data(reliable::Message::Data(data)) }
             if step.ignore_reason().is_none() =>
         {
-            arrived(step, was, *from, data.payload.key)
+            tell_arrival(step, before, *from, data.payload.key)
         }
-        StepCause::Message { from, message: Message::Detector(message) } => detected(step, was).or_else(|| {
-            step.ignore_reason().is_none().then(|| match message {
-                heartbeat::Message::Ping(_) => format!("{from} asks whether {me} is up, and {me} answers."),
-                _ => format!("{me} hears from {from}: {from} is up."),
-            })
-        })?,
-        StepCause::Timer { .. } => detected(step, was).or_else(|| match step.ran_line("ping") {
+        StepCause::Message { from, message: Message::Detector(message) } => {
+            tell_detection(step, before).or_else(|| {
+                step.ignore_reason().is_none().then(|| match message {
+                    heartbeat::Message::Ping(_) => format!("{from} asks whether {me} is up, and {me} answers."),
+                    _ => format!("{me} hears from {from}: {from} is up."),
+                })
+            })?
+        }
+        StepCause::Timer { .. } => tell_detection(step, before).or_else(|| match step.ran_line("ping") {
             true => Some(format!("{me} asks all others whether they are up.")),
             false => step.ran_line("beat").then(|| format!("{me} tells all others that {me} is up.")),
         })?,
@@ -39,13 +41,13 @@ pub fn tell(step: &StepView<'_, Uniform>) -> Option<String> {
 }
 
 /// Another process shows that it has a message.
-fn arrived(step: &StepView<'_, Uniform>, was: &Uniform, from: ProcessId, key: BroadcastId) -> String {
-    let (me, is, count, m) = (step.me, step.after, step.processes, name(key));
+fn tell_arrival(step: &StepView<'_, Uniform>, before: &Uniform, from: ProcessId, key: BroadcastId) -> String {
+    let (me, after, count, m) = (step.me, step.after, step.processes, broadcast_name(key));
     let need = count / 2 + 1;
-    let have = is.ack.get(&key).map_or(0, Set::len);
-    let (is_new, waits_for_all) = (!was.pending.contains_key(&key), is.detector.is_some());
+    let have = after.ack.get(&key).map_or(0, Set::len);
+    let (is_new, waits_for_all) = (!before.pending.contains_key(&key), after.detector.is_some());
     let has_majority = have >= usize::from(need);
-    match (was.delivered.contains(&key), is.delivered.contains(&key)) {
+    match (before.delivered.contains(&key), after.delivered.contains(&key)) {
         (true, _) => format!("{from} has {m} too: that makes {have} of {count}. {me} has delivered {m} already."),
         (false, true) if is_new && !has_majority && !waits_for_all => format!(
             "{have} of {count} have {m}, and that counts as enough here: {me} delivers {m} and sends it to all."
@@ -74,19 +76,19 @@ fn arrived(step: &StepView<'_, Uniform>, was: &Uniform, from: ProcessId, key: Br
 }
 
 /// What the failure detector has found out.
-fn detected(step: &StepView<'_, Uniform>, was: &Uniform) -> Option<String> {
-    let (me, is) = (step.me, step.after);
-    let gone: Vec<&ProcessId> = is.crashed.iter().filter(|p| !was.crashed.contains(*p)).collect();
-    let delivered = is.pending.keys().find(|key| is.delivered.contains(key) && !was.delivered.contains(key));
-    match (&gone[..], delivered) {
+fn tell_detection(step: &StepView<'_, Uniform>, before: &Uniform) -> Option<String> {
+    let (me, after) = (step.me, step.after);
+    let suspected: Vec<&ProcessId> = after.crashed.iter().filter(|p| !before.crashed.contains(*p)).collect();
+    let delivered = after.pending.keys().find(|key| after.delivered.contains(key) && !before.delivered.contains(key));
+    match (&suspected[..], delivered) {
         ([], _) => None,
         (_, Some(m)) => {
-            let m = name(*m);
-            Some(format!("{me} hears nothing from {}, and all others have {m}: {me} delivers {m}.", names(gone)))
+            let m = broadcast_name(*m);
+            Some(format!("{me} hears nothing from {}, and all others have {m}: {me} delivers {m}.", names(suspected)))
         }
         ([p], None) => {
             Some(format!("{me} hears nothing from {p}: {me} believes that {p} is down, and waits no longer for {p}."))
         }
-        _ => Some(format!("{me} hears nothing from {}, and waits no longer for them.", names(gone))),
+        _ => Some(format!("{me} hears nothing from {}, and waits no longer for them.", names(suspected))),
     }
 }

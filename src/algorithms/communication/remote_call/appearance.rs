@@ -35,7 +35,7 @@ impl Appearance for RemoteCall {
             summary.notes.push(("total", self.stable.total.to_value()));
         }
         if !self.waiting.is_empty() {
-            summary.notes.push(("waits for", waiting(&self.waiting)));
+            summary.notes.push(("waits for", waiting_value(&self.waiting)));
         }
         summary
     }
@@ -43,13 +43,13 @@ impl Appearance for RemoteCall {
 
 impl Variables for RemoteCall {
     fn variables(&self) -> Vec<Variable> {
-        let mut variables = vec![Variable::volatile("waiting", waiting(&self.waiting))];
+        let mut variables = vec![Variable::volatile("waiting", waiting_value(&self.waiting))];
         variables.extend(self.stable.variables());
         variables
     }
 }
 
-fn waiting(waiting: &Map<u32, u32>) -> Value {
+fn waiting_value(waiting: &Map<u32, u32>) -> Value {
     let calls: Vec<String> = waiting.keys().map(|number| format!("call {number}")).collect();
     if calls.is_empty() { Value::Nothing } else { Value::text(calls.join(", ")) }
 }

@@ -39,7 +39,7 @@ pub struct Stable {
     /// Of the server: what has been charged in all.
     total: u32,
     /// Of the server: each client's last call.
-    #[variable(with = answered)]
+    #[variable(with = answered_value)]
     answered: Map<ProcessId, Answered>,
 }
 
@@ -204,7 +204,7 @@ impl RemoteCall {
 }
 
 /// Each client's last call as the inspector shows it.
-fn answered(answered: &Map<ProcessId, Answered>) -> Value {
+fn answered_value(answered: &Map<ProcessId, Answered>) -> Value {
     let last = |(client, last): (&ProcessId, &Answered)| format!("{client}: call {} → {}", last.number, last.result);
     let all: Vec<String> = answered.iter().map(last).collect();
     if all.is_empty() { Value::Nothing } else { Value::text(all.join(", ")) }

@@ -7,27 +7,27 @@ use crate::sim::prelude::*;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Ghost {
     /// How often each call was executed since the client made it.
-    executed: Map<(ProcessId, u32), u32>,
+    execution_counts: Map<(ProcessId, u32), u32>,
     /// The first call that was executed again.
-    twice: Option<(ProcessId, u32)>,
+    executed_twice: Option<(ProcessId, u32)>,
     /// The first call that had an answer without being executed.
-    untrue: Option<(ProcessId, u32)>,
+    false_answer: Option<(ProcessId, u32)>,
 }
 
 impl Ghost {
     pub(super) fn observe(&mut self, process: ProcessId, indication: &Indication) {
         match *indication {
-            Indication::Calls { number } => _ = self.executed.insert((process, number), 0),
+            Indication::Calls { number } => _ = self.execution_counts.insert((process, number), 0),
             Indication::Executes { client, number, .. } => {
-                let times = self.executed.get(&(client, number)).copied().unwrap_or(0) + 1;
-                self.executed.insert((client, number), times);
+                let times = self.execution_counts.get(&(client, number)).copied().unwrap_or(0) + 1;
+                self.execution_counts.insert((client, number), times);
                 if times > 1 {
-                    self.twice.get_or_insert((client, number));
+                    self.executed_twice.get_or_insert((client, number));
                 }
             }
             Indication::Answers { number, .. } => {
-                if self.executed.get(&(process, number)).is_none_or(|times| *times == 0) {
-                    self.untrue.get_or_insert((process, number));
+                if self.execution_counts.get(&(process, number)).is_none_or(|times| *times == 0) {
+                    self.false_answer.get_or_insert((process, number));
                 }
             }
         }
@@ -59,13 +59,13 @@ pub fn all() -> &'static [Property<RemoteCall>] {
 type Global<'a> = GlobalState<'a, RemoteCall>;
 
 fn executed_at_most_once(view: &Global<'_>) -> Option<Violation> {
-    let (client, number) = view.ghost().twice?;
+    let (client, number) = view.ghost().executed_twice?;
     let sentence = format!("call {number} of {client} was executed twice");
     Some(Violation { process: Some(SERVER), variable: "total", sentence })
 }
 
 fn the_answer_is_to_this_call(view: &Global<'_>) -> Option<Violation> {
-    let (client, number) = view.ghost().untrue?;
+    let (client, number) = view.ghost().false_answer?;
     let sentence = format!("{client} has the answer of an earlier call {number}, and this one was not executed");
     Some(Violation { process: Some(client), variable: "waiting", sentence })
 }

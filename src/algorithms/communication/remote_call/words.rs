@@ -1,14 +1,14 @@
 //! Steps of remote procedure calls in words, for somebody who watches a run.
 
 use super::*;
-use crate::algorithms::words::{listed, waited};
+use crate::algorithms::words::{join_with_and, timer_duration};
 
 /// Sentence for a step; none where general words do.
 pub fn tell(step: &StepView<'_, RemoteCall>) -> Option<String> {
-    let (me, is) = (step.me, step.after);
-    let Stable { number: last, total, answered } = &is.stable;
+    let (me, after) = (step.me, step.after);
+    let Stable { number: last, total, answered } = &after.stable;
     Some(match (&step.cause, step.ignore_reason()) {
-        (StepCause::Recovery, _) if !is.is_server => match last {
+        (StepCause::Recovery, _) if !after.is_server => match last {
             0 => format!("{me} is back, and counts its calls from 1."),
             _ => format!("{me} is back, and waits for no result any more: its last call was call {last}."),
         },
@@ -22,20 +22,24 @@ pub fn tell(step: &StepView<'_, RemoteCall>) -> Option<String> {
             format!("{me} asks the server, {SERVER}, to charge {amount}: this is {me}’s call {last}.")
         }
         (StepCause::Timer { .. }, None) => {
-            let numbers: Vec<String> = is.waiting.keys().map(u32::to_string).collect();
+            let numbers: Vec<String> = after.waiting.keys().map(u32::to_string).collect();
             match &numbers[..] {
                 [number] => format!(
                     "No result has come within {}: {me} sends call {number} again, with the same number.",
-                    waited(step)
+                    timer_duration(step)
                 ),
                 _ => {
-                    format!("No result has come within {}: {me} sends calls {} again.", waited(step), listed(&numbers))
+                    format!(
+                        "No result has come within {}: {me} sends calls {} again.",
+                        timer_duration(step),
+                        join_with_and(&numbers)
+                    )
                 }
             }
         }
         (StepCause::Message { from, message: Message::Call { number, amount } }, None) => {
-            let before = step.before?.stable.answered.get(from).map(|answered| answered.number);
-            match before == Some(*number) {
+            let last_executed = step.before?.stable.answered.get(from).map(|answered| answered.number);
+            match last_executed == Some(*number) {
                 _ if step.ran_line("remembered") => {
                     format!(
                         "{me} has done call {number} already: {me} charges nothing, and sends the same result again."

@@ -69,18 +69,18 @@ impl Appearance for BenOr {
 }
 
 /// Values heard, by round and process, for display.
-fn by_round<T>(heard: &Map<u32, Map<ProcessId, T>>, word: impl Fn(&T) -> String) -> Value {
+fn rounds_value<T>(heard: &Map<u32, Map<ProcessId, T>>, to_text: impl Fn(&T) -> String) -> Value {
     let each = |(round, heard): (&u32, &Map<ProcessId, T>)| {
-        let said: Vec<String> = heard.iter().map(|(process, value)| format!("{process} {}", word(value))).collect();
+        let said: Vec<String> = heard.iter().map(|(process, value)| format!("{process} {}", to_text(value))).collect();
         Value::text(format!("{round}: {}", said.join(", ")))
     };
     Value::List(heard.iter().map(each).collect())
 }
 
-pub(super) fn reports(heard: &Map<u32, Map<ProcessId, u32>>) -> Value {
-    by_round(heard, u32::to_string)
+pub(super) fn reports_value(heard: &Map<u32, Map<ProcessId, u32>>) -> Value {
+    rounds_value(heard, u32::to_string)
 }
 
-pub(super) fn proposals(heard: &Map<u32, Map<ProcessId, Option<u32>>>) -> Value {
-    by_round(heard, |value| value.map_or("none".to_owned(), |value| value.to_string()))
+pub(super) fn proposals_value(heard: &Map<u32, Map<ProcessId, Option<u32>>>) -> Value {
+    rounds_value(heard, |value| value.map_or("none".to_owned(), |value| value.to_string()))
 }

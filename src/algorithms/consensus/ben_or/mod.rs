@@ -31,14 +31,14 @@ pub struct BenOr {
     /// Whether it has made its proposal in this round.
     proposed: bool,
     /// What it has heard in this round and in later ones, by round.
-    #[variable(with = appearance::reports)]
+    #[variable(with = appearance::reports_value)]
     reports: Map<u32, Map<ProcessId, u32>>,
-    #[variable(with = appearance::proposals)]
+    #[variable(with = appearance::proposals_value)]
     proposals: Map<u32, Map<ProcessId, Option<u32>>>,
     decided: Option<u32>,
     /// The round of the decision. It takes part in one more.
     #[variable(skip)]
-    decided_in: u32,
+    decision_round: u32,
     #[variable(skip)]
     halted: bool,
 }
@@ -46,7 +46,7 @@ pub struct BenOr {
 #[derive(Clone, Copy, Debug, Options)]
 pub struct Options {
     /// f: how many crashes it bears, less than half of all.
-    #[option(with = failures)]
+    #[option(with = max_failures)]
     failures: usize,
     /// Number of processes, from the first on, that begin with 1. The others begin with 0.
     ones: u16,
@@ -79,7 +79,7 @@ impl Algorithm for BenOr {
             reports: Map::new(),
             proposals: Map::new(),
             decided: None,
-            decided_in: 0,
+            decision_round: 0,
             halted: false,
         };
         process.begin_round(ctx);
@@ -90,7 +90,7 @@ impl Algorithm for BenOr {
     fn on_recover((): (), ctx: &mut Ctx<'_>) -> Self {
         let value = u32::from(ctx.me().0 < ctx.options().ones);
         let (reports, proposals) = (Map::new(), Map::new());
-        BenOr { round: 0, value, proposed: false, reports, proposals, decided: None, decided_in: 0, halted: true }
+        BenOr { round: 0, value, proposed: false, reports, proposals, decided: None, decision_round: 0, halted: true }
     }
 
     fn on_message(&mut self, from: ProcessId, message: Message, ctx: &mut Ctx<'_>) {
@@ -110,24 +110,24 @@ impl Algorithm for BenOr {
                 self.proposals.get_or_insert_with(round, Map::new).insert(from, value);
             }
         }
-        while self.go_on(ctx) {}
+        while self.try_advance(ctx) {}
     }
 
     fn idle_variant(id: &str, settings: &PlanSettings<'_>) -> Option<&'static str> {
         let never = settings.number("coin") == 0 && 2 * settings.number("ones") == i64::from(settings.processes());
         match id {
             "no-adopt" if settings.number("coin") == 0 => Some("without a coin, a process keeps its value"),
-            "no-adopt" | "decide-at-one" if failures(settings) == 0 => {
+            "no-adopt" | "decide-at-one" if max_failures(settings) == 0 => {
                 Some("where no crash is borne, one proposal is enough")
             }
-            "half-of-heard" if failures(settings) == 0 => Some("where no crash is borne, everybody is heard"),
+            "half-of-heard" if max_failures(settings) == 0 => Some("where no crash is borne, everybody is heard"),
             "decide-at-one" if never => Some("without a coin, no value is ever that of more than half"),
             _ => None,
         }
     }
 
     fn unmet_assumption(settings: &PlanSettings<'_>) -> Option<&'static str> {
-        (settings.faulty_processes().len() > failures(settings)).then_some(
+        (settings.faulty_processes().len() > max_failures(settings)).then_some(
             "assumes that fewer than half of the processes crash, and no more than “failures” says; here more do",
         )
     }
@@ -147,20 +147,20 @@ impl BenOr {
         self.round += 1;
         self.proposed = false;
         let (round, value) = (self.round, self.value);
-        self.reports.retain(|of, _| *of >= round);
-        self.proposals.retain(|of, _| *of >= round);
+        self.reports.retain(|other_round, _| *other_round >= round);
+        self.proposals.retain(|other_round, _| *other_round >= round);
         self.reports.get_or_insert_with(round, Map::new).insert(ctx.me(), value);
         ctx.send_all(ctx.others(), &Message::Report { round, value });
     }
 
     /// Does the next step of the round, if enough others have been heard. Returns whether it did.
-    fn go_on(&mut self, ctx: &mut Ctx<'_>) -> bool {
-        let enough = usize::from(ctx.count()) - ctx.options().failures;
+    fn try_advance(&mut self, ctx: &mut Ctx<'_>) -> bool {
+        let quorum = usize::from(ctx.count()) - ctx.options().failures;
         if self.proposed {
-            let heard = self.proposals.get(&self.round).filter(|heard| heard.len() >= enough).cloned();
+            let heard = self.proposals.get(&self.round).filter(|heard| heard.len() >= quorum).cloned();
             heard.is_some_and(|heard| self.end_round(&heard, ctx))
         } else {
-            let heard = self.reports.get(&self.round).filter(|heard| heard.len() >= enough).cloned();
+            let heard = self.reports.get(&self.round).filter(|heard| heard.len() >= quorum).cloned();
             heard.is_some_and(|heard| self.propose(&heard, ctx))
         }
     }
@@ -168,8 +168,8 @@ impl BenOr {
     fn propose(&mut self, heard: &Map<ProcessId, u32>, ctx: &mut Ctx<'_>) -> bool {
         ctx.step("propose");
         let all = if ctx.options().half_of_heard { heard.len() } else { usize::from(ctx.count()) };
-        let most = |value: &u32| 2 * heard.values().filter(|other| *other == value).count() > all;
-        let (round, value) = (self.round, [0, 1].into_iter().find(most));
+        let has_majority = |value: &u32| 2 * heard.values().filter(|other| *other == value).count() > all;
+        let (round, value) = (self.round, [0, 1].into_iter().find(has_majority));
         self.proposed = true;
         self.proposals.get_or_insert_with(round, Map::new).insert(ctx.me(), value);
         if let Some(value) = value {
@@ -183,7 +183,7 @@ impl BenOr {
         let Options { failures, no_coin, no_adopt, decide_at_one, .. } = *ctx.options();
         let proposed = heard.values().flatten().next().copied();
         let votes = heard.values().flatten().count();
-        if self.decided.is_some() && self.round > self.decided_in {
+        if self.decided.is_some() && self.round > self.decision_round {
             ctx.step("halt");
             self.halted = true;
             return false;
@@ -191,7 +191,7 @@ impl BenOr {
         match proposed {
             Some(value) if votes > failures || decide_at_one => {
                 ctx.step("decide");
-                (self.value, self.decided, self.decided_in) = (value, Some(value), self.round);
+                (self.value, self.decided, self.decision_round) = (value, Some(value), self.round);
                 ctx.indicate(Indication::Decided(value));
             }
             Some(value) if !no_adopt => {
@@ -211,7 +211,7 @@ impl BenOr {
 }
 
 /// The greatest number of crashes below half of all, unless the settings say less.
-fn failures(settings: &PlanSettings<'_>) -> usize {
-    let most = usize::from(settings.processes() - 1) / 2;
-    usize::try_from(settings.number("failures")).unwrap_or(0).min(most)
+fn max_failures(settings: &PlanSettings<'_>) -> usize {
+    let limit = usize::from(settings.processes() - 1) / 2;
+    usize::try_from(settings.number("failures")).unwrap_or(0).min(limit)
 }

@@ -8,10 +8,10 @@ use crate::sim::prelude::*;
 pub struct Ghost {
     /// The value that was first proposed in each round.
     proposed: Map<u32, u32>,
-    two_values: Option<(ProcessId, u32)>,
+    proposal_conflict: Option<(ProcessId, u32)>,
     /// The first decision, and the first that is another one.
-    first: Option<(ProcessId, u32)>,
-    other: Option<(ProcessId, u32)>,
+    first_decision: Option<(ProcessId, u32)>,
+    differing_decision: Option<(ProcessId, u32)>,
 }
 
 impl Ghost {
@@ -19,13 +19,13 @@ impl Ghost {
         match *indication {
             Indication::Proposed { round, value } => {
                 if *self.proposed.get_or_insert_with(round, || value) != value {
-                    self.two_values.get_or_insert((process, round));
+                    self.proposal_conflict.get_or_insert((process, round));
                 }
             }
             Indication::Decided(value) => {
-                let (_, first) = *self.first.get_or_insert((process, value));
+                let (_, first) = *self.first_decision.get_or_insert((process, value));
                 if first != value {
-                    self.other.get_or_insert((process, value));
+                    self.differing_decision.get_or_insert((process, value));
                 }
             }
             Indication::Tossed(_) => {}
@@ -38,7 +38,7 @@ pub fn all() -> &'static [Property<BenOr>] {
         &[
             Property::always("agreement", "No two processes decide different values.", agreement)
                 .with_label("all decide the same")
-                .with_evidence(two_decisions),
+                .with_evidence(agreement_evidence),
             Property::always("validity", "If all begin with the same value, that one is decided.", validity)
                 .with_label("what all have, all decide"),
             Property::always(
@@ -47,8 +47,12 @@ pub fn all() -> &'static [Property<BenOr>] {
                 one_proposal,
             )
             .with_label("one proposed value in each round"),
-            Property::eventually("everybody decides", "Whoever does not crash decides, with probability 1.", decides)
-                .with_label("everybody decides"),
+            Property::eventually(
+                "everybody decides",
+                "Whoever does not crash decides, with probability 1.",
+                everybody_decides,
+            )
+            .with_label("everybody decides"),
         ]
     }
 }
@@ -56,14 +60,14 @@ pub fn all() -> &'static [Property<BenOr>] {
 type Global<'a> = GlobalState<'a, BenOr>;
 
 fn agreement(view: &Global<'_>) -> Option<Violation> {
-    let (first, before) = view.ghost().first?;
-    let (other, value) = view.ghost().other?;
-    let sentence = format!("{first} has decided {before}, and {other} decides {value}");
+    let (first, first_value) = view.ghost().first_decision?;
+    let (other, value) = view.ghost().differing_decision?;
+    let sentence = format!("{first} has decided {first_value}, and {other} decides {value}");
     Some(Violation { process: Some(other), variable: "decided", sentence })
 }
 
 fn validity(view: &Global<'_>) -> Option<Violation> {
-    let (id, value) = view.ghost().first?;
+    let (id, value) = view.ghost().first_decision?;
     let ones = view.options().ones;
     let is_nobodys_input = if value == 1 { ones == 0 } else { ones >= view.count() };
     is_nobodys_input.then(|| {
@@ -73,12 +77,12 @@ fn validity(view: &Global<'_>) -> Option<Violation> {
 }
 
 fn one_proposal(view: &Global<'_>) -> Option<Violation> {
-    let (id, round) = view.ghost().two_values?;
+    let (id, round) = view.ghost().proposal_conflict?;
     let sentence = format!("{id} proposes another value in round {round} than somebody else");
     Some(Violation { process: Some(id), variable: "x", sentence })
 }
 
-fn decides(view: &Global<'_>) -> LivenessProgress {
+fn everybody_decides(view: &Global<'_>) -> LivenessProgress {
     let undecided = |(_, process): &(ProcessId, &BenOr)| process.decided.is_none() && !process.halted;
     let Some((id, _)) = view.live().find(undecided) else { return LivenessProgress::Reached };
     let (up, enough) = (view.live().count(), usize::from(view.count()) - view.options().failures);
@@ -93,7 +97,7 @@ fn decides(view: &Global<'_>) -> LivenessProgress {
     LivenessProgress::NotYet(format!("{id} has not decided"))
 }
 
-fn two_decisions(view: &Global<'_>) -> Evidence {
-    let (first, other) = (view.ghost().first, view.ghost().other);
+fn agreement_evidence(view: &Global<'_>) -> Evidence {
+    let (first, other) = (view.ghost().first_decision, view.ghost().differing_decision);
     Evidence::between(first.map(|(id, _)| id).zip(other.map(|(id, _)| id)))
 }

@@ -4,13 +4,13 @@ use super::*;
 
 /// Sentence for a step; none where general words do.
 pub fn tell(step: &StepView<'_, BenOr>) -> Option<String> {
-    let (me, is, count) = (step.me, step.after, step.processes);
+    let (me, after, count) = (step.me, step.after, step.processes);
     let StepCause::Message { from, message } = &step.cause else {
         return matches!(step.cause, StepCause::Start).then(|| "Each server tells the others its value.".to_owned());
     };
-    let (was, value) = (step.before?, is.value);
+    let (before, value) = (step.before?, after.value);
     let (Message::Report { round, .. } | Message::Proposal { round, .. }) = message;
-    let proposals = proposals(step, was, *from, message);
+    let proposals = known_proposals(step, before, *from, message);
     let votes = proposals.values().flatten().count();
     let need = proposals.len();
     Some(match step.ignore_reason() {
@@ -19,7 +19,7 @@ pub fn tell(step: &StepView<'_, BenOr>) -> Option<String> {
         }
         Some(_) => format!("{from}’s message comes late: {me} has decided and stopped."),
         // It has gone on by several rounds at once.
-        None if is.round > was.round + 1 => return None,
+        None if after.round > before.round + 1 => return None,
         None if step.ran_line("halt") => {
             format!("{me} decided a round ago and has helped the others since: {me} stops.")
         }
@@ -42,8 +42,8 @@ pub fn tell(step: &StepView<'_, BenOr>) -> Option<String> {
             format!("{me} has heard no proposal of a value, and there are no coins here: {me} keeps {value}.")
         }
         None if step.ran_line("propose") => {
-            let reports = is.reports.get(&is.round)?;
-            match is.proposals.get(&is.round)?.get(&me)? {
+            let reports = after.reports.get(&after.round)?;
+            match after.proposals.get(&after.round)?.get(&me)? {
                 Some(value) if 2 * reports.values().filter(|other| *other == value).count() > usize::from(count) => {
                     format!("More than half of all have {value}: {me} proposes {value}.")
                 }
@@ -51,14 +51,14 @@ pub fn tell(step: &StepView<'_, BenOr>) -> Option<String> {
                 None => format!("{me} has heard no value from more than half of all: {me} proposes none."),
             }
         }
-        None if *round > is.round => format!("{from} is in the next round already: {me} keeps this for later."),
+        None if *round > after.round => format!("{from} is in the next round already: {me} keeps this for later."),
         None => match message {
             Message::Report { value, .. } => {
-                let have = is.reports.get(round).map_or(0, Map::len);
+                let have = after.reports.get(round).map_or(0, Map::len);
                 format!("{from} has {value}: {me} has heard the values of {have} of {count}, and waits for more.")
             }
             Message::Proposal { value, .. } => {
-                let have = is.proposals.get(round).map_or(0, Map::len);
+                let have = after.proposals.get(round).map_or(0, Map::len);
                 let value = value.map_or("none".to_owned(), |value| value.to_string());
                 format!(
                     "{from} proposes {value}: {me} has heard the proposals of {have} of {count}, and waits for more."
@@ -69,17 +69,17 @@ pub fn tell(step: &StepView<'_, BenOr>) -> Option<String> {
 }
 
 /// Proposals of this round that the process has heard, with the message that has come and its own.
-fn proposals(
+fn known_proposals(
     step: &StepView<'_, BenOr>,
-    was: &BenOr,
+    before: &BenOr,
     from: ProcessId,
     message: &Message,
 ) -> Map<ProcessId, Option<u32>> {
-    let mut heard = was.proposals.get(&was.round).cloned().unwrap_or_default();
+    let mut heard = before.proposals.get(&before.round).cloned().unwrap_or_default();
     let own = step.sent().map(|(_, message)| (step.me, message));
     for (process, message) in own.chain([(from, message)]) {
         if let Message::Proposal { round, value } = message
-            && *round == was.round
+            && *round == before.round
         {
             heard.insert(process, *value);
         }

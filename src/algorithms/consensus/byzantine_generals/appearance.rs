@@ -26,7 +26,7 @@ impl Appearance for General {
     fn holdings(&self, _: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
         let who: Vec<ProcessId> =
             self.votes().into_iter().filter(|(_, vote)| *vote == Order::Attack).map(|(who, _)| who).collect();
-        let of = self.generals - 1;
+        let of = self.general_count - 1;
         let heard = (self.me != COMMANDER).then(|| HeldCount::new("say attack", &who, (of / 2 + 1, of)));
         Some(match self.decision {
             Some(Order::Attack) => Holdings::settled("attacks").with_count(heard),
@@ -40,11 +40,11 @@ impl Appearance for General {
         if self.me != COMMANDER {
             let votes = self.votes();
             let have = votes.iter().filter(|(_, vote)| *vote == Order::Attack).count() as u16;
-            let of = self.generals - 1;
+            let of = self.general_count - 1;
             summary.pips.push(QuorumProgress { label: "attack".to_owned(), have, of, enough: of / 2 + 1 });
             let cell = |(who, vote): (ProcessId, Order)| {
                 let tint = if vote == Order::Attack { 3 } else { 2 };
-                LogCell { text: format!("{who} {}", vote.short()), tint, settled: self.decision.is_some() }
+                LogCell { text: format!("{who} {}", vote.short_label()), tint, settled: self.decision.is_some() }
             };
             summary.cells = votes.into_iter().map(cell).collect();
         }
@@ -58,12 +58,16 @@ impl Appearance for General {
 impl General {
     /// Vote of each other general if nothing more arrives: silence counts as "retreat".
     fn votes(&self) -> Vec<(ProcessId, Order)> {
-        let depth = self.told.keys().map(Vec::len).max().unwrap_or(1);
-        let branches = self.branches(&vec![COMMANDER], depth, true);
+        let depth = self.orders.keys().map(Vec::len).max().unwrap_or(1);
+        let branches = self.votes_under(&vec![COMMANDER], depth, true);
         branches.iter().filter_map(|(who, vote)| Some((*who, (*vote)?))).collect()
     }
 }
 
-pub(super) fn by_path(told: &Map<Path, Order>) -> Value {
-    told.iter().map(|(path, order)| format!("{}: {}", name(path), order.label())).collect::<Vec<String>>().to_value()
+pub(super) fn orders_value(orders: &Map<Path, Order>) -> Value {
+    orders
+        .iter()
+        .map(|(path, order)| format!("{}: {}", path_name(path), order.label()))
+        .collect::<Vec<String>>()
+        .to_value()
 }

@@ -37,12 +37,12 @@ pub struct General {
     #[variable(skip)]
     me: ProcessId,
     #[variable(skip)]
-    generals: u16,
+    general_count: u16,
     /// The round that goes on; 0 before the first.
     round: u8,
     /// `val[π]`: what each path said, as far as it said anything.
-    #[variable(name = "val", with = appearance::by_path)]
-    told: Map<Path, Order>,
+    #[variable(name = "val", with = appearance::orders_value)]
+    orders: Map<Path, Order>,
     decision: Option<Order>,
 }
 
@@ -65,11 +65,11 @@ pub struct Decide(Order);
 #[derive(Clone, Copy, Debug, Options)]
 pub struct Options {
     /// m + 1: the commander's round, and m in which orders are relayed.
-    #[option(with = rounds)]
+    #[option(with = round_count)]
     rounds: u8,
     #[option(ms)]
     round: u64,
-    #[option(with = order)]
+    #[option(with = commander_order)]
     order: Order,
     no_default: bool,
 }
@@ -88,27 +88,27 @@ impl Algorithm for General {
 
     fn on_start(ctx: &mut Context<'_, Self>) -> Self {
         ctx.set_timer(Timer::RoundOver, ctx.options().round);
-        General { me: ctx.me(), generals: ctx.count(), round: 0, told: Map::new(), decision: None }
+        General { me: ctx.me(), general_count: ctx.count(), round: 0, orders: Map::new(), decision: None }
     }
 
     /// Outside the assumptions: he has slept through the rounds, and does not take part any more.
     fn on_recover((): (), ctx: &mut Context<'_, Self>) -> Self {
         let round = ctx.options().rounds + 1;
-        General { me: ctx.me(), generals: ctx.count(), round, told: Map::new(), decision: None }
+        General { me: ctx.me(), general_count: ctx.count(), round, orders: Map::new(), decision: None }
     }
 
     fn on_message(&mut self, from: ProcessId, Message { path, order }: Message, ctx: &mut Context<'_, Self>) {
-        if path.last() != Some(&from) || !self.can_hear(&path, ctx.options()) {
+        if path.last() != Some(&from) || !self.is_valid_path(&path, ctx.options()) {
             return ctx.ignore("no order can take this path");
         }
         if path.len() < usize::from(self.round) {
             return ctx.ignore("its round is over");
         }
-        if self.told.contains_key(&path) {
+        if self.orders.contains_key(&path) {
             return ctx.ignore("this path has spoken already");
         }
         ctx.step("hear");
-        self.told.insert(path, order);
+        self.orders.insert(path, order);
     }
 
     fn on_timer(&mut self, Timer::RoundOver: Timer, ctx: &mut Context<'_, Self>) {
@@ -180,9 +180,9 @@ impl General {
     fn relay(&mut self, ctx: &mut Context<'_, Self>) {
         ctx.step("relay");
         for path in self.paths(usize::from(self.round) - 1) {
-            let order = self.told.get(&path).copied().unwrap_or(Order::Retreat);
+            let order = self.orders.get(&path).copied().unwrap_or(Order::Retreat);
             let others = ctx.others().filter(|other| !path.contains(other));
-            let path = extended(&path, self.me);
+            let path = extended_path(&path, self.me);
             ctx.send_all(others, &Message { path, order });
         }
     }
@@ -202,26 +202,26 @@ impl General {
     /// itself and of what the others say they heard. Silence and a tie are "retreat".
     fn resolve(&self, path: &Path, rounds: usize, no_default: bool) -> Option<Order> {
         if path.len() >= rounds {
-            return self.heard(path, no_default);
+            return self.received_order(path, no_default);
         }
-        let branches = self.branches(path, rounds, no_default);
+        let branches = self.votes_under(path, rounds, no_default);
         let votes = || branches.iter().filter_map(|(_, vote)| *vote);
         let attack = votes().filter(|vote| *vote == Order::Attack).count();
         Some(if 2 * attack > votes().count() { Order::Attack } else { Order::Retreat })
     }
 
     /// The votes under a path, each with the general it came from; the own one is what this process heard itself.
-    fn branches(&self, path: &Path, rounds: usize, no_default: bool) -> Vec<(ProcessId, Option<Order>)> {
-        let others = ProcessId::all(self.generals).filter(|other| !path.contains(other));
+    fn votes_under(&self, path: &Path, rounds: usize, no_default: bool) -> Vec<(ProcessId, Option<Order>)> {
+        let others = ProcessId::all(self.general_count).filter(|other| !path.contains(other));
         let vote = |other: ProcessId| match other == self.me {
-            true => self.heard(path, no_default),
-            false => self.resolve(&extended(path, other), rounds, no_default),
+            true => self.received_order(path, no_default),
+            false => self.resolve(&extended_path(path, other), rounds, no_default),
         };
         others.map(|other| (other, vote(other))).collect()
     }
 
-    fn heard(&self, path: &Path, no_default: bool) -> Option<Order> {
-        self.told.get(path).copied().or((!no_default).then_some(Order::Retreat))
+    fn received_order(&self, path: &Path, no_default: bool) -> Option<Order> {
+        self.orders.get(path).copied().or((!no_default).then_some(Order::Retreat))
     }
 
     /// All paths of this length that an order can take to this general.
@@ -229,8 +229,8 @@ impl General {
         let mut paths = vec![vec![COMMANDER]];
         for _ in 1..length {
             let longer = |path: Path| {
-                let next = ProcessId::all(self.generals).filter(|next| *next != self.me && !path.contains(next));
-                next.map(|next| extended(&path, next)).collect::<Vec<Path>>()
+                let next = ProcessId::all(self.general_count).filter(|next| *next != self.me && !path.contains(next));
+                next.map(|next| extended_path(&path, next)).collect::<Vec<Path>>()
             };
             paths = paths.into_iter().flat_map(longer).collect();
         }
@@ -238,36 +238,36 @@ impl General {
     }
 
     /// Whether the path leads from the commander to this general, repeats nobody, and is not too long.
-    fn can_hear(&self, path: &Path, options: &Options) -> bool {
-        let twice = |(place, general): (usize, &ProcessId)| path[..place].contains(general);
+    fn is_valid_path(&self, path: &Path, options: &Options) -> bool {
+        let is_repeat = |(index, general): (usize, &ProcessId)| path[..index].contains(general);
         path.first() == Some(&COMMANDER)
             && path.len() <= usize::from(options.rounds)
             && !path.contains(&self.me)
-            && !path.iter().enumerate().any(twice)
+            && !path.iter().enumerate().any(is_repeat)
     }
 }
 
-fn rounds(settings: &PlanSettings<'_>) -> u8 {
+fn round_count(settings: &PlanSettings<'_>) -> u8 {
     let m = settings.number("m") as u8;
     if settings.variant("round-less") { m.max(1) } else { m + 1 }
 }
 
-fn order(settings: &PlanSettings<'_>) -> Order {
+fn commander_order(settings: &PlanSettings<'_>) -> Order {
     if settings.number("order") == 1 { Order::Attack } else { Order::Retreat }
 }
 
-fn extended(path: &Path, next: ProcessId) -> Path {
+fn extended_path(path: &Path, next: ProcessId) -> Path {
     path.iter().copied().chain([next]).collect()
 }
 
 /// "A·C": told by A, relayed by C.
-fn name(path: &Path) -> String {
+fn path_name(path: &Path) -> String {
     let names: Vec<String> = path.iter().map(ProcessId::to_string).collect();
     names.join("·")
 }
 
 impl Order {
-    fn short(self) -> &'static str {
+    fn short_label(self) -> &'static str {
         match self {
             Order::Attack => "att",
             Order::Retreat => "ret",
@@ -286,7 +286,7 @@ impl sim::Message for Message {
     }
 
     fn fields(&self) -> Vec<(&'static str, Value)> {
-        vec![("path", Value::text(name(&self.path))), ("order", self.order.label().into())]
+        vec![("path", Value::text(path_name(&self.path))), ("order", self.order.label().into())]
     }
 }
 

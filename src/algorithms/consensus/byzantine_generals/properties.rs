@@ -8,14 +8,14 @@ pub(super) fn all() -> &'static [Property<General>] {
         &[
             Property::always("agreement", "IC1: all loyal lieutenants obey the same order.", agreement)
                 .with_label("all loyal generals do the same")
-                .with_evidence(two_orders),
+                .with_evidence(agreement_evidence),
             Property::always(
                 "validity",
                 "IC2: if the commander is loyal, every loyal lieutenant obeys the order he sends.",
                 validity,
             )
             .with_label("loyal orders are obeyed")
-            .with_evidence(disobedience),
+            .with_evidence(validity_evidence),
             Property::eventually(
                 "every loyal general decides",
                 "Every loyal general decides after m + 1 rounds.",
@@ -37,8 +37,8 @@ fn decisions<'a>(view: &'a Global<'_>) -> impl Iterator<Item = (ProcessId, Order
 
 fn agreement(view: &Global<'_>) -> Option<Violation> {
     let (first, order) = decisions(view).next()?;
-    let (other, differs) = decisions(view).find(|(_, decision)| *decision != order)?;
-    let sentence = format!("{first} decides to {}, {other} to {}", order.label(), differs.label());
+    let (other, other_order) = decisions(view).find(|(_, decision)| *decision != order)?;
+    let sentence = format!("{first} decides to {}, {other} to {}", order.label(), other_order.label());
     Some(Violation { process: Some(other), variable: "decision", sentence })
 }
 
@@ -67,13 +67,13 @@ fn every_loyal_general_decides(view: &Global<'_>) -> LivenessProgress {
     }
 }
 
-fn two_orders(view: &Global<'_>) -> Evidence {
+fn agreement_evidence(view: &Global<'_>) -> Evidence {
     let first = decisions(view).next();
     let other = decisions(view).find(|(_, decision)| first.is_some_and(|(_, order)| order != *decision));
     Evidence::between(first.map(|(id, _)| id).zip(other.map(|(id, _)| id)))
 }
 
-fn disobedience(view: &Global<'_>) -> Evidence {
+fn validity_evidence(view: &Global<'_>) -> Evidence {
     let lieutenant = decisions(view).find(|(_, decision)| *decision != view.options().order);
     Evidence::between(lieutenant.map(|(lieutenant, _)| (COMMANDER, lieutenant)))
 }

@@ -5,7 +5,7 @@ use super::*;
 
 /// Sentence for a step; none where general words do.
 pub fn tell(step: &StepView<'_, General>) -> Option<String> {
-    let (me, is) = (step.me, step.after);
+    let (me, after) = (step.me, step.after);
     Some(match &step.cause {
         StepCause::Message { from, message: Message { path, order } } => {
             let order = order.label();
@@ -28,38 +28,38 @@ pub fn tell(step: &StepView<'_, General>) -> Option<String> {
             format!("{me} is the commander, and the order is “{order}”: {me} sends word to all others.")
         }
         StepCause::Timer { .. } if step.ran_line("relay") => {
-            match is.told.keys().any(|path| path.len() + 1 == usize::from(is.round)) {
+            match after.orders.keys().any(|path| path.len() + 1 == usize::from(after.round)) {
                 true => {
                     format!("Some may lie, so all compare what they have heard: {me} sends its part to the others.")
                 }
                 false => format!("{me} has heard nothing, which counts as “retreat”: {me} tells the others so."),
             }
         }
-        StepCause::Timer { .. } if step.ran_line("decide") => decided(step)?,
+        StepCause::Timer { .. } if step.ran_line("decide") => tell_decision(step)?,
         StepCause::Timer { .. } if me == COMMANDER => format!("The next round begins: {me} has nothing more to say."),
         StepCause::Timer { .. } => format!("The first round begins: {me} waits for the order of {COMMANDER}."),
         _ => return None,
     })
 }
 
-fn decided(step: &StepView<'_, General>) -> Option<String> {
-    let (me, is) = (step.me, step.after);
-    let (decision, rounds) = (is.decision?, usize::from(step.before?.round));
-    let does = decision.label();
+fn tell_decision(step: &StepView<'_, General>) -> Option<String> {
+    let (me, after) = (step.me, step.after);
+    let (decision, rounds) = (after.decision?, usize::from(step.before?.round));
+    let verb = decision.label();
     if me == COMMANDER {
-        return Some(format!("The rounds are over: {me} keeps to the order and {does}s."));
+        return Some(format!("The rounds are over: {me} keeps to the order and {verb}s."));
     }
     if rounds <= 1 {
-        return Some(format!("{me} asks nobody and does what {me} was told: {me} {does}s."));
+        return Some(format!("{me} asks nobody and does what {me} was told: {me} {verb}s."));
     }
     // Silence may count as “retreat” or not at all. Numbers are told where both come to the same.
     let votes = |no_default: bool| -> Vec<Order> {
-        is.branches(&vec![COMMANDER], rounds, no_default).into_iter().filter_map(|(_, vote)| vote).collect()
+        after.votes_under(&vec![COMMANDER], rounds, no_default).into_iter().filter_map(|(_, vote)| vote).collect()
     };
     let (all, heard) = (votes(false), votes(true));
     let have = all.iter().filter(|vote| **vote == Order::Attack).count();
     Some(match decision {
-        _ if all != heard => format!("The rounds are over: by the votes that count here, {me} {does}s."),
+        _ if all != heard => format!("The rounds are over: by the votes that count here, {me} {verb}s."),
         Order::Attack => format!("{have} of {} votes say “attack”, a majority: {me} attacks.", all.len()),
         Order::Retreat => format!("Only {have} of {} votes say “attack”, no majority: {me} retreats.", all.len()),
     })

@@ -57,13 +57,13 @@ impl Appearance for ChandraToueg {
     }
 }
 
-pub(super) fn estimates(estimates: &Map<ProcessId, Estimate>) -> Value {
-    let words =
+pub(super) fn estimates_value(estimates: &Map<ProcessId, Estimate>) -> Value {
+    let describe =
         |(process, estimate): (&ProcessId, &Estimate)| format!("{process}: {} since {}", estimate.x, estimate.ts);
-    estimates.iter().map(words).collect::<Vec<String>>().to_value()
+    estimates.iter().map(describe).collect::<Vec<String>>().to_value()
 }
 
-pub(super) fn replies(replies: &Map<ProcessId, bool>) -> Value {
-    let words = |(process, taken): (&ProcessId, &bool)| format!("{process}: {}", if *taken { "yes" } else { "no" });
-    replies.iter().map(words).collect::<Vec<String>>().to_value()
+pub(super) fn replies_value(replies: &Map<ProcessId, bool>) -> Value {
+    let describe = |(process, taken): (&ProcessId, &bool)| format!("{process}: {}", if *taken { "yes" } else { "no" });
+    replies.iter().map(describe).collect::<Vec<String>>().to_value()
 }

@@ -32,10 +32,10 @@ pub struct ChandraToueg {
     phase: Phase,
     decided: Option<Proposal>,
     /// At the coordinator: what each holds, and since which round.
-    #[variable(with = appearance::estimates)]
+    #[variable(with = appearance::estimates_value)]
     estimates: Map<ProcessId, Estimate>,
     /// At the coordinator: who has taken its proposal, and who has not.
-    #[variable(with = appearance::replies)]
+    #[variable(with = appearance::replies_value)]
     replies: Map<ProcessId, bool>,
 }
 
@@ -127,7 +127,7 @@ impl Algorithm for ChandraToueg {
             estimates: Map::new(),
             replies: Map::new(),
         };
-        process.begin(1, ctx);
+        process.begin_round(1, ctx);
         process
     }
 
@@ -148,7 +148,7 @@ impl Algorithm for ChandraToueg {
         } else {
             ctx.step("go on");
         }
-        self.begin(self.round + 1, ctx);
+        self.begin_round(self.round + 1, ctx);
     }
 
     fn properties() -> &'static [Property<Self>] {
@@ -165,12 +165,12 @@ fn coordinator(round: u32, ctx: &Ctx<'_>) -> ProcessId {
     ProcessId(((round - 1) % u32::from(ctx.count())) as u16)
 }
 
-fn enough(ctx: &Ctx<'_>) -> usize {
+fn quorum_size(ctx: &Ctx<'_>) -> usize {
     usize::from(if ctx.options().half { ctx.count() / 2 } else { ctx.majority() })
 }
 
 impl ChandraToueg {
-    fn begin(&mut self, round: u32, ctx: &mut Ctx<'_>) {
+    fn begin_round(&mut self, round: u32, ctx: &mut Ctx<'_>) {
         ctx.step("estimate");
         self.round = round;
         self.estimates.clear();
@@ -195,7 +195,7 @@ impl ChandraToueg {
             return ctx.ignore("it needs no more of them");
         }
         if round > self.round {
-            self.begin(round, ctx);
+            self.begin_round(round, ctx);
         }
         // With half of them instead of a majority its own estimate may have been enough.
         if self.phase == Phase::Collecting {
@@ -206,7 +206,7 @@ impl ChandraToueg {
     fn collect(&mut self, from: ProcessId, estimate: Estimate, ctx: &mut Ctx<'_>) {
         ctx.step("collect");
         self.estimates.insert(from, estimate);
-        if self.estimates.len() < enough(ctx) {
+        if self.estimates.len() < quorum_size(ctx) {
             return;
         }
         ctx.step("propose");
@@ -226,7 +226,7 @@ impl ChandraToueg {
             return ctx.ignore("it has gone on to a later round");
         }
         if round > self.round {
-            self.begin(round, ctx);
+            self.begin_round(round, ctx);
         }
         ctx.step("take");
         (self.x, self.ts, self.phase) = (v, round, Phase::Agreed);
@@ -239,18 +239,18 @@ impl ChandraToueg {
         }
         // A no can overtake the ESTIMATE of its sender.
         if round > self.round {
-            self.begin(round, ctx);
+            self.begin_round(round, ctx);
         }
         ctx.step("count");
         self.replies.insert(from, taken);
-        if self.replies.len() < enough(ctx) {
+        if self.replies.len() < quorum_size(ctx) {
             return;
         }
         if self.replies.values().all(|taken| *taken) {
             return self.upon_decide(self.x, ctx);
         }
         ctx.step("give up");
-        self.begin(round + 1, ctx);
+        self.begin_round(round + 1, ctx);
     }
 
     /// Relays the decision to all others, in case its sender has crashed halfway.

@@ -13,7 +13,7 @@ impl Ghost {
     }
 
     /// The first decision, and one that differs from it.
-    fn differing(&self) -> Option<((ProcessId, Proposal), (ProcessId, Proposal))> {
+    fn disagreement(&self) -> Option<((ProcessId, Proposal), (ProcessId, Proposal))> {
         let mut decisions = self.0.iter().map(|(&process, &v)| (process, v));
         let first = decisions.next()?;
         Some((first, decisions.find(|(_, v)| *v != first.1)?))
@@ -29,7 +29,7 @@ pub fn all() -> &'static [Property<ChandraToueg>] {
                 agreement,
             )
             .with_label("all decide the same")
-            .with_evidence(|view| Evidence::between(view.ghost().differing().map(|((a, _), (b, _))| (a, b)))),
+            .with_evidence(|view| Evidence::between(view.ghost().disagreement().map(|((a, _), (b, _))| (a, b)))),
             Property::always("validity", "What is decided was somebody's own value.", validity)
                 .with_label("nothing is made up"),
             Property::eventually(
@@ -45,8 +45,8 @@ pub fn all() -> &'static [Property<ChandraToueg>] {
 type Global<'a> = GlobalState<'a, ChandraToueg>;
 
 fn agreement(view: &Global<'_>) -> Option<Violation> {
-    let ((first, v), (other, differs)) = view.ghost().differing()?;
-    let sentence = format!("{first} decides {v}, {other} decides {differs}");
+    let ((first, v), (other, other_v)) = view.ghost().disagreement()?;
+    let sentence = format!("{first} decides {v}, {other} decides {other_v}");
     Some(Violation { process: Some(other), variable: "decided", sentence })
 }
 

@@ -1,7 +1,7 @@
 //! The runs that come with Chandra and Toueg's consensus.
 
 use super::card::CARD;
-use crate::algorithms::script::message;
+use crate::algorithms::script::nth_message;
 use crate::sim::prelude::*;
 
 const DECIDED: ExpectedOutcome = ExpectedOutcome::Holds { reached: &["everybody decides"] };
@@ -93,5 +93,5 @@ fn late_proposal(plan: Plan) -> Plan {
 
 /// Delays messages of A for longer than the others wait: to whom, and which of them.
 fn late(plan: Plan, time: u64, messages: &[(ProcessId, u32)]) -> Plan {
-    messages.iter().fold(plan, |plan, &(to, nth)| plan.at(ms(time)).delay(message(A, to, nth), ms(100)))
+    messages.iter().fold(plan, |plan, &(to, nth)| plan.at(ms(time)).delay(nth_message(A, to, nth), ms(100)))
 }

@@ -1,67 +1,74 @@
 //! Steps of Chandra and Toueg's consensus in words, for somebody who watches a run.
 
 use super::*;
-use crate::algorithms::words::waited;
+use crate::algorithms::words::timer_duration;
 
 /// Sentence for a step; none where general words do.
 pub fn tell(step: &StepView<'_, ChandraToueg>) -> Option<String> {
-    let (me, is) = (step.me, step.after);
-    let next = ProcessId(((is.round - 1) % u32::from(step.processes)) as u16);
-    let Some(was) = step.before else {
+    let (me, after) = (step.me, step.after);
+    let next = ProcessId(((after.round - 1) % u32::from(step.processes)) as u16);
+    let Some(before) = step.before else {
         return Some(format!("Each has a value of its own, and sends it to {next}, the first coordinator."));
     };
     let need = usize::from(step.processes / 2 + 1);
-    let own = |value: u32| format!("{me} proposes {value}");
+    let proposes = |value: u32| format!("{me} proposes {value}");
     Some(match &step.cause {
         StepCause::Timer { .. } if step.ran_line("suspect") && next == me => {
-            format!("No word from the coordinator for {}: now it is {me}’s turn.", waited(step))
+            format!("No word from the coordinator for {}: now it is {me}’s turn.", timer_duration(step))
         }
         StepCause::Timer { .. } if step.ran_line("suspect") => {
-            format!("No word from the coordinator for {}: {me} goes on to {next}.", waited(step))
+            format!("No word from the coordinator for {}: {me} goes on to {next}.", timer_duration(step))
         }
         StepCause::Timer { .. } => {
-            format!("Nothing is decided after {}: {me} goes on to round {}.", waited(step), is.round)
+            format!("Nothing is decided after {}: {me} goes on to round {}.", timer_duration(step), after.round)
         }
         StepCause::Message { from, message } => match (message, step.ignore_reason()) {
             (_, Some("it has decided")) => format!("{me} has decided already: {from}’s message changes nothing."),
-            (Message::Estimate { round, .. }, Some(_)) if *round < was.round => {
-                format!("{from}’s value comes too late: {me} has gone on to round {}.", was.round)
+            (Message::Estimate { round, .. }, Some(_)) if *round < before.round => {
+                format!("{from}’s value comes too late: {me} has gone on to round {}.", before.round)
             }
             (Message::Estimate { .. }, Some(_)) => format!("{me} has proposed already, and needs no more values."),
             (Message::Propose { .. }, Some(_)) => {
-                format!("{from}’s proposal comes too late: {me} has gone on to round {}.", was.round)
+                format!("{from}’s proposal comes too late: {me} has gone on to round {}.", before.round)
             }
             (_, Some(_)) => format!("{from} answers in a round that is over: {me} does not count it."),
             (Message::Decide { v }, _) => {
                 format!("{from} has decided {v}: {me} decides the same, and tells all others.")
             }
             (Message::Estimate { .. }, _) if step.ran_line("give up") => {
-                format!("{me} can propose at last, but has a no already: {me} goes on to round {}.", is.round)
+                format!("{me} can propose at last, but has a no already: {me} goes on to round {}.", after.round)
             }
             (Message::Estimate { .. }, _) if step.ran_line("propose") => {
-                let newest = is.estimates.values().map(|estimate| estimate.ts).max().unwrap_or(0);
+                let newest = after.estimates.values().map(|estimate| estimate.ts).max().unwrap_or(0);
                 match newest {
-                    0 => format!("{me} knows what {} of {} hold: {}.", is.estimates.len(), step.processes, own(is.x)),
-                    round if is.estimates.values().any(|estimate| estimate.ts == round && estimate.x == is.x) => {
-                        format!("Somebody has held {} since round {round}, so {}.", is.x, own(is.x))
+                    0 => format!(
+                        "{me} knows what {} of {} hold: {}.",
+                        after.estimates.len(),
+                        step.processes,
+                        proposes(after.x)
+                    ),
+                    round if after.estimates.values().any(|estimate| estimate.ts == round && estimate.x == after.x) => {
+                        format!("Somebody has held {} since round {round}, so {}.", after.x, proposes(after.x))
                     }
-                    _ => format!("{me} does not look who holds the latest value: {}, its own.", own(is.x)),
+                    _ => format!("{me} does not look who holds the latest value: {}, its own.", proposes(after.x)),
                 }
             }
             (Message::Estimate { x, .. }, _) => format!("{from} holds {x}: {me} waits for what a majority holds."),
             (Message::Propose { v, .. }, _) => format!("{from} proposes {v}: {me} takes it, and says yes."),
             (Message::Reply { .. }, _) if step.ran_line("decide") => {
-                let have = is.replies.len();
+                let have = after.replies.len();
                 match have >= need {
-                    true => format!("{have} of {} hold {}, a majority: {me} decides {}.", step.processes, is.x, is.x),
+                    true => {
+                        format!("{have} of {} hold {}, a majority: {me} decides {}.", step.processes, after.x, after.x)
+                    }
                     false => format!(
                         "{have} of {} hold {}, and that counts as enough here: {me} decides.",
-                        step.processes, is.x
+                        step.processes, after.x
                     ),
                 }
             }
             (Message::Reply { .. }, _) if step.ran_line("give up") => {
-                format!("Not all of a majority have said yes: {me} goes on to round {}.", is.round)
+                format!("Not all of a majority have said yes: {me} goes on to round {}.", after.round)
             }
             (Message::Reply { taken: true, .. }, _) => {
                 format!("{from} says yes: {me} needs {need} of {}.", step.processes)

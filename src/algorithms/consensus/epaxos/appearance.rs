@@ -3,7 +3,7 @@
 use std::fmt;
 
 use super::*;
-use crate::algorithms::words::listed;
+use crate::algorithms::words::join_with_and;
 
 impl Appearance for EPaxos {
     const TAKEAWAY: &'static str =
@@ -23,22 +23,22 @@ impl Appearance for EPaxos {
     }
 
     fn holdings(&self, _: &LocalEnv, _: &Options) -> Option<Holdings> {
-        let cells = self.in_order().map(|(instance, proposal)| match self.has_executed(instance) {
+        let cells = self.ordered_proposals().map(|(instance, proposal)| match self.has_executed(instance) {
             true => HeldCell::new(instance, proposal.command),
             false if proposal.deps.is_empty() => HeldCell::pending(instance, proposal.command),
-            false => HeldCell::pending(instance, format!("after {}", dependencies(proposal))),
+            false => HeldCell::pending(instance, format!("after {}", dependencies_text(proposal))),
         });
         Some(Holdings::cells(cells))
     }
 
     fn summary(&self, processes: u16) -> ProcessSummary {
         let mut summary = ProcessSummary::default();
-        for (instance, proposal) in self.in_order() {
+        for (instance, proposal) in self.ordered_proposals() {
             let (text, tint) = (proposal.command.to_string(), u32::from(instance.leader.0) + 1);
-            summary.cells.push(LogCell { text, tint, settled: self.committed(instance).is_some() });
+            summary.cells.push(LogCell { text, tint, settled: self.committed_proposal(instance).is_some() });
         }
         if let Some(attempt) = self.leading.last() {
-            let (have, enough) = (attempt.replies.len() as u16, quorum(attempt, processes));
+            let (have, enough) = (attempt.replies.len() as u16, replies_needed(attempt, processes));
             summary.pips.push(QuorumProgress { label: "replies".to_owned(), have, of: processes, enough });
             summary.quorum = attempt.replies.keys().copied().collect();
         }
@@ -49,38 +49,38 @@ impl Appearance for EPaxos {
 
 impl EPaxos {
     /// Known commands: the executed ones in their order, then the others.
-    fn in_order(&self) -> impl Iterator<Item = (Instance, &Proposal)> {
+    fn ordered_proposals(&self) -> impl Iterator<Item = (Instance, &Proposal)> {
         let instances = self.executed.iter().copied().chain(self.unexecuted());
         instances.filter_map(|instance| Some((instance, &self.vote(instance)?.proposal)))
     }
 }
 
 /// Number of replies that an attempt waits for.
-pub(super) fn quorum(attempt: &Attempt, replicas: u16) -> u16 {
+pub(super) fn replies_needed(attempt: &Attempt, replicas: u16) -> u16 {
     let may_be_fast =
         attempt.ballot.round == 0 && attempt.votes().all(|vote| vote.status == Status::PreAcceptedUnchanged);
     if may_be_fast { fast_quorum(replicas) } else { replicas / 2 + 1 }
 }
 
 /// Dependencies in a few words: “A.1 and B.1”.
-pub(super) fn dependencies(proposal: &Proposal) -> String {
+pub(super) fn dependencies_text(proposal: &Proposal) -> String {
     match proposal.deps.len() {
         0 => "nothing".to_owned(),
-        1 | 2 => listed(&names(&proposal.deps)),
+        1 | 2 => join_with_and(&instance_names(&proposal.deps)),
         many => format!("{many} others"),
     }
 }
 
-fn names(instances: &Set<Instance>) -> Vec<String> {
+fn instance_names(instances: &Set<Instance>) -> Vec<String> {
     instances.iter().map(Instance::to_string).collect()
 }
 
-pub(super) fn records(records: &Map<Instance, Record>) -> Value {
-    let words = |(instance, record): (&Instance, &Record)| match record.promised.round {
+pub(super) fn records_value(records: &Map<Instance, Record>) -> Value {
+    let describe = |(instance, record): (&Instance, &Record)| match record.promised.round {
         0 => format!("{instance}: {}", record.vote.to_value()),
         _ => format!("{instance}: {}, promised {}", record.vote.to_value(), record.promised.to_value()),
     };
-    records.iter().map(words).collect::<Vec<String>>().to_value()
+    records.iter().map(describe).collect::<Vec<String>>().to_value()
 }
 
 impl fmt::Display for Instance {
@@ -100,7 +100,7 @@ impl fmt::Display for Command {
 
 impl fmt::Display for Proposal {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}, seq {}, deps {{{}}}", self.command, self.seq, names(&self.deps).join(", "))
+        write!(f, "{}, seq {}, deps {{{}}}", self.command, self.seq, instance_names(&self.deps).join(", "))
     }
 }
 

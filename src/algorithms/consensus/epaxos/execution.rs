@@ -8,10 +8,10 @@ impl EPaxos {
         let options = ctx.options();
         while let Some(mut component) = self.next_component(options) {
             ctx.step(if component.len() > 1 { "cycle" } else { "execute" });
-            while let Some((instance, command)) = self.first_of(&component, options) {
+            while let Some((instance, command)) = self.first_to_execute(&component, options) {
                 component.remove(&instance);
                 self.executed.push(instance);
-                self.record(instance).executed = true;
+                self.record_mut(instance).executed = true;
                 indications.push(Indication::Executed { instance, command });
             }
         }
@@ -21,18 +21,18 @@ impl EPaxos {
     ///
     /// The smallest closure is one: a member that did not reach all others would have a smaller closure still.
     fn next_component(&self, options: &Options) -> Option<Set<Instance>> {
-        let mut waiting = self.unexecuted().filter(|&instance| self.committed(instance).is_some());
+        let mut waiting = self.unexecuted().filter(|&instance| self.committed_proposal(instance).is_some());
         if options.execute_at_commit {
             return waiting.next().map(|instance| Set::from([instance]));
         }
-        waiting.filter_map(|instance| self.closure(instance).ok()).min_by_key(Set::len)
+        waiting.filter_map(|instance| self.dependency_closure(instance).ok()).min_by_key(Set::len)
     }
 
     /// Unexecuted instances that `start` reaches, itself included; or else one of them that is not committed.
-    pub(super) fn closure(&self, start: Instance) -> Result<Set<Instance>, Instance> {
+    pub(super) fn dependency_closure(&self, start: Instance) -> Result<Set<Instance>, Instance> {
         let (mut reached, mut unvisited) = (Set::from([start]), vec![start]);
         while let Some(instance) = unvisited.pop() {
-            for &dependency in &self.committed(instance).ok_or(instance)?.deps {
+            for &dependency in &self.committed_proposal(instance).ok_or(instance)?.deps {
                 if !self.has_executed(dependency) && reached.insert(dependency) {
                     unvisited.push(dependency);
                 }
@@ -42,8 +42,8 @@ impl EPaxos {
     }
 
     /// Member of a component with the lowest sequence number; of several, the first by name.
-    fn first_of(&self, component: &Set<Instance>, options: &Options) -> Option<(Instance, Command)> {
-        let members = component.iter().filter_map(|&instance| Some((instance, self.committed(instance)?)));
+    fn first_to_execute(&self, component: &Set<Instance>, options: &Options) -> Option<(Instance, Command)> {
+        let members = component.iter().filter_map(|&instance| Some((instance, self.committed_proposal(instance)?)));
         let (instance, proposal) =
             members.min_by_key(|(_, proposal)| if options.cycle_by_name { 0 } else { proposal.seq })?;
         Some((instance, proposal.command))

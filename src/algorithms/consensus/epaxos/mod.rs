@@ -30,7 +30,7 @@ use state::{Attempt, Phase, Record, Status};
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Variables)]
 pub struct EPaxos {
     /// Instances that it has heard of, if only as a dependency.
-    #[variable(name = "cmds", durable, with = appearance::records)]
+    #[variable(name = "cmds", durable, with = appearance::records_value)]
     records: Map<Instance, Record>,
     /// Executed instances, in order.
     #[variable(durable)]
@@ -132,8 +132,8 @@ impl EPaxos {
     fn begin_pre_accept(&mut self, instance: Instance, ballot: Ballot, command: Command, ctx: &mut Ctx<'_>) {
         let proposal = self.with_conflicts(instance, Proposal { command, seq: 1, deps: Set::new() });
         let vote = Vote { ballot, status: Status::PreAcceptedUnchanged, proposal: proposal.clone() };
-        self.cast(instance, vote.clone(), ctx);
-        self.lead(instance, ballot, Phase::PreAccept, Some(vote), ctx);
+        self.cast_vote(instance, vote.clone(), ctx);
+        self.begin_attempt(instance, ballot, Phase::PreAccept, Some(vote), ctx);
         ctx.send_all(ctx.others(), &Message::PreAccept { instance, ballot, proposal });
     }
 
@@ -153,12 +153,12 @@ impl EPaxos {
         let proposal = self.with_conflicts(instance, proposed.clone());
         let status = if proposal == proposed { Status::PreAcceptedUnchanged } else { Status::PreAcceptedChanged };
         let vote = Vote { ballot, status, proposal };
-        self.cast(instance, vote.clone(), ctx);
+        self.cast_vote(instance, vote.clone(), ctx);
         ctx.send(ballot.leader, Message::PreAcceptOk { instance, vote });
     }
 
     fn upon_pre_accept_ok(&mut self, from: ProcessId, instance: Instance, vote: Vote, ctx: &mut Ctx<'_>) {
-        let timer_runs = self.short_of_fast_quorum(ctx).is_some();
+        let timer_runs = self.awaiting_fast_quorum(ctx).is_some();
         let Some(attempt) = self.count_to_majority(from, instance, Some(vote), ctx) else { return };
         let unchanged = attempt.votes().all(|vote| vote.status == Status::PreAcceptedUnchanged);
         let may_be_fast = attempt.ballot.round == 0 && (unchanged || ctx.options().always_fast);
@@ -175,7 +175,7 @@ impl EPaxos {
 
     fn upon_slow_path_due(&mut self, ctx: &mut Ctx<'_>) {
         ctx.step("slow path");
-        while let Some(attempt) = self.short_of_fast_quorum(ctx).cloned() {
+        while let Some(attempt) = self.awaiting_fast_quorum(ctx).cloned() {
             self.begin_accept(&attempt, attempt.union(), ctx);
         }
     }
@@ -183,14 +183,14 @@ impl EPaxos {
     fn begin_accept(&mut self, attempt: &Attempt, proposal: Proposal, ctx: &mut Ctx<'_>) {
         let &Attempt { instance, ballot, .. } = attempt;
         let vote = Vote { ballot, status: Status::Accepted, proposal: proposal.clone() };
-        self.cast(instance, vote.clone(), ctx);
-        self.lead(instance, ballot, Phase::Accept, Some(vote), ctx);
+        self.cast_vote(instance, vote.clone(), ctx);
+        self.begin_attempt(instance, ballot, Phase::Accept, Some(vote), ctx);
         ctx.send_all(ctx.others(), &Message::Accept { instance, ballot, proposal });
     }
 
     fn upon_accept(&mut self, instance: Instance, ballot: Ballot, proposal: Proposal, ctx: &mut Ctx<'_>) {
         ctx.step("accept");
-        self.cast(instance, Vote { ballot, status: Status::Accepted, proposal }, ctx);
+        self.cast_vote(instance, Vote { ballot, status: Status::Accepted, proposal }, ctx);
         ctx.send(ballot.leader, Message::AcceptOk { instance, ballot });
     }
 
@@ -212,9 +212,9 @@ impl EPaxos {
         self.stop_leading(instance, ctx);
         // Whatever a committed command depends on has to be committed too, by recovery if need be.
         for &dependency in &proposal.deps {
-            self.record(dependency);
+            self.record_mut(dependency);
         }
-        let record = self.record(instance);
+        let record = self.record_mut(instance);
         record.vote = Some(Vote { ballot: record.promised, status: Status::Committed, proposal: proposal.clone() });
         let mut indications = vec![Indication::Committed { instance, proposal }];
         self.execute(&mut indications, ctx);
@@ -229,8 +229,8 @@ impl EPaxos {
             (!leads).then_some("that phase is over")
         };
         match *message {
-            Message::Prepare { .. } if self.committed(instance).is_some() => None,
-            _ if self.committed(instance).is_some() => Some("it is committed already"),
+            Message::Prepare { .. } if self.committed_proposal(instance).is_some() => None,
+            _ if self.committed_proposal(instance).is_some() => Some("it is committed already"),
             Message::PreAcceptOk { ref vote, .. } => unless_leading(vote.ballot, Phase::PreAccept),
             Message::AcceptOk { ballot, .. } => unless_leading(ballot, Phase::Accept),
             Message::PrepareOk { ballot, .. } => unless_leading(ballot, Phase::Prepare),

@@ -1,12 +1,12 @@
 //! What Egalitarian Paxos promises.
 
-use super::appearance::dependencies;
+use super::appearance::dependencies_text;
 use super::*;
 
 /// What has been proposed, committed and executed anywhere, also by replicas that have crashed since.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Ghost {
-    instances: Map<Instance, History>,
+    instances: Map<Instance, InstanceHistory>,
     agreement: Option<ObservedViolation>,
     validity: Option<ObservedViolation>,
     visibility: Option<ObservedViolation>,
@@ -16,14 +16,14 @@ pub struct Ghost {
 
 /// What has become of one instance.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-struct History {
+struct InstanceHistory {
     proposed: Command,
     /// Conflicting instances that were committed when it was proposed.
-    earlier: Set<Instance>,
+    earlier_conflicts: Set<Instance>,
     /// First commit, and where it took place.
-    committed: Option<(ProcessId, Proposal)>,
+    first_commit: Option<(ProcessId, Proposal)>,
     /// First replica that executed it, and the number of conflicting commands that it had executed before.
-    executed: Option<(ProcessId, u32)>,
+    first_execution: Option<(ProcessId, u32)>,
 }
 
 /// Violation of a property by `process`, which contradicts `other`.
@@ -40,7 +40,7 @@ impl Ghost {
             Indication::Proposed { instance, command } => {
                 let earlier = self.committed_conflicts(command).map(|(other, _)| other).collect();
                 let history = self.history(instance);
-                (history.proposed, history.earlier) = (command, earlier);
+                (history.proposed, history.earlier_conflicts) = (command, earlier);
             }
             Indication::Committed { instance, ref proposal } => self.observe_commit(process, instance, proposal),
             Indication::Executed { command: Command::NoOp, .. } => {}
@@ -48,28 +48,30 @@ impl Ghost {
         }
     }
 
-    fn history(&mut self, instance: Instance) -> &mut History {
-        self.instances.get_or_insert_with(instance, History::default)
+    fn history(&mut self, instance: Instance) -> &mut InstanceHistory {
+        self.instances.get_or_insert_with(instance, InstanceHistory::default)
     }
 
     fn committed_conflicts(&self, command: Command) -> impl Iterator<Item = (Instance, &Proposal)> {
-        let committed =
-            self.instances.iter().filter_map(|(&instance, history)| Some((instance, &history.committed.as_ref()?.1)));
+        let committed = self
+            .instances
+            .iter()
+            .filter_map(|(&instance, history)| Some((instance, &history.first_commit.as_ref()?.1)));
         committed.filter(move |(_, proposal)| proposal.command.conflicts_with(command))
     }
 
     fn observe_commit(&mut self, process: ProcessId, instance: Instance, proposal: &Proposal) {
         let violation = |other, sentence| Some(ObservedViolation { process, other, sentence });
         let (other, first) =
-            self.history(instance).committed.get_or_insert_with(|| (process, proposal.clone())).clone();
+            self.history(instance).first_commit.get_or_insert_with(|| (process, proposal.clone())).clone();
         if first != *proposal {
             let sentence = if first.deps == proposal.deps {
                 format!("{other} and {process} commit {instance} with different commands or sequence numbers")
             } else {
                 format!(
                     "{other} commits {instance} after {}, {process} after {}",
-                    dependencies(&first),
-                    dependencies(proposal)
+                    dependencies_text(&first),
+                    dependencies_text(proposal)
                 )
             };
             self.agreement = violation(other, sentence);
@@ -88,17 +90,19 @@ impl Ghost {
     /// Checks a write against the one order of its key: no other write may have taken its place there.
     fn observe_execution(&mut self, process: ProcessId, state: &EPaxos, instance: Instance, command: Command) {
         let before: Set<Instance> = state.executed.iter().copied().take_while(|other| *other != instance).collect();
-        if let Some(earlier) = self.history(instance).earlier.iter().find(|earlier| !before.contains(earlier)) {
+        if let Some(earlier) = self.history(instance).earlier_conflicts.iter().find(|earlier| !before.contains(earlier))
+        {
             let sentence =
                 format!("{process} executes {instance} before {earlier}, which was committed before {instance} began");
             self.linearizability = Some(ObservedViolation { process, other: process, sentence });
         }
-        let conflicts =
-            |other: &&Instance| state.committed(**other).is_some_and(|theirs| theirs.command.conflicts_with(command));
-        let place = before.iter().filter(conflicts).count() as u32;
+        let conflicts = |other: &&Instance| {
+            state.committed_proposal(**other).is_some_and(|theirs| theirs.command.conflicts_with(command))
+        };
+        let index = before.iter().filter(conflicts).count() as u32;
         for (&rival, history) in &self.instances {
-            if let Some((other, taken)) = history.executed
-                && taken == place
+            if let Some((other, rival_index)) = history.first_execution
+                && rival_index == index
                 && rival != instance
                 && history.proposed.conflicts_with(command)
             {
@@ -106,7 +110,7 @@ impl Ghost {
                 self.consistency.get_or_insert(ObservedViolation { process, other, sentence });
             }
         }
-        self.history(instance).executed.get_or_insert((process, place));
+        self.history(instance).first_execution.get_or_insert((process, index));
     }
 }
 
@@ -116,33 +120,33 @@ pub fn all() -> &'static [Property<EPaxos>] {
             Property::<EPaxos>::always(
                 "agreement",
                 "All replicas commit an instance with the same command, dependencies and sequence number.",
-                |view| violation(view.ghost().agreement.as_ref(), "cmds"),
+                |view| to_violation(view.ghost().agreement.as_ref(), "cmds"),
             )
             .with_label("all commit the same")
-            .with_evidence(committed_dependencies),
+            .with_evidence(agreement_evidence),
             Property::<EPaxos>::always(
                 "validity",
                 "A committed command was proposed in that instance, or is a no-op.",
-                |view| violation(view.ghost().validity.as_ref(), "cmds"),
+                |view| to_violation(view.ghost().validity.as_ref(), "cmds"),
             )
             .with_label("nothing is made up"),
             Property::<EPaxos>::always(
                 "visibility",
                 "Of two committed commands that conflict, at least one depends on the other.",
-                |view| violation(view.ghost().visibility.as_ref(), "cmds"),
+                |view| to_violation(view.ghost().visibility.as_ref(), "cmds"),
             )
             .with_label("no conflict is missed"),
             Property::<EPaxos>::always(
                 "execution consistency",
                 "All replicas execute conflicting commands in the same order.",
-                |view| violation(view.ghost().consistency.as_ref(), "executed"),
+                |view| to_violation(view.ghost().consistency.as_ref(), "executed"),
             )
             .with_label("one order for each key")
-            .with_evidence(|view| evidence(view.ghost().consistency.as_ref())),
+            .with_evidence(|view| to_evidence(view.ghost().consistency.as_ref())),
             Property::<EPaxos>::always(
                 "execution linearizability",
                 "A command that was committed before a conflicting one was proposed is executed before it.",
-                |view| violation(view.ghost().linearizability.as_ref(), "executed"),
+                |view| to_violation(view.ghost().linearizability.as_ref(), "executed"),
             )
             .with_label("earlier writes come first"),
             Property::eventually(
@@ -155,7 +159,7 @@ pub fn all() -> &'static [Property<EPaxos>] {
     }
 }
 
-fn violation(violation: Option<&ObservedViolation>, variable: &'static str) -> Option<Violation> {
+fn to_violation(violation: Option<&ObservedViolation>, variable: &'static str) -> Option<Violation> {
     violation.map(|violation| Violation {
         process: Some(violation.process),
         variable,
@@ -163,7 +167,7 @@ fn violation(violation: Option<&ObservedViolation>, variable: &'static str) -> O
     })
 }
 
-fn evidence(violation: Option<&ObservedViolation>) -> Evidence {
+fn to_evidence(violation: Option<&ObservedViolation>) -> Evidence {
     Evidence::between(
         violation.map(|violation| (violation.other, violation.process)).filter(|(one, other)| one != other),
     )
@@ -180,11 +184,12 @@ fn commands_are_executed(view: &GlobalState<'_, EPaxos>) -> LivenessProgress {
 }
 
 /// Evidence against agreement: the dependencies with which each replica has committed.
-fn committed_dependencies(view: &GlobalState<'_, EPaxos>) -> Evidence {
+fn agreement_evidence(view: &GlobalState<'_, EPaxos>) -> Evidence {
     let heading = "what each has committed".to_owned();
-    Evidence { heading, ..evidence(view.ghost().agreement.as_ref()) }.with_values(view, |_, replica| {
-        let cell =
-            |&instance| Some(HeldCell::new(instance, format!("after {}", dependencies(replica.committed(instance)?))));
+    Evidence { heading, ..to_evidence(view.ghost().agreement.as_ref()) }.with_values(view, |_, replica| {
+        let cell = |&instance| {
+            Some(HeldCell::new(instance, format!("after {}", dependencies_text(replica.committed_proposal(instance)?))))
+        };
         Some(Holdings::cells(replica.records.keys().filter_map(cell)))
     })
 }

@@ -7,7 +7,7 @@ use super::*;
 impl EPaxos {
     /// Keeps the recovery timer running for the first instance that is not committed.
     pub(super) fn await_first_uncommitted(&mut self, ctx: &mut Ctx<'_>) {
-        let first = self.records.keys().copied().find(|&instance| self.committed(instance).is_none());
+        let first = self.records.keys().copied().find(|&instance| self.committed_proposal(instance).is_none());
         if first != self.awaited {
             self.awaited = first;
             match first {
@@ -19,16 +19,16 @@ impl EPaxos {
 
     /// The timeout differs between replicas and grows with the ballot, so that at last one recovery runs undisturbed.
     fn set_recovery_timer(&mut self, instance: Instance, ctx: &mut Ctx<'_>) {
-        let round = u64::from(self.record(instance).promised.round);
+        let round = u64::from(self.record_mut(instance).promised.round);
         ctx.set_timer(Timer::RecoveryDue, (round + 1) * (u64::from(ctx.me().0) + 2) * ctx.options().patience / 2);
     }
 
     pub(super) fn upon_recovery_due(&mut self, ctx: &mut Ctx<'_>) {
         let Some(instance) = self.awaited else { return };
         ctx.step("prepare");
-        let ballot = Ballot { round: self.record(instance).promised.round + 1, leader: ctx.me() };
+        let ballot = Ballot { round: self.record_mut(instance).promised.round + 1, leader: ctx.me() };
         let vote = self.promise(instance, ballot, ctx);
-        self.lead(instance, ballot, Phase::Prepare, vote, ctx);
+        self.begin_attempt(instance, ballot, Phase::Prepare, vote, ctx);
         ctx.send_all(ctx.others(), &Message::Prepare { instance, ballot });
     }
 
@@ -41,7 +41,7 @@ impl EPaxos {
     /// Promises to take part in no lower ballot, and returns the latest vote.
     fn promise(&mut self, instance: Instance, ballot: Ballot, ctx: &mut Ctx<'_>) -> Option<Vote> {
         self.stop_leading(instance, ctx);
-        let record = self.record(instance);
+        let record = self.record_mut(instance);
         let mut vote = record.vote.clone();
         if let Some(vote) = vote.as_mut().filter(|_| ctx.options().one_ballot) {
             vote.ballot = record.promised;

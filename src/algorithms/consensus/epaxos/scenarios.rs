@@ -2,7 +2,7 @@
 
 use super::Request::{WriteX, WriteY};
 use super::card::CARD;
-use crate::algorithms::script::message;
+use crate::algorithms::script::nth_message;
 use crate::sim::prelude::*;
 
 const EXECUTED: ExpectedOutcome = ExpectedOutcome::Holds { reached: &["commands are executed"] };
@@ -26,7 +26,7 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
             headline: "A and C both write x, and B hears from A first: who takes the slow path?",
             look: "C. B has nothing to add to A.1, but C learns that its write depends on A.1. A majority has to accept that before \
                    C commits. Its COMMIT to B is lost, so B asks what has become of C.1.",
-            ..two_writes(plan().set("patience", 40), C).at(ms(48)).drop(message(C, B, 2)).shows(2..26, EXECUTED)
+            ..two_writes(plan().set("patience", 40), C).at(ms(48)).drop(nth_message(C, B, 2)).shows(2..26, EXECUTED)
         },
         BuiltinScenario {
             id: "cycle",
@@ -88,25 +88,26 @@ fn two_writes(plan: Plan, second: ProcessId) -> Plan {
 
 /// A commits with B's answer and crashes. C has heard nothing, and both COMMITs are lost.
 fn commits_unheard(plan: Plan) -> Plan {
-    let plan = plan.set("patience", 40).at(0).request(A, WriteX(1)).at(ms(5)).drop(message(A, C, 0));
-    plan.at(ms(24)).drop(message(A, B, 1)).at(ms(24)).drop(message(A, C, 1)).at(ms(26)).crash(A)
+    let plan = plan.set("patience", 40).at(0).request(A, WriteX(1)).at(ms(5)).drop(nth_message(A, C, 0));
+    plan.at(ms(24)).drop(nth_message(A, B, 1)).at(ms(24)).drop(nth_message(A, C, 1)).at(ms(26)).crash(A)
 }
 
 /// Only C knows of C.1, so A and C answer B.1 differently. B hears C's answer, and is cut off.
 fn answers_differ(plan: Plan) -> Plan {
-    let plan = plan.at(0).request(C, WriteX(1)).at(ms(3)).drop(message(C, A, 0)).at(ms(3)).drop(message(C, B, 0));
-    let plan = plan.at(ms(5)).request(B, WriteX(2)).at(ms(20)).drop(message(A, B, 0));
+    let plan =
+        plan.at(0).request(C, WriteX(1)).at(ms(3)).drop(nth_message(C, A, 0)).at(ms(3)).drop(nth_message(C, B, 0));
+    let plan = plan.at(ms(5)).request(B, WriteX(2)).at(ms(20)).drop(nth_message(A, B, 0));
     plan.at(ms(28)).partition(&[&[A, C], &[B]])
 }
 
 /// A recovers B.1 with C, and is cut off in turn. B's first ballot of recovery has reached nobody; its second reaches C.
 fn recovers_twice(plan: Plan) -> Plan {
-    let plan = answers_differ(plan).at(ms(158)).drop(message(A, C, 2)).at(ms(168)).heal_all();
+    let plan = answers_differ(plan).at(ms(158)).drop(nth_message(A, C, 2)).at(ms(168)).heal_all();
     plan.at(ms(168)).partition(&[&[A], &[B, C]]).at(ms(175)).act(Action::Fire { process: B, timer: 0 })
 }
 
 /// C.1 depends on B.1, A.1 on C.1, and B.1, which reaches A last, on both.
 fn cycle_of_three(plan: Plan) -> Plan {
-    let plan = plan.at(0).request(B, WriteX(1)).at(ms(2)).delay(message(B, A, 0), ms(35));
-    plan.at(ms(13)).drop(message(C, B, 0)).at(ms(15)).request(C, WriteX(2)).at(ms(40)).request(A, WriteX(3))
+    let plan = plan.at(0).request(B, WriteX(1)).at(ms(2)).delay(nth_message(B, A, 0), ms(35));
+    plan.at(ms(13)).drop(nth_message(C, B, 0)).at(ms(15)).request(C, WriteX(2)).at(ms(40)).request(A, WriteX(3))
 }

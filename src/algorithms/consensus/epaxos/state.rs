@@ -82,7 +82,7 @@ pub(super) struct Record {
 /// Stable storage.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Variables)]
 pub struct Stable {
-    #[variable(name = "cmds", with = appearance::records)]
+    #[variable(name = "cmds", with = appearance::records_value)]
     pub(super) records: Map<Instance, Record>,
     pub(super) executed: Vec<Instance>,
 }
@@ -123,7 +123,7 @@ impl Attempt {
 
 impl EPaxos {
     /// Record of an instance, which the replica knows of from now on.
-    pub(super) fn record(&mut self, instance: Instance) -> &mut Record {
+    pub(super) fn record_mut(&mut self, instance: Instance) -> &mut Record {
         self.records.get_or_insert_with(instance, Record::default)
     }
 
@@ -131,7 +131,7 @@ impl EPaxos {
         self.records.get(&instance)?.vote.as_ref()
     }
 
-    pub(super) fn committed(&self, instance: Instance) -> Option<&Proposal> {
+    pub(super) fn committed_proposal(&self, instance: Instance) -> Option<&Proposal> {
         self.vote(instance).filter(|vote| vote.status == Status::Committed).map(|vote| &vote.proposal)
     }
 
@@ -148,9 +148,9 @@ impl EPaxos {
     }
 
     /// Stores a vote, which ends whatever phase the replica has led in that instance.
-    pub(super) fn cast(&mut self, instance: Instance, vote: Vote, ctx: &mut Ctx<'_>) {
+    pub(super) fn cast_vote(&mut self, instance: Instance, vote: Vote, ctx: &mut Ctx<'_>) {
         self.stop_leading(instance, ctx);
-        let record = self.record(instance);
+        let record = self.record_mut(instance);
         record.promised = vote.ballot;
         record.vote = Some(vote);
         ctx.store(self.stable());
@@ -161,22 +161,29 @@ impl EPaxos {
     }
 
     /// Attempt that has the replies of a majority, and waits on for a fast quorum.
-    pub(super) fn short_of_fast_quorum(&self, ctx: &Ctx<'_>) -> Option<&Attempt> {
+    pub(super) fn awaiting_fast_quorum(&self, ctx: &Ctx<'_>) -> Option<&Attempt> {
         let majority = usize::from(ctx.majority());
         self.leading.iter().find(|attempt| attempt.phase == Phase::PreAccept && attempt.replies.len() >= majority)
     }
 
     /// Begins to count the replies of a phase, with its own.
-    pub(super) fn lead(&mut self, instance: Instance, ballot: Ballot, phase: Phase, own: Option<Vote>, ctx: &Ctx<'_>) {
+    pub(super) fn begin_attempt(
+        &mut self,
+        instance: Instance,
+        ballot: Ballot,
+        phase: Phase,
+        own_vote: Option<Vote>,
+        ctx: &Ctx<'_>,
+    ) {
         let mut replies = Map::new();
-        replies.insert(ctx.me(), own);
+        replies.insert(ctx.me(), own_vote);
         self.leading.push(Attempt { instance, ballot, phase, replies });
     }
 
     pub(super) fn stop_leading(&mut self, instance: Instance, ctx: &mut Ctx<'_>) {
-        let has_waited = self.short_of_fast_quorum(ctx).is_some();
+        let has_waited = self.awaiting_fast_quorum(ctx).is_some();
         self.leading.retain(|attempt| attempt.instance != instance);
-        if has_waited && self.short_of_fast_quorum(ctx).is_none() {
+        if has_waited && self.awaiting_fast_quorum(ctx).is_none() {
             ctx.cancel_timer(Timer::SlowPathDue);
         }
     }

@@ -1,45 +1,45 @@
 //! Steps of Egalitarian Paxos in words, for somebody who watches a run.
 
-use super::appearance::{dependencies, quorum};
+use super::appearance::{dependencies_text, replies_needed};
 use super::*;
-use crate::algorithms::words::waited;
+use crate::algorithms::words::timer_duration;
 
 type Told<'a> = StepView<'a, EPaxos>;
 
 /// Sentence for a step; none where general words do.
 pub fn tell(step: &Told<'_>) -> Option<String> {
-    let (me, is) = (step.me, step.after);
+    let (me, after) = (step.me, step.after);
     Some(match &step.cause {
         StepCause::Start => "There is no leader: any replica may take a write.".to_owned(),
         StepCause::Recovery => format!("{me} is back, with the commands and promises on its disk."),
         StepCause::Request(request) => {
-            let (instance, command) = (is.leading.last()?.instance, request.command());
-            let proposal = &is.vote(instance)?.proposal;
+            let (instance, command) = (after.leading.last()?.instance, request.command());
+            let proposal = &after.vote(instance)?.proposal;
             match proposal.deps.is_empty() {
                 true => format!(
                     "{me} names the write {command} “{instance}”. It knows of no conflict, and asks the others."
                 ),
                 false => format!(
                     "{me} names the write {command} “{instance}”, and proposes it after {}.",
-                    dependencies(proposal)
+                    dependencies_text(proposal)
                 ),
             }
         }
         StepCause::Timer { timer: Timer::RecoveryDue, .. } => {
             format!(
                 "No commit of {} for {}: {me} begins a higher ballot, and asks what all know.",
-                is.awaited?,
-                waited(step)
+                after.awaited?,
+                timer_duration(step)
             )
         }
         StepCause::Timer { timer: Timer::SlowPathDue, .. } => {
             format!("Too few have answered for the fast path: {me} takes the slow one, with a majority.")
         }
-        StepCause::Message { from, message } => arrival(step, *from, message)?,
+        StepCause::Message { from, message } => tell_arrival(step, *from, message)?,
     })
 }
 
-fn arrival(step: &Told<'_>, from: ProcessId, message: &Message) -> Option<String> {
+fn tell_arrival(step: &Told<'_>, from: ProcessId, message: &Message) -> Option<String> {
     let (me, instance) = (step.me, message.instance());
     if let Some(reason) = step.ignore_reason() {
         return Some(format!("{me} ignores {from}’s message about {instance}: {reason}."));
@@ -59,13 +59,13 @@ fn arrival(step: &Told<'_>, from: ProcessId, message: &Message) -> Option<String
             Message::AcceptOk { .. } => format!("With a majority, {instance} is committed"),
             _ => format!("{me} learns that {instance} is committed"),
         };
-        return Some(format!("{cause}. {}.", execution(step, instance)));
+        return Some(format!("{cause}. {}.", execution_text(step, instance)));
     }
     let vote = step.after.vote(instance);
-    let after = vote.map(|vote| dependencies(&vote.proposal)).unwrap_or_default();
+    let deps = vote.map(|vote| dependencies_text(&vote.proposal)).unwrap_or_default();
     Some(match message {
         Message::PreAccept { proposal, .. } if vote?.proposal.deps != proposal.deps => {
-            format!("{me} knows of a conflict: it answers that {instance} comes after {after}.")
+            format!("{me} knows of a conflict: it answers that {instance} comes after {deps}.")
         }
         Message::PreAccept { proposal, .. } if vote?.proposal.seq != proposal.seq => {
             format!("{me} knows a conflict with a higher sequence number, and raises that of {instance}.")
@@ -74,7 +74,7 @@ fn arrival(step: &Told<'_>, from: ProcessId, message: &Message) -> Option<String
             format!("{me} knows of no conflict that {from} has missed: it agrees to {instance} as it is.")
         }
         Message::Accept { .. } => {
-            format!("{me} has promised no higher ballot: it accepts that {instance} depends on {after}.")
+            format!("{me} has promised no higher ballot: it accepts that {instance} depends on {deps}.")
         }
         Message::Prepare { .. } if vote.is_none() => {
             format!("{me} joins {from}’s ballot, and answers that it has never seen {instance}.")
@@ -85,16 +85,16 @@ fn arrival(step: &Told<'_>, from: ProcessId, message: &Message) -> Option<String
                 Status::Accepted => "accepted",
                 Status::Committed => return Some(format!("{me} answers {from} that {instance} is committed already.")),
             };
-            format!("{me} joins {from}’s ballot: it has {status} that {instance} depends on {after}.")
+            format!("{me} joins {from}’s ballot: it has {status} that {instance} depends on {deps}.")
         }
         _ if step.ran_line("slow path") && vote?.ballot.round > 0 => {
-            format!("Recovery has no fast path: {me} asks all to accept {instance} after {after}.")
+            format!("Recovery has no fast path: {me} asks all to accept {instance} after {deps}.")
         }
         _ if step.ran_line("slow path") => {
-            format!("The answers differ, so the slow path: {me} asks all to accept {instance} after {after}.")
+            format!("The answers differ, so the slow path: {me} asks all to accept {instance} after {deps}.")
         }
         _ if step.ran_line("found accepted") => {
-            format!("The accepted vote with the highest ballot has {instance} after {after}: {me} proposes that.")
+            format!("The accepted vote with the highest ballot has {instance} after {deps}: {me} proposes that.")
         }
         _ if step.ran_line("maybe fast") => {
             format!("{} may have committed {instance} on the fast path: {me} proposes it unchanged.", instance.leader)
@@ -107,7 +107,7 @@ fn arrival(step: &Told<'_>, from: ProcessId, message: &Message) -> Option<String
         }
         _ => {
             let attempt = step.after.attempt(instance)?;
-            let (have, need) = (attempt.replies.len(), quorum(attempt, step.processes));
+            let (have, need) = (attempt.replies.len(), replies_needed(attempt, step.processes));
             format!(
                 "{from} answers about {instance}: with its own, {me} has {have} of the {need} answers that it needs."
             )
@@ -116,13 +116,13 @@ fn arrival(step: &Told<'_>, from: ProcessId, message: &Message) -> Option<String
 }
 
 /// What a commit lets the replica execute, or what it has to wait for.
-fn execution(step: &Told<'_>, instance: Instance) -> String {
-    let (me, is) = (step.me, step.after);
-    if let Err(missing) = is.closure(instance) {
-        let waits = if is.has_executed(instance) { "does not wait" } else { "must wait" };
+fn execution_text(step: &Told<'_>, instance: Instance) -> String {
+    let (me, after) = (step.me, step.after);
+    if let Err(missing) = after.dependency_closure(instance) {
+        let waits = if after.has_executed(instance) { "does not wait" } else { "must wait" };
         return format!("{me} {waits} for {missing}");
     }
-    let new = is.executed.iter().skip(step.before.map_or(0, |was| was.executed.len()));
+    let new = after.executed.iter().skip(step.before.map_or(0, |before| before.executed.len()));
     let new: Vec<String> = new.map(Instance::to_string).collect();
     let order = match new.len() {
         1 => "it".to_owned(),

@@ -25,7 +25,7 @@ pub struct FloodSet {
     values: Set<u32>,
     /// How many they were when the round began.
     #[variable(skip)]
-    before: u32,
+    previous_count: u32,
     decided: Option<u32>,
 }
 
@@ -76,7 +76,7 @@ impl Algorithm for FloodSet {
     fn on_start(ctx: &mut Ctx<'_>) -> Self {
         ctx.step("start");
         ctx.set_timer(Timer::RoundDue, ctx.options().round);
-        FloodSet { values: Set::from([input(ctx.me(), ctx.options())]), ..FloodSet::default() }
+        FloodSet { values: Set::from([initial_value(ctx.me(), ctx.options())]), ..FloodSet::default() }
     }
 
     /// Outside the assumptions: whoever comes back takes no part.
@@ -97,13 +97,13 @@ impl Algorithm for FloodSet {
     fn on_timer(&mut self, Timer::RoundDue: Timer, ctx: &mut Ctx<'_>) {
         let Options { failures, one_round_less, stop_when_unchanged, .. } = *ctx.options();
         let last = if one_round_less { failures } else { failures + 1 };
-        let unchanged = stop_when_unchanged && self.round > 0 && self.values.len() as u32 == self.before;
+        let unchanged = stop_when_unchanged && self.round > 0 && self.values.len() as u32 == self.previous_count;
         if self.round >= last || unchanged {
             return self.decide(ctx);
         }
         ctx.step("tell");
         self.round += 1;
-        self.before = self.values.len() as u32;
+        self.previous_count = self.values.len() as u32;
         ctx.send_all(ctx.others(), &Message { round: self.round, values: self.values.clone() });
         ctx.set_timer(Timer::RoundDue, ctx.options().round);
     }
@@ -139,7 +139,7 @@ impl FloodSet {
 }
 
 /// Value that a process begins with.
-fn input(process: ProcessId, options: &Options) -> u32 {
-    let place = u32::from(process.0) + 1;
-    if options.two_values { place.min(2) } else { place }
+fn initial_value(process: ProcessId, options: &Options) -> u32 {
+    let number = u32::from(process.0) + 1;
+    if options.two_values { number.min(2) } else { number }
 }

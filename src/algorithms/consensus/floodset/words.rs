@@ -4,9 +4,9 @@ use super::*;
 
 /// Sentence for a step; none where general words do.
 pub fn tell(step: &StepView<'_, FloodSet>) -> Option<String> {
-    let (me, is) = (step.me, step.after);
+    let (me, after) = (step.me, step.after);
     let listed = |values: Vec<String>| values.join(", ");
-    let values = listed(is.values.iter().map(u32::to_string).collect());
+    let values = listed(after.values.iter().map(u32::to_string).collect());
     Some(match step.cause {
         StepCause::Start => "Each server knows only its own value.".to_owned(),
         StepCause::Message { from, .. } if step.ignore_reason().is_some() => {
@@ -23,10 +23,10 @@ pub fn tell(step: &StepView<'_, FloodSet>) -> Option<String> {
             }
         }
         StepCause::Timer { .. } if step.ran_line("decide") => {
-            let value = is.decided?;
+            let value = after.decided?;
             format!("{me} needs no further round: {me} knows {values} and decides the least value, {value}.")
         }
-        StepCause::Timer { .. } if step.ran_line("tell") => match is.round {
+        StepCause::Timer { .. } if step.ran_line("tell") => match after.round {
             1 => format!("{me} knows only its own value, {values}: {me} tells it to all others."),
             round => format!("Round {round}: {me} tells all others what {me} knows by now: {values}."),
         },

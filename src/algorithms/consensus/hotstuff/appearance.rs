@@ -10,10 +10,10 @@ impl Appearance for HotStuff {
 
     fn role(&self) -> Role {
         let style = match self.part {
-            Part::Replica => RoleStyle::Plain,
-            Part::Collecting => RoleStyle::Candidate,
-            Part::Leader => RoleStyle::Coordinator,
-            Part::Gone => RoleStyle::Retired,
+            ReplicaRole::Replica => RoleStyle::Plain,
+            ReplicaRole::Collecting => RoleStyle::Candidate,
+            ReplicaRole::Leader => RoleStyle::Coordinator,
+            ReplicaRole::Gone => RoleStyle::Retired,
         };
         Role { name: self.part.label(), style }
     }
@@ -23,15 +23,15 @@ impl Appearance for HotStuff {
     }
 
     fn badge(&self) -> Option<Badge> {
-        (self.part != Part::Gone).then_some(Badge { letter: 'V', number: self.view })
+        (self.part != ReplicaRole::Gone).then_some(Badge { letter: 'V', number: self.view })
     }
 
     fn holdings(&self, own: &LocalEnv, _: &Options) -> Option<Holdings> {
-        if self.part == Part::Gone {
+        if self.part == ReplicaRole::Gone {
             return Some(Holdings::state("has forgotten everything"));
         }
         let enough = (quorum(own.processes), own.processes);
-        let count = self.collected().map(|(label, members)| HeldCount::new(label, &members, enough));
+        let count = self.quorum_so_far().map(|(label, members)| HeldCount::new(label, &members, enough));
         Some(Holdings::cells(self.cells(self.tip())).with_count(count))
     }
 
@@ -39,14 +39,14 @@ impl Appearance for HotStuff {
         let mut summary = ProcessSummary { first: 1, ..ProcessSummary::default() };
         for entry in &self.tip().chain {
             let settled = self.committed.chain.contains(entry);
-            summary.cells.push(LogCell { text: content(entry), tint: entry.view, settled });
+            summary.cells.push(LogCell { text: command_text(entry), tint: entry.view, settled });
         }
-        if let Some((label, members)) = self.collected() {
+        if let Some((label, members)) = self.quorum_so_far() {
             let (label, have) = (label.to_owned(), members.len() as u16);
             summary.pips.push(QuorumProgress { label, have, of: processes, enough: quorum(processes) });
             summary.quorum = members;
         }
-        summary.notes.extend((self.locked.view() > 0).then(|| ("locked", name(&self.locked))));
+        summary.notes.extend((self.locked.view() > 0).then(|| ("locked", block_name_value(&self.locked))));
         summary
     }
 }
@@ -60,40 +60,42 @@ impl HotStuff {
     /// Chain of a block as boxes, each named by its view.
     pub(super) fn cells(&self, block: &Block) -> Vec<HeldCell> {
         let cell = |entry: &Entry| match entry {
-            _ if self.committed.chain.contains(entry) => HeldCell::new(entry.view, content(entry)),
+            _ if self.committed.chain.contains(entry) => HeldCell::new(entry.view, command_text(entry)),
             _ if self.locked.chain.last() == Some(entry) => {
-                HeldCell::pending(format!("lock {}", entry.view), content(entry))
+                HeldCell::pending(format!("lock {}", entry.view), command_text(entry))
             }
-            _ => HeldCell::pending(entry.view, content(entry)),
+            _ => HeldCell::pending(entry.view, command_text(entry)),
         };
         block.chain.iter().map(cell).collect()
     }
 
     /// What a leader counts in order to begin its view, and from whom it has it.
-    fn collected(&self) -> Option<(&'static str, Vec<ProcessId>)> {
-        (self.part == Part::Collecting).then(|| match self.voted.view() + 1 == self.view {
+    fn quorum_so_far(&self) -> Option<(&'static str, Vec<ProcessId>)> {
+        (self.part == ReplicaRole::Collecting).then(|| match self.voted.view() + 1 == self.view {
             true => ("votes", self.voters(&self.voted)),
-            false => ("ask", self.asking_for(self.view)),
+            false => ("ask", self.new_view_senders(self.view)),
         })
     }
 }
 
-fn content(entry: &Entry) -> String {
+fn command_text(entry: &Entry) -> String {
     entry.command.map_or("–".to_owned(), |value| format!("x={value}"))
 }
 
-pub(super) fn name(block: &Block) -> Value {
+pub(super) fn block_name_value(block: &Block) -> Value {
     Value::text(block.name())
 }
 
-pub(super) fn chain(block: &Block) -> Value {
-    Value::List(block.chain.iter().map(|entry| Value::text(format!("{}: {}", entry.view, content(entry)))).collect())
+pub(super) fn chain_value(block: &Block) -> Value {
+    Value::List(
+        block.chain.iter().map(|entry| Value::text(format!("{}: {}", entry.view, command_text(entry)))).collect(),
+    )
 }
 
-pub(super) fn votes(votes: &Map<ProcessId, Block>) -> Value {
-    Value::List(votes.iter().map(|(voter, block)| Value::text(format!("{voter}: {}", block.in_words()))).collect())
+pub(super) fn votes_value(votes: &Map<ProcessId, Block>) -> Value {
+    Value::List(votes.iter().map(|(voter, block)| Value::text(format!("{voter}: {}", block.description()))).collect())
 }
 
-pub(super) fn new_views(views: &Map<ProcessId, u32>) -> Value {
+pub(super) fn new_views_value(views: &Map<ProcessId, u32>) -> Value {
     Value::List(views.iter().map(|(replica, view)| Value::text(format!("{replica}: {view}"))).collect())
 }

@@ -60,7 +60,7 @@ impl Block {
     }
 
     /// Name with the content: “block 3 (x=5)”.
-    pub(super) fn in_words(&self) -> String {
+    pub(super) fn description(&self) -> String {
         let content = self.command().map_or("empty".to_owned(), |value| format!("x={value}"));
         format!("{} ({content})", self.name())
     }

@@ -1,6 +1,6 @@
 //! What the replicas of HotStuff say, are asked, wait for and indicate, and how they can lie.
 
-use super::appearance::{chain, name};
+use super::appearance::{block_name_value, chain_value};
 use super::{Block, Certificate, Command};
 use crate::sim::prelude::*;
 
@@ -13,20 +13,20 @@ pub enum Message {
     /// Leader's block for its view.
     #[message("PROPOSE", "PROP", Payload)]
     Propose {
-        #[field(with = chain)]
+        #[field(with = chain_value)]
         block: Block,
     },
     /// Signature on a block, for the leader of the view after it.
     #[message("VOTE", "VOTE", Answer)]
     Vote {
-        #[field(with = chain)]
+        #[field(with = chain_value)]
         block: Block,
     },
     /// Call for the next leader, with the view of the sender's last committed block and its oldest pending command.
     #[message("NEW-VIEW", "NEWV", Special)]
     NewView {
         view: u32,
-        #[field(with = name)]
+        #[field(with = block_name_value)]
         highest: Certificate,
         committed: u32,
         pending: Option<Command>,
@@ -34,7 +34,7 @@ pub enum Message {
     /// Certificate that completes a three-chain, for a replica that has missed it.
     #[message("CATCH-UP", "CTCH", Control)]
     CatchUp {
-        #[field(with = chain)]
+        #[field(with = chain_value)]
         proof: Certificate,
     },
 }
@@ -47,7 +47,7 @@ pub(super) const GENESIS_CERTIFICATE: u8 = 2;
 impl Message {
     /// This message as a liar sends it. Nobody can sign for others, so it invents neither commands nor certificates.
     pub(super) fn forged(&self, forgery: u8) -> Option<Message> {
-        let shown = |certificate: &Certificate| match forgery {
+        let forge_certificate = |certificate: &Certificate| match forgery {
             OLDER_CERTIFICATE => certificate.parent(),
             GENESIS_CERTIFICATE => Certificate::default(),
             _ => certificate.clone(),
@@ -56,10 +56,10 @@ impl Message {
         match &mut message {
             Message::Propose { block } | Message::Vote { block } => {
                 let command = block.command().filter(|_| forgery != EMPTY_BLOCK);
-                *block = shown(&block.parent()).child(block.view(), command);
+                *block = forge_certificate(&block.parent()).child(block.view(), command);
             }
             Message::NewView { highest: certificate, .. } | Message::CatchUp { proof: certificate } => {
-                *certificate = shown(certificate);
+                *certificate = forge_certificate(certificate);
             }
             Message::Request { .. } => {}
         }
@@ -87,6 +87,6 @@ pub enum Timer {
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Indication)]
 pub enum Indication {
     /// The block is final, and its command is executed.
-    #[indication("commit", Decide, "commits {_0.in_words()}")]
+    #[indication("commit", Decide, "commits {_0.description()}")]
     Commits(Block),
 }

@@ -31,34 +31,34 @@ pub struct HotStuff {
     /// Earliest view in which it may still vote. It does the work of the paper's vheight.
     view: u32,
     /// Last block that it has voted for.
-    #[variable(with = appearance::chain)]
+    #[variable(with = appearance::chain_value)]
     voted: Block,
     /// Certificate of the latest view that it knows: the paper's qc_high.
-    #[variable(with = appearance::name)]
+    #[variable(with = appearance::block_name_value)]
     highest: Certificate,
     /// Block that it gives up only for a later certificate: b_lock.
-    #[variable(with = appearance::name)]
+    #[variable(with = appearance::block_name_value)]
     locked: Block,
     /// Last committed block: b_exec.
-    #[variable(with = appearance::chain)]
+    #[variable(with = appearance::chain_value)]
     committed: Block,
     /// Certificate that committed it.
-    #[variable(with = appearance::name)]
+    #[variable(with = appearance::block_name_value)]
     proof: Certificate,
     /// Commands that it knows and has not executed, oldest first.
     pending: Vec<Command>,
     /// At a leader: the latest vote of each replica, until a certificate makes it needless.
-    #[variable(with = appearance::votes)]
+    #[variable(with = appearance::votes_value)]
     votes: Map<ProcessId, Block>,
     /// At a leader: the latest view that each replica has asked it to begin.
-    #[variable(name = "new views", with = appearance::new_views)]
+    #[variable(name = "new views", with = appearance::new_views_value)]
     new_views: Map<ProcessId, u32>,
-    part: Part,
+    part: ReplicaRole,
 }
 
 /// Part that a replica plays in its view.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Label)]
-enum Part {
+enum ReplicaRole {
     #[default]
     Replica,
     /// Leader that waits for a quorum of votes or NEW-VIEWs.
@@ -82,7 +82,7 @@ pub struct Options {
 
 type Ctx<'a> = Context<'a, HotStuff>;
 
-const GONE: &str = "it has crashed, and takes no part any more";
+const HAS_CRASHED: &str = "it has crashed, and takes no part any more";
 
 /// Size of a quorum, N − f: any two have a correct replica in common.
 fn quorum(replicas: u16) -> u16 {
@@ -92,7 +92,7 @@ fn quorum(replicas: u16) -> u16 {
 impl HotStuff {
     /// Proposal of a leader that has its quorum. Empty blocks follow a command until it is committed.
     fn propose_if_due(&mut self, ctx: &mut Ctx<'_>) {
-        if self.part != Part::Leader || self.pending.is_empty() || self.highest.view() >= self.view {
+        if self.part != ReplicaRole::Leader || self.pending.is_empty() || self.highest.view() >= self.view {
             return;
         }
         ctx.step("propose");
@@ -107,14 +107,14 @@ impl HotStuff {
             return ctx.ignore("its sender does not lead that view");
         }
         let may_vote = block.view() >= self.view && self.is_safe(&block, ctx.options());
-        self.keep_pending(block.command(), ctx);
+        self.add_pending(block.command(), ctx);
         self.update(block.parent(), ctx);
         if !may_vote {
             return ctx.step("refuse");
         }
         ctx.step("vote");
         self.voted = block.clone();
-        self.enter(block.view() + 1, ctx);
+        self.enter_view(block.view() + 1, ctx);
         self.send_to_leader(Message::Vote { block }, ctx);
     }
 
@@ -126,7 +126,7 @@ impl HotStuff {
     /// Consequences of a certificate for its block, the parent and the grandparent: the paper's b″, b′ and b.
     fn update(&mut self, certified: Certificate, ctx: &mut Ctx<'_>) {
         let parent = certified.parent();
-        self.keep_highest(&certified);
+        self.update_highest(&certified);
         if parent.view() > self.locked.view() {
             ctx.step("lock");
             self.locked = parent.clone();
@@ -139,7 +139,7 @@ impl HotStuff {
         }
     }
 
-    fn keep_highest(&mut self, certificate: &Certificate) {
+    fn update_highest(&mut self, certificate: &Certificate) {
         if certificate.view() > self.highest.view() {
             self.highest = certificate.clone();
             self.votes.retain(|_, vote| vote.view() > certificate.view());
@@ -170,7 +170,7 @@ impl HotStuff {
         self.votes.insert(from, block.clone());
         if self.voters(&block).len() >= usize::from(quorum(ctx.count())) {
             ctx.step("certify");
-            self.keep_highest(&block);
+            self.update_highest(&block);
             self.lead(block.view() + 1);
         }
     }
@@ -194,23 +194,23 @@ impl Algorithm for HotStuff {
     const FORGERIES: &'static [&'static str] = messages::FORGERIES;
 
     fn on_start(ctx: &mut Ctx<'_>) -> Self {
-        let part = if ctx.me() == pacemaker::leader(1, ctx) { Part::Leader } else { Part::Replica };
+        let part = if ctx.me() == pacemaker::leader(1, ctx) { ReplicaRole::Leader } else { ReplicaRole::Replica };
         HotStuff { view: 1, part, ..HotStuff::default() }
     }
 
     fn on_recover((): (), _: &mut Ctx<'_>) -> Self {
-        HotStuff { part: Part::Gone, ..HotStuff::default() }
+        HotStuff { part: ReplicaRole::Gone, ..HotStuff::default() }
     }
 
     fn on_message(&mut self, from: ProcessId, message: Message, ctx: &mut Ctx<'_>) {
         match message {
-            _ if self.part == Part::Gone => ctx.ignore(GONE),
+            _ if self.part == ReplicaRole::Gone => ctx.ignore(HAS_CRASHED),
             Message::Request { x } => self.upon_command(x, ctx),
             Message::Propose { block } => self.upon_proposal(from, block, ctx),
             Message::Vote { block } => self.upon_vote(from, block, ctx),
             Message::NewView { view, highest, committed, pending } => {
                 self.upon_new_view(from, view, &highest, ctx);
-                self.help(from, committed, pending, ctx);
+                self.help_catch_up(from, committed, pending, ctx);
             }
             Message::CatchUp { proof } => {
                 ctx.step("catch-up");
@@ -231,12 +231,12 @@ impl Algorithm for HotStuff {
         let Request::Write(x) = request;
         ctx.step("submit");
         ctx.send_all(ctx.others(), &Message::Request { x });
-        self.keep_pending(Some(x), ctx);
+        self.add_pending(Some(x), ctx);
         self.propose_if_due(ctx);
     }
 
     fn refusal(&self, _: &Request) -> Option<&'static str> {
-        (self.part == Part::Gone).then_some(GONE)
+        (self.part == ReplicaRole::Gone).then_some(HAS_CRASHED)
     }
 
     fn unmet_assumption(settings: &PlanSettings<'_>) -> Option<&'static str> {

@@ -21,47 +21,53 @@ pub(super) fn leader(view: u32, ctx: &Ctx<'_>) -> ProcessId {
 impl HotStuff {
     pub(super) fn upon_command(&mut self, command: Command, ctx: &mut Ctx<'_>) {
         ctx.step("keep");
-        self.keep_pending(Some(command), ctx);
+        self.add_pending(Some(command), ctx);
     }
 
     pub(super) fn upon_timeout(&mut self, ctx: &mut Ctx<'_>) {
         ctx.step("timeout");
         let view = self.view.next_multiple_of(ctx.options().views_per_leader) + 1;
-        self.enter(view, ctx);
+        self.enter_view(view, ctx);
         let (committed, pending) = (self.committed.view(), self.pending.first().copied());
         self.send_to_leader(Message::NewView { view, highest: self.highest.clone(), committed, pending }, ctx);
     }
 
     pub(super) fn upon_new_view(&mut self, from: ProcessId, view: u32, highest: &Certificate, ctx: &mut Ctx<'_>) {
         ctx.step("new-view");
-        self.keep_highest(highest);
+        self.update_highest(highest);
         if leader(view, ctx) == ctx.me() && self.new_views.get(&from) < Some(&view) {
             self.new_views.insert(from, view);
-            if self.asking_for(view).len() >= usize::from(quorum(ctx.count())) {
+            if self.new_view_senders(view).len() >= usize::from(quorum(ctx.count())) {
                 self.lead(view);
             }
         }
     }
 
     /// Help for a replica that waits alone: the others rest when nothing is pending, so no further block would reach it.
-    pub(super) fn help(&mut self, replica: ProcessId, committed: u32, pending: Option<Command>, ctx: &mut Ctx<'_>) {
-        self.keep_pending(pending, ctx);
+    pub(super) fn help_catch_up(
+        &mut self,
+        replica: ProcessId,
+        committed: u32,
+        pending: Option<Command>,
+        ctx: &mut Ctx<'_>,
+    ) {
+        self.add_pending(pending, ctx);
         if committed < self.committed.view() {
             ctx.step("help");
             ctx.send(replica, Message::CatchUp { proof: self.proof.clone() });
         }
     }
 
-    pub(super) fn asking_for(&self, view: u32) -> Vec<ProcessId> {
+    pub(super) fn new_view_senders(&self, view: u32) -> Vec<ProcessId> {
         self.new_views.iter().filter(|(_, asked)| **asked == view).map(|(&replica, _)| replica).collect()
     }
 
-    pub(super) fn knows(&self, command: Command) -> bool {
+    pub(super) fn knows_command(&self, command: Command) -> bool {
         self.pending.contains(&command) || self.committed.includes(command)
     }
 
-    pub(super) fn keep_pending(&mut self, command: Option<Command>, ctx: &mut Ctx<'_>) {
-        let Some(command) = command.filter(|&command| !self.knows(command)) else { return };
+    pub(super) fn add_pending(&mut self, command: Option<Command>, ctx: &mut Ctx<'_>) {
+        let Some(command) = command.filter(|&command| !self.knows_command(command)) else { return };
         self.pending.push(command);
         if self.pending.len() == 1 {
             self.restart_timer(ctx);
@@ -72,13 +78,13 @@ impl HotStuff {
     pub(super) fn lead(&mut self, view: u32) {
         if view >= self.view {
             self.view = view;
-            self.part = Part::Leader;
+            self.part = ReplicaRole::Leader;
         }
     }
 
-    pub(super) fn enter(&mut self, view: u32, ctx: &mut Ctx<'_>) {
+    pub(super) fn enter_view(&mut self, view: u32, ctx: &mut Ctx<'_>) {
         self.view = view;
-        self.part = if leader(view, ctx) == ctx.me() { Part::Collecting } else { Part::Replica };
+        self.part = if leader(view, ctx) == ctx.me() { ReplicaRole::Collecting } else { ReplicaRole::Replica };
         self.restart_timer(ctx);
     }
 

@@ -25,7 +25,7 @@ pub fn all() -> &'static [Property<HotStuff>] {
         &[
             Property::always("agreement", "Of any two committed blocks, one extends the other.", agreement)
                 .with_label("all must commit the same chain")
-                .with_evidence(two_chains)
+                .with_evidence(agreement_evidence)
                 .under(Synchrony::Asynchronous, FailureModel::Byzantine),
             Property::always("one certificate per view", "No two blocks of one view are certified.", one_certificate)
                 .with_label("one certified block per view")
@@ -40,51 +40,51 @@ pub fn all() -> &'static [Property<HotStuff>] {
     }
 }
 
-fn is_correct(all: &Global<'_>, id: ProcessId) -> bool {
-    all.is_correct(id) && all.process(id).is_some_and(|replica| replica.part != Part::Gone)
+fn is_correct(global: &Global<'_>, id: ProcessId) -> bool {
+    global.is_correct(id) && global.process(id).is_some_and(|replica| replica.part != ReplicaRole::Gone)
 }
 
 /// The correct replica that has just moved, and one that has committed a conflicting block. A liar's commits count too, because
 /// only its messages are forged.
-fn conflict<'a>(all: &Global<'a>) -> Option<[(ProcessId, &'a Block); 2]> {
-    let (id, HotStuff { committed: own, .. }) = all.touched().filter(|(id, _)| all.is_correct(*id))?;
-    let rivals = all.ghost().committed.iter().filter(|(_, block)| !own.extends(block) && !block.extends(own));
-    let (&other, block) = rivals.min_by_key(|(other, _)| (!all.is_correct(**other), **other == id))?;
+fn conflict<'a>(global: &Global<'a>) -> Option<[(ProcessId, &'a Block); 2]> {
+    let (id, HotStuff { committed: own, .. }) = global.touched().filter(|(id, _)| global.is_correct(*id))?;
+    let rivals = global.ghost().committed.iter().filter(|(_, block)| !own.extends(block) && !block.extends(own));
+    let (&other, block) = rivals.min_by_key(|(other, _)| (!global.is_correct(**other), **other == id))?;
     Some([(id, own), (other, block)])
 }
 
-fn agreement(all: &Global<'_>) -> Option<Violation> {
-    let [(id, own), (other, rival)] = conflict(all)?;
-    let sentence = format!("{id} commits {}, and {other} {} of another branch", own.in_words(), rival.in_words());
+fn agreement(global: &Global<'_>) -> Option<Violation> {
+    let [(id, own), (other, rival)] = conflict(global)?;
+    let sentence = format!("{id} commits {}, and {other} {} of another branch", own.description(), rival.description());
     Some(Violation { process: Some(id), variable: "committed", sentence })
 }
 
-fn two_chains(all: &Global<'_>) -> Evidence {
-    let pair = conflict(all).map(|[(id, _), (other, _)]| (id, other)).filter(|(id, other)| id != other);
-    let read = all.live().map(|(id, replica)| (id, Holdings::cells(replica.cells(&replica.committed)))).collect();
+fn agreement_evidence(global: &Global<'_>) -> Evidence {
+    let pair = conflict(global).map(|[(id, _), (other, _)]| (id, other)).filter(|(id, other)| id != other);
+    let read = global.live().map(|(id, replica)| (id, Holdings::cells(replica.cells(&replica.committed)))).collect();
     Evidence { heading: "what each has committed".to_owned(), values_read: read, ..Evidence::between(pair) }
 }
 
-fn one_certificate(all: &Global<'_>) -> Option<Violation> {
-    let (id, HotStuff { highest, .. }) = all.touched()?;
+fn one_certificate(global: &Global<'_>) -> Option<Violation> {
+    let (id, HotStuff { highest, .. }) = global.touched()?;
     let is_rival =
         |block: &Block| block.chain.iter().any(|entry| entry.view == highest.view()) && !block.extends(highest);
-    let (other, _) = all.live().find(|(_, other)| is_rival(&other.highest))?;
+    let (other, _) = global.live().find(|(_, other)| is_rival(&other.highest))?;
     let sentence = format!("{id} and {other} have certificates for different blocks of view {}", highest.view());
     Some(Violation { process: Some(id), variable: "highest", sentence })
 }
 
-fn every_command_executed(all: &Global<'_>) -> LivenessProgress {
-    let correct = || all.live().filter(|(id, _)| is_correct(all, *id));
+fn every_command_executed(global: &Global<'_>) -> LivenessProgress {
+    let correct = || global.live().filter(|(id, _)| is_correct(global, *id));
     let Some((id, command)) = correct().find_map(|(id, replica)| Some((id, replica.pending.first()?))) else {
         return LivenessProgress::Reached;
     };
-    let (have, need) = (correct().count(), quorum(all.count()));
+    let (have, need) = (correct().count(), quorum(global.count()));
     if have < usize::from(need) {
         return LivenessProgress::Blocked(format!("{have} replicas are correct, and it takes {need}"));
     }
-    let is_well_led = |view| is_correct(all, all.options().leader(view, all.count()));
-    let rotation = u32::from(all.count()) * all.options().views_per_leader;
+    let is_well_led = |view| is_correct(global, global.options().leader(view, global.count()));
+    let rotation = u32::from(global.count()) * global.options().views_per_leader;
     if !(1..=rotation).any(|first| (first..first + VIEWS_TO_COMMIT).all(is_well_led)) {
         return LivenessProgress::Blocked("no four views in a row have correct leaders".to_owned());
     }

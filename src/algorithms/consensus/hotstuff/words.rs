@@ -1,28 +1,28 @@
 //! Steps of HotStuff in words, for somebody who watches a run.
 
 use super::*;
-use crate::algorithms::words::waited;
+use crate::algorithms::words::timer_duration;
 
 type Told<'a> = StepView<'a, HotStuff>;
 
 /// Sentence for a step; none where general words do.
 pub fn tell(step: &Told<'_>) -> Option<String> {
-    let (me, is) = (step.me, step.after);
-    if is.part == Part::Gone {
+    let (me, after) = (step.me, step.after);
+    if after.part == ReplicaRole::Gone {
         return Some(format!("{me} has forgotten its votes and its lock in the crash, so it keeps out."));
     }
-    let Some(was) = step.before else {
+    let Some(before) = step.before else {
         return Some("All begin with the same genesis block, and A leads view 1.".to_owned());
     };
     if step.ran_line("commit") {
-        return Some(commit(step));
+        return Some(tell_commit(step));
     }
     if step.ran_line("propose") {
-        return Some(own_proposal(step));
+        return Some(tell_own_proposal(step));
     }
     Some(match &step.cause {
         StepCause::Request(Request::Write(x)) | StepCause::Message { message: Message::Request { x }, .. }
-            if was.knows(*x) =>
+            if before.knows_command(*x) =>
         {
             format!("{me} knows the command x={x} already: it is executed only once.")
         }
@@ -32,20 +32,20 @@ pub fn tell(step: &Told<'_>) -> Option<String> {
         StepCause::Timer { .. } => {
             let next =
                 step.sent().next().map_or("it is its turn".to_owned(), |(leader, _)| format!("it asks {leader}"));
-            format!("{me} had no block to vote for in {}: {next} to lead view {}.", waited(step), is.view)
+            format!("{me} had no block to vote for in {}: {next} to lead view {}.", timer_duration(step), after.view)
         }
         StepCause::Message { from, message } => match message {
             Message::Request { x } => format!("{me} hears of x={x}, and keeps it until a block with it is committed."),
-            Message::Propose { block } => proposal(step, was, *from, block),
-            Message::Vote { block } => vote(step, *from, block),
+            Message::Propose { block } => tell_proposal(step, before, *from, block),
+            Message::Vote { block } => tell_vote(step, *from, block),
             Message::NewView { .. } if step.ran_line("help") => {
-                format!("{from} has not committed {} yet: {me} sends it the certificates.", is.committed.name())
+                format!("{from} has not committed {} yet: {me} sends it the certificates.", after.committed.name())
             }
-            Message::NewView { view, .. } if *view < is.view => {
-                format!("{from} asks for view {view}, but {me} is in view {} already.", is.view)
+            Message::NewView { view, .. } if *view < after.view => {
+                format!("{from} asks for view {view}, but {me} is in view {} already.", after.view)
             }
             Message::NewView { view, .. } => {
-                let (have, need) = (is.asking_for(*view).len(), quorum(step.processes));
+                let (have, need) = (after.new_view_senders(*view).len(), quorum(step.processes));
                 format!(
                     "{from} asks for view {view}, with its highest certificate: {me} has heard {have}, and needs {need}."
                 )
@@ -56,10 +56,10 @@ pub fn tell(step: &Told<'_>) -> Option<String> {
     })
 }
 
-fn commit(step: &Told<'_>) -> String {
+fn tell_commit(step: &Told<'_>) -> String {
     let HotStuff { committed, proof, .. } = step.after;
     if step.ran_line("propose") && !step.ran_line("certify") {
-        let (me, block) = (step.me, step.after.voted.in_words());
+        let (me, block) = (step.me, step.after.voted.description());
         return format!("{me} proposes {block}. With its highest certificate it commits {}.", committed.name());
     }
     let (first, middle, last) = (committed.view(), proof.parent().view(), proof.view());
@@ -69,39 +69,39 @@ fn commit(step: &Told<'_>) -> String {
         _ => format!("Blocks {first}, {middle} and {last} are certified, with a gap"),
     };
     match step.indications().count() {
-        1 => format!("{reason}: {} commits {}.", step.me, committed.in_words()),
+        1 => format!("{reason}: {} commits {}.", step.me, committed.description()),
         _ => format!("{reason}: {} commits all up to block {first}.", step.me),
     }
 }
 
-fn own_proposal(step: &Told<'_>) -> String {
-    let (me, is, need) = (step.me, step.after, quorum(step.processes));
-    let (block, parent) = (is.voted.in_words(), is.voted.parent().name());
+fn tell_own_proposal(step: &Told<'_>) -> String {
+    let (me, after, need) = (step.me, step.after, quorum(step.processes));
+    let (block, parent) = (after.voted.description(), after.voted.parent().name());
     if step.ran_line("certify") && step.ran_line("lock") {
-        format!("{need} votes certify {parent}: {me} locks {}, and proposes {block}.", is.locked.name())
+        format!("{need} votes certify {parent}: {me} locks {}, and proposes {block}.", after.locked.name())
     } else if step.ran_line("certify") {
         format!("{need} votes certify {parent}: {me} proposes {block} on top of it.")
     } else if step.ran_line("new-view") {
-        let view = is.voted.view();
+        let view = after.voted.view();
         format!("Of {need} certificates, the highest is for {parent}: {me} should build block {view} on it.")
     } else {
-        format!("{me} leads view {}, and a command waits: it proposes {block}.", is.voted.view())
+        format!("{me} leads view {}, and a command waits: it proposes {block}.", after.voted.view())
     }
 }
 
-fn proposal(step: &Told<'_>, was: &HotStuff, from: ProcessId, block: &Block) -> String {
-    let (me, view, parent, lock) = (step.me, block.view(), block.parent(), was.locked.name());
+fn tell_proposal(step: &Told<'_>, before: &HotStuff, from: ProcessId, block: &Block) -> String {
+    let (me, view, parent, lock) = (step.me, block.view(), block.parent(), before.locked.name());
     if step.ignore_reason().is_some() {
         format!("{from} does not lead view {view}: {me} ignores its block.")
-    } else if view == was.voted.view() {
+    } else if view == before.voted.view() {
         format!("{me} has voted in view {view} already, and never votes twice in a view.")
-    } else if view < was.view {
-        format!("Block {view} comes too late for a vote: {me} is in view {} already.", was.view)
+    } else if view < before.view {
+        format!("Block {view} comes too late for a vote: {me} is in view {} already.", before.view)
     } else if step.ran_line("refuse") {
         format!("Block {view} leaves out {lock}, on which {me} is locked: {me} does not vote.")
-    } else if !block.extends(&was.locked) && parent.view() > was.locked.view() {
+    } else if !block.extends(&before.locked) && parent.view() > before.locked.view() {
         format!("Block {view} has a certificate later than {me}’s lock on {lock}: {me} may vote for it.")
-    } else if !block.extends(&was.locked) {
+    } else if !block.extends(&before.locked) {
         format!("Block {view} leaves out {lock}, but {me} ignores its lock, and votes.")
     } else if step.ran_line("lock") {
         let locked = step.after.locked.view();
@@ -110,25 +110,25 @@ fn proposal(step: &Told<'_>, was: &HotStuff, from: ProcessId, block: &Block) -> 
             parent.view()
         )
     } else {
-        format!("{me} votes for {}: it builds on {}, and breaks no lock.", block.in_words(), parent.name())
+        format!("{me} votes for {}: it builds on {}, and breaks no lock.", block.description(), parent.name())
     }
 }
 
-fn vote(step: &Told<'_>, from: ProcessId, block: &Block) -> String {
-    let (me, is, name, need) = (step.me, step.after, block.name(), quorum(step.processes));
-    if step.ignore_reason().is_some() && is.highest.view() >= block.view() {
-        format!("{me} has a certificate for {} already, and does not need {from}’s vote.", is.highest.name())
+fn tell_vote(step: &Told<'_>, from: ProcessId, block: &Block) -> String {
+    let (me, after, name, need) = (step.me, step.after, block.name(), quorum(step.processes));
+    if step.ignore_reason().is_some() && after.highest.view() >= block.view() {
+        format!("{me} has a certificate for {} already, and does not need {from}’s vote.", after.highest.name())
     } else if step.ignore_reason().is_some() {
         format!("{from}’s vote is not new, or meant for another leader: {me} does not count it.")
     } else if !step.ran_line("certify") {
         format!(
             "{from} votes for {}: {me} has {} of the {need} votes for a certificate.",
-            block.in_words(),
-            is.voters(block).len()
+            block.description(),
+            after.voters(block).len()
         )
-    } else if is.pending.is_empty() {
+    } else if after.pending.is_empty() {
         format!("{need} votes certify {name}. No command waits, so {me} proposes nothing yet.")
     } else {
-        format!("{need} votes certify {name}, but too late: {me} is in view {} already.", is.view)
+        format!("{need} votes certify {name}, but too late: {me} is in view {} already.", after.view)
     }
 }

@@ -32,7 +32,7 @@ impl MultiPaxos {
     }
 
     /// Whether a ballot is lower than the one that it has promised. Then it says so.
-    fn refuses(&self, from: ProcessId, ballot: Ballot, ctx: &mut Ctx<'_>) -> bool {
+    fn nack_if_stale(&self, from: ProcessId, ballot: Ballot, ctx: &mut Ctx<'_>) -> bool {
         let higher = self.stable.promised.filter(|promised| *promised > ballot);
         if let Some(promised) = higher {
             ctx.step("refuse");
@@ -42,7 +42,7 @@ impl MultiPaxos {
     }
 
     pub(super) fn upon_prepare(&mut self, from: ProcessId, ballot: Ballot, first: u32, ctx: &mut Ctx<'_>) {
-        if self.refuses(from, ballot, ctx) {
+        if self.nack_if_stale(from, ballot, ctx) {
             return;
         }
         ctx.step("promise");
@@ -61,7 +61,7 @@ impl MultiPaxos {
         committed: u32,
         ctx: &mut Ctx<'_>,
     ) {
-        if self.refuses(from, ballot, ctx) {
+        if self.nack_if_stale(from, ballot, ctx) {
             return;
         }
         self.stable.promised = Some(ballot);
@@ -78,7 +78,7 @@ impl MultiPaxos {
     }
 
     pub(super) fn upon_commit(&mut self, from: ProcessId, ballot: Ballot, committed: u32, ctx: &mut Ctx<'_>) {
-        if self.refuses(from, ballot, ctx) {
+        if self.nack_if_stale(from, ballot, ctx) {
             return;
         }
         ctx.step("learn");
@@ -97,8 +97,9 @@ impl MultiPaxos {
     /// What it has accepted in the leader's own ballot is chosen up to that place. What it has from an earlier ballot may have been
     /// replaced.
     fn learn(&mut self, ballot: Ballot, committed: u32, ctx: &mut Ctx<'_>) {
-        let is_his = |slot: &Slot| slot.ballot == ballot || ctx.options().commit_by_index;
-        let known = (self.committed + 1..=committed).take_while(|place| self.stable.log.get(place).is_some_and(is_his));
+        let is_of_ballot = |slot: &Slot| slot.ballot == ballot || ctx.options().commit_by_index;
+        let known =
+            (self.committed + 1..=committed).take_while(|place| self.stable.log.get(place).is_some_and(is_of_ballot));
         if let Some(until) = known.last() {
             self.commit(until, ctx);
         }

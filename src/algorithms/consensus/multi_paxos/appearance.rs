@@ -45,7 +45,9 @@ impl Appearance for MultiPaxos {
             ProcessSummary { cells: (1..=last).map(cell).collect(), first: 1, ..ProcessSummary::default() };
         let progress = match &self.leading {
             Leading::Preparing { promises, .. } => Some(("promises", promises.keys().copied().collect::<Vec<_>>())),
-            Leading::Yes { votes, .. } => votes.values().next().map(|by| ("votes", by.iter().copied().collect())),
+            Leading::Yes { votes, .. } => {
+                votes.values().next().map(|voters| ("votes", voters.iter().copied().collect()))
+            }
             Leading::No => None,
         };
         if let Some((label, quorum)) = progress {
@@ -53,7 +55,7 @@ impl Appearance for MultiPaxos {
             summary.pips.push(QuorumProgress { label: label.to_owned(), have, of: processes, enough });
             summary.quorum = quorum;
         }
-        summary.notes.extend(self.client.open.map(|request| ("client wants to", Value::text(request.words()))));
+        summary.notes.extend(self.client.open.map(|request| ("client wants to", Value::text(request.text()))));
         summary
     }
 
@@ -68,7 +70,7 @@ impl Appearance for MultiPaxos {
             }
             (Message::Accepted { ballot, place }, Leading::Yes { ballot: own, votes }) => {
                 let first = votes.iter().next();
-                ballot == own && first.is_some_and(|(open, by)| open == place && !by.contains(&from))
+                ballot == own && first.is_some_and(|(open, voters)| open == place && !voters.contains(&from))
             }
             _ => false,
         };
@@ -80,7 +82,7 @@ impl Variables for Stable {
     fn variables(&self) -> Vec<Variable> {
         vec![
             Variable::durable("promised", self.promised.to_value()),
-            Variable::durable("log", messages::slots(&self.log)),
+            Variable::durable("log", messages::slots_value(&self.log)),
         ]
     }
 }
@@ -92,7 +94,7 @@ impl Variables for MultiPaxos {
             Variable::volatile("committed", self.committed),
             Variable::volatile("executed", self.executed.to_value()),
             Variable::volatile("leader", self.leader),
-            Variable::volatile("operation", self.client.open.map(|request| request.words()).to_value()),
+            Variable::volatile("operation", self.client.open.map(|request| request.text()).to_value()),
         ]);
         variables
     }

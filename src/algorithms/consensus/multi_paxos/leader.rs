@@ -35,26 +35,26 @@ impl MultiPaxos {
             return;
         }
         // Of each place, what was accepted in the highest ballot.
-        let mut bound = Slots::new();
+        let mut adopted = Slots::new();
         for (place, slot) in promises.values().flat_map(Map::iter) {
-            let known = bound.get_or_insert_with(*place, || *slot);
+            let known = adopted.get_or_insert_with(*place, || *slot);
             if known.ballot < slot.ballot {
                 *known = *slot;
             }
         }
-        self.lead(ballot, &bound, ctx);
+        self.lead(ballot, &adopted, ctx);
     }
 
     /// Asks for votes on everything that may be chosen, and fills the gaps in between with nothing.
-    fn lead(&mut self, ballot: Ballot, bound: &Slots, ctx: &mut Ctx<'_>) {
+    fn lead(&mut self, ballot: Ballot, adopted: &Slots, ctx: &mut Ctx<'_>) {
         ctx.step("lead");
         self.leader = Some(ctx.me());
         self.leading = Leading::Yes { ballot, votes: Map::new() };
         ctx.cancel_timer(Timer::LeaderDue);
         ctx.indicate(super::Indication::Leads(ballot));
-        let last = bound.keys().next_back().copied().unwrap_or(self.committed);
+        let last = adopted.keys().next_back().copied().unwrap_or(self.committed);
         for place in self.committed + 1..=last {
-            let slot = bound.get(&place);
+            let slot = adopted.get(&place);
             if slot.is_none() && ctx.options().no_fill {
                 continue;
             }
@@ -88,13 +88,13 @@ impl MultiPaxos {
     }
 
     /// An ACCEPT or its answer may have been lost.
-    pub(super) fn ask_again(&self, ctx: &mut Ctx<'_>) {
+    pub(super) fn resend_accepts(&self, ctx: &mut Ctx<'_>) {
         let Leading::Yes { ballot, votes } = &self.leading else { return };
-        for (place, by) in votes.iter() {
+        for (place, voters) in votes.iter() {
             let Some(slot) = self.stable.log.get(place) else { continue };
             ctx.step("ask-again");
             let (ballot, place, command, committed) = (*ballot, *place, slot.command, self.committed);
-            let silent = ctx.others().filter(|process| !by.contains(process));
+            let silent = ctx.others().filter(|process| !voters.contains(process));
             ctx.send_all(silent, &Message::Accept { ballot, place, command, committed });
         }
     }
@@ -104,12 +104,12 @@ impl MultiPaxos {
             Leading::Yes { ballot: own, votes } if *own == ballot => votes,
             _ => return ctx.ignore("it does not lead in that ballot any more"),
         };
-        let Some(by) = votes.get_mut(&place) else { return ctx.ignore("that place is chosen already") };
+        let Some(voters) = votes.get_mut(&place) else { return ctx.ignore("that place is chosen already") };
         ctx.step("vote");
-        by.insert(from);
+        voters.insert(from);
         let before = self.committed;
         let mut until = before;
-        while votes.get(&(until + 1)).is_some_and(|by| by.len() >= usize::from(ctx.majority())) {
+        while votes.get(&(until + 1)).is_some_and(|voters| voters.len() >= usize::from(ctx.majority())) {
             until += 1;
             votes.remove(&until);
         }

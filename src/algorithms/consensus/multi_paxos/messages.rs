@@ -19,7 +19,7 @@ pub enum Message {
     Promise {
         #[field(name = "b")]
         ballot: Ballot,
-        #[field(with = slots)]
+        #[field(with = slots_value)]
         accepted: Slots,
     },
     #[message("ACCEPT", "ACC", Payload)]
@@ -27,7 +27,7 @@ pub enum Message {
         #[field(name = "b")]
         ballot: Ballot,
         place: u32,
-        #[field(with = named)]
+        #[field(with = command_value)]
         command: Option<Command>,
         committed: u32,
     },
@@ -83,11 +83,11 @@ impl_service_indication!(Indication {
     ),
 });
 
-fn named(command: &Option<Command>) -> Value {
+fn command_value(command: &Option<Command>) -> Value {
     command.map_or(Value::Nothing, |command| Value::text(command.short()))
 }
 
-pub(super) fn slots(slots: &Slots) -> Value {
+pub(super) fn slots_value(slots: &Slots) -> Value {
     let slot = |(place, slot): (&u32, &super::Slot)| {
         let command = slot.command.map_or("empty".to_owned(), |command| command.short());
         Value::text(format!("{place}: {command} in {}", slot.ballot.to_value()))

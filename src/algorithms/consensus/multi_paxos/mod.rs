@@ -52,7 +52,7 @@ pub struct Stable {
     promised: Option<Ballot>,
     log: Slots,
     /// Number of its client's latest command.
-    number: u32,
+    client_number: u32,
 }
 
 /// Progress of a process towards leading.
@@ -111,7 +111,7 @@ impl Algorithm for MultiPaxos {
 
     fn on_recover(stable: Stable, ctx: &mut Ctx<'_>) -> Self {
         ctx.step("recover");
-        let client = Client { number: stable.number, open: None };
+        let client = Client { number: stable.client_number, open: None };
         let process = MultiPaxos { stable, client, ..MultiPaxos::default() };
         process.wait_for_leader(ctx);
         process
@@ -136,7 +136,7 @@ impl Algorithm for MultiPaxos {
         match timer {
             Timer::LeaderDue => self.prepare(ctx),
             Timer::HeartbeatDue => {
-                self.ask_again(ctx);
+                self.resend_accepts(ctx);
                 self.send_commit(ctx);
             }
             Timer::ResendDue => self.submit(ctx),
@@ -149,7 +149,7 @@ impl Algorithm for MultiPaxos {
         }
         ctx.step("ask");
         self.client.begin(request);
-        self.stable.number = self.client.number;
+        self.stable.client_number = self.client.number;
         ctx.store(self.stable.clone());
         ctx.indicate(Indication::Begins(request));
         self.submit(ctx);

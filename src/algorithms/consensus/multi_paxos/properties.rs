@@ -1,13 +1,13 @@
 //! What Multi-Paxos promises.
 
 use super::{Command, Indication, MultiPaxos};
-use crate::algorithms::replication::client::Order;
+use crate::algorithms::replication::client::AtomicityMonitor;
 use crate::sim::prelude::*;
 
 /// What the observer remembers of clients, and of what was taken for chosen.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Ghost {
-    clients: Order,
+    clients: AtomicityMonitor,
     /// The command that somebody took for chosen first, by place.
     chosen: Map<u32, Option<Command>>,
     /// The first who took another one.
@@ -53,13 +53,13 @@ pub fn all() -> &'static [Property<MultiPaxos>] {
                 "Each client gets an answer, if a majority is up and one leader lasts.",
                 every_command_executed,
             ).with_label("every client gets an answer")
-            .within(|view, delay| ATTEMPTS * (view.options().timeout + view.options().spread + 6 * delay)),
+            .within(|view, delay| MAX_ATTEMPTS * (view.options().timeout + view.options().spread + 6 * delay)),
         ]
     }
 }
 
 /// Number of failed attempts to lead after which liveness counts as violated.
-const ATTEMPTS: u64 = 12;
+const MAX_ATTEMPTS: u64 = 12;
 
 type Global<'a> = GlobalState<'a, MultiPaxos>;
 
@@ -72,7 +72,7 @@ fn agreement(view: &Global<'_>) -> Option<Violation> {
 fn executed_once(view: &Global<'_>) -> Option<Violation> {
     let (id, process) = view.touched()?;
     let executed = &process.executed.0;
-    let (_, twice) = executed.iter().enumerate().find(|(place, command)| executed[..*place].contains(command))?;
+    let (_, twice) = executed.iter().enumerate().find(|(index, command)| executed[..*index].contains(command))?;
     let sentence = format!("{id} has executed {} twice", twice.short());
     Some(Violation { process: Some(id), variable: "executed", sentence })
 }

@@ -2,7 +2,7 @@
 
 use super::Request::Write;
 use super::card::CARD;
-use crate::algorithms::script::message;
+use crate::algorithms::script::nth_message;
 use crate::sim::prelude::*;
 
 const EXECUTED: ExpectedOutcome = ExpectedOutcome::Holds { reached: &["every command is executed"] };
@@ -99,7 +99,7 @@ fn write(plan: Plan, time: u64, process: ProcessId, value: u32) -> Plan {
 
 /// A's first command reaches nobody, and its second one everybody. Then A crashes.
 fn gap(plan: Plan) -> Plan {
-    let plan = write(plan, 50, A, 1).at(ms(51)).drop(message(A, B, 2)).at(ms(51)).drop(message(A, C, 2));
+    let plan = write(plan, 50, A, 1).at(ms(51)).drop(nth_message(A, B, 2)).at(ms(51)).drop(nth_message(A, C, 2));
     write(plan, 52, B, 2).at(ms(75)).crash(A).at(ms(420)).recover(A)
 }
 

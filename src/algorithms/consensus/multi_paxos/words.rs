@@ -1,16 +1,16 @@
 //! Steps of Multi-Paxos in words, for somebody who watches a run.
 
 use super::*;
-use crate::algorithms::replication::words::named;
-use crate::algorithms::words::{waited, whose};
+use crate::algorithms::replication::words::command_text;
+use crate::algorithms::words::{possessives, timer_duration};
 
 /// Sentence for a step; none where general words do.
 pub fn tell(step: &StepView<'_, MultiPaxos>) -> Option<String> {
-    let (me, is, count) = (step.me, step.after, step.processes);
-    let was = step.before.unwrap_or(is);
+    let (me, after, count) = (step.me, step.after, step.processes);
+    let before = step.before.unwrap_or(after);
     let from = step.sender().unwrap_or(me);
-    let last = is.stable.log.keys().next_back().copied().unwrap_or(0);
-    let promises = match &was.leading {
+    let last = after.stable.log.keys().next_back().copied().unwrap_or(0);
+    let promises = match &before.leading {
         Leading::Preparing { promises, .. } => promises.len() + usize::from(!promises.contains_key(&from)),
         _ => 0,
     };
@@ -31,13 +31,13 @@ pub fn tell(step: &StepView<'_, MultiPaxos>) -> Option<String> {
             format!("{has} and leads: {me} first finishes what others have begun.")
         }
         _ if step.ran_line("lead") => format!("{has}, a majority: {me} leads."),
-        _ if step.ran_line("promised") => match &is.leading {
-            Leading::Preparing { promises, .. } => format!("{has}: {}.", whose(me, promises.keys())),
+        _ if step.ran_line("promised") => match &after.leading {
+            Leading::Preparing { promises, .. } => format!("{has}: {}.", possessives(me, promises.keys())),
             _ => return None,
         },
         StepCause::Request(request) if step.ran_line("ask") => {
-            let wants = format!("{me}’s client wants to {}", request.words());
-            match is.leader {
+            let wants = format!("{me}’s client wants to {}", request.text());
+            match after.leader {
                 Some(leader) if leader == me => format!("{wants}: {me} leads and gives this command place {last}."),
                 Some(leader) => format!("{wants}: {me} sends the command to the leader, {leader}."),
                 None => format!("{wants}, but {me} knows no leader yet: the client waits."),
@@ -50,23 +50,26 @@ pub fn tell(step: &StepView<'_, MultiPaxos>) -> Option<String> {
             format!("{me} waits no longer: {me} wants to lead and asks all for a promise.")
         }
         _ if step.ran_line("prepare") => {
-            format!("No word from a leader for {}: {me} wants to lead and asks all for a promise.", waited(step))
+            format!(
+                "No word from a leader for {}: {me} wants to lead and asks all for a promise.",
+                timer_duration(step)
+            )
         }
         _ if step.ran_line("promise") => {
             format!("{from} wants to lead: {me} promises to refuse all before {from} and sends its list.")
         }
-        _ if step.ran_line("refuse") => match is.stable.promised?.proposer {
+        _ if step.ran_line("refuse") => match after.stable.promised?.proposer {
             leader if leader == me => format!("{me} itself wanted to lead later than {from}: {me} refuses {from}."),
             leader => format!("{me} has promised {leader} to refuse earlier leaders: {me} refuses {from}."),
         },
         StepCause::Message { message: Message::Accepted { place, .. }, .. } if step.ran_line("vote") => {
-            voted(step, from, *place)?
+            tell_vote(step, from, *place)?
         }
         StepCause::Message { message: Message::Commit { .. }, .. } if step.ran_line("learn") => {
-            learnt(step, from, was)?
+            tell_commit(step, from, before)?
         }
         StepCause::Message { message: Message::Accept { place, committed, .. }, .. } => {
-            match is.committed - was.committed {
+            match after.committed - before.committed {
                 0 => format!(
                     "{me} has promised nobody later than {from}: {me} accepts what {from} wants at place {place}."
                 ),
@@ -75,7 +78,7 @@ pub fn tell(step: &StepView<'_, MultiPaxos>) -> Option<String> {
                 }
                 _ => format!(
                     "{from} says that place {} is chosen, and {me} accepts what {from} wants at place {place}.",
-                    is.committed
+                    after.committed
                 ),
             }
         }
@@ -87,28 +90,28 @@ pub fn tell(step: &StepView<'_, MultiPaxos>) -> Option<String> {
             format!("The next sign is due: {me} tells all that {me} leads, and what is chosen.")
         }
         _ if step.ran_line("repeat") => format!("{from} has missed something: {me} sends what is chosen once more."),
-        _ if step.ran_line("overtaken") && matches!(was.leading, Leading::Yes { .. }) => {
+        _ if step.ran_line("overtaken") && matches!(before.leading, Leading::Yes { .. }) => {
             format!("{from} has promised a later leader: {me} stops leading.")
         }
         _ if step.ran_line("overtaken") => format!("{from} has promised a later leader: {me} gives up."),
-        StepCause::Timer { timer: Timer::ResendDue, .. } => match is.leader {
+        StepCause::Timer { timer: Timer::ResendDue, .. } => match after.leader {
             Some(leader) if leader == me => {
                 format!("{me}’s client still waits: its command has a place, but is not chosen yet.")
             }
             Some(_) => format!("{me}’s client still waits: {me} sends the command to the leader again."),
             None => format!("{me}’s client still waits, because {me} knows no leader yet."),
         },
-        _ => return ignored(step),
+        _ => return tell_ignored(step),
     })
 }
 
 /// The leader hears that a process has accepted this place.
-fn voted(step: &StepView<'_, MultiPaxos>, from: ProcessId, place: u32) -> Option<String> {
-    let (me, is, count) = (step.me, step.after, step.processes);
+fn tell_vote(step: &StepView<'_, MultiPaxos>, from: ProcessId, place: u32) -> Option<String> {
+    let (me, after, count) = (step.me, step.after, step.processes);
     let Leading::Yes { votes, .. } = &step.before?.leading else { return None };
-    let before = votes.get(&place)?;
-    let have = before.len() + usize::from(!before.contains(&from));
-    Some(match is.stable.log.get(&place)?.command {
+    let voters = votes.get(&place)?;
+    let have = voters.len() + usize::from(!voters.contains(&from));
+    Some(match after.stable.log.get(&place)?.command {
         _ if !step.ran_line("chosen") => {
             format!("{from} has accepted place {place}: {me} knows of {have} of {count} who have.")
         }
@@ -116,7 +119,7 @@ fn voted(step: &StepView<'_, MultiPaxos>, from: ProcessId, place: u32) -> Option
             format!("{have} of {count} have accepted that place {place} stays empty: {me} goes on to the next.")
         }
         Some(command) if step.ran_line("execute") => {
-            let command = named(&command);
+            let command = command_text(&command);
             format!("{have} of {count} have accepted place {place}, a majority: {me} carries out {command}.")
         }
         Some(_) => {
@@ -126,25 +129,25 @@ fn voted(step: &StepView<'_, MultiPaxos>, from: ProcessId, place: u32) -> Option
 }
 
 /// A process hears from its leader what is chosen.
-fn learnt(step: &StepView<'_, MultiPaxos>, from: ProcessId, was: &MultiPaxos) -> Option<String> {
-    let (me, is) = (step.me, step.after);
-    let place = is.committed;
-    let command = is.stable.log.get(&place).and_then(|slot| slot.command);
-    Some(match (place - was.committed, command) {
+fn tell_commit(step: &StepView<'_, MultiPaxos>, from: ProcessId, before: &MultiPaxos) -> Option<String> {
+    let (me, after) = (step.me, step.after);
+    let place = after.committed;
+    let command = after.stable.log.get(&place).and_then(|slot| slot.command);
+    Some(match (place - before.committed, command) {
         _ if step.ran_line("ask-for") => {
             format!("{from} says that more places are chosen than {me} has: {me} asks {from} for them.")
         }
         (0, _) => format!("{from} leads: {me} starts to wait again."),
         (1, None) => format!("{from} says that place {place} stays empty: {me} goes on to the next."),
         (1, Some(command)) if step.ran_line("execute") => {
-            format!("{from} says that place {place} is chosen: {me} carries out {}.", named(&command))
+            format!("{from} says that place {place} is chosen: {me} carries out {}.", command_text(&command))
         }
         (1, Some(_)) => format!("{from} says that place {place} is chosen: {me} has carried that out before."),
         _ => format!("{from} says what is chosen up to place {place}: {me} carries it out."),
     })
 }
 
-fn ignored(step: &StepView<'_, MultiPaxos>) -> Option<String> {
+fn tell_ignored(step: &StepView<'_, MultiPaxos>) -> Option<String> {
     let me = step.me;
     let StepCause::Message { from, message } = step.cause else { return None };
     Some(match (step.ignore_reason()?, message) {

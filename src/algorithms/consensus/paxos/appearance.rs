@@ -29,16 +29,16 @@ impl Appearance for Paxos {
     }
 
     fn holdings(&self, own: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
-        let short = |ballot: Ballot| match ballot {
+        let ballot_label = |ballot: Ballot| match ballot {
             FAST_BALLOT => "fast".to_owned(),
             _ => format!("{}{}", ballot.round, ballot.proposer),
         };
         let Stable { promised, accepted, .. } = self.stable;
         let accepted_in = accepted.map(|vote| vote.ballot);
-        let cells = accepted.map(|vote| HeldCell::new(short(vote.ballot), vote.value));
+        let cells = accepted.map(|vote| HeldCell::new(ballot_label(vote.ballot), vote.value));
         let (words, result) = match (self.chosen, promised) {
             (Some(value), _) => ("chosen:", value.to_string()),
-            (None, Some(ballot)) if accepted_in < Some(ballot) => ("promised", short(ballot)),
+            (None, Some(ballot)) if accepted_in < Some(ballot) => ("promised", ballot_label(ballot)),
             _ => ("", String::new()),
         };
         let settled = self.chosen.is_some();
@@ -105,7 +105,7 @@ impl Paxos {
 }
 
 /// The fast ballot as the inspector shows it; nothing for a process that has not heard of one.
-pub(super) fn fast_ballot(fast: &FastState) -> Vec<(&'static str, Value)> {
+pub(super) fn fast_variables(fast: &FastState) -> Vec<(&'static str, Value)> {
     if *fast == FastState::default() {
         return Vec::new();
     }
@@ -114,7 +114,7 @@ pub(super) fn fast_ballot(fast: &FastState) -> Vec<(&'static str, Value)> {
 }
 
 /// The current ballot as the inspector shows it.
-pub(super) fn under_way(attempt: &Option<Attempt>) -> [(&'static str, Value); 3] {
+pub(super) fn attempt_variables(attempt: &Option<Attempt>) -> [(&'static str, Value); 3] {
     let attempt = attempt.as_ref();
     [
         ("b", attempt.map(|attempt| attempt.ballot).to_value()),
@@ -123,6 +123,6 @@ pub(super) fn under_way(attempt: &Option<Attempt>) -> [(&'static str, Value); 3]
     ]
 }
 
-pub(super) fn by_ballot(votes: &Map<Ballot, Set<ProcessId>>) -> Value {
+pub(super) fn votes_value(votes: &Map<Ballot, Set<ProcessId>>) -> Value {
     Value::List(votes.iter().map(|(ballot, by)| Value::List(vec![ballot.to_value(), by.to_value()])).collect())
 }

@@ -49,7 +49,7 @@ impl Paxos {
 
     pub(super) fn propose_fast(&mut self, value: u32, ctx: &mut Context<'_, Self>) {
         ctx.step("fast-propose");
-        await_answers(ctx);
+        set_retry_timer(ctx);
         ctx.send_all(ctx.others(), &Message::Proposal(value));
         self.fast.first.get_or_insert(value);
         self.accept_first(ctx);
@@ -91,7 +91,7 @@ impl Paxos {
         ctx.step("fast-vote");
         let voters = self.fast.tally.get_or_insert_with(vote.value, Set::new);
         voters.insert(from);
-        if Quorums::awaited(ctx).fast_votes.is_some_and(|enough| voters.len() >= usize::from(enough)) {
+        if Quorums::for_processes(ctx).fast_votes.is_some_and(|enough| voters.len() >= usize::from(enough)) {
             ctx.step("fast-chosen");
             self.learn(vote, ctx);
         } else if ctx.me() == COORDINATOR && self.knows_no_classic_ballot() && self.fast.tally.len() > 1 {
@@ -114,7 +114,7 @@ impl Paxos {
                 promises.insert(voter, Some(Vote { ballot: FAST_BALLOT, value }));
             }
         }
-        if promises.len() < usize::from(Quorums::awaited(ctx).promises) {
+        if promises.len() < usize::from(Quorums::for_processes(ctx).promises) {
             return;
         }
         ctx.step("collision");
@@ -122,7 +122,7 @@ impl Paxos {
         (self.stable.round, self.stable.promised) = (RECOVERY_BALLOT.round, Some(RECOVERY_BALLOT));
         self.store(ctx);
         self.attempt = Some(Attempt { ballot: RECOVERY_BALLOT, promises, value: None });
-        self.pick(ctx);
+        self.pick_value(ctx);
     }
 }
 

@@ -3,7 +3,7 @@
 use super::Propose;
 use super::card::CARD;
 use super::scenarios::{CHANGES, DECIDES};
-use crate::algorithms::script::message;
+use crate::algorithms::script::nth_message;
 use crate::sim::prelude::*;
 
 pub fn scenarios() -> Vec<BuiltinScenario> {
@@ -77,10 +77,10 @@ fn rivals(processes: u16, rival: ProcessId) -> Plan {
 
 /// D's proposal overtakes B's on the way to C.
 fn collision() -> Plan {
-    rivals(4, D).at(ms(20)).delay(message(B, C, 0), ms(7))
+    rivals(4, D).at(ms(20)).delay(nth_message(B, C, 0), ms(7))
 }
 
 /// All but A vote for 1, and A misses the vote that would tell it so.
 fn hidden_choice() -> Plan {
-    rivals(4, A).at(ms(31)).drop(message(D, A, 0))
+    rivals(4, A).at(ms(31)).drop(nth_message(D, A, 0))
 }

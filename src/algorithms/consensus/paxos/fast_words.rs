@@ -4,36 +4,36 @@ use super::*;
 
 /// Sentence for a step that concerns the fast ballot; none for a step of classic Paxos.
 pub fn tell(step: &StepView<'_, Paxos>) -> Option<String> {
-    let (me, is, count) = (step.me, step.after, step.processes);
-    let (from, enough) = (step.sender().unwrap_or(me), is.quorums.fast_votes?);
+    let (me, after, count) = (step.me, step.after, step.processes);
+    let (from, enough) = (step.sender().unwrap_or(me), after.quorums.fast_votes?);
     Some(match step.cause {
         _ if step.ran_line("fast-chosen") => {
-            let value = is.chosen?;
+            let value = after.chosen?;
             format!("{enough} of {count} have accepted {value}, a fast quorum, and {me} knows it: {value} is chosen.")
         }
         _ if step.ran_line("chosen") => return None,
-        _ if step.ran_line("fast-pick") => picked(step, enough)?,
+        _ if step.ran_line("fast-pick") => tell_pick(step, enough)?,
         StepCause::Start if me == COORDINATOR => format!("{me} opens a fast ballot: each may accept any one value."),
         StepCause::Request(Propose(own)) if step.ran_line("fast-propose") => {
             format!("{me} wants {own}, and the ballot is fast: {me} needs no promises and sends {own} straight to all.")
         }
         _ if step.ran_line("fast-accept") => {
-            format!("{} is the first value to reach {me}: {me} accepts it and tells all.", is.fast.first?)
+            format!("{} is the first value to reach {me}: {me} accepts it and tells all.", after.fast.first?)
         }
         _ if step.ran_line("any") => {
             format!("{from} has opened a fast ballot: {me} may accept the first value that comes.")
         }
         _ if step.ran_line("proposal") => {
-            format!("{me} does not know that the fast ballot is open: {me} keeps {} for later.", is.fast.first?)
+            format!("{me} does not know that the fast ballot is open: {me} keeps {} for later.", after.fast.first?)
         }
-        StepCause::Message { message: Message::Any(_) | Message::Proposal(_), .. } => match is.stable.accepted {
+        StepCause::Message { message: Message::Any(_) | Message::Proposal(_), .. } => match after.stable.accepted {
             Some(Vote { ballot: FAST_BALLOT, value }) => {
                 format!("{me} has accepted {value} already, and has only one vote in a ballot: {from} comes too late.")
             }
             _ => format!("{me} has promised a higher ballot: {me} takes no more part in the fast one."),
         },
         StepCause::Message { message: Message::Accepted(Vote { value, .. }), .. } if step.ran_line("fast-vote") => {
-            let have = is.fast.tally.get(value)?.len();
+            let have = after.fast.tally.get(value)?.len();
             format!(
                 "{from} has accepted {value}: {me} knows of {have} of {count} who have, and a fast ballot takes {enough}."
             )
@@ -46,7 +46,7 @@ pub fn tell(step: &StepView<'_, Paxos>) -> Option<String> {
 }
 
 /// What the votes of the fast ballot leave to whoever begins a classic one.
-fn picked(step: &StepView<'_, Paxos>, fast_quorum: u16) -> Option<String> {
+fn tell_pick(step: &StepView<'_, Paxos>, fast_quorum: u16) -> Option<String> {
     let (me, attempt) = (step.me, step.after.attempt.as_ref()?);
     let (value, heard) = (attempt.value?, attempt.promises.len());
     let unheard = usize::from(step.processes) - heard;

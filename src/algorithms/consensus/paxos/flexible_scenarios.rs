@@ -3,7 +3,7 @@
 use super::Propose;
 use super::card::CARD;
 use super::scenarios::{CHANGES, DECIDES};
-use crate::algorithms::script::message;
+use crate::algorithms::script::nth_message;
 use crate::sim::prelude::*;
 
 pub fn scenarios() -> Vec<BuiltinScenario> {
@@ -71,14 +71,14 @@ fn one_promise() -> Plan {
 fn chosen_by_two() -> Plan {
     let plan = two_votes_of(5).at(0).request(A, Propose(1)).at(ms(22)).partition(&[&[A, B], &[C, D, E]]);
     let plan = plan.at(ms(45)).crash(A).at(ms(48)).heal_all();
-    plan.at(ms(50)).request(E, Propose(2)).at(ms(62)).delay(message(B, E, 1), ms(15))
+    plan.at(ms(50)).request(E, Propose(2)).at(ms(62)).delay(nth_message(B, E, 1), ms(15))
 }
 
 /// Nobody gets A's ACCEPT, and A's promise is the last to reach C.
 fn chosen_by_one() -> Plan {
     let plan = Plan::new(&CARD).set("vote-quorum", 1).at(0).request(A, Propose(1));
     let plan = plan.at(ms(22)).partition(&[&[A], &[B, C]]).at(ms(35)).heal_all();
-    plan.at(ms(40)).request(C, Propose(2)).at(ms(52)).delay(message(A, C, 3), ms(15))
+    plan.at(ms(40)).request(C, Propose(2)).at(ms(52)).delay(nth_message(A, C, 3), ms(15))
 }
 
 fn too_few_promises() -> Plan {

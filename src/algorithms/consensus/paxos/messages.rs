@@ -5,7 +5,7 @@ use crate::sim;
 use crate::sim::prelude::*;
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Message)]
-#[message(word = in_the_name)]
+#[message(word = no_verdict_word)]
 pub enum Message {
     #[message("PREPARE", "PREP", Ask)]
     Prepare(#[field(name = "b")] Ballot),
@@ -16,9 +16,9 @@ pub enum Message {
         accepted: Option<Vote>,
     },
     #[message("ACCEPT", "ACC", Payload)]
-    Accept(#[field(each = parts)] Vote),
+    Accept(#[field(each = vote_fields)] Vote),
     #[message("ACCEPTED", "ACPD", Control)]
-    Accepted(#[field(each = parts)] Vote),
+    Accepted(#[field(each = vote_fields)] Vote),
     #[message("NACK", "NACK", Special, verdict = No)]
     Nack {
         #[field(name = "b")]
@@ -52,12 +52,12 @@ pub enum Indication {
     Chosen { value: u32, in_own_ballot: bool },
 }
 
-fn parts(vote: &Vote) -> [(&'static str, Value); 2] {
+fn vote_fields(vote: &Vote) -> [(&'static str, Value); 2] {
     [("b", vote.ballot.to_value()), ("v", vote.value.to_value())]
 }
 
 /// PROMISE and NACK need no other word.
-fn in_the_name(_: u16, _: ReplyVerdict) -> &'static str {
+fn no_verdict_word(_: u16, _: ReplyVerdict) -> &'static str {
     ""
 }
 

@@ -54,13 +54,13 @@ pub struct Paxos {
     /// Proposer: what it wants to be chosen, until it learns what is.
     own: Option<u32>,
     /// Proposer: its current ballot; none while it waits to try again.
-    #[variable(each = appearance::under_way)]
+    #[variable(each = appearance::attempt_variables)]
     attempt: Option<Attempt>,
     /// Learner: who has accepted in which ballot.
-    #[variable(with = appearance::by_ballot)]
+    #[variable(with = appearance::votes_value)]
     votes: Map<Ballot, Set<ProcessId>>,
     chosen: Option<u32>,
-    #[variable(each = appearance::fast_ballot)]
+    #[variable(each = appearance::fast_variables)]
     fast: Added<FastState>,
     /// Sizes of quorums for pictures and sentences, which cannot see the settings.
     #[variable(skip)]
@@ -204,7 +204,7 @@ impl Algorithm for Paxos {
 
 impl Paxos {
     fn new(stable: Stable, ctx: &Context<'_, Self>) -> Paxos {
-        Paxos { stable, quorums: Unhashed(Quorums::awaited(ctx)), ..Paxos::default() }
+        Paxos { stable, quorums: Unhashed(Quorums::for_processes(ctx)), ..Paxos::default() }
     }
 }
 
@@ -218,7 +218,7 @@ impl Paxos {
         // Its own acceptor has promised nothing higher, because `round` is the highest of all it has heard of.
         self.stable.promised = Some(ballot);
         self.store(ctx);
-        await_answers(ctx);
+        set_retry_timer(ctx);
         ctx.send_all(ctx.others(), &Message::Prepare(ballot));
         self.upon_promise(ctx.me(), ballot, self.stable.accepted, ctx);
     }
@@ -230,21 +230,21 @@ impl Paxos {
         };
         ctx.step("count");
         attempt.promises.insert(from, accepted);
-        if attempt.promises.len() >= usize::from(Quorums::awaited(ctx).promises) {
-            self.pick(ctx);
+        if attempt.promises.len() >= usize::from(Quorums::for_processes(ctx).promises) {
+            self.pick_value(ctx);
         }
     }
 
-    fn pick(&mut self, ctx: &mut Context<'_, Self>) {
+    fn pick_value(&mut self, ctx: &mut Context<'_, Self>) {
         let Some(attempt) = &mut self.attempt else { return };
         ctx.step("pick");
         let votes = attempt.promises.values().flatten();
-        let bound = if ctx.options().lowest_ballot { votes.min() } else { votes.max() };
-        let bound = match bound {
+        let adopted = if ctx.options().lowest_ballot { votes.min() } else { votes.max() };
+        let adopted = match adopted {
             Some(Vote { ballot: FAST_BALLOT, .. }) => attempt.pick_fast(ctx),
-            _ => bound.map(|vote| vote.value),
+            _ => adopted.map(|vote| vote.value),
         };
-        attempt.value = if ctx.options().own_value { self.own.or(bound) } else { bound.or(self.own) };
+        attempt.value = if ctx.options().own_value { self.own.or(adopted) } else { adopted.or(self.own) };
         let Some(value) = attempt.value else { return };
         let vote = Vote { ballot: attempt.ballot, value };
         ctx.send_all(ctx.others(), &Message::Accept(vote));
@@ -252,7 +252,7 @@ impl Paxos {
     }
 
     /// Upon word of a ballot: gives up a lower one of its own.
-    fn heard_of(&mut self, ballot: Ballot, ctx: &mut Context<'_, Self>) {
+    fn note_ballot(&mut self, ballot: Ballot, ctx: &mut Context<'_, Self>) {
         self.stable.round = self.stable.round.max(ballot.round);
         if self.attempt.as_ref().is_none_or(|attempt| attempt.ballot >= ballot) {
             return;
@@ -262,8 +262,8 @@ impl Paxos {
         if self.own.is_none() {
             return; // The coordinator of Fast Paxos, which leaves it to the proposers to try again.
         }
-        let most = ctx.options().backoff * u64::from(self.stable.round.min(LONGEST));
-        let wait = if ctx.options().no_backoff { 0 } else { ctx.random_below(most + 1) };
+        let max_wait = ctx.options().backoff * u64::from(self.stable.round.min(MAX_BACKOFF_ROUND));
+        let wait = if ctx.options().no_backoff { 0 } else { ctx.random_below(max_wait + 1) };
         ctx.set_timer(Timer::RetryDue, wait);
     }
 
@@ -271,7 +271,7 @@ impl Paxos {
         if self.attempt.as_ref().is_none_or(|attempt| attempt.ballot >= promised) {
             ctx.ignore("it has given that ballot up already");
         }
-        self.heard_of(promised, ctx);
+        self.note_ballot(promised, ctx);
     }
 }
 
@@ -283,7 +283,7 @@ impl Paxos {
             return ctx.send(from, Message::Nack { ballot, promised });
         }
         ctx.step("promise");
-        self.heard_of(ballot, ctx);
+        self.note_ballot(ballot, ctx);
         self.stable.promised = Some(ballot);
         self.store(ctx);
         ctx.send(from, Message::Promise { ballot, accepted: self.stable.accepted });
@@ -295,7 +295,7 @@ impl Paxos {
             ctx.step("refuse");
             return ctx.send(from, Message::Nack { ballot: vote.ballot, promised });
         }
-        self.heard_of(vote.ballot, ctx);
+        self.note_ballot(vote.ballot, ctx);
         self.accept(vote, ctx);
     }
 
@@ -329,7 +329,7 @@ impl Paxos {
         ctx.step("vote");
         let votes = self.votes.get_or_insert_with(vote.ballot, Set::new);
         votes.insert(from);
-        if votes.len() < usize::from(Quorums::awaited(ctx).votes) {
+        if votes.len() < usize::from(Quorums::for_processes(ctx).votes) {
             return;
         }
         ctx.step("chosen");
@@ -346,10 +346,10 @@ impl Paxos {
 }
 
 /// From this round on, overtaken proposers wait no longer than before.
-const LONGEST: u32 = 16;
+const MAX_BACKOFF_ROUND: u32 = 16;
 
 /// Sets the time after which a proposer tries a higher ballot.
-fn await_answers(ctx: &mut Context<'_, Paxos>) {
+fn set_retry_timer(ctx: &mut Context<'_, Paxos>) {
     let wait = ctx.options().timeout + ctx.random_below(ctx.options().backoff + 1);
     ctx.set_timer(Timer::RetryDue, wait);
 }

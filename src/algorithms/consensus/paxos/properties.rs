@@ -12,7 +12,7 @@ pub struct Ghost {
     /// Value and all acceptors of each classic ballot.
     accepted: Map<Ballot, (u32, Set<ProcessId>)>,
     /// The first value that was learned, and by whom.
-    learned: Option<(ProcessId, u32)>,
+    first_learned: Option<(ProcessId, u32)>,
     /// The first who learned another value.
     conflict: Option<(ProcessId, u32)>,
     /// All acceptors of each value in the fast ballot.
@@ -30,7 +30,7 @@ impl Ghost {
                 self.accepted.get_or_insert_with(ballot, || (value, Set::new())).1.insert(process);
             }
             Indication::Chosen { value, .. } => {
-                let (_, first) = *self.learned.get_or_insert((process, value));
+                let (_, first) = *self.first_learned.get_or_insert((process, value));
                 if first != value {
                     self.conflict.get_or_insert((process, value));
                 }
@@ -56,7 +56,7 @@ pub fn all() -> &'static [Property<Paxos>] {
                 agreement,
             )
             .with_label("all learn of the same value")
-            .with_evidence(two_values),
+            .with_evidence(agreement_evidence),
             safety("validity", "Only a value that was proposed is learned.", validity)
                 .with_label("only a wanted value is chosen"),
             safety(
@@ -71,25 +71,25 @@ pub fn all() -> &'static [Property<Paxos>] {
                 every_proposer_decides,
             )
             .with_label("whoever asks learns the value")
-            .within(|view, delay| ATTEMPTS * (view.options().timeout + view.options().backoff + 4 * delay)),
+            .within(|view, delay| MAX_ATTEMPTS * (view.options().timeout + view.options().backoff + 4 * delay)),
         ]
     }
 }
 
 /// Number of failed ballots in a row after which liveness counts as violated.
-const ATTEMPTS: u64 = 10;
+const MAX_ATTEMPTS: u64 = 10;
 
 type Global<'a> = GlobalState<'a, Paxos>;
 
 fn agreement(view: &Global<'_>) -> Option<Violation> {
     let (process, value) = view.ghost().conflict?;
-    let (first, before) = view.ghost().learned?;
-    let sentence = format!("{process} learned that {value} is chosen, after {first} had learned that {before} is");
+    let (first, first_value) = view.ghost().first_learned?;
+    let sentence = format!("{process} learned that {value} is chosen, after {first} had learned that {first_value} is");
     Some(Violation { process: Some(process), variable: "chosen", sentence })
 }
 
 fn validity(view: &Global<'_>) -> Option<Violation> {
-    let learned = view.ghost().learned.into_iter().chain(view.ghost().conflict);
+    let learned = view.ghost().first_learned.into_iter().chain(view.ghost().conflict);
     let (process, value) = learned.into_iter().find(|(_, value)| !view.ghost().proposed.contains(value))?;
     let sentence = format!("{process} learned that {value} is chosen, which nobody proposed");
     Some(Violation { process: Some(process), variable: "chosen", sentence })
@@ -97,7 +97,7 @@ fn validity(view: &Global<'_>) -> Option<Violation> {
 
 /// Whether anybody has learned it or not.
 fn one_value_is_chosen(view: &Global<'_>) -> Option<Violation> {
-    let (ghost, quorums) = (view.ghost(), Quorums::judged(view.options(), view.count()));
+    let (ghost, quorums) = (view.ghost(), Quorums::for_properties(view.options(), view.count()));
     let fast = ghost.accepted_fast.iter().filter(|(_, by)| Some(by.len() as u16) >= quorums.fast_votes);
     let classic = ghost.accepted.iter().filter(|(_, (_, by))| by.len() >= usize::from(quorums.votes));
     let mut chosen =
@@ -114,7 +114,7 @@ fn every_proposer_decides(view: &Global<'_>) -> LivenessProgress {
         return LivenessProgress::Reached;
     };
     let (up, all) = (view.live().count(), view.count());
-    let quorums = Quorums::judged(view.options(), all);
+    let quorums = Quorums::for_properties(view.options(), all);
     let has_promises = proposer.attempt.as_ref().is_some_and(|attempt| attempt.value.is_some());
     let (quorum, size) = match quorums {
         _ if quorums.are_majorities(all) => ("a majority", quorums.votes),
@@ -128,7 +128,7 @@ fn every_proposer_decides(view: &Global<'_>) -> LivenessProgress {
     LivenessProgress::NotYet(format!("{id} has proposed and does not know what is chosen"))
 }
 
-fn two_values(view: &Global<'_>) -> Evidence {
-    let (first, other) = (view.ghost().learned, view.ghost().conflict);
+fn agreement_evidence(view: &Global<'_>) -> Evidence {
+    let (first, other) = (view.ghost().first_learned, view.ghost().conflict);
     Evidence::between(first.map(|(id, _)| id).zip(other.map(|(id, _)| id)))
 }

@@ -33,7 +33,7 @@ impl Quorums {
     }
 
     /// Sizes by which the properties call a value chosen. `half-quorum` only misleads the processes, and is not in them.
-    pub fn judged(options: &Options, count: u16) -> Quorums {
+    pub fn for_properties(options: &Options, count: u16) -> Quorums {
         let Quorums { promises, votes, fast_votes } = Quorums::configured(options, count);
         let capped = |size: u16, is_capped| if is_capped { size.min(majority(count)) } else { size };
         Quorums {
@@ -44,9 +44,9 @@ impl Quorums {
     }
 
     /// Sizes that the processes wait for.
-    pub fn awaited(ctx: &Context<'_, Paxos>) -> Quorums {
+    pub fn for_processes(ctx: &Context<'_, Paxos>) -> Quorums {
         let (options, count) = (ctx.options(), ctx.count());
-        let (sizes, half) = (Quorums::judged(options, count), (count / 2).max(1));
+        let (sizes, half) = (Quorums::for_properties(options, count), (count / 2).max(1));
         if options.half_quorum { Quorums { promises: half, votes: half, ..sizes } } else { sizes }
     }
 
@@ -65,19 +65,19 @@ fn majority(count: u16) -> u16 {
     count / 2 + 1
 }
 
-fn configured(settings: &PlanSettings<'_>) -> Quorums {
+fn configured_quorums(settings: &PlanSettings<'_>) -> Quorums {
     Quorums::configured(&crate::sim::prelude::Options::from_settings(settings), settings.processes())
 }
 
 /// Assumption that sizes set by hand can miss.
 pub(super) fn unmet_assumption(settings: &PlanSettings<'_>) -> Option<&'static str> {
-    (!configured(settings).intersect(settings.processes()))
+    (!configured_quorums(settings).intersect(settings.processes()))
         .then_some("assumes that “promise-quorum” and “vote-quorum” add up to more than the number of processes")
 }
 
 /// Reason why a variant of Flexible Paxos or Fast Paxos changes nothing with these settings.
 pub(super) fn idle_variant(id: &str, settings: &PlanSettings<'_>) -> Option<&'static str> {
-    let (sizes, majority) = (configured(settings), majority(settings.processes()));
+    let (sizes, majority) = (configured_quorums(settings), majority(settings.processes()));
     Some(match id {
         "majority-of-promises" if sizes.promises <= majority => "a majority of promises is enough anyway",
         "majority-of-votes" if sizes.votes <= majority => "a majority of votes is enough anyway",

@@ -1,7 +1,7 @@
 //! The runs that come with Paxos.
 
 use super::card::CARD;
-use crate::algorithms::script::{at, fault, message};
+use crate::algorithms::script::{at, nth_message, with_fault};
 use crate::sim::prelude::*;
 
 /// Kinds of message, by their places on the card.
@@ -139,14 +139,14 @@ fn propose(plan: Plan, ms: u64, process: ProcessId, value: u32) -> Plan {
 
 /// Crashes A right after it has sent `sends` ACCEPTs.
 fn crash_after_accepts(plan: Plan, sends: u32) -> Plan {
-    fault(plan, 0, Fault::CrashAfterSends { process: A, sends, kind: Some(ACCEPT) })
+    with_fault(plan, 0, Fault::CrashAfterSends { process: A, sends, kind: Some(ACCEPT) })
 }
 
 /// A's two ACCEPTs arrive, and A is down. What B and C tell each other then is lost.
 fn chosen_unknown() -> Plan {
     let plan = propose(crash_after_accepts(Plan::new(&CARD), 2), 0, A, 1);
-    let plan = fault(plan, 32, Fault::Drop { message: message(B, C, 0) });
-    let plan = fault(plan, 32, Fault::Drop { message: message(C, B, 0) });
+    let plan = with_fault(plan, 32, Fault::Drop { message: nth_message(B, C, 0) });
+    let plan = with_fault(plan, 32, Fault::Drop { message: nth_message(C, B, 0) });
     propose(plan, 50, C, 2)
 }
 
@@ -157,32 +157,32 @@ fn one_vote(late: bool) -> Plan {
     if !late {
         return plan;
     }
-    fault(plan, 52, Fault::Delay { message: message(E, B, 0), micros: 30 * MILLISECOND })
+    with_fault(plan, 52, Fault::Delay { message: nth_message(E, B, 0), micros: 30 * MILLISECOND })
 }
 
 fn acceptor_returns(plan: Plan) -> Plan {
-    let plan = propose(fault(plan, 0, Fault::Isolate { group: vec![C] }), 0, A, 1);
-    let plan = fault(fault(plan, 45, Fault::Crash { process: B }), 50, Fault::Recover { process: B });
-    propose(fault(fault(plan, 55, Fault::Crash { process: A }), 60, Fault::HealAll), 60, C, 2)
+    let plan = propose(with_fault(plan, 0, Fault::Isolate { group: vec![C] }), 0, A, 1);
+    let plan = with_fault(with_fault(plan, 45, Fault::Crash { process: B }), 50, Fault::Recover { process: B });
+    propose(with_fault(with_fault(plan, 55, Fault::Crash { process: A }), 60, Fault::HealAll), 60, C, 2)
 }
 
 fn late_comer(plan: Plan) -> Plan {
-    let plan = propose(fault(plan, 0, Fault::Isolate { group: vec![C] }), 0, A, 1);
-    propose(fault(plan, 50, Fault::HealAll), 50, C, 2)
+    let plan = propose(with_fault(plan, 0, Fault::Isolate { group: vec![C] }), 0, A, 1);
+    propose(with_fault(plan, 50, Fault::HealAll), 50, C, 2)
 }
 
 /// A is cut off with its ACCEPTs still on the way. It tries again when its time is up.
 fn lowest_ballot() -> Plan {
     let plan = propose(Plan::new(&CARD).variant("lowest-ballot").set("timeout", 80), 0, A, 1);
-    let plan = propose(fault(plan, 22, Fault::Isolate { group: vec![A] }), 25, B, 2);
-    fault(plan, 70, Fault::HealAll)
+    let plan = propose(with_fault(plan, 22, Fault::Isolate { group: vec![A] }), 25, B, 2);
+    with_fault(plan, 70, Fault::HealAll)
 }
 
 /// A's ACCEPTs are late; until then C, which A hears of late as well, has its own value chosen.
 fn no_check() -> Plan {
     let plan = propose(Plan::new(&CARD).variant("no-check"), 0, A, 1);
     let late = |plan, ms, from, to, nth| {
-        fault(plan, ms, Fault::Delay { message: message(from, to, nth), micros: 50 * MILLISECOND })
+        with_fault(plan, ms, Fault::Delay { message: nth_message(from, to, nth), micros: 50 * MILLISECOND })
     };
     let plan = late(late(plan, 22, A, B, 1), 22, A, C, 1);
     late(propose(plan, 25, C, 2), 26, C, A, 1)
@@ -190,7 +190,7 @@ fn no_check() -> Plan {
 
 fn half_quorum() -> Plan {
     let plan = Plan::new(&CARD).processes(4).variant("half-quorum");
-    let plan = fault(plan, 0, Fault::Isolate { group: vec![A, B] });
+    let plan = with_fault(plan, 0, Fault::Isolate { group: vec![A, B] });
     propose(propose(plan, 0, A, 1), 0, D, 2)
 }
 

@@ -1,26 +1,26 @@
 //! Steps of Paxos in words, for somebody who watches a run.
 
 use super::*;
-use crate::algorithms::words::{listed, whose};
+use crate::algorithms::words::{join_with_and, possessives};
 
 /// Sentence for a step; none where general words do.
 pub fn tell(step: &StepView<'_, Paxos>) -> Option<String> {
-    let (me, is, count) = (step.me, step.after, step.processes);
-    let was = step.before.unwrap_or(is);
+    let (me, after, count) = (step.me, step.after, step.processes);
+    let before = step.before.unwrap_or(after);
     let from = step.sender().unwrap_or(me);
-    let is_flexible = is.quorums.intersect(count) && !is.quorums.are_majorities(count);
+    let is_flexible = after.quorums.intersect(count) && !after.quorums.are_majorities(count);
     if let Some(reason) = step.ignore_reason() {
-        return ignored(me, step.sender(), reason);
+        return tell_ignored(me, step.sender(), reason);
     }
     Some(match step.cause {
-        StepCause::Recovery => match (is.stable.promised, is.stable.accepted) {
+        StepCause::Recovery => match (after.stable.promised, after.stable.accepted) {
             (Some(_), Some(_)) => format!("{me} is back and still knows its promise and what it has accepted."),
             (Some(_), None) => format!("{me} is back and still knows its promise."),
             (None, _) => format!("{me} is back and knows of no promise and of nothing accepted."),
         },
         _ if step.ran_line("chosen") => {
-            let value = is.chosen?;
-            let Quorums { promises, votes: have, .. } = *is.quorums;
+            let value = after.chosen?;
+            let Quorums { promises, votes: have, .. } = *after.quorums;
             match 2 * have > count {
                 _ if is_flexible && have == 1 => {
                     format!("One vote is enough here, and {me} knows of one for {value}: {value} is chosen.")
@@ -43,7 +43,7 @@ pub fn tell(step: &StepView<'_, Paxos>) -> Option<String> {
             }
         }
         StepCause::Request(Propose(own)) if step.ran_line("pick") => {
-            let value = is.attempt.as_ref()?.value?;
+            let value = after.attempt.as_ref()?.value?;
             format!("{me} wants {own}, and needs no promise but its own: {me} at once asks all to accept {value}.")
         }
         StepCause::Request(Propose(own)) => {
@@ -52,20 +52,20 @@ pub fn tell(step: &StepView<'_, Paxos>) -> Option<String> {
         _ if step.ran_line("retry") => {
             format!("{me} knows of no chosen value yet: {me} tries again with a higher ballot.")
         }
-        _ if step.ran_line("pick") => picked(step, is.attempt.as_ref()?)?,
+        _ if step.ran_line("pick") => tell_pick(step, after.attempt.as_ref()?)?,
         _ if step.ran_line("count") => {
-            let promises = &is.attempt.as_ref()?.promises;
-            let (have, Quorums { promises: enough, votes, .. }) = (promises.len(), *is.quorums);
+            let promises = &after.attempt.as_ref()?.promises;
+            let (have, Quorums { promises: enough, votes, .. }) = (promises.len(), *after.quorums);
             // The votes are no reason for more promises than it takes to meet them.
             if is_flexible && enough + votes == count + 1 {
                 return Some(format!(
                     "{me} has {have} of {count} promises and needs {enough}, because any {votes} may have chosen a value."
                 ));
             }
-            format!("{me} has {have} of {count} promises: {}.", whose(me, promises.keys()))
+            format!("{me} has {have} of {count} promises: {}.", possessives(me, promises.keys()))
         }
         StepCause::Message { message, .. } if step.ran_line("refuse") => {
-            let to = is.stable.promised?.proposer;
+            let to = after.stable.promised?.proposer;
             match message {
                 _ if to == me => format!("{me} has a higher ballot of its own: {me} refuses {from}."),
                 Message::Accept(_) => {
@@ -74,7 +74,7 @@ pub fn tell(step: &StepView<'_, Paxos>) -> Option<String> {
                 _ => format!("{me} has promised {to} to refuse lower ballots: {me} gives {from} no promise."),
             }
         }
-        _ if step.ran_line("promise") => match (step.ran_line("overtaken"), is.stable.accepted) {
+        _ if step.ran_line("promise") => match (step.ran_line("overtaken"), after.stable.accepted) {
             (true, Some(Vote { value, .. })) => {
                 format!("{from}’s ballot is higher: {me} gives up its own and tells {from} that {me} accepted {value}.")
             }
@@ -87,7 +87,7 @@ pub fn tell(step: &StepView<'_, Paxos>) -> Option<String> {
             (false, None) => format!("{me} has accepted nothing yet: {me} promises {from} to refuse lower ballots."),
         },
         StepCause::Message { message: Message::Accept(Vote { ballot, value }), .. } => {
-            match was.stable.promised.filter(|promised| promised > ballot) {
+            match before.stable.promised.filter(|promised| promised > ballot) {
                 Some(Ballot { proposer, .. }) => {
                     format!("{me} has promised {proposer} to refuse this, but accepts {value} anyway.")
                 }
@@ -95,10 +95,10 @@ pub fn tell(step: &StepView<'_, Paxos>) -> Option<String> {
             }
         }
         StepCause::Message { message: Message::Accepted(Vote { ballot, value }), .. } => {
-            let have = is.votes.get(ballot)?.len();
+            let have = after.votes.get(ballot)?.len();
             format!("{from} has accepted {value}: {me} knows of {have} of {count} who have.")
         }
-        _ if step.ran_line("overtaken") && is.own.is_none() => {
+        _ if step.ran_line("overtaken") && after.own.is_none() => {
             format!("{from} has promised a higher ballot: {me} gives up its own.")
         }
         _ if step.ran_line("overtaken") => {
@@ -109,12 +109,12 @@ pub fn tell(step: &StepView<'_, Paxos>) -> Option<String> {
 }
 
 /// What the promises leave to a proposer that has enough of them.
-fn picked(step: &StepView<'_, Paxos>, attempt: &Attempt) -> Option<String> {
+fn tell_pick(step: &StepView<'_, Paxos>, attempt: &Attempt) -> Option<String> {
     let (me, count) = (step.me, step.processes);
     let (value, have) = (attempt.value?, attempt.promises.len());
     let votes: Set<Vote> = attempt.promises.values().flatten().copied().collect();
     let named: Set<u32> = votes.iter().map(|vote| vote.value).collect();
-    let names = listed(&named.iter().map(u32::to_string).collect::<Vec<_>>());
+    let names = join_with_and(&named.iter().map(u32::to_string).collect::<Vec<_>>());
     Some(match named.len() {
         _ if 2 * have <= usize::from(count) && !step.after.quorums.intersect(count) => {
             format!("{me} has {have} of {count} promises. Here that is enough: {me} asks all to accept {value}.")
@@ -138,7 +138,7 @@ fn picked(step: &StepView<'_, Paxos>, attempt: &Attempt) -> Option<String> {
     })
 }
 
-fn ignored(me: ProcessId, from: Option<ProcessId>, reason: &str) -> Option<String> {
+fn tell_ignored(me: ProcessId, from: Option<ProcessId>, reason: &str) -> Option<String> {
     let Some(from) = from else {
         return Some(format!("{me} wants a value already, or knows the chosen one: {me} refuses the request."));
     };

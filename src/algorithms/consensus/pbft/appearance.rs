@@ -11,8 +11,8 @@ impl Appearance for Pbft {
 
     fn role(&self) -> Role {
         let (name, style) = match self {
-            Self::Replica(replica) if replica.is_changing => ("changing view", RoleStyle::Candidate),
-            Self::Replica(replica) if replica.leads.0 => ("primary", RoleStyle::Coordinator),
+            Self::Replica(replica) if replica.is_changing_view => ("changing view", RoleStyle::Candidate),
+            Self::Replica(replica) if replica.is_primary.0 => ("primary", RoleStyle::Coordinator),
             Self::Replica(_) => ("backup", RoleStyle::Plain),
             Self::Client(client) if client.is_busy() => ("asking", RoleStyle::Candidate),
             Self::Client(_) => ("client", RoleStyle::Plain),
@@ -36,8 +36,8 @@ impl Appearance for Pbft {
         Some(match self {
             Self::Replica(replica) => replica.held(options),
             Self::Client(client) if client.is_busy() => {
-                let enough = (options.faulty() as u16 + 1, options.replicas);
-                let open_request = client.client.open.map_or(String::new(), |request| request.words());
+                let enough = (options.max_faulty() as u16 + 1, options.replicas);
+                let open_request = client.client.open.map_or(String::new(), |request| request.text());
                 Holdings::state(open_request).with_count(HeldCount::new("answers", client.replies.keys(), enough))
             }
             Self::Client(_) => Holdings::default(),
@@ -50,21 +50,25 @@ impl Appearance for Pbft {
         match self {
             Self::Replica(replica) => {
                 let done = replica.last_executed();
-                let cell = |request: &Numbered, settled| LogCell { text: messages::words(request), tint: 0, settled };
+                let cell = |request: &SlotRequest, settled| LogCell {
+                    text: messages::request_text(request),
+                    tint: 0,
+                    settled,
+                };
                 summary.cells.extend(replica.executed.iter().map(|request| cell(request, true)));
                 let open = replica.slots.iter().filter(|(number, _)| **number > done);
                 summary.cells.extend(open.map(|(_, slot)| cell(&slot.request, false)));
                 summary.first = 1;
                 if let Some((number, slot)) = replica.slots.iter().find(|(number, _)| **number > done) {
-                    let (label, said) =
+                    let (label, votes) =
                         if slot.is_prepared { ("commits", &replica.commits) } else { ("prepares", &replica.prepares) };
-                    let by = said.get(&(replica.view, *number)).into_iter().flat_map(Map::iter);
+                    let by = votes.get(&(replica.view, *number)).into_iter().flat_map(Map::iter);
                     summary.quorum = by.filter(|(_, request)| **request == slot.request).map(|(who, _)| *who).collect();
                     summary.notes.push((label, Value::processes(&summary.quorum)));
                 }
             }
             Self::Client(client) => {
-                summary.notes.extend(client.client.open.map(|request| ("wants to", Value::text(request.words()))));
+                summary.notes.extend(client.client.open.map(|request| ("wants to", Value::text(request.text()))));
                 if client.is_busy() && !client.replies.is_empty() {
                     summary.notes.push(("answers from", Value::processes(client.replies.keys())));
                 }
@@ -86,23 +90,24 @@ impl Replica {
     /// Phase of the first request that is not executed yet, with those who say the same of it; else the last request.
     fn held(&self, options: &Options) -> Holdings {
         let done = self.last_executed();
-        if self.is_changing {
-            let by = self.changes.get(&self.view).into_iter().flat_map(Map::keys);
+        if self.is_changing_view {
+            let by = self.view_changes.get(&self.view).into_iter().flat_map(Map::keys);
             let enough = (options.quorum() as u16, options.replicas);
             return Holdings::state(format!("wants view {}", self.view)).with_count(HeldCount::new("", by, enough));
         }
         let Some((number, slot)) = self.slots.iter().find(|(number, _)| **number > done) else {
-            let last = self.executed.last().map(|request| Holdings::result("committed", messages::words(request)));
+            let last =
+                self.executed.last().map(|request| Holdings::result("committed", messages::request_text(request)));
             return last.map_or(Holdings::default(), |last| Holdings { settled: true, ..last });
         };
         let (quorum, all) = (options.quorum() as u16, options.replicas);
         // The primary's own word is its PRE-PREPARE.
-        let (phase, said, enough) = match slot.is_prepared {
+        let (phase, votes, enough) = match slot.is_prepared {
             false => ("pre-prepared", &self.prepares, (quorum - 1, all - 1)),
             true => ("prepared", &self.commits, (quorum, all)),
         };
-        let said = said.get(&(self.view, *number)).into_iter().flat_map(Map::iter);
-        let same = said.filter(|(_, request)| **request == slot.request).map(|(who, _)| who);
+        let votes = votes.get(&(self.view, *number)).into_iter().flat_map(Map::iter);
+        let same = votes.filter(|(_, request)| **request == slot.request).map(|(who, _)| who);
         Holdings::state(phase).with_count(HeldCount::new("", same, enough))
     }
 }
@@ -113,19 +118,20 @@ impl Variables for Pbft {
             Self::Replica(replica) => {
                 let by_number = |keep: fn(&Slot) -> bool| {
                     let slots = replica.slots.iter().filter(|(_, slot)| keep(slot));
-                    messages::numbered(&slots.map(|(number, slot)| (*number, slot.request)).collect())
+                    messages::requests_value(&slots.map(|(number, slot)| (*number, slot.request)).collect())
                 };
-                let executed = replica.executed.iter().map(|request| Value::text(messages::words(request))).collect();
+                let executed =
+                    replica.executed.iter().map(|request| Value::text(messages::request_text(request))).collect();
                 vec![
                     Variable::volatile("view", replica.view),
                     Variable::volatile("numbers", by_number(|_| true)),
                     Variable::volatile("prepared", by_number(|slot| slot.is_prepared)),
                     Variable::volatile("executed", Value::List(executed)),
-                    Variable::volatile("stable checkpoint", replica.stable),
+                    Variable::volatile("stable checkpoint", replica.stable_checkpoint),
                 ]
             }
             Self::Client(client) => {
-                vec![Variable::volatile("operation", client.client.open.map(|request| request.words()).to_value())]
+                vec![Variable::volatile("operation", client.client.open.map(|request| request.text()).to_value())]
             }
             Self::Gone => vec![Variable::volatile("operation", Value::Nothing)],
         }

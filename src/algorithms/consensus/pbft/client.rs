@@ -43,7 +43,7 @@ impl RequestingClient {
         ctx.step("compare");
         self.replies.insert(from, answer);
         let equal = self.replies.values().filter(|other| **other == answer).count();
-        if equal <= ctx.options().faulty() && !ctx.options().first_reply {
+        if equal <= ctx.options().max_faulty() && !ctx.options().first_reply {
             return;
         }
         ctx.step("believe");

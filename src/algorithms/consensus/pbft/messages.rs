@@ -1,6 +1,6 @@
 //! What the processes of PBFT say to one another, wait for, and tell.
 
-use super::{Answer, Command, Numbered, Request};
+use super::{Answer, Command, Request, SlotRequest};
 use crate::algorithms::replication::client::impl_service_indication;
 use crate::sim::prelude::*;
 
@@ -13,22 +13,22 @@ pub enum Message {
     PrePrepare {
         view: u32,
         number: u32,
-        #[field(with = named)]
-        request: Numbered,
+        #[field(with = request_value)]
+        request: SlotRequest,
     },
     #[message("PREPARE", "PREP", Control)]
     Prepare {
         view: u32,
         number: u32,
-        #[field(with = named)]
-        request: Numbered,
+        #[field(with = request_value)]
+        request: SlotRequest,
     },
     #[message("COMMIT", "COMM", Control)]
     Commit {
         view: u32,
         number: u32,
-        #[field(with = named)]
-        request: Numbered,
+        #[field(with = request_value)]
+        request: SlotRequest,
     },
     #[message("REPLY", "REP", Answer)]
     Reply {
@@ -43,15 +43,15 @@ pub enum Message {
         state: u64,
     },
     #[message("VIEW-CHANGE", "VCHG", Special)]
-    ViewChange(#[field(each = ViewChange::parts)] ViewChange),
+    ViewChange(#[field(each = ViewChange::fields)] ViewChange),
     #[message("NEW-VIEW", "NEWV", Special)]
     NewView {
         view: u32,
         /// The VIEW-CHANGEs on which it rests, each signed by its sender.
         #[field(with = senders)]
         changes: Map<ProcessId, ViewChange>,
-        #[field(with = numbered)]
-        requests: Map<u32, Numbered>,
+        #[field(with = requests_value)]
+        requests: Map<u32, SlotRequest>,
     },
     /// What have you executed, from this number on?
     #[message("MISSING", "MISS", Ask)]
@@ -59,8 +59,8 @@ pub enum Message {
     #[message("EXECUTED", "EXEC", Answer)]
     Executed {
         number: u32,
-        #[field(with = named)]
-        request: Numbered,
+        #[field(with = request_value)]
+        request: SlotRequest,
     },
 }
 
@@ -71,7 +71,7 @@ pub struct ViewChange {
     /// Its last stable checkpoint.
     pub stable: u32,
     /// By number: the latest view in which it had a request prepared, and which one.
-    pub prepared: Map<u32, (u32, Numbered)>,
+    pub prepared: Map<u32, (u32, SlotRequest)>,
 }
 
 impl Message {
@@ -97,9 +97,9 @@ impl Message {
 }
 
 impl ViewChange {
-    fn parts(&self) -> [(&'static str, Value); 3] {
+    fn fields(&self) -> [(&'static str, Value); 3] {
         let requests = self.prepared.iter().map(|(number, (_, request))| (*number, *request)).collect();
-        [("view", self.view.into()), ("stable", self.stable.into()), ("prepared", numbered(&requests))]
+        [("view", self.view.into()), ("stable", self.stable.into()), ("prepared", requests_value(&requests))]
     }
 }
 
@@ -116,26 +116,28 @@ pub enum Indication {
     Begins(Request),
     Returns(Answer),
     Written(Answer),
-    Executes { number: u32, request: Numbered },
+    Executes { number: u32, request: SlotRequest },
     Leads(u32),
 }
 
 impl_service_indication!(Indication {
     Self::Executes { number, request } =>
-        ("execute", Decide, format!("executes {} as number {number}", words(request))),
+        ("execute", Decide, format!("executes {} as number {number}", request_text(request))),
     Self::Leads(view) => ("primary", Elected, format!("is the primary of view {view}")),
 });
 
-pub(super) fn words(request: &Numbered) -> String {
+pub(super) fn request_text(request: &SlotRequest) -> String {
     request.map_or("nothing".to_owned(), |command| command.short())
 }
 
-fn named(request: &Numbered) -> Value {
-    Value::text(words(request))
+fn request_value(request: &SlotRequest) -> Value {
+    Value::text(request_text(request))
 }
 
-pub(super) fn numbered(requests: &Map<u32, Numbered>) -> Value {
-    Value::List(requests.iter().map(|(number, request)| Value::text(format!("{number}: {}", words(request)))).collect())
+pub(super) fn requests_value(requests: &Map<u32, SlotRequest>) -> Value {
+    Value::List(
+        requests.iter().map(|(number, request)| Value::text(format!("{number}: {}", request_text(request)))).collect(),
+    )
 }
 
 fn senders(changes: &Map<ProcessId, ViewChange>) -> Value {

@@ -29,7 +29,7 @@ use crate::algorithms::replication::client::{Answer, BUSY, Client, Command, Comm
 use crate::sim::prelude::*;
 
 /// A request, or nothing: a number that a new view leaves empty.
-pub type Numbered = Option<Command>;
+pub type SlotRequest = Option<Command>;
 
 /// State of a process: it plays one part for good.
 #[allow(clippy::large_enum_variant, reason = "nearly all processes are replicas")]
@@ -46,32 +46,32 @@ pub enum Pbft {
 pub struct Replica {
     view: u32,
     /// For observers: it is the primary of the view.
-    leads: Unhashed<bool>,
+    is_primary: Unhashed<bool>,
     /// Whether it has left the view before and waits for the primary of this one.
-    is_changing: bool,
+    is_changing_view: bool,
     /// The primary's: the last number that it has given out.
     last_number: u32,
     /// Slot of each sequence number after the stable checkpoint.
     slots: Map<u32, Slot>,
     /// Senders of PREPARE and COMMIT with their requests, by view and number.
-    prepares: Map<(u32, u32), Map<ProcessId, Numbered>>,
-    commits: Map<(u32, u32), Map<ProcessId, Numbered>>,
+    prepares: Map<(u32, u32), Map<ProcessId, SlotRequest>>,
+    commits: Map<(u32, u32), Map<ProcessId, SlotRequest>>,
     /// Executed requests, by number from 1, and the commands among them, each once.
-    executed: Vec<Numbered>,
+    executed: Vec<SlotRequest>,
     log: CommandLog,
     /// Requests that it has heard of and not executed.
     pending: Vec<Command>,
     /// h: up to here enough replicas have the same state.
-    stable: u32,
+    stable_checkpoint: u32,
     checkpoints: Map<u32, Map<ProcessId, u64>>,
     /// View changes, by new view and sender.
-    changes: Map<u32, Map<ProcessId, ViewChange>>,
+    view_changes: Map<u32, Map<ProcessId, ViewChange>>,
     /// Number of views in a row without progress.
-    attempts: u32,
+    failed_views: u32,
     /// Requests that this replica lacks and others say they have executed, by number and sender.
-    told: Map<u32, Map<ProcessId, Numbered>>,
+    executed_reports: Map<u32, Map<ProcessId, SlotRequest>>,
     /// Requests numbered by the primaries of views that this replica has not entered yet, by view and number.
-    early: Added<Map<(u32, u32), Numbered>>,
+    early_pre_prepares: Added<Map<(u32, u32), SlotRequest>>,
 }
 
 /// State of one sequence number at a replica.
@@ -79,16 +79,16 @@ pub struct Replica {
 pub struct Slot {
     /// The view in which the primary has given it to this request.
     view: u32,
-    request: Numbered,
+    request: SlotRequest,
     is_prepared: bool,
     is_committed: bool,
     /// The latest view in which a request was prepared for this number, and which one.
-    certificate: Option<(u32, Numbered)>,
+    certificate: Option<(u32, SlotRequest)>,
 }
 
 #[derive(Clone, Copy, Debug, Options)]
 pub struct Options {
-    #[option(with = replicas)]
+    #[option(with = replica_count)]
     replicas: u16,
     #[option(ms)]
     timeout: u64,
@@ -99,23 +99,23 @@ pub struct Options {
     first_reply: bool,
     /// A PRE-PREPARE that comes before its NEW-VIEW is lost, and replicas relay what other replicas have relayed: only in
     /// documents of versions 1 and 2.
-    #[option(with = is_earlier)]
+    #[option(with = has_former_rules)]
     forgets_early: bool,
 }
 
-fn is_earlier(settings: &PlanSettings<'_>) -> bool {
+fn has_former_rules(settings: &PlanSettings<'_>) -> bool {
     settings.rules_version() <= 2
 }
 
 impl Options {
     /// f: greatest number of replicas that may lie.
-    fn faulty(&self) -> usize {
+    fn max_faulty(&self) -> usize {
         usize::from(self.replicas - 1) / 3
     }
 
     /// Size of a quorum, 2f + 1 of 3f + 1: any two quorums have a correct replica in common.
     fn quorum(&self) -> usize {
-        (usize::from(self.replicas) + self.faulty()) / 2 + 1
+        (usize::from(self.replicas) + self.max_faulty()) / 2 + 1
     }
 
     fn primary(&self, view: u32) -> ProcessId {
@@ -152,7 +152,7 @@ impl Algorithm for Pbft {
 
     fn on_start(ctx: &mut Ctx<'_>) -> Self {
         if ctx.me().0 < ctx.options().replicas {
-            Pbft::Replica(Replica { leads: Unhashed(ctx.me() == ctx.options().primary(0)), ..Replica::default() })
+            Pbft::Replica(Replica { is_primary: Unhashed(ctx.me() == ctx.options().primary(0)), ..Replica::default() })
         } else {
             Pbft::Client(RequestingClient::default())
         }
@@ -167,7 +167,7 @@ impl Algorithm for Pbft {
             (Self::Client(client), Message::Reply { view, answer }) => client.upon_reply(from, view, answer, ctx),
             (Self::Replica(replica), message) => replica.on_message(from, message, ctx),
             (Self::Client(_), _) => ctx.ignore("it is meant for a replica"),
-            (Self::Gone, _) => ctx.ignore(GONE),
+            (Self::Gone, _) => ctx.ignore(HAS_CRASHED),
         }
     }
 
@@ -182,7 +182,7 @@ impl Algorithm for Pbft {
     fn on_request(&mut self, request: Request, ctx: &mut Ctx<'_>) {
         match (self.refusal(&request), self) {
             (None, Self::Client(client)) => client.begin(request, ctx),
-            (reason, _) => ctx.ignore(reason.unwrap_or(GONE)),
+            (reason, _) => ctx.ignore(reason.unwrap_or(HAS_CRASHED)),
         }
     }
 
@@ -190,16 +190,17 @@ impl Algorithm for Pbft {
         match self {
             Self::Client(client) => client.is_busy().then_some(BUSY),
             Self::Replica(_) => Some("only clients read and write"),
-            Self::Gone => Some(GONE),
+            Self::Gone => Some(HAS_CRASHED),
         }
     }
 
     fn idle_variant(id: &str, settings: &PlanSettings<'_>) -> Option<&'static str> {
-        (id == "first-reply" && replicas(settings) < 4).then_some("with fewer than four replicas one answer is enough")
+        (id == "first-reply" && replica_count(settings) < 4)
+            .then_some("with fewer than four replicas one answer is enough")
     }
 
     fn unmet_assumption(settings: &PlanSettings<'_>) -> Option<&'static str> {
-        let replicas = replicas(settings);
+        let replicas = replica_count(settings);
         if replicas < 4 {
             return Some("assumes at least four replicas, to bear one that lies");
         }
@@ -221,10 +222,10 @@ impl Algorithm for Pbft {
     }
 }
 
-const GONE: &str = "it has crashed, and takes no part any more";
+const HAS_CRASHED: &str = "it has crashed, and takes no part any more";
 
 /// All processes that are not clients.
-fn replicas(settings: &PlanSettings<'_>) -> u16 {
+fn replica_count(settings: &PlanSettings<'_>) -> u16 {
     let clients = u16::try_from(settings.number("clients")).unwrap_or(1);
     settings.processes().saturating_sub(clients).max(1)
 }

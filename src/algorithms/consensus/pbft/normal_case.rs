@@ -1,6 +1,6 @@
 //! A replica while the primary does its work: sections 4.2 and 4.3 of the paper.
 
-use super::{Command, Ctx, Indication, Message, Numbered, Replica, Slot, Timer};
+use super::{Command, Ctx, Indication, Message, Replica, Slot, SlotRequest, Timer};
 use crate::sim::prelude::*;
 
 /// L: how many sequence numbers after the stable checkpoint may be given out.
@@ -27,17 +27,17 @@ impl Replica {
     }
 
     fn is_in_window(&self, number: u32) -> bool {
-        (self.stable + 1..=self.stable + WINDOW).contains(&number)
+        (self.stable_checkpoint + 1..=self.stable_checkpoint + WINDOW).contains(&number)
     }
 
     fn upon_request(&mut self, from: ProcessId, command: Command, ctx: &mut Ctx<'_>) {
-        if let Some(place) = self.log.find(&command) {
+        if let Some(index) = self.log.find(&command) {
             ctx.step("reply-again");
-            return self.reply(place, ctx);
+            return self.reply(index, ctx);
         }
-        self.expect(command, ctx);
+        self.add_pending(command, ctx);
         if ctx.options().primary(self.view) == ctx.me() {
-            self.give_number(command, ctx);
+            self.assign_number(command, ctx);
         } else if from.0 >= ctx.options().replicas || ctx.options().forgets_early {
             ctx.step("forward");
             ctx.send(ctx.options().primary(self.view), Message::Request(command));
@@ -45,22 +45,22 @@ impl Replica {
     }
 
     /// Notes a request that must be executed some day, and watches whether the primary sees to that.
-    pub(super) fn expect(&mut self, command: Command, ctx: &mut Ctx<'_>) {
+    pub(super) fn add_pending(&mut self, command: Command, ctx: &mut Ctx<'_>) {
         if self.pending.contains(&command) || self.log.find(&command).is_some() {
             return;
         }
         self.pending.push(command);
-        if self.pending.len() == 1 && !self.is_changing {
+        if self.pending.len() == 1 && !self.is_changing_view {
             ctx.set_timer(Timer::ProgressDue, 2 * ctx.options().timeout);
         }
     }
 
     /// The primary's: the next number for a request that has none.
-    pub(super) fn give_number(&mut self, command: Command, ctx: &mut Ctx<'_>) {
+    pub(super) fn assign_number(&mut self, command: Command, ctx: &mut Ctx<'_>) {
         let view = self.view;
         let has_number = self.slots.values().any(|slot| slot.view == view && slot.request == Some(command));
-        let number = self.last_number.max(self.stable).max(self.last_executed()) + 1;
-        if self.is_changing || has_number || !self.is_in_window(number) {
+        let number = self.last_number.max(self.stable_checkpoint).max(self.last_executed()) + 1;
+        if self.is_changing_view || has_number || !self.is_in_window(number) {
             return ctx.ignore("it has a number already, or there is none to give");
         }
         ctx.step("pre-prepare");
@@ -70,7 +70,7 @@ impl Replica {
     }
 
     /// Takes a request for that of this number in the current view.
-    pub(super) fn accept(&mut self, number: u32, request: Numbered) {
+    pub(super) fn accept(&mut self, number: u32, request: SlotRequest) {
         let certificate = self.slots.get(&number).and_then(|slot| slot.certificate);
         let slot = Slot { view: self.view, request, is_prepared: false, is_committed: false, certificate };
         self.slots.insert(number, slot);
@@ -81,64 +81,68 @@ impl Replica {
         from: ProcessId,
         view: u32,
         number: u32,
-        request: Numbered,
+        request: SlotRequest,
         ctx: &mut Ctx<'_>,
     ) {
-        let is_early = view > self.view || view == self.view && self.is_changing;
+        let is_early = view > self.view || view == self.view && self.is_changing_view;
         if is_early && from == ctx.options().primary(view) && !ctx.options().forgets_early {
             // It has overtaken the start of its view, and waits for it.
             ctx.buffer();
-            self.early.get_or_insert_with((view, number), || request);
+            self.early_pre_prepares.get_or_insert_with((view, number), || request);
             return;
         }
-        if view != self.view || self.is_changing || from != ctx.options().primary(view) || !self.is_in_window(number) {
+        if view != self.view
+            || self.is_changing_view
+            || from != ctx.options().primary(view)
+            || !self.is_in_window(number)
+        {
             return ctx.ignore("it does not come from the primary of this view, or is out of range");
         }
         if self.slots.get(&number).is_some_and(|slot| slot.view == view) {
             return ctx.ignore("that number belongs to another request");
         }
         self.accept(number, request);
-        request.iter().for_each(|command| self.expect(*command, ctx));
+        request.iter().for_each(|command| self.add_pending(*command, ctx));
         self.prepare(number, request, ctx);
     }
 
     /// A backup's: tells the others what the primary has said.
-    pub(super) fn prepare(&mut self, number: u32, request: Numbered, ctx: &mut Ctx<'_>) {
+    pub(super) fn prepare(&mut self, number: u32, request: SlotRequest, ctx: &mut Ctx<'_>) {
         ctx.step("prepare");
         let view = self.view;
         ctx.send_all(ctx.options().all_replicas(), &Message::Prepare { view, number, request });
         self.prepares.get_or_insert_with((view, number), Map::new).insert(ctx.me(), request);
-        self.check(number, ctx);
+        self.advance_slot(number, ctx);
     }
 
-    fn upon_prepare(&mut self, from: ProcessId, view: u32, number: u32, request: Numbered, ctx: &mut Ctx<'_>) {
+    fn upon_prepare(&mut self, from: ProcessId, view: u32, number: u32, request: SlotRequest, ctx: &mut Ctx<'_>) {
         if view < self.view || from == ctx.options().primary(view) || !self.is_in_window(number) {
             return ctx.ignore("it belongs to an earlier view, or is out of range");
         }
         ctx.step("count-prepares");
         self.prepares.get_or_insert_with((view, number), Map::new).insert(from, request);
-        self.check(number, ctx);
+        self.advance_slot(number, ctx);
     }
 
-    fn upon_commit(&mut self, from: ProcessId, view: u32, number: u32, request: Numbered, ctx: &mut Ctx<'_>) {
+    fn upon_commit(&mut self, from: ProcessId, view: u32, number: u32, request: SlotRequest, ctx: &mut Ctx<'_>) {
         if view < self.view || !self.is_in_window(number) {
             return ctx.ignore("it belongs to an earlier view, or is out of range");
         }
         ctx.step("count-commits");
         self.commits.get_or_insert_with((view, number), Map::new).insert(from, request);
-        self.check(number, ctx);
+        self.advance_slot(number, ctx);
     }
 
     /// Whether enough say the same of a number to go on with it.
-    fn check(&mut self, number: u32, ctx: &mut Ctx<'_>) {
+    fn advance_slot(&mut self, number: u32, ctx: &mut Ctx<'_>) {
         let (view, options) = (self.view, ctx.options());
         let Some(slot) = self.slots.get_mut(&number).filter(|slot| slot.view == view) else { return };
-        let alike = |said: &Map<(u32, u32), Map<ProcessId, Numbered>>| {
-            said.get(&(view, number)).into_iter().flat_map(Map::values).filter(|other| **other == slot.request).count()
+        let count_matching = |votes: &Map<(u32, u32), Map<ProcessId, SlotRequest>>| {
+            votes.get(&(view, number)).into_iter().flat_map(Map::values).filter(|other| **other == slot.request).count()
         };
         // The primary's own word is its PRE-PREPARE.
-        let enough = if options.small_quorum { options.faulty() } else { options.quorum() - 1 };
-        if !slot.is_prepared && alike(&self.prepares) >= enough {
+        let enough = if options.small_quorum { options.max_faulty() } else { options.quorum() - 1 };
+        if !slot.is_prepared && count_matching(&self.prepares) >= enough {
             ctx.step("prepared");
             let request = slot.request;
             slot.is_prepared = true;
@@ -148,8 +152,8 @@ impl Replica {
         }
         let enough = if options.execute_prepared { 0 } else { options.quorum() };
         let Some(slot) = self.slots.get_mut(&number) else { return };
-        let said = self.commits.get(&(view, number)).into_iter().flat_map(Map::values);
-        if slot.is_prepared && !slot.is_committed && said.filter(|other| **other == slot.request).count() >= enough {
+        let votes = self.commits.get(&(view, number)).into_iter().flat_map(Map::values);
+        if slot.is_prepared && !slot.is_committed && votes.filter(|other| **other == slot.request).count() >= enough {
             ctx.step("committed");
             slot.is_committed = true;
             self.execute_next(ctx);
@@ -162,7 +166,7 @@ impl Replica {
         }
     }
 
-    pub(super) fn execute(&mut self, request: Numbered, ctx: &mut Ctx<'_>) {
+    pub(super) fn execute(&mut self, request: SlotRequest, ctx: &mut Ctx<'_>) {
         ctx.step("execute");
         self.executed.push(request);
         let number = self.last_executed();
@@ -172,10 +176,10 @@ impl Replica {
             self.reply(self.log.len(), ctx);
         }
         self.pending.retain(|command| Some(*command) != request);
-        self.attempts = 0;
-        if !self.is_changing && self.pending.is_empty() {
+        self.failed_views = 0;
+        if !self.is_changing_view && self.pending.is_empty() {
             ctx.cancel_timer(Timer::ProgressDue);
-        } else if !self.is_changing {
+        } else if !self.is_changing_view {
             ctx.set_timer(Timer::ProgressDue, 2 * ctx.options().timeout);
         }
         if number.is_multiple_of(ctx.options().checkpoint) {
@@ -186,14 +190,14 @@ impl Replica {
         }
     }
 
-    fn reply(&self, place: u32, ctx: &mut Ctx<'_>) {
-        if let Some((client, answer)) = self.log.answer(place) {
+    fn reply(&self, index: u32, ctx: &mut Ctx<'_>) {
+        if let Some((client, answer)) = self.log.answer(index) {
             ctx.send(client, Message::Reply { view: self.view, answer });
         }
     }
 
     fn upon_checkpoint(&mut self, from: ProcessId, number: u32, state: u64, ctx: &mut Ctx<'_>) {
-        if number <= self.stable {
+        if number <= self.stable_checkpoint {
             return ctx.ignore("it has a later checkpoint");
         }
         ctx.step("count-checkpoints");
@@ -207,19 +211,19 @@ impl Replica {
             return;
         }
         ctx.step("stable");
-        self.settle(number);
+        self.make_stable(number);
         self.ask_for_missing(ctx);
     }
 
     /// Takes this checkpoint for stable.
-    pub(super) fn settle(&mut self, number: u32) {
-        if number <= self.stable {
+    pub(super) fn make_stable(&mut self, number: u32) {
+        if number <= self.stable_checkpoint {
             return;
         }
-        self.stable = number;
-        self.slots.retain(|of, _| *of > number);
-        self.prepares.retain(|(_, of), _| *of > number);
-        self.commits.retain(|(_, of), _| *of > number);
-        self.checkpoints.retain(|of, _| *of > number);
+        self.stable_checkpoint = number;
+        self.slots.retain(|other, _| *other > number);
+        self.prepares.retain(|(_, other), _| *other > number);
+        self.commits.retain(|(_, other), _| *other > number);
+        self.checkpoints.retain(|other, _| *other > number);
     }
 }

@@ -1,15 +1,15 @@
 //! What PBFT promises.
 
-use super::{Answer, Indication, Pbft, Replica, messages::words};
-use crate::algorithms::replication::client::Order;
+use super::{Answer, Indication, Pbft, Replica, messages::request_text};
+use crate::algorithms::replication::client::AtomicityMonitor;
 use crate::sim::prelude::*;
 
 /// What the observer remembers of the clients.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Ghost {
-    clients: Order,
+    clients: AtomicityMonitor,
     /// The latest answer that each has believed.
-    believed: Map<ProcessId, Answer>,
+    accepted_answers: Map<ProcessId, Answer>,
 }
 
 impl Ghost {
@@ -18,7 +18,7 @@ impl Ghost {
             Indication::Begins(_) => self.clients.begin(process),
             Indication::Returns(answer) | Indication::Written(answer) => {
                 self.clients.end(process, answer, matches!(indication, Indication::Written(_)));
-                self.believed.insert(process, answer);
+                self.accepted_answers.insert(process, answer);
             }
             Indication::Executes { .. } | Indication::Leads(_) => {}
         }
@@ -28,7 +28,7 @@ impl Ghost {
 pub fn all() -> &'static [Property<Pbft>] {
     const {
         &[
-            Property::always("agreement", "No two correct replicas execute different requests with the same number.", agreement).with_label("one request for each number").with_evidence(two_requests)
+            Property::always("agreement", "No two correct replicas execute different requests with the same number.", agreement).with_label("one request for each number").with_evidence(agreement_evidence)
                 .under(Synchrony::Asynchronous, FailureModel::Byzantine),
             Property::always(
                 "atomicity",
@@ -50,7 +50,7 @@ pub fn all() -> &'static [Property<Pbft>] {
 
 type Global<'a> = GlobalState<'a, Pbft>;
 
-fn correct<'a>(view: &'a Global<'_>) -> impl Iterator<Item = (ProcessId, &'a Replica)> + 'a {
+fn correct_replicas<'a>(view: &'a Global<'_>) -> impl Iterator<Item = (ProcessId, &'a Replica)> + 'a {
     view.live().filter(|(id, _)| view.is_correct(*id)).filter_map(|(id, process)| match process {
         Pbft::Replica(replica) => Some((id, replica)),
         Pbft::Client(_) | Pbft::Gone => None,
@@ -59,24 +59,25 @@ fn correct<'a>(view: &'a Global<'_>) -> impl Iterator<Item = (ProcessId, &'a Rep
 
 fn agreement(view: &Global<'_>) -> Option<Violation> {
     let (id, _) = view.touched()?;
-    let (_, moved) = correct(view).find(|(other, _)| *other == id)?;
+    let (_, moved) = correct_replicas(view).find(|(other, _)| *other == id)?;
     let number = moved.executed.len();
     let last = moved.executed.last()?;
     let differs =
         |(_, other): &(ProcessId, &Replica)| other.executed.get(number - 1).is_some_and(|request| request != last);
-    let (other, replica) = correct(view).find(differs)?;
+    let (other, replica) = correct_replicas(view).find(differs)?;
     let sentence = format!(
         "{id} executes {} as number {number}, and {other} {}",
-        words(last),
-        words(&replica.executed[number - 1])
+        request_text(last),
+        request_text(&replica.executed[number - 1])
     );
     Some(Violation { process: Some(id), variable: "executed", sentence })
 }
 
 fn true_answers(view: &Global<'_>) -> Option<Violation> {
     let (id, _) = view.touched()?;
-    let believed = view.ghost().believed.get(&id)?;
-    let answers = correct(view).filter_map(|(other, replica)| Some((other, replica.log.answer(believed.place)?)));
+    let believed = view.ghost().accepted_answers.get(&id)?;
+    let answers =
+        correct_replicas(view).filter_map(|(other, replica)| Some((other, replica.log.answer(believed.place)?)));
     let (other, (_, right)) = answers.into_iter().find(|(_, answer)| *answer != (id, *believed))?;
     let sentence = format!("{id} believes that it is {}, and {other} has {}", believed.value, right.value);
     Some(Violation { process: Some(id), variable: "operation", sentence })
@@ -85,21 +86,21 @@ fn true_answers(view: &Global<'_>) -> Option<Violation> {
 fn every_request_executed(view: &Global<'_>) -> LivenessProgress {
     let asks = |process: &Pbft| matches!(process, Pbft::Client(client) if client.is_busy());
     let Some((id, _)) = view.live().find(|(_, process)| asks(process)) else { return LivenessProgress::Reached };
-    let (right, enough) = (correct(view).count(), view.options().quorum());
-    if right < enough {
-        return LivenessProgress::Blocked(format!("{right} replicas are correct, and it takes {enough}"));
+    let (correct_count, enough) = (correct_replicas(view).count(), view.options().quorum());
+    if correct_count < enough {
+        return LivenessProgress::Blocked(format!("{correct_count} replicas are correct, and it takes {enough}"));
     }
     LivenessProgress::NotYet(format!("{id} waits for an answer"))
 }
 
 /// The replica that has just executed a request, and one that has another under the same number.
-fn two_requests(view: &Global<'_>) -> Evidence {
-    let moved = view.touched().and_then(|(id, _)| correct(view).find(|(other, _)| *other == id));
+fn agreement_evidence(view: &Global<'_>) -> Evidence {
+    let moved = view.touched().and_then(|(id, _)| correct_replicas(view).find(|(other, _)| *other == id));
     let pair = moved.and_then(|(id, replica)| {
-        let place = replica.executed.len().checked_sub(1)?;
+        let index = replica.executed.len().checked_sub(1)?;
         let differs =
-            |other: &Replica| other.executed.get(place).is_some_and(|request| *request != replica.executed[place]);
-        let (other, _) = correct(view).find(|(_, other)| differs(other))?;
+            |other: &Replica| other.executed.get(index).is_some_and(|request| *request != replica.executed[index]);
+        let (other, _) = correct_replicas(view).find(|(_, other)| differs(other))?;
         Some((id, other))
     });
     Evidence::between(pair)

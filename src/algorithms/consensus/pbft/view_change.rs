@@ -1,11 +1,11 @@
 //! A replica on the way to the next view, and how it catches up: section 4.4 of the paper.
 
-use super::{Ctx, Indication, Message, Numbered, Replica, Timer, ViewChange};
+use super::{Ctx, Indication, Message, Replica, SlotRequest, Timer, ViewChange};
 use crate::sim::prelude::*;
 
 /// What a new view begins with: for each number after the latest stable checkpoint, the request that was prepared in the latest view,
 /// and nothing where none was.
-pub fn requests_of_new_view(changes: &Map<ProcessId, ViewChange>) -> Map<u32, Numbered> {
+pub fn requests_of_new_view(changes: &Map<ProcessId, ViewChange>) -> Map<u32, SlotRequest> {
     let first = latest_checkpoint(changes) + 1;
     let prepared = || changes.values().flat_map(|change| change.prepared.iter());
     let last = prepared().map(|(number, _)| *number).max().unwrap_or(0);
@@ -24,13 +24,13 @@ fn latest_checkpoint(changes: &Map<ProcessId, ViewChange>) -> u32 {
 impl Replica {
     /// Upon a request that was not executed in time.
     pub(super) fn upon_no_progress(&mut self, ctx: &mut Ctx<'_>) {
-        self.attempts += 1;
-        self.change_to(self.view + 1, ctx);
+        self.failed_views += 1;
+        self.start_view_change(self.view + 1, ctx);
     }
 
-    fn change_to(&mut self, view: u32, ctx: &mut Ctx<'_>) {
+    fn start_view_change(&mut self, view: u32, ctx: &mut Ctx<'_>) {
         ctx.step("view-change");
-        (self.view, self.is_changing) = (view, true);
+        (self.view, self.is_changing_view) = (view, true);
         ctx.cancel_timer(Timer::ProgressDue);
         let mut prepared = Map::new();
         if !ctx.options().forget_prepared {
@@ -38,53 +38,54 @@ impl Replica {
                 slot.certificate.iter().for_each(|certificate| _ = prepared.insert(*number, *certificate));
             }
         }
-        let change = ViewChange { view, stable: self.stable, prepared };
+        let change = ViewChange { view, stable: self.stable_checkpoint, prepared };
         ctx.send_all(ctx.options().all_replicas(), &Message::ViewChange(change.clone()));
-        self.changes.retain(|of, _| *of >= view);
-        self.changes.get_or_insert_with(view, Map::new).insert(ctx.me(), change);
+        self.view_changes.retain(|other_view, _| *other_view >= view);
+        self.view_changes.get_or_insert_with(view, Map::new).insert(ctx.me(), change);
         self.ask_for_missing(ctx);
-        self.begin_view(ctx);
+        self.try_begin_view(ctx);
     }
 
     pub(super) fn upon_view_change(&mut self, from: ProcessId, change: ViewChange, ctx: &mut Ctx<'_>) {
         let view = change.view;
-        if view < self.view || (view == self.view && !self.is_changing) {
+        if view < self.view || (view == self.view && !self.is_changing_view) {
             return ctx.ignore("it is in that view, or in a later one");
         }
         ctx.step("count-changes");
-        self.changes.get_or_insert_with(view, Map::new).insert(from, change);
+        self.view_changes.get_or_insert_with(view, Map::new).insert(from, change);
         // One of f + 1 replicas is correct, so there is a reason to go on.
-        let later = || self.changes.iter().filter(|(of, _)| **of > self.view);
-        let who: Set<ProcessId> = later().flat_map(|(_, by)| by.keys().copied()).collect();
-        let next = later().map(|(of, _)| *of).min();
-        match next.filter(|_| who.len() > ctx.options().faulty()) {
+        let later = || self.view_changes.iter().filter(|(other_view, _)| **other_view > self.view);
+        let senders: Set<ProcessId> = later().flat_map(|(_, by)| by.keys().copied()).collect();
+        let next = later().map(|(other_view, _)| *other_view).min();
+        match next.filter(|_| senders.len() > ctx.options().max_faulty()) {
             Some(next) => {
                 ctx.step("join-change");
-                self.change_to(next, ctx);
+                self.start_view_change(next, ctx);
             }
-            None => self.begin_view(ctx),
+            None => self.try_begin_view(ctx),
         }
     }
 
     /// When enough want this view, its primary begins it, and the others wait for that.
-    fn begin_view(&mut self, ctx: &mut Ctx<'_>) {
+    fn try_begin_view(&mut self, ctx: &mut Ctx<'_>) {
         let view = self.view;
-        let Some(changes) = self.changes.get(&view).filter(|by| by.len() >= ctx.options().quorum()).cloned() else {
+        let Some(changes) = self.view_changes.get(&view).filter(|by| by.len() >= ctx.options().quorum()).cloned()
+        else {
             return;
         };
-        if !self.is_changing {
+        if !self.is_changing_view {
             return;
         }
         if ctx.options().primary(view) != ctx.me() {
             // Twice as long after each view that has brought nothing.
-            return ctx.set_timer(Timer::ProgressDue, ctx.options().timeout << self.attempts.min(8));
+            return ctx.set_timer(Timer::ProgressDue, ctx.options().timeout << self.failed_views.min(8));
         }
         ctx.step("new-view");
         let (requests, checkpoint) = (requests_of_new_view(&changes), latest_checkpoint(&changes));
         let message = Message::NewView { view, changes, requests: requests.clone() };
         ctx.send_all(ctx.options().all_replicas(), &message);
-        self.settle(checkpoint);
-        self.enter(requests, ctx);
+        self.make_stable(checkpoint);
+        self.enter_view(requests, ctx);
     }
 
     pub(super) fn upon_new_view(
@@ -92,53 +93,57 @@ impl Replica {
         from: ProcessId,
         view: u32,
         changes: &Map<ProcessId, ViewChange>,
-        requests: Map<u32, Numbered>,
+        requests: Map<u32, SlotRequest>,
         ctx: &mut Ctx<'_>,
     ) {
-        if view < self.view || (view == self.view && !self.is_changing) || from != ctx.options().primary(view) {
+        if view < self.view || (view == self.view && !self.is_changing_view) || from != ctx.options().primary(view) {
             return ctx.ignore("it is in that view, or in a later one");
         }
         let fits = changes.values().all(|change| change.view == view) && changes.len() >= ctx.options().quorum();
         if !fits || requests != requests_of_new_view(changes) {
             ctx.step("reject");
-            return self.change_to(view + 1, ctx);
+            return self.start_view_change(view + 1, ctx);
         }
         self.view = view;
-        self.settle(latest_checkpoint(changes));
-        self.enter(requests, ctx);
+        self.make_stable(latest_checkpoint(changes));
+        self.enter_view(requests, ctx);
     }
 
-    fn enter(&mut self, mut requests: Map<u32, Numbered>, ctx: &mut Ctx<'_>) {
+    fn enter_view(&mut self, mut requests: Map<u32, SlotRequest>, ctx: &mut Ctx<'_>) {
         ctx.step("enter");
         let view = self.view;
-        self.is_changing = false;
-        self.prepares.retain(|(of, _), _| *of >= view);
-        self.commits.retain(|(of, _), _| *of >= view);
+        self.is_changing_view = false;
+        self.prepares.retain(|(other_view, _), _| *other_view >= view);
+        self.commits.retain(|(other_view, _), _| *other_view >= view);
         let is_primary = ctx.options().primary(view) == ctx.me();
-        self.leads = Unhashed(is_primary);
+        self.is_primary = Unhashed(is_primary);
         if is_primary {
             ctx.indicate(Indication::Leads(view));
         }
         self.last_number = requests.keys().next_back().copied().unwrap_or(0);
-        requests.retain(|number, _| *number > self.stable);
+        requests.retain(|number, _| *number > self.stable_checkpoint);
         for (number, request) in requests.iter() {
             self.accept(*number, *request);
         }
         if self.pending.is_empty() {
             ctx.cancel_timer(Timer::ProgressDue);
         } else {
-            ctx.set_timer(Timer::ProgressDue, (2 * ctx.options().timeout) << self.attempts.min(8));
+            ctx.set_timer(Timer::ProgressDue, (2 * ctx.options().timeout) << self.failed_views.min(8));
         }
         if is_primary {
-            self.pending.clone().into_iter().for_each(|command| self.give_number(command, ctx));
+            self.pending.clone().into_iter().for_each(|command| self.assign_number(command, ctx));
         } else {
             for (number, request) in requests.iter() {
                 self.prepare(*number, *request, ctx);
             }
         }
-        let early: Vec<_> =
-            self.early.iter().filter(|((of, _), _)| *of == view).map(|(at, kept)| (at.1, *kept)).collect();
-        self.early.retain(|(of, _), _| *of > view);
+        let early: Vec<_> = self
+            .early_pre_prepares
+            .iter()
+            .filter(|((other_view, _), _)| *other_view == view)
+            .map(|(at, kept)| (at.1, *kept))
+            .collect();
+        self.early_pre_prepares.retain(|(other_view, _), _| *other_view > view);
         for (number, request) in early {
             self.upon_pre_prepare(ctx.options().primary(view), view, number, request, ctx);
         }
@@ -147,7 +152,7 @@ impl Replica {
 
     /// Asks the others for what they have executed and this replica has not.
     pub(super) fn ask_for_missing(&self, ctx: &mut Ctx<'_>) {
-        if self.last_executed() < self.stable || self.is_changing {
+        if self.last_executed() < self.stable_checkpoint || self.is_changing_view {
             ctx.step("ask-for");
             ctx.send_all(ctx.options().all_replicas(), &Message::Missing { number: self.last_executed() + 1 });
         }
@@ -161,19 +166,20 @@ impl Replica {
     }
 
     /// A request counts as executed once f + 1 replicas say so, because one of them is correct.
-    pub(super) fn upon_executed(&mut self, from: ProcessId, number: u32, request: Numbered, ctx: &mut Ctx<'_>) {
+    pub(super) fn upon_executed(&mut self, from: ProcessId, number: u32, request: SlotRequest, ctx: &mut Ctx<'_>) {
         if number <= self.last_executed() {
             return ctx.ignore("it has executed that number");
         }
         ctx.step("catch-up");
-        self.told.get_or_insert_with(number, Map::new).insert(from, request);
+        self.executed_reports.get_or_insert_with(number, Map::new).insert(from, request);
         loop {
             let next = self.last_executed() + 1;
-            let Some(said) = self.told.get(&next) else { break };
-            let agreed =
-                |request: &&Numbered| said.values().filter(|other| other == request).count() > ctx.options().faulty();
-            let Some(request) = said.values().find(agreed).copied() else { break };
-            self.told.remove(&next);
+            let Some(reports) = self.executed_reports.get(&next) else { break };
+            let agreed = |request: &&SlotRequest| {
+                reports.values().filter(|other| other == request).count() > ctx.options().max_faulty()
+            };
+            let Some(request) = reports.values().find(agreed).copied() else { break };
+            self.executed_reports.remove(&next);
             self.execute(request, ctx);
         }
         self.execute_next(ctx);

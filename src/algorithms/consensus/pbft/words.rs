@@ -2,19 +2,19 @@
 //! of liars too.
 
 use super::*;
-use crate::algorithms::words::waited;
+use crate::algorithms::words::timer_duration;
 
 /// Sentence for a step; none where general words do.
 pub fn tell(step: &StepView<'_, Pbft>) -> Option<String> {
     let from = step.sender().unwrap_or(step.me);
     match (step.after, step.before?) {
-        (Pbft::Client(is), Pbft::Client(_)) => client(step, from, is),
-        (Pbft::Replica(is), Pbft::Replica(was)) => replica(step, from, was, is),
+        (Pbft::Client(after), Pbft::Client(_)) => tell_client(step, from, after),
+        (Pbft::Replica(after), Pbft::Replica(before)) => tell_replica(step, from, before, after),
         _ => None,
     }
 }
 
-fn client(step: &StepView<'_, Pbft>, from: ProcessId, is: &RequestingClient) -> Option<String> {
+fn tell_client(step: &StepView<'_, Pbft>, from: ProcessId, after: &RequestingClient) -> Option<String> {
     let me = step.me;
     Some(match &step.cause {
         _ if step.ignore_reason().is_some() => match step.sender() {
@@ -22,12 +22,14 @@ fn client(step: &StepView<'_, Pbft>, from: ProcessId, is: &RequestingClient) -> 
             None => return None,
         },
         StepCause::Request(request) => {
-            format!("{me} wants to {}: {me} asks {}, the primary.", request.words(), step.sent().next()?.0)
+            format!("{me} wants to {}: {me} asks {}, the primary.", request.text(), step.sent().next()?.0)
         }
-        StepCause::Timer { .. } => format!("Not enough answers after {}: {me} asks all replicas.", waited(step)),
+        StepCause::Timer { .. } => {
+            format!("Not enough answers after {}: {me} asks all replicas.", timer_duration(step))
+        }
         StepCause::Message { message: Message::Reply { answer, .. }, .. } => {
             let value = answer.value;
-            let equal = is.replies.values().filter(|other| *other == answer).count();
+            let equal = after.replies.values().filter(|other| *other == answer).count();
             match step.ran_line("believe") {
                 true if equal == 1 => {
                     format!("{me} believes the first answer and compares it with no other: {value}.")
@@ -42,17 +44,17 @@ fn client(step: &StepView<'_, Pbft>, from: ProcessId, is: &RequestingClient) -> 
     })
 }
 
-fn replica(step: &StepView<'_, Pbft>, from: ProcessId, was: &Replica, is: &Replica) -> Option<String> {
+fn tell_replica(step: &StepView<'_, Pbft>, from: ProcessId, before: &Replica, after: &Replica) -> Option<String> {
     let me = step.me;
-    let request = |request: &Numbered| match request {
+    let request = |request: &SlotRequest| match request {
         Some(command) => format!("{}’s request", command.client),
         None => "nothing".to_owned(),
     };
-    let last = is.executed.last().map(request);
-    let executed = is.executed.len() as u32;
+    let last = after.executed.last().map(request);
+    let executed = after.executed.len() as u32;
     Some(match &step.cause {
         StepCause::Timer { .. } => {
-            format!("{me} could carry out nothing for {}: {me} wants another primary.", waited(step))
+            format!("{me} could carry out nothing for {}: {me} wants another primary.", timer_duration(step))
         }
         _ if step.ran_line("catch-up") && step.ran_line("execute") => {
             format!("Enough replicas say the same of number {executed}: {me} carries out {} too.", last?)
@@ -68,14 +70,14 @@ fn replica(step: &StepView<'_, Pbft>, from: ProcessId, was: &Replica, is: &Repli
         }
         _ if step.ran_line("count-changes") => {
             let StepCause::Message { message: Message::ViewChange(change), .. } = &step.cause else { return None };
-            let have = is.changes.get(&change.view).map_or(1, Map::len);
-            format!("{from} wants a new primary: {me} knows this of {}.", replicas(have))
+            let have = after.view_changes.get(&change.view).map_or(1, Map::len);
+            format!("{from} wants a new primary: {me} knows this of {}.", replicas_text(have))
         }
         _ if step.ran_line("enter") => {
             format!("{from} shows that enough replicas want {from} as primary: {me} follows {from}.")
         }
         StepCause::Message { message: Message::Request(command), .. } if step.ran_line("pre-prepare") => {
-            let (client, number) = (command.client, is.last_number);
+            let (client, number) = (command.client, after.last_number);
             format!("{me} is the primary: {me} gives {client}’s request number {number} and tells the others.")
         }
         _ if step.ran_line("execute") => {
@@ -88,31 +90,35 @@ fn replica(step: &StepView<'_, Pbft>, from: ProcessId, was: &Replica, is: &Repli
             format!("{me} has carried out this request already: {me} answers {from} once more.")
         }
         _ if step.ran_line("stable") => {
-            format!("Enough replicas have the same state after number {}: {me} forgets the old messages.", is.stable)
+            format!(
+                "Enough replicas have the same state after number {}: {me} forgets the old messages.",
+                after.stable_checkpoint
+            )
         }
-        StepCause::Message { message, .. } => agreed(step, from, was, is, message)?,
+        StepCause::Message { message, .. } => tell_message(step, from, before, after, message)?,
         _ => return None,
     })
 }
 
 /// What a replica does about the number of a request.
-fn agreed(
+fn tell_message(
     step: &StepView<'_, Pbft>,
     from: ProcessId,
-    was: &Replica,
-    is: &Replica,
+    before: &Replica,
+    after: &Replica,
     message: &Message,
 ) -> Option<String> {
     let me = step.me;
-    let alike = |said: &Map<(u32, u32), Map<ProcessId, Numbered>>, key: (u32, u32), request: &Numbered| {
-        said.get(&key).map_or(0, |said| said.values().filter(|other| *other == request).count())
-    };
+    let count_matching =
+        |votes: &Map<(u32, u32), Map<ProcessId, SlotRequest>>, key: (u32, u32), request: &SlotRequest| {
+            votes.get(&key).map_or(0, |votes| votes.values().filter(|other| *other == request).count())
+        };
     Some(match message {
-        _ if step.ignore_reason().is_some() => return ignored(me, from, step.ignore_reason()?),
+        _ if step.ignore_reason().is_some() => return tell_ignored(me, from, step.ignore_reason()?),
         Message::PrePrepare { number, .. } | Message::Prepare { number, .. } | Message::Commit { number, .. }
             if step.ran_line("committed") =>
         {
-            match is.executed.len() < *number as usize {
+            match after.executed.len() < *number as usize {
                 true => {
                     format!("Enough say the same of number {number}, but an earlier request is missing: {me} waits.")
                 }
@@ -128,7 +134,7 @@ fn agreed(
             format!("{from} gives {}’s request number {number}: {me} tells the others so.", command.client)
         }
         Message::PrePrepare { number, .. } => format!("{from} leaves number {number} empty: {me} tells the others so."),
-        Message::Prepare { view, number, request } => match was.slots.get(number) {
+        Message::Prepare { view, number, request } => match before.slots.get(number) {
             None => format!("{from} has heard of number {number}, but {me} has heard nothing from the primary yet."),
             Some(slot) if slot.request != *request => {
                 format!("{from} has heard another request for number {number}: that does not count for {me}.")
@@ -138,20 +144,23 @@ fn agreed(
             }
             Some(_) => {
                 // The primary’s own word is its PRE-PREPARE.
-                let have = alike(&is.prepares, (*view, *number), request) + 1;
-                format!("{from} has heard the same for number {number}: {me} knows this of {}.", replicas(have))
+                let have = count_matching(&after.prepares, (*view, *number), request) + 1;
+                format!("{from} has heard the same for number {number}: {me} knows this of {}.", replicas_text(have))
             }
         },
-        Message::Commit { view, number, request } => match was.slots.get(number) {
+        Message::Commit { view, number, request } => match before.slots.get(number) {
             Some(slot) if slot.request != *request => {
                 format!("{from} says this of another request for this number: that does not count for {me}.")
             }
-            _ if is.executed.len() >= *number as usize => {
+            _ if after.executed.len() >= *number as usize => {
                 format!("{from} knows too that enough have heard it: {me} has carried out the request already.")
             }
             _ => {
-                let have = alike(&is.commits, (*view, *number), request);
-                format!("{from} knows that enough have heard number {number}: {me} has this from {}.", replicas(have))
+                let have = count_matching(&after.commits, (*view, *number), request);
+                format!(
+                    "{from} knows that enough have heard number {number}: {me} has this from {}.",
+                    replicas_text(have)
+                )
             }
         },
         Message::Request(command) => {
@@ -171,11 +180,11 @@ fn agreed(
     })
 }
 
-fn replicas(count: usize) -> String {
+fn replicas_text(count: usize) -> String {
     if count == 1 { "one replica".to_owned() } else { format!("{count} replicas") }
 }
 
-fn ignored(me: ProcessId, from: ProcessId, reason: &str) -> Option<String> {
+fn tell_ignored(me: ProcessId, from: ProcessId, reason: &str) -> Option<String> {
     Some(match reason {
         "it has a number already, or there is none to give" => {
             format!("This request has a number already, or must wait: {me} gives none.")

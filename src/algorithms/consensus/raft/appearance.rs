@@ -1,6 +1,6 @@
 //! How the pictures and the inspector show a server.
 
-use super::messages::written;
+use super::messages::entry_value;
 use super::*;
 
 impl Appearance for Raft {
@@ -12,7 +12,7 @@ impl Appearance for Raft {
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Decide, IndicationKind::Deliver];
 
     fn role(&self) -> Role {
-        self.part.role()
+        self.role.role()
     }
 
     fn tell(step: &StepView<'_, Self>) -> Option<String> {
@@ -40,22 +40,22 @@ impl Appearance for Raft {
         };
         let mut rows = Vec::new();
         let mut quorum: Vec<ProcessId> = Vec::new();
-        if self.part != ServerRole::Follower {
-            let label = if self.part == ServerRole::PreCandidate { "would vote" } else { "votes" };
+        if self.role != ServerRole::Follower {
+            let label = if self.role == ServerRole::PreCandidate { "would vote" } else { "votes" };
             quorum = self.votes.iter().copied().collect();
             rows.extend(progress(label, &quorum));
         }
-        if let (ServerRole::Leader, Some(entry)) = (self.part, self.log.get(last)) {
+        if let (ServerRole::Leader, Some(entry)) = (self.role, self.log.get(last)) {
             let matched = self.match_index.iter().zip(ProcessId::all(processes));
             quorum = matched.filter(|(matched, _)| **matched >= last).map(|(_, server)| server).collect();
-            rows.extend(progress(&Command::of(entry).short(), &quorum));
+            rows.extend(progress(&Command::of(entry).short_text(), &quorum));
         }
         let cell = |index: u32| {
             let entry = self.log.get(index)?;
-            let text = Command::of(entry).short();
+            let text = Command::of(entry).short_text();
             Some(LogCell { text, tint: entry.term, settled: index <= self.commit_index })
         };
-        let first = last.saturating_sub(CELLS).max(*self.compacted) + 1;
+        let first = last.saturating_sub(MAX_CELLS).max(*self.snapshot_index) + 1;
         let x = self.x_at(self.last_applied).map_or(Value::Nothing, Value::from);
         ProcessSummary {
             pips: rows,
@@ -77,14 +77,14 @@ impl Appearance for Raft {
         let last = self.log.last_index();
         match *message {
             Message::Vote { term, granted: true } if term == self.current_term => {
-                let counts = matches!(self.part, ServerRole::Candidate | ServerRole::Leader);
+                let counts = matches!(self.role, ServerRole::Candidate | ServerRole::Leader);
                 (counts && !self.votes.contains(&from)).then_some(0)
             }
             Message::PreVoted { next_term, granted: true, .. } if next_term == self.current_term + 1 => {
-                (self.part == ServerRole::PreCandidate && !self.votes.contains(&from)).then_some(0)
+                (self.role == ServerRole::PreCandidate && !self.votes.contains(&from)).then_some(0)
             }
             Message::Appended { term, success: true, index, .. }
-                if term == self.current_term && self.part == ServerRole::Leader =>
+                if term == self.current_term && self.role == ServerRole::Leader =>
             {
                 let known = self.match_index.get(from.index()).copied()?;
                 (last > 0 && known < last && index >= last).then_some(1)
@@ -100,7 +100,7 @@ impl Variables for Raft {
             current_term,
             voted_for,
             log,
-            part: _, // shown as the role
+            role: _, // shown as the role
             leader,
             commit_index,
             last_applied,
@@ -110,19 +110,19 @@ impl Variables for Raft {
             match_index,
             reads,
             lease: _, // a matter of moments
-            heard: _,
-            compacted,
+            heard_from: _,
+            snapshot_index: compacted,
             members,
-            sessions: _,
-            forgotten: _,
-            twice: _,
-            news: _,
+            has_sessions: _,
+            forgotten_up_to: _,
+            executed_twice: _,
+            last_change: _,
         } = self;
         let numbers = |list: &[u32]| Value::List(list.iter().map(|&number| number.into()).collect());
         let mut variables = vec![
             Variable::durable("currentTerm", *current_term),
             Variable::durable("votedFor", *voted_for),
-            Variable::durable("log", newest(log, **compacted)),
+            Variable::durable("log", log_value(log, **compacted)),
             Variable::volatile("commitIndex", *commit_index),
             Variable::volatile("lastApplied", *last_applied),
             Variable::volatile("leader", *leader),
@@ -144,11 +144,11 @@ impl Variables for Raft {
 
 impl Variables for Stable {
     fn variables(&self) -> Vec<Variable> {
-        let Stable { current_term, voted_for, log, compacted } = self;
+        let Stable { current_term, voted_for, log, snapshot_index: compacted } = self;
         let mut variables = vec![
             Variable::durable("currentTerm", *current_term),
             Variable::durable("votedFor", *voted_for),
-            Variable::durable("log", newest(log, **compacted)),
+            Variable::durable("log", log_value(log, **compacted)),
         ];
         if **compacted > 0 {
             variables.push(Variable::durable("snapshot", **compacted));
@@ -158,12 +158,12 @@ impl Variables for Stable {
 }
 
 /// A log in words: all of it, or of a long one the newest entries. Nobody reads more, and every step writes it anew.
-fn newest(log: &Log, compacted: u32) -> Value {
-    const SHOWN: u32 = 100;
-    let hidden = log.last_index().saturating_sub(SHOWN).max(compacted);
+fn log_value(log: &Log, compacted: u32) -> Value {
+    const MAX_SHOWN: u32 = 100;
+    let hidden = log.last_index().saturating_sub(MAX_SHOWN).max(compacted);
     let earlier = (hidden > compacted).then(|| Value::text(format!("{} earlier", hidden - compacted)));
-    Value::List(earlier.into_iter().chain(log.entries_from(hidden + 1).map(|entry| written(&entry))).collect())
+    Value::List(earlier.into_iter().chain(log.entries_from(hidden + 1).map(|entry| entry_value(&entry))).collect())
 }
 
 /// Number of the newest entries that the picture of a server shows.
-const CELLS: u32 = 6;
+const MAX_CELLS: u32 = 6;

@@ -15,31 +15,31 @@ pub enum Command {
     Members { old: Group, new: Group },
 }
 
-const REPEAT: u32 = 1 << 30;
-const MEMBERS: u32 = 1 << 31;
+const REPEAT_FLAG: u32 = 1 << 30;
+const MEMBERS_FLAG: u32 = 1 << 31;
 
 impl Command {
     pub fn of(entry: LogEntry) -> Command {
         let number = entry.command;
-        if number & MEMBERS != 0 {
+        if number & MEMBERS_FLAG != 0 {
             let group = |bits: u32| Group((bits & 0x7FFF) as u16);
             Command::Members { old: group(number >> 15), new: group(number) }
-        } else if number & REPEAT != 0 {
-            Command::Repeat(number & !REPEAT)
+        } else if number & REPEAT_FLAG != 0 {
+            Command::Repeat(number & !REPEAT_FLAG)
         } else {
             Command::Write(number)
         }
     }
 
-    pub fn number(self) -> u32 {
+    pub fn encode(self) -> u32 {
         match self {
             Command::Write(x) => x,
-            Command::Repeat(x) => REPEAT | x,
-            Command::Members { old, new } => MEMBERS | u32::from(old.0) << 15 | u32::from(new.0),
+            Command::Repeat(x) => REPEAT_FLAG | x,
+            Command::Members { old, new } => MEMBERS_FLAG | u32::from(old.0) << 15 | u32::from(new.0),
         }
     }
 
-    pub fn words(self) -> String {
+    pub fn text(self) -> String {
         let named = |group: Group| group.servers().map(|server| server.to_string()).collect::<String>();
         match self {
             Command::Write(x) => format!("x={x}"),
@@ -50,12 +50,12 @@ impl Command {
     }
 
     /// Words for a narrow cell.
-    pub fn short(self) -> String {
+    pub fn short_text(self) -> String {
         match self {
             Command::Members { old: Group::NONE, new } => format!("n={}", new.size()),
             Command::Members { old, new } => format!("{}→{}", old.size(), new.size()),
             Command::Repeat(x) => format!("x={x}²"),
-            Command::Write(_) => self.words(),
+            Command::Write(_) => self.text(),
         }
     }
 }
@@ -65,18 +65,18 @@ impl Raft {
     pub(super) fn x_at(&self, index: u32) -> Option<u32> {
         (1..=index).rev().find_map(|index| match Command::of(self.log.get(index)?) {
             Command::Write(x) => Some(x),
-            Command::Repeat(x) if !self.is_done(x, index) => Some(x),
+            Command::Repeat(x) if !self.is_duplicate(x, index) => Some(x),
             Command::Repeat(_) | Command::Members { .. } => None,
         })
     }
 
     /// Whether the client's write had taken effect before this entry. The table of clients would say so. Here the log does,
     /// because each client writes another value.
-    pub(super) fn is_done(&self, x: u32, index: u32) -> bool {
-        self.comes_after(x, *self.forgotten, index)
+    pub(super) fn is_duplicate(&self, x: u32, index: u32) -> bool {
+        self.has_write_between(x, *self.forgotten_up_to, index)
     }
 
-    pub(super) fn comes_after(&self, x: u32, after: u32, before: u32) -> bool {
+    pub(super) fn has_write_between(&self, x: u32, after: u32, before: u32) -> bool {
         let is_write = |entry: LogEntry| matches!(Command::of(entry), Command::Write(y) | Command::Repeat(y) if x == y);
         (after.saturating_add(1)..before).any(|index| self.log.get(index).is_some_and(is_write))
     }
@@ -84,10 +84,10 @@ impl Raft {
     /// Notes for the checks when this entry, which is being applied, does again what was done.
     pub(super) fn note_repetition(&mut self, index: u32, entry: LogEntry) {
         if let Command::Repeat(x) = Command::of(entry)
-            && !self.is_done(x, index)
-            && self.comes_after(x, 0, index)
+            && !self.is_duplicate(x, index)
+            && self.has_write_between(x, 0, index)
         {
-            self.twice = Added(Some(x));
+            self.executed_twice = Added(Some(x));
         }
     }
 }

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use super::Raft;
-use super::membership::held_by;
+use super::membership::quorum_index;
 use crate::sim::prelude::*;
 
 /// The entries that a majority has stored in the term in which they were made (section 5.4). A copy that a later leader
@@ -13,17 +13,17 @@ pub struct Committed {
     /// Log of the server that completed the last majority. It may go on beyond what is committed.
     pub(super) log: Log,
     /// Number of committed entries.
-    pub(super) last: u32,
+    pub(super) last_index: u32,
     /// In which term they were committed: (term, the first index), in order.
-    pub(super) terms: Rc<Vec<(u32, u32)>>,
+    pub(super) term_starts: Rc<Vec<(u32, u32)>>,
 }
 
 impl Committed {
     /// Index up to which entries are committed by now, if this server has just completed a majority.
-    pub(super) fn news(&self, server: &Raft, view: &GlobalState<'_, Raft>) -> Option<u32> {
+    pub(super) fn new_commit_index(&self, server: &Raft, view: &GlobalState<'_, Raft>) -> Option<u32> {
         let (term, last) = (server.current_term, server.log.last_index());
         // Where servers join and leave, only their leader knows who decides.
-        if !server.has_fixed_members() || last <= self.last || server.log.last_term() != term {
+        if !server.has_fixed_members() || last <= self.last_index || server.log.last_term() != term {
             return None;
         }
         let end = |stored_in: u32, log: &Log| (stored_in == term && log.last_term() == term).then(|| log.last_index());
@@ -36,23 +36,23 @@ impl Committed {
         });
         // This is asked whenever anybody writes, and mostly too few have stored anything new.
         let majority = usize::from(view.majority());
-        let new = ends.filter(|end| *end > self.last);
-        if new.clone().count() < majority { None } else { held_by(majority, new) }
+        let new = ends.filter(|end| *end > self.last_index);
+        if new.clone().count() < majority { None } else { quorum_index(majority, new) }
     }
 
     /// Notes that entries up to `end` are committed, as this server has them.
-    pub(super) fn note(&mut self, raft: &Raft, end: u32) {
-        let first = self.last + 1;
-        if raft.log.prefix_digest(self.last) == self.log.prefix_digest(self.last) {
+    pub(super) fn extend_to(&mut self, raft: &Raft, end: u32) {
+        let first = self.last_index + 1;
+        if raft.log.prefix_digest(self.last_index) == self.log.prefix_digest(self.last_index) {
             self.log = raft.log.clone();
         } else {
             // This server lacks what was committed before.
-            self.log.truncate(self.last);
+            self.log.truncate(self.last_index);
             (first..=end).filter_map(|index| raft.log.get(index)).for_each(|entry| self.log.push(entry));
         }
-        self.last = end;
-        if self.terms.last().is_none_or(|&(committed_in, _)| committed_in < raft.current_term) {
-            Rc::make_mut(&mut self.terms).push((raft.current_term, first));
+        self.last_index = end;
+        if self.term_starts.last().is_none_or(|&(committed_in, _)| committed_in < raft.current_term) {
+            Rc::make_mut(&mut self.term_starts).push((raft.current_term, first));
         }
     }
 }
@@ -74,8 +74,8 @@ mod tests {
         for command in 1..=50 {
             raft.current_term = 1 + command / 26;
             raft.log.push(LogEntry { term: raft.current_term, command });
-            committed.note(&raft, command);
+            committed.extend_to(&raft, command);
         }
-        assert_eq!((committed.last, &**committed.terms), (50, &[(1, 1), (2, 26)][..]));
+        assert_eq!((committed.last_index, &**committed.term_starts), (50, &[(1, 1), (2, 26)][..]));
     }
 }

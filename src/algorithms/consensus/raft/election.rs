@@ -1,24 +1,32 @@
 //! Who leads (section 5.2), and whether it would be worth asking (pre-vote: Ongaro 2014, section 9.6).
 
 use super::card::{Options, ServerRole};
-use super::{Indication, Message, News, Raft, Stable, Timer};
+use super::{Indication, Message, Raft, Stable, StateChange, Timer};
 use crate::sim::prelude::*;
 
 impl Raft {
-    pub(super) fn follower(stable: Stable, ctx: &mut Context<'_, Self>) -> Raft {
-        let Stable { current_term, voted_for, log, compacted } = stable;
+    pub(super) fn new_follower(stable: Stable, ctx: &mut Context<'_, Self>) -> Raft {
+        let Stable { current_term, voted_for, log, snapshot_index: compacted } = stable;
         let (commit_index, last_applied) = (*compacted, *compacted);
-        let mut raft = Raft { current_term, voted_for, log, compacted, commit_index, last_applied, ..Raft::default() };
+        let mut raft = Raft {
+            current_term,
+            voted_for,
+            log,
+            snapshot_index: compacted,
+            commit_index,
+            last_applied,
+            ..Raft::default()
+        };
         // What is on the disk counts again.
-        *raft.news = News::Written;
-        raft.load(ctx);
+        *raft.last_change = StateChange::Written;
+        raft.restore_state(ctx);
         raft.set_election_deadline(ctx);
         raft
     }
 
     /// Upon the election deadline.
     pub(super) fn upon_election_due(&mut self, ctx: &mut Context<'_, Self>) {
-        if self.is_loyal() {
+        if self.withholds_vote() {
             ctx.step("loyal");
             return self.set_election_deadline(ctx);
         }
@@ -30,9 +38,9 @@ impl Raft {
         }
         if ctx.options().pre_vote {
             ctx.step("canvass");
-            self.stand(ServerRole::PreCandidate, ctx);
+            self.become_candidate(ServerRole::PreCandidate, ctx);
             self.set_election_deadline(ctx);
-            self.ask(ctx.others(), ctx);
+            self.request_votes(ctx.others(), ctx);
         } else {
             self.campaign(ctx);
         }
@@ -41,33 +49,33 @@ impl Raft {
     /// Asks for votes in a new term.
     fn campaign(&mut self, ctx: &mut Context<'_, Self>) {
         ctx.step("campaign");
-        self.stand(ServerRole::Candidate, ctx);
+        self.become_candidate(ServerRole::Candidate, ctx);
         self.current_term += 1;
         self.voted_for = Some(ctx.me());
         self.store(ctx);
         ctx.indicate(Indication::Voted { term: self.current_term, candidate: ctx.me() });
         self.set_election_deadline(ctx);
         ctx.step("request-votes");
-        self.ask(ctx.others(), ctx);
+        self.request_votes(ctx.others(), ctx);
     }
 
-    fn stand(&mut self, part: ServerRole, ctx: &mut Context<'_, Self>) {
-        self.part = part;
-        self.trust(None, ctx);
+    fn become_candidate(&mut self, role: ServerRole, ctx: &mut Context<'_, Self>) {
+        self.role = role;
+        self.set_leader(None, ctx);
         self.votes = Set::from([ctx.me()]);
         self.refused.clear();
     }
 
     /// Asks these servers for their votes, or whether they would give them.
-    fn ask(&self, whom: impl Iterator<Item = ProcessId>, ctx: &mut Context<'_, Self>) {
+    fn request_votes(&self, servers: impl Iterator<Item = ProcessId>, ctx: &mut Context<'_, Self>) {
         let (last_log_index, last_log_term) = (self.log.last_index(), self.log.last_term());
-        let question = match self.part {
+        let question = match self.role {
             ServerRole::PreCandidate => {
                 Message::PreVote { next_term: self.current_term + 1, last_log_index, last_log_term }
             }
             _ => Message::RequestVote { term: self.current_term, last_log_index, last_log_term },
         };
-        ctx.send_all(whom, &question);
+        ctx.send_all(servers, &question);
         if ctx.options().retries {
             ctx.set_timer(Timer::RetryDue, ctx.options().heartbeat);
         }
@@ -77,7 +85,7 @@ impl Raft {
     pub(super) fn upon_retry_due(&mut self, ctx: &mut Context<'_, Self>) {
         ctx.step("ask-again");
         let silent = ctx.others().filter(|server| !self.votes.contains(server) && !self.refused.contains(server));
-        self.ask(silent, ctx);
+        self.request_votes(silent, ctx);
     }
 
     /// Upon any message of a newer term, before it is handled.
@@ -86,15 +94,15 @@ impl Raft {
         self.current_term = term;
         self.voted_for = None;
         self.store(ctx);
-        if self.part == ServerRole::Leader {
+        if self.role == ServerRole::Leader {
             self.set_election_deadline(ctx);
         }
-        self.follow(None, ctx);
+        self.become_follower(None, ctx);
     }
 
     /// Whether a log with this last entry is at least as up to date as the own one: by term first, then by index.
-    fn is_up_to_date(&self, theirs: (u32, u32), ctx: &Context<'_, Self>) -> bool {
-        theirs >= (self.log.last_term(), self.log.last_index()) || ctx.options().no_log_check
+    fn is_up_to_date(&self, their_last: (u32, u32), ctx: &Context<'_, Self>) -> bool {
+        their_last >= (self.log.last_term(), self.log.last_index()) || ctx.options().no_log_check
     }
 
     /// Upon RequestVote.
@@ -102,11 +110,11 @@ impl Raft {
         &mut self,
         from: ProcessId,
         term: u32,
-        theirs: (u32, u32),
+        their_last: (u32, u32),
         ctx: &mut Context<'_, Self>,
     ) {
         let free = self.voted_for.is_none_or(|candidate| candidate == from);
-        let granted = term == self.current_term && free && self.is_up_to_date(theirs, ctx);
+        let granted = term == self.current_term && free && self.is_up_to_date(their_last, ctx);
         if granted {
             ctx.step("vote");
             self.voted_for = Some(from);
@@ -124,10 +132,10 @@ impl Raft {
         &self,
         from: ProcessId,
         next_term: u32,
-        theirs: (u32, u32),
+        their_last: (u32, u32),
         ctx: &mut Context<'_, Self>,
     ) {
-        let granted = next_term > self.current_term && self.leader.is_none() && self.is_up_to_date(theirs, ctx);
+        let granted = next_term > self.current_term && self.leader.is_none() && self.is_up_to_date(their_last, ctx);
         ctx.step(if granted { "would-vote" } else { "refuse" });
         ctx.send(from, Message::PreVoted { term: self.current_term, next_term, granted });
     }
@@ -137,11 +145,11 @@ impl Raft {
         if term < self.current_term {
             return ctx.ignore("answers an earlier term");
         }
-        if !matches!(self.part, ServerRole::Candidate | ServerRole::Leader) {
+        if !matches!(self.role, ServerRole::Candidate | ServerRole::Leader) {
             return ctx.ignore("not a candidate");
         }
-        if self.count(from, granted, ctx) && self.part == ServerRole::Candidate {
-            self.lead(ctx);
+        if self.count_vote(from, granted, ctx) && self.role == ServerRole::Candidate {
+            self.become_leader(ctx);
         }
     }
 
@@ -153,23 +161,23 @@ impl Raft {
         granted: bool,
         ctx: &mut Context<'_, Self>,
     ) {
-        if self.part != ServerRole::PreCandidate || next_term != self.current_term + 1 {
+        if self.role != ServerRole::PreCandidate || next_term != self.current_term + 1 {
             return ctx.ignore("it does not ask for that any more");
         }
-        if self.count(from, granted, ctx) {
+        if self.count_vote(from, granted, ctx) {
             self.campaign(ctx);
         }
     }
 
     /// Notes an answer. Have enough said yes?
-    fn count(&mut self, from: ProcessId, granted: bool, ctx: &mut Context<'_, Self>) -> bool {
+    fn count_vote(&mut self, from: ProcessId, granted: bool, ctx: &mut Context<'_, Self>) -> bool {
         if granted {
             ctx.step("count");
             self.votes.insert(from);
         } else {
             ctx.ignore("a refusal is not counted");
         }
-        if self.part != ServerRole::Leader && ctx.options().retries {
+        if self.role != ServerRole::Leader && ctx.options().retries {
             if !granted {
                 self.refused.insert(from);
             }
@@ -177,14 +185,14 @@ impl Raft {
                 ctx.cancel_timer(Timer::RetryDue);
             }
         }
-        granted && self.is_enough(|server| self.votes.contains(&server), ctx)
+        granted && self.is_quorum(|server| self.votes.contains(&server), ctx)
     }
 
-    fn lead(&mut self, ctx: &mut Context<'_, Self>) {
+    fn become_leader(&mut self, ctx: &mut Context<'_, Self>) {
         ctx.step("lead");
         let last = self.log.last_index();
-        self.part = ServerRole::Leader;
-        *self.news = News::Progress.max(*self.news);
+        self.role = ServerRole::Leader;
+        *self.last_change = StateChange::Progress.max(*self.last_change);
         self.leader = Some(ctx.me());
         self.refused.clear();
         self.next_index = PerProcess(ctx.all().map(|_| last + 1).collect());
@@ -201,8 +209,8 @@ impl Raft {
         self.replicate(ctx);
     }
 
-    pub(super) fn follow(&mut self, leader: Option<ProcessId>, ctx: &mut Context<'_, Self>) {
-        match self.part {
+    pub(super) fn become_follower(&mut self, leader: Option<ProcessId>, ctx: &mut Context<'_, Self>) {
+        match self.role {
             ServerRole::Follower => {}
             ServerRole::Candidate | ServerRole::PreCandidate if ctx.options().retries => {
                 ctx.cancel_timer(Timer::RetryDue)
@@ -212,7 +220,7 @@ impl Raft {
                 ctx.cancel_timer(Timer::HeartbeatDue);
                 if ctx.options().check_quorum {
                     ctx.cancel_timer(Timer::MajorityDue);
-                    self.heard.clear();
+                    self.heard_from.clear();
                 }
                 (self.next_index, self.match_index) = (PerProcess::default(), PerProcess::default());
                 // Clients that wait here are never answered: another leader may have overtaken what they would be told.
@@ -220,17 +228,17 @@ impl Raft {
                 self.lease = Added::default();
             }
         }
-        self.part = ServerRole::Follower;
-        self.trust(leader, ctx);
+        self.role = ServerRole::Follower;
+        self.set_leader(leader, ctx);
         self.votes.clear();
         self.refused.clear();
     }
 
     /// Takes this server for the leader, with pre-vote for as long as no election can be due anywhere.
-    fn trust(&mut self, leader: Option<ProcessId>, ctx: &mut Context<'_, Self>) {
+    fn set_leader(&mut self, leader: Option<ProcessId>, ctx: &mut Context<'_, Self>) {
         self.leader = leader;
         if leader.is_some() {
-            self.stay_loyal(ctx);
+            self.grant_lease(ctx);
         }
         let Options { pre_vote, election_timeout, .. } = *ctx.options();
         match leader {
@@ -254,9 +262,9 @@ impl Raft {
 
     /// Writes everything durable. Every handler does so before it sends.
     pub(super) fn store(&mut self, ctx: &mut Context<'_, Self>) {
-        *self.news = News::Written;
+        *self.last_change = StateChange::Written;
         let voted_for = if ctx.options().volatile_vote { None } else { self.voted_for };
-        let (log, compacted) = (self.log.clone(), self.compacted);
-        ctx.store(Stable { current_term: self.current_term, voted_for, log, compacted });
+        let (log, compacted) = (self.log.clone(), self.snapshot_index);
+        ctx.store(Stable { current_term: self.current_term, voted_for, log, snapshot_index: compacted });
     }
 }

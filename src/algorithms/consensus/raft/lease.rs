@@ -11,39 +11,39 @@ use crate::sim::prelude::*;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Lease {
     /// Whether it has heard from a leader, or has come back, less than the shortest election timeout ago.
-    is_loyal: bool,
+    withholds_vote: bool,
     /// As leader: the latest round of heartbeats that each server has answered.
-    answered: Map<ProcessId, u32>,
+    answered_rounds: Map<ProcessId, u32>,
     /// As leader: the latest one that a majority has answered.
-    confirmed: Option<u32>,
+    confirmed_round: Option<u32>,
     /// As leader: when it began each round that can still give a lease, by its own clock.
-    begun: Added<Map<u32, Time>>,
+    round_starts: Added<Map<u32, Time>>,
 }
 
 impl Raft {
     /// Upon word from a leader, and upon recovery, since it may have heard from one before.
-    pub(super) fn stay_loyal(&mut self, ctx: &mut Context<'_, Self>) {
+    pub(super) fn grant_lease(&mut self, ctx: &mut Context<'_, Self>) {
         if ctx.options().lease {
-            self.lease.is_loyal = !ctx.options().disloyal;
+            self.lease.withholds_vote = !ctx.options().disloyal;
             ctx.set_timer(Timer::LeaseOver, ctx.options().election_timeout);
         }
     }
 
     pub(super) fn upon_lease_over(&mut self, ctx: &mut Context<'_, Self>) {
         ctx.step("lease-over");
-        self.lease.is_loyal = false;
+        self.lease.withholds_vote = false;
     }
 
-    pub(super) fn is_loyal(&self) -> bool {
-        self.lease.is_loyal
+    pub(super) fn withholds_vote(&self) -> bool {
+        self.lease.withholds_vote
     }
 
     /// Whether it must not even take notice of this request for a vote.
-    pub(super) fn is_bound(&self, message: &Message, ctx: &Context<'_, Self>) -> bool {
+    pub(super) fn is_barred_by_lease(&self, message: &Message, ctx: &Context<'_, Self>) -> bool {
         let has_lease =
-            if ctx.options().lease_in_rounds { self.lease.confirmed.is_some() } else { self.leads_alone(ctx) };
-        let is_bound = self.lease.is_loyal || has_lease && self.part == ServerRole::Leader;
-        is_bound && matches!(message, Message::RequestVote { .. } | Message::PreVote { .. })
+            if ctx.options().lease_in_rounds { self.lease.confirmed_round.is_some() } else { self.holds_lease(ctx) };
+        let is_leased = self.lease.withholds_vote || has_lease && self.role == ServerRole::Leader;
+        is_leased && matches!(message, Message::RequestVote { .. } | Message::PreVote { .. })
     }
 
     /// As leader, before a round of heartbeats.
@@ -53,8 +53,8 @@ impl Raft {
         }
         self.reads.round += 1;
         if !ctx.options().lease_in_rounds {
-            self.lease.begun.retain(|_, began| gives_lease(*began, ctx));
-            self.lease.begun.insert(self.reads.round, ctx.now());
+            self.lease.round_starts.retain(|_, began| gives_lease(*began, ctx));
+            self.lease.round_starts.insert(self.reads.round, ctx.now());
         }
     }
 
@@ -63,24 +63,25 @@ impl Raft {
         if !ctx.options().lease || round == 0 && !ctx.options().lease_in_rounds {
             return;
         }
-        let latest = self.lease.answered.get_or_insert_with(from, || 0);
+        let latest = self.lease.answered_rounds.get_or_insert_with(from, || 0);
         *latest = round.max(*latest);
-        let answered = &self.lease.answered;
+        let answered = &self.lease.answered_rounds;
         let has = |server: ProcessId, round| answered.get(&server).is_some_and(|latest| *latest >= round);
-        let is_confirmed = |round: &u32| self.is_enough(|server| server == ctx.me() || has(server, *round), ctx);
+        let is_confirmed = |round: &u32| self.is_quorum(|server| server == ctx.me() || has(server, *round), ctx);
         let confirmed = answered.values().copied().filter(is_confirmed).max();
-        self.lease.confirmed = confirmed.max(self.lease.confirmed);
+        self.lease.confirmed_round = confirmed.max(self.lease.confirmed_round);
     }
 
     /// Whether nobody else can lead now.
-    pub(super) fn leads_alone(&self, ctx: &Context<'_, Self>) -> bool {
-        let Some(confirmed) = self.lease.confirmed else { return false };
+    pub(super) fn holds_lease(&self, ctx: &Context<'_, Self>) -> bool {
+        let Some(confirmed) = self.lease.confirmed_round else { return false };
         if ctx.options().lease_in_rounds {
             let rounds = u64::from(self.reads.round - confirmed) + 1;
             return rounds * ctx.options().heartbeat <= ctx.options().election_timeout;
         }
         // A read counts as a round too, without a beginning of its own: then the one before it is early enough.
-        let began = self.lease.begun.iter().filter(|(round, _)| **round <= confirmed).map(|(_, began)| *began).max();
+        let began =
+            self.lease.round_starts.iter().filter(|(round, _)| **round <= confirmed).map(|(_, began)| *began).max();
         began.is_some_and(|began| gives_lease(began, ctx))
     }
 }

@@ -49,10 +49,10 @@ impl FromIterator<ProcessId> for Group {
     }
 }
 
-/// Up to which entry at least `enough` servers have the log, if each has it up to one of these.
-pub(super) fn held_by(enough: usize, ends: impl Iterator<Item = u32> + Clone) -> Option<u32> {
+/// Up to which entry at least `quorum` servers have the log, if each has it up to one of these.
+pub(super) fn quorum_index(quorum: usize, ends: impl Iterator<Item = u32> + Clone) -> Option<u32> {
     let holders = |end: u32| ends.clone().filter(|other| *other >= end).count();
-    ends.clone().filter(|end| holders(*end) >= enough).max()
+    ends.clone().filter(|end| holders(*end) >= quorum).max()
 }
 
 impl Members {
@@ -65,9 +65,10 @@ impl Members {
         self.groups().any(|group| group.contains(server))
     }
 
-    /// The last entry that a majority of each group holds. `held`: up to which entry a server has the log.
-    pub fn held(&self, held: impl Fn(ProcessId) -> u32) -> u32 {
-        let of_group = |group: Group| held_by(usize::from(group.majority()), group.servers().map(&held)).unwrap_or(0);
+    /// The last entry that a majority of each group holds. `match_index`: up to which entry a server has the log.
+    pub fn majority_index(&self, match_index: impl Fn(ProcessId) -> u32) -> u32 {
+        let of_group =
+            |group: Group| quorum_index(usize::from(group.majority()), group.servers().map(&match_index)).unwrap_or(0);
         self.groups().map(of_group).min().unwrap_or(0)
     }
 
@@ -84,7 +85,7 @@ impl Members {
 
 impl Raft {
     /// Whether these servers may decide.
-    pub(super) fn is_enough(&self, agrees: impl Fn(ProcessId) -> bool, ctx: &Context<'_, Self>) -> bool {
+    pub(super) fn is_quorum(&self, agrees: impl Fn(ProcessId) -> bool, ctx: &Context<'_, Self>) -> bool {
         if self.has_fixed_members() {
             return ctx.all().filter(|server| agrees(*server)).count() >= ctx.options().quorum(ctx.count());
         }
@@ -96,7 +97,7 @@ impl Raft {
     }
 
     /// Reads in the log who decides.
-    pub(super) fn find_members(&mut self, ctx: &Context<'_, Self>) {
+    pub(super) fn reload_members(&mut self, ctx: &Context<'_, Self>) {
         if ctx.options().members == 0 {
             return;
         }
@@ -113,38 +114,38 @@ impl Raft {
         ctx.step("members");
         let new = Group::first(u16::try_from(count).unwrap_or(u16::MAX).min(ctx.count()));
         let old = if ctx.options().switch_at_once { Group::NONE } else { self.members.new };
-        self.take(Command::Members { old, new }, ctx);
+        self.append_command(Command::Members { old, new }, ctx);
     }
 
     /// As leader, upon a commit: goes on from both groups to the new one, and leaves if it does not belong to that.
-    pub(super) fn settle_members(&mut self, ctx: &mut Context<'_, Self>) {
+    pub(super) fn advance_membership(&mut self, ctx: &mut Context<'_, Self>) {
         let Members { index, old, new } = *self.members;
         if index == 0 || index > self.commit_index {
             return;
         }
         if old != Group::NONE {
             ctx.step("new-members");
-            self.take(Command::Members { old: Group::NONE, new }, ctx);
+            self.append_command(Command::Members { old: Group::NONE, new }, ctx);
         } else if !new.contains(ctx.me()) {
             ctx.step("leave");
-            self.resign(ctx);
+            self.step_down(ctx);
         }
     }
 
     /// With check-quorum, upon the shortest election timeout as leader: has a majority answered since the last time?
     pub(super) fn upon_majority_due(&mut self, ctx: &mut Context<'_, Self>) {
         ctx.step("check-quorum");
-        let heard = std::mem::take(&mut self.heard.0);
-        if self.is_enough(|server| server == ctx.me() || heard.contains(&server), ctx) {
+        let heard = std::mem::take(&mut self.heard_from.0);
+        if self.is_quorum(|server| server == ctx.me() || heard.contains(&server), ctx) {
             ctx.set_timer(Timer::MajorityDue, ctx.options().election_timeout);
         } else {
-            self.resign(ctx);
+            self.step_down(ctx);
         }
     }
 
     /// Leads no more.
-    fn resign(&mut self, ctx: &mut Context<'_, Self>) {
-        self.follow(None, ctx);
+    fn step_down(&mut self, ctx: &mut Context<'_, Self>) {
+        self.become_follower(None, ctx);
         self.set_election_deadline(ctx);
     }
 }

@@ -124,7 +124,7 @@ impl sim::Message for Message {
                 ("term", (*term).into()),
                 ("prevLogIndex", (*prev_log_index).into()),
                 ("prevLogTerm", (*prev_log_term).into()),
-                ("entries", Value::List(entries.iter().map(written).collect())),
+                ("entries", Value::List(entries.iter().map(entry_value).collect())),
                 ("leaderCommit", (*leader_commit).into()),
             ],
             Message::Appended { term, success, index, .. } => vec![
@@ -161,8 +161,8 @@ impl sim::Message for Message {
 }
 
 /// An entry as a person reads it.
-pub(super) fn written(entry: &LogEntry) -> Value {
-    Value::text(format!("{} (T{})", Command::of(*entry).words(), entry.term))
+pub(super) fn entry_value(entry: &LogEntry) -> Value {
+    Value::text(format!("{} (T{})", Command::of(*entry).text(), entry.term))
 }
 
 /// Timers of a process.
@@ -262,19 +262,19 @@ impl sim::Indication for Indication {
         match self {
             Indication::Voted { term, candidate } => format!("votes for {candidate} in term {term}"),
             Indication::Elected { term } => format!("leads term {term}"),
-            Indication::Written { index, entry } => format!("takes {} as entry {index}", Command::of(*entry).words()),
+            Indication::Written { index, entry } => format!("takes {} as entry {index}", Command::of(*entry).text()),
             Indication::Applied { index, entry, leading, is_done: Unhashed(true), .. } => {
                 let verb = if *leading { "commits" } else { "applies" };
                 format!(
                     "{verb} entry {index}, {}, which changes nothing: it was done before",
-                    Command::of(*entry).words()
+                    Command::of(*entry).text()
                 )
             }
             Indication::Applied { index, entry, leading: true, .. } => {
-                format!("commits entry {index} and applies it: {}", Command::of(*entry).words())
+                format!("commits entry {index} and applies it: {}", Command::of(*entry).text())
             }
             Indication::Applied { index, entry, leading: false, .. } => {
-                format!("applies entry {index}: {}", Command::of(*entry).words())
+                format!("applies entry {index}: {}", Command::of(*entry).text())
             }
             Indication::Asked { .. } => "begins to read x".to_owned(),
             Indication::Told { index: 0, .. } => "has read x=0, which nobody has written yet".to_owned(),

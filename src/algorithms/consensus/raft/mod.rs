@@ -50,7 +50,7 @@ pub struct Raft {
     voted_for: Option<ProcessId>,
     log: Log,
     // Volatile, on every server.
-    part: ServerRole,
+    role: ServerRole,
     leader: Option<ProcessId>,
     commit_index: u32,
     last_applied: u32,
@@ -64,24 +64,24 @@ pub struct Raft {
     reads: Added<Reads>,
     lease: Added<Lease>,
     /// With check-quorum: who has answered since this leader last looked.
-    heard: Added<Set<ProcessId>>,
+    heard_from: Added<Set<ProcessId>>,
     // What is used only where the plan asks for it.
     /// Everything up to here is in its snapshot, and no more in its log.
-    compacted: Added<u32>,
+    snapshot_index: Added<u32>,
     members: Added<Members>,
     /// Clients may repeat their writes.
-    sessions: Added<bool>,
+    has_sessions: Added<bool>,
     /// Up to here it has forgotten which writes were whose.
-    forgotten: Added<u32>,
+    forgotten_up_to: Added<u32>,
     /// For the checks: a write that took effect twice.
-    twice: Added<Option<u32>>,
+    executed_twice: Added<Option<u32>>,
     /// For the checks: what the last handler has done.
-    news: Unhashed<News>,
+    last_change: Unhashed<StateChange>,
 }
 
 /// What a handler has done that a property may be about.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-enum News {
+enum StateChange {
     #[default]
     None,
     /// Applied an entry, or begun to lead.
@@ -96,7 +96,7 @@ pub struct Stable {
     current_term: u32,
     voted_for: Option<ProcessId>,
     log: Log,
-    compacted: Added<u32>,
+    snapshot_index: Added<u32>,
 }
 
 impl Algorithm for Raft {
@@ -125,19 +125,19 @@ impl Algorithm for Raft {
 
     fn on_start(ctx: &mut Context<'_, Self>) -> Self {
         ctx.step("start");
-        Raft::follower(Stable::default(), ctx)
+        Raft::new_follower(Stable::default(), ctx)
     }
 
     fn on_recover(stable: Stable, ctx: &mut Context<'_, Self>) -> Self {
         ctx.step("recover");
-        let mut raft = Raft::follower(stable, ctx);
-        raft.stay_loyal(ctx);
+        let mut raft = Raft::new_follower(stable, ctx);
+        raft.grant_lease(ctx);
         raft
     }
 
     fn on_message(&mut self, from: ProcessId, message: Message, ctx: &mut Context<'_, Self>) {
-        *self.news = News::None;
-        if self.is_bound(&message, ctx) {
+        *self.last_change = StateChange::None;
+        if self.is_barred_by_lease(&message, ctx) {
             ctx.step("loyal");
             return;
         }
@@ -162,17 +162,17 @@ impl Algorithm for Raft {
             {
                 ctx.step("stale");
                 // Who asks may lead this term by the time that the answer comes, and must not take it for one to its own rounds.
-                self.answer(from, false, index, Added(0), ctx);
+                self.send_appended(from, false, index, Added(0), ctx);
             }
             Message::InstallSnapshot { snapshot, round, .. } => self.upon_snapshot(from, snapshot, round, ctx),
             Message::AppendEntries { prev_log_index, prev_log_term, entries, leader_commit, round, .. } => {
                 self.upon_append_entries(from, (prev_log_index, prev_log_term), &entries, leader_commit, round, ctx);
             }
             Message::Appended { term, .. } if term < self.current_term => ctx.ignore("answers an earlier term"),
-            Message::Appended { .. } if self.part != ServerRole::Leader => ctx.ignore("leads no more"),
+            Message::Appended { .. } if self.role != ServerRole::Leader => ctx.ignore("leads no more"),
             Message::Appended { success, index, round, .. } => {
                 if ctx.options().check_quorum {
-                    self.heard.insert(from);
+                    self.heard_from.insert(from);
                 }
                 if success {
                     self.upon_success(from, index, ctx);
@@ -186,7 +186,7 @@ impl Algorithm for Raft {
     }
 
     fn on_timer(&mut self, timer: Timer, ctx: &mut Context<'_, Self>) {
-        *self.news = News::None;
+        *self.last_change = StateChange::None;
         match timer {
             Timer::ElectionDue => self.upon_election_due(ctx),
             Timer::HeartbeatDue => self.replicate(ctx),
@@ -198,7 +198,7 @@ impl Algorithm for Raft {
     }
 
     fn on_request(&mut self, request: Request, ctx: &mut Context<'_, Self>) {
-        *self.news = News::None;
+        *self.last_change = StateChange::None;
         if let Some(reason) = self.refusal(&request) {
             return ctx.ignore(reason);
         }
@@ -206,7 +206,7 @@ impl Algorithm for Raft {
             Request::Write(x) => self.upon_write(Command::Write(x), ctx),
             Request::Read => self.upon_read(ctx),
             // Where no leader has taken it yet, it is the first time.
-            Request::Repeat(x) if self.comes_after(x, 0, self.log.last_index() + 1) => {
+            Request::Repeat(x) if self.has_write_between(x, 0, self.log.last_index() + 1) => {
                 self.upon_write(Command::Repeat(x), ctx);
             }
             Request::Repeat(x) => self.upon_write(Command::Write(x), ctx),
@@ -215,11 +215,11 @@ impl Algorithm for Raft {
     }
 
     fn refusal(&self, request: &Request) -> Option<&'static str> {
-        let is_leader = self.part == ServerRole::Leader;
+        let is_leader = self.role == ServerRole::Leader;
         match request {
             Request::Write(_) | Request::Repeat(_) if !is_leader => Some("only a leader takes writes"),
             Request::Read if !is_leader => Some("only a leader answers reads"),
-            Request::Repeat(_) if !*self.sessions => Some("no client repeats a write while “sessions” is 0"),
+            Request::Repeat(_) if !*self.has_sessions => Some("no client repeats a write while “sessions” is 0"),
             Request::Members(_) if self.has_fixed_members() => Some("the servers are fixed while “members” is 0"),
             Request::Members(_) if !is_leader => Some("only a leader lets servers join or leave"),
             Request::Members(_) if self.members.old != Group::NONE || self.members.index > self.commit_index => {

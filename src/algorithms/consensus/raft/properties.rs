@@ -5,14 +5,14 @@ use std::rc::Rc;
 
 use super::card::ServerRole;
 use super::committed::{Committed, committed_before};
-use super::{Command, Group, Indication, News, Raft};
+use super::{Command, Group, Indication, Raft, StateChange};
 use crate::sim::prelude::*;
 
 /// What an omniscient observer remembers. All that a copy would have to allocate is shared, for every commit makes one.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Ghost {
     leaders: Rc<Leaders>,
-    rivals: Option<(u32, ProcessId, ProcessId)>,
+    rival_leaders: Option<(u32, ProcessId, ProcessId)>,
     /// Each process's last vote: term and candidate.
     votes: Rc<Map<ProcessId, (u32, ProcessId)>>,
     second_vote: Option<(ProcessId, u32, ProcessId, ProcessId)>,
@@ -20,9 +20,9 @@ pub struct Ghost {
     applied: Log,
     contradiction: Option<(ProcessId, u32, LogEntry, LogEntry)>,
     /// In which term each entry was applied first: (term, the first index), in order.
-    applied_in: Rc<Vec<(u32, u32)>>,
+    applied_terms: Rc<Vec<(u32, u32)>>,
     /// Each leader's own log as it must still begin: its term, length and digest.
-    led: Rc<Map<ProcessId, (u32, u32, u64)>>,
+    leader_logs: Rc<Map<ProcessId, (u32, u32, u64)>>,
     committed: Unhashed<Committed>,
     reads: Added<Reads>,
 }
@@ -44,11 +44,11 @@ struct Leaders {
 }
 
 impl Leaders {
-    const BLOCK: u32 = 256;
+    const TERMS_PER_BLOCK: u32 = 256;
 
     /// First leader of this term: `process`, unless there was another.
-    fn first_of(&mut self, term: u32, process: ProcessId) -> ProcessId {
-        let block = self.blocks.get_or_insert_with(term / Self::BLOCK, Rc::default);
+    fn get_or_insert(&mut self, term: u32, process: ProcessId) -> ProcessId {
+        let block = self.blocks.get_or_insert_with(term / Self::TERMS_PER_BLOCK, Rc::default);
         *Rc::make_mut(block).get_or_insert_with(term, || process)
     }
 }
@@ -71,18 +71,18 @@ impl Ghost {
                 }
             }
             Indication::Elected { term } => {
-                let first = Rc::make_mut(&mut self.leaders).first_of(term, process);
+                let first = Rc::make_mut(&mut self.leaders).get_or_insert(term, process);
                 if first != process {
-                    self.rivals.get_or_insert((term, first, process));
+                    self.rival_leaders.get_or_insert((term, first, process));
                 }
-                self.remember(process, state);
+                self.note_leader_log(process, state);
             }
-            Indication::Written { .. } => self.remember(process, state),
+            Indication::Written { .. } => self.note_leader_log(process, state),
             Indication::Applied { index, entry, .. } => match self.applied.get(index) {
                 None => {
                     self.applied.push(entry);
-                    if self.applied_in.last().is_none_or(|&(term, _)| term < state.current_term) {
-                        Rc::make_mut(&mut self.applied_in).push((state.current_term, index));
+                    if self.applied_terms.last().is_none_or(|&(term, _)| term < state.current_term) {
+                        Rc::make_mut(&mut self.applied_terms).push((state.current_term, index));
                     }
                 }
                 Some(first) if first != entry => {
@@ -102,29 +102,30 @@ impl Ghost {
         }
     }
 
-    fn remember(&mut self, leader: ProcessId, state: &Raft) {
+    fn note_leader_log(&mut self, leader: ProcessId, state: &Raft) {
         let length = state.log.last_index();
-        Rc::make_mut(&mut self.led).insert(leader, (state.current_term, length, state.log.prefix_digest(length)));
+        Rc::make_mut(&mut self.leader_logs)
+            .insert(leader, (state.current_term, length, state.log.prefix_digest(length)));
     }
 }
 
 /// Server that has written to stable storage in this event, applied an entry, or begun to lead. Without one, no log has
 /// changed, nor what is committed, nor who leads.
-fn changed<'a>(view: &GlobalState<'a, Raft>) -> Option<(ProcessId, &'a Raft)> {
-    view.touched().filter(|(_, raft)| *raft.news != News::None)
+fn changed_server<'a>(view: &GlobalState<'a, Raft>) -> Option<(ProcessId, &'a Raft)> {
+    view.touched().filter(|(_, raft)| *raft.last_change != StateChange::None)
 }
 
 /// Server that has written to stable storage in this event. No other log can have changed.
-fn written<'a>(view: &GlobalState<'a, Raft>) -> Option<(ProcessId, &'a Raft)> {
-    view.touched().filter(|(_, raft)| *raft.news == News::Written)
+fn server_that_stored<'a>(view: &GlobalState<'a, Raft>) -> Option<(ProcessId, &'a Raft)> {
+    view.touched().filter(|(_, raft)| *raft.last_change == StateChange::Written)
 }
 
 /// Notes which entries a majority holds by now.
 pub(super) fn watch(view: &GlobalState<'_, Raft>) -> Option<Ghost> {
-    let (_, raft) = written(view)?;
-    let end = view.ghost().committed.news(raft, view)?;
+    let (_, raft) = server_that_stored(view)?;
+    let end = view.ghost().committed.new_commit_index(raft, view)?;
     let mut ghost = view.ghost().clone();
-    ghost.committed.note(raft, end);
+    ghost.committed.extend_to(raft, end);
     Some(ghost)
 }
 
@@ -141,7 +142,7 @@ pub(super) fn all() -> &'static [Property<Raft>] {
         &[
             safety("election safety", "At most one leader is elected in a term.", election_safety)
                 .with_label("only one may lead a term")
-                .with_evidence(two_counts),
+                .with_evidence(election_evidence),
             safety("leader append-only", "A leader never overwrites or deletes entries of its log.", append_only)
                 .with_label("a leader only adds to its log"),
             safety(
@@ -165,14 +166,14 @@ pub(super) fn all() -> &'static [Property<Raft>] {
             .with_label("all carry out the same entries"),
             safety("votes once a term", "A process votes for one candidate a term, crashes included.", votes_once)
                 .with_label("one vote in each term")
-                .with_evidence(two_votes),
+                .with_evidence(double_vote_evidence),
             Property::eventually(
                 "a leader exists",
                 "Some process leads the newest term, and a majority follows it.",
                 leader_exists,
             )
             .with_label("in the end somebody leads")
-            .within(|view, delay| TIMEOUTS * (view.options().longest_timeout() + 2 * delay)),
+            .within(|view, delay| MAX_TIMEOUTS * (view.options().longest_timeout() + 2 * delay)),
             Property::eventually(
                 "applied everywhere",
                 "Every entry of the newest leader's log is applied at every process that is up.",
@@ -193,29 +194,29 @@ pub(super) fn all() -> &'static [Property<Raft>] {
 
 /// Number of election timeouts in a row without a leader after which liveness counts as violated. Where timeouts differ, two
 /// in three elections are decided.
-const TIMEOUTS: u64 = 10;
+const MAX_TIMEOUTS: u64 = 10;
 
 fn violation(process: ProcessId, variable: &'static str, sentence: String) -> Violation {
     Violation { process: Some(process), variable, sentence }
 }
 
 fn election_safety(view: &GlobalState<'_, Raft>) -> Option<Violation> {
-    let (term, first, second) = view.ghost().rivals?;
+    let (term, first, second) = view.ghost().rival_leaders?;
     Some(violation(second, "role", format!("{first} and {second} were both elected in term {term}")))
 }
 
 fn append_only(view: &GlobalState<'_, Raft>) -> Option<Violation> {
-    let (id, leader) = written(view)?;
-    if leader.part != ServerRole::Leader {
+    let (id, leader) = server_that_stored(view)?;
+    if leader.role != ServerRole::Leader {
         return None;
     }
-    let &(term, length, prefix) = view.ghost().led.get(&id)?;
+    let &(term, length, prefix) = view.ghost().leader_logs.get(&id)?;
     let changed = leader.current_term == term && leader.log.prefix_digest(length) != prefix;
     changed.then(|| violation(id, "log", format!("{id} changed its own log while it led term {term}")))
 }
 
 fn log_matching(view: &GlobalState<'_, Raft>) -> Option<Violation> {
-    let (id, touched) = written(view)?;
+    let (id, touched) = server_that_stored(view)?;
     view.live().find_map(|(other, raft)| {
         let index = touched.log.mismatch(&raft.log)?;
         let term = raft.log.term_at(index);
@@ -226,16 +227,16 @@ fn log_matching(view: &GlobalState<'_, Raft>) -> Option<Violation> {
 
 /// Committed is what a majority has stored in its own term, known or not, and what a server took for committed.
 fn leader_completeness(view: &GlobalState<'_, Raft>) -> Option<Violation> {
-    changed(view)?;
-    let Ghost { applied, applied_in, committed, .. } = view.ghost();
-    view.live().filter(|(_, raft)| raft.part == ServerRole::Leader).find_map(|(id, leader)| {
+    changed_server(view)?;
+    let Ghost { applied, applied_terms: applied_in, committed, .. } = view.ghost();
+    view.live().filter(|(_, raft)| raft.role == ServerRole::Leader).find_map(|(id, leader)| {
         let lacks = |log: &Log, entries: u32, terms: &[(u32, u32)]| {
             let index = committed_before(leader.current_term, entries, terms);
             let whole = leader.log.prefix_digest(index) == log.prefix_digest(index);
             (!whole).then(|| (1..=index).find(|&index| leader.log.get(index) != log.get(index)).unwrap_or(index))
         };
         let lost = lacks(applied, applied.last_index(), applied_in)
-            .or_else(|| lacks(&committed.log, committed.last, &committed.terms))?;
+            .or_else(|| lacks(&committed.log, committed.last_index, &committed.term_starts))?;
         let term = leader.current_term;
         let sentence = format!("{id} leads term {term} without entry {lost}, which was committed earlier");
         Some(violation(id, "log", sentence))
@@ -244,7 +245,7 @@ fn leader_completeness(view: &GlobalState<'_, Raft>) -> Option<Violation> {
 
 fn state_machine_safety(view: &GlobalState<'_, Raft>) -> Option<Violation> {
     let (id, index, first, second) = view.ghost().contradiction?;
-    let (before, now) = (Command::of(first).words(), Command::of(second).words());
+    let (before, now) = (Command::of(first).text(), Command::of(second).text());
     let sentence = format!("{id} applies {now} at index {index}, where {before} was applied before");
     Some(violation(id, "lastApplied", sentence))
 }
@@ -256,8 +257,8 @@ fn reads_are_current(view: &GlobalState<'_, Raft>) -> Option<Violation> {
 }
 
 fn executed_once(view: &GlobalState<'_, Raft>) -> Option<Violation> {
-    let (id, raft) = changed(view)?;
-    let x = (*raft.twice)?;
+    let (id, raft) = changed_server(view)?;
+    let x = (*raft.executed_twice)?;
     Some(violation(id, "lastApplied", format!("{id} has written x={x} twice, as its client had asked twice")))
 }
 
@@ -285,7 +286,7 @@ fn no_majority(view: &GlobalState<'_, Raft>) -> Option<LivenessProgress> {
 /// The leader of the newest term that any process knows of; should there be two, that of the longer log.
 fn newest_leader<'a>(view: &GlobalState<'a, Raft>) -> Option<(ProcessId, &'a Raft)> {
     let newest = view.live().map(|(_, raft)| raft.current_term).max()?;
-    let leads = |(_, raft): &(_, &Raft)| raft.part == ServerRole::Leader && raft.current_term == newest;
+    let leads = |(_, raft): &(_, &Raft)| raft.role == ServerRole::Leader && raft.current_term == newest;
     view.live().filter(leads).max_by_key(|(_, raft)| raft.log.last_index())
 }
 
@@ -333,8 +334,8 @@ fn applied_everywhere(view: &GlobalState<'_, Raft>) -> LivenessProgress {
 }
 
 /// The votes for both leaders of a term: who is in both counts has voted twice.
-fn two_counts(view: &GlobalState<'_, Raft>) -> Evidence {
-    let Some((term, first, second)) = view.ghost().rivals else { return Evidence::default() };
+fn election_evidence(view: &GlobalState<'_, Raft>) -> Evidence {
+    let Some((term, first, second)) = view.ghost().rival_leaders else { return Evidence::default() };
     let voted_for = |leader| view.process(leader).map_or(Vec::new(), |raft| raft.votes.iter().copied().collect());
     let (of_first, of_second): (Vec<ProcessId>, Vec<ProcessId>) = (voted_for(first), voted_for(second));
     let twice: Vec<ProcessId> = of_first.into_iter().filter(|voter| of_second.contains(voter)).collect();
@@ -352,7 +353,7 @@ fn two_counts(view: &GlobalState<'_, Raft>) -> Evidence {
     })
 }
 
-fn two_votes(view: &GlobalState<'_, Raft>) -> Evidence {
+fn double_vote_evidence(view: &GlobalState<'_, Raft>) -> Evidence {
     let Some((voter, term, first, second)) = view.ghost().second_vote else { return Evidence::default() };
     let heading = format!("who voted for whom in term {term}");
     Evidence { heading, ..Evidence::default() }.with_values(view, |id, raft| match (id == voter, raft.voted_for) {

@@ -28,8 +28,8 @@ impl Raft {
         self.reads.round += 1;
         let (term, round) = (self.current_term, self.reads.round);
         ctx.indicate(Indication::Asked { term, round });
-        if ctx.options().local_read || self.leads_alone(ctx) && self.knows_what_is_committed() {
-            return self.tell(round, ctx);
+        if ctx.options().local_read || self.holds_lease(ctx) && self.knows_what_is_committed() {
+            return self.answer_read(round, ctx);
         }
         self.reads.waiting.push(round);
         self.replicate(ctx);
@@ -44,12 +44,12 @@ impl Raft {
         *confirmed = round.max(*confirmed);
         while let Some(&oldest) = self.reads.waiting.first() {
             let confirmed = |server| self.reads.confirmed.get(&server).is_some_and(|round| *round >= oldest);
-            if !self.is_enough(|server| server == ctx.me() || confirmed(server), ctx) || !self.knows_what_is_committed()
+            if !self.is_quorum(|server| server == ctx.me() || confirmed(server), ctx) || !self.knows_what_is_committed()
             {
                 return;
             }
             self.reads.waiting.remove(0);
-            self.tell(oldest, ctx);
+            self.answer_read(oldest, ctx);
         }
         self.reads.confirmed = Map::new();
     }
@@ -61,7 +61,7 @@ impl Raft {
         next > self.log.last_index() || self.log.term_at(next) == self.current_term
     }
 
-    fn tell(&self, round: u32, ctx: &mut Context<'_, Self>) {
+    fn answer_read(&self, round: u32, ctx: &mut Context<'_, Self>) {
         ctx.step("tell");
         let index = self.last_applied;
         let value = self.x_at(index).unwrap_or(0);

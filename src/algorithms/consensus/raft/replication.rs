@@ -1,8 +1,8 @@
 //! How the log gets to everybody, and what of it is committed (sections 5.3 and 5.4).
 
 use super::card::ServerRole;
-use super::membership::held_by;
-use super::{Command, Indication, Message, News, Raft, Timer};
+use super::membership::quorum_index;
+use super::{Command, Indication, Message, Raft, StateChange, Timer};
 use crate::sim::prelude::*;
 
 /// Greatest number of entries in one message (a deviation from the paper); the rest follows with the next heartbeat.
@@ -12,15 +12,15 @@ impl Raft {
     /// Upon a client's request.
     pub(super) fn upon_write(&mut self, command: Command, ctx: &mut Context<'_, Self>) {
         ctx.step("write");
-        self.take(command, ctx);
+        self.append_command(command, ctx);
     }
 
     /// As leader: puts this into the log and sends it to the others.
-    pub(super) fn take(&mut self, command: Command, ctx: &mut Context<'_, Self>) {
-        let entry = LogEntry { term: self.current_term, command: command.number() };
+    pub(super) fn append_command(&mut self, command: Command, ctx: &mut Context<'_, Self>) {
+        let entry = LogEntry { term: self.current_term, command: command.encode() };
         self.log.push(entry);
         if matches!(command, Command::Members { .. }) {
-            self.find_members(ctx);
+            self.reload_members(ctx);
         }
         self.match_index[ctx.me().index()] = self.log.last_index();
         self.store(ctx);
@@ -40,7 +40,7 @@ impl Raft {
 
     fn send_entries(&self, follower: ProcessId, ctx: &mut Context<'_, Self>) {
         let next = self.next_index[follower.index()];
-        if next <= *self.compacted {
+        if next <= *self.snapshot_index {
             return self.send_snapshot(follower, ctx);
         }
         let message = Message::AppendEntries {
@@ -65,15 +65,15 @@ impl Raft {
         ctx: &mut Context<'_, Self>,
     ) {
         ctx.step("follow");
-        self.follow(Some(from), ctx);
+        self.become_follower(Some(from), ctx);
         self.set_election_deadline(ctx);
         // Both are 0 at the start of the log; beyond my end the term is 0, which no entry has. What is in the snapshot is committed.
-        let fits = prev_log_index < *self.compacted
+        let fits = prev_log_index < *self.snapshot_index
             || self.log.term_at(prev_log_index) == prev_log_term
             || ctx.options().no_prev_check;
         if !fits {
             ctx.step("check");
-            return self.answer(from, false, prev_log_index, round, ctx);
+            return self.send_appended(from, false, prev_log_index, round, ctx);
         }
         if !entries.is_empty() || ctx.options().blind_truncate {
             self.append(prev_log_index, entries, ctx);
@@ -86,11 +86,11 @@ impl Raft {
             self.compact(ctx);
         }
         ctx.step("acknowledge");
-        self.answer(from, true, matched, round, ctx);
+        self.send_appended(from, true, matched, round, ctx);
     }
 
     #[track_caller]
-    pub(super) fn answer(
+    pub(super) fn send_appended(
         &self,
         leader: ProcessId,
         success: bool,
@@ -115,7 +115,7 @@ impl Raft {
             }
         }
         if self.log.prefix_digest(self.log.last_index()) != before {
-            self.find_members(ctx);
+            self.reload_members(ctx);
             self.store(ctx);
         }
     }
@@ -153,15 +153,15 @@ impl Raft {
             self.commit_index = held;
             self.apply(ctx);
             self.compact(ctx);
-            self.settle_members(ctx);
+            self.advance_membership(ctx);
         }
     }
 
     fn held_by_majority(&self, ctx: &Context<'_, Self>) -> u32 {
         if !self.has_fixed_members() {
-            return self.members.held(|server| self.match_index.get(server.index()).copied().unwrap_or(0));
+            return self.members.majority_index(|server| self.match_index.get(server.index()).copied().unwrap_or(0));
         }
-        held_by(ctx.options().quorum(ctx.count()), self.match_index.iter().copied()).unwrap_or(0)
+        quorum_index(ctx.options().quorum(ctx.count()), self.match_index.iter().copied()).unwrap_or(0)
     }
 
     /// Hands everything committed to the state machine, in order.
@@ -171,12 +171,12 @@ impl Raft {
             let index = self.last_applied + 1;
             let Some(entry) = self.log.get(index) else { return };
             self.last_applied = index;
-            *self.news = News::Progress.max(*self.news);
-            let leading = self.part == ServerRole::Leader;
+            *self.last_change = StateChange::Progress.max(*self.last_change);
+            let leading = self.role == ServerRole::Leader;
             let is_write = matches!(Command::of(entry), Command::Write(_));
             let answers = Unhashed(leading && entry.term == self.current_term && is_write);
             self.note_repetition(index, entry);
-            let is_done = Unhashed(matches!(Command::of(entry), Command::Repeat(x) if self.is_done(x, index)));
+            let is_done = Unhashed(matches!(Command::of(entry), Command::Repeat(x) if self.is_duplicate(x, index)));
             ctx.indicate(Indication::Applied { index, entry, leading, answers, is_done });
         }
     }

@@ -3,7 +3,7 @@
 mod extensions;
 
 use super::Raft;
-use crate::algorithms::script::message;
+use crate::algorithms::script::nth_message;
 use crate::sim::prelude::*;
 
 /// A script in milliseconds.
@@ -424,7 +424,7 @@ fn late_message() -> BuiltinScenario {
         plan.network(network).variant("blind-truncate")
     };
     // On the link from A to B: the request for a vote, the first heartbeat, x=1, then x=1 and x=2.
-    let late = message(A, B, 2);
+    let late = nth_message(A, B, 2);
     let script = Script::quiet(3)
         .with(unordered)
         .election(10, A)

@@ -28,7 +28,7 @@ impl Raft {
     pub(super) fn compact(&mut self, ctx: &mut Context<'_, Self>) {
         let options = *ctx.options();
         let until = if options.trim_uncommitted { self.log.last_index() } else { self.last_applied };
-        if options.snapshot_after == 0 || until < *self.compacted + options.snapshot_after {
+        if options.snapshot_after == 0 || until < *self.snapshot_index + options.snapshot_after {
             return;
         }
         ctx.step("snapshot");
@@ -36,7 +36,7 @@ impl Raft {
             self.commit_index = until;
             self.apply(ctx);
         }
-        self.compacted = Added(self.last_applied);
+        self.snapshot_index = Added(self.last_applied);
         self.store(ctx);
     }
 
@@ -56,7 +56,7 @@ impl Raft {
         ctx: &mut Context<'_, Self>,
     ) {
         ctx.step("install");
-        self.follow(Some(from), ctx);
+        self.become_follower(Some(from), ctx);
         self.set_election_deadline(ctx);
         let index = snapshot.index;
         if index > self.commit_index {
@@ -64,22 +64,22 @@ impl Raft {
             if self.log.term_at(index) != snapshot.term {
                 self.log = snapshot.entries;
             }
-            self.compacted = Added(index);
+            self.snapshot_index = Added(index);
             (self.commit_index, self.last_applied) = (index, index);
-            self.load(ctx);
+            self.restore_state(ctx);
             self.store(ctx);
         }
-        self.answer(from, true, index, round, ctx);
+        self.send_appended(from, true, index, round, ctx);
     }
 
     /// Goes on from the state of a snapshot, its own or the leader's.
-    pub(super) fn load(&mut self, ctx: &Context<'_, Self>) {
-        self.sessions = Added(ctx.options().sessions);
+    pub(super) fn restore_state(&mut self, ctx: &Context<'_, Self>) {
+        self.has_sessions = Added(ctx.options().sessions);
         if ctx.options().sessions && ctx.options().no_sessions {
-            self.forgotten = Added(u32::MAX);
+            self.forgotten_up_to = Added(u32::MAX);
         } else if ctx.options().forget_clients {
-            self.forgotten = self.compacted;
+            self.forgotten_up_to = self.snapshot_index;
         }
-        self.find_members(ctx);
+        self.reload_members(ctx);
     }
 }

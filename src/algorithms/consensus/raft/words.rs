@@ -1,37 +1,40 @@
 //! What a server does in words, for somebody who watches a run.
 
 use super::*;
-use crate::algorithms::words::{names, whose};
+use crate::algorithms::words::{names, possessives};
 
 /// Sentence for a step; none where general words do.
 pub fn tell(step: &StepView<'_, Raft>) -> Option<String> {
     let me = step.me;
     if let Some(reason) = step.ignore_reason() {
-        return ignored(step, reason);
+        return tell_ignored(step, reason);
     }
     match step.cause {
         StepCause::Start => Some("Nobody leads yet: every server waits for a leader.".to_owned()),
         StepCause::Recovery => Some(format!("{me} is back with what was on its disk: {me} waits for a leader.")),
-        _ => election(step).or_else(|| replication(step)),
+        _ => tell_election(step).or_else(|| tell_replication(step)),
     }
 }
 
 /// Sentence for a step that decides who leads: votes, leases and the check of the quorum.
-fn election(step: &StepView<'_, Raft>) -> Option<String> {
-    let (me, is, was) = (step.me, step.after, step.before.unwrap_or(step.after));
-    let (term, count, from) = (is.current_term, step.processes, step.sender().unwrap_or(me));
-    let led = was.part == ServerRole::Leader;
-    let leader = was.leader.map_or("its leader".to_owned(), |leader| leader.to_string());
-    let (have, of) = count_members(is, count, |server| is.votes.contains(&server));
+fn tell_election(step: &StepView<'_, Raft>) -> Option<String> {
+    let (me, after, before) = (step.me, step.after, step.before.unwrap_or(step.after));
+    let (term, count, from) = (after.current_term, step.processes, step.sender().unwrap_or(me));
+    let was_leader = before.role == ServerRole::Leader;
+    let leader = before.leader.map_or("its leader".to_owned(), |leader| leader.to_string());
+    let (have, total) = count_members(after, count, |server| after.votes.contains(&server));
     Some(match &step.cause {
-        _ if step.ran_line("newer-term") && step.ran_line("vote") && led => {
+        _ if step.ran_line("newer-term") && step.ran_line("vote") && was_leader => {
             format!("{from} asks for votes in the newer term {term}: {me} stops leading, and votes for {from}.")
         }
         _ if step.ran_line("newer-term") && step.ran_line("vote") => {
             format!("{me} has not voted in term {term} yet: {me} votes for {from}.")
         }
         _ if step.ran_line("campaign") && step.ran_line("count") => {
-            format!("{} of {count} would vote for {me}, a majority: {me} now asks for real votes.", was.votes.len() + 1)
+            format!(
+                "{} of {count} would vote for {me}, a majority: {me} now asks for real votes.",
+                before.votes.len() + 1
+            )
         }
         _ if step.ran_line("canvass") => {
             format!("{me}’s time ran out: {me} first asks the others who would vote for {me}.")
@@ -46,23 +49,25 @@ fn election(step: &StepView<'_, Raft>) -> Option<String> {
                 _ => format!("{me}’s time ran out after {waited} ms: {me} asks all for votes in the new term {term}."),
             }
         }
-        _ if step.ran_line("newer-term") && led => {
-            format!("{from} knows of the newer term {term}: {me} stops leading term {}.", was.current_term)
+        _ if step.ran_line("newer-term") && was_leader => {
+            format!("{from} knows of the newer term {term}: {me} stops leading term {}.", before.current_term)
         }
-        _ if step.ran_line("vote") && was.voted_for == Some(from) => {
+        _ if step.ran_line("vote") && before.voted_for == Some(from) => {
             format!("{from} asks again: {me} repeats its vote for {from}.")
         }
         _ if step.ran_line("vote") => {
             format!("{me} remembers no vote of its own in term {term}: {me} votes for {from}.")
         }
-        _ if step.ran_line("refuse") => refused(step, from),
+        _ if step.ran_line("refuse") => tell_refusal(step, from),
         _ if step.ran_line("would-vote") => format!("{me} has no leader: {me} would vote for {from}."),
-        _ if step.ran_line("lead") => format!("{me} has {have} of {of} votes, a majority: {me} leads term {term}."),
-        _ if step.ran_line("count") && was.votes.contains(&from) => {
+        _ if step.ran_line("lead") => format!("{me} has {have} of {total} votes, a majority: {me} leads term {term}."),
+        _ if step.ran_line("count") && before.votes.contains(&from) => {
             format!("{from}’s vote comes a second time: it counts only once.")
         }
-        _ if step.ran_line("count") && led => format!("{from}’s vote comes late: {me} leads already."),
-        _ if step.ran_line("count") => format!("{me} has {have} of {of} votes: {}.", whose(me, is.votes.iter())),
+        _ if step.ran_line("count") && was_leader => format!("{from}’s vote comes late: {me} leads already."),
+        _ if step.ran_line("count") => {
+            format!("{me} has {have} of {total} votes: {}.", possessives(me, after.votes.iter()))
+        }
         _ if step.ran_line("ask-again") => {
             let silent: Vec<ProcessId> = step.sent().map(|(to, _)| to).collect();
             match &silent[..] {
@@ -80,7 +85,7 @@ fn election(step: &StepView<'_, Raft>) -> Option<String> {
         }
         _ if step.ran_line("loyal") => format!("{me} still keeps its promise to {leader}: {me} asks for no votes yet."),
         _ if step.ran_line("lease-over") => format!("No word from {leader} for long enough: {me} may vote again."),
-        _ if step.ran_line("check-quorum") && is.part != ServerRole::Leader => {
+        _ if step.ran_line("check-quorum") && after.role != ServerRole::Leader => {
             format!("No majority has answered {me} for too long: {me} stops leading.")
         }
         _ if step.ran_line("check-quorum") => format!("Enough servers have answered {me}: {me} goes on leading."),
@@ -89,36 +94,36 @@ fn election(step: &StepView<'_, Raft>) -> Option<String> {
 }
 
 /// Sentence for a step that serves a client or replicates the log, or only learns of a newer term.
-fn replication(step: &StepView<'_, Raft>) -> Option<String> {
-    let (me, is, was) = (step.me, step.after, step.before.unwrap_or(step.after));
-    let (term, count, from) = (is.current_term, step.processes, step.sender().unwrap_or(me));
+fn tell_replication(step: &StepView<'_, Raft>) -> Option<String> {
+    let (me, after, before) = (step.me, step.after, step.before.unwrap_or(step.after));
+    let (term, count, from) = (after.current_term, step.processes, step.sender().unwrap_or(me));
     Some(match &step.cause {
         _ if step.ran_line("commit") => {
-            let value = value(is, is.commit_index);
-            let (stored, of) = stored(is, is.commit_index, count);
-            match is.commit_index - was.commit_index {
+            let value = entry_text(after, after.commit_index);
+            let (stored, total) = count_copies(after, after.commit_index, count);
+            match after.commit_index - before.commit_index {
                 _ if step.ran_line("leave") => {
                     format!("The change is committed, and {me} is not among those who decide: {me} stops leading.")
                 }
-                _ if was.members.groups().count() == 2 => {
+                _ if before.members.groups().count() == 2 => {
                     format!("A majority of both groups has stored {value}: {me} commits {value}.")
                 }
-                0 | 1 => format!("{stored} of {of} servers have stored {value}, a majority: {me} commits {value}."),
-                _ => format!("{stored} of {of} servers have stored {value}: {me} commits {value} and all before."),
+                0 | 1 => format!("{stored} of {total} servers have stored {value}, a majority: {me} commits {value}."),
+                _ => format!("{stored} of {total} servers have stored {value}: {me} commits {value} and all before."),
             }
         }
-        _ if step.ran_line("matched") => matched(step, from),
+        _ if step.ran_line("matched") => tell_matched(step, from),
         _ if step.ran_line("read") && step.ran_line("tell") => {
             format!("The client reads x: {me} asks nobody and answers.")
         }
         _ if step.ran_line("read") => "The client reads x: first the leader asks whether it still leads.".to_owned(),
         _ if step.ran_line("write") => {
-            let value = value(is, is.log.last_index());
+            let value = entry_text(after, after.log.last_index());
             format!("The client writes {value}: {me} puts it into its log and sends it to all.")
         }
         _ if step.ran_line("members") => {
-            let size = is.members.new.size();
-            match is.members.groups().count() {
+            let size = after.members.new.size();
+            match after.members.groups().count() {
                 2 => format!("From now on {size} servers shall decide: {me} asks the old and the new group to agree."),
                 _ => format!("From now on {size} servers decide: {me} sends this change to all."),
             }
@@ -138,11 +143,11 @@ fn replication(step: &StepView<'_, Raft>) -> Option<String> {
             format!("{me} lacks entries that {from} has deleted: {me} takes {from}’s snapshot instead.")
         }
         _ if step.ran_line("apply") => {
-            let (index, value) = (is.commit_index, value(is, is.commit_index));
+            let (index, value) = (after.commit_index, entry_text(after, after.commit_index));
             format!("{from} says that entry {index} is committed: {me} applies {value}.")
         }
-        _ if step.ran_line("append") => appended(step, from),
-        _ if step.ran_line("follow") && was.leader != Some(from) => {
+        _ if step.ran_line("append") => tell_appended(step, from),
+        _ if step.ran_line("follow") && before.leader != Some(from) => {
             format!("{from} leads term {term}: {me} follows {from} and waits again.")
         }
         _ if step.ran_line("follow") => format!("{from}’s heartbeat comes in time: {me} starts to wait again."),
@@ -157,9 +162,9 @@ fn replication(step: &StepView<'_, Raft>) -> Option<String> {
 }
 
 /// Why a server does not give its vote.
-fn refused(step: &StepView<'_, Raft>, from: ProcessId) -> String {
-    let (me, is) = (step.me, step.after);
-    let (term, asked) = (is.current_term, step.before.unwrap_or(is));
+fn tell_refusal(step: &StepView<'_, Raft>, from: ProcessId) -> String {
+    let (me, after) = (step.me, step.after);
+    let (term, asked) = (after.current_term, step.before.unwrap_or(after));
     let old = matches!(step.cause, StepCause::Message { message: Message::RequestVote { term: asked, .. }, .. } if *asked < term);
     match asked.voted_for {
         _ if matches!(step.cause, StepCause::Message { message: Message::PreVote { .. }, .. })
@@ -174,30 +179,31 @@ fn refused(step: &StepView<'_, Raft>, from: ProcessId) -> String {
     }
 }
 
-fn matched(step: &StepView<'_, Raft>, from: ProcessId) -> String {
-    let (me, is, count) = (step.me, step.after, step.processes);
+fn tell_matched(step: &StepView<'_, Raft>, from: ProcessId) -> String {
+    let (me, after, count) = (step.me, step.after, step.processes);
     let known = |server: &Raft| server.match_index.get(from.index()).copied().unwrap_or(0);
-    let (before, now) = (step.before.map_or(0, known), known(is));
-    if now <= before {
+    let (old_match, new_match) = (step.before.map_or(0, known), known(after));
+    if new_match <= old_match {
         return format!("{from} has answered: {from} still follows {me}.");
     }
-    let (value, (stored, of)) = (value(is, now), stored(is, now, count));
-    let is_old = is.log.get(now).is_some_and(|entry| entry.term < is.current_term);
-    match now <= is.commit_index {
+    let (value, (stored, total)) = (entry_text(after, new_match), count_copies(after, new_match, count));
+    let is_old = after.log.get(new_match).is_some_and(|entry| entry.term < after.current_term);
+    match new_match <= after.commit_index {
         true => format!("{from} has stored {value} too: {value} is committed already."),
-        false if is_old && 2 * stored > usize::from(of) => {
-            format!("{stored} of {of} servers have {value}, but from an old term: {me} must not commit it yet.")
+        false if is_old && 2 * stored > usize::from(total) => {
+            format!("{stored} of {total} servers have {value}, but from an old term: {me} must not commit it yet.")
         }
-        false => format!("{from} has stored {value}: that makes {stored} of {of} servers."),
+        false => format!("{from} has stored {value}: that makes {stored} of {total} servers."),
     }
 }
 
-fn appended(step: &StepView<'_, Raft>, from: ProcessId) -> String {
-    let (me, is, was) = (step.me, step.after, step.before.unwrap_or(step.after));
-    let last = is.log.last_index();
-    let replaced = (1..=was.log.last_index().min(last)).find(|index| was.log.get(*index) != is.log.get(*index));
-    let value = value(is, last);
-    match (replaced, last.saturating_sub(was.log.last_index())) {
+fn tell_appended(step: &StepView<'_, Raft>, from: ProcessId) -> String {
+    let (me, after, before) = (step.me, step.after, step.before.unwrap_or(step.after));
+    let last = after.log.last_index();
+    let replaced =
+        (1..=before.log.last_index().min(last)).find(|index| before.log.get(*index) != after.log.get(*index));
+    let value = entry_text(after, last);
+    match (replaced, last.saturating_sub(before.log.last_index())) {
         (Some(index), _) => format!("{me}’s entry {index} is not that of leader {from}: {from}’s log replaces it."),
         (None, 0) => format!("{me} has these entries already, and says so again."),
         (None, 1) => format!("{me} stores {value} and tells {from}."),
@@ -205,18 +211,18 @@ fn appended(step: &StepView<'_, Raft>, from: ProcessId) -> String {
     }
 }
 
-fn ignored(step: &StepView<'_, Raft>, reason: &str) -> Option<String> {
-    let (me, is) = (step.me, step.after);
+fn tell_ignored(step: &StepView<'_, Raft>, reason: &str) -> Option<String> {
+    let (me, after) = (step.me, step.after);
     if matches!(step.cause, StepCause::Request(_)) {
         return Some(format!("{me} does not lead: {me} refuses the client’s request."));
     }
     let from = step.sender()?;
     Some(match reason {
-        "a refusal is not counted" if is.part == ServerRole::Leader => {
+        "a refusal is not counted" if after.role == ServerRole::Leader => {
             format!("{from} votes no, but {me} leads already.")
         }
         "a refusal is not counted" => {
-            format!("{from} votes no: {me} still has {} of {} votes.", is.votes.len(), step.processes)
+            format!("{from} votes no: {me} still has {} of {} votes.", after.votes.len(), step.processes)
         }
         "answers an older question" => format!("{from}’s answer is to an older question: it changes nothing now."),
         "it does not ask for that any more" => {
@@ -230,10 +236,10 @@ fn ignored(step: &StepView<'_, Raft>, reason: &str) -> Option<String> {
 }
 
 /// What the entry at this place writes.
-fn value(server: &Raft, index: u32) -> String {
+fn entry_text(server: &Raft, index: u32) -> String {
     match server.log.get(index).map(Command::of) {
         Some(Command::Members { .. }) => "the change".to_owned(),
-        Some(command) => command.short(),
+        Some(command) => command.short_text(),
         None => format!("entry {index}"),
     }
 }
@@ -245,7 +251,7 @@ fn count_members(server: &Raft, processes: u16, is_in: impl Fn(ProcessId) -> boo
 }
 
 /// Number of members known to have the entry at `index`, and of all members.
-fn stored(leader: &Raft, index: u32, processes: u16) -> (usize, u16) {
+fn count_copies(leader: &Raft, index: u32, processes: u16) -> (usize, u16) {
     let has = |server: ProcessId| leader.match_index.get(server.index()).is_some_and(|matched| *matched >= index);
     count_members(leader, processes, has)
 }

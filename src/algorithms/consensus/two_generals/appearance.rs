@@ -36,7 +36,7 @@ impl Appearance for TwoGenerals {
             let knowledge_depth = self.got.last().copied().unwrap_or(1);
             let of = knowledge_depth as u16;
             summary.pips.push(QuorumProgress { label: "deep".to_owned(), have: of, of, enough: 0 });
-            summary.notes.push(("knows", Value::text(knowledge(knowledge_depth))));
+            summary.notes.push(("knows", Value::text(knowledge_text(knowledge_depth))));
             summary.notes.push(("attack at", plan.into()));
         }
         summary.notes.extend(self.decision.map(|decision| ("decision", decision.label().into())));
@@ -45,7 +45,7 @@ impl Appearance for TwoGenerals {
 }
 
 /// What a general knows who has message `number`, or who made the plan itself.
-fn knowledge(number: u32) -> String {
+fn knowledge_text(number: u32) -> String {
     match number {
         0 | 1 => "the plan".to_owned(),
         2 => "B knows it".to_owned(),

@@ -23,7 +23,7 @@ use crate::sim::prelude::*;
 pub struct TwoGenerals {
     /// A, who proposes, and to whom the even messages go.
     #[variable(skip)]
-    proposer: bool,
+    is_proposer: bool,
     /// When to attack, in ms, once it is known.
     plan: Option<u32>,
     got: Set<u32>,
@@ -42,7 +42,7 @@ pub enum Decision {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Message {
     number: u32,
-    plan: u32,
+    attack_time: u32,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Timer)]
@@ -90,7 +90,7 @@ impl Algorithm for TwoGenerals {
     fn on_start(ctx: &mut Context<'_, Self>) -> Self {
         ctx.set_timer(Timer::Deadline, ctx.options().deadline);
         TwoGenerals {
-            proposer: ctx.me() == ProcessId(0),
+            is_proposer: ctx.me() == ProcessId(0),
             plan: None,
             got: Set::new(),
             unanswered: None,
@@ -98,7 +98,12 @@ impl Algorithm for TwoGenerals {
         }
     }
 
-    fn on_message(&mut self, _: ProcessId, Message { number, plan }: Message, ctx: &mut Context<'_, Self>) {
+    fn on_message(
+        &mut self,
+        _: ProcessId,
+        Message { number, attack_time: plan }: Message,
+        ctx: &mut Context<'_, Self>,
+    ) {
         self.upon_message(number, plan, ctx);
     }
 
@@ -115,7 +120,7 @@ impl Algorithm for TwoGenerals {
 
     fn refusal(&self, _: &Request) -> Option<&'static str> {
         match self {
-            TwoGenerals { proposer: false, .. } => Some("only A proposes"),
+            TwoGenerals { is_proposer: false, .. } => Some("only A proposes"),
             TwoGenerals { decision: Some(_), .. } => Some("it has decided already"),
             TwoGenerals { plan: Some(_), .. } => Some("there is a plan already"),
             _ => None,
@@ -147,7 +152,7 @@ impl TwoGenerals {
         ctx.step("propose");
         self.plan = Some(plan);
         ctx.indicate(Indication::Proposed(plan));
-        self.say(1, ctx);
+        self.send_handshake(1, ctx);
     }
 
     fn upon_message(&mut self, number: u32, plan: u32, ctx: &mut Context<'_, Self>) {
@@ -163,18 +168,18 @@ impl TwoGenerals {
         ctx.cancel_timer(Timer::ResendDue);
         if number < ctx.options().length {
             ctx.step("answer");
-            self.say(number + 1, ctx);
+            self.send_handshake(number + 1, ctx);
         }
     }
 
     /// Sends this message of the handshake to the other general, if the handshake is as long as that.
-    fn say(&mut self, number: u32, ctx: &mut Context<'_, Self>) {
+    fn send_handshake(&mut self, number: u32, ctx: &mut Context<'_, Self>) {
         let (Some(plan), Options { length, resend, .. }) = (self.plan, *ctx.options()) else { return };
         if number > length {
             return;
         }
         self.unanswered = Some(number);
-        ctx.send_all(ctx.others(), &Message { number, plan });
+        ctx.send_all(ctx.others(), &Message { number, attack_time: plan });
         if resend > 0 {
             ctx.set_timer(Timer::ResendDue, resend);
         }
@@ -185,13 +190,14 @@ impl TwoGenerals {
             return ctx.ignore("nothing is unanswered");
         };
         ctx.step("resend");
-        self.say(number, ctx);
+        self.send_handshake(number, ctx);
     }
 
     fn upon_deadline(&mut self, ctx: &mut Context<'_, Self>) {
         ctx.step("deadline");
         let Options { always_attack, one_is_enough, .. } = *ctx.options();
-        let decision = if self.has_all(ctx.options()) || always_attack || one_is_enough && self.plan.is_some() {
+        let decision = if self.has_all_messages(ctx.options()) || always_attack || one_is_enough && self.plan.is_some()
+        {
             ctx.step("attack");
             Decision::Attack
         } else {
@@ -204,13 +210,13 @@ impl TwoGenerals {
     }
 
     /// Whether this general knows of a plan, and has received all its messages of the handshake.
-    fn has_all(&self, options: &Options) -> bool {
-        self.plan.is_some() && options.length > 0 && self.misses(options).is_none()
+    fn has_all_messages(&self, options: &Options) -> bool {
+        self.plan.is_some() && options.length > 0 && self.first_missing(options).is_none()
     }
 
     /// The first message for it that has not arrived: the odd ones go to B, the even ones to A.
-    fn misses(&self, options: &Options) -> Option<u32> {
-        let first = if self.proposer { 2 } else { 1 };
+    fn first_missing(&self, options: &Options) -> Option<u32> {
+        let first = if self.is_proposer { 2 } else { 1 };
         (first..=options.length).step_by(2).find(|number| !self.got.contains(number))
     }
 }
@@ -226,7 +232,7 @@ impl sim::Message for Message {
     }
 
     fn fields(&self) -> Vec<(&'static str, Value)> {
-        vec![("i", self.number.into()), ("attack at", self.plan.into())]
+        vec![("i", self.number.into()), ("attack at", self.attack_time.into())]
     }
 }
 

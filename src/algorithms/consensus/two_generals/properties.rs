@@ -49,7 +49,8 @@ fn validity(view: &Global<'_>) -> Option<Violation> {
 }
 
 fn non_triviality(view: &Global<'_>) -> Option<Violation> {
-    let everything_came = view.live().count() == 2 && view.live().all(|(_, it)| it.misses(view.options()).is_none());
+    let everything_came =
+        view.live().count() == 2 && view.live().all(|(_, it)| it.first_missing(view.options()).is_none());
     let (id, _) = view.live().find(|(_, general)| general.decision == Some(Decision::Hold))?;
     (*view.ghost() && everything_came).then(|| Violation {
         process: Some(id),

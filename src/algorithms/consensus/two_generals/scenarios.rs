@@ -1,7 +1,7 @@
 //! The runs that come with the two generals.
 
 use super::card::CARD;
-use crate::algorithms::script::{at, fault};
+use crate::algorithms::script::{at, with_fault};
 use crate::sim::prelude::*;
 
 const DECIDE: ExpectedOutcome = ExpectedOutcome::Holds { reached: &["both decide"] };
@@ -60,7 +60,7 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
             headline: "B sends its acknowledgement again every 10 ms, and every messenger is caught: what has it gained?",
             look: "Nothing: from where B stands, this run and one in which the first copy arrived look alike. It attacks. “Fair \
                    loss” says that of infinitely many copies some arrive, and a deadline leaves time for finitely many.",
-            ..fault(
+            ..with_fault(
                 propose(length(2).set("resend", 10).set("deadline", 75)),
                 5,
                 Fault::Cut { from: B, to: A, both: false },
@@ -103,7 +103,7 @@ fn propose(plan: Plan) -> Plan {
 }
 
 fn drop(plan: Plan, ms: u64, from: ProcessId, to: ProcessId, nth: u32) -> Plan {
-    fault(plan, ms, Fault::Drop { message: MessageId { from, to, nth, copy: 0 } })
+    with_fault(plan, ms, Fault::Drop { message: MessageId { from, to, nth, copy: 0 } })
 }
 
 fn lossy() -> Plan {

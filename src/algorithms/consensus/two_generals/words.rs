@@ -4,7 +4,7 @@ use super::*;
 
 /// Sentence for a step; none where general words do.
 pub fn tell(step: &StepView<'_, TwoGenerals>) -> Option<String> {
-    let (me, is) = (step.me, step.after);
+    let (me, after) = (step.me, step.after);
     match step.ignore_reason() {
         Some("it has this message already") => {
             return Some(format!("The same message comes again: {me} has it already."));
@@ -32,15 +32,15 @@ pub fn tell(step: &StepView<'_, TwoGenerals>) -> Option<String> {
         _ if step.ran_line("resend") => {
             format!("No answer yet, so the messenger may be caught: {me} sends another one.")
         }
-        _ if step.ran_line("attack") => match is.plan {
+        _ if step.ran_line("attack") => match after.plan {
             Some(_) => format!("Now {me} must decide. {me} has all the messages that it needs here: {me} attacks."),
             None => format!("Now {me} must decide. {me} has no plan, but attacks anyway."),
         },
-        _ if step.ran_line("hold") => match is.plan {
-            None if is.proposer => format!("Now {me} must decide. {me} has no plan: {me} does not attack."),
+        _ if step.ran_line("hold") => match after.plan {
+            None if after.is_proposer => format!("Now {me} must decide. {me} has no plan: {me} does not attack."),
             None => format!("Now {me} must decide. No message has come: {me} does not attack."),
             // It has a plan, and has sent nothing.
-            Some(_) if is.got.is_empty() && is.unanswered.is_none() => {
+            Some(_) if after.got.is_empty() && after.unanswered.is_none() => {
                 format!("Now {me} must decide. No message can arrive here: {me} does not attack.")
             }
             Some(_) => format!("Now {me} must decide. One message for {me} is missing: {me} does not attack."),

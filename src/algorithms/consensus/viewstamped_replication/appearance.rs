@@ -47,7 +47,7 @@ impl Appearance for ViewstampedReplication {
         let replica = match self {
             Self::Replica(replica) => replica,
             Self::Client { client, .. } => {
-                summary.notes.extend(client.open.map(|what| ("wants to", Value::text(what.words()))));
+                summary.notes.extend(client.open.map(|what| ("wants to", Value::text(what.text()))));
                 return summary;
             }
         };
@@ -71,15 +71,15 @@ impl Appearance for ViewstampedReplication {
     }
 }
 
-pub(super) fn numbers(numbers: &Map<ProcessId, u32>) -> Value {
+pub(super) fn op_numbers_value(numbers: &Map<ProcessId, u32>) -> Value {
     Value::List(numbers.iter().map(|(process, op)| Value::text(format!("{process}: operation {op}"))).collect())
 }
 
-pub(super) fn states(states: &Map<ProcessId, ReplicaState>) -> Value {
-    let words = |(process, state): (&ProcessId, &ReplicaState)| {
+pub(super) fn states_value(states: &Map<ProcessId, ReplicaState>) -> Value {
+    let describe = |(process, state): (&ProcessId, &ReplicaState)| {
         Value::text(format!("{process}: view {}, length {}", state.last_normal, state.log.len()))
     };
-    Value::List(states.iter().map(words).collect())
+    Value::List(states.iter().map(describe).collect())
 }
 
 impl Variables for Stable {
@@ -93,7 +93,7 @@ impl Variables for ViewstampedReplication {
         match self {
             Self::Replica(replica) => replica.variables(),
             Self::Client { client, view } => vec![
-                Variable::volatile("operation", client.open.map(|what| what.words()).to_value()),
+                Variable::volatile("operation", client.open.map(|what| what.text()).to_value()),
                 Variable::durable("number", client.number),
                 Variable::volatile("view", *view),
             ],

@@ -14,7 +14,7 @@ pub struct ReplicaState {
 }
 
 impl ReplicaState {
-    fn parts(&self) -> [(&'static str, Value); 3] {
+    fn fields(&self) -> [(&'static str, Value); 3] {
         [("normal in", self.last_normal.to_value()), ("log", self.log.to_value()), ("commit", self.commit.to_value())]
     }
 }
@@ -47,18 +47,18 @@ pub enum Message {
     #[message("DOVIEWCHANGE", "DVC", Payload)]
     DoViewChange {
         view: u32,
-        #[field(each = ReplicaState::parts)]
+        #[field(each = ReplicaState::fields)]
         state: ReplicaState,
     },
     #[message("STARTVIEW", "SV", Special)]
-    StartView(#[field(each = ReplicaState::parts)] ReplicaState),
+    StartView(#[field(each = ReplicaState::fields)] ReplicaState),
     #[message("GETSTATE", "GET", Ask)]
     GetState { view: u32, after: u32 },
     /// The sender's state, without the first `after` entries of its log.
     #[message("NEWSTATE", "NEW", Payload)]
     NewState {
         after: u32,
-        #[field(each = ReplicaState::parts)]
+        #[field(each = ReplicaState::fields)]
         state: ReplicaState,
     },
     #[message("RECOVERY", "REC", Ask)]
@@ -66,7 +66,7 @@ pub enum Message {
     /// The sender's view; from its primary also the log and the commit number.
     #[message("RECOVERYRESPONSE", "RESP", Answer)]
     RecoveryResponse {
-        #[field(each = ReplicaState::parts)]
+        #[field(each = ReplicaState::fields)]
         state: ReplicaState,
         nonce: u32,
         crashes: CrashVector,

@@ -44,13 +44,13 @@ pub struct Stable(u32);
 
 /// Number of replicas. They are the first processes, and the rest are clients.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-struct Group(u16);
+struct ReplicaGroup(u16);
 
-impl Group {
+impl ReplicaGroup {
     /// The group of a plan: at least three, however many clients it wants.
-    fn of(settings: &PlanSettings<'_>) -> Group {
+    fn from_settings(settings: &PlanSettings<'_>) -> ReplicaGroup {
         let clients = u16::try_from(settings.number("clients")).unwrap_or(1);
-        Group(settings.processes().saturating_sub(clients).max(3))
+        ReplicaGroup(settings.processes().saturating_sub(clients).max(3))
     }
 
     fn primary(self, view: u32) -> ProcessId {
@@ -66,8 +66,8 @@ impl Group {
 /// Parameters and variants of the card.
 #[derive(Clone, Copy, Debug, Options)]
 pub struct Options {
-    #[option(with = Group::of)]
-    group: Group,
+    #[option(with = ReplicaGroup::from_settings)]
+    group: ReplicaGroup,
     #[option(ms)]
     heartbeat: u64,
     #[option(ms)]
@@ -82,8 +82,8 @@ pub struct Options {
 
 type Ctx<'a> = Context<'a, ViewstampedReplication>;
 
-const NO_CLIENT: &str = "only clients read and write";
-const OTHER_PART: &str = "it is meant for another part";
+const NOT_A_CLIENT: &str = "only clients read and write";
+const WRONG_ROLE: &str = "it is meant for another part";
 const RECOVERING: &str = "it is recovering";
 const OLD_VIEW: &str = "it is in a later view";
 const VIEW_STARTED: &str = "that view has started";
@@ -142,7 +142,7 @@ impl Algorithm for ViewstampedReplication {
             Message::GetState { view, after } => replica.upon_get_state(from, view, after, ctx),
             Message::NewState { after, state } => replica.upon_new_state(after, state, ctx),
             Message::Recovery { nonce, crashes } => replica.upon_recovery(from, nonce, &crashes, ctx),
-            Message::Reply { .. } => ctx.ignore(OTHER_PART),
+            Message::Reply { .. } => ctx.ignore(WRONG_ROLE),
         }
     }
 
@@ -161,7 +161,7 @@ impl Algorithm for ViewstampedReplication {
     }
 
     fn on_request(&mut self, what: Request, ctx: &mut Ctx<'_>) {
-        let Self::Client { client, view } = self else { return ctx.ignore(NO_CLIENT) };
+        let Self::Client { client, view } = self else { return ctx.ignore(NOT_A_CLIENT) };
         if client.open.is_some() {
             return ctx.ignore(BUSY);
         }
@@ -176,7 +176,7 @@ impl Algorithm for ViewstampedReplication {
     fn refusal(&self, _: &Request) -> Option<&'static str> {
         match self {
             Self::Client { client, .. } => client.open.is_some().then_some(BUSY),
-            Self::Replica(_) => Some(NO_CLIENT),
+            Self::Replica(_) => Some(NOT_A_CLIENT),
         }
     }
 
@@ -195,7 +195,7 @@ impl Algorithm for ViewstampedReplication {
 }
 
 fn upon_reply(client: &mut Client, latest_view: &mut u32, message: &Message, ctx: &mut Ctx<'_>) {
-    let &Message::Reply { view, answer } = message else { return ctx.ignore(OTHER_PART) };
+    let &Message::Reply { view, answer } = message else { return ctx.ignore(WRONG_ROLE) };
     let Some(what) = client.end(answer) else { return ctx.ignore("it does not wait for that answer") };
     ctx.step("end");
     *latest_view = view.max(*latest_view);
@@ -205,6 +205,6 @@ fn upon_reply(client: &mut Client, latest_view: &mut u32, message: &Message, ctx
 
 /// Sends to all replicas but the sender.
 fn send_to_replicas(message: &Message, ctx: &mut Ctx<'_>) {
-    let Group(replicas) = ctx.options().group;
+    let ReplicaGroup(replicas) = ctx.options().group;
     ctx.send_all(ctx.others().filter(|process| process.0 < replicas), message);
 }

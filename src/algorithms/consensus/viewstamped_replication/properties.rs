@@ -1,16 +1,16 @@
 //! What Viewstamped Replication promises.
 
 use super::*;
-use crate::algorithms::replication::{client::Order, words::named};
+use crate::algorithms::replication::{client::AtomicityMonitor, words::command_text};
 
 /// What the observer remembers of clients and of executed operations, whoever has crashed since.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Ghost {
-    order: Order,
+    order: AtomicityMonitor,
     /// The command that was first executed at each op-number, and in which view.
     committed: Vec<(Command, u32)>,
     /// The first replica that executed another one, and the op-number.
-    differing: Option<(ProcessId, u32)>,
+    conflict: Option<(ProcessId, u32)>,
     /// The first command that got a second op-number, and who executed it.
     repeated: Option<(Command, ProcessId)>,
 }
@@ -23,7 +23,7 @@ impl Ghost {
             Indication::Written(answer) => self.order.end(process, answer, true),
             Indication::Executes { view, op, command } => match self.committed.get(op as usize - 1) {
                 Some((first, _)) if *first == command => {}
-                Some(_) => _ = self.differing.get_or_insert((process, op)),
+                Some(_) => _ = self.conflict.get_or_insert((process, op)),
                 None => {
                     if self.committed.iter().any(|(earlier, _)| *earlier == command) {
                         self.repeated.get_or_insert((command, process));
@@ -48,7 +48,7 @@ pub fn all() -> &'static [Property<ViewstampedReplication>] {
             Property::<ViewstampedReplication>::always(
                 "atomicity",
                 "Clients see one variable: each operation has a place in one order, after all that ended before it began.",
-                |all| all.ghost().order.violation(),
+                |global| global.ghost().order.violation(),
             ).with_label("as if there were only one copy"),
             Property::eventually("every operation ends", "Each client gets an answer, as long as a majority of the replicas is up and not recovering.", every_operation_ends)
                 .with_label("everybody gets an answer"),
@@ -60,18 +60,19 @@ pub fn all() -> &'static [Property<ViewstampedReplication>] {
 
 type Global<'a> = GlobalState<'a, ViewstampedReplication>;
 
-fn replicas<'a>(all: &'a Global<'_>) -> impl Iterator<Item = &'a Replica> {
-    all.live().filter_map(|(_, process)| match process {
+fn live_replicas<'a>(global: &'a Global<'_>) -> impl Iterator<Item = &'a Replica> {
+    global.live().filter_map(|(_, process)| match process {
         ViewstampedReplication::Replica(replica) => Some(replica),
         ViewstampedReplication::Client { .. } => None,
     })
 }
 
-fn commits_survive(all: &Global<'_>) -> Option<Violation> {
-    for Replica { me, view, log, .. } in replicas(all).filter(|replica| replica.is_primary()) {
-        for (place, (command, committed_in)) in all.ghost().committed.iter().enumerate() {
-            if committed_in < view && log.0.get(place) != Some(command) {
-                let sentence = format!("{me} leads view {view} without {} as operation {}", named(command), place + 1);
+fn commits_survive(global: &Global<'_>) -> Option<Violation> {
+    for Replica { me, view, log, .. } in live_replicas(global).filter(|replica| replica.is_primary()) {
+        for (index, (command, committed_in)) in global.ghost().committed.iter().enumerate() {
+            if committed_in < view && log.0.get(index) != Some(command) {
+                let sentence =
+                    format!("{me} leads view {view} without {} as operation {}", command_text(command), index + 1);
                 return Some(Violation { process: Some(*me), variable: "log", sentence });
             }
         }
@@ -79,33 +80,36 @@ fn commits_survive(all: &Global<'_>) -> Option<Violation> {
     None
 }
 
-fn agreement(all: &Global<'_>) -> Option<Violation> {
-    let (replica, op) = all.ghost().differing?;
+fn agreement(global: &Global<'_>) -> Option<Violation> {
+    let (replica, op) = global.ghost().conflict?;
     let sentence = format!("{replica} executes another operation {op} than was executed before");
     Some(Violation { process: Some(replica), variable: "log", sentence })
 }
 
-fn at_most_once(all: &Global<'_>) -> Option<Violation> {
-    let (command, replica) = all.ghost().repeated?;
-    let sentence = format!("{replica} executes {} a second time", named(&command));
+fn at_most_once(global: &Global<'_>) -> Option<Violation> {
+    let (command, replica) = global.ghost().repeated?;
+    let sentence = format!("{replica} executes {} a second time", command_text(&command));
     Some(Violation { process: Some(replica), variable: "log", sentence })
 }
 
-fn every_operation_ends(all: &Global<'_>) -> LivenessProgress {
+fn every_operation_ends(global: &Global<'_>) -> LivenessProgress {
     let asks = |process: &_| matches!(process, ViewstampedReplication::Client { client, .. } if client.open.is_some());
-    progress(all, all.live().find(|(_, process)| asks(process)).map(|(id, _)| id), "waits for an answer")
+    progress(global, global.live().find(|(_, process)| asks(process)).map(|(id, _)| id), "waits for an answer")
 }
 
-fn replicas_catch_up(all: &Global<'_>) -> LivenessProgress {
-    let committed = all.ghost().committed.len() as u32;
-    let behind = replicas(all).find(|replica| replica.status == Status::Recovering || replica.commit < committed);
-    progress(all, behind.map(|replica| replica.me), "is behind")
+fn replicas_catch_up(global: &Global<'_>) -> LivenessProgress {
+    let committed = global.ghost().committed.len() as u32;
+    let behind =
+        live_replicas(global).find(|replica| replica.status == Status::Recovering || replica.commit < committed);
+    progress(global, behind.map(|replica| replica.me), "is behind")
 }
 
-fn progress(all: &Global<'_>, waiting: Option<ProcessId>, words: &str) -> LivenessProgress {
+fn progress(global: &Global<'_>, waiting: Option<ProcessId>, reason: &str) -> LivenessProgress {
     let Some(id) = waiting else { return LivenessProgress::Reached };
-    if replicas(all).filter(|replica| replica.status != Status::Recovering).count() < all.options().group.majority() {
-        return LivenessProgress::Blocked(format!("{id} {words}, and no majority is up and has its memory"));
+    if live_replicas(global).filter(|replica| replica.status != Status::Recovering).count()
+        < global.options().group.majority()
+    {
+        return LivenessProgress::Blocked(format!("{id} {reason}, and no majority is up and has its memory"));
     }
-    LivenessProgress::NotYet(format!("{id} {words}"))
+    LivenessProgress::NotYet(format!("{id} {reason}"))
 }

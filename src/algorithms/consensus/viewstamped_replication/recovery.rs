@@ -39,7 +39,7 @@ impl Replica {
             return ctx.ignore(NOT_NORMAL);
         }
         ctx.step("respond");
-        self.learn_of(crashes);
+        self.merge_crashes(crashes);
         let only_view = ReplicaState { last_normal: self.view, ..ReplicaState::default() };
         let state = if self.is_primary() { self.state() } else { only_view };
         ctx.send(from, Message::RecoveryResponse { nonce, state, crashes: self.crashes.clone() });
@@ -56,7 +56,7 @@ impl Replica {
         if self.status != Status::Recovering || nonce != self.nonce {
             return ctx.ignore("that recovery is over");
         }
-        self.hear(from, crashes, ctx);
+        self.count_sender(from, crashes, ctx);
         if self.states.get(&from).is_none_or(|known| known.last_normal <= state.last_normal) {
             self.states.insert(from, state);
         }
@@ -69,7 +69,7 @@ impl Replica {
             ctx.step("recover");
             ctx.cancel_timer(Timer::RetryDue);
             ctx.indicate(Indication::Recovered(view));
-            self.adopt(state.clone(), ctx);
+            self.adopt_state(state.clone(), ctx);
         }
     }
 
@@ -78,16 +78,16 @@ impl Replica {
     }
 
     /// Counts the sender towards a majority, unless it has had a crash that its message does not name.
-    pub(super) fn hear(&mut self, from: ProcessId, crashes: &CrashVector, ctx: &mut Ctx<'_>) {
+    pub(super) fn count_sender(&mut self, from: ProcessId, crashes: &CrashVector, ctx: &mut Ctx<'_>) {
         ctx.step("hear");
-        self.learn_of(crashes);
+        self.merge_crashes(crashes);
         if self.crashes.0.iter().all(|crash| crash.0 != from || crashes.0.contains(crash)) {
             self.heard.insert(from);
         }
     }
 
     /// Merges a crash vector into its own, and no longer counts those of whose crash it hears for the first time.
-    fn learn_of(&mut self, crashes: &CrashVector) {
+    fn merge_crashes(&mut self, crashes: &CrashVector) {
         for &(replica, nonce) in crashes.0.iter() {
             if self.crashes.0.insert((replica, nonce)) && replica != self.me {
                 self.heard.remove(&replica);

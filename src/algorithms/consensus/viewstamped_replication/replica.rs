@@ -8,7 +8,7 @@ pub struct Replica {
     #[variable(skip)]
     pub(super) me: ProcessId,
     #[variable(skip)]
-    pub(super) group: Group,
+    pub(super) group: ReplicaGroup,
     pub(super) view: u32,
     pub(super) status: Status,
     pub(super) log: CommandLog,
@@ -18,15 +18,15 @@ pub struct Replica {
     #[variable(name = "last normal")]
     pub(super) last_normal: u32,
     /// Op-number of each client's latest executed request, at which the log has its number and its result.
-    #[variable(name = "client table", with = appearance::numbers)]
+    #[variable(name = "client table", with = appearance::op_numbers_value)]
     client_table: Map<ProcessId, u32>,
     /// At the primary: the greatest op-number that each backup has acknowledged in this view.
-    #[variable(with = appearance::numbers)]
+    #[variable(with = appearance::op_numbers_value)]
     acknowledged: Map<ProcessId, u32>,
     /// Replicas whose STARTVIEWCHANGE or RECOVERYRESPONSE counts.
     pub(super) heard: Set<ProcessId>,
     /// States from DOVIEWCHANGE, its own included once it is sent, or from RECOVERYRESPONSE.
-    #[variable(with = appearance::states)]
+    #[variable(with = appearance::states_value)]
     pub(super) states: Map<ProcessId, ReplicaState>,
     pub(super) crashes: CrashVector,
     /// Random number that tells its latest recovery from earlier ones.
@@ -84,7 +84,7 @@ impl Replica {
 
     pub(super) fn upon_prepare(&mut self, view: u32, command: Command, op: u32, commit: u32, ctx: &mut Ctx<'_>) {
         if !self.is_normal_in(view) || op > self.log.len() + 1 {
-            return self.get_state(view, ctx);
+            return self.request_state(view, ctx);
         }
         ctx.step("append");
         if op > self.log.len() {
@@ -118,7 +118,7 @@ impl Replica {
 
     pub(super) fn upon_commit(&mut self, view: u32, commit: u32, ctx: &mut Ctx<'_>) {
         if !self.is_normal_in(view) || commit > self.log.len() {
-            return self.get_state(view, ctx);
+            return self.request_state(view, ctx);
         }
         ctx.step("learn");
         self.execute_up_to(commit, ctx);
@@ -153,7 +153,7 @@ impl Replica {
     }
 
     /// Takes the state of a primary as its backup, and acknowledges what is not committed.
-    pub(super) fn adopt(&mut self, state: ReplicaState, ctx: &mut Ctx<'_>) {
+    pub(super) fn adopt_state(&mut self, state: ReplicaState, ctx: &mut Ctx<'_>) {
         self.log = state.log;
         self.become_normal(state.last_normal, ctx);
         if state.commit < self.log.len() {
@@ -163,7 +163,7 @@ impl Replica {
     }
 
     pub(super) fn become_normal(&mut self, view: u32, ctx: &mut Ctx<'_>) {
-        self.enter(view, Status::Normal, ctx);
+        self.enter_view(view, Status::Normal, ctx);
         self.last_normal = view;
         if self.is_primary() {
             ctx.cancel_timer(Timer::PrimarySilent);
@@ -174,7 +174,7 @@ impl Replica {
     }
 
     /// Changes view and status, and forgets what it has counted for the ones before.
-    pub(super) fn enter(&mut self, view: u32, status: Status, ctx: &mut Ctx<'_>) {
+    pub(super) fn enter_view(&mut self, view: u32, status: Status, ctx: &mut Ctx<'_>) {
         if self.is_primary() {
             ctx.cancel_timer(Timer::HeartbeatDue);
         }

@@ -2,7 +2,7 @@
 
 use super::card::CARD;
 use crate::algorithms::replication::client::Request::Write;
-use crate::algorithms::script::message;
+use crate::algorithms::script::nth_message;
 use crate::sim::prelude::*;
 
 const SERVED: ExpectedOutcome = ExpectedOutcome::Holds { reached: &["every operation ends", "replicas catch up"] };
@@ -27,7 +27,7 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
             headline: "Only C has D's write when A crashes, but the next primary is B: is the write lost?",
             look: "No. B collects the logs of a majority, takes C's, and commits the write. Its reply is lost, so D asks again: the \
                    client table keeps B from executing the write twice.",
-            ..write_misses_b().at(ms(25)).crash(A).at(ms(245)).drop(message(B, D, 0)).shows(5..25, SERVED)
+            ..write_misses_b().at(ms(25)).crash(A).at(ms(245)).drop(nth_message(B, D, 0)).shows(5..25, SERVED)
         },
         BuiltinScenario {
             id: "recovery",
@@ -81,7 +81,7 @@ fn write() -> Plan {
 }
 
 fn write_misses_b() -> Plan {
-    write().at(ms(15)).drop(message(A, B, 0))
+    write().at(ms(15)).drop(nth_message(A, B, 0))
 }
 
 /// C and A crash, with time for a recovery in between.
@@ -100,11 +100,11 @@ fn old_primary_returns() -> Plan {
 fn transfer_is_cut_short() -> Plan {
     let plan = write().at(ms(42)).partition(&[&[A, B, D], &[C]]).at(ms(45)).act(B_SUSPECTS);
     plan.at(ms(70))
-        .drop(message(B, A, 2))
+        .drop(nth_message(B, A, 2))
         .at(ms(100))
         .heal_all()
         .at(ms(150))
-        .drop(message(B, A, 3))
+        .drop(nth_message(B, A, 3))
         .at(ms(160))
         .crash(B)
 }
@@ -113,10 +113,15 @@ fn transfer_is_cut_short() -> Plan {
 fn view_change_is_forgotten() -> Plan {
     let mut plan = Plan::new(&CARD).set("heartbeat", 150);
     plan.network.fifo = false;
-    let plan =
-        plan.at(ms(5)).act(B_SUSPECTS).at(ms(8)).drop(message(B, A, 0)).at(ms(8)).delay(message(B, C, 0), ms(35));
-    let plan = plan.at(ms(12)).crash(B).at(ms(20)).recover(B).at(ms(53)).drop(message(C, A, 0));
-    let plan = plan.at(ms(53)).delay(message(C, B, 1), ms(75)).at(ms(53)).delay(message(C, B, 2), ms(80));
+    let plan = plan
+        .at(ms(5))
+        .act(B_SUSPECTS)
+        .at(ms(8))
+        .drop(nth_message(B, A, 0))
+        .at(ms(8))
+        .delay(nth_message(B, C, 0), ms(35));
+    let plan = plan.at(ms(12)).crash(B).at(ms(20)).recover(B).at(ms(53)).drop(nth_message(C, A, 0));
+    let plan = plan.at(ms(53)).delay(nth_message(C, B, 1), ms(75)).at(ms(53)).delay(nth_message(C, B, 2), ms(80));
     let plan = plan.at(ms(57)).crash(C).at(ms(65)).recover(C);
-    plan.at(ms(90)).request(D, Write(5)).at(ms(105)).drop(message(A, B, 1))
+    plan.at(ms(90)).request(D, Write(5)).at(ms(105)).drop(nth_message(A, B, 1))
 }

@@ -7,7 +7,7 @@
 use super::*;
 
 impl Replica {
-    pub(super) fn get_state(&mut self, view: u32, ctx: &mut Ctx<'_>) {
+    pub(super) fn request_state(&mut self, view: u32, ctx: &mut Ctx<'_>) {
         ctx.step("get state");
         if ctx.options().truncate_first && !self.is_normal_in(view) {
             self.log.0.truncate(self.commit as usize);
@@ -39,7 +39,7 @@ impl Replica {
         self.log.0.truncate(after as usize);
         self.log.0.extend_from_slice(&state.log.0);
         let log = std::mem::take(&mut self.log);
-        self.adopt(ReplicaState { log, ..state }, ctx);
+        self.adopt_state(ReplicaState { log, ..state }, ctx);
     }
 
     /// Number of its entries that the primary of this view certainly has too: a view change may replace uncommitted ones.

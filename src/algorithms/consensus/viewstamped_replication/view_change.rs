@@ -8,7 +8,7 @@ use super::*;
 impl Replica {
     pub(super) fn start_view_change(&mut self, view: u32, ctx: &mut Ctx<'_>) {
         ctx.step("leave view");
-        self.enter(view, Status::ViewChange, ctx);
+        self.enter_view(view, Status::ViewChange, ctx);
         self.heard.insert(self.me);
         send_to_replicas(&Message::StartViewChange { view, crashes: self.crashes.clone() }, ctx);
         // Each view gets more time to start, so that one does however slow the network is. Counting from the last normal view
@@ -32,7 +32,7 @@ impl Replica {
         if self.states.contains_key(&self.me) {
             return ctx.ignore("it has heard a majority");
         }
-        self.hear(from, crashes, ctx);
+        self.count_sender(from, crashes, ctx);
         if self.heard.len() < self.group.majority() {
             return;
         }
@@ -77,6 +77,6 @@ impl Replica {
             return ctx.ignore(VIEW_STARTED);
         }
         ctx.step("join view");
-        self.adopt(state, ctx);
+        self.adopt_state(state, ctx);
     }
 }

@@ -1,7 +1,7 @@
 //! Steps of Viewstamped Replication in words, for somebody who watches a run.
 
 use super::*;
-use crate::algorithms::{replication::words::named, words::waited};
+use crate::algorithms::{replication::words::command_text, words::timer_duration};
 
 type Told<'a> = StepView<'a, ViewstampedReplication>;
 
@@ -11,27 +11,27 @@ pub fn tell(step: &Told<'_>) -> Option<String> {
     if matches!(step.cause, StepCause::Start) {
         return Some("All begin in view 0, whose primary is A. No replica has a disk.".to_owned());
     }
-    let ViewstampedReplication::Replica(is) = step.after else { return at_client(step) };
-    let Some(ViewstampedReplication::Replica(was)) = step.before else {
-        return Some(match is.status {
+    let ViewstampedReplication::Replica(after) = step.after else { return tell_client(step) };
+    let Some(ViewstampedReplication::Replica(before)) = step.before else {
+        return Some(match after.status {
             Status::Recovering => {
                 format!("{me} is back and has forgotten everything: it asks the others before it takes part.")
             }
             _ => format!("{me} is back and has forgotten everything, but here it takes part at once."),
         });
     };
-    let (view, waited) = (is.view, waited(step));
+    let (view, waited) = (after.view, timer_duration(step));
     Some(match step.cause {
         StepCause::Timer { timer, early, .. } => match timer {
-            Timer::PrimarySilent if was.status == Status::ViewChange => {
-                format!("{me} has waited in vain for view {}: it calls for view {view}.", was.view)
+            Timer::PrimarySilent if before.status == Status::ViewChange => {
+                format!("{me} has waited in vain for view {}: it calls for view {view}.", before.view)
             }
             Timer::PrimarySilent if early => {
-                format!("{me} loses patience with {}: it calls for view {view}.", was.primary())
+                format!("{me} loses patience with {}: it calls for view {view}.", before.primary())
             }
             Timer::PrimarySilent => format!("No word from the primary for {waited}: {me} calls for view {view}."),
-            Timer::HeartbeatDue if is.commit < is.log.len() => {
-                format!("Operation {} still lacks a majority: {me} sends it again.", is.log.len())
+            Timer::HeartbeatDue if after.commit < after.log.len() => {
+                format!("Operation {} still lacks a majority: {me} sends it again.", after.log.len())
             }
             Timer::HeartbeatDue => {
                 format!("No new request: {me} tells the backups that it is up, and what is committed.")
@@ -39,21 +39,19 @@ pub fn tell(step: &Told<'_>) -> Option<String> {
             Timer::RetryDue => format!("{me} still lacks answers that it needs to recover: it asks again."),
         },
         StepCause::Message { from, message } => match step.ignore_reason() {
-            Some(reason) => ignored(is, from, message, reason),
-            None => handled(step, was, is, from, message)?,
+            Some(reason) => tell_ignored(after, from, message, reason),
+            None => tell_message(step, before, after, from, message)?,
         },
         _ => return None,
     })
 }
 
-fn at_client(step: &Told<'_>) -> Option<String> {
+fn tell_client(step: &Told<'_>) -> Option<String> {
     let me = step.me;
     Some(match (&step.cause, step.indications().next()) {
-        (StepCause::Request(what), _) => format!(
-            "{me} wants to {}: it asks {}, the primary as far as it knows.",
-            what.words(),
-            step.sent().next()?.0
-        ),
+        (StepCause::Request(what), _) => {
+            format!("{me} wants to {}: it asks {}, the primary as far as it knows.", what.text(), step.sent().next()?.0)
+        }
         (StepCause::Timer { .. }, _) => {
             format!("{me} has no answer, and the primary may have changed: it asks all replicas.")
         }
@@ -68,8 +66,8 @@ fn at_client(step: &Told<'_>) -> Option<String> {
     })
 }
 
-fn ignored(is: &Replica, from: ProcessId, message: &Message, reason: &str) -> String {
-    let (me, view) = (is.me, is.view);
+fn tell_ignored(after: &Replica, from: ProcessId, message: &Message, reason: &str) -> String {
+    let (me, view) = (after.me, after.view);
     let because = match (reason, message) {
         (RECOVERING, _) => format!("{me} does not know yet what it has forgotten"),
         (OLD_VIEW, _) => format!("{me} has gone on to view {view}"),
@@ -85,11 +83,17 @@ fn ignored(is: &Replica, from: ProcessId, message: &Message, reason: &str) -> St
     format!("{because}: {from}’s message changes nothing.")
 }
 
-fn handled(step: &Told<'_>, was: &Replica, is: &Replica, from: ProcessId, message: &Message) -> Option<String> {
-    let (me, of, need, primary) = (is.me, is.group.0, is.group.majority(), is.primary());
-    let (view, heard) = (message.view().unwrap_or(is.view), is.heard.len());
+fn tell_message(
+    step: &Told<'_>,
+    before: &Replica,
+    after: &Replica,
+    from: ProcessId,
+    message: &Message,
+) -> Option<String> {
+    let (me, total, need, primary) = (after.me, after.group.0, after.group.majority(), after.primary());
+    let (view, heard) = (message.view().unwrap_or(after.view), after.heard.len());
     Some(match message {
-        _ if step.ran_line("hear") && !step.ran_line("recover") && !is.heard.contains(&from) => {
+        _ if step.ran_line("hear") && !step.ran_line("recover") && !after.heard.contains(&from) => {
             match step.ran_line("leave view") {
                 true => format!(
                     "{me} calls for view {view} too, but does not count {from}, which may have crashed and forgotten its call."
@@ -97,7 +101,7 @@ fn handled(step: &Told<'_>, was: &Replica, is: &Replica, from: ProcessId, messag
                 false => format!("{from} may have said this before a crash, and forgotten it: {me} does not count it."),
             }
         }
-        _ if step.ran_line("get state") => match (was.is_normal_in(view), is.is_normal_in(view)) {
+        _ if step.ran_line("get state") => match (before.is_normal_in(view), after.is_normal_in(view)) {
             (true, _) => {
                 format!("{from}’s message shows that {me} has missed an operation: {me} asks for what it lacks.")
             }
@@ -110,71 +114,77 @@ fn handled(step: &Told<'_>, was: &Replica, is: &Replica, from: ProcessId, messag
         },
         Message::Request(command) if step.ran_line("prepare") => format!(
             "{me} is the primary: it makes {} operation {}, and sends it to the backups.",
-            named(command),
-            is.log.len()
+            command_text(command),
+            after.log.len()
         ),
         Message::Request(_) => {
             format!("{me}’s client table says that this request is done: {me} only repeats the answer.")
         }
-        Message::Prepare { op, .. } if *op <= was.log.len() => {
+        Message::Prepare { op, .. } if *op <= before.log.len() => {
             format!("{me} has operation {op} already, and tells {from} so.")
         }
         Message::Prepare { command, .. } => {
-            format!("{} is next in order: {me} adds it to its log, and tells {from}.", named(command))
+            format!("{} is next in order: {me} adds it to its log, and tells {from}.", command_text(command))
         }
         Message::PrepareOk { .. } if step.ran_line("commit") => {
-            format!("{need} of {of} have operation {}, a majority: {me} commits it, and answers the client.", is.commit)
+            format!(
+                "{need} of {total} have operation {}, a majority: {me} commits it, and answers the client.",
+                after.commit
+            )
         }
         Message::PrepareOk { op, .. } => {
-            format!("{from} has operation {op} too: {me} waits until {need} of {of} have it.")
+            format!("{from} has operation {op} too: {me} waits until {need} of {total} have it.")
         }
-        Message::Commit { commit, .. } if is.commit > was.commit => {
+        Message::Commit { commit, .. } if after.commit > before.commit => {
             format!("{from} says that operation {commit} is committed: {me} executes it too.")
         }
         Message::Commit { .. } => format!("{me} hears that {from} is up, and so stays in view {view}."),
         Message::StartViewChange { .. } => match (step.ran_line("send log"), primary == me) {
             (true, true) => {
-                format!("{heard} of {of} want view {view}, in which it is {me}’s turn: {me} waits for their logs.")
+                format!("{heard} of {total} want view {view}, in which it is {me}’s turn: {me} waits for their logs.")
             }
             (true, false) => format!(
-                "{heard} of {of} want view {view}, a majority: {me} sends its log to {primary}, whose turn it is."
+                "{heard} of {total} want view {view}, a majority: {me} sends its log to {primary}, whose turn it is."
             ),
-            (false, _) => format!("{from} wants view {view}, and so does {me}: it waits until {need} of {of} do."),
+            (false, _) => format!("{from} wants view {view}, and so does {me}: it waits until {need} of {total} do."),
         },
         Message::DoViewChange { state, .. } if step.ran_line("start view") => {
-            let own = was.state();
-            let states = was.states.iter().chain([(&from, state), (&me, &own)]);
-            let (whose, latest) = states.max_by_key(|(_, state)| (state.last_normal, state.log.len()))?;
-            match latest.log == is.log {
+            let own = before.state();
+            let states = before.states.iter().chain([(&from, state), (&me, &own)]);
+            let (owner, latest) = states.max_by_key(|(_, state)| (state.last_normal, state.log.len()))?;
+            match latest.log == after.log {
                 true => format!(
-                    "{me} has {need} of {of} logs, and none is more recent than {whose}’s: with that it starts view {view}."
+                    "{me} has {need} of {total} logs, and none is more recent than {owner}’s: with that it starts view {view}."
                 ),
                 false => {
-                    format!("{me} starts view {view} with the longest log, although {whose}’s is of a later view.")
+                    format!("{me} starts view {view} with the longest log, although {owner}’s is of a later view.")
                 }
             }
         }
         Message::DoViewChange { .. } => {
-            format!("{me} has {from}’s log: it needs {need} of {of} to miss nothing that is committed.")
+            format!("{me} has {from}’s log: it needs {need} of {total} to miss nothing that is committed.")
         }
         Message::StartView(_) => format!("{from} has started view {view}: {me} takes {from}’s log, and is its backup."),
-        Message::GetState { after, .. } => {
-            format!("{from} is behind: {me} sends it the log from operation {} on.", after + 1)
+        Message::GetState { after: skipped, .. } => {
+            format!("{from} is behind: {me} sends it the log from operation {} on.", skipped + 1)
         }
         Message::NewState { .. } => format!("{from} has sent what was missing: {me} has caught up in view {view}."),
-        Message::Recovery { .. } if is.is_primary() => {
+        Message::Recovery { .. } if after.is_primary() => {
             format!("{me} is the primary: it tells {from} its view, and sends its log.")
         }
         Message::Recovery { .. } => format!("{me} is a backup: it tells {from} only that it is in view {view}."),
         Message::RecoveryResponse { .. } if step.ran_line("recover") => format!(
             "The majority’s latest view is {}: {me} takes the log of its primary {primary}, and is a backup.",
-            is.view
+            after.view
         ),
         Message::RecoveryResponse { .. } if heard < need => {
             format!("{from} may have missed a view change: {me} waits until {need} others have answered.")
         }
         Message::RecoveryResponse { .. } => {
-            format!("{me} has no log from the primary of view {}, the latest: it must wait.", is.latest_reported_view())
+            format!(
+                "{me} has no log from the primary of view {}, the latest: it must wait.",
+                after.latest_reported_view()
+            )
         }
         Message::Reply { .. } => return None,
     })

@@ -27,7 +27,7 @@ impl Appearance for Zab {
     }
 
     fn badge(&self) -> Option<Badge> {
-        (self.stable.current > 0).then_some(Badge { letter: 'E', number: self.stable.current })
+        (self.stable.current_epoch > 0).then_some(Badge { letter: 'E', number: self.stable.current_epoch })
     }
 
     fn holdings(&self, own: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
@@ -35,10 +35,10 @@ impl Appearance for Zab {
     }
 
     fn summary(&self, processes: u16) -> ProcessSummary {
-        let cell = |(transaction, place): (&Transaction, u32)| LogCell {
+        let cell = |(transaction, index): (&Transaction, u32)| LogCell {
             text: transaction.command.short(),
             tint: transaction.epoch,
-            settled: place <= self.delivered,
+            settled: index <= self.delivered,
         };
         let cells = self.stable.history.iter().zip(1..).map(cell).collect();
         let mut summary = ProcessSummary { cells, first: 1, ..ProcessSummary::default() };
@@ -51,8 +51,10 @@ impl Appearance for Zab {
                 Some(("histories", histories.keys().copied().collect(), processes / 2 + 1))
             }
             Phase::Leading { acked, .. } => {
-                let has_all =
-                    acked.iter().filter(|(_, length)| **length == Some(self.length())).map(|(follower, _)| *follower);
+                let has_all = acked
+                    .iter()
+                    .filter(|(_, length)| **length == Some(self.history_len()))
+                    .map(|(follower, _)| *follower);
                 Some(("followers in step", has_all.collect(), processes / 2))
             }
             Phase::Looking | Phase::Following { .. } => None,
@@ -62,7 +64,7 @@ impl Appearance for Zab {
             summary.pips.push(QuorumProgress { label: label.to_owned(), have, of: processes, enough });
             summary.quorum = quorum;
         }
-        summary.notes.extend(self.client.open.map(|request| ("client wants to", Value::text(request.words()))));
+        summary.notes.extend(self.client.open.map(|request| ("client wants to", Value::text(request.text()))));
         summary
     }
 
@@ -74,9 +76,9 @@ impl Appearance for Zab {
 impl Variables for Stable {
     fn variables(&self) -> Vec<Variable> {
         vec![
-            Variable::durable("accepted epoch", self.accepted.0),
-            Variable::durable("current epoch", self.current),
-            Variable::durable("history", messages::transactions(&self.history)),
+            Variable::durable("accepted epoch", self.accepted_epoch.0),
+            Variable::durable("current epoch", self.current_epoch),
+            Variable::durable("history", messages::history_value(&self.history)),
         ]
     }
 }
@@ -91,7 +93,7 @@ impl Variables for Zab {
         variables.extend([
             Variable::volatile("delivered", self.delivered),
             Variable::volatile("leader", leader),
-            Variable::volatile("operation", self.client.open.map(|request| request.words()).to_value()),
+            Variable::volatile("operation", self.client.open.map(|request| request.text()).to_value()),
         ]);
         variables
     }

@@ -5,7 +5,7 @@ use crate::sim::prelude::*;
 
 impl Zab {
     /// Gives up its leader, or to lead.
-    pub(super) fn look(&mut self, ctx: &mut Ctx<'_>) {
+    pub(super) fn start_looking(&mut self, ctx: &mut Ctx<'_>) {
         if matches!(self.phase, Phase::Leading { .. }) {
             ctx.cancel_timer(Timer::HeartbeatDue);
             if ctx.options().gives_up {
@@ -17,9 +17,9 @@ impl Zab {
     }
 
     fn follow(&mut self, leader: ProcessId, ctx: &mut Ctx<'_>) {
-        self.look(ctx);
+        self.start_looking(ctx);
         self.phase = Phase::Following { leader, synced: false };
-        ctx.send(leader, Message::FollowerEpoch { epoch: self.stable.accepted.0 });
+        ctx.send(leader, Message::FollowerEpoch { epoch: self.stable.accepted_epoch.0 });
     }
 
     pub(super) fn upon_invitation(&mut self, from: ProcessId, ctx: &mut Ctx<'_>) {
@@ -42,13 +42,13 @@ impl Zab {
             return ctx.ignore("it does not follow that process");
         }
         // The same epoch again is allowed to its own leader alone, after the link was broken.
-        if epoch <= self.stable.accepted.0 && self.stable.accepted != (epoch, Some(from)) {
+        if epoch <= self.stable.accepted_epoch.0 && self.stable.accepted_epoch != (epoch, Some(from)) {
             return ctx.ignore("it has agreed to that epoch, or to a later one");
         }
         ctx.step("agree");
-        self.stable.accepted = (epoch, Some(from));
+        self.stable.accepted_epoch = (epoch, Some(from));
         self.store(ctx);
-        let Stable { current, history, .. } = self.stable.clone();
+        let Stable { current_epoch: current, history, .. } = self.stable.clone();
         ctx.send(from, Message::AckEpoch { epoch, current, history });
     }
 
@@ -63,19 +63,19 @@ impl Zab {
         history: Vec<Transaction>,
         ctx: &mut Ctx<'_>,
     ) {
-        if !self.is_led_by(from) || self.stable.accepted != (epoch, Some(from)) {
+        if !self.is_led_by(from) || self.stable.accepted_epoch != (epoch, Some(from)) {
             return ctx.ignore("it has not agreed to that epoch");
         }
         ctx.step("take-over");
         self.phase = Phase::Following { leader: from, synced: true };
-        self.stable.current = epoch;
+        self.stable.current_epoch = epoch;
         if ctx.options().epoch_first {
             self.store(ctx); // And the history a moment later.
         }
         self.stable.history = history;
         self.store(ctx);
         self.wait_for_leader(ctx);
-        ctx.send(from, Message::AckLeader { epoch, length: self.length() });
+        ctx.send(from, Message::AckLeader { epoch, length: self.history_len() });
     }
 
     /// Whether it has all that this leader has sent so far.
@@ -83,11 +83,11 @@ impl Zab {
         matches!(self.phase, Phase::Following { leader, synced: true } if leader == process)
     }
 
-    pub(super) fn upon_proposal(&mut self, from: ProcessId, place: u32, transaction: Transaction, ctx: &mut Ctx<'_>) {
-        if !self.is_synced_with(from) || transaction.epoch != self.stable.current {
+    pub(super) fn upon_proposal(&mut self, from: ProcessId, index: u32, transaction: Transaction, ctx: &mut Ctx<'_>) {
+        if !self.is_synced_with(from) || transaction.epoch != self.stable.current_epoch {
             return ctx.ignore("it must take over the leader's history first");
         }
-        if place != self.length() + 1 && !ctx.options().skip_gap {
+        if index != self.history_len() + 1 && !ctx.options().skip_gap {
             ctx.step("rejoin");
             return self.follow(from, ctx);
         }
@@ -95,11 +95,11 @@ impl Zab {
         self.stable.history.push(transaction);
         self.store(ctx);
         self.wait_for_leader(ctx);
-        ctx.send(from, Message::Ack { epoch: transaction.epoch, length: place });
+        ctx.send(from, Message::Ack { epoch: transaction.epoch, length: index });
     }
 
     pub(super) fn upon_commit(&mut self, from: ProcessId, epoch: u32, committed: u32, ctx: &mut Ctx<'_>) {
-        if !self.is_synced_with(from) || epoch != self.stable.current {
+        if !self.is_synced_with(from) || epoch != self.stable.current_epoch {
             return ctx.ignore("it must take over the leader's history first");
         }
         self.wait_for_leader(ctx);
@@ -116,16 +116,16 @@ impl Zab {
     }
 
     pub(super) fn upon_ping(&mut self, from: ProcessId, epoch: u32, length: u32, committed: u32, ctx: &mut Ctx<'_>) {
-        if epoch < self.stable.accepted.0 {
+        if epoch < self.stable.accepted_epoch.0 {
             ctx.step("newer-epoch");
-            return ctx.send(from, Message::FollowerEpoch { epoch: self.stable.accepted.0 });
+            return ctx.send(from, Message::FollowerEpoch { epoch: self.stable.accepted_epoch.0 });
         }
-        let is_of_epoch = epoch == self.stable.current;
-        if !self.is_synced_with(from) || !is_of_epoch || (length > self.length() && !ctx.options().skip_gap) {
+        let is_of_epoch = epoch == self.stable.current_epoch;
+        if !self.is_synced_with(from) || !is_of_epoch || (length > self.history_len() && !ctx.options().skip_gap) {
             ctx.step("rejoin");
-            if epoch == self.stable.accepted.0 && self.stable.accepted.1 != Some(from) {
+            if epoch == self.stable.accepted_epoch.0 && self.stable.accepted_epoch.1 != Some(from) {
                 // Two wanted this epoch, and the other one has won a majority. So nobody else can.
-                self.stable.accepted.1 = Some(from);
+                self.stable.accepted_epoch.1 = Some(from);
                 self.store(ctx);
             }
             return self.follow(from, ctx);
@@ -134,7 +134,7 @@ impl Zab {
         self.wait_for_leader(ctx);
         self.deliver(committed, ctx);
         if ctx.options().gives_up {
-            ctx.send(from, Message::Ack { epoch, length: self.length() });
+            ctx.send(from, Message::Ack { epoch, length: self.history_len() });
         }
     }
 }

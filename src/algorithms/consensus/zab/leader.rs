@@ -8,19 +8,19 @@ impl Zab {
     pub(super) fn invite(&mut self, ctx: &mut Ctx<'_>) {
         ctx.step("invite");
         let mut epochs = Map::new();
-        epochs.insert(ctx.me(), self.stable.accepted.0);
+        epochs.insert(ctx.me(), self.stable.accepted_epoch.0);
         self.phase = Phase::Discovering { epochs, epoch: None, histories: Map::new() };
         ctx.send_all(ctx.others(), &Message::Invite);
         self.wait_for_leader(ctx);
     }
 
     /// Upon CEPOCH.
-    pub(super) fn upon_follower_epoch(&mut self, from: ProcessId, theirs: u32, ctx: &mut Ctx<'_>) {
-        let current = self.stable.current;
+    pub(super) fn upon_follower_epoch(&mut self, from: ProcessId, their_epoch: u32, ctx: &mut Ctx<'_>) {
+        let current = self.stable.current_epoch;
         match &mut self.phase {
             Phase::Discovering { epochs, epoch: None, histories } => {
                 ctx.step("count-epochs");
-                epochs.insert(from, theirs);
+                epochs.insert(from, their_epoch);
                 if epochs.len() < usize::from(ctx.majority()) {
                     return;
                 }
@@ -32,7 +32,7 @@ impl Zab {
                     epoch: Some(new),
                     histories: std::mem::take(histories),
                 };
-                self.stable.accepted = (new, Some(ctx.me()));
+                self.stable.accepted_epoch = (new, Some(ctx.me()));
                 self.store(ctx);
                 ctx.send_all(followers, &Message::NewEpoch { epoch: new });
             }
@@ -40,9 +40,9 @@ impl Zab {
                 ctx.step("late-follower");
                 ctx.send(from, Message::NewEpoch { epoch: *epoch });
             }
-            Phase::Leading { .. } if theirs > current => {
+            Phase::Leading { .. } if their_epoch > current => {
                 ctx.step("step-down");
-                self.look(ctx);
+                self.start_looking(ctx);
             }
             Phase::Leading { .. } => {
                 ctx.step("late-follower");
@@ -56,30 +56,30 @@ impl Zab {
     pub(super) fn upon_history(
         &mut self,
         from: ProcessId,
-        theirs: u32,
+        their_epoch: u32,
         current: u32,
         history: Vec<Transaction>,
         ctx: &mut Ctx<'_>,
     ) {
         match &mut self.phase {
-            Phase::Discovering { epoch: Some(epoch), histories, .. } if *epoch == theirs => {
+            Phase::Discovering { epoch: Some(epoch), histories, .. } if *epoch == their_epoch => {
                 ctx.step("count-histories");
                 histories.insert(from, (current, history));
                 if histories.len() < usize::from(ctx.majority()) {
                     return;
                 }
                 let by_length = ctx.options().choose_by_length;
-                let age = |(current, history): &(u32, Vec<Transaction>)| {
+                let recency = |(current, history): &(u32, Vec<Transaction>)| {
                     (if by_length { 0 } else { *current }, history.len())
                 };
-                let newest = histories.values().max_by_key(|known| age(known)).cloned().unwrap_or_default();
+                let newest = histories.values().max_by_key(|known| recency(known)).cloned().unwrap_or_default();
                 let followers: Vec<ProcessId> = histories.keys().copied().filter(|other| *other != ctx.me()).collect();
-                self.lead(theirs, newest.1, followers, ctx);
+                self.lead(their_epoch, newest.1, followers, ctx);
             }
-            Phase::Leading { acked, .. } if self.stable.current == theirs => {
+            Phase::Leading { acked, .. } if self.stable.current_epoch == their_epoch => {
                 ctx.step("synchronise");
                 acked.insert(from, None);
-                ctx.send(from, Message::NewLeader { epoch: theirs, history: self.stable.history.clone() });
+                ctx.send(from, Message::NewLeader { epoch: their_epoch, history: self.stable.history.clone() });
             }
             _ => ctx.ignore("it does not lead in that epoch"),
         }
@@ -87,23 +87,23 @@ impl Zab {
 
     fn lead(&mut self, epoch: u32, history: Vec<Transaction>, followers: Vec<ProcessId>, ctx: &mut Ctx<'_>) {
         ctx.step("synchronise");
-        (self.stable.current, self.stable.history) = (epoch, history);
+        (self.stable.current_epoch, self.stable.history) = (epoch, history);
         self.store(ctx);
         let acked = followers.iter().map(|follower| (*follower, None)).collect();
         self.phase = Phase::Leading { acked, established: false, heard: Added::default() };
         ctx.cancel_timer(Timer::LeaderDue);
         ctx.set_timer(Timer::HeartbeatDue, ctx.options().heartbeat);
-        self.watch_majority(ctx);
+        self.set_majority_timer(ctx);
         ctx.send_all(followers, &Message::NewLeader { epoch, history: self.stable.history.clone() });
     }
 
     /// Upon ACK-LD, by which a follower `joins`, and ACK: what a majority has stored is committed.
     pub(super) fn upon_ack(&mut self, from: ProcessId, epoch: u32, length: u32, joins: bool, ctx: &mut Ctx<'_>) {
-        let own = self.length();
+        let own = self.history_len();
         let Phase::Leading { acked, established, heard } = &mut self.phase else {
             return ctx.ignore("it does not lead");
         };
-        if epoch != self.stable.current {
+        if epoch != self.stable.current_epoch {
             return ctx.ignore("it belongs to an earlier epoch");
         }
         ctx.step("ack");
@@ -125,9 +125,9 @@ impl Zab {
             ctx.step("establish");
             ctx.indicate(Indication::Leads(epoch));
         }
-        let news = committed > self.delivered;
+        let has_advanced = committed > self.delivered;
         self.deliver(committed, ctx);
-        if news || begins {
+        if has_advanced || begins {
             ctx.step("commit");
             let Phase::Leading { acked, .. } = &self.phase else { return };
             ctx.send_all(acked.keys().copied(), &Message::Commit { epoch, committed });
@@ -140,7 +140,7 @@ impl Zab {
     }
 
     /// Looks again when every follower that lost its leader would have given up too.
-    fn watch_majority(&self, ctx: &mut Ctx<'_>) {
+    fn set_majority_timer(&self, ctx: &mut Ctx<'_>) {
         if ctx.options().gives_up {
             ctx.set_timer(Timer::MajorityDue, ctx.options().timeout + ctx.options().spread);
         }
@@ -152,15 +152,15 @@ impl Zab {
         let followers = std::mem::take(&mut heard.0).len();
         if followers + 1 < usize::from(ctx.majority()) {
             ctx.step("give-up");
-            return self.look(ctx);
+            return self.start_looking(ctx);
         }
         ctx.step("has-majority");
-        self.watch_majority(ctx);
+        self.set_majority_timer(ctx);
     }
 
     /// Upon a client's command: appends it to the history.
     pub(super) fn upon_command(&mut self, command: Command, ctx: &mut Ctx<'_>) {
-        let place = self.length() + 1;
+        let index = self.history_len() + 1;
         let Phase::Leading { acked, established: true, .. } = &self.phase else {
             return ctx.ignore("it does not lead yet");
         };
@@ -168,12 +168,12 @@ impl Zab {
             return ctx.ignore("that command is in the history already");
         }
         ctx.step("propose");
-        let epoch = self.stable.current;
+        let epoch = self.stable.current_epoch;
         let last = self.stable.history.last().filter(|last| last.epoch == epoch);
         let transaction = Transaction { epoch, counter: last.map_or(0, |last| last.counter) + 1, command };
         self.stable.history.push(transaction);
         self.store(ctx);
-        ctx.send_all(acked.keys().copied(), &Message::Propose { place, transaction });
+        ctx.send_all(acked.keys().copied(), &Message::Propose { place: index, transaction });
     }
 
     pub(super) fn ping(&mut self, ctx: &mut Ctx<'_>) {
@@ -181,7 +181,7 @@ impl Zab {
             return ctx.ignore("it does not lead");
         }
         ctx.step("ping");
-        let (epoch, length, committed) = (self.stable.current, self.length(), self.delivered);
+        let (epoch, length, committed) = (self.stable.current_epoch, self.history_len(), self.delivered);
         ctx.send_all(ctx.others(), &Message::Ping { epoch, length, committed });
         ctx.set_timer(Timer::HeartbeatDue, ctx.options().heartbeat);
     }

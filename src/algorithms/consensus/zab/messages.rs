@@ -18,13 +18,13 @@ pub enum Message {
     AckEpoch {
         epoch: u32,
         current: u32,
-        #[field(with = transactions)]
+        #[field(with = history_value)]
         history: Vec<Transaction>,
     },
     #[message("NEWLEADER", "NEWL", Special)]
     NewLeader {
         epoch: u32,
-        #[field(with = transactions)]
+        #[field(with = history_value)]
         history: Vec<Transaction>,
     },
     #[message("ACK-LD", "ACKL", Answer)]
@@ -32,7 +32,7 @@ pub enum Message {
     #[message("PROPOSE", "PROP", Payload)]
     Propose {
         place: u32,
-        #[field(with = change)]
+        #[field(with = transaction_value)]
         transaction: Transaction,
     },
     #[message("ACK", "ACK", Control)]
@@ -69,19 +69,19 @@ pub enum Indication {
 impl_service_indication!(Indication {
     Self::Leads(epoch) => ("leader", Elected, format!("leads epoch {epoch}")),
     Self::Delivered { transaction, leads, .. } =>
-        ("deliver", if leads.0 { Decide } else { Learn }, format!("delivers {}", words(transaction))),
+        ("deliver", if leads.0 { Decide } else { Learn }, format!("delivers {}", transaction_text(transaction))),
 });
 
 /// “E=5 (2.1)”: E writes 5, the first change of epoch 2.
-pub(super) fn words(transaction: &Transaction) -> String {
+pub(super) fn transaction_text(transaction: &Transaction) -> String {
     let Transaction { epoch, counter, command } = transaction;
     format!("{} ({epoch}.{counter})", command.short())
 }
 
-fn change(transaction: &Transaction) -> Value {
-    Value::text(words(transaction))
+fn transaction_value(transaction: &Transaction) -> Value {
+    Value::text(transaction_text(transaction))
 }
 
-pub(super) fn transactions(history: &[Transaction]) -> Value {
-    Value::List(history.iter().map(change).collect())
+pub(super) fn history_value(history: &[Transaction]) -> Value {
+    Value::List(history.iter().map(transaction_value).collect())
 }

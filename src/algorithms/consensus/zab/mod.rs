@@ -45,12 +45,12 @@ pub struct Zab {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Stable {
     /// The latest epoch that it has agreed to, and whose that is.
-    accepted: (u32, Option<ProcessId>),
+    accepted_epoch: (u32, Option<ProcessId>),
     /// The latest epoch in which it has taken over the leader's history.
-    current: u32,
+    current_epoch: u32,
     history: Vec<Transaction>,
     /// Number of its client's latest command.
-    number: u32,
+    client_number: u32,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -172,7 +172,7 @@ impl Algorithm for Zab {
         }
         ctx.step("ask");
         self.client.begin(request);
-        self.stable.number = self.client.number;
+        self.stable.client_number = self.client.number;
         self.store(ctx);
         ctx.indicate(Indication::Begins(request));
         self.submit(ctx);
@@ -193,7 +193,7 @@ impl Algorithm for Zab {
 
 impl Zab {
     fn new(stable: Stable) -> Self {
-        let client = Client { number: stable.number, open: None };
+        let client = Client { number: stable.client_number, open: None };
         Zab { stable, phase: Phase::Looking, delivered: 0, client }
     }
 
@@ -201,7 +201,7 @@ impl Zab {
         ctx.store(self.stable.clone());
     }
 
-    fn length(&self) -> u32 {
+    fn history_len(&self) -> u32 {
         self.stable.history.len() as u32
     }
 
@@ -223,7 +223,7 @@ impl Zab {
 
     /// Delivers the history up to this place, and executes it.
     fn deliver(&mut self, until: u32, ctx: &mut Ctx<'_>) {
-        while self.delivered < until.min(self.length()) {
+        while self.delivered < until.min(self.history_len()) {
             ctx.step("deliver");
             let transaction = self.stable.history[self.delivered as usize];
             self.delivered += 1;

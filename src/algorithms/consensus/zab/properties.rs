@@ -1,13 +1,13 @@
 //! What Zab promises.
 
 use super::{Indication, Transaction, Zab};
-use crate::algorithms::replication::client::Order;
+use crate::algorithms::replication::client::AtomicityMonitor;
 use crate::sim::prelude::*;
 
 /// What the observer remembers of clients, and of what was delivered.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Ghost {
-    clients: Order,
+    clients: AtomicityMonitor,
     /// First transaction that was delivered at each place.
     delivered: Vec<Transaction>,
     /// The first who delivered something else.
@@ -57,13 +57,13 @@ pub fn all() -> &'static [Property<Zab>] {
                 "Each client gets an answer, if a majority is up and one leader lasts.",
                 every_change_delivered,
             ).with_label("every client gets an answer")
-            .within(|view, delay| ATTEMPTS * (view.options().timeout + view.options().spread + 8 * delay)),
+            .within(|view, delay| MAX_ATTEMPTS * (view.options().timeout + view.options().spread + 8 * delay)),
         ]
     }
 }
 
 /// Number of failed attempts to lead after which liveness counts as violated.
-const ATTEMPTS: u64 = 12;
+const MAX_ATTEMPTS: u64 = 12;
 
 type Global<'a> = GlobalState<'a, Zab>;
 
@@ -79,7 +79,7 @@ fn primary_order(view: &Global<'_>) -> Option<Violation> {
         false => next.epoch > before.epoch && next.counter == 1,
     };
     let wrong = view.ghost().delivered.windows(2).find(|pair| !follows(&pair[0], &pair[1]))?;
-    let (before, next) = (super::messages::words(&wrong[0]), super::messages::words(&wrong[1]));
+    let (before, next) = (super::messages::transaction_text(&wrong[0]), super::messages::transaction_text(&wrong[1]));
     let sentence = format!("{next} is delivered right after {before}");
     Some(Violation { process: None, variable: "history", sentence })
 }

@@ -1,15 +1,15 @@
 //! Steps of Zab in words, for somebody who watches a run.
 
 use super::*;
-use crate::algorithms::replication::words::named;
-use crate::algorithms::words::waited;
+use crate::algorithms::replication::words::command_text;
+use crate::algorithms::words::timer_duration;
 
 /// Sentence for a step; none where general words do.
 pub fn tell(step: &StepView<'_, Zab>) -> Option<String> {
-    let (me, is) = (step.me, step.after);
-    let was = step.before.unwrap_or(is);
+    let (me, after) = (step.me, step.after);
+    let before = step.before.unwrap_or(after);
     let from = step.sender().unwrap_or(me);
-    let leader = match is.phase {
+    let leader = match after.phase {
         Phase::Following { leader, .. } => Some(leader),
         _ => None,
     };
@@ -18,7 +18,7 @@ pub fn tell(step: &StepView<'_, Zab>) -> Option<String> {
             format!("{me} is back with its history, which was on its disk: {me} waits for a leader.")
         }
         StepCause::Request(request) if step.ran_line("ask") => {
-            let wants = format!("{me}’s client wants to {}", request.words());
+            let wants = format!("{me}’s client wants to {}", request.text());
             match leader {
                 _ if step.ran_line("propose") => {
                     format!("{wants}: {me} leads, stores this change and sends it to all.")
@@ -34,13 +34,13 @@ pub fn tell(step: &StepView<'_, Zab>) -> Option<String> {
             format!("{me} waits no longer: {me} wants to lead and asks who will follow.")
         }
         StepCause::Timer { .. } if step.ran_line("invite") => {
-            let time = waited(step);
+            let time = timer_duration(step);
             format!("No word from a leader for {time}: {me} wants to lead and asks who will follow.")
         }
         StepCause::Timer { timer: Timer::HeartbeatDue, .. } if step.ran_line("ping") => {
             format!("The next sign is due: {me} tells all that {me} leads.")
         }
-        StepCause::Timer { timer: Timer::ResendDue, .. } => match (leader, &is.phase) {
+        StepCause::Timer { timer: Timer::ResendDue, .. } => match (leader, &after.phase) {
             (Some(_), _) => format!("{me}’s client still waits: {me} sends the request to the leader again."),
             (None, Phase::Leading { .. }) => {
                 format!("{me}’s client still waits: no majority has stored the change yet.")
@@ -53,49 +53,52 @@ pub fn tell(step: &StepView<'_, Zab>) -> Option<String> {
         StepCause::Timer { .. } if step.ran_line("has-majority") => {
             format!("Enough have answered {me} for a majority: {me} goes on leading.")
         }
-        StepCause::Message { message, .. } => leading(step, from, was, message)
-            .or_else(|| following(step, from, was, message))
-            .or_else(|| ignored(step))?,
+        StepCause::Message { message, .. } => tell_leader(step, from, before, message)
+            .or_else(|| tell_follower(step, from, before, message))
+            .or_else(|| tell_ignored(step))?,
         _ => return None,
     })
 }
 
 /// What a process does that leads, or wants to.
-fn leading(step: &StepView<'_, Zab>, from: ProcessId, was: &Zab, message: &Message) -> Option<String> {
-    let (me, is, count) = (step.me, step.after, step.processes);
-    let epoch = is.stable.accepted.0.max(is.stable.current);
+fn tell_leader(step: &StepView<'_, Zab>, from: ProcessId, before: &Zab, message: &Message) -> Option<String> {
+    let (me, after, count) = (step.me, step.after, step.processes);
+    let epoch = after.stable.accepted_epoch.0.max(after.stable.current_epoch);
     // How many have stored the history up to this place, with the leader itself.
-    let stored = |place: u32| match &is.phase {
-        Phase::Leading { acked, .. } => acked.values().flatten().filter(|length| **length >= place).count() + 1,
+    let count_copies = |index: u32| match &after.phase {
+        Phase::Leading { acked, .. } => acked.values().flatten().filter(|length| **length >= index).count() + 1,
         _ => 0,
     };
     Some(match message {
         Message::AckLeader { .. } | Message::Ack { .. } if step.ran_line("establish") => {
-            let have = stored(was.length());
+            let have = count_copies(before.history_len());
             format!("{have} of {count} have the same history, a majority: {me} leads epoch {epoch}.")
         }
         Message::AckLeader { .. } | Message::Ack { .. } if step.ran_line("deliver") => {
-            let place = is.delivered;
-            let command = named(&is.stable.history.get(place as usize - 1)?.command);
-            format!("{} of {count} have stored the change, a majority: {me} carries out {command}.", stored(place))
+            let index = after.delivered;
+            let command = command_text(&after.stable.history.get(index as usize - 1)?.command);
+            format!(
+                "{} of {count} have stored the change, a majority: {me} carries out {command}.",
+                count_copies(index)
+            )
         }
         Message::AckLeader { .. } if step.ran_line("ack") => {
             format!("{from} has taken over {me}’s history and follows {me}.")
         }
-        Message::Ack { length, .. } if step.ran_line("ack") && knows(was, from, *length) => {
+        Message::Ack { length, .. } if step.ran_line("ack") && has_acked(before, from, *length) => {
             format!("{from} has answered: {from} still follows {me}.")
         }
-        Message::Ack { length, .. } if step.ran_line("ack") => match *length <= was.delivered {
+        Message::Ack { length, .. } if step.ran_line("ack") => match *length <= before.delivered {
             true => format!("{from} has stored the change too: {me} has carried it out already."),
-            false => format!("{from} has stored the change: that makes {} of {count}.", stored(*length)),
+            false => format!("{from} has stored the change: that makes {} of {count}.", count_copies(*length)),
         },
         Message::AckEpoch { current, history, .. } if step.ran_line("count-histories") => {
-            let Phase::Discovering { histories, .. } = &was.phase else { return None };
+            let Phase::Discovering { histories, .. } = &before.phase else { return None };
             let have = histories.len() + usize::from(!histories.contains_key(&from));
             let others = histories.values().map(|(current, history)| (*current, history.len()));
             let newest = others.chain([(*current, history.len())]).max()?;
             match step.ran_line("synchronise") {
-                true if is.length() as usize == newest.1 => {
+                true if after.history_len() as usize == newest.1 => {
                     format!(
                         "{me} has {have} of {count} histories, a majority: {me} takes the newest and sends it to all."
                     )
@@ -108,7 +111,7 @@ fn leading(step: &StepView<'_, Zab>, from: ProcessId, was: &Zab, message: &Messa
         }
         _ if step.ran_line("synchronise") => format!("{from} comes late: {me} sends {from} its history too."),
         _ if step.ran_line("count-epochs") => {
-            let Phase::Discovering { epochs, epoch: new, .. } = &is.phase else { return None };
+            let Phase::Discovering { epochs, epoch: new, .. } = &after.phase else { return None };
             match new {
                 Some(new) => {
                     format!("{} of {count} follow {me}, a majority: {me} opens the new epoch {new}.", epochs.len())
@@ -126,27 +129,27 @@ fn leading(step: &StepView<'_, Zab>, from: ProcessId, was: &Zab, message: &Messa
 }
 
 /// Whether the leader knew already that the follower has stored `length` transactions.
-fn knows(leader: &Zab, follower: ProcessId, length: u32) -> bool {
+fn has_acked(leader: &Zab, follower: ProcessId, length: u32) -> bool {
     let Phase::Leading { acked, .. } = &leader.phase else { return false };
     acked.get(&follower).copied().flatten().is_some_and(|known| known >= length)
 }
 
 /// What a process does that follows a leader.
-fn following(step: &StepView<'_, Zab>, from: ProcessId, was: &Zab, message: &Message) -> Option<String> {
-    let (me, is) = (step.me, step.after);
+fn tell_follower(step: &StepView<'_, Zab>, from: ProcessId, before: &Zab, message: &Message) -> Option<String> {
+    let (me, after) = (step.me, step.after);
     Some(match message {
         _ if step.ran_line("join") => {
             format!("{me} has no leader: {me} follows {from} and says which epoch was the last.")
         }
         _ if step.ran_line("agree") => format!("{me} agrees to the new epoch and sends {from} its history."),
         _ if step.ran_line("take-over") => format!("{from} has the newest history of a majority: {me} takes it over."),
-        Message::Propose { place, .. } if step.ran_line("store") => match *place == was.length() + 1 {
+        Message::Propose { place, .. } if step.ran_line("store") => match *place == before.history_len() + 1 {
             true => format!("The change comes right after {me}’s last one: {me} stores it and tells {from}."),
             false => format!("{me} has missed a change, but stores this one in its place anyway."),
         },
-        _ if step.ran_line("deliver") => match is.delivered - was.delivered {
+        _ if step.ran_line("deliver") => match after.delivered - before.delivered {
             1 => {
-                let command = named(&is.stable.history.get(was.delivered as usize)?.command);
+                let command = command_text(&after.stable.history.get(before.delivered as usize)?.command);
                 format!("{from} says that a majority has this change: {me} carries out {command}.")
             }
             _ => format!("{from} says that a majority has these changes: {me} carries them out."),
@@ -165,7 +168,7 @@ fn following(step: &StepView<'_, Zab>, from: ProcessId, was: &Zab, message: &Mes
     })
 }
 
-fn ignored(step: &StepView<'_, Zab>) -> Option<String> {
+fn tell_ignored(step: &StepView<'_, Zab>) -> Option<String> {
     let (me, from) = (step.me, step.sender()?);
     Some(match step.ignore_reason()? {
         "it has a leader, or wants to lead itself" => {

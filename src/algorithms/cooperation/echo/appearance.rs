@@ -9,7 +9,7 @@ impl Appearance for Echo {
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Decide];
 
     fn role(&self) -> Role {
-        let (name, style) = match self.shown() {
+        let (name, style) = match self.shown_wave() {
             None => ("not reached", RoleStyle::Plain),
             Some((_, Wave { is_over: true, .. })) => ("answered", RoleStyle::Informed),
             Some((_, Wave { parent: None, .. })) => ("initiator", RoleStyle::Coordinator),
@@ -24,8 +24,8 @@ impl Appearance for Echo {
 
     /// The network, and in it the tree of the wave that the process which acted last shows.
     fn shape(view: &GlobalState<'_, Self>) -> Option<Shape> {
-        let acted = view.touched().and_then(|(_, state)| state.shown());
-        let started = acted.or_else(|| view.live().find_map(|(_, state)| state.shown()));
+        let acted = view.touched().and_then(|(_, state)| state.shown_wave());
+        let started = acted.or_else(|| view.live().find_map(|(_, state)| state.shown_wave()));
         let root = started.map_or(ProcessId(0), |(initiator, _)| *initiator);
         let wave = |process| view.process(process).and_then(|state: &Self| state.waves.get(&root));
         let is_parent = |child, parent| wave(child).is_some_and(|wave: &Wave| wave.parent == Some(parent));
@@ -50,7 +50,7 @@ impl Appearance for Echo {
 
     fn summary(&self, _: u16) -> ProcessSummary {
         let mut summary = ProcessSummary::default();
-        if let Some((_, wave)) = self.shown() {
+        if let Some((_, wave)) = self.shown_wave() {
             summary.notes.extend(wave.parent.map(|parent| ("parent", parent.to_value())));
             if !wave.missing.is_empty() {
                 summary.notes.push(("missing", wave.missing.to_value()));
@@ -63,14 +63,14 @@ impl Appearance for Echo {
 
 impl Echo {
     /// Wave that is shown: the first that is still on its way, else the last.
-    fn shown(&self) -> Option<(&ProcessId, &Wave)> {
+    fn shown_wave(&self) -> Option<(&ProcessId, &Wave)> {
         self.waves.iter().find(|(_, wave)| !wave.is_over).or_else(|| self.waves.iter().next_back())
     }
 }
 
 impl Variables for Echo {
     fn variables(&self) -> Vec<Variable> {
-        let shown = self.shown();
+        let shown = self.shown_wave();
         let wave = shown.map(|(_, wave)| wave);
         vec![
             Variable::volatile("wave of", shown.map(|(initiator, _)| *initiator)),

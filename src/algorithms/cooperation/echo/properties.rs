@@ -33,7 +33,7 @@ pub fn all() -> &'static [Property<Echo>] {
             Property::always(
                 "the parents form a tree",
                 "From each process the parents lead to the one who started the wave.",
-                tree,
+                parents_form_tree,
             )
             .with_label("all ways back lead to the start"),
             Property::eventually("the wave returns", "Whoever starts a wave decides, if nobody crashes.", wave_returns)
@@ -49,25 +49,25 @@ fn all_have_heard(view: &Global<'_>) -> Option<Violation> {
     let (id, process) = view.touched()?;
     process.waves.get(&id).filter(|wave| wave.is_over)?;
     let reached = view.ghost().reached.get(&id)?;
-    let missed = connected(&view.options().graph, id).into_iter().find(|process| !reached.contains(process))?;
+    let missed = reachable_from(&view.options().graph, id).into_iter().find(|process| !reached.contains(process))?;
     let sentence = format!("{id} has decided, and {missed} has not heard of its wave");
     Some(Violation { process: Some(id), variable: "missing", sentence })
 }
 
 /// Everybody to whom links lead from this process.
-fn connected(graph: &[Vec<ProcessId>], from: ProcessId) -> Vec<ProcessId> {
+fn reachable_from(graph: &[Vec<ProcessId>], from: ProcessId) -> Vec<ProcessId> {
     let mut found = vec![from];
     let mut next = 0;
     while let Some(&process) = found.get(next) {
-        let news = graph[process.index()].iter().filter(|neighbour| !found.contains(neighbour));
-        let news: Vec<ProcessId> = news.copied().collect();
-        found.extend(news);
+        let unseen = graph[process.index()].iter().filter(|neighbour| !found.contains(neighbour));
+        let unseen: Vec<ProcessId> = unseen.copied().collect();
+        found.extend(unseen);
         next += 1;
     }
     found
 }
 
-fn tree(view: &Global<'_>) -> Option<Violation> {
+fn parents_form_tree(view: &Global<'_>) -> Option<Violation> {
     let (id, process) = view.touched()?;
     let parent = |initiator: &ProcessId, process: ProcessId| view.process(process)?.waves.get(initiator)?.parent;
     let has_broken_tree = |(initiator, _): &(&ProcessId, &Wave)| {

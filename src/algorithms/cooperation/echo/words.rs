@@ -1,13 +1,13 @@
 //! Steps of the echo algorithm in words, for somebody who watches a run.
 
 use super::*;
-use crate::algorithms::words::neighbours;
+use crate::algorithms::words::neighbour_names;
 
 /// Sentence for a step; none where general words do.
 pub fn tell(step: &StepView<'_, Echo>) -> Option<String> {
-    let (me, is) = (step.me, step.after);
+    let (me, after) = (step.me, step.after);
     let told: Vec<ProcessId> = step.sent().map(|(to, _)| to).collect();
-    let others = neighbours(&told);
+    let others = neighbour_names(&told);
     let each = if told.len() == 1 { others.clone() } else { "each".to_owned() };
     let (from, i) = match &step.cause {
         StepCause::Request(Request::Start) if step.ignore_reason().is_none() => {
@@ -21,8 +21,8 @@ pub fn tell(step: &StepView<'_, Echo>) -> Option<String> {
     if step.ignore_reason().is_some() {
         return Some(format!("{me} has decided already: what comes from {from} changes nothing."));
     }
-    let wave = is.waves.get(&i)?;
-    let (missing, total, several) = (neighbours(&wave.missing), wave.total, is.waves.len() > 1);
+    let wave = after.waves.get(&i)?;
+    let (missing, total, several) = (neighbour_names(&wave.missing), wave.total, after.waves.len() > 1);
     Some(match wave.parent {
         None if step.ran_line("decide") && !wave.missing.is_empty() => {
             format!("{from} has answered, and that is enough here: {me} decides without {missing}.")

@@ -57,8 +57,8 @@ impl Appearance for WorkQueue {
             }
             Self::Worker(worker) => {
                 summary.notes.extend(worker.lease().map(|lease| ("task", lease.task.to_value())));
-                if !worker.kept.is_empty() {
-                    summary.notes.push(("on its disk", worker.kept().to_value()));
+                if !worker.local_outputs.is_empty() {
+                    summary.notes.push(("on its disk", worker.local_tasks().to_value()));
                 }
             }
         }
@@ -87,7 +87,7 @@ impl Task {
         LogCell { text, tint: self.token, settled }
     }
 
-    fn words(&self, id: TaskId) -> Value {
+    fn display_value(&self, id: TaskId) -> Value {
         let token = self.token;
         Value::text(match self.state {
             TaskState::Ready => format!("{id}: ready"),
@@ -99,19 +99,19 @@ impl Task {
 
 impl Worker {
     /// Tasks whose output is on its disk.
-    fn kept(&self) -> Set<TaskId> {
-        self.kept.iter().map(|lease| lease.task).collect()
+    fn local_tasks(&self) -> Set<TaskId> {
+        self.local_outputs.iter().map(|lease| lease.task).collect()
     }
 }
 
-fn tasks(tasks: &Map<TaskId, Task>) -> Variable {
-    Variable::durable("tasks", Value::List(tasks.iter().map(|(&id, task)| task.words(id)).collect()))
+fn tasks_variable(tasks: &Map<TaskId, Task>) -> Variable {
+    Variable::durable("tasks", Value::List(tasks.iter().map(|(&id, task)| task.display_value(id)).collect()))
 }
 
-fn outputs(outputs: &Map<TaskId, Output>) -> Variable {
-    let words =
+fn outputs_variable(outputs: &Map<TaskId, Output>) -> Variable {
+    let describe =
         |(id, output): (&TaskId, &Output)| Value::text(format!("{id}: from {} with token {}", output.by, output.token));
-    Variable::durable("outputs", Value::List(outputs.iter().map(words).collect()))
+    Variable::durable("outputs", Value::List(outputs.iter().map(describe).collect()))
 }
 
 impl Variables for Stable {
@@ -119,10 +119,10 @@ impl Variables for Stable {
     fn variables(&self) -> Vec<Variable> {
         let mut variables = Vec::new();
         if !self.tasks.is_empty() {
-            variables.push(tasks(&self.tasks));
+            variables.push(tasks_variable(&self.tasks));
         }
         if !self.outputs.is_empty() {
-            variables.push(outputs(&self.outputs));
+            variables.push(outputs_variable(&self.outputs));
         }
         variables
     }
@@ -132,16 +132,16 @@ impl Variables for WorkQueue {
     fn variables(&self) -> Vec<Variable> {
         match self {
             Self::Supervisor(supervisor) => {
-                vec![tasks(&supervisor.tasks), Variable::volatile("idle", supervisor.idle.to_value())]
+                vec![tasks_variable(&supervisor.tasks), Variable::volatile("idle", supervisor.idle.to_value())]
             }
-            Self::Storage(storage) => vec![outputs(&storage.outputs)],
+            Self::Storage(storage) => vec![outputs_variable(&storage.outputs)],
             Self::Worker(worker) => {
                 let lease = worker.lease();
                 vec![
                     Variable::volatile("state", self.role().name),
                     Variable::volatile("task", lease.map(|lease| lease.task).to_value()),
                     Variable::volatile("token", lease.map(|lease| lease.token).to_value()),
-                    Variable::volatile("on its disk", worker.kept().to_value()),
+                    Variable::volatile("on its disk", worker.local_tasks().to_value()),
                 ]
             }
         }

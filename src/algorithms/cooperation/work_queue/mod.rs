@@ -65,21 +65,21 @@ pub enum Message {
     #[message("PULL", "PULL", Ask)]
     Pull,
     #[message("TASK", "TASK", Special)]
-    Task(#[field(each = Lease::parts)] Lease),
+    Task(#[field(each = Lease::fields)] Lease),
     #[message("EXTEND", "EXT", Control)]
-    Extend(#[field(each = Lease::parts)] Lease),
+    Extend(#[field(each = Lease::fields)] Lease),
     #[message("PUT", "PUT", Payload)]
-    Put(#[field(each = Lease::parts)] Lease),
+    Put(#[field(each = Lease::fields)] Lease),
     #[message("REPLY", "REP", Answer, verdict = stored)]
     Reply {
-        #[field(each = Lease::parts)]
+        #[field(each = Lease::fields)]
         lease: Lease,
         stored: bool,
     },
     #[message("DONE", "DONE", Payload)]
-    Done(#[field(each = Lease::parts)] Lease),
+    Done(#[field(each = Lease::fields)] Lease),
     #[message("ACK", "ACK", Control)]
-    Ack(#[field(each = Lease::parts)] Lease),
+    Ack(#[field(each = Lease::fields)] Lease),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -238,7 +238,7 @@ impl Algorithm for WorkQueue {
 const ONLY_SUPERVISOR: &str = "only the supervisor takes tasks";
 
 impl Lease {
-    fn parts(&self) -> [(&'static str, Value); 2] {
+    fn fields(&self) -> [(&'static str, Value); 2] {
         [("task", self.task.to_value()), ("token", self.token.to_value())]
     }
 }

@@ -9,11 +9,11 @@ pub struct Ghost {
     /// Whose result was noted.
     results: Map<TaskId, (ProcessId, u32)>,
     /// The first task whose result was replaced.
-    replaced: Option<(TaskId, ProcessId, ProcessId)>,
+    replaced_result: Option<(TaskId, ProcessId, ProcessId)>,
     /// The greatest token with which an output was stored.
-    newest: Map<TaskId, u32>,
+    max_tokens: Map<TaskId, u32>,
     /// The first output that took the place of a newer one, and the token of that.
-    stale: Option<(Lease, u32)>,
+    stale_output: Option<(Lease, u32)>,
     paid: Set<TaskId>,
     /// The first task that was paid for twice.
     paid_twice: Option<TaskId>,
@@ -28,13 +28,13 @@ impl Ghost {
             Indication::Done { lease: Lease { task, token }, by } => {
                 let before = self.results.insert(task, (by, token));
                 if let Some((other, _)) = before.filter(|before| *before != (by, token)) {
-                    self.replaced.get_or_insert((task, other, by));
+                    self.replaced_result.get_or_insert((task, other, by));
                 }
             }
             Indication::Stored(lease) => {
-                let newest = self.newest.get_or_insert_with(lease.task, || lease.token);
+                let newest = self.max_tokens.get_or_insert_with(lease.task, || lease.token);
                 if lease.token < *newest {
-                    self.stale.get_or_insert((lease, *newest));
+                    self.stale_output.get_or_insert((lease, *newest));
                 }
                 *newest = lease.token.max(*newest);
             }
@@ -74,7 +74,7 @@ pub fn all() -> &'static [Property<WorkQueue>] {
                 every_task_is_done,
             )
             .with_label("every task is done")
-            .within(after_all_leases),
+            .within(completion_bound),
         ]
     }
 }
@@ -82,7 +82,7 @@ pub fn all() -> &'static [Property<WorkQueue>] {
 type Global<'a> = GlobalState<'a, WorkQueue>;
 
 /// At worst every other worker is down and is lent the task first, and then one worker does all tasks.
-fn after_all_leases(view: &Global<'_>, delay: u64) -> u64 {
+fn completion_bound(view: &Global<'_>, delay: u64) -> u64 {
     let options = view.options();
     let tasks = match view.process(SUPERVISOR) {
         Some(WorkQueue::Supervisor(supervisor)) => supervisor.tasks.len() as u64,
@@ -93,13 +93,13 @@ fn after_all_leases(view: &Global<'_>, delay: u64) -> u64 {
 }
 
 fn one_result(view: &Global<'_>) -> Option<Violation> {
-    let (task, before, after) = view.ghost().replaced?;
+    let (task, before, after) = view.ghost().replaced_result?;
     let sentence = format!("task {task} was done by {before}, and {SUPERVISOR} replaced that result by one of {after}");
     Some(Violation { process: Some(SUPERVISOR), variable: "tasks", sentence })
 }
 
 fn no_stale_output(view: &Global<'_>) -> Option<Violation> {
-    let (Lease { task, token }, newest) = view.ghost().stale?;
+    let (Lease { task, token }, newest) = view.ghost().stale_output?;
     let sentence = format!("the output of task {task} with token {newest} was replaced by one with token {token}");
     Some(Violation { process: Some(STORAGE), variable: "outputs", sentence })
 }

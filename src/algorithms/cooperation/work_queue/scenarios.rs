@@ -2,7 +2,7 @@
 
 use super::Request::Submit;
 use super::card::CARD;
-use crate::algorithms::script::message;
+use crate::algorithms::script::nth_message;
 use crate::sim::prelude::*;
 
 const DONE: ExpectedOutcome = ExpectedOutcome::Holds { reached: &["every task is done"] };
@@ -78,7 +78,7 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
             title: "A task is lost on its way",
             headline: "The network loses the message with C's task: how long does C wait?",
             look: "Until it asks again. A finds that C has a task already, and sends the same one with the same token.",
-            ..submit(plan(), 0).at(ms(11)).drop(message(A, C, 0)).shows(4..16, DONE)
+            ..submit(plan(), 0).at(ms(11)).drop(nth_message(A, C, 0)).shows(4..16, DONE)
         },
         BuiltinScenario {
             id: "no-worker",
@@ -152,5 +152,5 @@ fn paid_and_crashed(plan: Plan) -> Plan {
 
 /// C says that the task is done and crashes. D does it as well before A hears of that.
 fn done_twice(plan: Plan) -> Plan {
-    submit(plan, 0).at(ms(71)).delay(message(C, A, 1), ms(300)).at(ms(75)).crash(C)
+    submit(plan, 0).at(ms(71)).delay(nth_message(C, A, 1), ms(300)).at(ms(75)).crash(C)
 }

@@ -1,20 +1,20 @@
 //! Steps of the work queue in words, for somebody who watches a run.
 
 use super::*;
-use crate::algorithms::words::{listed, waited};
+use crate::algorithms::words::{join_with_and, timer_duration};
 
 /// Sentence for a step; none where general words do.
 pub fn tell(step: &StepView<'_, WorkQueue>) -> Option<String> {
     let from = step.sender().unwrap_or(step.me);
     match step.after {
-        _ if step.ignore_reason().is_some() => ignored(step),
-        WorkQueue::Supervisor(_) => supervisor(step, from),
-        WorkQueue::Storage(_) => storage(step, from),
-        WorkQueue::Worker(is) => worker(step, is),
+        _ if step.ignore_reason().is_some() => tell_ignored(step),
+        WorkQueue::Supervisor(_) => tell_supervisor(step, from),
+        WorkQueue::Storage(_) => tell_storage(step, from),
+        WorkQueue::Worker(after) => tell_worker(step, after),
     }
 }
 
-fn supervisor(step: &StepView<'_, WorkQueue>, from: ProcessId) -> Option<String> {
+fn tell_supervisor(step: &StepView<'_, WorkQueue>, from: ProcessId) -> Option<String> {
     let me = step.me;
     // Task that is lent in this step, and to whom.
     let lent = step.sent().find_map(|(to, message)| match message {
@@ -22,7 +22,7 @@ fn supervisor(step: &StepView<'_, WorkQueue>, from: ProcessId) -> Option<String>
         _ => None,
     });
     let state = |task: &TaskId| match step.before {
-        Some(WorkQueue::Supervisor(was)) => was.tasks.get(task).map(|task| task.state),
+        Some(WorkQueue::Supervisor(before)) => before.tasks.get(task).map(|task| task.state),
         _ => None,
     };
     Some(match (&step.cause, lent) {
@@ -31,12 +31,12 @@ fn supervisor(step: &StepView<'_, WorkQueue>, from: ProcessId) -> Option<String>
             format!("Task {task} is new, and {to} is free: {me} lends task {task} to {to}.")
         }
         (StepCause::Request(_), None) => match step.after {
-            WorkQueue::Supervisor(is) => format!("Task {} is new: {me} puts it into the queue.", is.tasks.len()),
+            WorkQueue::Supervisor(after) => format!("Task {} is new: {me} puts it into the queue.", after.tasks.len()),
             _ => return None,
         },
         (StepCause::Timer { timer: Timer::LeaseDue(task), .. }, lent) => {
             let (TaskState::Leased(worker) | TaskState::Done(worker, _)) = state(task)? else { return None };
-            let silence = format!("No word from {worker} for {}", waited(step));
+            let silence = format!("No word from {worker} for {}", timer_duration(step));
             match lent {
                 Some((lent, to)) if lent == *task => format!("{silence}: {me} lends task {task} to {to} instead."),
                 _ => format!("{silence}: {me} puts task {task} back into the queue."),
@@ -66,14 +66,14 @@ fn supervisor(step: &StepView<'_, WorkQueue>, from: ProcessId) -> Option<String>
     })
 }
 
-fn storage(step: &StepView<'_, WorkQueue>, from: ProcessId) -> Option<String> {
+fn tell_storage(step: &StepView<'_, WorkQueue>, from: ProcessId) -> Option<String> {
     let me = step.me;
-    let Some(WorkQueue::Storage(was)) = step.before else {
+    let Some(WorkQueue::Storage(before)) = step.before else {
         return matches!(step.cause, StepCause::Recovery)
             .then(|| format!("{me} is back with all results, which were on its disk."));
     };
     let StepCause::Message { message: Message::Put(Lease { task, token }), .. } = &step.cause else { return None };
-    Some(match was.outputs.get(task).map(|output| output.token) {
+    Some(match before.outputs.get(task).map(|output| output.token) {
         _ if step.ran_line("refuse") => {
             format!("Task {task} has a newer result already: {me} refuses the old one of {from}.")
         }
@@ -89,9 +89,9 @@ fn storage(step: &StepView<'_, WorkQueue>, from: ProcessId) -> Option<String> {
     })
 }
 
-fn worker(step: &StepView<'_, WorkQueue>, is: &Worker) -> Option<String> {
+fn tell_worker(step: &StepView<'_, WorkQueue>, after: &Worker) -> Option<String> {
     let me = step.me;
-    let task = is.lease().map(|lease| lease.task);
+    let task = after.lease().map(|lease| lease.task);
     Some(match &step.cause {
         StepCause::Start => format!("The workers are free: each asks {SUPERVISOR} for a task."),
         StepCause::Recovery => format!("{me} is back and free: {me} asks {SUPERVISOR} for a task."),
@@ -103,7 +103,9 @@ fn worker(step: &StepView<'_, WorkQueue>, is: &Worker) -> Option<String> {
             });
             match &tasks.collect::<Vec<_>>()[..] {
                 [task] => format!("The time for task {task} is short: {me} asks {SUPERVISOR} for more."),
-                tasks => format!("The time for tasks {} is short: {me} asks {SUPERVISOR} for more.", listed(tasks)),
+                tasks => {
+                    format!("The time for tasks {} is short: {me} asks {SUPERVISOR} for more.", join_with_and(tasks))
+                }
             }
         }
         _ if step.ran_line("put") => format!("{me} has finished task {}: {me} sends the result to {STORAGE}.", task?),
@@ -117,7 +119,7 @@ fn worker(step: &StepView<'_, WorkQueue>, is: &Worker) -> Option<String> {
             format!("{STORAGE} refuses the old result: {me} drops task {} and asks for another one.", lease.task)
         }
         _ if step.ran_line("idle") => format!("{me} is free again: {me} asks {SUPERVISOR} for the next task."),
-        _ if step.ran_line("resend") && is.state == WorkerState::Idle => {
+        _ if step.ran_line("resend") && after.state == WorkerState::Idle => {
             format!("No task yet: {me} asks {SUPERVISOR} again.")
         }
         _ if step.ran_line("resend") => format!("No answer yet: {me} sends its message again."),
@@ -125,7 +127,7 @@ fn worker(step: &StepView<'_, WorkQueue>, is: &Worker) -> Option<String> {
     })
 }
 
-fn ignored(step: &StepView<'_, WorkQueue>) -> Option<String> {
+fn tell_ignored(step: &StepView<'_, WorkQueue>) -> Option<String> {
     let (me, from) = (step.me, step.sender()?);
     Some(match step.ignore_reason()? {
         "it waits for a task already" => format!("{from} asks again: {me} knows already that {from} is free."),

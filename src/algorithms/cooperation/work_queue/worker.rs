@@ -8,7 +8,7 @@ use crate::sim::prelude::*;
 pub struct Worker {
     pub(super) state: WorkerState,
     /// Outputs on its own disk, where there is no common storage.
-    pub(super) kept: Set<Lease>,
+    pub(super) local_outputs: Set<Lease>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -25,15 +25,15 @@ type Ctx<'a> = Context<'a, WorkQueue>;
 
 impl Worker {
     pub(super) fn upon_start(ctx: &mut Ctx<'_>) -> Self {
-        let mut worker = Worker { state: WorkerState::Idle, kept: Set::new() };
+        let mut worker = Worker { state: WorkerState::Idle, local_outputs: Set::new() };
         worker.pull(ctx);
         worker
     }
 
     fn pull(&mut self, ctx: &mut Ctx<'_>) {
         ctx.step("idle");
-        self.go_on(WorkerState::Idle, ctx);
-        if self.kept.is_empty() {
+        self.enter_state(WorkerState::Idle, ctx);
+        if self.local_outputs.is_empty() {
             ctx.cancel_timer(Timer::ExtendDue);
         }
     }
@@ -47,13 +47,13 @@ impl Worker {
         ctx.cancel_timer(Timer::ResendDue);
         ctx.set_timer(Timer::WorkDue, ctx.options().work);
         // With outputs on its disk the timer is running already, and a new task must not put it off.
-        if self.kept.is_empty() {
+        if self.local_outputs.is_empty() {
             ctx.set_timer(Timer::ExtendDue, ctx.options().lease / 3);
         }
     }
 
     pub(super) fn upon_extend_due(&mut self, ctx: &mut Ctx<'_>) {
-        let leases: Vec<Lease> = self.kept.iter().copied().chain(self.lease()).collect();
+        let leases: Vec<Lease> = self.local_outputs.iter().copied().chain(self.lease()).collect();
         if leases.is_empty() {
             return ctx.ignore("it has no task");
         }
@@ -68,7 +68,7 @@ impl Worker {
             return self.report(lease, ctx);
         }
         ctx.step("put");
-        self.go_on(WorkerState::Storing(lease), ctx);
+        self.enter_state(WorkerState::Storing(lease), ctx);
     }
 
     pub(super) fn upon_reply(&mut self, lease: Lease, stored: bool, ctx: &mut Ctx<'_>) {
@@ -84,7 +84,7 @@ impl Worker {
 
     fn report(&mut self, lease: Lease, ctx: &mut Ctx<'_>) {
         ctx.step("report");
-        self.go_on(WorkerState::Reporting(lease), ctx);
+        self.enter_state(WorkerState::Reporting(lease), ctx);
     }
 
     pub(super) fn upon_ack(&mut self, lease: Lease, ctx: &mut Ctx<'_>) {
@@ -92,18 +92,18 @@ impl Worker {
             return ctx.ignore("it has that answer already");
         }
         if ctx.options().local_output {
-            self.kept.insert(lease);
+            self.local_outputs.insert(lease);
         }
         self.pull(ctx);
     }
 
     pub(super) fn upon_resend_due(&mut self, ctx: &mut Ctx<'_>) {
         ctx.step("resend");
-        self.go_on(self.state, ctx);
+        self.enter_state(self.state, ctx);
     }
 
     /// Sends what this state is about, and again until there is an answer.
-    fn go_on(&mut self, state: WorkerState, ctx: &mut Ctx<'_>) {
+    fn enter_state(&mut self, state: WorkerState, ctx: &mut Ctx<'_>) {
         self.state = state;
         match state {
             WorkerState::Idle => ctx.send(SUPERVISOR, Message::Pull),

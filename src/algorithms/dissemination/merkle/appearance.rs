@@ -20,41 +20,41 @@ impl Appearance for Merkle {
             tint: u32::from(process.0) + 1,
             settled: true,
         };
-        let root = Value::text(short(self.hashes.at(tree::ROOT)));
+        let root = Value::text(short_hash(self.hashes.at(tree::ROOT)));
         let cells = self.store.iter().map(cell).collect();
         ProcessSummary { cells, notes: vec![("root", root)], ..ProcessSummary::default() }
     }
 }
 
 /// The first four digits say enough to tell hashes apart.
-fn short(hash: u64) -> String {
+fn short_hash(hash: u64) -> String {
     format!("{:04x}", hash >> 48)
 }
 
-pub(super) fn number(entries: u32) -> String {
+pub(super) fn entry_count_text(entries: u32) -> String {
     if entries == 1 { "one entry".to_owned() } else { format!("{entries} entries") }
 }
 
-pub(super) fn nodes(nodes: &[(u32, u64)]) -> Value {
-    Value::List(nodes.iter().map(|(node, hash)| Value::text(format!("{node}: {}", short(*hash)))).collect())
+pub(super) fn nodes_value(nodes: &[(u32, u64)]) -> Value {
+    Value::List(nodes.iter().map(|(node, hash)| Value::text(format!("{node}: {}", short_hash(*hash)))).collect())
 }
 
-pub(super) fn entries(entries: &Store) -> Value {
+pub(super) fn entries_value(entries: &Store) -> Value {
     let entry = |(key, (number, process)): (&u32, &Version)| Value::text(format!("{key}: {number} by {process}"));
     Value::List(entries.iter().map(entry).collect())
 }
 
 impl Variables for Store {
     fn variables(&self) -> Vec<Variable> {
-        vec![Variable::durable("store", entries(self))]
+        vec![Variable::durable("store", entries_value(self))]
     }
 }
 
 impl Variables for Merkle {
     fn variables(&self) -> Vec<Variable> {
         vec![
-            Variable::durable("store", entries(&self.store)),
-            Variable::volatile("root", Value::text(short(self.hashes.at(tree::ROOT)))),
+            Variable::durable("store", entries_value(&self.store)),
+            Variable::volatile("root", Value::text(short_hash(self.hashes.at(tree::ROOT)))),
         ]
     }
 }

@@ -39,17 +39,17 @@ pub struct Merkle {
 pub enum Message {
     /// These nodes of my tree have these hashes.
     #[message("NODES", "NODE", Ask)]
-    Nodes(#[field(name = "nodes", with = appearance::nodes)] Vec<(u32, u64)>),
+    Nodes(#[field(name = "nodes", with = appearance::nodes_value)] Vec<(u32, u64)>),
     /// All entries of a range that differs.
     #[message("LEAF", "LEAF", Payload)]
     Leaf {
         range: u32,
-        #[field(with = appearance::entries)]
+        #[field(with = appearance::entries_value)]
         entries: Store,
     },
     /// Those that are newer here.
     #[message("NEWER", "NEW", Answer)]
-    Newer(#[field(name = "entries", with = appearance::entries)] Store),
+    Newer(#[field(name = "entries", with = appearance::entries_value)] Store),
     /// There is no difference.
     #[message("SAME", "SAME", Control)]
     Same,
@@ -74,7 +74,7 @@ pub enum Request {
 pub enum Indication {
     #[indication("write", Note, "writes key {_0}")]
     Written(u32),
-    #[indication("repair", Learn, "takes over {appearance::number(*_0)}")]
+    #[indication("repair", Learn, "takes over {appearance::entry_count_text(*_0)}")]
     Repaired(u32),
 }
 
@@ -170,10 +170,10 @@ impl Merkle {
     fn compare(&mut self, ctx: &mut Ctx<'_>) {
         ctx.step("compare");
         let others = u32::from(ctx.count()) - 1;
-        let whom = ctx.others().nth((self.rounds % others) as usize);
+        let peer = ctx.others().nth((self.rounds % others) as usize);
         self.rounds += 1;
-        if let Some(whom) = whom {
-            ctx.send(whom, Message::Nodes(vec![(tree::ROOT, self.hashes.at(tree::ROOT))]));
+        if let Some(peer) = peer {
+            ctx.send(peer, Message::Nodes(vec![(tree::ROOT, self.hashes.at(tree::ROOT))]));
         }
     }
 
@@ -193,13 +193,13 @@ impl Merkle {
         for leaf in leaves {
             ctx.step("differ");
             let range = self.hashes.range(leaf);
-            ctx.send(from, Message::Leaf { range, entries: in_range(&self.store, range, ctx.options()) });
+            ctx.send(from, Message::Leaf { range, entries: entries_in_range(&self.store, range, ctx.options()) });
         }
     }
 
     /// Entries of a range that the other replica lacks, or has in an older version.
     fn newer_in(&self, range: u32, theirs: &Store, options: &Options) -> Store {
-        let mut mine = in_range(&self.store, range, options);
+        let mut mine = entries_in_range(&self.store, range, options);
         mine.retain(|key, version| theirs.get(key).is_none_or(|known| known < version));
         mine
     }
@@ -221,7 +221,7 @@ impl Merkle {
     }
 }
 
-fn in_range(store: &Store, range: u32, options: &Options) -> Store {
+fn entries_in_range(store: &Store, range: u32, options: &Options) -> Store {
     let mut entries = store.clone();
     entries.retain(|key, _| tree::range_of(*key, options.depth) == range);
     entries

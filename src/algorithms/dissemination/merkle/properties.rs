@@ -40,10 +40,10 @@ pub fn all() -> &'static [Property<Merkle>] {
             Property::eventually(
                 "the copies agree",
                 "Once nobody writes any more, all replicas become the same.",
-                agree,
+                copies_agree,
             )
             .with_label("in the end all copies are equal")
-            .within(everybody_met),
+            .within(convergence_bound),
         ]
     }
 }
@@ -51,7 +51,7 @@ pub fn all() -> &'static [Property<Merkle>] {
 type Global<'a> = GlobalState<'a, Merkle>;
 
 /// Each replica has compared itself with all others.
-fn everybody_met(view: &Global<'_>, delay: u64) -> u64 {
+fn convergence_bound(view: &Global<'_>, delay: u64) -> u64 {
     let options = view.options();
     u64::from(view.count()) * options.period + 2 * u64::from(options.depth + 4) * delay
 }
@@ -72,7 +72,7 @@ fn nothing_lost(view: &Global<'_>) -> Option<Violation> {
     Some(Violation { process: Some(id), variable: "store", sentence })
 }
 
-fn agree(view: &Global<'_>) -> LivenessProgress {
+fn copies_agree(view: &Global<'_>) -> LivenessProgress {
     let mut live = view.live();
     let Some((first, replica)) = live.next() else { return LivenessProgress::Reached };
     match live.find(|(_, other)| other.store != replica.store) {

@@ -4,11 +4,11 @@ use super::*;
 
 /// Sentence for a step; none where general words do.
 pub fn tell(step: &StepView<'_, Merkle>) -> Option<String> {
-    let (me, is, was) = (step.me, step.after, step.before?);
+    let (me, after, before) = (step.me, step.after, step.before?);
     // Takes over an older entry: versions do not count here.
-    let takes_any = is.store.iter().any(|(key, version)| was.store.get(key).is_some_and(|known| known > version));
+    let takes_any = after.store.iter().any(|(key, version)| before.store.get(key).is_some_and(|known| known > version));
     Some(match &step.cause {
-        StepCause::Request(Request::Write(key)) => match is.hashes == was.hashes {
+        StepCause::Request(Request::Write(key)) => match after.hashes == before.hashes {
             true => format!("{me} writes key {key}, but leaves all hashes as they were."),
             false => format!("{me} writes key {key}: the hash of every range with this key changes."),
         },
@@ -16,9 +16,9 @@ pub fn tell(step: &StepView<'_, Merkle>) -> Option<String> {
             let to = step.sent().next()?.0;
             format!("{me} asks {to} whether both have the same: {me} sends one hash of all its entries.")
         }
-        StepCause::Message { from, message: Message::Nodes(nodes) } => compared(step, *from, nodes),
+        StepCause::Message { from, message: Message::Nodes(nodes) } => tell_comparison(step, *from, nodes),
         StepCause::Message { from, message: Message::Leaf { range, .. } } => {
-            let keys = keys(first_leaf(&is.hashes) + range);
+            let keys = keys_text(first_leaf(&after.hashes) + range);
             let sends = step.sent().any(|(_, message)| matches!(message, Message::Newer(newer) if !newer.is_empty()));
             match (step.ran_line("merge"), sends) {
                 (true, _) if takes_any => {
@@ -33,7 +33,7 @@ pub fn tell(step: &StepView<'_, Merkle>) -> Option<String> {
             }
         }
         StepCause::Message { from, message: Message::Newer(_) } => {
-            let changed = is.store.iter().filter(|(key, version)| was.store.get(*key) != Some(*version)).count();
+            let changed = after.store.iter().filter(|(key, version)| before.store.get(*key) != Some(*version)).count();
             let entries = if changed == 1 { "1 entry".to_owned() } else { format!("{changed} entries") };
             match changed {
                 0 => format!("{from} has nothing newer for {me}: {me} keeps its entries."),
@@ -49,7 +49,7 @@ pub fn tell(step: &StepView<'_, Merkle>) -> Option<String> {
 }
 
 /// A process compares hashes of another one with its own.
-fn compared(step: &StepView<'_, Merkle>, from: ProcessId, nodes: &[(u32, u64)]) -> String {
+fn tell_comparison(step: &StepView<'_, Merkle>, from: ProcessId, nodes: &[(u32, u64)]) -> String {
     let (me, hashes) = (step.me, &step.after.hashes);
     let differ = nodes.iter().filter(|(node, hash)| hashes.at(*node) != *hash).map(|(node, _)| *node);
     match (&differ.collect::<Vec<u32>>()[..], step.ran_line("differ")) {
@@ -58,13 +58,13 @@ fn compared(step: &StepView<'_, Merkle>, from: ProcessId, nodes: &[(u32, u64)]) 
         }
         ([], _) => format!("{me} finds no difference in what {from} has sent: there is nothing more to compare."),
         ([node], true) => {
-            format!("Only {} are left, and their hash differs: {me} sends its entries for them.", keys(*node))
+            format!("Only {} are left, and their hash differs: {me} sends its entries for them.", keys_text(*node))
         }
         (all, true) => {
             format!("Only {} small ranges are left that differ: {me} sends its entries for each.", all.len())
         }
         ([node], false) => {
-            format!("The hash of {} differs from {from}’s: {me} sends the hashes of the two halves.", keys(*node))
+            format!("The hash of {} differs from {from}’s: {me} sends the hashes of the two halves.", keys_text(*node))
         }
         (all, false) => {
             format!("{from}’s hashes differ in {} places: {me} sends the hashes of both halves of each.", all.len())
@@ -78,7 +78,7 @@ fn first_leaf(hashes: &Hashes) -> u32 {
 }
 
 /// “keys 8 to 15”: what stands below a node of the tree
-fn keys(node: u32) -> String {
+fn keys_text(node: u32) -> String {
     let width = KEYS >> node.ilog2();
     let first = (node - (1 << node.ilog2())) * width;
     match width {

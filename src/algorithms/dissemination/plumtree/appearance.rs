@@ -33,7 +33,8 @@ impl Appearance for Plumtree {
     }
 
     fn summary(&self, _: u16) -> ProcessSummary {
-        let cell = |key: &BroadcastId, settled| LogCell { text: name(*key), tint: u32::from(key.0.0) + 1, settled };
+        let cell =
+            |key: &BroadcastId, settled| LogCell { text: broadcast_name(*key), tint: u32::from(key.0.0) + 1, settled };
         let mut summary = ProcessSummary::default();
         summary.cells.extend(self.received.keys().map(|key| cell(key, true)));
         summary.cells.extend(self.missing.keys().map(|key| cell(key, false)));
@@ -45,15 +46,16 @@ impl Appearance for Plumtree {
     }
 }
 
-pub(super) fn received(received: &Map<BroadcastId, (u32, u32)>) -> Value {
-    let entry = |(key, (_, round)): (&BroadcastId, &(u32, u32))| Value::text(format!("{} over {round}", name(*key)));
+pub(super) fn received_value(received: &Map<BroadcastId, (u32, u32)>) -> Value {
+    let entry =
+        |(key, (_, round)): (&BroadcastId, &(u32, u32))| Value::text(format!("{} over {round}", broadcast_name(*key)));
     Value::List(received.iter().map(entry).collect())
 }
 
-pub(super) fn missing(missing: &Map<BroadcastId, Vec<(ProcessId, u32)>>) -> Value {
-    let entry = |(key, known): (&BroadcastId, &Vec<(ProcessId, u32)>)| {
-        let known: Vec<String> = known.iter().map(|(process, _)| process.to_string()).collect();
-        Value::text(format!("{} at {}", name(*key), known.join(", ")))
+pub(super) fn missing_value(missing: &Map<BroadcastId, Vec<(ProcessId, u32)>>) -> Value {
+    let entry = |(key, announcers): (&BroadcastId, &Vec<(ProcessId, u32)>)| {
+        let announcers: Vec<String> = announcers.iter().map(|(process, _)| process.to_string()).collect();
+        Value::text(format!("{} at {}", broadcast_name(*key), announcers.join(", ")))
     };
     Value::List(missing.iter().map(entry).collect())
 }

@@ -1,6 +1,6 @@
 //! What the processes of Plumtree say to one another, and for what they wait.
 
-use crate::algorithms::broadcast::reliable::{BroadcastId, Data, name};
+use crate::algorithms::broadcast::reliable::{BroadcastId, Data, broadcast_name};
 use crate::algorithms::broadcast::values::{data_fields, id_value};
 use crate::sim;
 use crate::sim::prelude::*;
@@ -27,7 +27,7 @@ pub enum Message {
     /// Send me this message, and all later ones whole.
     #[message("GRAFT", "GRFT", Ask)]
     Graft {
-        #[field(name = "message", with = wanted)]
+        #[field(name = "message", with = optional_id_value)]
         key: Option<BroadcastId>,
     },
 }
@@ -37,16 +37,16 @@ pub enum Message {
 pub struct Timer(pub BroadcastId);
 
 /// There is one timer for each message, so they cannot be listed. No group has more processes than this.
-const PROCESSES: u32 = 64;
+const MAX_PROCESSES: u32 = 64;
 
 impl sim::Timer for Timer {
     fn key(self) -> u32 {
         let (process, number) = self.0;
-        number * PROCESSES + u32::from(process.0)
+        number * MAX_PROCESSES + u32::from(process.0)
     }
 
     fn from_key(key: u32) -> Option<Self> {
-        Some(Timer((ProcessId((key % PROCESSES) as u16), key / PROCESSES)))
+        Some(Timer((ProcessId((key % MAX_PROCESSES) as u16), key / MAX_PROCESSES)))
     }
 
     fn name(self) -> &'static str {
@@ -54,6 +54,6 @@ impl sim::Timer for Timer {
     }
 }
 
-fn wanted(key: &Option<BroadcastId>) -> Value {
-    key.map_or(Value::Nothing, |key| Value::text(name(key)))
+fn optional_id_value(key: &Option<BroadcastId>) -> Value {
+    key.map_or(Value::Nothing, |key| Value::text(broadcast_name(key)))
 }

@@ -17,7 +17,7 @@ pub use scenarios::scenarios;
 
 use std::rc::Rc;
 
-use crate::algorithms::broadcast::reliable::{BroadcastId, Data, Deliveries, name};
+use crate::algorithms::broadcast::reliable::{BroadcastId, Data, Deliveries, broadcast_name};
 use crate::algorithms::broadcast::sequencer::{Indication, Request};
 use crate::sim::prelude::*;
 
@@ -29,10 +29,10 @@ pub struct Plumtree {
     /// Neighbours that are only told of it.
     lazy: Set<ProcessId>,
     /// What it has, and over how many links that came.
-    #[variable(with = appearance::received)]
+    #[variable(with = appearance::received_value)]
     received: Map<BroadcastId, (u32, u32)>,
     /// What it has only heard of, from whom, and over how many links they got it.
-    #[variable(with = appearance::missing)]
+    #[variable(with = appearance::missing_value)]
     missing: Map<BroadcastId, Vec<(ProcessId, u32)>>,
     sent: u32,
     /// Outside of the assumptions: it has crashed and come back.
@@ -150,7 +150,7 @@ impl Plumtree {
         let announced = self.missing.remove(&data.key).unwrap_or_default();
         ctx.cancel_timer(Timer(data.key));
         self.deliver(&data, round, Some(from), ctx);
-        self.shorten(from, round, &announced, ctx);
+        self.shorten_path(from, round, &announced, ctx);
     }
 
     /// Delivers a message and passes it on: whole to some neighbours, and word of it to the others.
@@ -167,7 +167,7 @@ impl Plumtree {
     }
 
     /// Takes a lazy link into the tree in place of the one over which the message came, if that way is much shorter.
-    fn shorten(&mut self, from: ProcessId, round: u32, announced: &[(ProcessId, u32)], ctx: &mut Ctx<'_>) {
+    fn shorten_path(&mut self, from: ProcessId, round: u32, announced: &[(ProcessId, u32)], ctx: &mut Ctx<'_>) {
         let threshold = ctx.options().threshold;
         let shorter = announced.iter().find(|(_, other)| threshold > 0 && round >= other + threshold);
         if let Some(&(neighbour, _)) = shorter {
@@ -193,13 +193,13 @@ impl Plumtree {
 
     /// Asks the first who has told of a message, and waits half as long before it asks the next.
     fn upon_missing(&mut self, key: BroadcastId, ctx: &mut Ctx<'_>) {
-        let known = self.missing.get_mut(&key).filter(|known| !known.is_empty());
-        let Some(known) = known else {
+        let announcers = self.missing.get_mut(&key).filter(|announcers| !announcers.is_empty());
+        let Some(announcers) = announcers else {
             self.missing.remove(&key);
             return ctx.ignore("there is nobody left to ask");
         };
         ctx.step("graft");
-        let (neighbour, _) = known.remove(0);
+        let (neighbour, _) = announcers.remove(0);
         self.make_eager(neighbour);
         ctx.send(neighbour, Message::Graft { key: Some(key) });
         if !ctx.options().ask_once {

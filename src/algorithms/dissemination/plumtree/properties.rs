@@ -1,6 +1,6 @@
 //! What Plumtree promises.
 
-use super::{Plumtree, name};
+use super::{Plumtree, broadcast_name};
 use crate::sim::prelude::*;
 
 pub fn all() -> &'static [Property<Plumtree>] {
@@ -38,7 +38,7 @@ fn everybody_delivers(view: &Global<'_>) -> LivenessProgress {
             if let Some(key) = member(*neighbour).and_then(lacks) {
                 return LivenessProgress::NotYet(format!(
                     "{neighbour} has not got {}, and its neighbour {id} has",
-                    name(key)
+                    broadcast_name(key)
                 ));
             }
         }

@@ -1,33 +1,33 @@
 //! Steps of Plumtree in words, for somebody who watches a run.
 
 use super::*;
-use crate::algorithms::words::{neighbours, waited};
+use crate::algorithms::words::{neighbour_names, timer_duration};
 
 /// Sentence for a step; none where general words do.
 pub fn tell(step: &StepView<'_, Plumtree>) -> Option<String> {
-    let (me, is) = (step.me, step.after);
-    let told = |whole: bool| -> Vec<ProcessId> {
+    let (me, after) = (step.me, step.after);
+    let receivers = |eager: bool| -> Vec<ProcessId> {
         let sent = step.sent().filter(|(_, message)| match message {
-            Message::Gossip { .. } => whole,
-            Message::IHave { .. } => !whole,
+            Message::Gossip { .. } => eager,
+            Message::IHave { .. } => !eager,
             _ => false,
         });
         sent.map(|(to, _)| to).collect()
     };
-    let (sent, announced) = (told(true), told(false));
-    let (whole, word) = (neighbours(&sent), neighbours(&announced));
+    let (sent, announced) = (receivers(true), receivers(false));
+    let (eager, lazy) = (neighbour_names(&sent), neighbour_names(&announced));
     let asked = step.sent().find(|(_, message)| matches!(message, Message::Graft { .. })).map(|(to, _)| to);
     Some(match &step.cause {
         StepCause::Start => "At first everybody sends whole messages to all its neighbours.".to_owned(),
         StepCause::Request(_) => {
-            let m = name((me, is.sent));
+            let m = broadcast_name((me, after.sent));
             match announced.is_empty() {
-                true => format!("{me} has a new message, {m}: {me} sends {m} to its neighbours {whole}."),
-                false => format!("{me} sends its new {m} to {whole}, and tells {word} only that there is {m}."),
+                true => format!("{me} has a new message, {m}: {me} sends {m} to its neighbours {eager}."),
+                false => format!("{me} sends its new {m} to {eager}, and tells {lazy} only that there is {m}."),
             }
         }
         StepCause::Message { from, message: Message::Gossip { data, .. } } => {
-            let m = name(data.key);
+            let m = broadcast_name(data.key);
             match (asked, sent.is_empty(), announced.is_empty()) {
                 _ if step.ran_line("prune") => {
                     format!("{me} has {m} already: {me} asks {from} to send no whole messages from now on.")
@@ -40,12 +40,12 @@ pub fn tell(step: &StepView<'_, Plumtree>) -> Option<String> {
                 (_, true, true) => {
                     format!("{m} is new to {me}: {me} delivers {m}, and nobody else gets {m} from {me}.")
                 }
-                (_, false, true) => format!("{m} is new to {me}: {me} delivers {m} and sends it on to {whole}."),
+                (_, false, true) => format!("{m} is new to {me}: {me} delivers {m} and sends it on to {eager}."),
                 (_, true, false) => {
-                    format!("{m} is new to {me}: {me} delivers {m}, and tells {word} only that there is {m}.")
+                    format!("{m} is new to {me}: {me} delivers {m}, and tells {lazy} only that there is {m}.")
                 }
                 (_, false, false) => {
-                    format!("{me} delivers {m}, sends it on to {whole}, and tells {word} only that there is {m}.")
+                    format!("{me} delivers {m}, sends it on to {eager}, and tells {lazy} only that there is {m}.")
                 }
             }
         }
@@ -53,7 +53,7 @@ pub fn tell(step: &StepView<'_, Plumtree>) -> Option<String> {
             format!("{from} wants no whole messages from {me}: {me} will only tell {from} when there is one.")
         }
         StepCause::Message { from, message: Message::IHave { key, .. } } => {
-            let m = name(*key);
+            let m = broadcast_name(*key);
             match step.before?.missing.contains_key(key) {
                 _ if step.ignore_reason().is_some() => {
                     format!("{from} tells {me} that there is {m}, but {me} has {m} already: nothing to do.")
@@ -64,13 +64,13 @@ pub fn tell(step: &StepView<'_, Plumtree>) -> Option<String> {
         }
         StepCause::Message { from, message: Message::Graft { key } } => match key {
             Some(key) if !sent.is_empty() => {
-                let m = name(*key);
+                let m = broadcast_name(*key);
                 format!("{from} has missed {m}: {me} sends {m}, and from now on all messages whole.")
             }
             _ => format!("{from} wants whole messages from {me} again: {me} will send the next ones whole."),
         },
         StepCause::Timer { timer: Timer(key), .. } => {
-            let (m, time) = (name(*key), waited(step));
+            let (m, time) = (broadcast_name(*key), timer_duration(step));
             match asked {
                 Some(q) => {
                     format!("{m} has not come within {time}: {me} asks {q} for {m}, and for all next messages too.")

@@ -7,7 +7,7 @@ impl Appearance for RumorMongering {
     const NEXT: &'static str = "plumtree";
 
     fn role(&self) -> Role {
-        match self.known.values().any(|spread| spread.hot) {
+        match self.known.values().any(|state| state.is_infective) {
             true => Role { name: "infective", style: RoleStyle::Informed },
             false if self.known.is_empty() => Role { name: "susceptible", style: RoleStyle::Plain },
             false => Role { name: "removed", style: RoleStyle::Retired },
@@ -28,16 +28,16 @@ impl Appearance for RumorMongering {
     fn holdings(&self, _: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
         Some(match self.known.values().next() {
             None => Holdings::default(),
-            Some(spread) if spread.hot => Holdings::state("tells others"),
+            Some(state) if state.is_infective => Holdings::state("tells others"),
             Some(_) => Holdings::settled("is silent"),
         })
     }
 
     fn summary(&self, _: u16) -> ProcessSummary {
-        let cell = |(&rumor, spread): (&u32, &Spread)| LogCell {
-            text: spread.item(rumor).to_string(),
+        let cell = |(&rumor, state): (&u32, &RumorState)| LogCell {
+            text: state.item(rumor).to_string(),
             tint: rumor,
-            settled: !spread.hot,
+            settled: !state.is_infective,
         };
         ProcessSummary { cells: self.known.iter().map(cell).collect(), ..ProcessSummary::default() }
     }
@@ -45,11 +45,11 @@ impl Appearance for RumorMongering {
 
 impl Variables for RumorMongering {
     fn variables(&self) -> Vec<Variable> {
-        let Self { known, quiet, beating, phase: _, partners } = self;
-        let counts = known.iter().filter(|(_, spread)| spread.hot).map(|(_, spread)| spread.count.into());
+        let Self { known, quiet_rounds: quiet, is_timer_armed: beating, phase: _, fixed_partners: partners } = self;
+        let counts = known.iter().filter(|(_, state)| state.is_infective).map(|(_, state)| state.count.into());
         vec![
-            Variable::durable("known", self.items().to_value()),
-            Variable::volatile("infective", self.hot().collect::<Vec<Item>>().to_value()),
+            Variable::durable("known", self.known_items().to_value()),
+            Variable::volatile("infective", self.infective_items().collect::<Vec<Item>>().to_value()),
             Variable::volatile("cnt", Value::List(counts.collect())),
             Variable::volatile("quiet rounds", *quiet),
             Variable::volatile("round timer", *beating),

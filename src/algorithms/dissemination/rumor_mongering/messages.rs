@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use super::{Item, Spread};
+use super::{Item, RumorState};
 use crate::sim::prelude::*;
 
 #[derive(Clone, Request)]
@@ -28,7 +28,7 @@ pub enum Indication {
     LoseInterest(u32),
 }
 
-impl Spread {
+impl RumorState {
     pub(super) fn item(&self, rumor: u32) -> Item {
         Item { rumor, dead: self.dead }
     }
@@ -46,7 +46,7 @@ impl ToValue for Item {
     }
 }
 
-pub(super) fn nothing_new(items: &[Item]) -> Option<ReplyVerdict> {
+pub(super) fn pull_verdict(items: &[Item]) -> Option<ReplyVerdict> {
     items.is_empty().then_some(ReplyVerdict::Same)
 }
 

@@ -29,38 +29,38 @@ pub use scenarios::scenarios;
 #[derive(Clone, PartialEq, Eq, Hash)]
 pub struct RumorMongering {
     /// The rumours heard and how they stand: `st[r]` and `cnt[r]`. What is not here, the process is susceptible to.
-    known: Map<u32, Spread>,
+    known: Map<u32, RumorState>,
     /// Rounds in a row in which nothing new was heard. Only pull counts them.
-    quiet: u32,
+    quiet_rounds: u32,
     /// Whether the round timer is armed.
-    beating: bool,
+    is_timer_armed: bool,
     /// The moment within the period at which its rounds begin, in microseconds.
     phase: u64,
     /// The partners of every round, under the variant `fixed-peer`.
-    partners: Vec<ProcessId>,
+    fixed_partners: Vec<ProcessId>,
 }
 
 /// State of one rumour at one process.
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
-struct Spread {
+struct RumorState {
     /// Whether it was deleted, and this is its death certificate.
     dead: bool,
     /// `st[r]`: infective (`true`) or removed.
-    hot: bool,
+    is_infective: bool,
     /// `cnt[r]`: how often in a row telling it was in vain.
     count: u32,
-    round: Added<Round>,
+    this_round: Added<RoundFlags>,
 }
 
 /// What the round that goes on has shown of a rumour.
 #[derive(Clone, Copy, Default, PartialEq, Eq, Hash)]
-struct Round {
+struct RoundFlags {
     /// The process has heard it in this round.
     heard: bool,
     /// Pull: who asked needed it …
     needed: bool,
     /// … or had it already.
-    in_vain: bool,
+    unneeded: bool,
 }
 
 /// What is told: a rumour or, `dead`, its death certificate. A certificate is newer than its rumour.
@@ -81,7 +81,7 @@ pub enum Message {
     Stale(#[field(name = "rumours")] Vec<Item>),
     #[message("PULL-REQ", "ask", Ask)]
     PullRequest(#[field(name = "knows")] Vec<Item>),
-    #[message("PULL-RESP", "tell", Payload, verdict = messages::nothing_new(_0))]
+    #[message("PULL-RESP", "tell", Payload, verdict = messages::pull_verdict(_0))]
     PullResponse(#[field(name = "news")] Vec<Item>),
 }
 
@@ -101,8 +101,8 @@ pub struct Options {
     coin: bool,
     k: u32,
     period: u64,
-    in_step: bool,
-    rounds: u32,
+    aligned_rounds: bool,
+    max_quiet_rounds: u32,
     /// As in documents of version 1: useful contacts do not count, and pull gives out whatever is known.
     version_1: bool,
     fixed_peer: bool,
@@ -136,12 +136,14 @@ impl Algorithm for RumorMongering {
 
     fn on_recover(stable: Vec<Item>, ctx: &mut Ctx<'_>) -> Self {
         let milliseconds = ctx.options().period / MILLISECOND;
-        let phase = if ctx.options().in_step { 0 } else { ctx.random_below(milliseconds) * MILLISECOND };
-        let removed =
-            |item: Item| (item.rumor, Spread { dead: item.dead, hot: false, count: 0, round: Added::default() });
+        let phase = if ctx.options().aligned_rounds { 0 } else { ctx.random_below(milliseconds) * MILLISECOND };
+        let removed = |item: Item| {
+            (item.rumor, RumorState { dead: item.dead, is_infective: false, count: 0, this_round: Added::default() })
+        };
         let known = stable.into_iter().map(removed).collect();
-        let mut process = RumorMongering { known, quiet: 0, beating: false, phase, partners: Vec::new() };
-        process.beat(ctx);
+        let mut process =
+            RumorMongering { known, quiet_rounds: 0, is_timer_armed: false, phase, fixed_partners: Vec::new() };
+        process.arm_round_timer(ctx);
         process
     }
 
@@ -169,11 +171,11 @@ impl Algorithm for RumorMongering {
     fn refusal(&self, request: &Request) -> Option<&'static str> {
         match request {
             Request::Learn(rumor) => {
-                self.known.get(rumor).map(|spread| if spread.dead { "it was deleted here" } else { "knows it already" })
+                self.known.get(rumor).map(|state| if state.dead { "it was deleted here" } else { "knows it already" })
             }
             Request::Delete(rumor) => match self.known.get(rumor) {
                 None => Some("does not know it"),
-                Some(spread) => spread.dead.then_some("it was deleted here"),
+                Some(state) => state.dead.then_some("it was deleted here"),
             },
         }
     }
@@ -200,7 +202,7 @@ impl Algorithm for RumorMongering {
 impl RumorMongering {
     fn upon_local_update(&mut self, rumor: u32, ctx: &mut Ctx<'_>) {
         ctx.step("learn");
-        self.keep(Item { rumor, dead: false }, ctx);
+        self.become_infective(Item { rumor, dead: false }, ctx);
         ctx.indicate(Indication::Learn(rumor));
     }
 
@@ -209,49 +211,49 @@ impl RumorMongering {
         if ctx.options().resurrect {
             // Variant: the rumour is forgotten, and nothing is left that could outrank an old copy of it.
             self.known.remove(&rumor);
-            ctx.store(self.items());
-            self.rest(ctx);
+            ctx.store(self.known_items());
+            self.disarm_if_idle(ctx);
         } else {
-            self.keep(Item { rumor, dead: true }, ctx);
+            self.become_infective(Item { rumor, dead: true }, ctx);
         }
         ctx.indicate(Indication::Delete(rumor));
     }
 
     fn upon_round(&mut self, ctx: &mut Ctx<'_>) {
-        self.beating = false;
+        self.is_timer_armed = false;
         let options = ctx.options();
         self.end_round(ctx);
         let partners = self.choose_partners(ctx);
-        let hot: Vec<Item> = self.hot().collect();
+        let hot: Vec<Item> = self.infective_items().collect();
         if options.pushes && !hot.is_empty() {
             ctx.step("push");
             ctx.send_all(partners.iter().copied(), &Message::Push(hot.clone()));
             for item in &hot {
                 if options.too_early {
-                    self.remove(item.rumor, ctx); // Variant: told once, whatever came of it.
+                    self.stop_spreading(item.rumor, ctx); // Variant: told once, whatever came of it.
                 } else if !options.feedback {
                     ctx.step("blind");
                     self.lose_interest(item.rumor, ctx);
                 }
             }
         }
-        if options.pulls && self.quiet < options.rounds {
+        if options.pulls && self.quiet_rounds < options.max_quiet_rounds {
             ctx.step("pull");
-            self.quiet += 1;
-            ctx.send_all(partners, &Message::PullRequest(self.items()));
+            self.quiet_rounds += 1;
+            ctx.send_all(partners, &Message::PullRequest(self.known_items()));
         }
-        self.beat(ctx);
+        self.arm_round_timer(ctx);
     }
 
     /// What others asked for in the round that ends counts once, however many they were: one who needed it makes up for
     /// all who did not.
     fn end_round(&mut self, ctx: &mut Ctx<'_>) {
         let mut in_vain = Vec::new();
-        for (&rumor, spread) in self.known.iter_mut() {
-            let Round { needed, in_vain: vain, .. } = std::mem::take(&mut spread.round.0);
+        for (&rumor, state) in self.known.iter_mut() {
+            let RoundFlags { needed, unneeded: vain, .. } = std::mem::take(&mut state.this_round.0);
             match ctx.options().feedback {
-                true if needed => spread.count = 0,
-                _ if spread.hot && (needed || vain) => in_vain.push(rumor),
+                true if needed => state.count = 0,
+                _ if state.is_infective && (needed || vain) => in_vain.push(rumor),
                 _ => {}
             }
         }
@@ -267,7 +269,7 @@ impl RumorMongering {
         if news.is_empty() && !feedback {
             return ctx.ignore("heard it before");
         }
-        self.take(&news, ctx);
+        self.deliver_news(&news, ctx);
         let (again, stale): (Vec<_>, Vec<_>) = known.into_iter().partition(|item| self.has_just_heard(*item));
         if !again.is_empty() && feedback {
             ctx.step("again");
@@ -285,13 +287,13 @@ impl RumorMongering {
     fn upon_fresh(&mut self, items: &[Item], ctx: &mut Ctx<'_>) {
         ctx.step("go on");
         if !ctx.options().version_1 {
-            let told = self.known.iter_mut().filter(|(rumor, spread)| items.contains(&spread.item(**rumor)));
-            told.for_each(|(_, spread)| spread.count = 0);
+            let told = self.known.iter_mut().filter(|(rumor, state)| items.contains(&state.item(**rumor)));
+            told.for_each(|(_, state)| state.count = 0);
         }
     }
 
     fn upon_stale(&mut self, items: &[Item], ctx: &mut Ctx<'_>) {
-        let still_told: Vec<Item> = self.hot().filter(|item| items.contains(item)).collect();
+        let still_told: Vec<Item> = self.infective_items().filter(|item| items.contains(item)).collect();
         if still_told.is_empty() {
             return ctx.ignore("lost interest before");
         }
@@ -303,26 +305,26 @@ impl RumorMongering {
 
     fn upon_pull_request(&mut self, from: ProcessId, digest: &[Item], ctx: &mut Ctx<'_>) {
         ctx.step("answer");
-        let theirs = |item: &Item| digest.iter().any(|held| held.rumor == item.rumor && held >= item);
+        let peer_has = |item: &Item| digest.iter().any(|held| held.rumor == item.rumor && held >= item);
         let version_1 = ctx.options().version_1;
         let mut unknown = Vec::new();
-        for (&rumor, spread) in self.known.iter_mut().filter(|(_, spread)| spread.hot || version_1) {
-            let item = spread.item(rumor);
-            let needed = !theirs(&item);
+        for (&rumor, state) in self.known.iter_mut().filter(|(_, state)| state.is_infective || version_1) {
+            let item = state.item(rumor);
+            let needed = !peer_has(&item);
             if needed {
                 unknown.push(item);
             }
             if !version_1 {
-                let round = &mut spread.round.0;
-                (round.needed, round.in_vain) = (round.needed || needed, round.in_vain || !needed);
+                let round = &mut state.this_round.0;
+                (round.needed, round.unneeded) = (round.needed || needed, round.unneeded || !needed);
             }
         }
         ctx.send(from, Message::PullResponse(unknown));
         if digest.iter().any(|item| self.is_news(*item)) {
             ctx.step("wake");
-            self.quiet = 0;
+            self.quiet_rounds = 0;
         }
-        self.beat(ctx);
+        self.arm_round_timer(ctx);
     }
 
     fn upon_pull_response(&mut self, items: &[Item], ctx: &mut Ctx<'_>) {
@@ -330,113 +332,114 @@ impl RumorMongering {
         if fresh.is_empty() {
             return ctx.ignore("nothing new");
         }
-        self.take(&fresh, ctx);
+        self.deliver_news(&fresh, ctx);
     }
 
     /// News: keeps it, hands it up, spreads it.
-    fn take(&mut self, fresh: &[Item], ctx: &mut Ctx<'_>) {
+    fn deliver_news(&mut self, fresh: &[Item], ctx: &mut Ctx<'_>) {
         for &item in fresh {
             assert!(self.is_news(item), "{item} is delivered once");
             ctx.step(if item.dead { "bury" } else { "fresh" });
-            self.keep(item, ctx);
+            self.become_infective(item, ctx);
             ctx.indicate(if item.dead { Indication::Bury(item.rumor) } else { Indication::Deliver(item.rumor) });
         }
     }
 
     /// `known := known ∪ {r}; st[r] := I`
-    fn keep(&mut self, item: Item, ctx: &mut Ctx<'_>) {
-        let round = Added(Round { heard: !ctx.options().version_1, ..Round::default() });
-        self.known.insert(item.rumor, Spread { dead: item.dead, hot: true, count: 0, round });
-        ctx.store(self.items());
-        self.quiet = 0;
-        self.beat(ctx);
+    fn become_infective(&mut self, item: Item, ctx: &mut Ctx<'_>) {
+        let round = Added(RoundFlags { heard: !ctx.options().version_1, ..RoundFlags::default() });
+        self.known.insert(item.rumor, RumorState { dead: item.dead, is_infective: true, count: 0, this_round: round });
+        ctx.store(self.known_items());
+        self.quiet_rounds = 0;
+        self.arm_round_timer(ctx);
     }
 
     fn lose_interest(&mut self, rumor: u32, ctx: &mut Ctx<'_>) {
-        let Some(spread) = self.known.get_mut(&rumor) else { return };
-        spread.count += 1;
-        let count = spread.count;
+        let Some(state) = self.known.get_mut(&rumor) else { return };
+        state.count += 1;
+        let count = state.count;
         let options = ctx.options();
         let loses_interest =
             if options.coin { ctx.random_below(u64::from(options.k)) == 0 } else { count >= options.k };
         if loses_interest {
             ctx.step("remove");
-            self.remove(rumor, ctx);
+            self.stop_spreading(rumor, ctx);
         }
     }
 
     /// `st[r] := R`
-    fn remove(&mut self, rumor: u32, ctx: &mut Ctx<'_>) {
-        if let Some(spread) = self.known.get_mut(&rumor) {
-            spread.hot = false;
+    fn stop_spreading(&mut self, rumor: u32, ctx: &mut Ctx<'_>) {
+        if let Some(state) = self.known.get_mut(&rumor) {
+            state.is_infective = false;
         }
         ctx.indicate(Indication::LoseInterest(rumor));
-        self.rest(ctx);
+        self.disarm_if_idle(ctx);
     }
 
     /// Whether there is anything to do in the next round.
     fn is_active(&self, options: &Options) -> bool {
-        let asked = |spread: &Spread| spread.hot && (spread.round.0.needed || spread.round.0.in_vain);
-        options.pushes && self.hot().next().is_some()
-            || options.pulls && (self.quiet < options.rounds || self.known.values().any(asked))
+        let asked =
+            |state: &RumorState| state.is_infective && (state.this_round.0.needed || state.this_round.0.unneeded);
+        options.pushes && self.infective_items().next().is_some()
+            || options.pulls && (self.quiet_rounds < options.max_quiet_rounds || self.known.values().any(asked))
     }
 
     /// Arms the round timer for this process's next beat, if there is anything to do then.
-    fn beat(&mut self, ctx: &mut Ctx<'_>) {
-        if self.beating || !self.is_active(ctx.options()) {
+    fn arm_round_timer(&mut self, ctx: &mut Ctx<'_>) {
+        if self.is_timer_armed || !self.is_active(ctx.options()) {
             return;
         }
-        self.beating = true;
+        self.is_timer_armed = true;
         let period = ctx.options().period;
-        let since_beat = (ctx.now().0 + period - self.phase) % period;
-        ctx.set_timer(Timer::Round, period - since_beat);
+        let since_round = (ctx.now().0 + period - self.phase) % period;
+        ctx.set_timer(Timer::Round, period - since_round);
     }
 
     /// Disarms the round timer when there is nothing to do any more.
-    fn rest(&mut self, ctx: &mut Ctx<'_>) {
-        if self.beating && !self.is_active(ctx.options()) {
-            self.beating = false;
+    fn disarm_if_idle(&mut self, ctx: &mut Ctx<'_>) {
+        if self.is_timer_armed && !self.is_active(ctx.options()) {
+            self.is_timer_armed = false;
             ctx.cancel_timer(Timer::Round);
         }
     }
 
     /// F different processes, each equally likely.
     fn choose_partners(&mut self, ctx: &mut Ctx<'_>) -> Vec<ProcessId> {
-        if !self.partners.is_empty() {
-            return self.partners.clone(); // Variant: those of the first round.
+        if !self.fixed_partners.is_empty() {
+            return self.fixed_partners.clone(); // Variant: those of the first round.
         }
         // The first steps of a shuffle of all others, in which only the few exchanged places are written down.
         let (me, others) = (ctx.me().0, ctx.count() - 1);
         let mut exchanged: Map<u16, u16> = Map::new();
         let mut chosen = Vec::new();
-        for place in 0..others.min(ctx.options().fan_out) {
-            let drawn = place + ctx.random_below(u64::from(others - place)) as u16;
-            let at = |place: u16| exchanged.get(&place).copied().unwrap_or(place);
-            let (here, there) = (at(place), at(drawn));
+        for index in 0..others.min(ctx.options().fan_out) {
+            let drawn = index + ctx.random_below(u64::from(others - index)) as u16;
+            let at = |index: u16| exchanged.get(&index).copied().unwrap_or(index);
+            let (here, there) = (at(index), at(drawn));
             exchanged.insert(drawn, here);
             chosen.push(ProcessId(if there < me { there } else { there + 1 }));
         }
         if ctx.options().fixed_peer {
-            self.partners.clone_from(&chosen);
+            self.fixed_partners.clone_from(&chosen);
         }
         chosen
     }
 
     fn is_news(&self, item: Item) -> bool {
-        self.known.get(&item.rumor).is_none_or(|spread| item.dead && !spread.dead)
+        self.known.get(&item.rumor).is_none_or(|state| item.dead && !state.dead)
     }
 
     /// Whether the item was unknown when the round began.
     fn has_just_heard(&self, item: Item) -> bool {
-        self.known.get(&item.rumor).is_some_and(|spread| spread.round.0.heard && spread.dead == item.dead)
+        self.known.get(&item.rumor).is_some_and(|state| state.this_round.0.heard && state.dead == item.dead)
     }
 
-    fn items(&self) -> Vec<Item> {
-        self.known.iter().map(|(&rumor, spread)| spread.item(rumor)).collect()
+    fn known_items(&self) -> Vec<Item> {
+        self.known.iter().map(|(&rumor, state)| state.item(rumor)).collect()
     }
 
-    fn hot(&self) -> impl Iterator<Item = Item> + '_ {
-        self.known.iter().filter(|(_, spread)| spread.hot).map(|(&rumor, spread)| spread.item(rumor))
+    fn infective_items(&self) -> impl Iterator<Item = Item> + '_ {
+        self.known.iter().filter(|(_, state)| state.is_infective).map(|(&rumor, state)| state.item(rumor))
     }
 }
 
@@ -453,8 +456,8 @@ impl crate::sim::prelude::Options for Options {
             coin: settings.number("coin") == 1,
             k: settings.number("k") as u32,
             period: settings.number("period") as u64 * MILLISECOND,
-            in_step: settings.number("phase") == 0,
-            rounds: settings.number("rounds") as u32,
+            aligned_rounds: settings.number("phase") == 0,
+            max_quiet_rounds: settings.number("rounds") as u32,
             version_1: settings.version_1(),
             fixed_peer: settings.variant("fixed-peer") && chooses,
             too_early: settings.variant("too-early"),

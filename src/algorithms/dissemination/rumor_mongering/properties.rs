@@ -12,9 +12,9 @@ pub struct Ghost {
     heard: Set<(ProcessId, u32)>,
     /// Processes with the rumours that they know to be deleted.
     deleted: Set<(ProcessId, u32)>,
-    twice: Option<(ProcessId, u32)>,
-    invented: Option<(ProcessId, u32)>,
-    revived: Option<(ProcessId, u32)>,
+    first_duplicate: Option<(ProcessId, u32)>,
+    first_invented: Option<(ProcessId, u32)>,
+    first_revived: Option<(ProcessId, u32)>,
     /// Fewest unnecessary contacts after which a process lost interest.
     fewest_unnecessary_contacts: Option<u32>,
 }
@@ -28,10 +28,10 @@ impl Ghost {
                 self.heard.insert((process, rumor));
             }
             Indication::Deliver(rumor) => {
-                let what = (process, rumor);
-                self.invented = self.invented.or((!self.learned.contains(&rumor)).then_some(what));
-                self.revived = self.revived.or(self.deleted.contains(&what).then_some(what));
-                self.twice = self.twice.or((!self.heard.insert(what)).then_some(what));
+                let delivery = (process, rumor);
+                self.first_invented = self.first_invented.or((!self.learned.contains(&rumor)).then_some(delivery));
+                self.first_revived = self.first_revived.or(self.deleted.contains(&delivery).then_some(delivery));
+                self.first_duplicate = self.first_duplicate.or((!self.heard.insert(delivery)).then_some(delivery));
             }
             Indication::Delete(rumor) | Indication::Bury(rumor) => {
                 self.deleted.insert((process, rumor));
@@ -77,23 +77,23 @@ pub(super) fn properties() -> &'static [Property<RumorMongering>] {
     }
 }
 
-fn violation(what: Option<(ProcessId, u32)>, sentence: fn(ProcessId, u32) -> String) -> Option<Violation> {
-    let (process, rumor) = what?;
+fn violation(found: Option<(ProcessId, u32)>, sentence: fn(ProcessId, u32) -> String) -> Option<Violation> {
+    let (process, rumor) = found?;
     Some(Violation { process: Some(process), variable: "known", sentence: sentence(process, rumor) })
 }
 
 fn no_duplication(view: &Global<'_>) -> Option<Violation> {
-    violation(view.ghost().twice, |process, rumor| format!("{process} delivers rumour {rumor} a second time"))
+    violation(view.ghost().first_duplicate, |process, rumor| format!("{process} delivers rumour {rumor} a second time"))
 }
 
 fn no_creation(view: &Global<'_>) -> Option<Violation> {
-    violation(view.ghost().invented, |process, rumor| {
+    violation(view.ghost().first_invented, |process, rumor| {
         format!("{process} delivers rumour {rumor}, which nobody ever learned")
     })
 }
 
 fn no_resurrection(view: &Global<'_>) -> Option<Violation> {
-    violation(view.ghost().revived, |process, rumor| {
+    violation(view.ghost().first_revived, |process, rumor| {
         format!("rumour {rumor} was deleted at {process}, and an old copy has brought it back")
     })
 }
@@ -107,7 +107,7 @@ fn knowledge_only_grows(view: &Global<'_>) -> Option<Violation> {
 
 /// Every rumour that somebody up knows should be known to everybody up, its certificate where there is one.
 fn everyone_knows(view: &Global<'_>) -> LivenessProgress {
-    let known: Set<Item> = view.live().flat_map(|(_, state)| state.items()).collect();
+    let known: Set<Item> = view.live().flat_map(|(_, state)| state.known_items()).collect();
     let newest = known.iter().filter(|item| item.dead || !known.contains(&Item { dead: true, ..**item }));
     let lacks = |item: &Item| view.live().filter(|(_, state)| state.is_news(*item)).count();
     let Some((item, susceptible)) = newest.map(|item| (item, lacks(item))).max_by_key(|(_, lacking)| *lacking) else {
@@ -123,7 +123,7 @@ fn everyone_knows(view: &Global<'_>) -> LivenessProgress {
         return LivenessProgress::NotYet(state);
     }
     let percent = 100 * susceptible / up;
-    if view.live().any(|(_, process)| !process.partners.is_empty()) {
+    if view.live().any(|(_, process)| !process.fixed_partners.is_empty()) {
         return LivenessProgress::NotYet(format!(
             "{state} ({percent} %) and never will: nobody who knows it has a new partner"
         ));

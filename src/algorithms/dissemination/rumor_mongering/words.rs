@@ -1,14 +1,14 @@
 //! Steps of rumour mongering in words, for somebody who watches a run.
 
 use super::*;
-use crate::algorithms::words::{listed, names};
+use crate::algorithms::words::{join_with_and, names};
 
 /// Sentence for a step; none where general words do.
 pub fn tell(step: &StepView<'_, RumorMongering>) -> Option<String> {
     let me = step.me;
     Some(match &step.cause {
-        StepCause::Timer { .. } => round(step)?,
-        StepCause::Message { from, message } => received(step, *from, message)?,
+        StepCause::Timer { .. } => tell_round(step)?,
+        StepCause::Message { from, message } => tell_message(step, *from, message)?,
         StepCause::Request(Request::Learn(rumor)) => {
             format!("{me} hears r{rumor} from its client: {me} keeps r{rumor}, and wants others to know it too.")
         }
@@ -21,15 +21,15 @@ pub fn tell(step: &StepView<'_, RumorMongering>) -> Option<String> {
 }
 
 /// “r1 and r2”; where they are many, “4 rumours”.
-fn what(items: &[Item]) -> String {
+fn items_text(items: &[Item]) -> String {
     if items.len() > 3 {
         return format!("{} rumours", items.len());
     }
-    listed(&items.iter().map(Item::to_string).collect::<Vec<_>>())
+    join_with_and(&items.iter().map(Item::to_string).collect::<Vec<_>>())
 }
 
 /// Rumours that the process stops spreading in this step.
-fn dropped(step: &StepView<'_, RumorMongering>) -> Vec<Item> {
+fn dropped_items(step: &StepView<'_, RumorMongering>) -> Vec<Item> {
     let known = &step.after.known;
     let dropped = step.indications().filter_map(|indication| match indication {
         Indication::LoseInterest(rumor) => Some(known.get(rumor)?.item(*rumor)),
@@ -39,30 +39,30 @@ fn dropped(step: &StepView<'_, RumorMongering>) -> Vec<Item> {
 }
 
 /// A round begins: the process judges the last one, tells others and asks them.
-fn round(step: &StepView<'_, RumorMongering>) -> Option<String> {
-    let (me, was) = (step.me, step.before?);
+fn tell_round(step: &StepView<'_, RumorMongering>) -> Option<String> {
+    let (me, before) = (step.me, step.before?);
     let (told, asks) = (step.ran_line("push"), step.ran_line("pull"));
     let receivers: Set<ProcessId> = step.sent().map(|(to, _)| to).collect();
-    let partner = match step.after.partners.is_empty() {
+    let partner = match step.after.fixed_partners.is_empty() {
         true => format!("{}, chosen at random", names(&receivers)),
         false => format!("{}, as always", names(&receivers)),
     };
     let news = step.sent().find_map(|(_, message)| match message {
-        Message::Push(items) => Some(what(items)),
+        Message::Push(items) => Some(items_text(items)),
         _ => None,
     });
-    let (dropped, to) = (dropped(step), names(&receivers));
-    let judged = |rumor: &u32| was.known.get(rumor).map(|spread| *spread.round);
+    let (dropped, to) = (dropped_items(step), names(&receivers));
+    let judged = |rumor: &u32| before.known.get(rumor).map(|spread| *spread.this_round);
     Some(match news {
         Some(news) if !dropped.is_empty() && !step.ran_line("remove") => {
             format!("{me} tells {to} of {news}, and stops at once, whatever comes of it.")
         }
         Some(_) if step.ran_line("remove") && step.ran_line("blind") => {
-            format!("{me} tells {to} of {}, for the last time: {me} stops telling others.", what(&dropped))
+            format!("{me} tells {to} of {}, for the last time: {me} stops telling others.", items_text(&dropped))
         }
         _ if step.ran_line("remove") => {
             let needed = dropped.iter().any(|item| judged(&item.rumor).is_some_and(|round| round.needed));
-            let dropped = what(&dropped);
+            let dropped = items_text(&dropped);
             match needed {
                 true => format!("{me} has been asked for {dropped} often enough: {me} stops giving it out."),
                 false => format!("All who asked {me} knew of {dropped} already: {me} stops giving it out."),
@@ -80,14 +80,14 @@ fn round(step: &StepView<'_, RumorMongering>) -> Option<String> {
     })
 }
 
-fn received(step: &StepView<'_, RumorMongering>, from: ProcessId, message: &Message) -> Option<String> {
-    let (me, was) = (step.me, step.before?);
+fn tell_message(step: &StepView<'_, RumorMongering>, from: ProcessId, message: &Message) -> Option<String> {
+    let (me, before) = (step.me, step.before?);
     let (Message::Push(items)
     | Message::Fresh(items)
     | Message::Stale(items)
     | Message::PullRequest(items)
     | Message::PullResponse(items)) = message;
-    let told = what(items);
+    let told = items_text(items);
     match step.ignore_reason() {
         Some("heard it before") => {
             return Some(format!("{me} knows of {told} already, but does not tell {from} so: nothing changes."));
@@ -100,11 +100,11 @@ fn received(step: &StepView<'_, RumorMongering>, from: ProcessId, message: &Mess
         Some("nothing new") => return Some(format!("{from} has nothing new for {me}.")),
         _ => {}
     }
-    let answers = |is_it: fn(&Message) -> Option<&Vec<Item>>| {
-        let items = step.sent().find_map(|(_, message)| is_it(message));
-        items.map_or(String::new(), |items| what(items))
+    let answers = |items_of: fn(&Message) -> Option<&Vec<Item>>| {
+        let items = step.sent().find_map(|(_, message)| items_of(message));
+        items.map_or(String::new(), |items| items_text(items))
     };
-    let new: Vec<Item> = items.iter().copied().filter(|item| was.is_news(*item)).collect();
+    let new: Vec<Item> = items.iter().copied().filter(|item| before.is_news(*item)).collect();
     let deleted_rumor = new.iter().find(|item| item.dead).map(|item| item.rumor);
     Some(match message {
         Message::PullRequest(_) if step.ran_line("wake") => {
@@ -120,23 +120,23 @@ fn received(step: &StepView<'_, RumorMongering>, from: ProcessId, message: &Mess
                 false => format!("{from} asks {me} for news: {me} tells {from} of {news}."),
             }
         }
-        Message::Fresh(_) if was.hot().any(|item| items.contains(&item)) => {
+        Message::Fresh(_) if before.infective_items().any(|item| items.contains(&item)) => {
             format!("{from} did not know of {told} yet: {me} goes on telling others.")
         }
         Message::Fresh(_) => {
             format!("{from} did not know of {told} yet, but {me} has stopped telling others: nothing changes.")
         }
         Message::Stale(_) if step.ran_line("remove") => {
-            format!("{from} knew of {} already: {me} stops telling others.", what(&dropped(step)))
+            format!("{from} knew of {} already: {me} stops telling others.", items_text(&dropped_items(step)))
         }
         Message::Stale(_) => {
             format!("{from} knew of {told} already. {me} does not stop yet, and goes on telling others.")
         }
         Message::Push(_) | Message::PullResponse(_) => match deleted_rumor {
             _ if new.iter().any(|item| !item.dead) => {
-                format!("{from} has news for {me}: {me} keeps {}, and from now on tells others too.", what(&new))
+                format!("{from} has news for {me}: {me} keeps {}, and from now on tells others too.", items_text(&new))
             }
-            Some(rumor) if was.known.contains_key(&rumor) => {
+            Some(rumor) if before.known.contains_key(&rumor) => {
                 format!("{me} hears that r{rumor} is deleted: {me} deletes r{rumor} too, and spreads the news.")
             }
             Some(rumor) => {

@@ -143,9 +143,10 @@ impl Algorithm for Bully {
     }
 
     fn unmet_assumption(settings: &PlanSettings<'_>) -> Option<&'static str> {
-        let (answer, leader) = (settings.micros("answer-timeout"), settings.micros("coordinator-timeout"));
-        let trip = 2 * settings.longest_delay()?;
-        (answer <= trip || leader <= answer + trip)
+        let (answer_timeout, coordinator_timeout) =
+            (settings.micros("answer-timeout"), settings.micros("coordinator-timeout"));
+        let round_trip = 2 * settings.longest_delay()?;
+        (answer_timeout <= round_trip || coordinator_timeout <= answer_timeout + round_trip)
             .then_some("assumes that T is longer than a round trip, and T′ than T and a round trip")
     }
 

@@ -20,14 +20,14 @@ pub fn all() -> &'static [Property<Bully>] {
                 nobody_passed_over,
             )
             .with_label("nobody leads below a higher one")
-            .with_evidence(higher_one),
+            .with_evidence(passed_over_evidence),
             Property::eventually(
                 "everybody follows the highest",
                 "Once the crash of a leader is noticed, all processes that are up follow the highest of them.",
                 everybody_follows_the_highest,
             )
             .with_label("in the end the highest leads")
-            .within(last_election),
+            .within(election_bound),
         ]
     }
 }
@@ -71,13 +71,13 @@ fn everybody_follows_the_highest(view: &Global<'_>) -> LivenessProgress {
 }
 
 /// At worst the process that has just answered crashes: the others wait for it in vain, and elect once more.
-fn last_election(view: &Global<'_>, delay: u64) -> u64 {
+fn election_bound(view: &Global<'_>, delay: u64) -> u64 {
     let options = view.options();
     options.coordinator_timeout + options.answer_timeout + 4 * delay
 }
 
 /// The leader, and a higher process that is up.
-fn higher_one(view: &Global<'_>) -> Evidence {
+fn passed_over_evidence(view: &Global<'_>) -> Evidence {
     let leader = view.touched().map(|(id, _)| id);
     let higher = view.live().find(|(other, process)| Some(*other) > leader && !process.recovered);
     Evidence::between(leader.zip(higher.map(|(other, _)| other)))

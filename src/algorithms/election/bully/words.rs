@@ -1,25 +1,25 @@
 //! Steps of the bully algorithm in words, for somebody who watches a run.
 
 use super::*;
-use crate::algorithms::words::{names_or, waited};
+use crate::algorithms::words::{names_or, timer_duration};
 
 /// Sentence for a step; none where general words do.
 pub fn tell(step: &StepView<'_, Bully>) -> Option<String> {
-    let (me, is) = (step.me, step.after);
-    let was = step.before.unwrap_or(is);
+    let (me, after) = (step.me, step.after);
+    let before = step.before.unwrap_or(after);
     let from = step.sender().unwrap_or(me);
     if let Some(reason) = step.ignore_reason() {
-        return ignored(step, from, reason);
+        return tell_ignored(step, from, reason);
     }
     let is_highest = me.0 + 1 == step.processes;
     let higher = names_or((me.0 + 1..step.processes).map(ProcessId), &format!("all above {me}"));
     let lower = names_or((0..me.0).map(ProcessId), &format!("all below {me}"));
-    let (asks, wins, time) = (step.ran_line("start"), step.ran_line("win"), waited(step));
+    let (asks, wins, time) = (step.ran_line("start"), step.ran_line("win"), timer_duration(step));
     Some(match step.cause {
         _ if step.ran_line("take-over") && wins && !is_highest => {
             format!("{me} replies to {from}, asks {higher}, but does not wait for a reply: {me} leads.")
         }
-        _ if step.ran_line("take-over") && wins && was.leads() => {
+        _ if step.ran_line("take-over") && wins && before.leads() => {
             format!("{me} replies to {from}: {me} is up and leads, and tells {lower} so once more.")
         }
         _ if step.ran_line("take-over") && wins => {
@@ -39,12 +39,12 @@ pub fn tell(step: &StepView<'_, Bully>) -> Option<String> {
         _ if asks && wins => {
             format!("{me} knows of no leader, and nobody is above {me}: {me} leads, and tells {lower}.")
         }
-        _ if step.ran_line("notice") => match was.leader {
+        _ if step.ran_line("notice") => match before.leader {
             Some(leader) => format!("{me} believes that its leader {leader} is down, and asks {higher} for a reply."),
             None => format!("{me} knows of no leader, and asks {higher} for a reply."),
         },
         _ if step.ran_line("again") => format!("No new leader has come within {time}: {me} asks {higher} again."),
-        _ if step.ran_line("answer") && was.state == State::Normal => {
+        _ if step.ran_line("answer") && before.state == State::Normal => {
             format!("{me} replies to {from} that it is up, and does nothing more.")
         }
         _ if step.ran_line("answer") => {
@@ -62,7 +62,7 @@ pub fn tell(step: &StepView<'_, Bully>) -> Option<String> {
     })
 }
 
-fn ignored(step: &StepView<'_, Bully>, from: ProcessId, reason: &str) -> Option<String> {
+fn tell_ignored(step: &StepView<'_, Bully>, from: ProcessId, reason: &str) -> Option<String> {
     let me = step.me;
     Some(match reason {
         "another process has answered already" => {

@@ -22,7 +22,7 @@ use crate::links::process_random_below;
 use crate::sim::prelude::*;
 
 /// The identifiers of the textbook's figure, in the direction of the messages from the process that starts.
-const FIGURE: [u32; 8] = [17, 24, 1, 28, 15, 9, 4, 3];
+const TEXTBOOK_IDS: [u32; 8] = [17, 24, 1, 28, 15, 9, 4, 3];
 
 /// State of a process, with the variables of the listing.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Variables)]
@@ -104,8 +104,8 @@ impl Algorithm for ChangRoberts {
 
     fn observe(ghost: &mut Ghost, process: ProcessId, _: &Self, indication: &Indication) {
         match *indication {
-            Indication::Leads(id) => ghost.leads(process, id),
-            Indication::Follows(id) => ghost.learns(process, id),
+            Indication::Leads(id) => ghost.record_leader(process, id),
+            Indication::Follows(id) => ghost.record_announcement(process, id),
         }
     }
 }
@@ -129,7 +129,7 @@ impl ChangRoberts {
             ctx.step("win");
             self.leader = Some(id);
             ctx.indicate(Indication::Leads(id));
-            send_on(Message::Elected(id), ctx);
+            send_to_next(Message::Elected(id), ctx);
         } else if !self.participant || forget_participant {
             ctx.step("replace");
             self.take_part(self.id, ctx);
@@ -142,7 +142,7 @@ impl ChangRoberts {
     fn take_part(&mut self, id: u32, ctx: &mut Context<'_, Self>) {
         self.participant = true;
         self.sent += 1;
-        send_on(Message::Election(id), ctx);
+        send_to_next(Message::Election(id), ctx);
     }
 
     fn upon_elected(&mut self, id: u32, ctx: &mut Context<'_, Self>) {
@@ -155,38 +155,38 @@ impl ChangRoberts {
         ctx.step("learn");
         self.leader = Some(id);
         ctx.indicate(Indication::Follows(id));
-        send_on(Message::Elected(id), ctx);
+        send_to_next(Message::Elected(id), ctx);
     }
 }
 
 /// The ring: every process sends to the next one only, the last to the first.
-fn send_on(message: Message, ctx: &mut Context<'_, ChangRoberts>) {
+fn send_to_next(message: Message, ctx: &mut Context<'_, ChangRoberts>) {
     ctx.send(ProcessId((ctx.me().0 + 1) % ctx.count()), message);
 }
 
 fn ids(settings: &PlanSettings<'_>) -> Vec<u32> {
-    let mut ids = placed(settings.number("placement"), settings.processes(), settings.seed());
+    let mut ids = arrange_ids(settings.number("placement"), settings.processes(), settings.seed());
     if settings.variant("duplicate-ids") {
         let half = ids.len() / 2;
-        (half..ids.len()).for_each(|place| ids[place] = ids[place - half]);
+        (half..ids.len()).for_each(|index| ids[index] = ids[index - half]);
     }
     ids
 }
 
 /// The identifiers of all processes, in the direction of the messages.
-fn placed(placement: i64, processes: u16, seed: u64) -> Vec<u32> {
+fn arrange_ids(placement: i64, processes: u16, seed: u64) -> Vec<u32> {
     let mut ids: Vec<u32> = (1..=u32::from(processes)).collect();
     match placement {
         1 => ids.reverse(),
         2 => {
             // Fisher and Yates; no process draws these numbers, so the last place of all lends its name.
-            for place in (1..ids.len()).rev() {
-                let other = process_random_below(seed, ProcessId(u16::MAX), place as u32, place as u64 + 1);
-                ids.swap(place, other as usize);
+            for index in (1..ids.len()).rev() {
+                let other = process_random_below(seed, ProcessId(u16::MAX), index as u32, index as u64 + 1);
+                ids.swap(index, other as usize);
             }
         }
         // On a larger ring the others come after those of the figure, and are greater.
-        3 => ids.iter_mut().zip(FIGURE.into_iter().chain(29..)).for_each(|(id, figure)| *id = figure),
+        3 => ids.iter_mut().zip(TEXTBOOK_IDS.into_iter().chain(29..)).for_each(|(id, figure)| *id = figure),
         _ => {}
     }
     ids

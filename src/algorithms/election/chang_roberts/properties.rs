@@ -6,22 +6,22 @@ use crate::sim::prelude::*;
 /// What the observer remembers: who led first, who else led, and the latest identifier that was announced.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Ghost {
-    first: Option<ProcessId>,
-    second: Option<ProcessId>,
-    latest: Option<(ProcessId, u32)>,
+    first_leader: Option<ProcessId>,
+    second_leader: Option<ProcessId>,
+    last_announced: Option<(ProcessId, u32)>,
 }
 
 impl Ghost {
-    pub(super) fn leads(&mut self, process: ProcessId, id: u32) {
-        let first = *self.first.get_or_insert(process);
+    pub(super) fn record_leader(&mut self, process: ProcessId, id: u32) {
+        let first = *self.first_leader.get_or_insert(process);
         if first != process {
-            self.second = self.second.or(Some(process));
+            self.second_leader = self.second_leader.or(Some(process));
         }
-        self.learns(process, id);
+        self.record_announcement(process, id);
     }
 
-    pub(super) fn learns(&mut self, process: ProcessId, id: u32) {
-        self.latest = Some((process, id));
+    pub(super) fn record_announcement(&mut self, process: ProcessId, id: u32) {
+        self.last_announced = Some((process, id));
     }
 }
 
@@ -30,7 +30,7 @@ pub fn all() -> &'static [Property<ChangRoberts>] {
         &[
             Property::always("one leader", "At most one process ever takes itself for the leader.", one_leader)
                 .with_label("only one may lead")
-                .with_evidence(|view| Evidence::between(view.ghost().first.zip(view.ghost().second))),
+                .with_evidence(|view| Evidence::between(view.ghost().first_leader.zip(view.ghost().second_leader))),
             Property::always(
                 "the greatest leads",
                 "Whoever is announced as the leader has the greatest identifier of all.",
@@ -49,7 +49,7 @@ pub fn all() -> &'static [Property<ChangRoberts>] {
                 everyone_knows_the_leader,
             )
             .with_label("in the end all know who leads")
-            .within(two_laps_and_one),
+            .within(election_bound),
         ]
     }
 }
@@ -57,14 +57,14 @@ pub fn all() -> &'static [Property<ChangRoberts>] {
 type Global<'a> = GlobalState<'a, ChangRoberts>;
 
 fn one_leader(view: &Global<'_>) -> Option<Violation> {
-    let Ghost { first: Some(first), second: Some(second), .. } = *view.ghost() else { return None };
+    let Ghost { first_leader: Some(first), second_leader: Some(second), .. } = *view.ghost() else { return None };
     let sentence = format!("{first} and {second} both take themselves for the leader");
     Some(Violation { process: Some(second), variable: "leader", sentence })
 }
 
 fn the_greatest_leads(view: &Global<'_>) -> Option<Violation> {
-    let (process, id) = view.ghost().latest?;
-    let greatest = greatest(view);
+    let (process, id) = view.ghost().last_announced?;
+    let greatest = greatest_id(view);
     (id != greatest).then(|| Violation {
         process: Some(process),
         variable: "leader",
@@ -78,17 +78,17 @@ fn the_greatest_leads(view: &Global<'_>) -> Option<Violation> {
 fn few_messages(view: &Global<'_>) -> Option<Violation> {
     let (id, _) = view.touched()?;
     let count = u32::from(view.count());
-    let most = count * (count + 1) / 2;
+    let max_messages = count * (count + 1) / 2;
     let sent: u32 = view.live().map(|(_, process)| process.sent).sum();
-    (sent > most).then(|| Violation {
+    (sent > max_messages).then(|| Violation {
         process: Some(id),
         variable: "sent",
-        sentence: format!("the election has cost {sent} messages, and {most} is the limit"),
+        sentence: format!("the election has cost {sent} messages, and {max_messages} is the limit"),
     })
 }
 
 fn everyone_knows_the_leader(view: &Global<'_>) -> LivenessProgress {
-    let greatest = Some(greatest(view));
+    let greatest = Some(greatest_id(view));
     let mut live = view.live();
     if live.all(|(_, process)| !process.participant && process.leader == greatest) {
         return LivenessProgress::Reached;
@@ -105,10 +105,10 @@ fn everyone_knows_the_leader(view: &Global<'_>) -> LivenessProgress {
 }
 
 /// An identifier needs at most N−1 hops to wake the greatest process, whose own needs N, and so does the announcement.
-fn two_laps_and_one(view: &Global<'_>, delay: u64) -> u64 {
+fn election_bound(view: &Global<'_>, delay: u64) -> u64 {
     (3 * u64::from(view.count()) - 1) * delay
 }
 
-fn greatest(view: &Global<'_>) -> u32 {
+fn greatest_id(view: &Global<'_>) -> u32 {
     view.options().ids.iter().copied().fold(0, u32::max)
 }

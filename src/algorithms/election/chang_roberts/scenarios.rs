@@ -1,7 +1,7 @@
 //! The runs that come with Chang and Roberts' election.
 
 use super::card::CARD;
-use crate::algorithms::script::fault;
+use crate::algorithms::script::with_fault;
 use crate::sim::prelude::*;
 
 /// Values of the parameter `placement`.
@@ -70,7 +70,7 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
             look: "Nobody. The identifier is gone, and A, B and C stay participants and wait for ever: none of them can tell \
                    a lost message from a slow one. Starting anew needs a timeout, and skipping D a way to know that it is \
                    down.",
-            ..fault(start(ring(6, RISING), 0, A), 25, Fault::Crash { process: D })
+            ..with_fault(start(ring(6, RISING), 0, A), 25, Fault::Crash { process: D })
                 .shows(5..6, ExpectedOutcome::Blocks("everyone knows the leader"))
         },
         BuiltinScenario {

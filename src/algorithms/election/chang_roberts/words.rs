@@ -4,7 +4,7 @@ use super::*;
 
 /// Sentence for a step; none where general words do.
 pub fn tell(step: &StepView<'_, ChangRoberts>) -> Option<String> {
-    let (me, id, was) = (step.me, step.after.id, step.before?);
+    let (me, id, before) = (step.me, step.after.id, step.before?);
     let next = ProcessId((me.0 + 1) % step.processes);
     Some(match step.cause {
         StepCause::Message { message: Message::Election(j), .. } => match j {
@@ -17,7 +17,7 @@ pub fn tell(step: &StepView<'_, ChangRoberts>) -> Option<String> {
             j if step.ran_line("forward") => {
                 format!("{j} is greater than {me}’s own {id}: {me} passes the {j} on to {next}.")
             }
-            j if step.ran_line("replace") && was.participant => {
+            j if step.ran_line("replace") && before.participant => {
                 format!("{j} is smaller than {me}’s own {id}: {me} sends its {id} round once more.")
             }
             j if step.ran_line("replace") => {

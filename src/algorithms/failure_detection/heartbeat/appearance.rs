@@ -28,14 +28,14 @@ impl Appearance for Heartbeat {
 
 impl Variables for Heartbeat {
     fn variables(&self) -> Vec<Variable> {
-        let Self { seq, period, alive, timeout, last, suspected, mistakes, corrected: _, recovered: _ } = self;
+        let Self { seq, period, alive, timeout, last, suspected, mistakes, last_restored_at: _, recovered: _ } = self;
         let mut variables = vec![Variable::volatile("seq", *seq)];
         if timeout.is_empty() {
             variables.push(Variable::volatile("T", Value::Time(Time(*period))));
             variables.push(Variable::volatile("alive", Value::processes(alive)));
         } else {
-            let each = |micros: &u64| Value::Time(Time(*micros));
-            variables.push(Variable::volatile("timeout", Value::List(timeout.values().map(each).collect())));
+            let time_value = |micros: &u64| Value::Time(Time(*micros));
+            variables.push(Variable::volatile("timeout", Value::List(timeout.values().map(time_value).collect())));
             variables.push(Variable::volatile("last", Value::List(last.values().map(|&seq| seq.into()).collect())));
         }
         variables.push(Variable::volatile("suspected", Value::processes(suspected.keys())));

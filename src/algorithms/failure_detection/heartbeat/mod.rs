@@ -35,7 +35,7 @@ pub struct Heartbeat {
     /// Number of suspicions that were taken back.
     mistakes: u32,
     /// When it took back the last of them, on its own clock.
-    corrected: Unhashed<Option<Time>>,
+    last_restored_at: Unhashed<Option<Time>>,
     /// Outside the model: the process is back after a crash.
     recovered: bool,
 }
@@ -86,7 +86,7 @@ pub struct Options {
 
 impl Options {
     /// How long after a crash everybody suspects at the latest, if the timeout fits delays of up to `delay`.
-    pub fn detection(&self, delay: u64) -> u64 {
+    pub fn detection_bound(&self, delay: u64) -> u64 {
         if self.push { delay + self.timeout } else { 2 * self.timeout }
     }
 }
@@ -115,7 +115,7 @@ impl Algorithm for Heartbeat {
             last: Map::new(),
             suspected: Map::new(),
             mistakes: 0,
-            corrected: Unhashed(None),
+            last_restored_at: Unhashed(None),
             recovered: false,
         };
         if push {
@@ -179,7 +179,7 @@ impl Algorithm for Heartbeat {
     }
 
     fn observe(ghost: &mut Unhashed<Option<Time>>, _: ProcessId, state: &Self, _: &Indication) {
-        ghost.0 = ghost.0.max(state.corrected.0);
+        ghost.0 = ghost.0.max(state.last_restored_at.0);
     }
 }
 
@@ -216,13 +216,13 @@ impl Heartbeat {
 
     fn upon_ack(&mut self, from: ProcessId, seq: u32, ctx: &mut Ctx<'_>) {
         let suspected = self.suspected.contains_key(&from);
-        if suspected && self.is_final(ctx) {
+        if suspected && self.is_suspicion_final(ctx) {
             return ctx.ignore("no suspicion is taken back");
         }
-        let new = self.last.get(&from).is_none_or(|&last| last < seq);
+        let is_new = self.last.get(&from).is_none_or(|&last| last < seq);
         if seq == self.seq || ctx.options().any_answer {
             ctx.step("alive");
-        } else if suspected && new {
+        } else if suspected && is_new {
             ctx.step("late");
         } else {
             return ctx.ignore("it answers the ping of an earlier period");
@@ -236,7 +236,7 @@ impl Heartbeat {
             return ctx.ignore("a later heartbeat has been heard");
         }
         let suspected = self.suspected.contains_key(&from);
-        if suspected && self.is_final(ctx) {
+        if suspected && self.is_suspicion_final(ctx) {
             return ctx.ignore("no suspicion is taken back");
         }
         ctx.step("heard");
@@ -253,7 +253,7 @@ impl Heartbeat {
     }
 
     /// Whether a suspicion is never taken back, as in P, which makes no mistakes.
-    fn is_final(&self, ctx: &Ctx<'_>) -> bool {
+    fn is_suspicion_final(&self, ctx: &Ctx<'_>) -> bool {
         !ctx.options().adaptive || ctx.options().no_restore
     }
 
@@ -265,7 +265,7 @@ impl Heartbeat {
     fn restore(&mut self, q: ProcessId, ctx: &mut Ctx<'_>) {
         self.suspected.remove(&q);
         self.mistakes += 1;
-        self.corrected = Unhashed(Some(ctx.now()));
+        self.last_restored_at = Unhashed(Some(ctx.now()));
         ctx.indicate(Indication::Restore(q));
     }
 

@@ -14,7 +14,7 @@ pub fn all() -> &'static [Property<Heartbeat>] {
             )
             .with_label("only the crashed are suspected")
             .under(Synchrony::Synchronous, FailureModel::CrashStop)
-            .unless(not_always),
+            .unless(accuracy_exemption),
             Property::eventually(
                 "strong completeness",
                 "Whoever crashes is suspected by every correct process some day, and from then on for ever.",
@@ -22,14 +22,14 @@ pub fn all() -> &'static [Property<Heartbeat>] {
             )
             .with_label("all notice a crash")
             .under(Synchrony::Asynchronous, FailureModel::CrashStop)
-            .within(detection),
+            .within(detection_bound),
             Property::eventually(
                 "eventual strong accuracy",
                 "From some time on no correct process is suspected by any other.",
                 eventual_strong_accuracy,
             )
             .with_label("who is up is trusted in the end")
-            .within(learning),
+            .within(accuracy_bound),
         ]
     }
 }
@@ -46,12 +46,12 @@ fn strong_accuracy(view: &Global<'_>) -> Option<Violation> {
 }
 
 /// ◇P may be wrong at first: is it now, or until when was it?
-fn not_always(view: &Global<'_>) -> Option<String> {
+fn accuracy_exemption(view: &Global<'_>) -> Option<String> {
     if !view.options().adaptive {
         return None;
     }
     match (view.live().find_map(false_suspicion(view)), view.ghost().0) {
-        (Some(now), _) => Some(format!("◇P promises it only from some time on, and {now}")),
+        (Some(suspicion), _) => Some(format!("◇P promises it only from some time on, and {suspicion}")),
         (None, Some(last)) => Some(format!("◇P promises it only from some time on: here from {last} on, so far")),
         (None, None) => None,
     }
@@ -59,16 +59,16 @@ fn not_always(view: &Global<'_>) -> Option<String> {
 
 fn strong_completeness(view: &Global<'_>) -> LivenessProgress {
     let crashed = || ProcessId::all(view.count()).filter(|&q| !view.is_up(q));
-    let trusts = |(id, process): (ProcessId, &Heartbeat)| {
+    let missed_crash = |(id, process): (ProcessId, &Heartbeat)| {
         crashed()
             .find(|q| !process.suspected.contains_key(q))
             .map(|q| format!("{id} does not suspect {q}, which is crashed"))
     };
-    view.live().find_map(trusts).map_or(LivenessProgress::Reached, LivenessProgress::NotYet)
+    view.live().find_map(missed_crash).map_or(LivenessProgress::Reached, LivenessProgress::NotYet)
 }
 
 /// How long after a crash the last correct process suspects at the latest, once delays keep to `delay`.
-fn detection(view: &Global<'_>, delay: u64) -> u64 {
+fn detection_bound(view: &Global<'_>, delay: u64) -> u64 {
     let options = view.options();
     let timeout = view.live().map(|(_, process)| process.longest_timeout()).max().unwrap_or(0);
     match (options.push, options.adaptive) {
@@ -94,19 +94,19 @@ fn false_suspicion<'a>(view: &'a Global<'_>) -> impl Fn((ProcessId, &Heartbeat))
 /// While a timeout does not fit, delays up to `delay` allow another mistake at any time, so there is no telling when the
 /// last one comes. But no mistake lasts longer than a few periods, and each makes a timeout longer, so there cannot be
 /// more of them than fit in between.
-fn learning(view: &Global<'_>, delay: u64) -> u64 {
+fn accuracy_bound(view: &Global<'_>, delay: u64) -> u64 {
     let options = view.options();
-    let enough = if options.push { options.period + delay } else { 2 * delay };
-    let allowed = enough.saturating_sub(options.timeout) / options.step + 2;
-    let learns = |process: &Heartbeat| {
+    let safe_timeout = if options.push { options.period + delay } else { 2 * delay };
+    let max_mistakes = safe_timeout.saturating_sub(options.timeout) / options.step + 2;
+    let is_adapting = |process: &Heartbeat| {
         let period = if options.push { options.period } else { process.period };
-        let lasting = |(q, since): (&ProcessId, &u32)| {
+        let is_lasting_mistake = |(q, since): (&ProcessId, &u32)| {
             view.is_up(*q) && u64::from(process.seq - since) > 4 + 2 * delay / period.max(1)
         };
         let mistakes = u64::from(process.mistakes) / u64::from(view.count() - 1);
-        mistakes <= allowed && !process.suspected.iter().any(lasting)
+        mistakes <= max_mistakes && !process.suspected.iter().any(is_lasting_mistake)
     };
-    if view.live().all(|(_, process)| learns(process)) {
+    if view.live().all(|(_, process)| is_adapting(process)) {
         return MAX_DELAY;
     }
     4 * (view.live().map(|(_, process)| process.longest_timeout()).max().unwrap_or(0) + delay)

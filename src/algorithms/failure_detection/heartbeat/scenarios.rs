@@ -1,7 +1,7 @@
 //! The runs that come with the heartbeat failure detector.
 
 use super::CARD;
-use crate::algorithms::script::fault;
+use crate::algorithms::script::with_fault;
 use crate::sim::prelude::*;
 
 const ACCURATE: &str = "eventual strong accuracy";
@@ -16,7 +16,7 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
             look: "Everybody asks everybody each 50 ms. B answers the second round and crashes; that answer still counts, \
                    so the silence shows only when the third round is over. No crash can stay unnoticed for longer than \
                    two periods.",
-            ..fault(Plan::new(&CARD), 61, Fault::Crash { process: B })
+            ..with_fault(Plan::new(&CARD), 61, Fault::Crash { process: B })
                 .shows(30..95, ExpectedOutcome::Holds { reached: &[COMPLETE, ACCURATE] })
         },
         BuiltinScenario {
@@ -26,7 +26,7 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
             look: "Nobody asks here: each process sends a heartbeat every 30 ms, half the messages of pull. A hears B once \
                    more, C and D do not, so they suspect B one period earlier than A. The deadline of each is pushed back \
                    by every heartbeat.",
-            ..fault(push(), 55, Fault::CrashAfterSends { process: B, sends: 1, kind: None })
+            ..with_fault(push(), 55, Fault::CrashAfterSends { process: B, sends: 1, kind: None })
                 .shows(28..75, ExpectedOutcome::Holds { reached: &[COMPLETE, ACCURATE] })
         },
         BuiltinScenario {
@@ -35,7 +35,7 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
             headline: "B's answer to A takes far too long: is B dead or slow?",
             look: "A cannot know, and suspects B. When the late answer comes, ◇P takes the suspicion back and makes A's \
                    timeout longer, so that the same delay would not be a mistake again. P would have been wrong for ever.",
-            ..fault(eventually().network(unordered(10, 10)), 61, delay(B, A, 3, 70))
+            ..with_fault(eventually().network(unordered(10, 10)), 61, delay(B, A, 3, 70))
                 .shows(46..140, ExpectedOutcome::Holds { reached: &[ACCURATE, COMPLETE] })
         },
         BuiltinScenario {
@@ -44,7 +44,7 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
             headline: "A heartbeat of B is late at A: what does A do when it comes after all?",
             look: "A's deadline for B passes, and A suspects B. The next heartbeat shows that this was a mistake: A \
                    trusts B again, and from now on waits 10 ms longer for B, and for B alone.",
-            ..fault(push().set("class", 1).network(unordered(10, 10)), 31, delay(B, A, 1, 50))
+            ..with_fault(push().set("class", 1).network(unordered(10, 10)), 31, delay(B, A, 1, 50))
                 .shows(24..110, ExpectedOutcome::Holds { reached: &[ACCURATE, COMPLETE] })
         },
         BuiltinScenario {
@@ -53,8 +53,12 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
             headline: "D is cut off and nobody has crashed: what does each side believe?",
             look: "D suspects all the others, and they suspect D. Slow, dead and out of reach look alike from outside. \
                    After the link is healed everybody is trusted again, at the price of a longer timeout.",
-            ..fault(fault(eventually(), 60, Fault::Isolate { group: vec![ProcessId(3)] }), 260, Fault::HealAll)
-                .shows(60..280, ExpectedOutcome::Holds { reached: &[ACCURATE] })
+            ..with_fault(
+                with_fault(eventually(), 60, Fault::Isolate { group: vec![ProcessId(3)] }),
+                260,
+                Fault::HealAll,
+            )
+            .shows(60..280, ExpectedOutcome::Holds { reached: &[ACCURATE] })
         },
         BuiltinScenario {
             id: "short-timeout",
@@ -98,7 +102,7 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
             headline: "One answer was slow, and A hears B answering ever since: does A trust B again?",
             look: "Every later answer of B is ignored, because A has made up its mind. One slow message was enough. With \
                    the rule on, A trusts B again at the end of the next period.",
-            ..fault(eventually().network(unordered(10, 10)).variant("no-restore"), 61, delay(B, A, 3, 70))
+            ..with_fault(eventually().network(unordered(10, 10)).variant("no-restore"), 61, delay(B, A, 3, 70))
                 .shows(46..360, ExpectedOutcome::Violates(ACCURATE))
         },
         BuiltinScenario {
@@ -137,9 +141,9 @@ fn delay(from: ProcessId, to: ProcessId, nth: u32, ms: u64) -> Fault {
 fn any_answer() -> Plan {
     let message = MessageId { from: B, to: A, nth: 3, copy: 0 };
     let plan = Plan::new(&CARD).processes(3).set("timeout", 40).network(unordered(10, 10)).variant("any-answer");
-    let plan = fault(plan, 51, Fault::Duplicate { message });
-    let plan = fault(plan, 52, delay_copy(message, 40));
-    fault(plan, 52, Fault::Crash { process: B })
+    let plan = with_fault(plan, 51, Fault::Duplicate { message });
+    let plan = with_fault(plan, 52, delay_copy(message, 40));
+    with_fault(plan, 52, Fault::Crash { process: B })
 }
 
 fn delay_copy(message: MessageId, ms: u64) -> Fault {

@@ -1,42 +1,42 @@
 //! Steps of the heartbeat failure detector in words, for somebody who watches a run.
 
 use super::*;
-use crate::algorithms::words::{names, waited};
+use crate::algorithms::words::{names, timer_duration};
 
 /// Sentence for a step; none where general words do.
 pub fn tell(step: &StepView<'_, Heartbeat>) -> Option<String> {
-    let (me, is, time) = (step.me, step.after, waited(step));
-    let was = step.before.unwrap_or(is);
+    let (me, after, time) = (step.me, step.after, timer_duration(step));
+    let before = step.before.unwrap_or(after);
     let from = step.sender().unwrap_or(me);
     if let Some(reason) = step.ignore_reason() {
-        return ignored(me, step.sender()?, reason);
+        return tell_ignored(me, step.sender()?, reason);
     }
-    let new = names(is.suspected.keys().filter(|q| !was.suspected.contains_key(*q)));
-    let back = names(was.suspected.keys().filter(|q| !is.suspected.contains_key(*q)));
-    let timeout = Time(is.timeout.get(&from).copied().unwrap_or(is.period));
+    let new_suspects = names(after.suspected.keys().filter(|q| !before.suspected.contains_key(*q)));
+    let restored = names(before.suspected.keys().filter(|q| !after.suspected.contains_key(*q)));
+    let timeout = Time(after.timeout.get(&from).copied().unwrap_or(after.period));
     Some(match &step.cause {
         StepCause::Start if step.ran_line("ping") => format!("{me} asks all others whether they are up."),
         StepCause::Start => format!("{me} tells all others that it is up."),
         _ if step.ran_line("suspect") && step.ran_line("restore") => {
-            format!("After a reply, {me} trusts {back} again. Without one, {me} now suspects {new}.")
+            format!("After a reply, {me} trusts {restored} again. Without one, {me} now suspects {new_suspects}.")
         }
         _ if step.ran_line("suspect") => {
-            format!("No reply within {time}: {me} now suspects {new}, and asks all again.")
+            format!("No reply within {time}: {me} now suspects {new_suspects}, and asks all again.")
         }
-        _ if step.ran_line("restore") && is.period == was.period => {
-            format!("After a reply, {me} trusts {back} again, but does not wait longer than before.")
+        _ if step.ran_line("restore") && after.period == before.period => {
+            format!("After a reply, {me} trusts {restored} again, but does not wait longer than before.")
         }
         _ if step.ran_line("restore") => {
-            let period = Time(is.period);
-            format!("After a reply, {me} trusts {back} again, and from now on waits {period} each time.")
+            let period = Time(after.period);
+            format!("After a reply, {me} trusts {restored} again, and from now on waits {period} each time.")
         }
         _ if step.ran_line("mistaken") => {
             format!("{from} is up after all: {me} trusts {from} again, and now waits up to {timeout}.")
         }
-        StepCause::Timer { .. } if step.ran_line("ping") => match is.suspected.is_empty() {
+        StepCause::Timer { .. } if step.ran_line("ping") => match after.suspected.is_empty() {
             true => format!("{me} has a reply from all others: {me} suspects nobody, and asks all again."),
             false => {
-                let suspected = names(is.suspected.keys());
+                let suspected = names(after.suspected.keys());
                 format!("{time} are over: {me} still suspects {suspected}, and asks all again.")
             }
         },
@@ -44,8 +44,8 @@ pub fn tell(step: &StepView<'_, Heartbeat>) -> Option<String> {
             format!("{from} asks whether {me} is up: {me} replies.")
         }
         StepCause::Message { message: Message::Ack(seq), .. } if step.ran_line("alive") => {
-            match is.suspected.contains_key(&from) {
-                _ if *seq != is.seq => format!("This reply of {from} is old, but {me} counts it as a new one."),
+            match after.suspected.contains_key(&from) {
+                _ if *seq != after.seq => format!("This reply of {from} is old, but {me} counts it as a new one."),
                 true => format!("{from} replies, although {me} suspects {from}: {me} will soon trust {from} again."),
                 false => format!("{from} has replied to {me} in time: {me} does not suspect {from}."),
             }
@@ -66,7 +66,7 @@ pub fn tell(step: &StepView<'_, Heartbeat>) -> Option<String> {
     })
 }
 
-fn ignored(me: ProcessId, from: ProcessId, reason: &str) -> Option<String> {
+fn tell_ignored(me: ProcessId, from: ProcessId, reason: &str) -> Option<String> {
     Some(match reason {
         "no suspicion is taken back" => {
             format!("{from} gives a sign, but {me} never takes a suspicion back: nothing changes.")

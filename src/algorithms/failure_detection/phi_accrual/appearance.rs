@@ -30,14 +30,17 @@ impl Appearance for PhiAccrual {
 impl Variables for PhiAccrual {
     fn variables(&self) -> Vec<Variable> {
         let Self { seq, others } = self;
-        let of_each = |value: fn(&Watched) -> Value| {
+        let per_process = |value: fn(&Watched) -> Value| {
             Value::List(others.iter().map(|(id, watched)| Value::text(format!("{id} {}", value(watched)))).collect())
         };
         vec![
             Variable::volatile("seq", *seq),
-            Variable::volatile("mean interval", of_each(|watched| watched.window.mean().map(Time).to_value())),
-            Variable::volatile("deviation", of_each(|watched| Value::Time(Time(watched.window.variance().isqrt())))),
-            Variable::volatile("levels reached", of_each(|watched| watched.level.to_value())),
+            Variable::volatile("mean interval", per_process(|watched| watched.window.mean().map(Time).to_value())),
+            Variable::volatile(
+                "deviation",
+                per_process(|watched| Value::Time(Time(watched.window.variance().isqrt()))),
+            ),
+            Variable::volatile("levels reached", per_process(|watched| watched.level.to_value())),
         ]
     }
 }

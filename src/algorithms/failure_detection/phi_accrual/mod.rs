@@ -33,7 +33,7 @@ pub struct PhiAccrual {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Watched {
     /// When its last heartbeat arrived, by the own clock.
-    last: Option<Time>,
+    last_arrival: Option<Time>,
     window: Window,
     /// Number of levels that φ has reached since then.
     level: u32,
@@ -142,7 +142,7 @@ impl PhiAccrual {
         let options = ctx.options();
         let Some(watched) = self.others.get_mut(&from) else { return };
         let was_suspected = watched.level == options.levels().len() as u32;
-        if let Some(last) = watched.last {
+        if let Some(last) = watched.last_arrival {
             if was_suspected && !options.include_outage {
                 ctx.step("outage");
             } else {
@@ -150,7 +150,7 @@ impl PhiAccrual {
                 watched.window.push(ctx.now().since(last), options.window);
             }
         }
-        watched.last = Some(ctx.now());
+        watched.last_arrival = Some(ctx.now());
         watched.level = 0;
         if was_suspected {
             ctx.indicate(Indication::Trusts(from));

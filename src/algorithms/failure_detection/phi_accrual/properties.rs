@@ -28,24 +28,24 @@ type Global<'a> = GlobalState<'a, PhiAccrual>;
 
 impl PhiAccrual {
     pub(super) fn suspected<'a>(&'a self, options: &Options) -> impl Iterator<Item = ProcessId> + 'a {
-        let top = options.levels().len() as u32;
-        self.others.iter().filter(move |(_, watched)| watched.level == top).map(|(process, _)| *process)
+        let top_level = options.levels().len() as u32;
+        self.others.iter().filter(move |(_, watched)| watched.level == top_level).map(|(process, _)| *process)
     }
 }
 
 fn completeness(view: &Global<'_>) -> LivenessProgress {
-    let trusts = |(id, process): (ProcessId, &PhiAccrual)| {
+    let missed_crash = |(id, process): (ProcessId, &PhiAccrual)| {
         let mut crashed = ProcessId::all(view.count()).filter(|other| !view.is_up(*other));
         let missed = crashed.find(|other| !process.suspected(view.options()).any(|suspected| suspected == *other))?;
         Some(format!("{id} does not suspect {missed}, which is crashed"))
     };
-    view.live().find_map(trusts).map_or(LivenessProgress::Reached, LivenessProgress::NotYet)
+    view.live().find_map(missed_crash).map_or(LivenessProgress::Reached, LivenessProgress::NotYet)
 }
 
 fn accuracy(view: &Global<'_>) -> LivenessProgress {
-    let wrongs = |(id, process): (ProcessId, &PhiAccrual)| {
+    let false_suspicion = |(id, process): (ProcessId, &PhiAccrual)| {
         let suspect = process.suspected(view.options()).find(|other| view.is_up(*other))?;
         Some(format!("{id} suspects {suspect}, which is up"))
     };
-    view.live().find_map(wrongs).map_or(LivenessProgress::Reached, LivenessProgress::NotYet)
+    view.live().find_map(false_suspicion).map_or(LivenessProgress::Reached, LivenessProgress::NotYet)
 }

@@ -8,7 +8,7 @@ pub struct Window(Vec<u64>);
 
 /// By how many thousandths of a standard deviation a heartbeat is late when φ is 1, 2, 3 …: under a normal distribution, one in
 /// 10^φ is later than that.
-const LATE: [u64; 16] =
+const MILLI_SIGMAS_BY_PHI: [u64; 16] =
     [1_282, 2_326, 3_090, 3_719, 4_265, 4_753, 5_199, 5_612, 5_998, 6_361, 6_706, 7_034, 7_349, 7_651, 7_941, 8_222];
 
 impl Window {
@@ -17,9 +17,9 @@ impl Window {
         Window(vec![interval])
     }
 
-    /// Adds an interval, and forgets the oldest beyond `most`.
-    pub fn push(&mut self, interval: u64, most: u32) {
-        if self.0.len() >= most as usize {
+    /// Adds an interval, and forgets the oldest beyond `capacity`.
+    pub fn push(&mut self, interval: u64, capacity: u32) {
+        if self.0.len() >= capacity as usize {
             self.0.remove(0);
         }
         self.0.push(interval);
@@ -41,8 +41,8 @@ impl Window {
     pub fn time_of(&self, phi: u32, deviation: u64) -> u64 {
         let mean = self.mean().unwrap_or(0);
         let deviation = self.variance().isqrt().max(deviation);
-        let late = LATE[(phi.max(1) as usize - 1).min(LATE.len() - 1)];
-        mean + late * deviation / 1_000
+        let milli_sigmas = MILLI_SIGMAS_BY_PHI[(phi.max(1) as usize - 1).min(MILLI_SIGMAS_BY_PHI.len() - 1)];
+        mean + milli_sigmas * deviation / 1_000
     }
 }
 

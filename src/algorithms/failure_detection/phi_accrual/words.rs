@@ -1,15 +1,15 @@
 //! Steps of the φ-accrual failure detector in words, for somebody who watches a run.
 
 use super::*;
-use crate::algorithms::words::waited;
+use crate::algorithms::words::timer_duration;
 
 /// Sentence for a step; none where general words do.
 pub fn tell(step: &StepView<'_, PhiAccrual>) -> Option<String> {
-    let (me, is) = (step.me, step.after);
+    let (me, after) = (step.me, step.after);
     Some(match step.cause {
         StepCause::Start => format!("{me} tells all others that it is up, and will do so again and again."),
         StepCause::Timer { timer: Timer::Beat, early: false, .. } => {
-            format!("Every {} {me} tells all others that it is up.", waited(step))
+            format!("Every {} {me} tells all others that it is up.", timer_duration(step))
         }
         StepCause::Timer { timer: Timer::Level(p), .. } if step.ignore_reason().is_some() => {
             format!("{me} believes already that {p} is down: nothing changes.")
@@ -44,8 +44,8 @@ pub fn tell(step: &StepView<'_, PhiAccrual>) -> Option<String> {
             }
         }
         StepCause::Message { from, .. } => {
-            let (was, is) = (step.before?.others.get(&from)?, is.others.get(&from)?);
-            match was.last {
+            let (before, after) = (step.before?.others.get(&from)?, after.others.get(&from)?);
+            match before.last_arrival {
                 _ if step.ran_line("outage") => {
                     format!(
                         "{from} is up after all: {me} trusts {from} again, and does not count this silence as usual."
@@ -56,7 +56,7 @@ pub fn tell(step: &StepView<'_, PhiAccrual>) -> Option<String> {
                     format!("{from} is up after all: {me} trusts {from} again, but now counts long silence as usual.")
                 }
                 Some(last) => {
-                    let gap = Time(is.last?.since(last));
+                    let gap = Time(after.last_arrival?.since(last));
                     format!("{me} hears from {from} after {gap}, and learns how long {from} usually takes.")
                 }
             }

@@ -53,7 +53,7 @@ impl Appearance for Swim {
 
 impl Variables for Swim {
     fn variables(&self) -> Vec<Variable> {
-        let of = |status| {
+        let with_status = |status| {
             let members = self.members.iter().filter(move |(_, belief)| belief.status == status);
             Value::processes(members.map(|(member, _)| member))
         };
@@ -64,11 +64,11 @@ impl Variables for Swim {
             Variable::durable("inc", self.incarnation),
             Variable::volatile("target", target),
             Variable::volatile("answered", answered),
-            Variable::volatile("suspected", of(Status::Suspect)),
-            Variable::volatile("failed", of(Status::Failed)),
+            Variable::volatile("suspected", with_status(Status::Suspect)),
+            Variable::volatile("failed", with_status(Status::Failed)),
             Variable::volatile("inc of others", Value::List(incarnations)),
             Variable::volatile("seq", self.seq),
-            Variable::volatile("to ping", Value::processes(&self.round)),
+            Variable::volatile("to ping", Value::processes(&self.to_ping)),
         ]
     }
 }

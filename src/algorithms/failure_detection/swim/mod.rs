@@ -26,12 +26,12 @@ pub struct Swim {
     /// Believed status of each other member.
     members: Map<ProcessId, Belief>,
     /// The members that it still has to ping in this round.
-    round: Vec<ProcessId>,
+    to_ping: Vec<ProcessId>,
     /// The ping of this period.
     probe: Option<Probe>,
     seq: u32,
     /// The latest news of each member, and how often it has been sent.
-    news: Map<ProcessId, (Update, u32)>,
+    gossip_buffer: Map<ProcessId, (Update, u32)>,
     /// Whether it has heard that the others have removed it.
     removed: bool,
 }
@@ -80,7 +80,7 @@ fn is_timely(settings: &PlanSettings<'_>) -> bool {
 }
 
 /// Greatest number of updates in one message.
-const MOST_UPDATES: usize = 6;
+const MAX_UPDATES: usize = 6;
 
 type Ctx<'a> = Context<'a, Swim>;
 
@@ -100,10 +100,10 @@ impl Algorithm for Swim {
         let mut member = Swim {
             incarnation: 0,
             members: ctx.others().map(|member| (member, alive)).collect(),
-            round: Vec::new(),
+            to_ping: Vec::new(),
             probe: None,
             seq: 0,
-            news: Map::new(),
+            gossip_buffer: Map::new(),
             removed: false,
         };
         member.upon_period(ctx);
@@ -121,25 +121,25 @@ impl Algorithm for Swim {
         }
         match message {
             Message::Ping { seq, asker, updates } => {
-                self.hear_all(updates, ctx);
+                self.apply_updates(updates, ctx);
                 ctx.step("answer");
                 ctx.send(from, Message::Ack { seq, asker, updates: self.updates_for(from, ctx) });
             }
             Message::PingRequest { target, .. } if target == ctx.me() => ctx.ignore("nobody pings itself"),
             Message::PingRequest { seq, target, updates } => {
-                self.hear_all(updates, ctx);
+                self.apply_updates(updates, ctx);
                 ctx.step("help");
                 let updates = self.updates_for(target, ctx);
                 ctx.send(target, Message::Ping { seq, asker: Some(from), updates });
             }
             Message::Ack { seq, asker: Some(asker), updates } if asker != ctx.me() => {
-                self.hear_all(updates, ctx);
+                self.apply_updates(updates, ctx);
                 ctx.step("forward");
                 let updates = self.updates_for(asker, ctx);
                 ctx.send(asker, Message::Ack { seq, asker: Some(asker), updates });
             }
             Message::Ack { seq, updates, .. } => {
-                self.hear_all(updates, ctx);
+                self.apply_updates(updates, ctx);
                 self.upon_ack(seq, ctx);
             }
         }
@@ -151,7 +151,7 @@ impl Algorithm for Swim {
             Timer::AnswerDue => self.upon_answer_due(ctx),
             Timer::Suspicion(member) => {
                 ctx.step("confirm");
-                self.say(member, Status::Failed, ctx);
+                self.declare_status(member, Status::Failed, ctx);
             }
         }
     }
@@ -171,7 +171,7 @@ impl Swim {
     fn upon_period(&mut self, ctx: &mut Ctx<'_>) {
         if let Some(Probe { target, answered: false, .. }) = self.probe.take() {
             ctx.step("suspect");
-            self.say(target, if ctx.options().no_suspicion { Status::Failed } else { Status::Suspect }, ctx);
+            self.declare_status(target, if ctx.options().no_suspicion { Status::Failed } else { Status::Suspect }, ctx);
         }
         if let Some(target) = self.next_target(ctx) {
             ctx.step("ping");
@@ -186,22 +186,22 @@ impl Swim {
 
     /// Goes through all members in a random order, and then through all again in another one.
     fn next_target(&mut self, ctx: &mut Ctx<'_>) -> Option<ProcessId> {
-        let members: Vec<ProcessId> = self.present().collect();
+        let members: Vec<ProcessId> = self.remaining_members().collect();
         if members.is_empty() {
             return None;
         }
         if ctx.options().at_random {
             return members.get(ctx.random_below(members.len() as u64) as usize).copied();
         }
-        self.round.retain(|member| members.contains(member));
-        if self.round.is_empty() {
-            self.round = shuffled(members, ctx);
+        self.to_ping.retain(|member| members.contains(member));
+        if self.to_ping.is_empty() {
+            self.to_ping = shuffled(members, ctx);
         }
-        self.round.pop()
+        self.to_ping.pop()
     }
 
     /// Everybody else who has not been removed.
-    fn present(&self) -> impl Iterator<Item = ProcessId> + '_ {
+    fn remaining_members(&self) -> impl Iterator<Item = ProcessId> + '_ {
         self.members.iter().filter(|(_, belief)| belief.status != Status::Failed).map(|(member, _)| *member)
     }
 
@@ -212,7 +212,7 @@ impl Swim {
         ctx.step("indirect");
         probe.indirect = true;
         let target = probe.target;
-        let others = self.present().filter(|member| *member != target).collect();
+        let others = self.remaining_members().filter(|member| *member != target).collect();
         for helper in shuffled(others, ctx).into_iter().take(usize::from(ctx.options().helpers)) {
             let updates = self.updates_for(helper, ctx);
             ctx.send(helper, Message::PingRequest { seq: self.seq, target, updates });
@@ -234,18 +234,20 @@ impl Swim {
 /// Membership: sections 4.1 and 4.2 of the paper.
 impl Swim {
     /// Comes to believe something of a member by itself, of the incarnation that it knows.
-    fn say(&mut self, member: ProcessId, status: Status, ctx: &mut Ctx<'_>) {
+    fn declare_status(&mut self, member: ProcessId, status: Status, ctx: &mut Ctx<'_>) {
         let incarnation = self.members.get(&member).map_or(0, |belief| belief.incarnation);
-        self.hear(Update { member, status, incarnation }, ctx);
+        self.apply_update(Update { member, status, incarnation }, ctx);
     }
 
-    fn hear_all(&mut self, updates: Vec<Update>, ctx: &mut Ctx<'_>) {
-        updates.into_iter().for_each(|update| self.hear(update, ctx));
+    fn apply_updates(&mut self, updates: Vec<Update>, ctx: &mut Ctx<'_>) {
+        updates.into_iter().for_each(|update| self.apply_update(update, ctx));
     }
 
-    fn hear(&mut self, update: Update, ctx: &mut Ctx<'_>) {
+    fn apply_update(&mut self, update: Update, ctx: &mut Ctx<'_>) {
         let Update { member, status, incarnation } = update;
-        let Some(belief) = self.members.get_mut(&member) else { return self.hear_of_itself(status, incarnation, ctx) };
+        let Some(belief) = self.members.get_mut(&member) else {
+            return self.apply_update_about_self(status, incarnation, ctx);
+        };
         let overrides = match (status, belief.status) {
             (_, Status::Failed) => false,
             (Status::Failed, _) => true,
@@ -257,7 +259,7 @@ impl Swim {
         }
         let was_suspect = belief.status == Status::Suspect;
         *belief = Belief { status, incarnation };
-        self.news.insert(member, (update, 0));
+        self.gossip_buffer.insert(member, (update, 0));
         match status {
             Status::Alive => {
                 ctx.step("adopt-alive");
@@ -279,7 +281,7 @@ impl Swim {
         }
     }
 
-    fn hear_of_itself(&mut self, status: Status, incarnation: u32, ctx: &mut Ctx<'_>) {
+    fn apply_update_about_self(&mut self, status: Status, incarnation: u32, ctx: &mut Ctx<'_>) {
         match status {
             Status::Alive => {}
             Status::Suspect if incarnation < self.incarnation => {} // It has refuted that.
@@ -288,7 +290,7 @@ impl Swim {
                 self.incarnation = if ctx.options().same_incarnation { incarnation } else { incarnation + 1 };
                 ctx.store(Stable { incarnation: self.incarnation });
                 let update = Update { member: ctx.me(), status: Status::Alive, incarnation: self.incarnation };
-                self.news.insert(ctx.me(), (update, 0));
+                self.gossip_buffer.insert(ctx.me(), (update, 0));
                 ctx.indicate(Indication::Refute);
             }
             Status::Failed if self.removed => {}
@@ -307,17 +309,18 @@ impl Swim {
     /// The news for a message to this member: those that were sent least often. Whoever is suspected or has been removed
     /// is always told, because nobody else can say that it is alive.
     fn updates_for(&mut self, to: ProcessId, ctx: &Ctx<'_>) -> Vec<Update> {
-        let often = ctx.options().lambda * (u32::from(ctx.count()) + 1).next_power_of_two().trailing_zeros();
-        let about = self.members.get(&to).filter(|belief| belief.status != Status::Alive);
+        let max_sends = ctx.options().lambda * (u32::from(ctx.count()) + 1).next_power_of_two().trailing_zeros();
+        let adverse_belief = self.members.get(&to).filter(|belief| belief.status != Status::Alive);
         let accusation =
-            about.map(|belief| Update { member: to, status: belief.status, incarnation: belief.incarnation });
-        let mut news: Vec<(u32, ProcessId)> = self.news.iter().map(|(member, (_, sent))| (*sent, *member)).collect();
-        news.retain(|(sent, member)| *sent < often && *member != to);
-        news.sort_unstable();
-        news.truncate(MOST_UPDATES);
+            adverse_belief.map(|belief| Update { member: to, status: belief.status, incarnation: belief.incarnation });
+        let mut candidates: Vec<(u32, ProcessId)> =
+            self.gossip_buffer.iter().map(|(member, (_, sent))| (*sent, *member)).collect();
+        candidates.retain(|(sent, member)| *sent < max_sends && *member != to);
+        candidates.sort_unstable();
+        candidates.truncate(MAX_UPDATES);
         let mut updates: Vec<Update> = accusation.into_iter().collect();
-        for (_, member) in news {
-            if let Some((update, sent)) = self.news.get_mut(&member) {
+        for (_, member) in candidates {
+            if let Some((update, sent)) = self.gossip_buffer.get_mut(&member) {
                 updates.push(*update);
                 *sent += 1;
             }

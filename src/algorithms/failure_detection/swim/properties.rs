@@ -12,7 +12,7 @@ pub fn all() -> &'static [Property<Swim>] {
                 accuracy,
             )
             .with_label("only the crashed are removed")
-            .unless(not_certain),
+            .unless(accuracy_exemption),
             Property::always(
                 "own incarnation",
                 "Nobody knows a greater incarnation number of a member than the member itself.",
@@ -25,7 +25,7 @@ pub fn all() -> &'static [Property<Swim>] {
                 strong_completeness,
             )
             .with_label("all remove who has crashed")
-            .within(detection),
+            .within(detection_bound),
             Property::eventually("suspicions end", "Whoever is up is trusted by all members some day.", suspicions_end)
                 .with_label("all trust who is up"),
         ]
@@ -49,31 +49,31 @@ fn false_removal(view: &Global<'_>, id: ProcessId, process: &Swim) -> Option<Str
 }
 
 /// Suspicions make such mistakes rare, and no more (section 4.2).
-fn not_certain(view: &Global<'_>) -> Option<String> {
+fn accuracy_exemption(view: &Global<'_>) -> Option<String> {
     if view.options().is_timely {
         return None;
     }
-    let now = view.live().find_map(|(id, process)| false_removal(view, id, process));
-    let now = now.unwrap_or_else(|| "nobody who is up is removed just now".to_owned());
-    Some(format!("where answers may be lost or late, mistakes are rare and not excluded: {now}"))
+    let status = view.live().find_map(|(id, process)| false_removal(view, id, process));
+    let status = status.unwrap_or_else(|| "nobody who is up is removed just now".to_owned());
+    Some(format!("where answers may be lost or late, mistakes are rare and not excluded: {status}"))
 }
 
 fn own_incarnation(view: &Global<'_>) -> Option<Violation> {
     let (id, process) = view.touched()?;
-    let wrong =
+    let is_ahead =
         |(member, known): &(&ProcessId, u32)| view.process(**member).is_some_and(|member| member.incarnation < *known);
-    let (member, known) = process.members.iter().map(|(member, belief)| (member, belief.incarnation)).find(wrong)?;
+    let (member, known) = process.members.iter().map(|(member, belief)| (member, belief.incarnation)).find(is_ahead)?;
     let sentence = format!("{id} knows incarnation {known} of {member}, which {member} has not taken yet");
     Some(Violation { process: Some(id), variable: "inc of others", sentence })
 }
 
 /// Members that still belong to the group: neither crashed nor removed.
-fn group<'a>(view: &'a Global<'_>) -> impl Iterator<Item = (ProcessId, &'a Swim)> + 'a {
+fn group_members<'a>(view: &'a Global<'_>) -> impl Iterator<Item = (ProcessId, &'a Swim)> + 'a {
     view.live().filter(|(_, process)| !process.removed)
 }
 
 fn strong_completeness(view: &Global<'_>) -> LivenessProgress {
-    for (id, process) in group(view) {
+    for (id, process) in group_members(view) {
         let mut known = process.members.iter().filter(|(_, belief)| belief.status != Status::Failed);
         if let Some((crashed, _)) = known.find(|(member, _)| !view.is_up(**member)) {
             return LivenessProgress::NotYet(format!("{id} has not removed {crashed}, which is crashed"));
@@ -84,13 +84,13 @@ fn strong_completeness(view: &Global<'_>) -> LivenessProgress {
 
 /// In a round of N − 1 periods each member pings every other one. So after at most 2N − 3 periods it pings whoever has
 /// crashed, and one period later it suspects it. News from before the crash can take a suspicion back once.
-fn detection(view: &Global<'_>, delay: u64) -> u64 {
+fn detection_bound(view: &Global<'_>, delay: u64) -> u64 {
     let options = view.options();
     2 * (2 * u64::from(view.count()) + options.suspicion) * options.period + delay
 }
 
 fn suspicions_end(view: &Global<'_>) -> LivenessProgress {
-    for (id, process) in group(view) {
+    for (id, process) in group_members(view) {
         let mut doubted = process.members.iter().filter(|(_, belief)| belief.status != Status::Alive);
         if let Some((member, _)) = doubted.find(|(member, _)| view.is_up(**member)) {
             return LivenessProgress::NotYet(format!("{id} does not trust {member}, which is up"));

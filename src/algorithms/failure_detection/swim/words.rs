@@ -1,20 +1,20 @@
 //! Steps of SWIM in words, for somebody who watches a run.
 
 use super::*;
-use crate::algorithms::words::{names, waited};
+use crate::algorithms::words::{names, timer_duration};
 
 /// Sentence for a step; none where general words do.
 pub fn tell(step: &StepView<'_, Swim>) -> Option<String> {
-    let (me, is, time) = (step.me, step.after, waited(step));
+    let (me, after, time) = (step.me, step.after, timer_duration(step));
     if let Some(reason) = step.ignore_reason() {
         return (reason == "it is no member any more").then(|| format!("{me} has been removed: {me} answers nobody."));
     }
-    let next = is.probe.map(|probe| probe.target);
+    let next = after.probe.map(|probe| probe.target);
     Some(match &step.cause {
         StepCause::Start => "All members are up, and each pings one other to see whether it answers.".to_owned(),
         StepCause::Recovery => format!("{me} is back: {me} pings {}.", next?),
         StepCause::Timer { timer: Timer::Period, .. } => match (step.ran_line("suspect"), next) {
-            (true, _) => unanswered(step)?,
+            (true, _) => tell_unanswered(step)?,
             (false, Some(next)) => format!("{me} begins a new round and pings {next}."),
             (false, None) => format!("{me} begins a new round, but nobody is left to ping."),
         },
@@ -30,16 +30,18 @@ pub fn tell(step: &StepView<'_, Swim>) -> Option<String> {
                 false => format!("{me} has no answer from {silent} after {time}: {me} asks {helpers} to try."),
             }
         }
-        StepCause::Message { from, message } => news(step, *from).or_else(|| received(step, *from, message))?,
+        StepCause::Message { from, message } => {
+            tell_membership_change(step, *from).or_else(|| tell_message(step, *from, message))?
+        }
         _ => return None,
     })
 }
 
 /// A round is over in which a member has not answered.
-fn unanswered(step: &StepView<'_, Swim>) -> Option<String> {
-    let (me, was) = (step.me, step.before?);
-    let member = was.probe?.target;
-    Some(match was.members.get(&member)?.status {
+fn tell_unanswered(step: &StepView<'_, Swim>) -> Option<String> {
+    let (me, before) = (step.me, step.before?);
+    let member = before.probe?.target;
+    Some(match before.members.get(&member)?.status {
         _ if step.ran_line("adopt-failed") => {
             format!("{me} has no answer from {member}: {me} removes {member} at once.")
         }
@@ -52,9 +54,9 @@ fn unanswered(step: &StepView<'_, Swim>) -> Option<String> {
 }
 
 /// What a process has learnt of the members; of several, one is told.
-fn news(step: &StepView<'_, Swim>, from: ProcessId) -> Option<String> {
-    let (me, is, was) = (step.me, step.after, step.before?);
-    let inc = is.incarnation;
+fn tell_membership_change(step: &StepView<'_, Swim>, from: ProcessId) -> Option<String> {
+    let (me, after, was) = (step.me, step.after, step.before?);
+    let inc = after.incarnation;
     if step.ran_line("refute") {
         return Some(match inc == was.incarnation {
             true => {
@@ -68,7 +70,7 @@ fn news(step: &StepView<'_, Swim>, from: ProcessId) -> Option<String> {
     if step.ran_line("leave") {
         return Some(format!("{me} hears that the others have removed it: {me} stops."));
     }
-    let changed = is.members.iter().filter_map(|(member, belief)| {
+    let changed = after.members.iter().filter_map(|(member, belief)| {
         let before = was.members.get(member)?;
         (before != belief).then_some((belief.status, before.status, member))
     });
@@ -86,7 +88,7 @@ fn news(step: &StepView<'_, Swim>, from: ProcessId) -> Option<String> {
     })
 }
 
-fn received(step: &StepView<'_, Swim>, from: ProcessId, message: &Message) -> Option<String> {
+fn tell_message(step: &StepView<'_, Swim>, from: ProcessId, message: &Message) -> Option<String> {
     let me = step.me;
     let target = step.after.probe.map(|probe| probe.target);
     Some(match message {

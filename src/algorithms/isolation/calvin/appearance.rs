@@ -1,6 +1,6 @@
 //! How the pictures and the inspector show a node.
 
-use super::transaction::account;
+use super::transaction::account_name;
 use super::*;
 
 impl Appearance for Calvin {
@@ -9,9 +9,9 @@ impl Appearance for Calvin {
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Decide, IndicationKind::Abort];
 
     fn role(&self) -> Role {
-        let (name, style) = match self.place {
-            place if place.is_master() => ("master", RoleStyle::Coordinator),
-            place if place.is_spare() => ("spare", RoleStyle::Retired),
+        let (name, style) = match self.placement {
+            placement if placement.is_master() => ("master", RoleStyle::Coordinator),
+            placement if placement.is_spare() => ("spare", RoleStyle::Retired),
             _ => ("copy", RoleStyle::Plain),
         };
         Role { name, style }
@@ -23,13 +23,15 @@ impl Appearance for Calvin {
 
     /// The balance; and dashed, the transactions that are still to run, in their order.
     fn holdings(&self, _: &LocalEnv, _: &Options) -> Option<Holdings> {
-        if self.place.is_spare() {
+        if self.placement.is_spare() {
             return Some(Holdings::state("spare"));
         }
-        let mut held =
-            Holdings::cells([HeldCell::new("", format!("{}={}", account(self.place.partition), self.balance))]);
+        let mut held = Holdings::cells([HeldCell::new(
+            "",
+            format!("{}={}", account_name(self.placement.partition), self.balance),
+        )]);
         let batched = self.batches.iter().flat_map(|batch| &batch.transactions);
-        for transaction in self.queue.iter().chain(batched).chain(&self.collected) {
+        for transaction in self.lock_queue.iter().chain(batched).chain(&self.collected) {
             held.cells.push(HeldCell::pending("", transaction));
         }
         Some(held)
@@ -37,12 +39,12 @@ impl Appearance for Calvin {
 
     fn summary(&self, _: u16) -> ProcessSummary {
         let mut summary = ProcessSummary::default();
-        if !self.place.is_spare() {
-            summary.notes.push((account(self.place.partition), self.balance.to_value()));
+        if !self.placement.is_spare() {
+            summary.notes.push((account_name(self.placement.partition), self.balance.to_value()));
         }
-        for (place, transaction) in self.queue.iter().enumerate() {
+        for (index, transaction) in self.lock_queue.iter().enumerate() {
             let tint = u32::from(transaction.home) + 1;
-            summary.cells.push(LogCell { text: transaction.to_string(), tint, settled: place == 0 });
+            summary.cells.push(LogCell { text: transaction.to_string(), tint, settled: index == 0 });
         }
         summary
     }
@@ -56,6 +58,6 @@ impl ToValue for Transaction {
 
 impl ToValue for Batch {
     fn to_value(&self) -> Value {
-        Value::text(format!("{} of epoch {}", words::transactions(&self.transactions), self.epoch))
+        Value::text(format!("{} of epoch {}", words::transactions_text(&self.transactions), self.epoch))
     }
 }

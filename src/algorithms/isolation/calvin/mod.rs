@@ -29,7 +29,7 @@ const OPENING_BALANCE: u32 = 10;
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Variables)]
 pub struct Calvin {
     #[variable(skip)]
-    place: Place,
+    placement: Placement,
     balance: u32,
     /// Transactions that the sequencer has collected in the current epoch.
     collected: Vec<Transaction>,
@@ -37,12 +37,12 @@ pub struct Calvin {
     log: InputLog,
     /// Last epoch whose transactions have asked for their locks.
     #[variable(name = "scheduled epoch")]
-    scheduled: Epoch,
+    scheduled_epoch: Epoch,
     /// Batches of later epochs, in the global order.
     batches: Vec<Batch>,
     /// The first transaction has the lock of the account, and the others wait for it.
     #[variable(name = "lock queue")]
-    queue: Vec<Transaction>,
+    lock_queue: Vec<Transaction>,
     /// Whether the transaction that has the lock has read the account.
     #[variable(skip)]
     has_read: bool,
@@ -74,7 +74,7 @@ pub struct Batch {
 
 /// Place of a node. The first nodes are the master replica, one for each partition; the next are the second replica.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-struct Place {
+struct Placement {
     partition: Partition,
     partitions: u16,
     replica: u16,
@@ -143,13 +143,13 @@ impl Algorithm for Calvin {
         let (me, partitions) = (ctx.me().0, ctx.options().partitions.min(ctx.count()));
         let replicas = ctx.count() / partitions;
         Calvin {
-            place: Place { partition: me % partitions, partitions, replica: me / partitions, replicas },
+            placement: Placement { partition: me % partitions, partitions, replica: me / partitions, replicas },
             balance: OPENING_BALANCE,
             collected: Vec::new(),
             log: InputLog::default(),
-            scheduled: 0,
+            scheduled_epoch: 0,
             batches: Vec::new(),
-            queue: Vec::new(),
+            lock_queue: Vec::new(),
             has_read: false,
             remote_reads: Vec::new(),
             finished: Vec::new(),
@@ -161,11 +161,11 @@ impl Algorithm for Calvin {
     fn on_recover(log: InputLog, ctx: &mut Context<'_, Self>) -> Self {
         ctx.step("recover");
         let mut node = Self::on_start(ctx);
-        let place = node.place;
-        if !place.is_spare() {
-            let master = ProcessId(place.partition);
+        let placement = node.placement;
+        if !placement.is_spare() {
+            let master = ProcessId(placement.partition);
             ctx.send_all(
-                ctx.others().filter(|&other| other == master || place.is_in_replica(other)),
+                ctx.others().filter(|&other| other == master || placement.is_in_replica(other)),
                 &Message::Recover,
             );
         }
@@ -200,7 +200,7 @@ impl Algorithm for Calvin {
     }
 
     fn refusal(&self, _: &Request) -> Option<&'static str> {
-        (!self.place.is_master()).then_some("only the master replica takes transactions")
+        (!self.placement.is_master()).then_some("only the master replica takes transactions")
     }
 
     fn properties() -> &'static [Property<Self>] {
@@ -217,7 +217,7 @@ impl Calvin {
         }
         let logged: usize = self.log.batches.iter().map(|batch| batch.transactions.len()).sum();
         let number = (logged + self.collected.len() + 1) as u32;
-        let Place { partition: home, partitions, .. } = self.place;
+        let Placement { partition: home, partitions, .. } = self.placement;
         self.collected.push(Transaction { home, number, next: (home + 1) % partitions, request });
     }
 
@@ -230,7 +230,7 @@ impl Calvin {
         ctx.step("close");
         ctx.cancel_timer(Timer::EpochEnds);
         let transactions = std::mem::take(&mut self.collected);
-        self.publish(&Batch { epoch: self.current_epoch(), sequencer: self.place.partition, transactions }, ctx);
+        self.publish(&Batch { epoch: self.current_epoch(), sequencer: self.placement.partition, transactions }, ctx);
     }
 
     fn upon_replicate(&mut self, batch: &Batch, ctx: &mut Context<'_, Self>) {
@@ -250,17 +250,17 @@ impl Calvin {
 
     /// Sends each scheduler its part, also an empty one: silence could be a batch that is late.
     fn distribute(&mut self, batch: &Batch, ctx: &mut Context<'_, Self>) {
-        let place = self.place;
-        for partition in (0..place.partitions).filter(|&other| other != place.partition) {
-            self.send(place.node_of(partition), Message::Batch { batch: batch.part_for(partition) }, ctx);
+        let placement = self.placement;
+        for partition in (0..placement.partitions).filter(|&other| other != placement.partition) {
+            self.send(placement.node_of(partition), Message::Batch { batch: batch.part_for(partition) }, ctx);
         }
-        if place.is_master() {
-            for replica in 1..place.replicas {
-                let copy = Place { replica, ..place }.node_of(place.partition);
+        if placement.is_master() {
+            for replica in 1..placement.replicas {
+                let copy = Placement { replica, ..placement }.node_of(placement.partition);
                 self.send(copy, Message::Replicate { batch: batch.clone() }, ctx);
             }
         }
-        self.keep(batch.part_for(place.partition), ctx);
+        self.buffer_batch(batch.part_for(placement.partition), ctx);
     }
 
     fn send(&mut self, to: ProcessId, message: Message, ctx: &mut Context<'_, Self>) {
@@ -280,21 +280,21 @@ impl Calvin {
 impl Calvin {
     fn upon_batch(&mut self, batch: Batch, ctx: &mut Context<'_, Self>) {
         let epoch = batch.epoch;
-        if epoch <= self.scheduled || self.batches.iter().any(|kept| kept.order() == batch.order()) {
+        if epoch <= self.scheduled_epoch || self.batches.iter().any(|kept| kept.order() == batch.order()) {
             return ctx.ignore(DUPLICATE);
         }
         ctx.step("batch");
-        self.keep(batch, ctx);
-        while self.place.is_master() && self.current_epoch() <= epoch {
+        self.buffer_batch(batch, ctx);
+        while self.placement.is_master() && self.current_epoch() <= epoch {
             self.close_epoch(ctx);
         }
     }
 
-    fn keep(&mut self, mut batch: Batch, ctx: &mut Context<'_, Self>) {
+    fn buffer_batch(&mut self, mut batch: Batch, ctx: &mut Context<'_, Self>) {
         if ctx.options().lock_by_arrival {
-            self.queue.append(&mut batch.transactions);
+            self.lock_queue.append(&mut batch.transactions);
         }
-        if batch.epoch > self.scheduled {
+        if batch.epoch > self.scheduled_epoch {
             self.batches.insert(self.batches.partition_point(|kept| kept.order() < batch.order()), batch);
         }
         self.schedule(ctx);
@@ -302,11 +302,11 @@ impl Calvin {
 
     /// The batches of the next epoch that have arrived.
     fn next_batches(&self) -> &[Batch] {
-        &self.batches[..self.batches.partition_point(|batch| batch.epoch == self.scheduled + 1)]
+        &self.batches[..self.batches.partition_point(|batch| batch.epoch == self.scheduled_epoch + 1)]
     }
 
     fn schedule(&mut self, ctx: &mut Context<'_, Self>) {
-        while self.next_batches().len() == usize::from(self.place.partitions) {
+        while self.next_batches().len() == usize::from(self.placement.partitions) {
             self.schedule_epoch(ctx);
         }
         match ctx.options().skip_late_batch {
@@ -314,16 +314,16 @@ impl Calvin {
             true => ctx.set_timer(Timer::BatchesDue, 3 * ctx.options().epoch),
             false => {}
         }
-        self.work(ctx);
+        self.run_lock_queue(ctx);
     }
 
     /// Requests locks in the global order. A transaction waits only for earlier ones, so there is no deadlock.
     fn schedule_epoch(&mut self, ctx: &mut Context<'_, Self>) {
         ctx.step("schedule");
         for _ in 0..self.next_batches().len() {
-            self.queue.append(&mut self.batches.remove(0).transactions);
+            self.lock_queue.append(&mut self.batches.remove(0).transactions);
         }
-        self.scheduled += 1;
+        self.scheduled_epoch += 1;
     }
 
     fn upon_reads(&mut self, transaction: Transaction, balance: u32, ctx: &mut Context<'_, Self>) {
@@ -332,22 +332,22 @@ impl Calvin {
         }
         ctx.step("reads");
         self.remote_reads.push((transaction, balance));
-        self.work(ctx);
+        self.run_lock_queue(ctx);
     }
 
     fn remote_read(&self, transaction: Transaction) -> Option<u32> {
-        self.remote_reads.iter().find(|(of, _)| *of == transaction).map(|&(_, balance)| balance)
+        self.remote_reads.iter().find(|(reader, _)| *reader == transaction).map(|&(_, balance)| balance)
     }
 
     /// Runs the transaction that has the lock, and those behind it, until one waits for a remote read.
-    fn work(&mut self, ctx: &mut Context<'_, Self>) {
-        let here = self.place.partition;
-        while let Some(&transaction) = self.queue.first() {
-            let other = transaction.other_than(here);
+    fn run_lock_queue(&mut self, ctx: &mut Context<'_, Self>) {
+        let here = self.placement.partition;
+        while let Some(&transaction) = self.lock_queue.first() {
+            let other = transaction.other_participant(here);
             if let Some(active) = other.filter(|&other| transaction.writes(other) && !self.has_read) {
                 ctx.step("serve");
                 self.has_read = true;
-                self.send(self.place.node_of(active), Message::Reads { transaction, balance: self.balance }, ctx);
+                self.send(self.placement.node_of(active), Message::Reads { transaction, balance: self.balance }, ctx);
             }
             if transaction.writes(here) {
                 let remote = self.remote_read(transaction);
@@ -356,7 +356,7 @@ impl Calvin {
                 }
                 self.execute(transaction, remote.unwrap_or(0), ctx);
             }
-            self.finished.push((self.queue.remove(0), self.balance));
+            self.finished.push((self.lock_queue.remove(0), self.balance));
             self.has_read = false;
         }
     }
@@ -364,7 +364,7 @@ impl Calvin {
     /// Runs the whole logic, and applies the local write only: the other participant applies its own.
     fn execute(&mut self, transaction: Transaction, remote: u32, ctx: &mut Context<'_, Self>) {
         ctx.step("execute");
-        let Some(mut balance) = transaction.balance_after(self.place.partition, self.balance, remote) else {
+        let Some(mut balance) = transaction.balance_after(self.placement.partition, self.balance, remote) else {
             return ctx.indicate(Indication::Abort { transaction });
         };
         if ctx.options().random_fee {
@@ -388,7 +388,7 @@ impl Batch {
     }
 }
 
-impl Place {
+impl Placement {
     fn is_master(self) -> bool {
         self.replica == 0
     }

@@ -1,6 +1,6 @@
 //! What Calvin promises.
 
-use super::transaction::account;
+use super::transaction::account_name;
 use super::*;
 
 pub fn all() -> &'static [Property<Calvin>] {
@@ -12,7 +12,7 @@ pub fn all() -> &'static [Property<Calvin>] {
                 replicas_agree,
             )
             .with_label("all copies must agree")
-            .with_evidence(|view| Evidence::find_conflict(view, differ)),
+            .with_evidence(|view| Evidence::find_conflict(view, results_differ)),
             Property::always(
                 "serializable",
                 "Every node comes to what one machine would that runs the logged transactions one after the other.",
@@ -31,20 +31,21 @@ pub fn all() -> &'static [Property<Calvin>] {
 
 type Global<'a> = GlobalState<'a, Calvin>;
 
-fn differ(one: &Calvin, other: &Calvin) -> bool {
-    one.place.partition == other.place.partition && one.finished.iter().zip(&other.finished).any(|(a, b)| a != b)
+fn results_differ(one: &Calvin, other: &Calvin) -> bool {
+    one.placement.partition == other.placement.partition
+        && one.finished.iter().zip(&other.finished).any(|(a, b)| a != b)
 }
 
 fn replicas_agree(view: &Global<'_>) -> Option<Violation> {
     let (id, node) = view.touched()?;
-    let (other, _) = view.live().find(|(_, other)| differ(node, other))?;
-    let sentence = format!("{other} and {id} have different results for {}", account(node.place.partition));
+    let (other, _) = view.live().find(|(_, other)| results_differ(node, other))?;
+    let sentence = format!("{other} and {id} have different results for {}", account_name(node.placement.partition));
     Some(Violation { process: Some(id), variable: "balance", sentence })
 }
 
 /// The serial run of the masters' logs, as far as it concerns one partition: each transaction with the balance after it.
-fn serial_run(view: &Global<'_>, place: Place) -> Vec<(Transaction, u32)> {
-    let logs: Vec<InputLog> = ProcessId::all(place.partitions).map(|master| view.stable(master)).collect();
+fn serial_run(view: &Global<'_>, placement: Placement) -> Vec<(Transaction, u32)> {
+    let logs: Vec<InputLog> = ProcessId::all(placement.partitions).map(|master| view.stable(master)).collect();
     let mut balances = vec![OPENING_BALANCE; logs.len()];
     let mut run = Vec::new();
     for epoch in 0..logs.iter().map(|log| log.batches.len()).max().unwrap_or(0) {
@@ -59,8 +60,8 @@ fn serial_run(view: &Global<'_>, place: Place) -> Vec<(Transaction, u32)> {
                 Request::Deposit(amount) => balances[home] = balances[home].saturating_add(amount),
                 Request::CopyNext => balances[home] = balances[next],
             }
-            if transaction.reads(place.partition) {
-                run.push((transaction, balances[usize::from(place.partition)]));
+            if transaction.reads(placement.partition) {
+                run.push((transaction, balances[usize::from(placement.partition)]));
             }
         }
     }
@@ -69,12 +70,12 @@ fn serial_run(view: &Global<'_>, place: Place) -> Vec<(Transaction, u32)> {
 
 fn serializable(view: &Global<'_>) -> Option<Violation> {
     let (id, node) = view.touched().filter(|(_, node)| !node.finished.is_empty())?;
-    let serial = serial_run(view, node.place);
-    let (position, (ran, has)) =
-        node.finished.iter().enumerate().find(|&(position, is)| serial.get(position) != Some(is))?;
-    let sentence = match serial.get(position) {
+    let serial = serial_run(view, node.placement);
+    let (index, (ran, balance)) =
+        node.finished.iter().enumerate().find(|&(index, entry)| serial.get(index) != Some(entry))?;
+    let sentence = match serial.get(index) {
         None => format!("{id} has run {ran} beyond the end of the log"),
-        Some((due, right)) if due == ran => format!("{id} has {has} after {ran}, but the log gives {right}"),
+        Some((due, expected)) if due == ran => format!("{id} has {balance} after {ran}, but the log gives {expected}"),
         Some((due, _)) => format!("{id} has run {ran}, but in the log {due} comes first"),
     };
     Some(Violation { process: Some(id), variable: "balance", sentence })
@@ -83,13 +84,13 @@ fn serializable(view: &Global<'_>) -> Option<Violation> {
 /// A node depends on the masters and on its own replica, so no other crash excuses it.
 fn every_transaction_ends(view: &Global<'_>) -> LivenessProgress {
     let mut progress = LivenessProgress::Reached;
-    for (id, node) in view.live().filter(|(_, node)| !node.place.is_spare()) {
-        let logged = serial_run(view, node.place).get(node.finished.len()).map(|&(transaction, _)| transaction);
-        let Some(open) = logged.or(node.collected.first().copied()) else { continue };
-        let is_needed = |other: ProcessId| other.0 < node.place.partitions || node.place.is_in_replica(other);
+    for (id, node) in view.live().filter(|(_, node)| !node.placement.is_spare()) {
+        let logged = serial_run(view, node.placement).get(node.finished.len()).map(|&(transaction, _)| transaction);
+        let Some(unfinished) = logged.or(node.collected.first().copied()) else { continue };
+        let is_needed = |other: ProcessId| other.0 < node.placement.partitions || node.placement.is_in_replica(other);
         match ProcessId::all(view.count()).find(|&other| is_needed(other) && !view.is_up(other)) {
             Some(down) => progress = LivenessProgress::Blocked(format!("{id} waits for {down}, which is crashed")),
-            None => return LivenessProgress::NotYet(format!("{id} has not finished {open}")),
+            None => return LivenessProgress::NotYet(format!("{id} has not finished {unfinished}")),
         }
     }
     progress

@@ -36,7 +36,7 @@ impl Transaction {
     }
 
     /// The other participant, if there are two.
-    pub(super) fn other_than(self, partition: Partition) -> Option<Partition> {
+    pub(super) fn other_participant(self, partition: Partition) -> Option<Partition> {
         Some(if partition == self.home { self.next } else { self.home }).filter(|&other| self.reads(other))
     }
 
@@ -58,6 +58,6 @@ impl std::fmt::Display for Transaction {
 }
 
 /// Name of the account of a partition.
-pub fn account(partition: Partition) -> &'static str {
+pub fn account_name(partition: Partition) -> &'static str {
     ["x", "y", "z", "w"][usize::from(partition) % 4]
 }

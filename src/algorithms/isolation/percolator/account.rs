@@ -29,9 +29,9 @@ impl Account {
 
     /// An earlier transaction that is not visible yet may still get a commit time before this start.
     pub(super) fn upon_get(&self, from: ProcessId, start: Timestamp, ctx: &mut Ctx<'_>) {
-        if let Some(by) = self.lock.filter(|by| *by <= start) {
+        if let Some(lock_start) = self.lock.filter(|lock_start| *lock_start <= start) {
             ctx.step("locked");
-            return ctx.send(from, Message::Locked { start, by });
+            return ctx.send(from, Message::Locked { start, by: lock_start });
         }
         ctx.step("get");
         ctx.send(from, Message::Value { start, value: self.value_at(start) });
@@ -51,7 +51,7 @@ impl Account {
 
     pub(super) fn upon_commit(&mut self, from: ProcessId, start: Timestamp, commit: Timestamp, ctx: &mut Ctx<'_>) {
         // Who finishes the transaction of somebody else may be late.
-        let is_committed = self.committed(start).is_some();
+        let is_committed = self.commit_timestamp(start).is_some();
         if self.lock != Some(start) && !is_committed {
             ctx.step("too late");
             return ctx.send(from, Message::Reply { start, done: false });
@@ -65,17 +65,17 @@ impl Account {
     }
 
     /// When this transaction committed here.
-    fn committed(&self, start: Timestamp) -> Option<Timestamp> {
+    fn commit_timestamp(&self, start: Timestamp) -> Option<Timestamp> {
         self.write.iter().find(|(_, written)| **written == start).map(|(&commit, _)| commit)
     }
 
-    pub(super) fn upon_resolve(&mut self, from: ProcessId, by: Timestamp, ctx: &mut Ctx<'_>) {
+    pub(super) fn upon_resolve(&mut self, from: ProcessId, lock_start: Timestamp, ctx: &mut Ctx<'_>) {
         ctx.step("resolve");
-        let commit = self.committed(by);
+        let commit = self.commit_timestamp(lock_start);
         if commit.is_none() {
-            self.erase(by);
+            self.erase(lock_start);
         }
-        ctx.send(from, Message::Fate { by, commit });
+        ctx.send(from, Message::Fate { by: lock_start, commit });
     }
 
     pub(super) fn upon_undo(&mut self, start: Timestamp, ctx: &mut Ctx<'_>) {

@@ -12,7 +12,7 @@ impl Appearance for Percolator {
             Self::Oracle(_) => ("oracle", RoleStyle::Coordinator),
             Self::Account(Account { lock: None, .. }) => ("row", RoleStyle::Plain),
             Self::Account(_) => ("locked", RoleStyle::Holder),
-            Self::Client(client) if client.phase == Phase::None => ("client", RoleStyle::Plain),
+            Self::Client(client) if client.phase == Phase::Idle => ("client", RoleStyle::Plain),
             Self::Client(_) => ("at work", RoleStyle::Candidate),
         };
         Role { name, style }
@@ -32,7 +32,7 @@ impl Appearance for Percolator {
                 Holdings::cells([visible].into_iter().chain(locked.map(|value| HeldCell::pending("", value))))
             }
             Self::Client(client) => match (client.phase, client.amount) {
-                (Phase::None, _) => Holdings::default(),
+                (Phase::Idle, _) => Holdings::default(),
                 (_, 0) => Holdings::state("reads"),
                 (_, amount) => Holdings::state(format!("transfers {amount}")),
             },
@@ -52,9 +52,9 @@ impl Appearance for Percolator {
                 summary.cells = account.write.iter().map(cell).collect();
                 summary.notes.extend(account.lock.map(|start| ("locked by", start.to_value())));
             }
-            Self::Client(client) if client.phase != Phase::None => {
+            Self::Client(client) if client.phase != Phase::Idle => {
                 summary.notes.push(("start", client.start.to_value()));
-                summary.notes.push(("phase", client.phase.words().into()));
+                summary.notes.push(("phase", client.phase.label().into()));
             }
             Self::Client(_) => {}
         }
@@ -63,13 +63,13 @@ impl Appearance for Percolator {
 }
 
 impl Phase {
-    fn words(self) -> &'static str {
+    fn label(self) -> &'static str {
         match self {
-            Phase::None => "none",
+            Phase::Idle => "none",
             Phase::Starting => "starting",
             Phase::Reading => "reading",
             Phase::Locking(_) => "locking",
-            Phase::Stamping => "wants a commit time",
+            Phase::AwaitingCommitTs => "wants a commit time",
             Phase::Committing(_) => "committing",
         }
     }
@@ -77,24 +77,24 @@ impl Phase {
 
 impl Variables for Percolator {
     fn variables(&self) -> Vec<Variable> {
-        let each = |entries: &Map<Timestamp, u32>| {
+        let column_value = |entries: &Map<Timestamp, u32>| {
             Value::List(entries.iter().map(|(ts, value)| Value::text(format!("{ts}: {value}"))).collect())
         };
         match self {
             Self::Oracle(last) => vec![Variable::volatile("last", *last)],
             Self::Account(account) => vec![
-                Variable::volatile("data", each(&account.data)),
+                Variable::volatile("data", column_value(&account.data)),
                 Variable::volatile("lock", account.lock.to_value()),
-                Variable::volatile("write", each(&account.write)),
+                Variable::volatile("write", column_value(&account.write)),
             ],
             Self::Client(client) => vec![
-                Variable::volatile("phase", client.phase.words()),
+                Variable::volatile("phase", client.phase.label()),
                 Variable::volatile("start", client.start),
                 Variable::volatile("amount", client.amount),
                 Variable::volatile(
                     "read",
                     Value::List(
-                        client.read.iter().map(|(row, value)| Value::text(format!("{row}: {value}"))).collect(),
+                        client.balances.iter().map(|(row, value)| Value::text(format!("{row}: {value}"))).collect(),
                     ),
                 ),
             ],

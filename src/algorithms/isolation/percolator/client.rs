@@ -12,22 +12,22 @@ pub struct Client {
     /// Timestamp of the start of its transaction.
     pub(super) start: Timestamp,
     /// Balances read so far, by account.
-    pub(super) read: Map<ProcessId, u32>,
+    pub(super) balances: Map<ProcessId, u32>,
     /// Whose lock it has found: the start of that transaction.
-    pub(super) found: Option<Timestamp>,
+    pub(super) blocked_by: Option<Timestamp>,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub enum Phase {
     #[default]
-    None,
+    Idle,
     /// It waits for its start timestamp.
     Starting,
     Reading,
     /// It waits for the lock of this account.
     Locking(ProcessId),
     /// It waits for its commit timestamp.
-    Stamping,
+    AwaitingCommitTs,
     /// It waits until its write is visible at the first account.
     Committing(Timestamp),
 }
@@ -35,7 +35,7 @@ pub enum Phase {
 type Ctx<'a> = Context<'a, Percolator>;
 
 /// The accounts in the order in which a transfer becomes visible.
-fn in_order(ctx: &Ctx<'_>) -> [ProcessId; 2] {
+fn commit_order(ctx: &Ctx<'_>) -> [ProcessId; 2] {
     if ctx.options().secondary_first { [SECONDARY, PRIMARY] } else { [PRIMARY, SECONDARY] }
 }
 
@@ -72,10 +72,10 @@ impl Client {
                 (self.start, self.phase) = (ts, Phase::Reading);
                 self.read_missing(ctx);
             }
-            Phase::Stamping => {
+            Phase::AwaitingCommitTs => {
                 ctx.step("commit");
                 self.phase = Phase::Committing(ts);
-                ctx.send(in_order(ctx)[0], Message::Commit { start: self.start, commit: ts });
+                ctx.send(commit_order(ctx)[0], Message::Commit { start: self.start, commit: ts });
             }
             _ => ctx.ignore("it needs no timestamp"),
         }
@@ -83,22 +83,24 @@ impl Client {
 
     fn read_missing(&mut self, ctx: &mut Ctx<'_>) {
         ctx.step("read");
-        let missing = [PRIMARY, SECONDARY].into_iter().filter(|row| !self.read.contains_key(row));
+        let missing = [PRIMARY, SECONDARY].into_iter().filter(|row| !self.balances.contains_key(row));
         ctx.send_all(missing, &Message::Get { start: self.start });
     }
 
     pub(super) fn upon_value(&mut self, from: ProcessId, start: Timestamp, value: u32, ctx: &mut Ctx<'_>) {
         if start != self.start || self.phase != Phase::Reading {
-            return ctx.ignore(FORMER);
+            return ctx.ignore(TRANSACTION_ENDED);
         }
         ctx.step("value");
-        self.read.insert(from, value);
-        let (Some(&here), Some(&there)) = (self.read.get(&PRIMARY), self.read.get(&SECONDARY)) else { return };
+        self.balances.insert(from, value);
+        let (Some(&primary), Some(&secondary)) = (self.balances.get(&PRIMARY), self.balances.get(&SECONDARY)) else {
+            return;
+        };
         self.stop_waiting(ctx);
         match self.amount {
-            0 => self.end(Indication::Read(here, there), ctx),
-            amount if amount > here => self.end(Indication::Refused, ctx),
-            amount => self.lock(PRIMARY, here - amount, ctx),
+            0 => self.end(Indication::Read(primary, secondary), ctx),
+            amount if amount > primary => self.end(Indication::Refused, ctx),
+            amount => self.lock(PRIMARY, primary - amount, ctx),
         }
     }
 
@@ -109,60 +111,60 @@ impl Client {
     }
 
     /// Its owner may be at work, or have crashed.
-    pub(super) fn upon_locked(&mut self, start: Timestamp, by: Timestamp, ctx: &mut Ctx<'_>) {
+    pub(super) fn upon_locked(&mut self, start: Timestamp, lock_start: Timestamp, ctx: &mut Ctx<'_>) {
         if start != self.start || self.phase != Phase::Reading {
-            return ctx.ignore(FORMER);
+            return ctx.ignore(TRANSACTION_ENDED);
         }
         ctx.step("wait");
-        self.found = Some(by);
+        self.blocked_by = Some(lock_start);
         ctx.set_timer(Timer::PatienceOver, ctx.options().patience);
     }
 
     pub(super) fn upon_patience_over(&mut self, ctx: &mut Ctx<'_>) {
-        let Some(by) = self.found else { return ctx.ignore("it waits for no lock") };
+        let Some(lock_start) = self.blocked_by else { return ctx.ignore("it waits for no lock") };
         ctx.step("clear");
-        if ctx.options().skip_primary && !self.read.contains_key(&SECONDARY) {
-            self.found = None;
-            ctx.send(SECONDARY, Message::Undo { start: by });
+        if ctx.options().skip_primary && !self.balances.contains_key(&SECONDARY) {
+            self.blocked_by = None;
+            ctx.send(SECONDARY, Message::Undo { start: lock_start });
             return self.read_missing(ctx);
         }
-        ctx.send(PRIMARY, Message::Resolve { by });
+        ctx.send(PRIMARY, Message::Resolve { by: lock_start });
     }
 
     /// A lock that is no longer in its way is none of its business.
     fn stop_waiting(&mut self, ctx: &mut Ctx<'_>) {
-        if self.found.take().is_some() {
+        if self.blocked_by.take().is_some() {
             ctx.cancel_timer(Timer::PatienceOver);
         }
     }
 
     /// Does at the secondary what its owner has not done.
-    pub(super) fn upon_fate(&mut self, by: Timestamp, commit: Option<Timestamp>, ctx: &mut Ctx<'_>) {
-        if self.found != Some(by) {
-            return ctx.ignore(FORMER);
+    pub(super) fn upon_fate(&mut self, lock_start: Timestamp, commit: Option<Timestamp>, ctx: &mut Ctx<'_>) {
+        if self.blocked_by != Some(lock_start) {
+            return ctx.ignore(TRANSACTION_ENDED);
         }
         ctx.step("finish");
         self.stop_waiting(ctx);
         let finish = match commit {
-            Some(commit) => Message::Commit { start: by, commit },
-            None => Message::Undo { start: by },
+            Some(commit) => Message::Commit { start: lock_start, commit },
+            None => Message::Undo { start: lock_start },
         };
         ctx.send(SECONDARY, finish);
         self.read_missing(ctx);
     }
 
     pub(super) fn upon_reply(&mut self, start: Timestamp, done: bool, ctx: &mut Ctx<'_>) {
-        let [_, second] = in_order(ctx);
+        let [_, second] = commit_order(ctx);
         match self.phase {
-            _ if start != self.start => ctx.ignore(FORMER),
+            _ if start != self.start => ctx.ignore(TRANSACTION_ENDED),
             Phase::Locking(PRIMARY) if done => {
-                let there = self.read.get(&SECONDARY).copied().unwrap_or(0);
-                self.lock(SECONDARY, there + self.amount, ctx);
+                let secondary = self.balances.get(&SECONDARY).copied().unwrap_or(0);
+                self.lock(SECONDARY, secondary + self.amount, ctx);
             }
             Phase::Locking(PRIMARY) => self.start_over(ctx),
             Phase::Locking(_) if done => {
                 ctx.step("stamp");
-                self.phase = Phase::Stamping;
+                self.phase = Phase::AwaitingCommitTs;
                 ctx.send(ORACLE, Message::When);
             }
             Phase::Locking(_) => {
@@ -177,10 +179,10 @@ impl Client {
                 ctx.send(second, Message::Undo { start });
                 self.start_over(ctx);
             }
-            Phase::None | Phase::Starting | Phase::Reading | Phase::Stamping => ctx.ignore(FORMER),
+            Phase::Idle | Phase::Starting | Phase::Reading | Phase::AwaitingCommitTs => ctx.ignore(TRANSACTION_ENDED),
         }
     }
 }
 
 /// Why a client drops an answer.
-pub(super) const FORMER: &str = "that transaction has ended";
+pub(super) const TRANSACTION_ENDED: &str = "that transaction has ended";

@@ -35,7 +35,7 @@ pub const PRIMARY: ProcessId = ProcessId(1);
 pub const SECONDARY: ProcessId = ProcessId(2);
 
 /// Initial balances of the two accounts.
-const AT_FIRST: [u32; 2] = [10, 2];
+const OPENING_BALANCES: [u32; 2] = [10, 2];
 
 /// A point in the one order that the oracle makes.
 pub type Timestamp = u32;
@@ -134,8 +134,8 @@ impl Algorithm for Percolator {
     fn on_start(ctx: &mut Context<'_, Self>) -> Self {
         match ctx.me() {
             ORACLE => Percolator::Oracle(0),
-            PRIMARY => Percolator::Account(Account::new(AT_FIRST[0])),
-            SECONDARY => Percolator::Account(Account::new(AT_FIRST[1])),
+            PRIMARY => Percolator::Account(Account::new(OPENING_BALANCES[0])),
+            SECONDARY => Percolator::Account(Account::new(OPENING_BALANCES[1])),
             _ => Percolator::Client(Client::default()),
         }
     }
@@ -181,7 +181,7 @@ impl Algorithm for Percolator {
 
     fn refusal(&self, _: &Request) -> Option<&'static str> {
         match self {
-            Self::Client(client) => (client.phase != Phase::None).then_some(UNDER_WAY),
+            Self::Client(client) => (client.phase != Phase::Idle).then_some(CLIENT_BUSY),
             Self::Oracle(_) | Self::Account(_) => Some(ONLY_CLIENTS),
         }
     }
@@ -201,4 +201,4 @@ impl Algorithm for Percolator {
 }
 
 const ONLY_CLIENTS: &str = "only clients begin transactions";
-const UNDER_WAY: &str = "its last transaction has not ended";
+const CLIENT_BUSY: &str = "its last transaction has not ended";

@@ -1,6 +1,6 @@
 //! What Percolator's transactions promise whoever has money on the accounts.
 
-use super::{AT_FIRST, Indication, ORACLE, PRIMARY, Percolator, Phase, SECONDARY, Timestamp};
+use super::{Indication, OPENING_BALANCES, ORACLE, PRIMARY, Percolator, Phase, SECONDARY, Timestamp};
 use crate::sim::prelude::*;
 
 /// What the observer remembers of what clients were told.
@@ -8,15 +8,15 @@ use crate::sim::prelude::*;
 pub struct Ghost {
     transferred: u32,
     /// The first who read a wrong sum, and what it read.
-    wrong: Option<(ProcessId, u32, u32)>,
+    inconsistent_read: Option<(ProcessId, u32, u32)>,
 }
 
 impl Ghost {
     pub(super) fn observe(&mut self, process: ProcessId, indication: &Indication) {
         match *indication {
             Indication::Transferred(amount) => self.transferred += amount,
-            Indication::Read(here, there) if here + there != total() => {
-                self.wrong.get_or_insert((process, here, there));
+            Indication::Read(primary, secondary) if primary + secondary != total_balance() => {
+                self.inconsistent_read.get_or_insert((process, primary, secondary));
             }
             Indication::Read(..) | Indication::Aborted | Indication::Refused => {}
         }
@@ -24,8 +24,8 @@ impl Ghost {
 }
 
 /// Transfers change nothing about the sum.
-fn total() -> u32 {
-    AT_FIRST.iter().sum()
+fn total_balance() -> u32 {
+    OPENING_BALANCES.iter().sum()
 }
 
 pub fn all() -> &'static [Property<Percolator>] {
@@ -56,8 +56,8 @@ pub fn all() -> &'static [Property<Percolator>] {
 type Global<'a> = GlobalState<'a, Percolator>;
 
 fn all_or_nothing(view: &Global<'_>) -> Option<Violation> {
-    let (process, here, there) = view.ghost().wrong?;
-    let sentence = format!("{process} reads {here} and {there}, which is not {} in all", total());
+    let (process, primary, secondary) = view.ghost().inconsistent_read?;
+    let sentence = format!("{process} reads {primary} and {secondary}, which is not {} in all", total_balance());
     Some(Violation { process: Some(process), variable: "read", sentence })
 }
 
@@ -68,12 +68,16 @@ fn no_transfer_is_lost(view: &Global<'_>) -> Option<Violation> {
     }
     let Some(Percolator::Account(account)) = view.process(PRIMARY) else { return None };
     let left = account.value_at(Timestamp::MAX);
-    let sentence = format!("{transferred} of {} were transferred, but {left} are left", AT_FIRST[0]);
-    (transferred + left > AT_FIRST[0]).then_some(Violation { process: Some(PRIMARY), variable: "write", sentence })
+    let sentence = format!("{transferred} of {} were transferred, but {left} are left", OPENING_BALANCES[0]);
+    (transferred + left > OPENING_BALANCES[0]).then_some(Violation {
+        process: Some(PRIMARY),
+        variable: "write",
+        sentence,
+    })
 }
 
 fn every_transaction_ends(view: &Global<'_>) -> LivenessProgress {
-    let is_open = |process: &Percolator| matches!(process, Percolator::Client(client) if client.phase != Phase::None);
+    let is_open = |process: &Percolator| matches!(process, Percolator::Client(client) if client.phase != Phase::Idle);
     let Some((id, _)) = view.live().find(|(_, process)| is_open(process)) else { return LivenessProgress::Reached };
     match [ORACLE, PRIMARY, SECONDARY].into_iter().find(|server| !view.is_up(*server)) {
         Some(server) => LivenessProgress::Blocked(format!("{id} cannot go on, because {server} is crashed")),

@@ -1,7 +1,7 @@
 //! Steps of Percolator's transactions in words, for somebody who watches a run.
 
 use super::*;
-use crate::algorithms::words::waited;
+use crate::algorithms::words::timer_duration;
 
 /// Sentence for a step; none where general words do.
 pub fn tell(step: &StepView<'_, Percolator>) -> Option<String> {
@@ -13,18 +13,18 @@ pub fn tell(step: &StepView<'_, Percolator>) -> Option<String> {
             }
             _ => Some(format!("{} only gives timestamps: clients begin transactions.", step.me)),
         },
-        (Percolator::Account(is), Percolator::Account(was)) => account(step, from, was, is),
-        (Percolator::Client(is), Percolator::Client(was)) => client(step, from, was, is),
+        (Percolator::Account(is), Percolator::Account(was)) => tell_account(step, from, was, is),
+        (Percolator::Client(is), Percolator::Client(was)) => tell_client(step, from, was, is),
         _ => None,
     }
 }
 
-fn account(step: &StepView<'_, Percolator>, from: ProcessId, was: &Account, is: &Account) -> Option<String> {
+fn tell_account(step: &StepView<'_, Percolator>, from: ProcessId, was: &Account, is: &Account) -> Option<String> {
     let me = step.me;
     let StepCause::Message { message, .. } = &step.cause else {
         return Some(format!("{me} has an account: only clients begin transactions."));
     };
-    let now = is.value_at(Timestamp::MAX);
+    let balance = is.value_at(Timestamp::MAX);
     Some(match message {
         _ if step.ran_line("locked") => {
             format!("{me} is locked by somebody else, who may be about to change it: {from} must wait.")
@@ -44,9 +44,9 @@ fn account(step: &StepView<'_, Percolator>, from: ProcessId, was: &Account, is: 
         }
         Message::Commit { .. } if was.lock == is.lock => format!("That change is visible at {me} already."),
         Message::Commit { .. } if me == PRIMARY => {
-            format!("{me} shows {now} and is free again: by this the transfer counts.")
+            format!("{me} shows {balance} and is free again: by this the transfer counts.")
         }
-        Message::Commit { .. } => format!("{me} shows {now}, and is free again."),
+        Message::Commit { .. } => format!("{me} shows {balance}, and is free again."),
         Message::Resolve { .. } if was.lock != is.lock => {
             format!("That transfer does not count yet: {me} undoes it, and tells {from}.")
         }
@@ -54,12 +54,12 @@ fn account(step: &StepView<'_, Percolator>, from: ProcessId, was: &Account, is: 
         Message::Undo { .. } if step.ignore_reason().is_some() => {
             format!("{me} has no such lock: there is nothing to undo.")
         }
-        Message::Undo { .. } => format!("{me} gives up the lock, and keeps {now}."),
+        Message::Undo { .. } => format!("{me} gives up the lock, and keeps {balance}."),
         _ => return None,
     })
 }
 
-fn client(step: &StepView<'_, Percolator>, from: ProcessId, was: &Client, is: &Client) -> Option<String> {
+fn tell_client(step: &StepView<'_, Percolator>, from: ProcessId, was: &Client, is: &Client) -> Option<String> {
     let me = step.me;
     let ended = step.indications().next();
     Some(match (&step.cause, ended) {
@@ -73,15 +73,18 @@ fn client(step: &StepView<'_, Percolator>, from: ProcessId, was: &Client, is: &C
             format!("{me} wants to read both accounts, and asks {ORACLE} for the time.")
         }
         (StepCause::Timer { .. }, _) if step.sent().any(|(_, message)| matches!(message, Message::Undo { .. })) => {
-            format!("{me} has waited {} for the lock to go: {me} undoes it, and asks nobody.", waited(step))
+            format!("{me} has waited {} for the lock to go: {me} undoes it, and asks nobody.", timer_duration(step))
         }
         (StepCause::Timer { .. }, _) => {
-            format!("{me} has waited {} for the lock to go: {me} asks {PRIMARY} what became of it.", waited(step))
+            format!(
+                "{me} has waited {} for the lock to go: {me} asks {PRIMARY} what became of it.",
+                timer_duration(step)
+            )
         }
         (_, Some(Indication::Aborted)) => format!("{from} says no: {me} undoes what it has done, and begins again."),
         (_, Some(Indication::Refused)) => format!("There is too little money at {PRIMARY}: {me} changes nothing."),
-        (_, Some(Indication::Read(here, there))) => {
-            format!("{me} has read {here} and {there}, which is {} in all.", here + there)
+        (_, Some(Indication::Read(primary, secondary))) => {
+            format!("{me} has read {primary} and {secondary}, which is {} in all.", primary + secondary)
         }
         (_, Some(Indication::Transferred(_))) => {
             format!("{from} shows the change, so the transfer counts: {me} has the other account follow.")

@@ -54,13 +54,13 @@ impl Variables for RampFast {
 
 impl std::fmt::Display for Version {
     fn fmt(&self, out: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(out, "{}={}", words::item(self.item), self.value)
+        write!(out, "{}={}", words::item_name(self.item), self.value)
     }
 }
 
 impl ToValue for Version {
     fn to_value(&self) -> Value {
         let with = if self.siblings.is_empty() { "" } else { ", with " };
-        Value::text(format!("{self} (timestamp {}{with}{})", self.timestamp, words::items(&self.siblings)))
+        Value::text(format!("{self} (timestamp {}{with}{})", self.timestamp, words::item_names(&self.siblings)))
     }
 }

@@ -66,7 +66,7 @@ pub struct Client {
     read: Vec<Version>,
     /// Whether a write follows the read.
     #[variable(skip)]
-    increments: bool,
+    is_increment: bool,
 }
 
 /// Phase of a client.
@@ -148,7 +148,7 @@ impl Algorithm for RampFast {
     const HINTS: Hints = Hints { random_reaches_state: false, ..Hints::DEFAULT };
 
     fn on_start(ctx: &mut Context<'_, Self>) -> Self {
-        if ctx.me().0 < partitions(ctx) {
+        if ctx.me().0 < partition_count(ctx) {
             let initial = Version { item: ctx.me(), value: 0, timestamp: 0, siblings: Set::new() };
             return Self::Partition(Partition { versions: vec![initial], latest_commit: 0 });
         }
@@ -160,7 +160,7 @@ impl Algorithm for RampFast {
             awaited,
             round: 0,
             read: Vec::new(),
-            increments: false,
+            is_increment: false,
         })
     }
 
@@ -179,12 +179,12 @@ impl Algorithm for RampFast {
     }
 
     fn on_request(&mut self, request: Request, ctx: &mut Context<'_, Self>) {
-        let all = partitions(ctx);
+        let item_count = partition_count(ctx);
         match (self.refusal(&request), self) {
             (None, Self::Client(client)) => match request {
-                Request::WriteAll(value) => client.put_all(0..all, &|_| value, ctx),
+                Request::WriteAll(value) => client.put_all(0..item_count, &|_| value, ctx),
                 Request::WriteFirst(value) => client.put_all(0..1, &|_| value, ctx),
-                Request::WriteRest(value) => client.put_all(1..all, &|_| value, ctx),
+                Request::WriteRest(value) => client.put_all(1..item_count, &|_| value, ctx),
                 Request::ReadAll | Request::Increment => client.get_all(request == Request::Increment, ctx),
             },
             (reason, _) => ctx.ignore(reason.unwrap_or(IS_PARTITION)),
@@ -206,7 +206,7 @@ impl Algorithm for RampFast {
 }
 
 /// Number of partitions. At least two processes are left to be clients.
-fn partitions(ctx: &Context<'_, RampFast>) -> u16 {
+fn partition_count(ctx: &Context<'_, RampFast>) -> u16 {
     ctx.options().partitions.min(ctx.count() - 2)
 }
 
@@ -265,7 +265,8 @@ impl Client {
 
     /// A unique timestamp above all that the client knows: of two clients, one has the odd and one the even numbers.
     fn next_timestamp(&self, ctx: &Context<'_, RampFast>) -> Timestamp {
-        let (rank, clients) = (u32::from(ctx.me().0 - partitions(ctx)), u32::from(ctx.count() - partitions(ctx)));
+        let (rank, clients) =
+            (u32::from(ctx.me().0 - partition_count(ctx)), u32::from(ctx.count() - partition_count(ctx)));
         self.timestamp + 1 + (rank + clients - self.timestamp % clients) % clients
     }
 
@@ -292,12 +293,12 @@ impl Client {
         }
     }
 
-    fn get_all(&mut self, increments: bool, ctx: &mut Context<'_, RampFast>) {
+    fn get_all(&mut self, is_increment: bool, ctx: &mut Context<'_, RampFast>) {
         ctx.step("get-all");
-        (self.phase, self.increments) = (Phase::Reading, increments);
+        (self.phase, self.is_increment) = (Phase::Reading, is_increment);
         self.round += 1;
         self.read.clear();
-        self.awaited = ProcessId::all(partitions(ctx)).collect();
+        self.awaited = ProcessId::all(partition_count(ctx)).collect();
         ctx.send_all(self.awaited.iter().copied(), &Message::Get { timestamp: None, round: self.round });
     }
 
@@ -322,7 +323,7 @@ impl Client {
     }
 
     /// The newest of the versions read that name the item as a sibling.
-    fn newest_naming(&self, item: Item) -> Option<&Version> {
+    fn newest_with_sibling(&self, item: Item) -> Option<&Version> {
         self.read.iter().filter(|read| read.siblings.contains(&item)).max_by_key(|read| read.timestamp)
     }
 
@@ -330,7 +331,7 @@ impl Client {
     fn repair(&mut self, ctx: &mut Context<'_, RampFast>) {
         let round = self.round + 1;
         for read in &self.read {
-            let required = self.newest_naming(read.item).map_or(0, |sibling| sibling.timestamp);
+            let required = self.newest_with_sibling(read.item).map_or(0, |sibling| sibling.timestamp);
             if required > read.timestamp {
                 ctx.step("repair");
                 (self.phase, self.round) = (Phase::Repairing, round);
@@ -342,11 +343,11 @@ impl Client {
 
     fn end_read(&mut self, ctx: &mut Context<'_, RampFast>) {
         ctx.step("return");
-        if self.increments {
+        if self.is_increment {
             let read = self.read.clone();
             return self.put_all(0..read.len() as u16, &|item| read[usize::from(item.0)].value.saturating_add(1), ctx);
         }
         self.phase = Phase::Idle;
-        ctx.indicate(Indication::Read { values: words::values(&self.read) });
+        ctx.indicate(Indication::Read { values: words::values_text(&self.read) });
     }
 }

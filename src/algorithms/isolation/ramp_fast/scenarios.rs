@@ -2,7 +2,7 @@
 
 use super::Request::{Increment, ReadAll, WriteAll};
 use super::card::CARD;
-use crate::algorithms::script::message;
+use crate::algorithms::script::nth_message;
 use crate::sim::prelude::*;
 
 const ENDS: ExpectedOutcome = ExpectedOutcome::Holds { reached: &["every transaction ends"] };
@@ -73,7 +73,7 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
                    The round of PREPARE makes sure that a second round finds what it needs.",
             ..write(plan().variant("commit-at-once"))
                 .at(ms(1))
-                .delay(message(C, B, 0), ms(60))
+                .delay(nth_message(C, B, 0), ms(60))
                 .at(ms(15))
                 .request(D, ReadAll)
                 .shows(6..12, FRACTURED)
@@ -100,7 +100,7 @@ fn write(plan: Plan) -> Plan {
 
 /// A read while the COMMIT for y is late, by `delay` ms.
 fn late_commit(plan: Plan, delay: u64) -> Plan {
-    write(plan).at(ms(21)).delay(message(C, B, 1), ms(delay)).at(ms(35)).request(D, ReadAll)
+    write(plan).at(ms(21)).delay(nth_message(C, B, 1), ms(delay)).at(ms(35)).request(D, ReadAll)
 }
 
 fn crash_between_commits() -> Plan {
@@ -110,5 +110,5 @@ fn crash_between_commits() -> Plan {
 
 /// A second write that overtakes the second round of the read.
 fn overwritten(plan: Plan) -> Plan {
-    late_commit(plan, 20).at(ms(56)).delay(message(D, B, 1), ms(45)).at(ms(65)).request(C, WriteAll(2))
+    late_commit(plan, 20).at(ms(56)).delay(nth_message(D, B, 1), ms(45)).at(ms(65)).request(C, WriteAll(2))
 }

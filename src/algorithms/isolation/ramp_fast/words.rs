@@ -1,7 +1,7 @@
 //! Steps of RAMP-Fast in words, for somebody who watches a run.
 
 use super::*;
-use crate::algorithms::words::{listed, names};
+use crate::algorithms::words::{join_with_and, names};
 
 type Told<'a> = StepView<'a, RampFast>;
 
@@ -12,13 +12,13 @@ pub fn tell(step: &Told<'_>) -> Option<String> {
         (Some(IS_PARTITION), ..) => Some(format!("{me} is a partition: only clients run transactions.")),
         (Some(NOT_AWAITED), ..) => Some(format!("{me} does not wait for this answer: nothing changes.")),
         (Some(_), ..) => Some(format!("{me} has to finish its last transaction first.")),
-        (None, RampFast::Partition(was), RampFast::Partition(is)) => partition(step, was, is),
-        (None, RampFast::Client(was), RampFast::Client(is)) => client(step, was, is),
+        (None, RampFast::Partition(was), RampFast::Partition(is)) => tell_partition(step, was, is),
+        (None, RampFast::Client(was), RampFast::Client(is)) => tell_client(step, was, is),
         _ => None,
     }
 }
 
-fn partition(step: &Told<'_>, was: &Partition, is: &Partition) -> Option<String> {
+fn tell_partition(step: &Told<'_>, was: &Partition, is: &Partition) -> Option<String> {
     let StepCause::Message { from, message } = step.cause else { return None };
     let (me, visible) = (step.me, is.version(is.latest_commit)?);
     let has_changed = is.latest_commit != was.latest_commit;
@@ -32,7 +32,7 @@ fn partition(step: &Told<'_>, was: &Partition, is: &Partition) -> Option<String>
         Message::Prepare { version } => {
             format!(
                 "{me} keeps {version}, notes that {from} writes {} too, and does not show it yet.",
-                items(&version.siblings)
+                item_names(&version.siblings)
             )
         }
         Message::Commit { .. } if is.versions.len() < was.versions.len() => {
@@ -63,19 +63,19 @@ fn partition(step: &Told<'_>, was: &Partition, is: &Partition) -> Option<String>
     })
 }
 
-fn client(step: &Told<'_>, was: &Client, is: &Client) -> Option<String> {
-    let (me, awaited, read, timestamp) = (step.me, names(&is.awaited), values(&is.read), is.timestamp);
+fn tell_client(step: &Told<'_>, was: &Client, is: &Client) -> Option<String> {
+    let (me, awaited, read, timestamp) = (step.me, names(&is.awaited), values_text(&is.read), is.timestamp);
     Some(match (was.phase, is.phase) {
         (Phase::Idle, Phase::Preparing) => {
             format!(
                 "{me} writes {} with timestamp {timestamp}, and first asks {awaited} to prepare.",
-                items(&is.write_set)
+                item_names(&is.write_set)
             )
         }
-        (Phase::Idle, _) if is.increments => {
-            format!("{me} wants to add 1 to {}, and reads them first.", items(&is.awaited))
+        (Phase::Idle, _) if is.is_increment => {
+            format!("{me} wants to add 1 to {}, and reads them first.", item_names(&is.awaited))
         }
-        (Phase::Idle, _) => format!("{me} reads {}: it asks {awaited} for what is committed.", items(&is.awaited)),
+        (Phase::Idle, _) => format!("{me} reads {}: it asks {awaited} for what is committed.", item_names(&is.awaited)),
         (Phase::Preparing, Phase::Preparing) => {
             format!("{} has prepared. {me} may not commit without {awaited}.", step.sender()?)
         }
@@ -87,10 +87,10 @@ fn client(step: &Told<'_>, was: &Client, is: &Client) -> Option<String> {
         (_, Phase::Preparing) => format!("{me} has read {read}, adds 1, and prepares that with timestamp {timestamp}."),
         (Phase::Reading, Phase::Repairing) => {
             let missed = *is.awaited.first()?;
-            let sibling = is.newest_naming(missed)?;
+            let sibling = is.newest_with_sibling(missed)?;
             format!(
                 "{sibling} was written with a newer {} than {me} got: {me} asks {missed} for timestamp {}.",
-                item(missed),
+                item_name(missed),
                 sibling.timestamp
             )
         }
@@ -103,16 +103,16 @@ fn client(step: &Told<'_>, was: &Client, is: &Client) -> Option<String> {
 }
 
 /// Name of the item of a partition.
-pub fn item(partition: Item) -> &'static str {
+pub fn item_name(partition: Item) -> &'static str {
     ["x", "y", "z", "w"][usize::from(partition.0) % 4]
 }
 
 /// “x and y”
-pub fn items(partitions: &Set<Item>) -> String {
-    listed(&partitions.iter().map(|&partition| item(partition).to_owned()).collect::<Vec<_>>())
+pub fn item_names(partitions: &Set<Item>) -> String {
+    join_with_and(&partitions.iter().map(|&partition| item_name(partition).to_owned()).collect::<Vec<_>>())
 }
 
 /// “x=1 and y=1”
-pub fn values(versions: &[Version]) -> String {
-    listed(&versions.iter().map(ToString::to_string).collect::<Vec<_>>())
+pub fn values_text(versions: &[Version]) -> String {
+    join_with_and(&versions.iter().map(ToString::to_string).collect::<Vec<_>>())
 }

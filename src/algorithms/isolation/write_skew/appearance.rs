@@ -66,7 +66,7 @@ impl Doctor {
 }
 
 impl Transaction {
-    fn words(self) -> &'static str {
+    fn label(self) -> &'static str {
         match self {
             Transaction::None => "none",
             Transaction::Reading { .. } => "reading",
@@ -85,7 +85,7 @@ impl Variables for WriteSkew {
             ],
             Self::Doctor(doctor) => vec![
                 Variable::volatile("state", self.role().name),
-                Variable::volatile("transaction", doctor.transaction.words()),
+                Variable::volatile("transaction", doctor.transaction.label()),
                 Variable::volatile("read after commit", doctor.snapshot().to_value()),
             ],
         }

@@ -40,7 +40,7 @@ pub struct Database {
 pub struct Row {
     on_call: bool,
     /// The commit that wrote it; 0 for none.
-    written: Commit,
+    written_at: Commit,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -143,7 +143,7 @@ impl Algorithm for WriteSkew {
     fn on_start(ctx: &mut Context<'_, Self>) -> Self {
         match ctx.me() {
             DATABASE => {
-                let row = Row { on_call: true, written: 0 };
+                let row = Row { on_call: true, written_at: 0 };
                 WriteSkew::Database(Database { commits: 0, rows: ctx.others().map(|doctor| (doctor, row)).collect() })
             }
             _ => WriteSkew::Doctor(Doctor { on_call: true, transaction: Transaction::None }),
@@ -262,13 +262,13 @@ impl Database {
     fn upon_commit(&mut self, from: ProcessId, snapshot: Commit, on_call: bool, ctx: &mut Context<'_, WriteSkew>) {
         let only_written = ctx.options().snapshot_isolation;
         let compared = |doctor: ProcessId| doctor == from || !only_written;
-        if self.rows.iter().any(|(&doctor, row)| compared(doctor) && row.written > snapshot) {
+        if self.rows.iter().any(|(&doctor, row)| compared(doctor) && row.written_at > snapshot) {
             ctx.step("abort");
             return ctx.send(from, Message::Reply { committed: false });
         }
         ctx.step("commit");
         self.commits += 1;
-        self.rows.insert(from, Row { on_call, written: self.commits });
+        self.rows.insert(from, Row { on_call, written_at: self.commits });
         ctx.send(from, Message::Reply { committed: true });
     }
 }

@@ -12,14 +12,14 @@ pub fn all() -> &'static [Property<WriteSkew>] {
                 somebody_is_on_call,
             )
             .with_label("somebody must be on call")
-            .with_evidence(the_last_two),
+            .with_evidence(last_two_sign_offs),
             Property::eventually(
                 "every request is decided",
                 "Whoever wants to change the rota does so, or learns that it cannot be.",
                 every_request_is_decided,
             )
             .with_label("every request is decided")
-            .within(one_after_the_other),
+            .within(decision_bound),
         ]
     }
 }
@@ -27,7 +27,7 @@ pub fn all() -> &'static [Property<WriteSkew>] {
 type Global<'a> = GlobalState<'a, WriteSkew>;
 
 /// A transaction is aborted only because another one has committed, so at worst they commit one after the other.
-fn one_after_the_other(view: &Global<'_>, delay: u64) -> u64 {
+fn decision_bound(view: &Global<'_>, delay: u64) -> u64 {
     u64::from(view.count()) * (view.options().think + 4 * delay)
 }
 
@@ -38,10 +38,10 @@ fn somebody_is_on_call(view: &Global<'_>) -> Option<Violation> {
 }
 
 /// The two who signed off last.
-fn the_last_two(view: &Global<'_>) -> Evidence {
+fn last_two_sign_offs(view: &Global<'_>) -> Evidence {
     let Some(WriteSkew::Database(database)) = view.process(DATABASE) else { return Evidence::default() };
     let mut written: Vec<(Commit, ProcessId)> =
-        database.rows.iter().map(|(&doctor, row)| (row.written, doctor)).collect();
+        database.rows.iter().map(|(&doctor, row)| (row.written_at, doctor)).collect();
     written.sort_unstable();
     match written[..] {
         [.., (_, first), (_, second)] => Evidence::between(Some((first, second))),

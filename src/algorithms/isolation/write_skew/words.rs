@@ -6,14 +6,14 @@ use crate::algorithms::words::names;
 /// Sentence for a step; none where general words do.
 pub fn tell(step: &StepView<'_, WriteSkew>) -> Option<String> {
     match (step.after, step.before?) {
-        (_, _) if step.ignore_reason().is_some() => ignored(step),
-        (WriteSkew::Database(is), WriteSkew::Database(was)) => database(step, was, is),
-        (WriteSkew::Doctor(is), WriteSkew::Doctor(was)) => doctor(step, was, is),
+        (_, _) if step.ignore_reason().is_some() => tell_ignored(step),
+        (WriteSkew::Database(is), WriteSkew::Database(was)) => tell_database(step, was, is),
+        (WriteSkew::Doctor(is), WriteSkew::Doctor(was)) => tell_doctor(step, was, is),
         _ => None,
     }
 }
 
-fn doctor(step: &StepView<'_, WriteSkew>, was: &Doctor, is: &Doctor) -> Option<String> {
+fn tell_doctor(step: &StepView<'_, WriteSkew>, was: &Doctor, is: &Doctor) -> Option<String> {
     let me = step.me;
     let others: Vec<ProcessId> = match &step.cause {
         StepCause::Message { message: Message::Rows { on_call, .. }, .. } => {
@@ -21,7 +21,7 @@ fn doctor(step: &StepView<'_, WriteSkew>, was: &Doctor, is: &Doctor) -> Option<S
         }
         _ => Vec::new(),
     };
-    let has = if others.len() == 1 { "is" } else { "are" };
+    let verb = if others.len() == 1 { "is" } else { "are" };
     Some(match is.transaction {
         _ if step.ran_line("stay") => format!("Nobody else is on call: {me} has to stay."),
         _ if step.ran_line("again") && step.ran_line("begin") => {
@@ -35,7 +35,7 @@ fn doctor(step: &StepView<'_, WriteSkew>, was: &Doctor, is: &Doctor) -> Option<S
         _ if step.ran_line("done") && is.on_call => format!("The rota is changed: {me} is on call again."),
         _ if step.ran_line("done") => format!("The rota is changed: {me} goes off call."),
         Transaction::Thinking { on_call: false, .. } => {
-            format!("{} {has} on call too: {me} believes that it can go.", names(&others))
+            format!("{} {verb} on call too: {me} believes that it can go.", names(&others))
         }
         Transaction::Thinking { .. } => format!("{me} has read the rota, and can sign on."),
         Transaction::Committing { on_call: false, .. } => {
@@ -46,7 +46,7 @@ fn doctor(step: &StepView<'_, WriteSkew>, was: &Doctor, is: &Doctor) -> Option<S
     })
 }
 
-fn database(step: &StepView<'_, WriteSkew>, was: &Database, is: &Database) -> Option<String> {
+fn tell_database(step: &StepView<'_, WriteSkew>, was: &Database, is: &Database) -> Option<String> {
     let (me, from) = (step.me, step.sender()?);
     let StepCause::Message { message, .. } = &step.cause else { return None };
     Some(match message {
@@ -56,16 +56,18 @@ fn database(step: &StepView<'_, WriteSkew>, was: &Database, is: &Database) -> Op
             on_call => format!("{me} tells {from} that {} are on call.", names(on_call)),
         },
         Message::Commit { snapshot, .. } => {
-            let changed = was.rows.iter().filter(|(doctor, row)| **doctor != from && row.written > *snapshot);
+            let changed = was.rows.iter().filter(|(doctor, row)| **doctor != from && row.written_at > *snapshot);
             let changed: Vec<ProcessId> = changed.map(|(&doctor, _)| doctor).collect();
-            let whose = names(&changed);
+            let writers = names(&changed);
             match step.ran_line("abort") {
                 true if changed.is_empty() => {
                     format!("{from}’s row has changed since {from} read it: {me} aborts {from}.")
                 }
-                true => format!("{whose} changed the rota after {from} read it: {me} aborts {from}."),
+                true => format!("{writers} changed the rota after {from} read it: {me} aborts {from}."),
                 false if !changed.is_empty() => {
-                    format!("{whose} and {from} write different rows, and {me} compares nothing else: {from} commits.")
+                    format!(
+                        "{writers} and {from} write different rows, and {me} compares nothing else: {from} commits."
+                    )
                 }
                 false if is.on_call().contains(&from) => {
                     format!("Nothing has changed since {from} read it: {from} is on call.")
@@ -77,7 +79,7 @@ fn database(step: &StepView<'_, WriteSkew>, was: &Database, is: &Database) -> Op
     })
 }
 
-fn ignored(step: &StepView<'_, WriteSkew>) -> Option<String> {
+fn tell_ignored(step: &StepView<'_, WriteSkew>) -> Option<String> {
     let me = step.me;
     Some(match step.ignore_reason()? {
         IS_DATABASE => format!("{me} is the database: only doctors are on call."),

@@ -112,7 +112,7 @@ impl Algorithm for CentralServerMutex {
     fn refusal(&self, request: &Request) -> Option<&'static str> {
         match self {
             Self::Server(_) => Some(NEVER_ENTERS),
-            Self::Client(state) => request.refused(*state),
+            Self::Client(state) => request.refusal_in(*state),
         }
     }
 

@@ -1,7 +1,7 @@
 //! What mutual exclusion by a central server promises.
 
 use super::{CentralServerMutex, SERVER, State};
-use crate::algorithms::mutual_exclusion::mutex_client::two_inside;
+use crate::algorithms::mutual_exclusion::mutex_client::exclusion_violation;
 use crate::sim::prelude::*;
 
 /// What the observer remembers: whose requests have reached the server and wait, in this order, and the first that was passed
@@ -21,8 +21,8 @@ pub(super) fn watch(view: &Global<'_>) -> Option<Ghost> {
     let mut ghost = view.ghost().clone();
     ghost.arrived.extend(server.queue.iter().filter(|process| !view.ghost().arrived.contains(process)));
     let granted = ghost.arrived.iter().position(|process| !server.queue.contains(process));
-    if let Some(place) = granted.filter(|place| *place > 0) {
-        ghost.passed_over = ghost.passed_over.or(Some((ghost.arrived[place], ghost.arrived[0])));
+    if let Some(index) = granted.filter(|index| *index > 0) {
+        ghost.passed_over = ghost.passed_over.or(Some((ghost.arrived[index], ghost.arrived[0])));
     }
     ghost.arrived.retain(|process| server.queue.contains(process));
     Some(ghost)
@@ -34,12 +34,12 @@ pub fn all() -> &'static [Property<CentralServerMutex>] {
             Property::always("mutual exclusion", "At most one process is in the critical section.", mutual_exclusion)
                 .with_label("only one may be inside")
                 .with_evidence(|view| {
-                    Evidence::find_conflict(view, |a, b| is_in(a, State::Held) && is_in(b, State::Held))
+                    Evidence::find_conflict(view, |a, b| is_client_in(a, State::Held) && is_client_in(b, State::Held))
                 }),
             Property::always(
                 "first come, first served",
                 "The section is granted in the order in which requests reach the server.",
-                first_come,
+                first_come_first_served,
             )
             .with_label("first come, first served"),
             Property::eventually(
@@ -48,7 +48,7 @@ pub fn all() -> &'static [Property<CentralServerMutex>] {
                 every_request_enters,
             )
             .with_label("whoever asks enters")
-            .within(everybody_once),
+            .within(entry_bound),
         ]
     }
 }
@@ -57,26 +57,26 @@ type Global<'a> = GlobalState<'a, CentralServerMutex>;
 
 /// A request reaches the server after one delay. Before it, each of the other clients is inside at most once, and each entry
 /// takes a GRANT and a RELEASE.
-fn everybody_once(view: &Global<'_>, delay: u64) -> u64 {
+fn entry_bound(view: &Global<'_>, delay: u64) -> u64 {
     u64::from(view.count()) * (view.options().section + 2 * delay) + delay
 }
 
-fn is_in(process: &CentralServerMutex, state: State) -> bool {
-    matches!(process, CentralServerMutex::Client(now) if *now == state)
+fn is_client_in(process: &CentralServerMutex, state: State) -> bool {
+    matches!(process, CentralServerMutex::Client(current) if *current == state)
 }
 
 fn mutual_exclusion(view: &Global<'_>) -> Option<Violation> {
-    two_inside(view, |process| is_in(process, State::Held))
+    exclusion_violation(view, |process| is_client_in(process, State::Held))
 }
 
-fn first_come(view: &Global<'_>) -> Option<Violation> {
+fn first_come_first_served(view: &Global<'_>) -> Option<Violation> {
     let (granted, first) = view.ghost().passed_over?;
     let sentence = format!("{granted} was granted the critical section before {first}, whose request arrived first");
     Some(Violation { process: Some(SERVER), variable: "queue", sentence })
 }
 
 fn every_request_enters(view: &Global<'_>) -> LivenessProgress {
-    let Some((id, _)) = view.live().find(|(_, process)| is_in(process, State::Wanted)) else {
+    let Some((id, _)) = view.live().find(|(_, process)| is_client_in(process, State::Wanted)) else {
         return LivenessProgress::Reached;
     };
     match ProcessId::all(view.count()).find(|&process| !view.is_up(process)) {

@@ -1,21 +1,21 @@
 //! Steps of mutual exclusion by a server in words, for somebody who watches a run.
 
 use super::*;
-use crate::algorithms::mutual_exclusion::words::refused;
+use crate::algorithms::mutual_exclusion::words::tell_refusal;
 
 /// Sentence for a step; none where general words do.
 pub fn tell(step: &StepView<'_, CentralServerMutex>) -> Option<String> {
     let me = step.me;
     let from = step.sender().unwrap_or(me);
     match (step.after, step.before) {
-        (CentralServerMutex::Server(is), Some(CentralServerMutex::Server(was))) => server(step, from, was, is),
+        (CentralServerMutex::Server(is), Some(CentralServerMutex::Server(was))) => tell_server(step, from, was, is),
         (CentralServerMutex::Server(_), _) => matches!(step.cause, StepCause::Recovery)
             .then(|| format!("{me} is back, and has forgotten who is inside and who waits.")),
         _ => Some(match step.ignore_reason() {
             Some("it has not asked") => {
                 format!("{from} lets {me} in, but {me} does not want to enter: nothing changes.")
             }
-            Some(reason) => return refused(me, reason),
+            Some(reason) => return tell_refusal(me, reason),
             None if step.ran_line("want") => format!("{me} wants to enter, and asks the server, {SERVER}."),
             None if step.ran_line("enter") => format!("{from} has let {me} in: {me} enters."),
             None if step.ran_line("leave") => format!("{me} leaves, and tells the server, {SERVER}."),
@@ -24,7 +24,7 @@ pub fn tell(step: &StepView<'_, CentralServerMutex>) -> Option<String> {
     }
 }
 
-fn server(step: &StepView<'_, CentralServerMutex>, from: ProcessId, was: &Server, is: &Server) -> Option<String> {
+fn tell_server(step: &StepView<'_, CentralServerMutex>, from: ProcessId, was: &Server, is: &Server) -> Option<String> {
     let me = step.me;
     Some(match (step.ignore_reason(), was.holder, is.holder) {
         (Some(NEVER_ENTERS), ..) => format!("{me} is the server: {me} lets others in, and never enters."),
@@ -49,8 +49,8 @@ fn server(step: &StepView<'_, CentralServerMutex>, from: ProcessId, was: &Server
         }
         _ if step.ran_line("grant") => format!("{me} knows of nobody inside: {me} lets {from} in."),
         (None, Some(holder), _) if step.ran_line("enqueue") => {
-            let place = is.queue.len();
-            format!("{holder} is inside, as far as {me} knows: {from} waits at place {place} in the queue.")
+            let rank = is.queue.len();
+            format!("{holder} is inside, as far as {me} knows: {from} waits at place {rank} in the queue.")
         }
         _ if step.ran_line("release") => {
             format!("{from} has left, and the queue is empty: the next who asks can enter.")

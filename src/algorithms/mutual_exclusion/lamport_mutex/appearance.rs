@@ -29,9 +29,9 @@ impl Appearance for LamportMutex {
     fn summary(&self, processes: u16) -> ProcessSummary {
         let mut summary = ProcessSummary::default();
         if self.state == State::Wanted {
-            let of = processes - 1;
-            let have = of.saturating_sub(self.awaiting.len() as u16);
-            summary.pips.push(QuorumProgress { label: "later messages".to_owned(), have, of, enough: of });
+            let total = processes - 1;
+            let have = total.saturating_sub(self.awaiting.len() as u16);
+            summary.pips.push(QuorumProgress { label: "later messages".to_owned(), have, of: total, enough: total });
         }
         summary.notes.push(("clock", self.clock.to_value()));
         let cell = |request: &LamportTimestamp| LogCell {

@@ -16,7 +16,7 @@ mod words;
 pub use super::entry_order::EntryOrder as Ghost;
 pub use scenarios::scenarios;
 
-use super::mutex_client::{Request, State, Timer, stamps};
+use super::mutex_client::{Request, State, Timer, stamps_value};
 use crate::sim::prelude::*;
 
 /// State of a process, with the variables of the listing.
@@ -27,7 +27,7 @@ pub struct LamportMutex {
     /// The own request: the current one while wanted or held, else the last.
     stamp: Option<LamportTimestamp>,
     /// The request queue: all requests that are not released, the earliest first.
-    #[variable(with = stamps)]
+    #[variable(with = stamps_value)]
     queue: Set<LamportTimestamp>,
     /// From whom no message has come that is later than the own request.
     awaiting: Set<ProcessId>,
@@ -83,7 +83,7 @@ impl Algorithm for LamportMutex {
 
     fn on_message(&mut self, from: ProcessId, message: Message, ctx: &mut Context<'_, Self>) {
         let (Message::Request(theirs) | Message::Ack(theirs) | Message::Release(theirs)) = message;
-        self.receive(theirs, ctx);
+        self.merge_clock(theirs, ctx);
         match message {
             Message::Request(theirs) => self.upon_request(theirs, ctx),
             Message::Release(_) => self.upon_release(from, ctx),
@@ -104,7 +104,7 @@ impl Algorithm for LamportMutex {
     }
 
     fn refusal(&self, request: &Request) -> Option<&'static str> {
-        request.refused(self.state)
+        request.refusal_in(self.state)
     }
 
     fn properties() -> &'static [Property<Self>] {
@@ -113,7 +113,7 @@ impl Algorithm for LamportMutex {
 
     fn observe(ghost: &mut Ghost, _: ProcessId, _: &Self, indication: &Indication) {
         if let Indication::Enter(stamp) = indication {
-            ghost.enter(*stamp);
+            ghost.record_entry(*stamp);
         }
     }
 
@@ -182,7 +182,7 @@ impl LamportMutex {
     }
 
     /// Lamport's clock, upon any message.
-    fn receive(&mut self, theirs: LamportTimestamp, ctx: &mut Context<'_, Self>) {
+    fn merge_clock(&mut self, theirs: LamportTimestamp, ctx: &mut Context<'_, Self>) {
         ctx.step("receive");
         self.clock = self.clock.max(theirs.clock) + 1;
         if self.stamp.is_some_and(|mine| theirs.clock > mine.clock) {

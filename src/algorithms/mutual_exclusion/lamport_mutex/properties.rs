@@ -1,7 +1,7 @@
 //! What Lamport's mutual exclusion promises.
 
 use super::{LamportMutex, State};
-use crate::algorithms::mutual_exclusion::mutex_client::two_inside;
+use crate::algorithms::mutual_exclusion::mutex_client::exclusion_violation;
 use crate::sim::prelude::*;
 
 pub fn all() -> &'static [Property<LamportMutex>] {
@@ -24,7 +24,7 @@ pub fn all() -> &'static [Property<LamportMutex>] {
                 every_request_enters,
             )
             .with_label("whoever asks enters")
-            .within(everybody_once),
+            .within(entry_bound),
         ]
     }
 }
@@ -32,12 +32,12 @@ pub fn all() -> &'static [Property<LamportMutex>] {
 type Global<'a> = GlobalState<'a, LamportMutex>;
 
 /// A request is acknowledged after two delays. Before it, each of the others is inside at most once, and its RELEASE takes one.
-fn everybody_once(view: &Global<'_>, delay: u64) -> u64 {
+fn entry_bound(view: &Global<'_>, delay: u64) -> u64 {
     u64::from(view.count()) * (view.options().section + delay) + 2 * delay
 }
 
 fn mutual_exclusion(view: &Global<'_>) -> Option<Violation> {
-    two_inside(view, |process| process.state == State::Held)
+    exclusion_violation(view, |process| process.state == State::Held)
 }
 
 fn entries_in_stamp_order(view: &Global<'_>) -> Option<Violation> {

@@ -1,7 +1,7 @@
 //! The runs that come with Lamport's mutual exclusion.
 
 use super::card::CARD;
-use crate::algorithms::mutual_exclusion::mutex_client::asks;
+use crate::algorithms::mutual_exclusion::mutex_client::with_enter_requests;
 use crate::sim::prelude::*;
 
 const ENTERS: ExpectedOutcome = ExpectedOutcome::Holds { reached: &["every request enters"] };
@@ -15,7 +15,7 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
             headline: "A and B ask at the same moment, each with clock value 1: how do they agree on who is first?",
             look: "Both requests stand in all three queues, and everywhere (1, A) is before (1, B). A enters when it has heard \
                    later from both others. Its RELEASE takes its request out of the queues, and then B is first.",
-            ..asks(Plan::new(&CARD), &[(0, A), (0, B)]).shows(6..17, ENTERS)
+            ..with_enter_requests(Plan::new(&CARD), &[(0, A), (0, B)]).shows(6..17, ENTERS)
         },
         BuiltinScenario {
             id: "earlier-request",
@@ -31,7 +31,8 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
             headline: "Four processes ask within 9 ms: will their queues agree?",
             look: "Once the messages have arrived, they do, in the order A, B, C, D. Each process follows the same rules on the same \
                    messages, and nobody leads. The paper says that any state machine can be replicated in this way.",
-            ..asks(Plan::new(&CARD).processes(4), &[(0, D), (3, B), (6, A), (9, C)]).shows(16..45, ENTERS)
+            ..with_enter_requests(Plan::new(&CARD).processes(4), &[(0, D), (3, B), (6, A), (9, C)])
+                .shows(16..45, ENTERS)
         },
         BuiltinScenario {
             id: "idle-crash",
@@ -39,7 +40,7 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
             headline: "B wanted nothing and has crashed, and A's request is the first in every queue: will A get in?",
             look: "A has heard from C and waits to hear from B. B might have asked earlier, so A must not go on without it. Nothing \
                    wrong happens, but nothing good either: the algorithm assumes that nobody crashes.",
-            ..asks(Plan::new(&CARD).at(ms(5)).crash(B), &[(10, A)])
+            ..with_enter_requests(Plan::new(&CARD).at(ms(5)).crash(B), &[(10, A)])
                 .shows(3..6, ExpectedOutcome::Blocks("every request enters"))
         },
         BuiltinScenario {
@@ -56,7 +57,8 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
             headline: "A is inside, and B asks while A's REQUEST is still under way: what does B's queue tell it?",
             look: "That B is first, so B enters as well. With the rule on, both wait until they have heard from everybody, and by then \
                    both requests stand in both queues.",
-            ..asks(Plan::new(&CARD).variant("own-queue-only"), &[(0, A), (5, B)]).shows(1..9, EXCLUSION_FAILS)
+            ..with_enter_requests(Plan::new(&CARD).variant("own-queue-only"), &[(0, A), (5, B)])
+                .shows(1..9, EXCLUSION_FAILS)
         },
         BuiltinScenario {
             id: "no-tiebreak",
@@ -64,7 +66,8 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
             headline: "A and B ask at the same moment, and only clock values are compared: who is first?",
             look: "Both: neither 1 is before the other. They enter together when the last ACK has arrived. With the rule on, (1, A) \
                    is before (1, B) in every queue.",
-            ..asks(Plan::new(&CARD).variant("no-tiebreak"), &[(0, A), (0, B)]).shows(6..11, EXCLUSION_FAILS)
+            ..with_enter_requests(Plan::new(&CARD).variant("no-tiebreak"), &[(0, A), (0, B)])
+                .shows(6..11, EXCLUSION_FAILS)
         },
         BuiltinScenario {
             id: "no-ack",
@@ -72,7 +75,7 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
             headline: "A's request is the first in every queue, and nobody answers it: when may A enter?",
             look: "Never. A cannot know that no earlier request is under way, and waits for messages that nobody has a reason to send. \
                    With the rule on, two ACKs tell it.",
-            ..asks(Plan::new(&CARD).variant("no-ack"), &[(0, A)])
+            ..with_enter_requests(Plan::new(&CARD).variant("no-ack"), &[(0, A)])
                 .shows(1..4, ExpectedOutcome::Violates("every request enters"))
         },
     ]
@@ -81,7 +84,7 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
 /// A asks before B, and its REQUEST to B takes 25 ms.
 fn earlier_request(plan: Plan) -> Plan {
     let request = MessageId { from: A, to: B, nth: 0, copy: 0 };
-    asks(asks(plan, &[(0, A)]).at(ms(1)).delay(request, ms(15)), &[(5, B)])
+    with_enter_requests(with_enter_requests(plan, &[(0, A)]).at(ms(1)).delay(request, ms(15)), &[(5, B)])
 }
 
 /// B's first RELEASE arrives 20 ms after its second REQUEST.
@@ -89,5 +92,5 @@ fn late_release() -> Plan {
     let delay = DelayDistribution::Uniform { min: ms(10), max: ms(11) };
     let plan = Plan::new(&CARD).processes(2).network(Network { fifo: false, ..Network::reliable(delay) });
     let release = MessageId { from: B, to: A, nth: 1, copy: 0 };
-    asks(asks(plan, &[(0, B)]).at(ms(54)).delay(release, ms(24)), &[(56, B), (72, A)])
+    with_enter_requests(with_enter_requests(plan, &[(0, B)]).at(ms(54)).delay(release, ms(24)), &[(56, B), (72, A)])
 }

@@ -1,24 +1,24 @@
 //! Steps of Lamport’s mutual exclusion in words, for somebody who watches a run.
 
 use super::*;
-use crate::algorithms::mutual_exclusion::words::refused;
+use crate::algorithms::mutual_exclusion::words::tell_refusal;
 
 /// Sentence for a step; none where general words do.
 pub fn tell(step: &StepView<'_, LamportMutex>) -> Option<String> {
-    let (me, is) = (step.me, step.after);
-    let was = step.before?;
+    let (me, after) = (step.me, step.after);
+    let before = step.before?;
     if let Some(reason) = step.ignore_reason() {
-        return refused(me, reason);
+        return tell_refusal(me, reason);
     }
     let from = step.sender().unwrap_or(me);
     let (others, enters) = (usize::from(step.processes) - 1, step.ran_line("enter"));
     // Whose request is the first in the queue.
-    let first = is.queue.first().map_or(me, |request| request.process);
+    let first = after.queue.first().map_or(me, |request| request.process);
     Some(match step.cause {
         _ if step.ran_line("want") && enters => {
             format!("{me} wants to enter, and is first in its own queue: {me} enters at once.")
         }
-        _ if enters && !is.awaiting.is_empty() => {
+        _ if enters && !after.awaiting.is_empty() => {
             format!("{me} is first in its own queue, and does not wait for replies: {me} enters.")
         }
         _ if enters && first != me => {
@@ -33,13 +33,13 @@ pub fn tell(step: &StepView<'_, LamportMutex>) -> Option<String> {
         _ if enters => format!("{me} has heard from all others, and is first in its queue: {me} enters."),
         StepCause::Message { message: Message::Request(theirs), .. } => {
             let clock = theirs.clock;
-            let place = is.queue.iter().take_while(|request| *request <= theirs).count();
+            let rank = after.queue.iter().take_while(|request| *request <= theirs).count();
             match step.sent().next() {
                 None => {
                     format!("{me} puts {from}’s request, with timestamp {clock}, in its queue, and does not reply.")
                 }
                 Some(_) => format!(
-                    "{me} puts {from}’s request, with timestamp {clock}, at place {place} in its queue, and replies."
+                    "{me} puts {from}’s request, with timestamp {clock}, at place {rank} in its queue, and replies."
                 ),
             }
         }
@@ -47,20 +47,20 @@ pub fn tell(step: &StepView<'_, LamportMutex>) -> Option<String> {
             format!("{from} has left: {me} takes {from}’s request out of its queue.")
         }
         _ if step.ran_line("want") => {
-            format!("{me} wants to enter: its request, with timestamp {}, goes to all queues.", is.clock)
+            format!("{me} wants to enter: its request, with timestamp {}, goes to all queues.", after.clock)
         }
         _ if step.ran_line("leave") => {
             format!("{me} leaves, takes its request out of its queue, and tells all others.")
         }
-        StepCause::Message { .. } => match (was.awaiting.contains(&from), is.awaiting.contains(&from)) {
+        StepCause::Message { .. } => match (before.awaiting.contains(&from), after.awaiting.contains(&from)) {
             (true, true) => {
                 format!("{from} sent this before it knew of {me}’s request: {me} still waits for {from}.")
             }
-            (true, false) if is.awaiting.is_empty() => {
+            (true, false) if after.awaiting.is_empty() => {
                 format!("{me} has heard from all others, but {first}’s request is before {me}’s: {me} waits.")
             }
             (true, false) => {
-                let have = others - is.awaiting.len();
+                let have = others - after.awaiting.len();
                 format!("{from} has replied: {me} has heard from {have} of {others} others since it asked.")
             }
             _ => format!("{me} is not waiting for a reply from {from}: only {me}’s clock goes on."),

@@ -39,11 +39,11 @@ impl Appearance for LeaseLock {
         Some(match self {
             Self::Service(service) => match service.lease {
                 Lease::None => Holdings::state("free"),
-                Lease::Of(client) => Holdings::state(format!("{client} has token {}", service.token)),
+                Lease::HeldBy(client) => Holdings::state(format!("{client} has token {}", service.token)),
                 Lease::Unknown => Holdings::state("may be lent"),
             },
             Self::Storage(storage) => {
-                Holdings::cells([HeldCell::new("file", storage.value), HeldCell::new("token", storage.greatest)])
+                Holdings::cells([HeldCell::new("file", storage.value), HeldCell::new("token", storage.greatest_token)])
             }
             Self::Client(client) => match client.state {
                 ClientState::Idle => Holdings::default(),
@@ -59,12 +59,12 @@ impl Appearance for LeaseLock {
         let mut summary = ProcessSummary::default();
         match self {
             Self::Service(service) => {
-                summary.notes.push(("lock", service.lease.words()));
+                summary.notes.push(("lock", service.lease.display_value()));
                 summary.notes.push(("token", service.token.to_value()));
             }
             Self::Storage(storage) => {
                 summary.notes.push(("file", storage.value.to_value()));
-                summary.notes.push(("token", storage.greatest.to_value()));
+                summary.notes.push(("token", storage.greatest_token.to_value()));
             }
             Self::Client(client) => match client.state {
                 ClientState::Idle | ClientState::Asking | ClientState::Reading(_) => {}
@@ -77,10 +77,10 @@ impl Appearance for LeaseLock {
 }
 
 impl Lease {
-    fn words(self) -> Value {
+    fn display_value(self) -> Value {
         match self {
             Lease::None => Value::text("free"),
-            Lease::Of(client) => client.to_value(),
+            Lease::HeldBy(client) => client.to_value(),
             Lease::Unknown => Value::text("may be lent"),
         }
     }
@@ -112,7 +112,10 @@ impl Variables for LeaseLock {
     fn variables(&self) -> Vec<Variable> {
         match self {
             Self::Service(service) => {
-                vec![Variable::volatile("lock", service.lease.words()), Variable::durable("token", service.token)]
+                vec![
+                    Variable::volatile("lock", service.lease.display_value()),
+                    Variable::durable("token", service.token),
+                ]
             }
             Self::Storage(storage) => storage.variables(),
             Self::Client(client) => {
@@ -126,8 +129,8 @@ impl Variables for LeaseLock {
                     Variable::volatile("value", value.to_value()),
                     Variable::durable("last token", client.last_token),
                 ];
-                if client.until > Time::ZERO {
-                    variables.push(Variable::volatile("lease until", client.until.to_value()));
+                if client.lease_end > Time::ZERO {
+                    variables.push(Variable::volatile("lease until", client.lease_end.to_value()));
                 }
                 variables
             }

@@ -1,6 +1,6 @@
 //! A client's part: it asks for the lock, reads the file, adds 1 to it, and gives the lock back.
 
-use super::{Indication, LeaseLock, Message, SERVICE, STORAGE, Stable, Timer, Token, UNDER_WAY};
+use super::{CLIENT_BUSY, Indication, LeaseLock, Message, SERVICE, STORAGE, Stable, Timer, Token};
 use crate::sim::prelude::*;
 
 /// A client's variables.
@@ -8,7 +8,7 @@ use crate::sim::prelude::*;
 pub struct Client {
     pub(super) state: ClientState,
     /// When its lease ends by its own clock, counted from its last ACQUIRE; 0 where it does not look at its clock.
-    pub(super) until: Time,
+    pub(super) lease_end: Time,
     /// Greatest token that it has taken; on stable storage as well.
     pub(super) last_token: Token,
 }
@@ -31,10 +31,10 @@ type Ctx<'a> = Context<'a, LeaseLock>;
 impl Client {
     pub(super) fn upon_update(&mut self, ctx: &mut Ctx<'_>) {
         if self.state != ClientState::Idle {
-            return ctx.ignore(UNDER_WAY);
+            return ctx.ignore(CLIENT_BUSY);
         }
         ctx.step("ask");
-        self.go_on(ClientState::Asking, ctx);
+        self.enter_state(ClientState::Asking, ctx);
     }
 
     pub(super) fn upon_grant(&mut self, token: Token, ctx: &mut Ctx<'_>) {
@@ -48,7 +48,7 @@ impl Client {
         ctx.step("open");
         self.last_token = token;
         ctx.store(Stable { token, ..Stable::default() });
-        self.go_on(ClientState::Reading(token), ctx);
+        self.enter_state(ClientState::Reading(token), ctx);
     }
 
     /// It asks again when the timer goes off.
@@ -71,22 +71,22 @@ impl Client {
 
     pub(super) fn upon_work_due(&mut self, ctx: &mut Ctx<'_>) {
         let ClientState::Working(token, value) = self.state else { return ctx.ignore("it is not at work") };
-        if ctx.options().check_clock && ctx.now() >= self.until {
+        if ctx.options().check_clock && ctx.now() >= self.lease_end {
             ctx.step("too late");
-            return self.go_on(ClientState::Asking, ctx);
+            return self.enter_state(ClientState::Asking, ctx);
         }
         ctx.step("save");
-        self.go_on(ClientState::Writing(token, value + 1), ctx);
+        self.enter_state(ClientState::Writing(token, value + 1), ctx);
     }
 
     pub(super) fn upon_reply(&mut self, token: Token, stored: bool, ctx: &mut Ctx<'_>) {
         match self.state {
-            ClientState::Reading(own) | ClientState::Writing(own, _) if own == token && !stored => {
+            ClientState::Reading(own_token) | ClientState::Writing(own_token, _) if own_token == token && !stored => {
                 ctx.step("start over");
                 ctx.indicate(Indication::Refused(token));
-                self.go_on(ClientState::Asking, ctx);
+                self.enter_state(ClientState::Asking, ctx);
             }
-            ClientState::Writing(own, value) if own == token => {
+            ClientState::Writing(own_token, value) if own_token == token => {
                 ctx.step("done");
                 self.state = ClientState::Idle;
                 ctx.cancel_timer(Timer::AgainDue);
@@ -99,17 +99,17 @@ impl Client {
 
     pub(super) fn upon_again_due(&mut self, ctx: &mut Ctx<'_>) {
         ctx.step("again");
-        self.go_on(self.state, ctx);
+        self.enter_state(self.state, ctx);
     }
 
     /// Sends what this state is about, and again until there is an answer.
-    fn go_on(&mut self, state: ClientState, ctx: &mut Ctx<'_>) {
+    fn enter_state(&mut self, state: ClientState, ctx: &mut Ctx<'_>) {
         self.state = state;
         match state {
             ClientState::Idle | ClientState::Working(..) => return,
             ClientState::Asking => {
                 if ctx.options().check_clock {
-                    self.until = Time(ctx.now().0 + ctx.options().lease);
+                    self.lease_end = Time(ctx.now().0 + ctx.options().lease);
                 }
                 ctx.send(SERVICE, Message::Acquire);
             }

@@ -187,7 +187,7 @@ impl Algorithm for LeaseLock {
 
     fn refusal(&self, Request::Update: &Request) -> Option<&'static str> {
         match self {
-            Self::Client(client) => (client.state != ClientState::Idle).then_some(UNDER_WAY),
+            Self::Client(client) => (client.state != ClientState::Idle).then_some(CLIENT_BUSY),
             Self::Service(_) | Self::Storage(_) => Some(ONLY_CLIENTS),
         }
     }
@@ -218,7 +218,7 @@ impl Algorithm for LeaseLock {
 }
 
 const ONLY_CLIENTS: &str = "only clients change the file";
-const UNDER_WAY: &str = "it is at an update already";
+const CLIENT_BUSY: &str = "it is at an update already";
 
 /// Only a REPLY has a verdict.
 fn verdict_word(_: u16, verdict: ReplyVerdict) -> &'static str {

@@ -7,23 +7,23 @@ use crate::sim::prelude::*;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Ghost {
     /// To whom the lock is lent, a crash of the service or not.
-    lent: Option<ProcessId>,
+    holder: Option<ProcessId>,
     /// The first two who had a lease at the same time.
-    both: Option<(ProcessId, ProcessId)>,
+    overlapping_holders: Option<(ProcessId, ProcessId)>,
     /// Number of updates that were answered as stored.
-    done: u32,
+    confirmed_updates: u32,
 }
 
 impl Ghost {
     pub(super) fn observe(&mut self, indication: &Indication) {
         match *indication {
             Indication::Lent { to, .. } => {
-                let other = self.lent.replace(to).filter(|other| *other != to);
-                self.both = self.both.or(other.map(|other| (other, to)));
+                let other = self.holder.replace(to).filter(|other| *other != to);
+                self.overlapping_holders = self.overlapping_holders.or(other.map(|other| (other, to)));
             }
-            Indication::Free | Indication::Expired => self.lent = None,
+            Indication::Free | Indication::Expired => self.holder = None,
             Indication::Refused(_) => {}
-            Indication::Done(_) => self.done += 1,
+            Indication::Done(_) => self.confirmed_updates += 1,
         }
     }
 }
@@ -43,14 +43,14 @@ pub fn all() -> &'static [Property<LeaseLock>] {
                 one_lease,
             )
             .with_label("one lease at a time")
-            .with_evidence(|view| Evidence::between(view.ghost().both)),
+            .with_evidence(|view| Evidence::between(view.ghost().overlapping_holders)),
             Property::eventually(
                 "every update is done",
                 "Whoever wants to change the file does so some day, while the service and the storage are up.",
                 every_update_is_done,
             )
             .with_label("every update is done")
-            .within(after_all_leases),
+            .within(update_bound),
         ]
     }
 }
@@ -58,13 +58,13 @@ pub fn all() -> &'static [Property<LeaseLock>] {
 type Global<'a> = GlobalState<'a, LeaseLock>;
 
 /// At worst a lease has to run out before each client's update, and once more for one that has crashed.
-fn after_all_leases(view: &Global<'_>, delay: u64) -> u64 {
+fn update_bound(view: &Global<'_>, delay: u64) -> u64 {
     let options = view.options();
     u64::from(view.count() - 1) * (options.lease + options.work + 2 * options.retry + 8 * delay)
 }
 
 fn no_update_is_lost(view: &Global<'_>) -> Option<Violation> {
-    let done = view.ghost().done;
+    let done = view.ghost().confirmed_updates;
     if done == 0 {
         return None;
     }
@@ -77,7 +77,7 @@ fn no_update_is_lost(view: &Global<'_>) -> Option<Violation> {
 }
 
 fn one_lease(view: &Global<'_>) -> Option<Violation> {
-    let (first, second) = view.ghost().both?;
+    let (first, second) = view.ghost().overlapping_holders?;
     let sentence = format!("{SERVICE} lends the lock to {second} while the lease of {first} goes on");
     Some(Violation { process: Some(SERVICE), variable: "lock", sentence })
 }

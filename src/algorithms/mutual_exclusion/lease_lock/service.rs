@@ -17,7 +17,7 @@ pub enum Lease {
     #[default]
     None,
     /// This client has the lock.
-    Of(ProcessId),
+    HeldBy(ProcessId),
     /// Somebody may have the lock: it was lent before a crash.
     Unknown,
 }
@@ -27,13 +27,13 @@ type Ctx<'a> = Context<'a, LeaseLock>;
 impl Service {
     pub(super) fn upon_acquire(&mut self, from: ProcessId, ctx: &mut Ctx<'_>) {
         // Who has the lock and asks again has not heard of it.
-        if self.lease != Lease::None && self.lease != Lease::Of(from) {
+        if self.lease != Lease::None && self.lease != Lease::HeldBy(from) {
             ctx.step("busy");
             return ctx.send(from, Message::Busy);
         }
         ctx.step("lend");
         self.token += 1;
-        self.lease = Lease::Of(from);
+        self.lease = Lease::HeldBy(from);
         let token = self.token;
         let stable = Stable { token, ..Stable::default() };
         ctx.store_and_indicate(stable, [Indication::Lent { token, to: from }]);

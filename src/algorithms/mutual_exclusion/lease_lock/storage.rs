@@ -11,10 +11,10 @@ pub struct Storage {
     pub(super) value: u32,
     /// Greatest token that was shown here.
     #[variable(name = "greatest token", durable)]
-    pub(super) greatest: Token,
+    pub(super) greatest_token: Token,
     /// With which tokens the file was written: a repeated WRITE changes nothing.
     #[variable(name = "written with", durable)]
-    pub(super) written: Set<Token>,
+    pub(super) write_tokens: Set<Token>,
 }
 
 type Ctx<'a> = Context<'a, LeaseLock>;
@@ -22,35 +22,35 @@ type Ctx<'a> = Context<'a, LeaseLock>;
 impl Storage {
     pub(super) fn upon_read(&mut self, from: ProcessId, token: Token, ctx: &mut Ctx<'_>) {
         // Who has written with this token hears of that by another message.
-        if self.is_old(token, ctx) && !self.written.contains(&token) {
+        if self.is_fenced_off(token, ctx) && !self.write_tokens.contains(&token) {
             return refuse(from, token, ctx);
         }
         ctx.step("read");
-        if token > self.greatest && !ctx.options().fence_writes_only {
-            self.greatest = token;
+        if token > self.greatest_token && !ctx.options().fence_writes_only {
+            self.greatest_token = token;
             self.store(ctx);
         }
         ctx.send(from, Message::Content { token, value: self.value });
     }
 
     pub(super) fn upon_write(&mut self, from: ProcessId, token: Token, value: u32, ctx: &mut Ctx<'_>) {
-        if self.written.contains(&token) {
+        if self.write_tokens.contains(&token) {
             ctx.step("repeat");
             return ctx.send(from, Message::Reply { token, stored: true });
         }
-        if self.is_old(token, ctx) {
+        if self.is_fenced_off(token, ctx) {
             return refuse(from, token, ctx);
         }
         ctx.step("write");
         self.value = value;
-        self.greatest = self.greatest.max(token);
-        self.written.insert(token);
+        self.greatest_token = self.greatest_token.max(token);
+        self.write_tokens.insert(token);
         self.store(ctx);
         ctx.send(from, Message::Reply { token, stored: true });
     }
 
-    fn is_old(&self, token: Token, ctx: &Ctx<'_>) -> bool {
-        token < self.greatest && !ctx.options().no_fencing
+    fn is_fenced_off(&self, token: Token, ctx: &Ctx<'_>) -> bool {
+        token < self.greatest_token && !ctx.options().no_fencing
     }
 
     fn store(&self, ctx: &mut Ctx<'_>) {

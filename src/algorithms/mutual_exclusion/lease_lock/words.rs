@@ -1,22 +1,27 @@
 //! Steps of a lock with a lease in words, for somebody who watches a run.
 
 use super::*;
-use crate::algorithms::words::waited;
+use crate::algorithms::words::timer_duration;
 
 /// Sentence for a step; none where general words do.
 pub fn tell(step: &StepView<'_, LeaseLock>) -> Option<String> {
     let from = step.sender().unwrap_or(step.me);
     match (step.after, step.before) {
-        _ if step.ignore_reason().is_some() => ignored(step, from),
-        (LeaseLock::Service(is), was) => service(step, from, was, is),
-        (LeaseLock::Storage(is), Some(LeaseLock::Storage(was))) => storage(step, from, was, is),
+        _ if step.ignore_reason().is_some() => tell_ignored(step, from),
+        (LeaseLock::Service(is), was) => tell_service(step, from, was, is),
+        (LeaseLock::Storage(is), Some(LeaseLock::Storage(was))) => tell_storage(step, from, was, is),
         (LeaseLock::Storage(_), _) => matches!(step.cause, StepCause::Recovery)
             .then(|| format!("{} is back with the file and the greatest token, which were on its disk.", step.me)),
-        (LeaseLock::Client(is), _) => client(step, from, is),
+        (LeaseLock::Client(is), _) => tell_client(step, from, is),
     }
 }
 
-fn service(step: &StepView<'_, LeaseLock>, from: ProcessId, was: Option<&LeaseLock>, is: &Service) -> Option<String> {
+fn tell_service(
+    step: &StepView<'_, LeaseLock>,
+    from: ProcessId,
+    was: Option<&LeaseLock>,
+    is: &Service,
+) -> Option<String> {
     let (me, token) = (step.me, is.token);
     if matches!(step.cause, StepCause::Recovery) {
         return Some(match is.lease {
@@ -26,19 +31,22 @@ fn service(step: &StepView<'_, LeaseLock>, from: ProcessId, was: Option<&LeaseLo
     }
     let Some(LeaseLock::Service(was)) = was else { return None };
     Some(match was.lease {
-        Lease::Of(holder) if step.ran_line("lend") && holder == from => {
+        Lease::HeldBy(holder) if step.ran_line("lend") && holder == from => {
             format!("{from} has the lock already, and asks again: {me} lends it anew, with token {token}.")
         }
         _ if step.ran_line("lend") => {
             format!("Nobody has the lock: {me} lends it to {from} for a while, with token {token}.")
         }
-        Lease::Of(holder) if step.ran_line("busy") => format!("{holder} has the lock: {from} must wait."),
+        Lease::HeldBy(holder) if step.ran_line("busy") => format!("{holder} has the lock: {from} must wait."),
         _ if step.ran_line("busy") => {
             format!("{me} does not know who has the lock since it crashed: {from} must wait.")
         }
         _ if step.ran_line("release") => format!("{from} has given the lock back: whoever asks next gets it."),
-        Lease::Of(holder) if step.ran_line("expire") => {
-            format!("{holder} has had the lock for {}: {me} takes it back, and {holder} does not notice.", waited(step))
+        Lease::HeldBy(holder) if step.ran_line("expire") => {
+            format!(
+                "{holder} has had the lock for {}: {me} takes it back, and {holder} does not notice.",
+                timer_duration(step)
+            )
         }
         _ if step.ran_line("expire") => {
             "By now every earlier lease is over: whoever asks next gets the lock.".to_owned()
@@ -47,8 +55,8 @@ fn service(step: &StepView<'_, LeaseLock>, from: ProcessId, was: Option<&LeaseLo
     })
 }
 
-fn storage(step: &StepView<'_, LeaseLock>, from: ProcessId, was: &Storage, is: &Storage) -> Option<String> {
-    let (me, greatest) = (step.me, was.greatest);
+fn tell_storage(step: &StepView<'_, LeaseLock>, from: ProcessId, was: &Storage, is: &Storage) -> Option<String> {
+    let (me, greatest) = (step.me, was.greatest_token);
     let StepCause::Message { message: Message::Read { token } | Message::Write { token, .. }, .. } = &step.cause else {
         return None;
     };
@@ -67,18 +75,18 @@ fn storage(step: &StepView<'_, LeaseLock>, from: ProcessId, was: &Storage, is: &
             format!("Nobody has come with a newer token than {from}’s {token}: the file now says {value}.")
         }
         _ if step.ran_line("write") => format!("{from} writes with token {token}: the file now says {value}."),
-        _ if was.written.contains(token) => {
+        _ if was.write_tokens.contains(token) => {
             format!("Token {token} has written already: {me} only sends what the file says.")
         }
         true => format!("{from}’s token {token} is old, but {me} does not look: {me} sends what the file says."),
-        false if is.greatest == *token => {
+        false if is.greatest_token == *token => {
             format!("{from} has the newest token: {me} notes {token}, and sends what the file says: {value}.")
         }
         false => format!("{me} notes no token here, and sends {from} what the file says: {value}."),
     })
 }
 
-fn client(step: &StepView<'_, LeaseLock>, from: ProcessId, is: &Client) -> Option<String> {
+fn tell_client(step: &StepView<'_, LeaseLock>, from: ProcessId, is: &Client) -> Option<String> {
     let me = step.me;
     let again = match is.state {
         ClientState::Asking => format!("{me} still wants the lock, and asks {SERVICE} again."),
@@ -104,11 +112,11 @@ fn client(step: &StepView<'_, LeaseLock>, from: ProcessId, is: &Client) -> Optio
     })
 }
 
-fn ignored(step: &StepView<'_, LeaseLock>, from: ProcessId) -> Option<String> {
+fn tell_ignored(step: &StepView<'_, LeaseLock>, from: ProcessId) -> Option<String> {
     let me = step.me;
     Some(match step.ignore_reason()? {
         ONLY_CLIENTS => format!("{me} never changes the file: only clients do."),
-        UNDER_WAY => format!("{me} is at an update already: asking twice changes nothing."),
+        CLIENT_BUSY => format!("{me} is at an update already: asking twice changes nothing."),
         "that lease is over" => {
             format!("{from} gives back a lock that {from} does not have any more: nothing changes.")
         }

@@ -22,19 +22,19 @@ impl Appearance for Maekawa {
     }
 
     fn holdings(&self, _: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
-        let of = self.quorum.len() as u16;
+        let total = self.quorum.len() as u16;
         Some(match (self.state, self.lock) {
             (State::Released, None) => Holdings::default(),
             (State::Released, Some(request)) => Holdings::result("has voted for", request.process),
-            _ => Holdings::default().with_count(HeldCount::new("votes", &self.locked, (of, of))),
+            _ => Holdings::default().with_count(HeldCount::new("votes", &self.locked, (total, total))),
         })
     }
 
     fn summary(&self, _: u16) -> ProcessSummary {
         let mut summary = ProcessSummary::default();
         if self.state != State::Released {
-            let (have, of) = (self.locked.len() as u16, self.quorum.len() as u16);
-            summary.pips.push(QuorumProgress { label: "locked".to_owned(), have, of, enough: of });
+            let (have, total) = (self.locked.len() as u16, self.quorum.len() as u16);
+            summary.pips.push(QuorumProgress { label: "locked".to_owned(), have, of: total, enough: total });
             summary.quorum = self.quorum.iter().copied().collect();
         }
         if let Some(request) = self.lock {

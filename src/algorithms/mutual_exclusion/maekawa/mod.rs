@@ -16,7 +16,7 @@ mod words;
 pub use quorums::quorum_of;
 pub use scenarios::scenarios;
 
-use super::mutex_client::{Request, State, Timer, stamps};
+use super::mutex_client::{Request, State, Timer, stamps_value};
 use crate::sim::prelude::*;
 
 /// State of a process, with the variables of the listing: first those of its own request, then those of a member.
@@ -37,7 +37,7 @@ pub struct Maekawa {
     /// The request for which this process is locked as a member.
     lock: Option<LamportTimestamp>,
     /// The requests that wait for that lock, the earliest first.
-    #[variable(with = stamps)]
+    #[variable(with = stamps_value)]
     queue: Set<LamportTimestamp>,
     /// Whether this process has inquired after the lock, and not got it back.
     inquiring: bool,
@@ -103,7 +103,7 @@ impl Algorithm for Maekawa {
         &["thirteen processes have quorums of four, as in the paper, instead of a grid's of seven"];
 
     fn on_start(ctx: &mut Context<'_, Self>) -> Self {
-        let quorum = if ctx.options().thirteen_in_grid { quorums::in_grid } else { quorum_of };
+        let quorum = if ctx.options().thirteen_in_grid { quorums::grid_quorum } else { quorum_of };
         Maekawa {
             state: State::Released,
             clock: 0,
@@ -147,12 +147,13 @@ impl Algorithm for Maekawa {
     }
 
     fn refusal(&self, request: &Request) -> Option<&'static str> {
-        request.refused(self.state)
+        request.refusal_in(self.state)
     }
 
     fn idle_variant(id: &str, settings: &PlanSettings<'_>) -> Option<&'static str> {
-        let few = settings.processes() == 3 && id == "no-second-failed";
-        few.then_some("of three processes, only two ask the same member, so no third request displaces one that waits")
+        let is_idle = settings.processes() == 3 && id == "no-second-failed";
+        is_idle
+            .then_some("of three processes, only two ask the same member, so no third request displaces one that waits")
     }
 
     fn properties() -> &'static [Property<Self>] {

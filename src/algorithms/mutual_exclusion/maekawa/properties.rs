@@ -1,7 +1,7 @@
 //! What Maekawa's algorithm promises.
 
 use super::{Maekawa, State};
-use crate::algorithms::mutual_exclusion::mutex_client::two_inside;
+use crate::algorithms::mutual_exclusion::mutex_client::exclusion_violation;
 use crate::sim::prelude::*;
 
 pub fn all() -> &'static [Property<Maekawa>] {
@@ -27,15 +27,16 @@ pub fn all() -> &'static [Property<Maekawa>] {
 type Global<'a> = GlobalState<'a, Maekawa>;
 
 fn mutual_exclusion(view: &Global<'_>) -> Option<Violation> {
-    two_inside(view, |process| process.state == State::Held)
+    exclusion_violation(view, |process| process.state == State::Held)
 }
 
 /// Only the process that just moved can have learnt of a lock.
 fn one_lock(view: &Global<'_>) -> Option<Violation> {
     let (id, process) = view.touched()?;
     let others = || view.live().filter(|(other, _)| *other != id);
-    let both = |member: &ProcessId| Some((*member, others().find(|(_, other)| other.locked.contains(member))?.0));
-    let (member, other) = process.locked.iter().find_map(both)?;
+    let other_holder =
+        |member: &ProcessId| Some((*member, others().find(|(_, other)| other.locked.contains(member))?.0));
+    let (member, other) = process.locked.iter().find_map(other_holder)?;
     let sentence = format!("{member} is locked for {id} and for {other}");
     Some(Violation { process: Some(id), variable: "locked", sentence })
 }

@@ -4,10 +4,10 @@ use crate::sim::prelude::*;
 
 /// Sets of the paper for seven processes, each with its owner: the lines of a projective plane, of which any two meet in one
 /// point.
-const SEVEN: [[u16; 3]; 7] = [[0, 1, 2], [1, 3, 5], [2, 4, 5], [0, 3, 4], [1, 4, 6], [0, 5, 6], [2, 3, 6]];
+const QUORUMS_OF_7: [[u16; 3]; 7] = [[0, 1, 2], [1, 3, 5], [2, 4, 5], [0, 3, 4], [1, 4, 6], [0, 5, 6], [2, 3, 6]];
 
 /// Sets for thirteen processes: the lines of the plane with four points on each.
-const THIRTEEN: [[u16; 4]; 13] = [
+const QUORUMS_OF_13: [[u16; 4]; 13] = [
     [0, 1, 2, 3],
     [1, 4, 7, 10],
     [2, 5, 7, 12],
@@ -29,15 +29,16 @@ pub fn quorum_of(process: ProcessId, processes: u16) -> Set<ProcessId> {
     let me = process.0;
     match processes {
         3 => [process, ProcessId((me + 1) % 3)].into(),
-        7 => SEVEN[process.index()].map(ProcessId).into(),
-        13 => THIRTEEN[process.index()].map(ProcessId).into(),
-        _ => in_grid(process, processes),
+        7 => QUORUMS_OF_7[process.index()].map(ProcessId).into(),
+        13 => QUORUMS_OF_13[process.index()].map(ProcessId).into(),
+        _ => grid_quorum(process, processes),
     }
 }
 
 /// Row and column of a process in a grid, of which only the last row may be incomplete.
-pub(super) fn in_grid(process: ProcessId, processes: u16) -> Set<ProcessId> {
+pub(super) fn grid_quorum(process: ProcessId, processes: u16) -> Set<ProcessId> {
     let width = (1..=processes).find(|width| width * width >= processes).unwrap_or(1);
-    let meets = |other: &ProcessId| other.0 / width == process.0 / width || other.0 % width == process.0 % width;
-    ProcessId::all(processes).filter(meets).collect()
+    let shares_row_or_column =
+        |other: &ProcessId| other.0 / width == process.0 / width || other.0 % width == process.0 % width;
+    ProcessId::all(processes).filter(shares_row_or_column).collect()
 }

@@ -1,7 +1,7 @@
 //! The runs that come with Maekawa's algorithm.
 
 use super::card::CARD;
-use crate::algorithms::mutual_exclusion::mutex_client::asks;
+use crate::algorithms::mutual_exclusion::mutex_client::with_enter_requests;
 use crate::sim::prelude::*;
 
 const ENTERS: ExpectedOutcome = ExpectedOutcome::Holds { reached: &["every request enters"] };
@@ -15,7 +15,7 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
             headline: "A asks B and C, and E asks B and G: who notices that two want to enter?",
             look: "Only B, which both have asked. It is locked for A, so E gets FAILED and waits. Any two quorums have such a member \
                    in common. Select a process and point at another one to see where their quorums meet.",
-            ..asks(Plan::new(&CARD), &[(0, A), (5, E)]).shows(4..18, ENTERS)
+            ..with_enter_requests(Plan::new(&CARD), &[(0, A), (5, E)]).shows(4..18, ENTERS)
         },
         BuiltinScenario {
             id: "three-in-a-circle",
@@ -23,7 +23,7 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
             headline: "A waits for B, B waits for C and C waits for A: how does anybody get in?",
             look: "Each is locked for its own request. C's is the last of the three and gets FAILED from A, so C yields its own \
                    lock to B. B enters, then A, then C.",
-            ..asks(Plan::new(&CARD).processes(3), &[(0, A), (0, B), (0, C)]).shows(6..17, ENTERS)
+            ..with_enter_requests(Plan::new(&CARD).processes(3), &[(0, A), (0, B), (0, C)]).shows(6..17, ENTERS)
         },
         BuiltinScenario {
             id: "grid",
@@ -31,7 +31,7 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
             headline: "Nine processes stand in a grid of three rows, and E in the middle asks to enter: who hears of it?",
             look: "Its row and its column: D and F, B and H. That takes 12 messages, where asking everybody takes 16 to 24. The more \
                    processes there are, the greater is the difference.",
-            ..asks(Plan::new(&CARD).processes(9), &[(0, E)]).shows(3..15, ENTERS)
+            ..with_enter_requests(Plan::new(&CARD).processes(9), &[(0, E)]).shows(3..15, ENTERS)
         },
         BuiltinScenario {
             id: "displaced",
@@ -47,7 +47,7 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
             headline: "D wanted nothing and has crashed, and A and G ask to enter: whom does that keep out?",
             look: "G, which has D in its quorum. A asks only B and C, and enters. Where everybody is asked, nobody would enter. But \
                    once A has left, C is locked for G for ever, so A cannot enter a second time.",
-            ..asks(Plan::new(&CARD).at(ms(5)).crash(D), &[(10, A), (12, G)])
+            ..with_enter_requests(Plan::new(&CARD).at(ms(5)).crash(D), &[(10, A), (12, G)])
                 .shows(3..15, ExpectedOutcome::Blocks("every request enters"))
         },
         BuiltinScenario {
@@ -55,7 +55,7 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
             title: "A member that agrees to all",
             headline: "B is locked for A, and says LOCKED to E as well: who gets in?",
             look: "Both. B was the only process that could keep them apart. With the rule on, E gets FAILED and waits until A has left.",
-            ..asks(Plan::new(&CARD).variant("lock-for-all"), &[(0, A), (5, E)])
+            ..with_enter_requests(Plan::new(&CARD).variant("lock-for-all"), &[(0, A), (5, E)])
                 .shows(6..12, ExpectedOutcome::Violates("mutual exclusion"))
         },
         BuiltinScenario {
@@ -64,7 +64,8 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
             headline: "A waits for B, B waits for C and C waits for A, and nobody is asked to yield: who gets in?",
             look: "Nobody: it is a deadlock. Mutual exclusion holds, and is worth nothing. With the rule on, C is inquired, and yields \
                    its lock to B.",
-            ..asks(Plan::new(&CARD).processes(3).variant("no-inquire"), &[(0, A), (0, B), (0, C)]).shows(6..8, DEADLOCK)
+            ..with_enter_requests(Plan::new(&CARD).processes(3).variant("no-inquire"), &[(0, A), (0, B), (0, C)])
+                .shows(6..8, DEADLOCK)
         },
         BuiltinScenario {
             id: "no-second-failed",
@@ -79,5 +80,5 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
 
 /// Three ask with equal clock values, the last in the order of the names first. The quorums of A and E have B and D in common.
 fn displaced(plan: Plan) -> Plan {
-    asks(plan.processes(9), &[(0, H), (1, E), (2, A)])
+    with_enter_requests(plan.processes(9), &[(0, H), (1, E), (2, A)])
 }

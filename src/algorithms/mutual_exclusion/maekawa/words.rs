@@ -1,22 +1,22 @@
 //! Steps of Maekawa’s mutual exclusion in words, for somebody who watches a run.
 
 use super::*;
-use crate::algorithms::mutual_exclusion::words::refused;
+use crate::algorithms::mutual_exclusion::words::tell_refusal;
 use crate::algorithms::words::names;
 
 /// Sentence for a step; none where general words do.
 pub fn tell(step: &StepView<'_, Maekawa>) -> Option<String> {
-    let (me, is, was) = (step.me, step.after, step.before?);
+    let (me, after, before) = (step.me, step.after, step.before?);
     let from = step.sender().unwrap_or(me);
     let did = |labels: &[&str]| labels.iter().all(|label| step.ran_line(label));
-    let (have, need) = (is.locked.len(), is.quorum.len());
+    let (have, need) = (after.locked.len(), after.quorum.len());
     // Whose request has this process’s own vote.
-    let next = is.lock.map(|request| request.process);
-    let holder = was.lock.map(|request| request.process);
-    let members: Vec<&ProcessId> = is.quorum.iter().filter(|member| **member != me).collect();
+    let next = after.lock.map(|request| request.process);
+    let holder = before.lock.map(|request| request.process);
+    let members: Vec<&ProcessId> = after.quorum.iter().filter(|member| **member != me).collect();
     let members = if members.len() > 4 { "its group".to_owned() } else { names(members) };
     Some(match &step.cause {
-        StepCause::Message { message: Message::Request(request), .. } => requested(step, was, *request)?,
+        StepCause::Message { message: Message::Request(request), .. } => tell_request(step, before, *request)?,
         _ if did(&["failed", "yielded", "lock"]) => {
             format!("{from}’s vote goes to another first, so {me} must wait, and gives its own vote to {}.", next?)
         }
@@ -42,8 +42,8 @@ pub fn tell(step: &StepView<'_, Maekawa>) -> Option<String> {
             format!("{from} votes for {me}: {me} has {need} of {need} votes, and enters.")
         }
         _ if did(&["failed", "yield"]) => {
-            let back = names(step.sent().map(|(to, _)| to));
-            format!("{from}’s vote goes to another first: {me} must wait, and gives back the vote of {back}.")
+            let yielded_to = names(step.sent().map(|(to, _)| to));
+            format!("{from}’s vote goes to another first: {me} must wait, and gives back the vote of {yielded_to}.")
         }
         _ if did(&["inquired", "yield"]) => {
             format!("{from} wants its vote back, and {me} cannot enter yet: {me} gives {from}’s vote back.")
@@ -71,15 +71,15 @@ pub fn tell(step: &StepView<'_, Maekawa>) -> Option<String> {
                 format!("{me} is not waiting for votes any more: nothing changes.")
             }
             "it is not locked for this request" => format!("{me}’s vote is not with {from}: nothing changes."),
-            reason => return refused(me, reason),
+            reason => return tell_refusal(me, reason),
         },
     })
 }
 
 /// Whether a process gives its vote to somebody who asks for it.
-fn requested(step: &StepView<'_, Maekawa>, was: &Maekawa, request: LamportTimestamp) -> Option<String> {
+fn tell_request(step: &StepView<'_, Maekawa>, before: &Maekawa, request: LamportTimestamp) -> Option<String> {
     let (me, from) = (step.me, request.process);
-    let Some(held) = was.lock else { return Some(format!("{me}’s vote is free: {me} votes for {from}.")) };
+    let Some(held) = before.lock else { return Some(format!("{me}’s vote is free: {me} votes for {from}.")) };
     let holder = held.process;
     let first = step.after.queue.first().map_or(holder, |first| first.process);
     Some(match (step.ran_line("fail"), step.ran_line("inquire")) {
@@ -102,7 +102,7 @@ fn requested(step: &StepView<'_, Maekawa>, was: &Maekawa, request: LamportTimest
         }
         (_, true) => format!("{me} is inside, and its vote is its own: {from} must wait until {me} leaves."),
         _ if step.ran_line("displace") => {
-            let displaced = was.queue.first()?.process;
+            let displaced = before.queue.first()?.process;
             format!("{from}’s request is older than {displaced}’s: {me} tells {displaced} to wait longer.")
         }
         _ => format!("{me} has given its vote already: {from} must wait for it."),

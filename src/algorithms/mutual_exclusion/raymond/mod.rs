@@ -122,11 +122,11 @@ impl Algorithm for Raymond {
     }
 
     fn refusal(&self, request: &Request) -> Option<&'static str> {
-        request.refused(self.state)
+        request.refusal_in(self.state)
     }
 
     fn unmet_assumption(settings: &PlanSettings<'_>) -> Option<&'static str> {
-        (!tree::is_linked(settings)).then_some("assumes links that connect all processes")
+        (!tree::is_connected(settings)).then_some("assumes links that connect all processes")
     }
 
     fn idle_variant(id: &str, settings: &PlanSettings<'_>) -> Option<&'static str> {

@@ -1,7 +1,7 @@
 //! What Raymond's algorithm promises.
 
 use super::*;
-use crate::algorithms::mutual_exclusion::mutex_client::{two_inside, waiting_for_token};
+use crate::algorithms::mutual_exclusion::mutex_client::{exclusion_violation, token_wait_progress};
 
 type Global<'a> = GlobalState<'a, Raymond>;
 
@@ -25,13 +25,13 @@ pub fn all() -> &'static [Property<Raymond>] {
                 every_request_enters,
             )
             .with_label("whoever asks enters")
-            .within(everybody_once),
+            .within(entry_bound),
         ]
     }
 }
 
 /// Time in which everybody enters once, if each request and the token cross the whole tree.
-fn everybody_once(view: &Global<'_>, delay: u64) -> u64 {
+fn entry_bound(view: &Global<'_>, delay: u64) -> u64 {
     let processes = u64::from(view.count());
     processes * (view.options().section + 2 * processes * delay)
 }
@@ -41,7 +41,7 @@ fn both_inside(view: &Global<'_>) -> Evidence {
 }
 
 fn mutual_exclusion(view: &Global<'_>) -> Option<Violation> {
-    two_inside(view, |process| process.state == State::Held)
+    exclusion_violation(view, |process| process.state == State::Held)
 }
 
 /// Pointers in a tree end at a process that points to itself, or at two that point to each other, of whom the lower counts.
@@ -65,5 +65,5 @@ fn queued_once(view: &Global<'_>) -> Option<Violation> {
 }
 
 fn every_request_enters(view: &Global<'_>) -> LivenessProgress {
-    waiting_for_token(view, |process| process.state == State::Wanted)
+    token_wait_progress(view, |process| process.state == State::Wanted)
 }

@@ -8,10 +8,10 @@ pub fn parents(settings: &PlanSettings<'_>) -> Vec<ProcessId> {
     let graph = settings.graph();
     // Only where all are linked does a limit leave nobody out.
     let is_complete = graph.iter().all(|neighbours| neighbours.len() + 1 == graph.len());
-    let most_children = if is_complete { settings.number("children") as usize } else { graph.len() };
+    let max_children = if is_complete { settings.number("children") as usize } else { graph.len() };
     let (mut parents, mut reached, mut next) = (vec![ROOT; graph.len()], vec![ROOT], 0);
     while let Some(&parent) = reached.get(next) {
-        let limit = reached.len() + most_children;
+        let limit = reached.len() + max_children;
         for child in &graph[parent.index()] {
             if reached.len() < limit && !reached.contains(child) {
                 parents[child.index()] = parent;
@@ -24,6 +24,6 @@ pub fn parents(settings: &PlanSettings<'_>) -> Vec<ProcessId> {
 }
 
 /// Whether everybody but the root has a link to its parent.
-pub fn is_linked(settings: &PlanSettings<'_>) -> bool {
+pub fn is_connected(settings: &PlanSettings<'_>) -> bool {
     settings.graph().iter().zip(&parents(settings)).skip(1).all(|(neighbours, parent)| neighbours.contains(parent))
 }

@@ -1,17 +1,17 @@
 //! Steps of Raymond’s mutual exclusion in words, for somebody who watches a run.
 
 use super::*;
-use crate::algorithms::mutual_exclusion::words::refused;
+use crate::algorithms::mutual_exclusion::words::tell_refusal;
 
 /// Sentence for a step; none where general words do.
 pub fn tell(step: &StepView<'_, Raymond>) -> Option<String> {
-    let (me, was, is) = (step.me, step.before?, step.after);
+    let (me, before, after) = (step.me, step.before?, step.after);
     if let Some(reason) = step.ignore_reason() {
-        return refused(me, reason);
+        return tell_refusal(me, reason);
     }
-    let (from, holder) = (step.sender().unwrap_or(me), is.holder);
+    let (from, holder) = (step.sender().unwrap_or(me), after.holder);
     if let Some((next, _)) = step.sent().find(|(_, message)| **message == Message::Token) {
-        return Some(passed(step, next));
+        return Some(tell_token_passed(step, next));
     }
     if step.ran_line("leave") {
         return Some(format!("{me} leaves. No neighbour is in its queue, so the token stays with {me}."));
@@ -19,13 +19,13 @@ pub fn tell(step: &StepView<'_, Raymond>) -> Option<String> {
     let cause = if from == me { format!("{me} wants to enter") } else { format!("{from} asks for the token") };
     Some(match (step.ran_line("token"), step.ran_line("enter")) {
         (true, true) => format!("The token comes from {from}, and {me} itself is first in its queue: {me} enters."),
-        (true, false) if was.has_token() => {
+        (true, false) if before.has_token() => {
             format!("A second token comes from {from}: {me} has one, so nothing changes.")
         }
         (true, false) => format!("The token comes from {from}, but nobody here waits for it: {me} keeps it."),
         (false, true) => format!("{me} points to itself, which means that it has the token: {me} enters at once."),
-        _ if is.has_token() => format!("{cause}, but {me} is inside: {me} queues {from}."),
-        _ if step.ran_line("ask") && was.asked => {
+        _ if after.has_token() => format!("{cause}, but {me} is inside: {me} queues {from}."),
+        _ if step.ran_line("ask") && before.asked => {
             format!("{cause}. {me} has asked {holder} already, and asks once more.")
         }
         _ if step.ran_line("ask") && from == me => {
@@ -42,7 +42,7 @@ pub fn tell(step: &StepView<'_, Raymond>) -> Option<String> {
 }
 
 /// Sentence for a step in which the token is sent to `next`.
-fn passed(step: &StepView<'_, Raymond>, next: ProcessId) -> String {
+fn tell_token_passed(step: &StepView<'_, Raymond>, next: ProcessId) -> String {
     let me = step.me;
     let cause = match &step.cause {
         StepCause::Message { message: Message::Request, .. } => format!("{me} is not inside"),

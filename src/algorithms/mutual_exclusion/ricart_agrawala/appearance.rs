@@ -25,16 +25,16 @@ impl Appearance for RicartAgrawala {
         let (State::Wanted | State::Held) = self.state else { return Some(Holdings::default()) };
         let others = ProcessId::all(own.processes).filter(|other| *other != own.me);
         let agreed: Vec<ProcessId> = others.filter(|other| !self.awaiting.contains(other)).collect();
-        let of = own.processes - 1;
-        Some(Holdings::default().with_count(HeldCount::new("agree", &agreed, (of, of))))
+        let total = own.processes - 1;
+        Some(Holdings::default().with_count(HeldCount::new("agree", &agreed, (total, total))))
     }
 
     fn summary(&self, processes: u16) -> ProcessSummary {
         let mut summary = ProcessSummary::default();
         if let (State::Wanted | State::Held, Some(stamp)) = (self.state, self.stamp) {
-            let of = processes - 1;
-            let have = of.saturating_sub(self.awaiting.len() as u16);
-            summary.pips.push(QuorumProgress { label: "permissions".to_owned(), have, of, enough: of });
+            let total = processes - 1;
+            let have = total.saturating_sub(self.awaiting.len() as u16);
+            summary.pips.push(QuorumProgress { label: "permissions".to_owned(), have, of: total, enough: total });
             summary.notes.push(("stamp", stamp.to_value()));
         } else {
             summary.notes.push(("clock", self.clock.to_value()));

@@ -107,7 +107,7 @@ impl Algorithm for RicartAgrawala {
     }
 
     fn refusal(&self, request: &Request) -> Option<&'static str> {
-        request.refused(self.state)
+        request.refusal_in(self.state)
     }
 
     fn properties() -> &'static [Property<Self>] {
@@ -116,7 +116,7 @@ impl Algorithm for RicartAgrawala {
 
     fn observe(ghost: &mut Ghost, _: ProcessId, _: &Self, indication: &Indication) {
         if let Indication::Enter(stamp) = indication {
-            ghost.enter(*stamp);
+            ghost.record_entry(*stamp);
         }
     }
 

@@ -1,7 +1,7 @@
 //! What Ricart and Agrawala's algorithm promises.
 
 use super::{RicartAgrawala, State};
-use crate::algorithms::mutual_exclusion::mutex_client::two_inside;
+use crate::algorithms::mutual_exclusion::mutex_client::exclusion_violation;
 use crate::sim::prelude::*;
 
 pub fn all() -> &'static [Property<RicartAgrawala>] {
@@ -31,7 +31,7 @@ pub fn all() -> &'static [Property<RicartAgrawala>] {
 type Global<'a> = GlobalState<'a, RicartAgrawala>;
 
 fn mutual_exclusion(view: &Global<'_>) -> Option<Violation> {
-    two_inside(view, |process| process.state == State::Held)
+    exclusion_violation(view, |process| process.state == State::Held)
 }
 
 fn entries_in_stamp_order(view: &Global<'_>) -> Option<Violation> {
@@ -47,8 +47,8 @@ fn every_request_enters(view: &Global<'_>) -> LivenessProgress {
     match waiting().next() {
         None => LivenessProgress::Reached,
         Some((id, process)) => {
-            let whom = process.awaiting.to_value();
-            LivenessProgress::NotYet(format!("{id} still waits for the permission of {whom}"))
+            let awaited = process.awaiting.to_value();
+            LivenessProgress::NotYet(format!("{id} still waits for the permission of {awaited}"))
         }
     }
 }

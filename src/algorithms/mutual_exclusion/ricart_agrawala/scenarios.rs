@@ -1,7 +1,7 @@
 //! The runs that come with Ricart and Agrawala's algorithm.
 
 use super::card::CARD;
-use crate::algorithms::mutual_exclusion::mutex_client::asks;
+use crate::algorithms::mutual_exclusion::mutex_client::with_enter_requests;
 use crate::sim::prelude::*;
 
 const ENTERS: ExpectedOutcome = ExpectedOutcome::Holds { reached: &["every request enters"] };
@@ -17,7 +17,7 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
             look: "A has just received C's request and keeps its answer back, because 8 is before 12, whatever a wall \
                    clock says; C will compare the same two stamps and agree to A. Watch A's deferred set, and the one \
                    message after A leaves that lets C in. Later B asks while C is inside, and A asks again.",
-            ..asks(clocks(7, 2), &[(0, C), (4, A), (74, B), (88, A)]).shows(5..25, ENTERS)
+            ..with_enter_requests(clocks(7, 2), &[(0, C), (4, A), (74, B), (88, A)]).shows(5..25, ENTERS)
         },
         BuiltinScenario {
             id: "equal-stamps",
@@ -26,7 +26,7 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
                        enter?",
             look: "All four stamps say 1, so the process decides: A before B before C before D. Everybody agrees to \
                    those before it and defers those after it. Each entry after the first costs one message delay.",
-            ..asks(Plan::new(&CARD).processes(4), &[(0, A), (0, B), (0, C), (0, D)]).shows(8..33, ENTERS)
+            ..with_enter_requests(Plan::new(&CARD).processes(4), &[(0, A), (0, B), (0, C), (0, D)]).shows(8..33, ENTERS)
         },
         BuiltinScenario {
             id: "overtaking",
@@ -44,7 +44,7 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
             look: "A has C's permission and waits for B's, and cannot tell a crashed process from a slow one. C asks \
                    later and waits as well. Nothing wrong happens, but nothing good either: the algorithm assumes that \
                    nobody crashes.",
-            ..asks(Plan::new(&CARD).at(ms(5)).crash(B), &[(10, A), (30, C)])
+            ..with_enter_requests(Plan::new(&CARD).at(ms(5)).crash(B), &[(10, A), (30, C)])
                 .shows(3..9, ExpectedOutcome::Blocks("every request enters"))
         },
         BuiltinScenario {
@@ -54,7 +54,8 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
                        in first?",
             look: "Both requests carry clock value 1. Neither is smaller, so neither process defers, and both collect \
                    every permission. With the rule on, C waits for A.",
-            ..asks(Plan::new(&CARD).variant("no-tiebreak"), &[(0, A), (0, C)]).shows(4..11, EXCLUSION_FAILS)
+            ..with_enter_requests(Plan::new(&CARD).variant("no-tiebreak"), &[(0, A), (0, C)])
+                .shows(4..11, EXCLUSION_FAILS)
         },
         BuiltinScenario {
             id: "no-clock-merge",
@@ -71,7 +72,7 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
             headline: "A is in the critical section when C's request arrives, and answers at once: when will C enter?",
             look: "A gives its permission away while it uses it. C needs one round trip and enters beside A. With the \
                    rule on, A defers C until it leaves.",
-            ..asks(Plan::new(&CARD).variant("reply-while-held").set("section", 40), &[(0, A), (25, C)])
+            ..with_enter_requests(Plan::new(&CARD).variant("reply-while-held").set("section", 40), &[(0, A), (25, C)])
                 .shows(7..12, EXCLUSION_FAILS)
         },
     ]
@@ -84,12 +85,12 @@ fn clocks(first: i64, step: i64) -> Plan {
 fn overtaking() -> Plan {
     let reordering = Network::preset("reordering").expect("the preset is listed");
     let plan = Plan::new(&CARD).processes(5).network(reordering).set("section", 20).set("clock-step", 1);
-    asks(plan, &[(0, E), (5, B), (10, A), (15, D), (20, C), (150, A)])
+    with_enter_requests(plan, &[(0, E), (5, B), (10, A), (15, D), (20, C), (150, A)])
 }
 
 /// C asks with stamp 5; B's answer is late; meanwhile A, whose clock still says 0, asks with stamp 1.
 fn no_clock_merge() -> Plan {
     let answer = MessageId { from: B, to: C, nth: 0, copy: 0 };
-    let plan = asks(clocks(0, 2).variant("no-clock-merge"), &[(0, C)]);
-    asks(plan.at(ms(12)).delay(answer, ms(20)), &[(14, A)])
+    let plan = with_enter_requests(clocks(0, 2).variant("no-clock-merge"), &[(0, C)]);
+    with_enter_requests(plan.at(ms(12)).delay(answer, ms(20)), &[(14, A)])
 }

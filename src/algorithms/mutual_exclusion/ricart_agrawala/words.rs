@@ -1,46 +1,46 @@
 //! Steps of Ricart and Agrawala’s mutual exclusion in words, for somebody who watches a run.
 
 use super::*;
-use crate::algorithms::mutual_exclusion::words::refused;
+use crate::algorithms::mutual_exclusion::words::tell_refusal;
 use crate::algorithms::words::{names, names_or};
 
 /// Sentence for a step; none where general words do.
 pub fn tell(step: &StepView<'_, RicartAgrawala>) -> Option<String> {
-    let (me, is) = (step.me, step.after);
-    let was = step.before?;
+    let (me, after) = (step.me, step.after);
+    let before = step.before?;
     let from = step.sender().unwrap_or(me);
     match step.ignore_reason() {
         Some("no permission is missing from this process") => {
             return Some(format!("{me} is not waiting for a reply from {from}: nothing changes."));
         }
-        Some(reason) => return refused(me, reason),
+        Some(reason) => return tell_refusal(me, reason),
         None => {}
     }
     let others = step.processes - 1;
     Some(match step.cause {
-        StepCause::Message { message: Message::Request(theirs), .. } => requested(step, was, *theirs),
+        StepCause::Message { message: Message::Request(theirs), .. } => tell_request(step, before, *theirs),
         _ if step.ran_line("enter") => format!("{from} agrees, and {me} has the replies of all others: {me} enters."),
         _ if step.ran_line("want") => {
-            let asked = names_or(&is.awaiting, "all others");
-            format!("{me} wants to enter: {me} asks {asked}, with timestamp {}.", is.clock)
+            let asked = names_or(&after.awaiting, "all others");
+            format!("{me} wants to enter: {me} asks {asked}, with timestamp {}.", after.clock)
         }
         _ if step.ran_line("reply") => {
-            let have = usize::from(others) - is.awaiting.len();
+            let have = usize::from(others) - after.awaiting.len();
             format!("{from} agrees: {me} now has {have} of {others} replies.")
         }
-        _ if step.ran_line("leave") && was.deferred.is_empty() => {
+        _ if step.ran_line("leave") && before.deferred.is_empty() => {
             format!("{me} leaves. As far as {me} knows, nobody is waiting for its reply.")
         }
-        _ if step.ran_line("leave") => format!("{me} leaves, so {me} now agrees to {}.", names(&was.deferred)),
+        _ if step.ran_line("leave") => format!("{me} leaves, so {me} now agrees to {}.", names(&before.deferred)),
         _ => return None,
     })
 }
 
 /// Why a process agrees to a request, or lets it wait.
-fn requested(step: &StepView<'_, RicartAgrawala>, was: &RicartAgrawala, theirs: LamportTimestamp) -> String {
+fn tell_request(step: &StepView<'_, RicartAgrawala>, before: &RicartAgrawala, theirs: LamportTimestamp) -> String {
     let (me, from, grants) = (step.me, theirs.process, step.ran_line("grant"));
     let LamportTimestamp { clock: time, .. } = theirs;
-    match (was.state, was.stamp) {
+    match (before.state, before.stamp) {
         (State::Held, _) if grants => format!("{me} is inside, and agrees to {from} anyway."),
         (State::Held, _) => format!("{me} is inside: {from} must wait for {me}’s reply until {me} leaves."),
         (State::Wanted, Some(mine)) => match (mine.clock == time, grants) {

@@ -43,7 +43,7 @@ pub enum Message {
     #[message("REQUEST", "REQ", Ask)]
     Request(#[field(name = "n")] u32),
     #[message("TOKEN", "TOK", Special)]
-    Token(#[field(each = Token::parts)] Token),
+    Token(#[field(each = Token::fields)] Token),
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Indication)]
@@ -67,7 +67,7 @@ pub struct Options {
 }
 
 /// First holder of the token.
-const FIRST: ProcessId = ProcessId(0);
+const FIRST_HOLDER: ProcessId = ProcessId(0);
 
 impl Algorithm for SuzukiKasami {
     type Message = Message;
@@ -87,7 +87,7 @@ impl Algorithm for SuzukiKasami {
 
     fn on_start(ctx: &mut Context<'_, Self>) -> Self {
         let zeros = PerProcess::zero(ctx.count());
-        let token = (ctx.me() == FIRST).then(|| Token { served: zeros.clone(), queue: Vec::new() });
+        let token = (ctx.me() == FIRST_HOLDER).then(|| Token { served: zeros.clone(), queue: Vec::new() });
         SuzukiKasami { state: State::Released, requests: zeros, token }
     }
 
@@ -115,12 +115,12 @@ impl Algorithm for SuzukiKasami {
     }
 
     fn refusal(&self, request: &Request) -> Option<&'static str> {
-        request.refused(self.state)
+        request.refusal_in(self.state)
     }
 
     fn idle_variant(id: &str, settings: &PlanSettings<'_>) -> Option<&'static str> {
-        let two = settings.processes() == 2 && ["no-outdated-check", "latest-arrived"].contains(&id);
-        two.then_some(
+        let is_idle = settings.processes() == 2 && ["no-outdated-check", "latest-arrived"].contains(&id);
+        is_idle.then_some(
             "of two processes, one has the token when the other's request arrives, so no request is ever late",
         )
     }
@@ -135,7 +135,7 @@ impl Algorithm for SuzukiKasami {
 
     /// Not who may ask: those that wait are queued in order of their names.
     fn is_interchangeable(_: &Options, process: ProcessId, asked: bool) -> bool {
-        process != FIRST && !asked
+        process != FIRST_HOLDER && !asked
     }
 }
 
@@ -161,16 +161,16 @@ impl SuzukiKasami {
         let known = &mut self.requests[from.index()];
         *known = if ctx.options().latest_arrived { number } else { number.max(*known) };
         let idle = self.state == State::Released && self.token.is_some();
-        if idle && (self.waits(from) || ctx.options().no_outdated_check) {
+        if idle && (self.has_unserved_request(from) || ctx.options().no_outdated_check) {
             ctx.step("pass");
             self.send_token(from, ctx);
         }
     }
 
     /// Whether the latest known request of this process is not served yet. Only the token can tell.
-    fn waits(&self, process: ProcessId) -> bool {
-        let place = process.index();
-        self.token.as_ref().is_some_and(|token| self.requests[place] == token.served[place] + 1)
+    fn has_unserved_request(&self, process: ProcessId) -> bool {
+        let index = process.index();
+        self.token.as_ref().is_some_and(|token| self.requests[index] == token.served[index] + 1)
     }
 
     fn send_token(&mut self, to: ProcessId, ctx: &mut Context<'_, Self>) {
@@ -204,17 +204,17 @@ impl SuzukiKasami {
         self.state = State::Released;
         ctx.cancel_timer(Timer::SectionDue);
         ctx.indicate(Indication::Leave);
-        let waiting: Vec<ProcessId> = ctx.others().filter(|&process| self.waits(process)).collect();
+        let waiting: Vec<ProcessId> = ctx.others().filter(|&process| self.has_unserved_request(process)).collect();
         let Some(token) = &mut self.token else { return };
         token.queue.retain(|&process| process != ctx.me()); // It is there only if the token was doubled.
         if !ctx.options().not_noted {
             token.served[ctx.me().index()] = self.requests[ctx.me().index()];
         }
-        let new = waiting.into_iter().filter(|process| !token.queue.contains(process));
-        let new: Vec<ProcessId> = new.collect();
-        if !new.is_empty() {
+        let newly_waiting = waiting.into_iter().filter(|process| !token.queue.contains(process));
+        let newly_waiting: Vec<ProcessId> = newly_waiting.collect();
+        if !newly_waiting.is_empty() {
             ctx.step("enqueue");
-            token.queue.extend(new);
+            token.queue.extend(newly_waiting);
         }
         if !token.queue.is_empty() {
             ctx.step("hand-on");
@@ -225,7 +225,7 @@ impl SuzukiKasami {
 }
 
 impl Token {
-    fn parts(&self) -> [(&'static str, Value); 2] {
+    fn fields(&self) -> [(&'static str, Value); 2] {
         [("LN", self.served.to_value()), ("Q", self.queue.to_value())]
     }
 }

@@ -1,14 +1,14 @@
 //! What Suzuki and Kasami's algorithm promises.
 
 use super::{Indication, State, SuzukiKasami};
-use crate::algorithms::mutual_exclusion::mutex_client::{two_inside, waiting_for_token};
+use crate::algorithms::mutual_exclusion::mutex_client::{exclusion_violation, token_wait_progress};
 use crate::sim::prelude::*;
 
 /// What the observer remembers: who has asked and not entered since, and the first who entered without.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Ghost {
     waiting: Map<ProcessId, ()>,
-    unasked: Option<ProcessId>,
+    entered_unasked: Option<ProcessId>,
 }
 
 impl Ghost {
@@ -16,7 +16,7 @@ impl Ghost {
         match indication {
             Indication::Ask => _ = self.waiting.insert(process, ()),
             Indication::Enter if self.waiting.remove(&process).is_none() => {
-                self.unasked = self.unasked.or(Some(process));
+                self.entered_unasked = self.entered_unasked.or(Some(process));
             }
             Indication::Enter | Indication::Leave => {}
         }
@@ -46,7 +46,7 @@ pub fn all() -> &'static [Property<SuzukiKasami>] {
                 every_request_enters,
             )
             .with_label("whoever asks enters")
-            .within(everybody_once),
+            .within(entry_bound),
         ]
     }
 }
@@ -55,12 +55,12 @@ type Global<'a> = GlobalState<'a, SuzukiKasami>;
 
 /// A request is known everywhere after one delay. Until it is served, each of the others is inside at most once, with a
 /// delay for the token before and one on the way when all began.
-fn everybody_once(view: &Global<'_>, delay: u64) -> u64 {
+fn entry_bound(view: &Global<'_>, delay: u64) -> u64 {
     u64::from(view.count()) * (view.options().section + delay) + 2 * delay
 }
 
 fn mutual_exclusion(view: &Global<'_>) -> Option<Violation> {
-    two_inside(view, |process| process.state == State::Held)
+    exclusion_violation(view, |process| process.state == State::Held)
 }
 
 /// Only the process that just moved can have got the token.
@@ -71,11 +71,11 @@ fn one_token(view: &Global<'_>) -> Option<Violation> {
 }
 
 fn nobody_enters_unasked(view: &Global<'_>) -> Option<Violation> {
-    let id = view.ghost().unasked?;
+    let id = view.ghost().entered_unasked?;
     let sentence = format!("{id} entered without having asked");
     Some(Violation { process: Some(id), variable: "state", sentence })
 }
 
 fn every_request_enters(view: &Global<'_>) -> LivenessProgress {
-    waiting_for_token(view, |process| process.state == State::Wanted)
+    token_wait_progress(view, |process| process.state == State::Wanted)
 }

@@ -2,7 +2,7 @@
 
 use super::Request::Enter;
 use super::card::CARD;
-use crate::algorithms::script::message;
+use crate::algorithms::script::nth_message;
 use crate::links::PRESETS;
 use crate::sim::prelude::*;
 
@@ -121,7 +121,7 @@ fn enter(plan: Plan, time: u64, process: ProcessId) -> Plan {
 /// C asks, enters and leaves; its request to B is `late` ms late. Then B asks and gets the token from C.
 fn slow_link(plan: Plan, late: u64) -> Plan {
     let plan = plan.network(Network { fifo: false, ..PRESETS[0].network });
-    let plan = enter(plan, 0, C).at(ms(1)).delay(message(C, B, 0), ms(late));
+    let plan = enter(plan, 0, C).at(ms(1)).delay(nth_message(C, B, 0), ms(late));
     enter(plan, 60, B)
 }
 
@@ -137,8 +137,8 @@ fn overtaken(plan: Plan) -> Plan {
 
 fn token_doubled() -> Plan {
     let plan = enter(enter(Plan::new(&CARD), 0, C), 12, B);
-    let plan = plan.at(ms(15)).fault(Fault::Duplicate { message: message(A, C, 0) });
-    let copy = MessageId { copy: 1, ..message(A, C, 0) };
+    let plan = plan.at(ms(15)).fault(Fault::Duplicate { message: nth_message(A, C, 0) });
+    let copy = MessageId { copy: 1, ..nth_message(A, C, 0) };
     plan.at(ms(16)).delay(copy, ms(45))
 }
 

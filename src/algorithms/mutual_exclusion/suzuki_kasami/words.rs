@@ -1,34 +1,34 @@
 //! Steps of Suzuki and Kasami’s mutual exclusion in words, for somebody who watches a run.
 
 use super::*;
-use crate::algorithms::mutual_exclusion::words::refused;
+use crate::algorithms::mutual_exclusion::words::tell_refusal;
 use crate::algorithms::words::{names, names_or};
 
 /// Sentence for a step; none where general words do.
 pub fn tell(step: &StepView<'_, SuzukiKasami>) -> Option<String> {
-    let (me, was) = (step.me, step.before?);
+    let (me, before) = (step.me, step.before?);
     let from = step.sender().unwrap_or(me);
     match step.ignore_reason() {
         Some("it has the token already") => return Some(format!("{me} has the token already: nothing changes.")),
-        Some(reason) => return refused(me, reason),
+        Some(reason) => return tell_refusal(me, reason),
         None => {}
     }
-    let handed = step.sent().find_map(|(to, message)| match message {
+    let handover = step.sent().find_map(|(to, message)| match message {
         Message::Token(token) => Some((to, &token.queue)),
         Message::Request(_) => None,
     });
     Some(match &step.cause {
-        StepCause::Message { message: Message::Request(number), .. } => requested(step, was, from, *number),
+        StepCause::Message { message: Message::Request(number), .. } => tell_request(step, before, from, *number),
         _ if step.ran_line("re-enter") => {
             format!("{me} wants to enter, and has the token already: {me} enters without asking.")
         }
-        _ if step.ran_line("token") && was.state == State::Wanted => {
+        _ if step.ran_line("token") && before.state == State::Wanted => {
             format!("The token comes from {from}: {me} enters.")
         }
         _ if step.ran_line("token") => {
             format!("The token comes from {from}, and {me} enters, although {me} has not asked for it.")
         }
-        _ if step.ran_line("leave") => match handed {
+        _ if step.ran_line("leave") => match handover {
             Some((next, rest)) if rest.is_empty() => {
                 format!("{me} leaves. As far as {me} knows, {next} is waiting: {me} sends the token to {next}.")
             }
@@ -46,17 +46,17 @@ pub fn tell(step: &StepView<'_, SuzukiKasami>) -> Option<String> {
 }
 
 /// What a process does about a request for the token.
-fn requested(step: &StepView<'_, SuzukiKasami>, was: &SuzukiKasami, from: ProcessId, number: u32) -> String {
-    let (me, is) = (step.me, step.after);
-    let (known, place) = (was.requests[from.index()], from.index());
+fn tell_request(step: &StepView<'_, SuzukiKasami>, before: &SuzukiKasami, from: ProcessId, number: u32) -> String {
+    let (me, after) = (step.me, step.after);
+    let (known, index) = (before.requests[from.index()], from.index());
     // Whether the request is the next one of its process, by the numbers in the token.
-    let is_new = was.token.as_ref().is_some_and(|token| is.requests[place] == token.served[place] + 1);
-    match (&was.token, was.state) {
+    let is_new = before.token.as_ref().is_some_and(|token| after.requests[index] == token.served[index] + 1);
+    match (&before.token, before.state) {
         _ if step.ran_line("pass") => match is_new {
             true => format!("{me} has the token, and does not need it: {me} sends it to {from}."),
             false => format!("This is an old request of {from}, and {me} sends the token anyway."),
         },
-        _ if number < known && is.requests[place] == number => {
+        _ if number < known && after.requests[index] == number => {
             format!("This is an old request of {from}, but {me} believes it, because it came last.")
         }
         _ if number < known => format!("This is an old request of {from}: {me} knows of a newer one."),

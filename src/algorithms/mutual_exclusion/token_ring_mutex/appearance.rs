@@ -22,8 +22,8 @@ impl Appearance for TokenRingMutex {
     }
 
     fn shape(view: &GlobalState<'_, Self>) -> Option<Shape> {
-        let here = |process| view.process(process).is_some_and(|state| state.token);
-        let label = |process| if here(process) { "token".to_owned() } else { String::new() };
+        let has_token = |process| view.process(process).is_some_and(|state| state.token);
+        let label = |process| if has_token(process) { "token".to_owned() } else { String::new() };
         Some(Shape::Ring(RingShape::one_way(view.count(), label)))
     }
 

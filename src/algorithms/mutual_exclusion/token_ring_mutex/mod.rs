@@ -60,7 +60,7 @@ pub struct Options {
 }
 
 /// First holder of the token.
-const FIRST: ProcessId = ProcessId(0);
+const FIRST_HOLDER: ProcessId = ProcessId(0);
 
 impl Algorithm for TokenRingMutex {
     type Message = Message;
@@ -80,7 +80,7 @@ impl Algorithm for TokenRingMutex {
 
     fn on_start(ctx: &mut Context<'_, Self>) -> Self {
         let mut process = TokenRingMutex { state: State::Released, token: false };
-        if ctx.me() == FIRST {
+        if ctx.me() == FIRST_HOLDER {
             process.upon_token(ctx);
         }
         process
@@ -110,7 +110,7 @@ impl Algorithm for TokenRingMutex {
     }
 
     fn refusal(&self, request: &Request) -> Option<&'static str> {
-        request.refused(self.state)
+        request.refusal_in(self.state)
     }
 
     fn properties() -> &'static [Property<Self>] {
@@ -173,7 +173,7 @@ impl TokenRingMutex {
         self.token = false;
         let next = ProcessId((ctx.me().0 + 1) % ctx.count());
         ctx.send(next, Message::Token);
-        if ctx.options().second_token && ctx.me() == FIRST {
+        if ctx.options().second_token && ctx.me() == FIRST_HOLDER {
             ctx.set_timer(Timer::TokenDue, ctx.options().patience);
         }
     }

@@ -1,7 +1,7 @@
 //! What mutual exclusion by a token in a ring promises.
 
 use super::{State, TokenRingMutex};
-use crate::algorithms::mutual_exclusion::mutex_client::{two_inside, waiting_for_token};
+use crate::algorithms::mutual_exclusion::mutex_client::{exclusion_violation, token_wait_progress};
 use crate::sim::prelude::*;
 
 pub fn all() -> &'static [Property<TokenRingMutex>] {
@@ -18,7 +18,7 @@ pub fn all() -> &'static [Property<TokenRingMutex>] {
                 every_request_enters,
             )
             .with_label("whoever asks enters")
-            .within(one_round),
+            .within(entry_bound),
         ]
     }
 }
@@ -26,14 +26,14 @@ pub fn all() -> &'static [Property<TokenRingMutex>] {
 type Global<'a> = GlobalState<'a, TokenRingMutex>;
 
 /// The token has to go round once, and each process may be inside when it comes by.
-fn one_round(view: &Global<'_>, delay: u64) -> u64 {
+fn entry_bound(view: &Global<'_>, delay: u64) -> u64 {
     u64::from(view.count()) * (view.options().section + delay)
 }
 
 fn mutual_exclusion(view: &Global<'_>) -> Option<Violation> {
-    two_inside(view, |process| process.state == State::Held)
+    exclusion_violation(view, |process| process.state == State::Held)
 }
 
 fn every_request_enters(view: &Global<'_>) -> LivenessProgress {
-    waiting_for_token(view, |process| process.state == State::Wanted)
+    token_wait_progress(view, |process| process.state == State::Wanted)
 }

@@ -1,8 +1,8 @@
 //! Steps of the token ring in words, for somebody who watches a run.
 
 use super::*;
-use crate::algorithms::mutual_exclusion::words::refused;
-use crate::algorithms::words::waited;
+use crate::algorithms::mutual_exclusion::words::tell_refusal;
+use crate::algorithms::words::timer_duration;
 
 /// Sentence for a step; none where general words do.
 pub fn tell(step: &StepView<'_, TokenRingMutex>) -> Option<String> {
@@ -12,7 +12,7 @@ pub fn tell(step: &StepView<'_, TokenRingMutex>) -> Option<String> {
         Some("it has a token already") => {
             return Some(format!("{me} has a token already: the second one, which comes now, ends here."));
         }
-        Some(reason) => return refused(me, reason),
+        Some(reason) => return tell_refusal(me, reason),
         None => {}
     }
     Some(match step.cause {
@@ -25,7 +25,7 @@ pub fn tell(step: &StepView<'_, TokenRingMutex>) -> Option<String> {
         }
         StepCause::Request(Request::Enter) => format!("{me} wants to enter, and waits for the token."),
         StepCause::Timer { timer: Timer::TokenDue, .. } => {
-            let makes = format!("No token has come for {}: {me} makes a new one", waited(step));
+            let makes = format!("No token has come for {}: {me} makes a new one", timer_duration(step));
             match (step.ran_line("enter"), has_token) {
                 (true, _) => format!("{makes}, and enters."),
                 (false, true) => format!("{makes}, and keeps it."),

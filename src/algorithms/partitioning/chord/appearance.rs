@@ -23,22 +23,25 @@ impl Appearance for Chord {
     /// The nodes and the keys that are looked for. Whoever acted last knows its fingers, and perhaps who has the key.
     fn shape(view: &GlobalState<'_, Self>) -> Option<Shape> {
         let ring = view.options().ring;
-        let is_on_it = |node: &ProcessId| view.process(*node).is_none_or(|state| state.is_member);
+        let is_on_ring = |node: &ProcessId| view.process(*node).is_none_or(|state| state.is_member);
         let node =
             |process| RingNode { process, position: ring.place(process), label: ring.place(process).to_string() };
-        let (me, acted) = view.touched().unzip();
-        let knows = |key: u32| {
-            let (me, state) = (me?, acted?);
-            let found = state.found.filter(|(found, _)| *found == key).map(|(_, owner)| owner);
+        let (me, actor) = view.touched().unzip();
+        let known_owner = |key: u32| {
+            let (me, state) = (me?, actor?);
+            let found = state.last_result.filter(|(found, _)| *found == key).map(|(_, owner)| owner);
             found.or_else(|| state.successors.first().copied().filter(|next| ring.is_between(me, key, *next)))
         };
-        let sought = view.live().filter_map(|(_, state)| state.lookup.or(state.found.map(|(key, _)| key)));
+        let sought = view.live().filter_map(|(_, state)| state.lookup_key.or(state.last_result.map(|(key, _)| key)));
         let keys: Set<u32> = sought.collect();
-        let fingers: Set<ProcessId> = acted.iter().flat_map(|state| state.fingers.iter().flatten().copied()).collect();
+        let fingers: Set<ProcessId> = actor.iter().flat_map(|state| state.fingers.iter().flatten().copied()).collect();
         Some(Shape::Ring(RingShape {
-            position_count: ring.places(),
-            nodes: ProcessId::all(view.count()).filter(is_on_it).map(node).collect(),
-            keys: keys.iter().map(|&place| RingKey { position: place, owner: knows(place), is_sought: true }).collect(),
+            position_count: ring.size(),
+            nodes: ProcessId::all(view.count()).filter(is_on_ring).map(node).collect(),
+            keys: keys
+                .iter()
+                .map(|&place| RingKey { position: place, owner: known_owner(place), is_sought: true })
+                .collect(),
             fingers: fingers.iter().copied().filter(|node| Some(*node) != me).collect(),
             one_way: false,
         }))
@@ -48,8 +51,10 @@ impl Appearance for Chord {
         let mut summary = ProcessSummary::default();
         if self.is_member {
             summary.notes.push(("successors", self.successors.to_value()));
-            summary.notes.extend(self.lookup.map(|key| ("looks for", key.to_value())));
-            summary.notes.extend(self.found.map(|(key, owner)| ("found", Value::text(format!("{key} at {owner}")))));
+            summary.notes.extend(self.lookup_key.map(|key| ("looks for", key.to_value())));
+            summary
+                .notes
+                .extend(self.last_result.map(|(key, owner)| ("found", Value::text(format!("{key} at {owner}")))));
         }
         summary
     }
@@ -57,12 +62,12 @@ impl Appearance for Chord {
 
 impl Variables for Chord {
     fn variables(&self) -> Vec<Variable> {
-        let found = self.found.map(|(key, owner)| format!("{key} at {owner}"));
+        let found = self.last_result.map(|(key, owner)| format!("{key} at {owner}"));
         vec![
             Variable::volatile("successors", self.successors.to_value()),
             Variable::volatile("predecessor", self.predecessor),
             Variable::volatile("fingers", self.fingers.to_value()),
-            Variable::volatile("looks for", self.lookup.to_value()),
+            Variable::volatile("looks for", self.lookup_key.to_value()),
             Variable::volatile("found", found.to_value()),
         ]
     }

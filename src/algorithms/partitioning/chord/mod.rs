@@ -33,18 +33,18 @@ pub struct Chord {
     fingers: Vec<Option<ProcessId>>,
     /// The finger that is looked up next, and whether the one before it has been found.
     next_finger: u32,
-    is_refreshed: bool,
+    last_finger_found: bool,
     /// Node that was asked for its neighbours.
-    asked: Option<ProcessId>,
-    lookup: Option<u32>,
+    asked_node: Option<ProcessId>,
+    lookup_key: Option<u32>,
     /// Node that the last attempt went to, and node that the next one avoids.
-    tried: Option<ProcessId>,
-    avoided: Option<ProcessId>,
+    last_first_hop: Option<ProcessId>,
+    avoided_hop: Option<ProcessId>,
     /// Number of lookups begun, and the result of the last one.
-    lookups: u32,
-    found: Option<(u32, ProcessId)>,
+    lookup_count: u32,
+    last_result: Option<(u32, ProcessId)>,
     /// Number of attempts to join.
-    tries: u32,
+    join_attempts: u32,
 }
 
 #[derive(Clone, Copy, Debug, Options)]
@@ -86,14 +86,14 @@ impl Algorithm for Chord {
         }
         ctx.set_timer(Timer::StabiliseDue, ctx.options().period);
         ctx.set_timer(Timer::PredecessorSilent, 3 * ctx.options().period);
-        let after = ring.after(ctx.me(), ProcessId::all(count));
+        let clockwise = ring.clockwise_from(ctx.me(), ProcessId::all(count));
         let owner = |place| ring.owner(place, ProcessId::all(count));
         Chord {
             is_member: true,
-            predecessor: after.last().copied(),
-            successors: after.into_iter().take(ctx.options().successors as usize).collect(),
-            fingers: ring.starts(ctx.me()).map(owner).collect(),
-            is_refreshed: true,
+            predecessor: clockwise.last().copied(),
+            successors: clockwise.into_iter().take(ctx.options().successors as usize).collect(),
+            fingers: ring.finger_starts(ctx.me()).map(owner).collect(),
+            last_finger_found: true,
             ..Chord::default()
         }
     }
@@ -114,7 +114,7 @@ impl Algorithm for Chord {
                 let (predecessor, successors) = (self.predecessor, self.successors.clone());
                 ctx.send(from, Message::Known { predecessor, successors });
             }
-            Message::Known { predecessor, successors } => self.upon_known(from, predecessor, successors, ctx),
+            Message::Known { predecessor, successors } => self.upon_neighbours(from, predecessor, successors, ctx),
             Message::Notify => self.upon_notify(from, ctx),
         }
     }
@@ -127,9 +127,9 @@ impl Algorithm for Chord {
                 ctx.step("forget");
                 self.predecessor = None;
             }
-            Timer::RetryDue => match self.lookup {
+            Timer::RetryDue => match self.lookup_key {
                 Some(key) => {
-                    self.avoided = self.tried.take();
+                    self.avoided_hop = self.last_first_hop.take();
                     self.look_up(key, ctx);
                 }
                 None => self.join(ctx),
@@ -144,8 +144,8 @@ impl Algorithm for Chord {
         match request {
             Request::Join => self.join(ctx),
             Request::LookUp(key) => {
-                self.lookups += 1;
-                let key = key % ctx.options().ring.places();
+                self.lookup_count += 1;
+                let key = key % ctx.options().ring.size();
                 ctx.indicate(Indication::Asks(key));
                 self.look_up(key, ctx);
             }
@@ -156,14 +156,14 @@ impl Algorithm for Chord {
         match (request, self.is_member) {
             (Request::Join, true) => Some("it is on the ring"),
             (Request::LookUp(_), false) => Some("it is not on the ring"),
-            (Request::LookUp(_), true) => self.lookup.is_some().then_some("its last lookup has not ended"),
+            (Request::LookUp(_), true) => self.lookup_key.is_some().then_some("its last lookup has not ended"),
             (Request::Join, false) => None,
         }
     }
 
     fn unmet_assumption(settings: &PlanSettings<'_>) -> Option<&'static str> {
         let members = settings.number("members").min(settings.processes().into());
-        if Ring::of(settings).has_double(settings.processes()) {
+        if Ring::of(settings).has_collision(settings.processes()) {
             return Some("assumes that every node has a place of its own");
         }
         if settings.longest_delay().is_some_and(|delay| settings.micros("timeout") <= 2 * delay) {
@@ -189,9 +189,9 @@ impl Algorithm for Chord {
 /// Finding the owner of a key.
 impl Chord {
     fn look_up(&mut self, key: u32, ctx: &mut Ctx<'_>) {
-        self.lookup = Some(key);
+        self.lookup_key = Some(key);
         ctx.set_timer(Timer::RetryDue, 2 * ctx.options().period);
-        self.find(key, ctx.me(), Purpose::Lookup(self.lookups), ctx);
+        self.find(key, ctx.me(), Purpose::Lookup(self.lookup_count), ctx);
     }
 
     fn find(&mut self, key: u32, asker: ProcessId, purpose: Purpose, ctx: &mut Ctx<'_>) {
@@ -200,9 +200,9 @@ impl Chord {
         if ring.is_between(me, key, successor) {
             ctx.step("answer");
             let successors = if purpose == Purpose::Join { self.successors.clone() } else { Vec::new() };
-            let passes =
+            let skips_owner =
                 ctx.options().key_to_next && matches!(purpose, Purpose::Lookup(_)) && ring.place(successor) == key;
-            let successor = self.successors.get(usize::from(passes)).copied().unwrap_or(successor);
+            let successor = self.successors.get(usize::from(skips_owner)).copied().unwrap_or(successor);
             if asker == me {
                 return self.upon_found(me, key, successor, successors, purpose, ctx);
             }
@@ -210,11 +210,11 @@ impl Chord {
         }
         ctx.step("forward");
         let known = self.successors.iter().copied().chain(self.fingers.iter().flatten().copied());
-        let avoided = self.avoided.filter(|_| asker == me);
+        let avoided = self.avoided_hop.filter(|_| asker == me);
         let next = known.filter(|node| *node != me && Some(*node) != avoided && ring.is_before(me, *node, key));
         let next = next.max_by_key(|node| ring.distance(me, *node)).unwrap_or(successor);
         if asker == me && matches!(purpose, Purpose::Lookup(_)) {
-            self.tried = Some(next);
+            self.last_first_hop = Some(next);
         }
         ctx.send(next, Message::Find { key, asker, purpose });
     }
@@ -229,21 +229,21 @@ impl Chord {
         ctx: &mut Ctx<'_>,
     ) {
         match purpose {
-            Purpose::Lookup(number) if self.lookup.is_some() && number == self.lookups => {
+            Purpose::Lookup(number) if self.lookup_key.is_some() && number == self.lookup_count => {
                 ctx.step("found");
                 ctx.cancel_timer(Timer::RetryDue);
-                (self.lookup, self.found) = (None, Some((key, owner)));
-                (self.tried, self.avoided) = (None, None);
+                (self.lookup_key, self.last_result) = (None, Some((key, owner)));
+                (self.last_first_hop, self.avoided_hop) = (None, None);
                 ctx.indicate(Indication::Found { key, owner });
             }
             Purpose::Finger(finger) if self.is_member => {
                 ctx.step("finger");
-                self.is_refreshed = true;
+                self.last_finger_found = true;
                 if let Some(known) = self.fingers.get_mut(usize::from(finger)) {
                     *known = Some(owner);
                 }
             }
-            Purpose::Join if !self.is_member => self.upon_place(from, owner, successors, ctx),
+            Purpose::Join if !self.is_member => self.enter_ring(from, owner, successors, ctx),
             _ => ctx.ignore("it does not wait for that"),
         }
     }
@@ -253,8 +253,8 @@ impl Chord {
 impl Chord {
     fn join(&mut self, ctx: &mut Ctx<'_>) {
         ctx.step("join");
-        let contact = ctx.others().nth(self.tries as usize % usize::from(ctx.count() - 1));
-        self.tries += 1;
+        let contact = ctx.others().nth(self.join_attempts as usize % usize::from(ctx.count() - 1));
+        self.join_attempts += 1;
         ctx.set_timer(Timer::RetryDue, 2 * ctx.options().period);
         let key = ctx.options().ring.place(ctx.me());
         if let Some(contact) = contact {
@@ -263,7 +263,7 @@ impl Chord {
     }
 
     /// The node that answers precedes this node's place on the ring.
-    fn upon_place(&mut self, from: ProcessId, owner: ProcessId, successors: Vec<ProcessId>, ctx: &mut Ctx<'_>) {
+    fn enter_ring(&mut self, from: ProcessId, owner: ProcessId, successors: Vec<ProcessId>, ctx: &mut Ctx<'_>) {
         ctx.step("enter");
         ctx.cancel_timer(Timer::RetryDue);
         self.is_member = true;
@@ -293,7 +293,7 @@ impl Chord {
         ctx.set_timer(Timer::StabiliseDue, ctx.options().period);
         self.refresh_finger(ctx);
         // A question that is still open must be answered, or time out.
-        if self.asked.is_none() {
+        if self.asked_node.is_none() {
             self.ask_successor(ctx);
         }
     }
@@ -301,23 +301,23 @@ impl Chord {
     fn ask_successor(&mut self, ctx: &mut Ctx<'_>) {
         let Some(&successor) = self.successors.first() else { return ctx.ignore("it is alone") };
         ctx.step("stabilise");
-        self.ask(successor, ctx);
+        self.ask_neighbours(successor, ctx);
     }
 
-    fn ask(&mut self, node: ProcessId, ctx: &mut Ctx<'_>) {
-        self.asked = Some(node);
+    fn ask_neighbours(&mut self, node: ProcessId, ctx: &mut Ctx<'_>) {
+        self.asked_node = Some(node);
         ctx.send(node, Message::Neighbours);
         ctx.set_timer(Timer::AnswerDue, ctx.options().timeout);
     }
 
-    fn upon_known(
+    fn upon_neighbours(
         &mut self,
         from: ProcessId,
         predecessor: Option<ProcessId>,
         successors: Vec<ProcessId>,
         ctx: &mut Ctx<'_>,
     ) {
-        if self.asked != Some(from) {
+        if self.asked_node != Some(from) {
             return ctx.ignore("it has not asked for that, or no longer");
         }
         ctx.step("adopt");
@@ -331,14 +331,14 @@ impl Chord {
             }
             Some(node) => {
                 ctx.step("nearer");
-                self.ask(node, ctx);
+                self.ask_neighbours(node, ctx);
             }
             None => self.notify(ctx),
         }
     }
 
     fn notify(&mut self, ctx: &mut Ctx<'_>) {
-        self.asked = None;
+        self.asked_node = None;
         ctx.cancel_timer(Timer::AnswerDue);
         if let Some(&successor) = self.successors.first() {
             ctx.step("notify");
@@ -348,7 +348,7 @@ impl Chord {
 
     /// A node that does not answer counts as crashed.
     fn upon_silence(&mut self, ctx: &mut Ctx<'_>) {
-        let Some(silent) = self.asked.take() else { return ctx.ignore("it waits for no answer") };
+        let Some(silent) = self.asked_node.take() else { return ctx.ignore("it waits for no answer") };
         if self.successors.first() != Some(&silent) {
             return self.notify(ctx);
         }
@@ -375,14 +375,14 @@ impl Chord {
     /// Looks up one finger after the other. One that was not found is forgotten, because a node on the way to it may be down.
     fn refresh_finger(&mut self, ctx: &mut Ctx<'_>) {
         let bits = ctx.options().ring.bits();
-        if !self.is_refreshed {
+        if !self.last_finger_found {
             let last = (self.next_finger + bits - 1) % bits;
             self.fingers[last as usize] = None;
         }
         let finger = self.next_finger;
         self.next_finger = (finger + 1) % bits;
-        self.is_refreshed = false;
-        if let Some(start) = ctx.options().ring.starts(ctx.me()).nth(finger as usize) {
+        self.last_finger_found = false;
+        if let Some(start) = ctx.options().ring.finger_starts(ctx.me()).nth(finger as usize) {
             ctx.step("refresh");
             self.find(start, ctx.me(), Purpose::Finger(finger as u8), ctx);
         }

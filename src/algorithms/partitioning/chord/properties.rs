@@ -7,11 +7,11 @@ use crate::sim::prelude::*;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Ghost {
     /// Number of each node's last lookup during which the ring was not in order.
-    disturbed: Map<ProcessId, u32>,
+    disturbed_lookups: Map<ProcessId, u32>,
     /// The answer that has just come: to whom, for which key, and who has it.
     answer: Option<(ProcessId, u32, ProcessId)>,
     /// The first wrong answer, with the true owner.
-    wrong: Option<(ProcessId, u32, ProcessId, ProcessId)>,
+    wrong_answer: Option<(ProcessId, u32, ProcessId, ProcessId)>,
 }
 
 impl Ghost {
@@ -24,24 +24,27 @@ impl Ghost {
 
 /// Judges an answer, and notes which lookups the ring may mislead.
 pub(super) fn watch(view: &Global<'_>) -> Option<Ghost> {
-    let known = &view.ghost().disturbed;
+    let disturbed = &view.ghost().disturbed_lookups;
     if let Some((id, key, owner)) = view.ghost().answer {
         let mut ghost = Ghost { answer: None, ..view.ghost().clone() };
-        let was_disturbed = view.process(id).is_none_or(|node| known.get(&id) == Some(&node.lookups));
+        let was_disturbed = view.process(id).is_none_or(|node| disturbed.get(&id) == Some(&node.lookup_count));
         let true_owner = view.options().ring.owner(key, members(view).map(|(other, _)| other));
-        if !was_disturbed && out_of_order(view).is_none() {
+        if !was_disturbed && wrong_successor(view).is_none() {
             let wrong =
                 true_owner.filter(|true_owner| *true_owner != owner).map(|true_owner| (id, key, owner, true_owner));
-            ghost.wrong = ghost.wrong.or(wrong);
+            ghost.wrong_answer = ghost.wrong_answer.or(wrong);
         }
         return Some(ghost);
     }
-    let is_news = |(id, node): &(ProcessId, &Chord)| node.lookup.is_some() && known.get(id) != Some(&node.lookups);
-    if !view.live().any(|node| is_news(&node)) || out_of_order(view).is_none() {
+    let has_unnoted_lookup =
+        |(id, node): &(ProcessId, &Chord)| node.lookup_key.is_some() && disturbed.get(id) != Some(&node.lookup_count);
+    if !view.live().any(|node| has_unnoted_lookup(&node)) || wrong_successor(view).is_none() {
         return None;
     }
     let mut ghost = view.ghost().clone();
-    view.live().filter(is_news).for_each(|(id, node)| _ = ghost.disturbed.insert(id, node.lookups));
+    view.live()
+        .filter(has_unnoted_lookup)
+        .for_each(|(id, node)| _ = ghost.disturbed_lookups.insert(id, node.lookup_count));
     Some(ghost)
 }
 
@@ -61,18 +64,18 @@ pub fn all() -> &'static [Property<Chord>] {
             )
             .with_label("the right node is found")
             .with_evidence(|view| {
-                Evidence::between(view.ghost().wrong.map(|(_, _, owner, true_owner)| (owner, true_owner)))
+                Evidence::between(view.ghost().wrong_answer.map(|(_, _, owner, true_owner)| (owner, true_owner)))
             }),
             Property::eventually("every lookup ends", "Whoever looks for a key gets an answer.", lookup_ends)
                 .with_label("everybody gets an answer")
-                .within(some_rounds),
+                .within(stabilisation_bound),
             Property::eventually(
                 "the ring is in order",
                 "Once nobody joins or crashes any more, each node knows the one that follows it.",
                 ring_in_order,
             )
             .with_label("each knows who comes next")
-            .within(some_rounds),
+            .within(stabilisation_bound),
         ]
     }
 }
@@ -80,7 +83,7 @@ pub fn all() -> &'static [Property<Chord>] {
 type Global<'a> = GlobalState<'a, Chord>;
 
 /// Long enough for each node to notice all that others have to tell it, and to look up all its fingers.
-fn some_rounds(view: &Global<'_>, delay: u64) -> u64 {
+fn stabilisation_bound(view: &Global<'_>, delay: u64) -> u64 {
     let options = view.options();
     let rounds = 2 * u64::from(view.count()) + 2 * u64::from(options.ring.bits());
     rounds * (options.period + 4 * options.timeout + 4 * delay)
@@ -95,57 +98,57 @@ fn is_member(view: &Global<'_>, id: ProcessId) -> bool {
 }
 
 /// First successor that is up; the node itself if none is.
-fn next(view: &Global<'_>, id: ProcessId) -> ProcessId {
+fn live_successor(view: &Global<'_>, id: ProcessId) -> ProcessId {
     let successors = view.process(id).map_or(&[][..], |node| &node.successors);
     successors.iter().copied().find(|other| is_member(view, *other)).unwrap_or(id)
 }
 
 /// A node whose next node is not the true one, with that one.
-fn out_of_order(view: &Global<'_>) -> Option<(ProcessId, ProcessId)> {
+fn wrong_successor(view: &Global<'_>) -> Option<(ProcessId, ProcessId)> {
     let ring = view.options().ring;
     members(view).find_map(|(id, node)| {
-        let true_next = ring.after(id, members(view).map(|(other, _)| other)).first().copied()?;
+        let true_next = ring.clockwise_from(id, members(view).map(|(other, _)| other)).first().copied()?;
         (node.successors.first() != Some(&true_next)).then_some((id, true_next))
     })
 }
 
 fn one_ring(view: &Global<'_>) -> Option<Violation> {
     // A walk of as many steps as there are nodes ends on a ring.
-    let walk = |from: ProcessId| (0..view.count()).fold(from, |at, _| next(view, at));
+    let walk = |from: ProcessId| (0..view.count()).fold(from, |at, _| live_successor(view, at));
     let (first, _) = members(view).next()?;
     let start = walk(first);
     let mut ring = vec![start];
     while let Some(&last) = ring.last()
-        && next(view, last) != start
+        && live_successor(view, last) != start
     {
-        ring.push(next(view, last));
+        ring.push(live_successor(view, last));
     }
     let violation = |id: ProcessId, sentence: String| Violation { process: Some(id), variable: "successors", sentence };
     if let Some((id, _)) = members(view).find(|(id, _)| !ring.contains(&walk(*id))) {
         let sentence = format!("{id} and {first} are on two rings, which know nothing of each other");
         return Some(violation(id, sentence));
     }
-    let options = view.options().ring;
-    let length: u32 = ring.iter().map(|node| options.distance(*node, next(view, *node))).sum();
-    (length != options.places())
+    let id_ring = view.options().ring;
+    let length: u32 = ring.iter().map(|node| id_ring.distance(*node, live_successor(view, *node))).sum();
+    (length != id_ring.size())
         .then(|| violation(start, format!("the successors of {start} lead around the ring more than once")))
 }
 
 fn owner_found(view: &Global<'_>) -> Option<Violation> {
-    let (id, key, owner, true_owner) = view.ghost().wrong?;
+    let (id, key, owner, true_owner) = view.ghost().wrong_answer?;
     let sentence = format!("{id} was told that key {key} is at {owner}, and it is at {true_owner}");
     Some(Violation { process: Some(id), variable: "found", sentence })
 }
 
 fn lookup_ends(view: &Global<'_>) -> LivenessProgress {
-    match view.live().find(|(_, node)| node.lookup.is_some()) {
+    match view.live().find(|(_, node)| node.lookup_key.is_some()) {
         None => LivenessProgress::Reached,
         Some((id, _)) => LivenessProgress::NotYet(format!("{id} still looks for a key")),
     }
 }
 
 fn ring_in_order(view: &Global<'_>) -> LivenessProgress {
-    match out_of_order(view) {
+    match wrong_successor(view) {
         None => LivenessProgress::Reached,
         Some((id, next)) => LivenessProgress::NotYet(format!("{id} does not know that {next} follows it")),
     }

@@ -1,38 +1,38 @@
 //! Steps of Chord in words, for somebody who watches a run.
 
 use super::*;
-use crate::algorithms::words::waited;
+use crate::algorithms::words::timer_duration;
 
 /// Sentence for a step; none where general words do.
 pub fn tell(step: &StepView<'_, Chord>) -> Option<String> {
-    let (me, is) = (step.me, step.after);
+    let (me, after) = (step.me, step.after);
     let to = step.sent().next().map(|(to, _)| to);
     Some(match &step.cause {
-        StepCause::Timer { timer, .. } => due(step, *timer, to)?,
+        StepCause::Timer { timer, .. } => tell_timer(step, *timer, to)?,
         StepCause::Request(Request::Join) if step.ran_line("join") => {
-            let place = sought(step)?;
+            let place = sought_key(step)?;
             format!("{me} wants to join at place {place}: {me} asks {} which nodes stand around that place.", to?)
         }
         StepCause::Request(Request::LookUp(_)) if step.ran_line("found") => {
-            let (key, owner) = is.found?;
-            owned(step, key, owner, "")?
+            let (key, owner) = after.last_result?;
+            tell_owner(step, key, owner, "")?
         }
         StepCause::Request(Request::LookUp(_)) if step.ran_line("forward") => {
-            let (key, next) = (is.lookup?, to?);
+            let (key, next) = (after.lookup_key?, to?);
             format!(
                 "{me} looks for key {key}: {next} is the last node before {key} that {me} knows, so {me} asks {next}."
             )
         }
         StepCause::Message { from, message } => match step.ignore_reason() {
-            Some(reason) if !step.ran_line("enter") => return ignored(me, *from, reason),
-            _ => received(step, *from, message, to)?,
+            Some(reason) if !step.ran_line("enter") => return tell_ignored(me, *from, reason),
+            _ => tell_message(step, *from, message, to)?,
         },
         _ => return None,
     })
 }
 
 /// Place that the process asks another one about.
-fn sought(step: &StepView<'_, Chord>) -> Option<u32> {
+fn sought_key(step: &StepView<'_, Chord>) -> Option<u32> {
     step.sent().find_map(|(_, message)| match message {
         Message::Find { key, .. } => Some(*key),
         _ => None,
@@ -40,19 +40,24 @@ fn sought(step: &StepView<'_, Chord>) -> Option<u32> {
 }
 
 /// Why a key belongs to this node.
-fn owned(step: &StepView<'_, Chord>, key: u32, owner: ProcessId, tells: &str) -> Option<String> {
+fn tell_owner(step: &StepView<'_, Chord>, key: u32, owner: ProcessId, asker: &str) -> Option<String> {
     let me = step.me;
     let next = *step.after.successors.first()?;
-    Some(match (owner == next, tells) {
+    Some(match (owner == next, asker) {
         (false, _) => format!("Key {key} is at {next}’s own place, but here the node after {next} gets it: {owner}."),
         (true, "") => format!("Key {key} lies after {me} and not after the next node, {owner}: {owner} has it."),
-        (true, tells) => format!("Key {key} comes after {me}, and {owner} is the next node: {me} tells {tells} so."),
+        (true, asker) => format!("Key {key} comes after {me}, and {owner} is the next node: {me} tells {asker} so."),
     })
 }
 
-fn received(step: &StepView<'_, Chord>, from: ProcessId, message: &Message, to: Option<ProcessId>) -> Option<String> {
-    let (me, is, was) = (step.me, step.after, step.before?);
-    let next = is.successors.first().copied();
+fn tell_message(
+    step: &StepView<'_, Chord>,
+    from: ProcessId,
+    message: &Message,
+    to: Option<ProcessId>,
+) -> Option<String> {
+    let (me, after, was) = (step.me, step.after, step.before?);
+    let next = after.successors.first().copied();
     Some(match message {
         Message::Find { key, asker, purpose } => match (purpose, to?) {
             (Purpose::Lookup(_), next) if step.ran_line("forward") => {
@@ -70,7 +75,7 @@ fn received(step: &StepView<'_, Chord>, from: ProcessId, message: &Message, to: 
                     _ => None,
                 })?;
                 match purpose {
-                    Purpose::Lookup(_) => owned(step, *key, owner, &asker.to_string())?,
+                    Purpose::Lookup(_) => tell_owner(step, *key, owner, &asker.to_string())?,
                     Purpose::Join => {
                         format!("{owner} is the next node after place {key}: {me} tells {asker} to join there.")
                     }
@@ -87,12 +92,12 @@ fn received(step: &StepView<'_, Chord>, from: ProcessId, message: &Message, to: 
                 format!("{from} tells {me} that {owner} comes next after place {key}: {me} can use that as a shortcut.")
             }
         },
-        Message::Neighbours => match is.predecessor {
+        Message::Neighbours => match after.predecessor {
             Some(before) => format!("{from} asks who stands before {me}: {me} answers that {before} does."),
             None => format!("{from} asks who stands before {me}: {me} knows nobody there."),
         },
         Message::Known { .. } if step.ran_line("nearer") => {
-            let nearer = is.asked?;
+            let nearer = after.asked_node?;
             format!("{from} names {nearer}, which stands between {me} and {from}: {me} asks {nearer} too.")
         }
         Message::Known { .. } if next != Some(from) => {
@@ -112,22 +117,22 @@ fn received(step: &StepView<'_, Chord>, from: ProcessId, message: &Message, to: 
     })
 }
 
-fn due(step: &StepView<'_, Chord>, timer: Timer, to: Option<ProcessId>) -> Option<String> {
-    let (me, is, was, time) = (step.me, step.after, step.before?, waited(step));
-    let next = is.successors.first();
+fn tell_timer(step: &StepView<'_, Chord>, timer: Timer, to: Option<ProcessId>) -> Option<String> {
+    let (me, after, was, time) = (step.me, step.after, step.before?, timer_duration(step));
+    let next = after.successors.first();
     Some(match timer {
         Timer::StabiliseDue if step.ran_line("stabilise") => {
             let next = next?;
             format!("{time} are over: {me} asks its next node, {next}, who stands before {next}.")
         }
-        Timer::StabiliseDue => match is.asked {
+        Timer::StabiliseDue => match after.asked_node {
             Some(asked) => {
                 format!("{asked} has not answered yet: meanwhile {me} looks for a shortcut on the ring.")
             }
             None => format!("{me} knows no other node any more: {me} can ask nobody."),
         },
         Timer::AnswerDue if step.ran_line("drop") => {
-            let silent = was.asked?;
+            let silent = was.asked_node?;
             let silence = format!("{silent} does not answer {me} within {time}");
             match next {
                 Some(next) => format!("{silence}: {next} is {me}’s next node now."),
@@ -142,7 +147,7 @@ fn due(step: &StepView<'_, Chord>, timer: Timer, to: Option<ProcessId>) -> Optio
         Timer::RetryDue if step.ran_line("join") => {
             format!("{me} has no answer and is not on the ring yet: {me} asks {} instead.", to?)
         }
-        Timer::RetryDue => match (is.lookup?, is.avoided, to?) {
+        Timer::RetryDue => match (after.lookup_key?, after.avoided_hop, to?) {
             (key, Some(avoided), next) if avoided != next => {
                 format!("{me} has no answer about key {key}: {me} leaves out {avoided} and asks {next}.")
             }
@@ -151,7 +156,7 @@ fn due(step: &StepView<'_, Chord>, timer: Timer, to: Option<ProcessId>) -> Optio
     })
 }
 
-fn ignored(me: ProcessId, from: ProcessId, reason: &str) -> Option<String> {
+fn tell_ignored(me: ProcessId, from: ProcessId, reason: &str) -> Option<String> {
     Some(match reason {
         "it knows a nearer one" => {
             format!("{from} tells {me} that {from} stands before {me}, but {me} knows a nearer node.")

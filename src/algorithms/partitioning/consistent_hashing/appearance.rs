@@ -21,11 +21,11 @@ impl Appearance for ConsistentHashing {
 
     fn summary(&self, _: u16) -> ProcessSummary {
         let tokens = self.ring.tokens().map(|token| (token.place, token.node)).collect();
-        let ring = KeyRing { places: PLACES, tokens, keys: self.keys.iter().copied().collect() };
+        let ring = KeyRing { places: RING_SIZE, tokens, keys: self.keys.iter().copied().collect() };
         let mut notes = vec![("keys", self.keys.to_value())];
-        let own = self.tokens();
-        if matches!(&own, Value::List(places) if places.len() <= 3) {
-            notes.push(("tokens", own)); // There is no room for many, and the ring shows them.
+        let own_tokens = self.own_tokens_value();
+        if matches!(&own_tokens, Value::List(places) if places.len() <= 3) {
+            notes.push(("tokens", own_tokens)); // There is no room for many, and the ring shows them.
         }
         ProcessSummary { ring: Some(ring), notes, ..ProcessSummary::default() }
     }
@@ -41,7 +41,7 @@ impl Appearance for ConsistentHashing {
         let keys = view.live().flat_map(|(owner, state)| state.keys.iter().map(move |key| (*key, owner)));
         let key = |(place, owner)| RingKey { position: place, owner: Some(owner), is_sought: false };
         Some(Shape::Ring(RingShape {
-            position_count: PLACES,
+            position_count: RING_SIZE,
             nodes: ring.tokens().map(node).collect(),
             keys: keys.map(key).collect(),
             ..RingShape::default()
@@ -57,7 +57,7 @@ impl Variables for ConsistentHashing {
     fn variables(&self) -> Vec<Variable> {
         vec![
             Variable::volatile("ring", self.ring.nodes().to_value()),
-            Variable::volatile("tokens", self.tokens()),
+            Variable::volatile("tokens", self.own_tokens_value()),
             Variable::volatile("keys", self.keys.to_value()),
         ]
     }
@@ -65,7 +65,7 @@ impl Variables for ConsistentHashing {
 
 impl ConsistentHashing {
     /// Places of this node's own tokens.
-    fn tokens(&self) -> Value {
+    fn own_tokens_value(&self) -> Value {
         let own = self.ring.tokens().filter(|token| token.node == self.me);
         Value::List(own.map(|token| token.place.to_value()).collect())
     }

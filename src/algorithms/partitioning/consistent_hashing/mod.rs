@@ -21,7 +21,7 @@ pub use scenarios::scenarios;
 
 use crate::links::process_random_below;
 use crate::sim::prelude::*;
-use ring::{PLACES, Ring};
+use ring::{RING_SIZE, Ring};
 
 /// State of a node, on the ring or not.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -82,7 +82,7 @@ pub struct Options {
     seed: u64,
     /// Where the first token of each node stands, if not at its hash.
     #[option(with = first_tokens)]
-    first: [Option<u32>; NODES],
+    first: [Option<u32>; MAX_NODES],
     modulo: bool,
     keep_all: bool,
     untold: bool,
@@ -93,10 +93,10 @@ fn seed(settings: &PlanSettings<'_>) -> u64 {
 }
 
 /// Most nodes of a run.
-const NODES: usize = 9;
+const MAX_NODES: usize = 9;
 
-fn first_tokens(settings: &PlanSettings<'_>) -> [Option<u32>; NODES] {
-    const NAMES: [&str; NODES] =
+fn first_tokens(settings: &PlanSettings<'_>) -> [Option<u32>; MAX_NODES] {
+    const NAMES: [&str; MAX_NODES] =
         ["token-a", "token-b", "token-c", "token-d", "token-e", "token-f", "token-g", "token-h", "token-i"];
     NAMES.map(|name| u32::try_from(settings.number(name)).ok())
 }
@@ -117,7 +117,7 @@ impl Algorithm for ConsistentHashing {
     fn on_start(ctx: &mut Ctx<'_>) -> Self {
         let mut ring = Ring::default();
         for node in ctx.all().take(usize::from(ctx.options().on_ring)) {
-            ring.join(node, ctx.options().places(node));
+            ring.join(node, ctx.options().token_positions(node));
         }
         ConsistentHashing { me: ctx.me(), ring, keys: Set::new() }
     }
@@ -156,8 +156,8 @@ impl Algorithm for ConsistentHashing {
     }
 
     fn idle_variant(id: &str, settings: &PlanSettings<'_>) -> Option<&'static str> {
-        let two = id == "untold" && settings.processes() == 2;
-        two.then_some("there is only one other node to tell")
+        let is_idle = id == "untold" && settings.processes() == 2;
+        is_idle.then_some("there is only one other node to tell")
     }
 
     fn properties() -> &'static [Property<Self>] {
@@ -202,11 +202,12 @@ impl ConsistentHashing {
 
     fn join(&mut self, ctx: &mut Ctx<'_>) {
         ctx.step("join");
-        self.ring.join(ctx.me(), ctx.options().places(ctx.me()));
+        self.ring.join(ctx.me(), ctx.options().token_positions(ctx.me()));
         ctx.indicate(Indication::Join);
         if ctx.options().untold {
             // Variant: only one node learns of it, the next after its first token.
-            let next = ctx.options().places(ctx.me()).next().and_then(|place| self.next_other(place));
+            let next =
+                ctx.options().token_positions(ctx.me()).next().and_then(|position| self.next_other_node(position));
             ctx.send_all(next.or(ctx.others().next()), &Message::Join);
         } else {
             ctx.send_all(ctx.others(), &Message::Join);
@@ -215,7 +216,7 @@ impl ConsistentHashing {
 
     fn upon_join(&mut self, node: ProcessId, ctx: &mut Ctx<'_>) {
         ctx.step("joined");
-        self.ring.join(node, ctx.options().places(node));
+        self.ring.join(node, ctx.options().token_positions(node));
         self.hand_over(Some(node), ctx);
     }
 
@@ -244,14 +245,14 @@ impl ConsistentHashing {
 
     /// One message to each owner, with all of its keys.
     fn send_to_owners(&self, keys: Vec<u32>, ctx: &mut Ctx<'_>) -> Map<ProcessId, Set<u32>> {
-        let mut parts: Map<ProcessId, Set<u32>> = Map::new();
+        let mut keys_by_owner: Map<ProcessId, Set<u32>> = Map::new();
         for key in keys {
-            parts.get_or_insert_with(self.owner(key, ctx.options()), Set::new).insert(key);
+            keys_by_owner.get_or_insert_with(self.owner(key, ctx.options()), Set::new).insert(key);
         }
-        for (owner, keys) in parts.iter() {
+        for (owner, keys) in keys_by_owner.iter() {
             ctx.send(*owner, Message::Transfer(keys.clone()));
         }
-        parts
+        keys_by_owner
     }
 
     /// Owner as far as this node knows. On an empty ring a key stays where it is.
@@ -259,18 +260,18 @@ impl ConsistentHashing {
         options.owner(&self.ring, key).unwrap_or(self.me)
     }
 
-    fn next_other(&self, place: u32) -> Option<ProcessId> {
+    fn next_other_node(&self, position: u32) -> Option<ProcessId> {
         let mut others = self.ring.clone();
         others.leave(self.me);
-        others.owner(place)
+        others.owner(position)
     }
 }
 
 impl Options {
     /// Places of a node's tokens: hashes of its name and the number of the token, but for a first one that is given.
-    fn places(&self, node: ProcessId) -> impl Iterator<Item = u32> + use<> {
+    fn token_positions(&self, node: ProcessId) -> impl Iterator<Item = u32> + use<> {
         let (seed, given) = (self.seed, self.first.get(node.index()).copied().flatten());
-        let hash = move |token| process_random_below(seed, node, token, u64::from(PLACES)) as u32;
+        let hash = move |token| process_random_below(seed, node, token, u64::from(RING_SIZE)) as u32;
         (0..self.tokens).map(move |token| given.filter(|_| token == 0).unwrap_or_else(|| hash(token)))
     }
 

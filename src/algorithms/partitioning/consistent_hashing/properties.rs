@@ -8,7 +8,7 @@ use crate::sim::prelude::*;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Ghost {
     keys: Set<u32>,
-    needless: Option<(ProcessId, ProcessId)>,
+    needless_move: Option<(ProcessId, ProcessId)>,
 }
 
 impl Ghost {
@@ -16,7 +16,7 @@ impl Ghost {
         match indication {
             Indication::Put { key } => _ = self.keys.insert(*key),
             Indication::HandOver { to, newcomer: Some(newcomer), .. } if to != newcomer => {
-                self.needless = self.needless.or(Some((process, *to)));
+                self.needless_move = self.needless_move.or(Some((process, *to)));
             }
             _ => {}
         }
@@ -49,40 +49,40 @@ pub fn all() -> &'static [Property<ConsistentHashing>] {
 type Global<'a> = GlobalState<'a, ConsistentHashing>;
 
 fn only_to_the_newcomer(view: &Global<'_>) -> Option<Violation> {
-    let (from, to) = view.ghost().needless?;
+    let (from, to) = view.ghost().needless_move?;
     let sentence = format!("{from} had to hand keys over to {to}, which was there before");
     Some(Violation { process: Some(from), variable: "keys", sentence })
 }
 
 /// The ring as it is: each node knows best whether it is on it.
-fn ring(view: &Global<'_>) -> Ring {
+fn true_ring(view: &Global<'_>) -> Ring {
     let mut ring = Ring::default();
     for (node, _) in view.live().filter(|(node, process)| process.ring.nodes().contains(node)) {
-        ring.join(node, view.options().places(node));
+        ring.join(node, view.options().token_positions(node));
     }
     ring
 }
 
 /// Blocked progress, if a node has crashed.
-fn crashed(view: &Global<'_>) -> Option<LivenessProgress> {
+fn blocked_by_crash(view: &Global<'_>) -> Option<LivenessProgress> {
     let down = ProcessId::all(view.count()).find(|&node| !view.is_up(node))?;
     Some(LivenessProgress::Blocked(format!("{down} is crashed")))
 }
 
 fn each_key_at_its_owner(view: &Global<'_>) -> LivenessProgress {
-    if let Some(blocked) = crashed(view) {
+    if let Some(blocked) = blocked_by_crash(view) {
         return blocked;
     }
-    let ring = ring(view);
+    let ring = true_ring(view);
     for key in &view.ghost().keys {
         let Some(owner) = view.options().owner(&ring, *key) else {
             return LivenessProgress::Blocked("all have left the ring, where somebody is to stay".to_owned());
         };
-        let at = |node: ProcessId| view.process(node).is_some_and(|process| process.keys.contains(key));
-        if let Some(other) = ProcessId::all(view.count()).find(|&node| node != owner && at(node)) {
+        let has_key = |node: ProcessId| view.process(node).is_some_and(|process| process.keys.contains(key));
+        if let Some(other) = ProcessId::all(view.count()).find(|&node| node != owner && has_key(node)) {
             return LivenessProgress::NotYet(format!("{other} has key {key}, which belongs to {owner}"));
         }
-        if !at(owner) {
+        if !has_key(owner) {
             return LivenessProgress::NotYet(format!("key {key} has not come to {owner} yet"));
         }
     }
@@ -90,10 +90,10 @@ fn each_key_at_its_owner(view: &Global<'_>) -> LivenessProgress {
 }
 
 fn one_ring(view: &Global<'_>) -> LivenessProgress {
-    if let Some(blocked) = crashed(view) {
+    if let Some(blocked) = blocked_by_crash(view) {
         return blocked;
     }
-    let ring = ring(view);
+    let ring = true_ring(view);
     match view.live().find(|(_, process)| process.ring != ring) {
         None => LivenessProgress::Reached,
         Some((node, _)) => LivenessProgress::NotYet(format!("{node} does not know yet who is on the ring")),

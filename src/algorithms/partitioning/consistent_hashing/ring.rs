@@ -3,7 +3,7 @@
 use crate::sim::prelude::*;
 
 /// Number of places: a place is an angle in degrees, from the top of the ring.
-pub const PLACES: u32 = 360;
+pub const RING_SIZE: u32 = 360;
 
 /// Place of a node on the ring. A node has one or several.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
@@ -17,8 +17,8 @@ pub struct Token {
 pub struct Ring(Set<Token>);
 
 impl Ring {
-    pub fn join(&mut self, node: ProcessId, places: impl IntoIterator<Item = u32>) {
-        self.0.extend(places.into_iter().map(|place| Token { place, node }));
+    pub fn join(&mut self, node: ProcessId, positions: impl IntoIterator<Item = u32>) {
+        self.0.extend(positions.into_iter().map(|place| Token { place, node }));
     }
 
     pub fn leave(&mut self, node: ProcessId) {

@@ -1,50 +1,51 @@
 //! Steps of consistent hashing in words, for somebody who watches a run.
 
 use super::*;
-use crate::algorithms::words::listed;
+use crate::algorithms::words::join_with_and;
 
 /// Sentence for a step; none where general words do.
 pub fn tell(step: &StepView<'_, ConsistentHashing>) -> Option<String> {
-    let (me, is) = (step.me, step.after);
-    let handed: Vec<(ProcessId, &Set<u32>)> = step
+    let (me, after) = (step.me, step.after);
+    let transfers: Vec<(ProcessId, &Set<u32>)> = step
         .sent()
         .filter_map(|(to, message)| match message {
             Message::Transfer(keys) => Some((to, keys)),
             _ => None,
         })
         .collect();
-    let count: usize = handed.iter().map(|(_, keys)| keys.len()).sum();
-    let nodes = is.ring.nodes();
+    let count: usize = transfers.iter().map(|(_, keys)| keys.len()).sum();
+    let nodes = after.ring.nodes();
     // Whether keys go by remainders instead of places.
-    let by_remainder = handed.iter().any(|(to, keys)| keys.iter().any(|key| is.ring.owner(*key) != Some(*to)));
+    let by_remainder = transfers.iter().any(|(to, keys)| keys.iter().any(|key| after.ring.owner(*key) != Some(*to)));
     Some(match &step.cause {
         _ if step.ignore_reason().is_some() => return None,
-        StepCause::Request(Request::Put(key)) => put(step, *key),
+        StepCause::Request(Request::Put(key)) => tell_put(step, *key),
         StepCause::Request(Request::Join) => {
-            let places: Vec<u32> = is.ring.tokens().filter(|token| token.node == me).map(|token| token.place).collect();
+            let positions: Vec<u32> =
+                after.ring.tokens().filter(|token| token.node == me).map(|token| token.place).collect();
             let told: Vec<ProcessId> = step.sent().map(|(to, _)| to).collect();
-            match (&told[..], &places[..]) {
+            match (&told[..], &positions[..]) {
                 ([told], _) if step.processes > 2 => format!("{me} joins the ring and tells only {told}."),
                 (_, [place]) => format!("{me} joins the ring at place {place} and tells all others."),
-                (_, places) => format!("{me} joins the ring at {} places and tells all others.", places.len()),
+                (_, positions) => format!("{me} joins the ring at {} places and tells all others.", positions.len()),
             }
         }
-        StepCause::Request(Request::Leave) => match &handed[..] {
+        StepCause::Request(Request::Leave) => match &transfers[..] {
             [] => format!("{me} leaves the ring, and has no keys to give away."),
             _ if by_remainder => format!("{me} leaves, so the remainders change: {me} gives away all its keys."),
             [(to, keys)] if keys.len() <= 4 => {
-                format!("{me} leaves, and {to} comes next: {me} gives {to} its {}.", named(keys))
+                format!("{me} leaves, and {to} comes next: {me} gives {to} its {}.", keys_text(keys))
             }
             _ => format!("{me} leaves: {me} gives each of its keys to the node that comes next after the key."),
         },
-        StepCause::Message { from, message: Message::Join } => match &handed[..] {
+        StepCause::Message { from, message: Message::Join } => match &transfers[..] {
             [] => format!("{from} has joined, but none of {me}’s keys belongs to {from}: {me} keeps what it has."),
             _ if by_remainder => {
                 let nodes = nodes.len();
                 format!("There are {nodes} nodes now, so the remainders change: {me} gives away {count} of its keys.")
             }
             [(_, keys)] if count <= 4 => {
-                let (keys, them) = (named(keys), if count == 1 { "the key" } else { "them" });
+                let (keys, them) = (keys_text(keys), if count == 1 { "the key" } else { "them" });
                 format!("{from} now comes next after {keys}, and no longer {me}: {me} sends {them} to {from}.")
             }
             _ => format!(
@@ -55,7 +56,7 @@ pub fn tell(step: &StepView<'_, ConsistentHashing>) -> Option<String> {
             format!("{from} has left: {me} no longer counts {from} as a node of the ring.")
         }
         StepCause::Message { from, message: Message::Put(key) } => {
-            let owner = is.ring.owner(*key)?;
+            let owner = after.ring.owner(*key)?;
             let by_number = nodes.iter().nth(*key as usize % nodes.len().max(1)).copied();
             match step.ran_line("store") {
                 true if owner != me && by_number != Some(me) => {
@@ -64,19 +65,19 @@ pub fn tell(step: &StepView<'_, ConsistentHashing>) -> Option<String> {
                 true => format!("{from} sends {me} key {key}, which belongs to {me}: {me} stores the key."),
                 false => format!(
                     "Key {key} reaches {me}, but belongs to {} by now: {me} sends the key on.",
-                    handed.first()?.0
+                    transfers.first()?.0
                 ),
             }
         }
         StepCause::Message { from, message: Message::Transfer(keys) } => match (step.ran_line("store"), keys.len()) {
             (true, 1..=4) if count == 0 => {
-                format!("{from} hands over what now belongs to {me}: {me} stores {}.", named(keys))
+                format!("{from} hands over what now belongs to {me}: {me} stores {}.", keys_text(keys))
             }
             (true, _) => {
                 format!("{from} hands over what now belongs to {me}: {me} stores {} keys.", keys.len() - count)
             }
             (false, 1) => {
-                let (key, owner) = (named(keys), handed.first()?.0);
+                let (key, owner) = (keys_text(keys), transfers.first()?.0);
                 format!("{from} sends {key}, which belongs to {owner} by now: {me} sends the key on.")
             }
             (false, all) => format!("{all} keys reach {me}, but belong to other nodes by now: {me} sends them on."),
@@ -86,25 +87,27 @@ pub fn tell(step: &StepView<'_, ConsistentHashing>) -> Option<String> {
 }
 
 /// “key 60”, “keys 60 and 75”
-fn named(keys: &Set<u32>) -> String {
-    let numbers = listed(&keys.iter().map(u32::to_string).collect::<Vec<_>>());
+fn keys_text(keys: &Set<u32>) -> String {
+    let numbers = join_with_and(&keys.iter().map(u32::to_string).collect::<Vec<_>>());
     format!("{} {numbers}", if keys.len() == 1 { "key" } else { "keys" })
 }
 
 /// A node is asked to put a key where it belongs.
-fn put(step: &StepView<'_, ConsistentHashing>, key: u32) -> String {
+fn tell_put(step: &StepView<'_, ConsistentHashing>, key: u32) -> String {
     let (me, ring) = (step.me, &step.after.ring);
     let owner = step.sent().next().map_or(me, |(to, _)| to);
     let nodes = ring.nodes().len().max(1);
-    let rest = key as usize % nodes;
+    let remainder = key as usize % nodes;
     match (ring.owner(key) == Some(owner), owner == me) {
         (true, true) => format!("{me} comes next on the ring after {key}: {me} stores key {key} itself."),
         (true, false) => format!("{owner} comes next on the ring after {key}: {me} sends key {key} to {owner}."),
         (false, true) => {
-            format!("{key} divided by {nodes} leaves {rest}, and that is {me}’s own number: {me} stores key {key}.")
+            format!(
+                "{key} divided by {nodes} leaves {remainder}, and that is {me}’s own number: {me} stores key {key}."
+            )
         }
         (false, false) => {
-            format!("{key} divided by {nodes} leaves {rest}: that is {owner}’s number, and {owner} gets the key.")
+            format!("{key} divided by {nodes} leaves {remainder}: that is {owner}’s number, and {owner} gets the key.")
         }
     }
 }

@@ -12,10 +12,10 @@ impl Appearance for Abd {
         let style = match &self.operation {
             None => RoleStyle::Plain,
             Some(Operation { phase: Phase::Ask { .. }, .. }) => RoleStyle::Candidate,
-            Some(Operation { what: Request::Read, .. }) => RoleStyle::Informed,
-            Some(Operation { what: Request::Write(_), .. }) => RoleStyle::Coordinator,
+            Some(Operation { request: Request::Read, .. }) => RoleStyle::Informed,
+            Some(Operation { request: Request::Write(_), .. }) => RoleStyle::Coordinator,
         };
-        Role { name: name(&self.operation), style }
+        Role { name: phase_name(&self.operation), style }
     }
 
     fn tell(step: &StepView<'_, Self>) -> Option<String> {
@@ -38,7 +38,7 @@ impl Appearance for Abd {
 
     fn summary(&self, processes: u16) -> ProcessSummary {
         let mut summary = ProcessSummary::default();
-        if let Some(Operation { phase, enough, .. }) = &self.operation {
+        if let Some(Operation { phase, quorum_size: enough, .. }) = &self.operation {
             let (label, quorum): (_, Vec<ProcessId>) = match phase {
                 Phase::Ask { replies } => ("replies", replies.keys().copied().collect()),
                 Phase::Spread { acks, .. } => ("acknowledged", acks.iter().copied().collect()),
@@ -68,20 +68,20 @@ impl Appearance for Abd {
 }
 
 /// The operation as the inspector shows it.
-pub(super) fn under_way(operation: &Option<Operation>) -> [(&'static str, Value); 3] {
+pub(super) fn operation_variables(operation: &Option<Operation>) -> [(&'static str, Value); 3] {
     let (replies, acks) = match operation.as_ref().map(|operation| &operation.phase) {
         None => (Value::Nothing, Value::Nothing),
         Some(Phase::Ask { replies }) => (Value::processes(replies.keys()), Value::Nothing),
         Some(Phase::Spread { acks, .. }) => (Value::Nothing, acks.to_value()),
     };
-    [("operation", name(operation).to_value()), ("replies", replies), ("acks", acks)]
+    [("operation", phase_name(operation).to_value()), ("replies", replies), ("acks", acks)]
 }
 
-pub(super) fn name(operation: &Option<Operation>) -> &'static str {
+pub(super) fn phase_name(operation: &Option<Operation>) -> &'static str {
     match operation {
         None => "idle",
         Some(Operation { phase: Phase::Ask { .. }, .. }) => "asking",
-        Some(Operation { what: Request::Read, .. }) => "writing back",
-        Some(Operation { what: Request::Write(_), .. }) => "writing",
+        Some(Operation { request: Request::Read, .. }) => "writing back",
+        Some(Operation { request: Request::Write(_), .. }) => "writing",
     }
 }

@@ -10,13 +10,13 @@ pub enum Message {
     #[message("VALUE", "VAL", Answer)]
     Value {
         rid: u32,
-        #[field(each = TaggedValue::parts)]
+        #[field(each = TaggedValue::fields)]
         pair: TaggedValue,
     },
     #[message("WRITE", "WR", Payload)]
     Write {
         rid: u32,
-        #[field(each = TaggedValue::parts)]
+        #[field(each = TaggedValue::fields)]
         pair: TaggedValue,
     },
     #[message("ACK", "ACK", Control)]
@@ -40,7 +40,7 @@ pub enum Request {
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Indication)]
 pub enum Indication {
-    #[indication("begin", Note, "begins to {task(_0)}")]
+    #[indication("begin", Note, "begins to {request_text(_0)}")]
     Begins(Request),
     /// A read returns this value, which carries this tag.
     #[indication("return", Deliver, "has read {_0.value}", ends = _0.value)]
@@ -50,7 +50,7 @@ pub enum Indication {
     Written(TaggedValue),
 }
 
-fn task(request: &Request) -> String {
+fn request_text(request: &Request) -> String {
     match request {
         Request::Read => "read".to_owned(),
         Request::Write(value) => format!("write {value}"),

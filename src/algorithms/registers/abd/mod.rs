@@ -41,7 +41,7 @@ pub struct TaggedValue {
 pub struct Abd {
     #[variable(stored)]
     stable: Stable,
-    #[variable(each = appearance::under_way)]
+    #[variable(each = appearance::operation_variables)]
     operation: Option<Operation>,
     /// There is one writer, and it is another process.
     #[variable(skip)]
@@ -52,7 +52,7 @@ pub struct Abd {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Variables)]
 pub struct Stable {
     /// What the replica holds: `ts` and `val`.
-    #[variable(each = TaggedValue::parts)]
+    #[variable(each = TaggedValue::fields)]
     pair: TaggedValue,
     /// The number of the client's latest question.
     rid: u32,
@@ -60,10 +60,10 @@ pub struct Stable {
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 struct Operation {
-    what: Request,
+    request: Request,
     phase: Phase,
     /// Number of answers that end the phase.
-    enough: u16,
+    quorum_size: u16,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -180,8 +180,8 @@ impl Algorithm for Abd {
     }
 
     fn idle_variant(id: &str, settings: &PlanSettings<'_>) -> Option<&'static str> {
-        let alone = id == "write-without-query" && settings.number("single-writer") == 1;
-        alone.then_some("the only writer never asks")
+        let is_idle = id == "write-without-query" && settings.number("single-writer") == 1;
+        is_idle.then_some("the only writer never asks")
     }
 
     fn properties() -> &'static [Property<Self>] {
@@ -199,38 +199,38 @@ impl Algorithm for Abd {
 }
 
 impl Abd {
-    fn ask(&mut self, what: Request, ctx: &mut Context<'_, Self>) {
+    fn ask(&mut self, request: Request, ctx: &mut Context<'_, Self>) {
         ctx.step("ask");
-        let enough = ctx.options().read_quorum;
-        self.operation = Some(Operation { what, phase: Phase::Ask { replies: Map::new() }, enough });
-        self.question(ctx);
+        let quorum_size = ctx.options().read_quorum;
+        self.operation = Some(Operation { request, phase: Phase::Ask { replies: Map::new() }, quorum_size });
+        self.begin_phase(ctx);
         self.upon_value(ctx.me(), self.stable.rid, self.stable.pair, ctx);
     }
 
-    fn spread(&mut self, what: Request, pair: TaggedValue, ctx: &mut Context<'_, Self>) {
+    fn spread(&mut self, request: Request, pair: TaggedValue, ctx: &mut Context<'_, Self>) {
         ctx.step("spread");
-        let enough = ctx.options().write_quorum;
-        self.operation = Some(Operation { what, phase: Phase::Spread { pair, acks: Set::new() }, enough });
+        let quorum_size = ctx.options().write_quorum;
+        self.operation = Some(Operation { request, phase: Phase::Spread { pair, acks: Set::new() }, quorum_size });
         // Before anybody else hears of the tag, so that it is never given to two values, whatever crashes.
         self.adopt(pair, ctx);
-        self.question(ctx);
+        self.begin_phase(ctx);
         self.upon_ack(ctx.me(), self.stable.rid, ctx);
     }
 
     /// Begins a phase: numbers its question and puts it to all others.
-    fn question(&mut self, ctx: &mut Context<'_, Self>) {
+    fn begin_phase(&mut self, ctx: &mut Context<'_, Self>) {
         self.stable.rid += 1;
         self.store(ctx);
-        self.put(ctx);
+        self.send_phase_request(ctx);
     }
 
     fn upon_resend_due(&mut self, ctx: &mut Context<'_, Self>) {
         ctx.step("resend");
-        self.put(ctx);
+        self.send_phase_request(ctx);
     }
 
     /// Puts the current question to all who have not answered.
-    fn put(&self, ctx: &mut Context<'_, Self>) {
+    fn send_phase_request(&self, ctx: &mut Context<'_, Self>) {
         let rid = self.stable.rid;
         match self.operation.as_ref().map(|operation| &operation.phase) {
             None => return ctx.ignore("nothing is under way"),
@@ -247,7 +247,7 @@ impl Abd {
     }
 
     /// Why an answer with this number counts no more.
-    fn too_late(&self, rid: u32) -> &'static str {
+    fn late_reason(&self, rid: u32) -> &'static str {
         if rid == self.stable.rid { "enough have answered" } else { "it answers an earlier question" }
     }
 
@@ -258,18 +258,18 @@ impl Abd {
 
     fn upon_value(&mut self, from: ProcessId, rid: u32, pair: TaggedValue, ctx: &mut Context<'_, Self>) {
         let current = self.is_current(rid, ctx.options());
-        let Some(Operation { what, phase: Phase::Ask { replies }, enough }) =
+        let Some(Operation { request, phase: Phase::Ask { replies }, quorum_size }) =
             self.operation.as_mut().filter(|_| current)
         else {
-            return ctx.ignore(self.too_late(rid));
+            return ctx.ignore(self.late_reason(rid));
         };
         ctx.step("value");
         replies.insert(from, pair);
-        if replies.len() < usize::from(*enough) {
+        if replies.len() < usize::from(*quorum_size) {
             return;
         }
         let latest = replies.values().max().copied().unwrap_or_default();
-        match *what {
+        match *request {
             Request::Read if ctx.options().no_write_back => self.end(Indication::Returns(latest), ctx),
             Request::Read => {
                 ctx.step("read-back");
@@ -285,17 +285,17 @@ impl Abd {
 
     fn upon_ack(&mut self, from: ProcessId, rid: u32, ctx: &mut Context<'_, Self>) {
         let current = self.is_current(rid, ctx.options());
-        let Some(Operation { what, phase: Phase::Spread { pair, acks }, enough }) =
+        let Some(Operation { request, phase: Phase::Spread { pair, acks }, quorum_size }) =
             self.operation.as_mut().filter(|_| current)
         else {
-            return ctx.ignore(self.too_late(rid));
+            return ctx.ignore(self.late_reason(rid));
         };
         ctx.step("ack");
         acks.insert(from);
-        if acks.len() < usize::from(*enough) {
+        if acks.len() < usize::from(*quorum_size) {
             return;
         }
-        let answer = match what {
+        let answer = match request {
             Request::Read => Indication::Returns(*pair),
             Request::Write(_) => Indication::Written(*pair),
         };
@@ -319,8 +319,8 @@ impl Abd {
     }
 
     fn store(&self, ctx: &mut Context<'_, Self>) {
-        let forgetful = Stable { rid: self.stable.rid, ..Stable::default() };
-        ctx.store(if ctx.options().volatile_replica { forgetful } else { self.stable });
+        let rid_only = Stable { rid: self.stable.rid, ..Stable::default() };
+        ctx.store(if ctx.options().volatile_replica { rid_only } else { self.stable });
     }
 }
 
@@ -331,7 +331,7 @@ impl ToValue for Tag {
 }
 
 impl TaggedValue {
-    fn parts(&self) -> [(&'static str, Value); 2] {
+    fn fields(&self) -> [(&'static str, Value); 2] {
         [("ts", self.tag.to_value()), ("val", self.value.to_value())]
     }
 }

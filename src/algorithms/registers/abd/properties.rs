@@ -8,13 +8,13 @@ use crate::sim::prelude::*;
 pub struct Ghost {
     now: u32,
     /// Since when each process's operation lasts, and the greatest tag of all that had ended by then.
-    open: Map<ProcessId, (u32, Tag)>,
+    open_operations: Map<ProcessId, (u32, Tag)>,
     /// Beginning and end of each write that has ended.
     writes: Map<Tag, (u32, u32)>,
     /// The greatest tag of an operation that has ended.
-    greatest: Tag,
+    greatest_tag: Tag,
     /// The first read of an overwritten value, and the tag of a write that came after it and before the read.
-    stale: Option<(ProcessId, TaggedValue, Tag)>,
+    stale_read: Option<(ProcessId, TaggedValue, Tag)>,
     /// The first operation whose tag contradicts one that had ended before it began.
     inversion: Option<(ProcessId, Tag, Tag)>,
 }
@@ -24,15 +24,15 @@ impl Ghost {
         self.now += 1;
         match *indication {
             Indication::Begins(Request::Read | Request::Write(_)) => {
-                self.open.insert(process, (self.now, self.greatest));
+                self.open_operations.insert(process, (self.now, self.greatest_tag));
             }
             Indication::Returns(pair) => {
                 let (begun, floor) = self.end(process, pair.tag);
                 if pair.tag < floor {
                     self.inversion.get_or_insert((process, pair.tag, floor));
                 }
-                if let Some(later) = self.overwritten(pair.tag, begun) {
-                    self.stale.get_or_insert((process, pair, later));
+                if let Some(later) = self.overwriting_tag(pair.tag, begun) {
+                    self.stale_read.get_or_insert((process, pair, later));
                 }
             }
             Indication::Written(TaggedValue { tag, .. }) => {
@@ -46,18 +46,18 @@ impl Ghost {
     }
 
     fn end(&mut self, process: ProcessId, tag: Tag) -> (u32, Tag) {
-        self.greatest = self.greatest.max(tag);
-        self.open.remove(&process).unwrap_or_default()
+        self.greatest_tag = self.greatest_tag.max(tag);
+        self.open_operations.remove(&process).unwrap_or_default()
     }
 
     /// A write that began after the write of this tag had ended, and had ended itself by then.
-    fn overwritten(&self, tag: Tag, by: u32) -> Option<Tag> {
+    fn overwriting_tag(&self, tag: Tag, read_start: u32) -> Option<Tag> {
         let ended = match self.writes.get(&tag) {
             Some(&(_, ended)) => ended,
             None if tag == Tag::default() => 0, // The value at the start.
             None => return None,                // Its write has not ended.
         };
-        let later = |(_, (begun, until)): &(&Tag, &(u32, u32))| *begun > ended && *until < by;
+        let later = |(_, (begun, until)): &(&Tag, &(u32, u32))| *begun > ended && *until < read_start;
         self.writes.iter().find(later).map(|(tag, _)| *tag)
     }
 }
@@ -89,7 +89,7 @@ pub fn all() -> &'static [Property<Abd>] {
 type Global<'a> = GlobalState<'a, Abd>;
 
 fn regularity(view: &Global<'_>) -> Option<Violation> {
-    let (process, TaggedValue { tag, value }, later) = view.ghost().stale?;
+    let (process, TaggedValue { tag, value }, later) = view.ghost().stale_read?;
     let [tag, later] = [tag, later].map(|tag| tag.to_value());
     let sentence = format!("{process} read {value} with tag {tag}, which was overwritten with tag {later} before");
     Some(Violation { process: Some(process), variable: "val", sentence })

@@ -1,7 +1,7 @@
 //! The runs that come with the register.
 
 use super::card::CARD;
-use crate::algorithms::script::{at, fault};
+use crate::algorithms::script::{at, with_fault};
 use crate::links::PRESETS;
 use crate::sim::prelude::*;
 
@@ -136,7 +136,7 @@ fn write(plan: Plan, ms: u64, process: ProcessId, value: u32) -> Plan {
 /// Delays the nth message from one process to another by `by` ms.
 fn late(plan: Plan, ms: u64, (from, to, nth): (ProcessId, ProcessId, u32), by: u64) -> Plan {
     let message = MessageId { from, to, nth, copy: 0 };
-    fault(plan, ms, Fault::Delay { message, micros: by * MILLISECOND })
+    with_fault(plan, ms, Fault::Delay { message, micros: by * MILLISECOND })
 }
 
 /// The textbook's links, but a late message does not make those after it late.
@@ -157,19 +157,19 @@ fn inversion(plan: Plan) -> Plan {
 
 fn minority_down() -> Plan {
     let plan = write(Plan::new(&CARD).processes(5), 0, A, 3);
-    let plan = fault(fault(plan, 15, Fault::Crash { process: D }), 25, Fault::Crash { process: E });
+    let plan = with_fault(with_fault(plan, 15, Fault::Crash { process: D }), 25, Fault::Crash { process: E });
     read(plan, 60, C)
 }
 
 fn majority_down() -> Plan {
-    let plan = fault(Plan::new(&CARD), 0, Fault::Crash { process: B });
-    read(fault(plan, 0, Fault::Crash { process: C }), 5, A)
+    let plan = with_fault(Plan::new(&CARD), 0, Fault::Crash { process: B });
+    read(with_fault(plan, 0, Fault::Crash { process: C }), 5, A)
 }
 
 fn replica_returns(plan: Plan) -> Plan {
-    let plan = write(fault(plan, 0, Fault::Isolate { group: vec![C] }), 0, A, 4);
-    let plan = fault(fault(plan, 45, Fault::Crash { process: B }), 50, Fault::Recover { process: B });
-    read(fault(fault(plan, 55, Fault::Crash { process: A }), 60, Fault::HealAll), 65, C)
+    let plan = write(with_fault(plan, 0, Fault::Isolate { group: vec![C] }), 0, A, 4);
+    let plan = with_fault(with_fault(plan, 45, Fault::Crash { process: B }), 50, Fault::Recover { process: B });
+    read(with_fault(with_fault(plan, 55, Fault::Crash { process: A }), 60, Fault::HealAll), 65, C)
 }
 
 fn lossy() -> Plan {
@@ -180,15 +180,15 @@ fn lossy() -> Plan {
 }
 
 fn quorums_apart() -> Plan {
-    let plan = write(fault(quorums(2, 2).processes(4), 0, Fault::Isolate { group: vec![A, B] }), 0, A, 8);
+    let plan = write(with_fault(quorums(2, 2).processes(4), 0, Fault::Isolate { group: vec![A, B] }), 0, A, 8);
     read(plan, 60, D)
 }
 
 /// While C is cut off, A writes twice; then C writes, and B reads.
 fn write_without_query() -> Plan {
-    let plan = fault(Plan::new(&CARD).variant("write-without-query"), 0, Fault::Isolate { group: vec![C] });
+    let plan = with_fault(Plan::new(&CARD).variant("write-without-query"), 0, Fault::Isolate { group: vec![C] });
     let plan = write(write(plan, 0, A, 1), 60, A, 2);
-    read(write(fault(plan, 120, Fault::HealAll), 125, C, 9), 190, B)
+    read(write(with_fault(plan, 120, Fault::HealAll), 125, C, 9), 190, B)
 }
 
 /// C's answer to A's first read is late. Then B writes, without A.

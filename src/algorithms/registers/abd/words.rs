@@ -5,7 +5,7 @@ use crate::algorithms::words::names;
 
 /// Sentence for a step; none where general words do.
 pub fn tell(step: &StepView<'_, Abd>) -> Option<String> {
-    let (me, is, count) = (step.me, step.after, step.processes);
+    let (me, after, count) = (step.me, step.after, step.processes);
     let from = step.sender().unwrap_or(me);
     match step.ignore_reason() {
         Some("it answers an earlier question") => {
@@ -22,7 +22,7 @@ pub fn tell(step: &StepView<'_, Abd>) -> Option<String> {
         Indication::Begins(_) => None,
     });
     // What is read or written, as soon as the process knows it.
-    let value = ended.or(match is.operation.as_ref().map(|operation| &operation.phase) {
+    let value = ended.or(match after.operation.as_ref().map(|operation| &operation.phase) {
         Some(Phase::Spread { pair, .. }) => Some(pair.value),
         _ => None,
     });
@@ -53,21 +53,21 @@ pub fn tell(step: &StepView<'_, Abd>) -> Option<String> {
             format!("No answer from {} yet: {me} asks again.", names(step.sent().map(|(to, _)| to)))
         }
         StepCause::Message { message: Message::Read { .. }, .. } => {
-            format!("{me} has {} and tells {from} so.", is.stable.pair.value)
+            format!("{me} has {} and tells {from} so.", after.stable.pair.value)
         }
         StepCause::Message { message: Message::Write { pair, .. }, .. } => match step.ran_line("adopt") {
             true => format!("{from} sends {}, which is newer: {me} stores it and confirms.", pair.value),
             false => format!("{from} sends nothing newer than {me} has: {me} only confirms."),
         },
-        StepCause::Message { .. } => answered(step, from, value, count)?,
+        StepCause::Message { .. } => tell_answer(step, from, value, count)?,
         StepCause::Start => return None,
     })
 }
 
 /// A copy has answered the process that reads or writes.
-fn answered(step: &StepView<'_, Abd>, from: ProcessId, value: Option<u32>, count: u16) -> Option<String> {
+fn tell_answer(step: &StepView<'_, Abd>, from: ProcessId, value: Option<u32>, count: u16) -> Option<String> {
     let me = step.me;
-    let Operation { what, phase, enough } = step.before?.operation.as_ref()?;
+    let Operation { request, phase, quorum_size } = step.before?.operation.as_ref()?;
     let have = match phase {
         Phase::Ask { replies } => replies.len() + usize::from(!replies.contains_key(&from)),
         Phase::Spread { acks, .. } => acks.len() + usize::from(!acks.contains(&from)),
@@ -83,16 +83,16 @@ fn answered(step: &StepView<'_, Abd>, from: ProcessId, value: Option<u32>, count
             format!("{have} of {count} have answered: {me} reads the newest value, {value}, and tells nobody.")
         }
         (Phase::Ask { .. }, None) => {
-            format!("{from} has answered: {me} has {have} of the {enough} answers that {me} needs.")
+            format!("{from} has answered: {me} has {have} of the {quorum_size} answers that {me} needs.")
         }
-        (Phase::Spread { .. }, Some(value)) if step.ran_line("end") => match what {
+        (Phase::Spread { .. }, Some(value)) if step.ran_line("end") => match request {
             Request::Write(_) => {
                 format!("{have} of {count} have confirmed, enough: {me}’s write of {value} is done.")
             }
             Request::Read => format!("{have} of {count} have confirmed, enough: {me} reads {value}."),
         },
         (Phase::Spread { .. }, _) => {
-            format!("{from} has confirmed: {me} has {have} of the {enough} answers that {me} needs.")
+            format!("{from} has confirmed: {me} has {have} of the {quorum_size} answers that {me} needs.")
         }
     })
 }

@@ -1,6 +1,6 @@
 //! How the pictures and the inspector show a node.
 
-use super::versions::{content, written};
+use super::versions::{clock_value, display_value};
 use super::*;
 
 impl Appearance for Dynamo {
@@ -12,7 +12,7 @@ impl Appearance for Dynamo {
     fn role(&self) -> Role {
         let (name, style) = if !self.operations.is_empty() {
             ("coordinator", RoleStyle::Coordinator)
-        } else if self.asking.is_some() {
+        } else if self.open_request.is_some() {
             ("client waits", RoleStyle::Candidate)
         } else if !self.stable.hints.is_empty() {
             ("stand-in", RoleStyle::Informed)
@@ -35,24 +35,24 @@ impl Appearance for Dynamo {
     fn summary(&self, _: u16) -> ProcessSummary {
         let mut summary = ProcessSummary::default();
         let tint = |version: &Version| u32::from(version.dot.replica.0) + 1;
-        let copy = |version: &Version| LogCell { text: in_cell(version), tint: tint(version), settled: true };
-        summary.cells = self.stable.store.iter().map(copy).collect();
+        let stored_cell = |version: &Version| LogCell { text: cell_text(version), tint: tint(version), settled: true };
+        summary.cells = self.stable.store.iter().map(stored_cell).collect();
         for (replica, hint) in &self.stable.hints {
-            let kept = |version: &Version| LogCell {
-                text: format!("{}→{replica}", in_cell(version)),
+            let hinted_cell = |version: &Version| LogCell {
+                text: format!("{}→{replica}", cell_text(version)),
                 tint: tint(version),
                 settled: false,
             };
-            summary.cells.extend(hint.versions.iter().map(kept));
+            summary.cells.extend(hint.versions.iter().map(hinted_cell));
         }
         if let Some((_, operation)) = self.operations.iter().next_back() {
             let label = if operation.task == Task::Get { "read from" } else { "written to" };
-            let (have, of, enough) = (operation.answers.len() as u16, operation.replicas, operation.enough);
+            let (have, of, enough) = (operation.answers.len() as u16, operation.replicas, operation.quorum_size);
             summary.pips.push(QuorumProgress { label: label.to_owned(), have, of, enough });
             summary.quorum = operation.answers.keys().copied().collect();
         }
         let clocks: Vec<String> =
-            self.stable.store.iter().map(|version| written(&version.clock()).to_string()).collect();
+            self.stable.store.iter().map(|version| clock_value(&version.clock()).to_string()).collect();
         if !clocks.is_empty() {
             summary.notes.push(("", Value::text(clocks.join(" "))));
         }
@@ -71,35 +71,37 @@ impl Appearance for Dynamo {
 }
 
 /// A version in a box: its value, or a cross for a tombstone.
-fn in_cell(version: &Version) -> String {
+fn cell_text(version: &Version) -> String {
     if version.is_tombstone() { "×".to_owned() } else { version.value.to_string() }
 }
 
-pub(super) fn client(asking: &Option<Asking>) -> Value {
-    match asking {
+pub(super) fn open_request_value(open_request: &Option<OpenRequest>) -> Value {
+    match open_request {
         None => Value::Nothing,
-        Some(Asking { request: Request::Delete, coordinator, .. }) => {
+        Some(OpenRequest { request: Request::Delete, coordinator, .. }) => {
             Value::text(format!("deletes through {coordinator}"))
         }
-        Some(Asking { request: Request::Read, coordinator, .. }) => Value::text(format!("reads through {coordinator}")),
-        Some(Asking { request: Request::Write(value), coordinator, .. }) => {
+        Some(OpenRequest { request: Request::Read, coordinator, .. }) => {
+            Value::text(format!("reads through {coordinator}"))
+        }
+        Some(OpenRequest { request: Request::Write(value), coordinator, .. }) => {
             Value::text(format!("writes {value} through {coordinator}"))
         }
     }
 }
 
 /// The latest operation, as the inspector shows it.
-pub(super) fn under_way(operations: &Map<u32, Operation>) -> [(&'static str, Value); 2] {
+pub(super) fn operation_variables(operations: &Map<u32, Operation>) -> [(&'static str, Value); 2] {
     let latest = operations.values().next_back();
     let task = |operation: &Operation| match &operation.task {
         Task::Get => Value::text(format!("read for {}", operation.client)),
-        Task::Put(version) => Value::text(format!("write {} for {}", content(&version.value), operation.client)),
+        Task::Put(version) => Value::text(format!("write {} for {}", display_value(&version.value), operation.client)),
     };
     let answers = latest.map_or(Value::Nothing, |operation| Value::processes(operation.answers.keys()));
     [("coordinates", latest.map_or(Value::Nothing, task)), ("answered", answers)]
 }
 
-pub(super) fn hints(hints: &Map<ProcessId, Hint>) -> Value {
+pub(super) fn hints_value(hints: &Map<ProcessId, Hint>) -> Value {
     let hint =
         |(replica, hint): (&ProcessId, &Hint)| Value::text(format!("for {replica}: {}", hint.versions.to_value()));
     Value::List(hints.iter().map(hint).collect())

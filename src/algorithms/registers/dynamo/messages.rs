@@ -1,6 +1,6 @@
 //! What clients, coordinators, replicas and stand-ins say to one another, and to the layer above.
 
-use super::versions::{Dot, Siblings, TOMBSTONE, Version, content, written};
+use super::versions::{Dot, Siblings, TOMBSTONE, Version, clock_value, display_value};
 use crate::sim;
 use crate::sim::prelude::*;
 
@@ -13,9 +13,9 @@ pub enum Message {
     #[message("PUT", "PUT", Payload)]
     Put {
         request: u32,
-        #[field(with = content)]
+        #[field(with = display_value)]
         value: u32,
-        #[field(with = written)]
+        #[field(with = clock_value)]
         context: VectorClock,
     },
     /// The versions that were read, or the one that was written.
@@ -102,14 +102,14 @@ impl Request {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Indication)]
-#[indication(operation = Indication::numbered)]
+#[indication(operation = Indication::operation_number)]
 pub enum Indication {
-    #[indication("begin", Note, "begins to {task(request)}")]
+    #[indication("begin", Note, "begins to {request_text(request)}")]
     Begins { request: Request, number: u64 },
     /// A read ends. A register has no siblings, so its history is told the value only where there is one.
     #[indication("return", Deliver, "has read {versions.values()}", ends = versions.single())]
     Returns { versions: Siblings, number: u64 },
-    #[indication("written", Deliver, "has {done(version)}", ends)]
+    #[indication("written", Deliver, "has {written_text(version)}", ends)]
     Written { version: Version, number: u64 },
     /// Too few have answered. What was written stays where it is, so nobody knows how the operation ended.
     #[indication("fail", Abort, "gives up: too few have answered")]
@@ -120,7 +120,7 @@ pub enum Indication {
     #[indication("repair", Learn, "brings {replicas} up to date")]
     Repairs { replicas: Set<ProcessId> },
     /// A stand-in takes versions that are meant for a replica.
-    #[indication("hint", Note, "keeps {versions.contents()} for {replica}")]
+    #[indication("hint", Note, "keeps {versions.contents_text()} for {replica}")]
     Keeps { replica: ProcessId, versions: Siblings },
     /// A replica drops these tombstones.
     #[indication("collect", Note, "forgets the delete")]
@@ -128,7 +128,7 @@ pub enum Indication {
 }
 
 impl Indication {
-    fn numbered(&self) -> Option<u64> {
+    fn operation_number(&self) -> Option<u64> {
         match self {
             Indication::Begins { number, .. }
             | Indication::Returns { number, .. }
@@ -138,7 +138,7 @@ impl Indication {
     }
 }
 
-fn task(request: &Request) -> String {
+fn request_text(request: &Request) -> String {
     match request {
         Request::Read => "read".to_owned(),
         Request::Write(value) => format!("write {value}"),
@@ -146,6 +146,6 @@ fn task(request: &Request) -> String {
     }
 }
 
-fn done(version: &Version) -> String {
+fn written_text(version: &Version) -> String {
     if version.is_tombstone() { "deleted".to_owned() } else { format!("written {}", version.to_value()) }
 }

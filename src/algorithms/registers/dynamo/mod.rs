@@ -32,12 +32,12 @@ pub struct Dynamo {
     #[variable(stored)]
     stable: Stable,
     /// What its client had seen when its last read ended.
-    #[variable(with = versions::written)]
+    #[variable(with = versions::clock_value)]
     context: VectorClock,
-    #[variable(name = "client", with = appearance::client)]
-    asking: Option<Asking>,
+    #[variable(name = "client", with = appearance::open_request_value)]
+    open_request: Option<OpenRequest>,
     /// What it coordinates, by number.
-    #[variable(each = appearance::under_way)]
+    #[variable(each = appearance::operation_variables)]
     operations: Map<u32, Operation>,
     #[variable(skip)]
     is_replica: bool,
@@ -49,12 +49,12 @@ pub struct Stable {
     store: Siblings,
     /// How many writes it has coordinated: the number of its latest version.
     #[variable(name = "n")]
-    count: u32,
-    #[variable(with = appearance::hints)]
+    write_count: u32,
+    #[variable(with = appearance::hints_value)]
     hints: Map<ProcessId, Hint>,
     /// The number of its latest request or operation.
     #[variable(skip)]
-    latest: u32,
+    last_number: u32,
 }
 
 /// Versions that are meant for another node.
@@ -62,12 +62,12 @@ pub struct Stable {
 pub struct Hint {
     versions: Siblings,
     /// The number under which all of them were last sent; 0 if that has not been done.
-    sent: u32,
+    handoff_number: u32,
 }
 
 /// Open request of the node's own client.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-struct Asking {
+struct OpenRequest {
     request: Request,
     number: u32,
     coordinator: ProcessId,
@@ -81,14 +81,14 @@ struct Operation {
     request: u32,
     task: Task,
     /// Number of answers that a reply needs, and number of replicas.
-    enough: u16,
+    quorum_size: u16,
     replicas: u16,
     /// Nodes that have answered; for a READ, with their versions.
     answers: Map<ProcessId, Siblings>,
     /// Enough have answered, and the client has its reply.
     replied: bool,
     /// Stand-ins have been asked in place of silent replicas.
-    extended: bool,
+    asked_stand_ins: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -143,7 +143,7 @@ impl Algorithm for Dynamo {
         Dynamo {
             stable: Stable::default(),
             context: VectorClock::new(ctx.count()),
-            asking: None,
+            open_request: None,
             operations: Map::new(),
             is_replica: ctx.me().0 < ctx.options().replicas,
         }
@@ -168,7 +168,7 @@ impl Algorithm for Dynamo {
             Message::Failure { request } => self.upon_failure(request, ctx),
             Message::Read { operation } => {
                 ctx.step("read");
-                ctx.send(from, Message::Versions { operation, versions: self.known(ctx) });
+                ctx.send(from, Message::Versions { operation, versions: self.known_versions(ctx) });
             }
             Message::Versions { operation, versions } => self.upon_answer(from, operation, versions, ctx),
             Message::Write { operation, versions, hint: None } | Message::Handoff { operation, versions } => {
@@ -201,13 +201,13 @@ impl Algorithm for Dynamo {
             ctx.step("delete");
         }
         let number = self.next_number(ctx);
-        ctx.indicate(Indication::Begins { request, number: unique(ctx.me(), number) });
-        let coordinator = if self.is_replica { ctx.me() } else { FIRST };
-        self.ask(Asking { request, number, coordinator }, ctx);
+        ctx.indicate(Indication::Begins { request, number: operation_id(ctx.me(), number) });
+        let coordinator = if self.is_replica { ctx.me() } else { FIRST_REPLICA };
+        self.ask_coordinator(OpenRequest { request, number, coordinator }, ctx);
     }
 
     fn refusal(&self, request: &Request) -> Option<&'static str> {
-        if self.asking.is_some() {
+        if self.open_request.is_some() {
             return Some("its last operation has not ended");
         }
         (*request == Request::Delete && self.context.total() == 0).then_some("it must read first what it deletes")
@@ -245,14 +245,14 @@ impl Algorithm for Dynamo {
 }
 
 /// The first node of the preference list.
-const FIRST: ProcessId = ProcessId(0);
+const FIRST_REPLICA: ProcessId = ProcessId(0);
 
 /// The client's side.
 impl Dynamo {
     /// A replica coordinates what its own client asks for. Any other node asks a replica to.
-    fn ask(&mut self, asking: Asking, ctx: &mut Ctx<'_>) {
-        let Asking { request, number, coordinator } = asking;
-        self.asking = Some(asking);
+    fn ask_coordinator(&mut self, open_request: OpenRequest, ctx: &mut Ctx<'_>) {
+        let OpenRequest { request, number, coordinator } = open_request;
+        self.open_request = Some(open_request);
         match request.value() {
             None if coordinator == ctx.me() => return self.upon_get(coordinator, number, ctx),
             Some(value) if coordinator == ctx.me() => {
@@ -268,25 +268,25 @@ impl Dynamo {
                 ctx.send(coordinator, Message::Put { request: number, value, context });
             }
         }
-        ctx.set_timer(Timer::ReplyDue, ctx.options().patience());
+        ctx.set_timer(Timer::ReplyDue, ctx.options().reply_timeout());
     }
 
     fn upon_reply_due(&mut self, ctx: &mut Ctx<'_>) {
-        let Some(asking) = self.asking.take() else { return ctx.ignore("nobody waits") };
-        let next = ProcessId(asking.coordinator.0 + 1);
+        let Some(open_request) = self.open_request.take() else { return ctx.ignore("nobody waits") };
+        let next = ProcessId(open_request.coordinator.0 + 1);
         if next.0 < ctx.options().replicas {
             ctx.step("next-replica");
-            return self.ask(Asking { coordinator: next, ..asking }, ctx);
+            return self.ask_coordinator(OpenRequest { coordinator: next, ..open_request }, ctx);
         }
         ctx.step("give-up");
         ctx.indicate(Indication::Fails);
     }
 
     fn upon_reply(&mut self, request: u32, versions: Siblings, ctx: &mut Ctx<'_>) {
-        let Some(asking) = self.end(request, ctx) else { return };
+        let Some(open_request) = self.take_open_request(request, ctx) else { return };
         ctx.step("reply");
-        let number = unique(ctx.me(), request);
-        match asking.request {
+        let number = operation_id(ctx.me(), request);
+        match open_request.request {
             Request::Read => {
                 self.context = versions.context(ctx.count());
                 ctx.indicate(Indication::Returns { versions, number });
@@ -300,22 +300,22 @@ impl Dynamo {
     }
 
     fn upon_failure(&mut self, request: u32, ctx: &mut Ctx<'_>) {
-        if self.end(request, ctx).is_some() {
+        if self.take_open_request(request, ctx).is_some() {
             ctx.step("give-up");
             ctx.indicate(Indication::Fails);
         }
     }
 
     /// The request that has come to its end, if the client still waits for it.
-    fn end(&mut self, request: u32, ctx: &mut Ctx<'_>) -> Option<Asking> {
-        if self.asking.as_ref().is_none_or(|asking| asking.number != request) {
+    fn take_open_request(&mut self, request: u32, ctx: &mut Ctx<'_>) -> Option<OpenRequest> {
+        if self.open_request.as_ref().is_none_or(|open_request| open_request.number != request) {
             ctx.ignore("the client does not wait for this any more");
             return None;
         }
         if !self.is_replica {
             ctx.cancel_timer(Timer::ReplyDue);
         }
-        self.asking.take()
+        self.open_request.take()
     }
 }
 
@@ -323,37 +323,37 @@ impl Dynamo {
 impl Dynamo {
     fn upon_put(&mut self, client: ProcessId, request: u32, value: u32, context: VectorClock, ctx: &mut Ctx<'_>) {
         ctx.step("put");
-        self.stable.count += 1;
-        let dot = Dot { replica: ctx.me(), number: self.stable.count };
+        self.stable.write_count += 1;
+        let dot = Dot { replica: ctx.me(), number: self.stable.write_count };
         let version = Version { dot, value, context };
         ctx.indicate(Indication::Creates { client, version: version.clone() });
         self.merge_into_store(&Siblings::only(version.clone()), ctx);
         ctx.step("write");
-        self.begin(client, request, Task::Put(version), ctx);
+        self.begin_operation(client, request, Task::Put(version), ctx);
     }
 
     fn upon_get(&mut self, client: ProcessId, request: u32, ctx: &mut Ctx<'_>) {
         ctx.step("get");
-        self.begin(client, request, Task::Get, ctx);
+        self.begin_operation(client, request, Task::Get, ctx);
     }
 
     /// Asks the other replicas, and counts its own answer.
-    fn begin(&mut self, client: ProcessId, request: u32, task: Task, ctx: &mut Ctx<'_>) {
+    fn begin_operation(&mut self, client: ProcessId, request: u32, task: Task, ctx: &mut Ctx<'_>) {
         let number = self.next_number(ctx);
         let others = ProcessId::all(ctx.options().replicas);
-        ctx.send_all(others, &self.question(number, &task, None, ctx));
+        ctx.send_all(others, &self.replica_request(number, &task, None, ctx));
         ctx.set_timer(Timer::AnswersDue(number), ctx.options().timeout);
         let &Options { replicas, read_quorum, write_quorum, .. } = ctx.options();
-        let enough = if task == Task::Get { read_quorum } else { write_quorum };
-        let (answers, replied, extended) = (Map::new(), false, false);
-        let operation = Operation { client, request, task, enough, replicas, answers, replied, extended };
+        let quorum_size = if task == Task::Get { read_quorum } else { write_quorum };
+        let (answers, replied, asked_stand_ins) = (Map::new(), false, false);
+        let operation = Operation { client, request, task, quorum_size, replicas, answers, replied, asked_stand_ins };
         self.operations.insert(number, operation);
         self.upon_answer(ctx.me(), number, self.stable.store.clone(), ctx);
     }
 
     /// A write brings all siblings along. Alone, the number of the new version would make it look as if its receiver had
     /// all earlier ones as well.
-    fn question(&self, operation: u32, task: &Task, hint: Option<ProcessId>, ctx: &Ctx<'_>) -> Message {
+    fn replica_request(&self, operation: u32, task: &Task, hint: Option<ProcessId>, ctx: &Ctx<'_>) -> Message {
         let versions = match task {
             Task::Get => return Message::Read { operation },
             Task::Put(version) if ctx.options().new_version_alone => Siblings::only(version.clone()),
@@ -375,7 +375,7 @@ impl Dynamo {
         };
         ctx.step(if operation.task == Task::Get { "versions" } else { "ack" });
         operation.answers.insert(from, versions);
-        if !operation.replied && operation.answers.len() >= usize::from(operation.enough) {
+        if !operation.replied && operation.answers.len() >= usize::from(operation.quorum_size) {
             operation.replied = true;
             self.reply(&operation, ctx);
         }
@@ -388,7 +388,7 @@ impl Dynamo {
     fn reply(&mut self, operation: &Operation, ctx: &mut Ctx<'_>) {
         let (client, request) = (operation.client, operation.request);
         let versions = match &operation.task {
-            Task::Get => operation.latest(ctx.options()),
+            Task::Get => operation.merged_versions(ctx.options()),
             Task::Put(version) => Siblings::only(version.clone()),
         };
         match client == ctx.me() {
@@ -403,14 +403,14 @@ impl Dynamo {
             return ctx.ignore("the operation is over");
         };
         let replicas = ctx.options().replicas;
-        if !ctx.options().sloppy || operation.extended || replicas == ctx.count() {
+        if !ctx.options().sloppy || operation.asked_stand_ins || replicas == ctx.count() {
             return self.finish(number, &operation, ctx);
         }
         ctx.step("stand-in");
-        operation.extended = true;
+        operation.asked_stand_ins = true;
         let silent = ProcessId::all(replicas).filter(|replica| !operation.answers.contains_key(replica));
         for (replica, stand_in) in silent.zip(ctx.all().skip(usize::from(replicas))) {
-            ctx.send(stand_in, self.question(number, &operation.task, Some(replica), ctx));
+            ctx.send(stand_in, self.replica_request(number, &operation.task, Some(replica), ctx));
         }
         ctx.set_timer(Timer::AnswersDue(number), ctx.options().timeout);
         self.operations.insert(number, operation);
@@ -435,7 +435,7 @@ impl Dynamo {
 
     /// Read repair: whoever answered with less than all of them together gets the rest.
     fn repair(&mut self, number: u32, operation: &Operation, ctx: &mut Ctx<'_>) {
-        let versions = operation.latest(ctx.options());
+        let versions = operation.merged_versions(ctx.options());
         let answers = operation.answers.iter().filter(|(node, _)| node.0 < ctx.options().replicas);
         let stale: Set<ProcessId> = answers.filter(|(_, known)| **known != versions).map(|(node, _)| *node).collect();
         if stale.is_empty() {
@@ -456,7 +456,7 @@ impl Dynamo {
     }
 
     /// What it knows of the object: a replica's own copy, or what a stand-in keeps for others.
-    fn known(&self, ctx: &Ctx<'_>) -> Siblings {
+    fn known_versions(&self, ctx: &Ctx<'_>) -> Siblings {
         let mut versions = self.stable.store.clone();
         self.stable.hints.values().for_each(|hint| versions.merge(&hint.versions, ctx.options().compare_clocks));
         versions
@@ -469,15 +469,15 @@ impl Dynamo {
         }
         let hint = self.stable.hints.get_or_insert_with(replica, Hint::default);
         hint.versions.merge(&versions, ctx.options().compare_clocks);
-        hint.sent = 0;
+        hint.handoff_number = 0;
         ctx.store_and_indicate(self.stable.clone(), [Indication::Keeps { replica, versions }]);
     }
 
     fn upon_handoff_due(&mut self, ctx: &mut Ctx<'_>) {
         ctx.step("handoff");
-        self.stable.latest += 1;
-        let operation = self.stable.latest;
-        self.stable.hints.iter_mut().for_each(|(_, hint)| hint.sent = operation);
+        self.stable.last_number += 1;
+        let operation = self.stable.last_number;
+        self.stable.hints.iter_mut().for_each(|(_, hint)| hint.handoff_number = operation);
         ctx.store(self.stable.clone());
         for (replica, hint) in &self.stable.hints {
             ctx.send(*replica, Message::Handoff { operation, versions: hint.versions.clone() });
@@ -490,7 +490,7 @@ impl Dynamo {
     }
 
     fn upon_ack(&mut self, from: ProcessId, number: u32, ctx: &mut Ctx<'_>) {
-        if self.stable.hints.get(&from).is_none_or(|hint| hint.sent != number) {
+        if self.stable.hints.get(&from).is_none_or(|hint| hint.handoff_number != number) {
             return self.upon_answer(from, number, Siblings::default(), ctx);
         }
         ctx.step("delete-hint");
@@ -503,9 +503,9 @@ impl Dynamo {
 
     /// A number that this node has given to no request and no operation before.
     fn next_number(&mut self, ctx: &mut Ctx<'_>) -> u32 {
-        self.stable.latest += 1;
+        self.stable.last_number += 1;
         ctx.store(self.stable.clone());
-        self.stable.latest
+        self.stable.last_number
     }
 }
 
@@ -519,7 +519,7 @@ impl Stable {
 
 impl Operation {
     /// All versions of the answers to a READ, without those that another one replaces.
-    fn latest(&self, options: &Options) -> Siblings {
+    fn merged_versions(&self, options: &Options) -> Siblings {
         let mut latest = Siblings::default();
         self.answers.values().for_each(|versions| latest.merge(versions, options.compare_clocks));
         latest
@@ -528,28 +528,28 @@ impl Operation {
 
 impl Options {
     /// How long a client's node waits for a coordinator, which waits for replicas, and then for stand-ins.
-    fn patience(&self) -> u64 {
+    fn reply_timeout(&self) -> u64 {
         3 * self.timeout
     }
 }
 
 /// A number for a client's operation that no other node gives.
-fn unique(client: ProcessId, request: u32) -> u64 {
+fn operation_id(client: ProcessId, request: u32) -> u64 {
     u64::from(client.0) << 32 | u64::from(request)
 }
 
 fn replicas(settings: &PlanSettings<'_>) -> u16 {
-    at_most(settings.processes(), "replicas", settings)
+    clamped_parameter(settings.processes(), "replicas", settings)
 }
 
 fn read_quorum(settings: &PlanSettings<'_>) -> u16 {
-    at_most(replicas(settings), "read-quorum", settings)
+    clamped_parameter(replicas(settings), "read-quorum", settings)
 }
 
 fn write_quorum(settings: &PlanSettings<'_>) -> u16 {
-    at_most(replicas(settings), "write-quorum", settings)
+    clamped_parameter(replicas(settings), "write-quorum", settings)
 }
 
-fn at_most(most: u16, name: &str, settings: &PlanSettings<'_>) -> u16 {
-    u16::try_from(settings.number(name)).map_or(most, |number| number.clamp(1, most))
+fn clamped_parameter(max: u16, name: &str, settings: &PlanSettings<'_>) -> u16 {
+    u16::try_from(settings.number(name)).map_or(max, |number| number.clamp(1, max))
 }

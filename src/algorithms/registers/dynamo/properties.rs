@@ -1,7 +1,7 @@
 //! What the store promises, judged from what its clients were told.
 
 use super::versions::TOMBSTONE;
-use super::words::in_words;
+use super::words::value_text;
 use super::{Dot, Dynamo, Indication, Request, Siblings, Version};
 use crate::sim::prelude::*;
 
@@ -15,9 +15,9 @@ pub struct Ghost {
     /// Versions that the writer of each version had seen.
     replaced: Map<Dot, Set<Dot>>,
     /// Writes that had ended when each client's read began.
-    before: Map<ProcessId, Set<Dot>>,
+    ended_before_read: Map<ProcessId, Set<Dot>>,
     /// The first read that missed such a write.
-    stale: Option<(ProcessId, Dot)>,
+    stale_read: Option<(ProcessId, Dot)>,
     /// Stand-in that took a version, by replica and version.
     hints: Map<(ProcessId, Dot), ProcessId>,
     /// Tombstones that some replica has dropped.
@@ -30,11 +30,11 @@ impl Ghost {
     pub(super) fn observe(&mut self, process: ProcessId, indication: &Indication) {
         match indication {
             Indication::Begins { request: Request::Read, .. } => {
-                self.before.insert(process, self.written.keys().copied().collect());
+                self.ended_before_read.insert(process, self.written.keys().copied().collect());
             }
-            Indication::Creates { client, version } => self.create(*client, version),
+            Indication::Creates { client, version } => self.record_version(*client, version),
             Indication::Written { version, .. } => _ = self.written.insert(version.dot, version.value),
-            Indication::Returns { versions, .. } => self.read(process, versions),
+            Indication::Returns { versions, .. } => self.record_read(process, versions),
             Indication::Keeps { replica, versions } => {
                 self.hints.extend(versions.iter().map(|version| ((*replica, version.dot), process)));
             }
@@ -43,22 +43,22 @@ impl Ghost {
         }
     }
 
-    fn create(&mut self, client: ProcessId, version: &Version) {
+    fn record_version(&mut self, client: ProcessId, version: &Version) {
         let mut seen = self.seen.get(&client).cloned().unwrap_or_default();
         // A client that has crashed since does not know any more what it had read.
         seen.retain(|dot| dot.number <= version.context.of(dot.replica));
         self.replaced.insert(version.dot, seen);
     }
 
-    fn read(&mut self, client: ProcessId, versions: &Siblings) {
-        let before = self.before.remove(&client).unwrap_or_default();
+    fn record_read(&mut self, client: ProcessId, versions: &Siblings) {
+        let before = self.ended_before_read.remove(&client).unwrap_or_default();
         let deletes = || before.iter().filter(|dot| self.written.get(dot) == Some(&TOMBSTONE));
         let is_deleted = |version: &&Version| deletes().any(|delete| self.covers(*delete, version.dot));
-        let back = versions.without_tombstones().iter().find(is_deleted).map(|version| (client, version.value));
-        *self.resurrected = self.resurrected.or(back);
+        let resurrected = versions.without_tombstones().iter().find(is_deleted).map(|version| (client, version.value));
+        *self.resurrected = self.resurrected.or(resurrected);
         let is_read = |dot: Dot| versions.iter().any(|version| self.covers(version.dot, dot));
         let missed = before.into_iter().find(|dot| !is_read(*dot) && !self.is_collected(*dot));
-        self.stale = self.stale.or(missed.map(|dot| (client, dot)));
+        self.stale_read = self.stale_read.or(missed.map(|dot| (client, dot)));
         let seen = self.seen.get_or_insert_with(client, Set::new);
         for version in versions.iter() {
             seen.insert(version.dot);
@@ -96,7 +96,7 @@ pub fn all() -> &'static [Property<Dynamo>] {
                 "Each client gets a reply, or is told that too few have answered.",
                 every_operation_ends,
             ).with_label("everybody gets an answer")
-            .within(|view, delay| u64::from(view.options().replicas) * view.options().patience() + 2 * delay),
+            .within(|view, delay| u64::from(view.options().replicas) * view.options().reply_timeout() + 2 * delay),
             Property::eventually(
                 "replicas converge",
                 "All replicas hold the same versions, once hints have been handed off and reads have repaired the rest.",
@@ -128,14 +128,14 @@ fn no_write_is_lost(view: &Global<'_>) -> Option<Violation> {
     }
     kept.extend(ghost.collected.iter().copied());
     let (dot, value) = ghost.written.iter().find(|(dot, _)| !kept.iter().any(|kept| ghost.covers(*kept, **dot)))?;
-    let value = in_words(*value);
+    let value = value_text(*value);
     let sentence = format!("{value} was written and is kept nowhere, and nobody who wrote since had read it");
     Some(Violation { process: Some(dot.replica), variable: "store", sentence })
 }
 
 fn fresh_reads(view: &Global<'_>) -> Option<Violation> {
-    let (client, dot) = view.ghost().stale?;
-    let value = in_words(view.ghost().written.get(&dot).copied().unwrap_or_default());
+    let (client, dot) = view.ghost().stale_read?;
+    let value = value_text(view.ghost().written.get(&dot).copied().unwrap_or_default());
     let sentence = format!("{client} has read neither {value}, which was written before, nor what has replaced it");
     Some(Violation { process: Some(client), variable: "context", sentence })
 }
@@ -147,7 +147,7 @@ fn deleted_stays_deleted(view: &Global<'_>) -> Option<Violation> {
 }
 
 fn every_operation_ends(view: &Global<'_>) -> LivenessProgress {
-    match view.live().find(|(_, process)| process.asking.is_some()) {
+    match view.live().find(|(_, process)| process.open_request.is_some()) {
         None => LivenessProgress::Reached,
         Some((id, _)) => LivenessProgress::NotYet(format!("{id}'s client still waits")),
     }
@@ -159,8 +159,8 @@ fn replicas_converge(view: &Global<'_>) -> LivenessProgress {
     let mut all = Siblings::default();
     stores.iter().for_each(|store| all.merge(store, view.options().compare_clocks));
     // Replicas drop a tombstone one after the other: who has dropped it has missed nothing.
-    let is_due = |version: &&Version| !version.is_tombstone() || !view.ghost().is_collected(version.dot);
-    let differs = |store: &Siblings| !store.iter().filter(is_due).eq(all.iter().filter(is_due));
+    let is_expected = |version: &&Version| !version.is_tombstone() || !view.ghost().is_collected(version.dot);
+    let differs = |store: &Siblings| !store.iter().filter(is_expected).eq(all.iter().filter(is_expected));
     let Some((replica, store)) = ProcessId::all(view.count()).zip(&stores).find(|(_, store)| differs(store)) else {
         return LivenessProgress::Reached;
     };

@@ -2,7 +2,7 @@
 
 use super::Request::{Delete, Read, Write};
 use super::card::CARD;
-use crate::algorithms::script::message;
+use crate::algorithms::script::nth_message;
 use crate::links::PRESETS;
 use crate::sim::prelude::*;
 
@@ -211,9 +211,9 @@ fn new_then_old() -> Plan {
     let network = Network { fifo: false, ..PRESETS[0].network };
     let plan = Plan::new(&CARD).processes(3).set("timeout", 200).network(network);
     let plan = plan.at(0).request(A, Write(4)).at(ms(25)).request(A, Read).at(ms(50)).request(A, Write(5));
-    let plan = plan.at(ms(51)).delay(message(A, B, 2), ms(90)).at(ms(51)).delay(message(A, C, 2), ms(90));
-    let plan = plan.at(ms(52)).request(B, Read).at(ms(53)).delay(message(B, C, 0), ms(60));
-    plan.at(ms(75)).request(C, Read).at(ms(76)).delay(message(C, A, 2), ms(60))
+    let plan = plan.at(ms(51)).delay(nth_message(A, B, 2), ms(90)).at(ms(51)).delay(nth_message(A, C, 2), ms(90));
+    let plan = plan.at(ms(52)).request(B, Read).at(ms(53)).delay(nth_message(B, C, 0), ms(60));
+    plan.at(ms(75)).request(C, Read).at(ms(76)).delay(nth_message(C, A, 2), ms(60))
 }
 
 fn sloppy_partition() -> Plan {
@@ -223,7 +223,7 @@ fn sloppy_partition() -> Plan {
 
 /// A's first WRITE to B is lost. B's client reads after the second one, and writes.
 fn missed_sibling() -> Plan {
-    let plan = Plan::new(&CARD).set("read-quorum", 1).at(0).request(D, Write(1)).at(ms(15)).drop(message(A, B, 0));
+    let plan = Plan::new(&CARD).set("read-quorum", 1).at(0).request(D, Write(1)).at(ms(15)).drop(nth_message(A, B, 0));
     plan.at(ms(80)).request(E, Write(2)).at(ms(130)).request(B, Read).at(ms(160)).request(B, Write(3))
 }
 

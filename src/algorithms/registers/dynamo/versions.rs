@@ -107,7 +107,7 @@ impl Siblings {
     }
 
     /// Their values as a node keeps them: `3 and a tombstone`.
-    pub(super) fn contents(&self) -> String {
+    pub(super) fn contents_text(&self) -> String {
         match (self.without_tombstones().is_empty(), self.tombstones().is_empty()) {
             (_, true) => self.values(),
             (true, false) => "a tombstone".to_owned(),
@@ -117,12 +117,12 @@ impl Siblings {
 }
 
 /// A version's value as the inspector shows it.
-pub(super) fn content(value: &u32) -> Value {
+pub(super) fn display_value(value: &u32) -> Value {
     if *value == TOMBSTONE { Value::text("tombstone") } else { value.to_value() }
 }
 
 /// A vector clock as the paper writes it, without its zeros: `[A:2, B:1]`.
-pub fn written(clock: &VectorClock) -> Value {
+pub fn clock_value(clock: &VectorClock) -> Value {
     let entries = ProcessId::all(clock.0.len() as u16).zip(&clock.0).filter(|(_, count)| **count > 0);
     let entries: Vec<String> = entries.map(|(process, count)| format!("{process}:{count}")).collect();
     Value::text(format!("[{}]", entries.join(", ")))
@@ -130,7 +130,7 @@ pub fn written(clock: &VectorClock) -> Value {
 
 impl ToValue for Version {
     fn to_value(&self) -> Value {
-        Value::text(format!("{} {}", content(&self.value), written(&self.clock())))
+        Value::text(format!("{} {}", display_value(&self.value), clock_value(&self.clock())))
     }
 }
 

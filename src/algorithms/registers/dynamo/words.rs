@@ -2,13 +2,13 @@
 
 use super::versions::TOMBSTONE;
 use super::*;
-use crate::algorithms::words::{listed, names, waited};
+use crate::algorithms::words::{join_with_and, names, timer_duration};
 
 /// Sentence for a step; none where general words do.
 pub fn tell(step: &StepView<'_, Dynamo>) -> Option<String> {
     let me = step.me;
     let from = step.sender().unwrap_or(me);
-    if let Some(sentence) = about_delete(step) {
+    if let Some(sentence) = tell_delete(step) {
         return Some(sentence);
     }
     if let Some(reason) = step.ignore_reason() {
@@ -23,10 +23,10 @@ pub fn tell(step: &StepView<'_, Dynamo>) -> Option<String> {
     }
     Some(match &step.cause {
         StepCause::Recovery => format!("{me} is back with the versions that were on its disk."),
-        StepCause::Timer { timer, .. } => due(step, *timer)?,
-        _ if step.ran_line("put") => put(step)?,
+        StepCause::Timer { timer, .. } => tell_timer(step, *timer)?,
+        _ if step.ran_line("put") => tell_put(step)?,
         _ if step.ran_line("get") && step.ran_line("reply") => {
-            format!("One copy is enough here: {me} reads {} from its own.", ended(step)?)
+            format!("One copy is enough here: {me} reads {} from its own.", result_text(step)?)
         }
         _ if step.ran_line("get") && from == me => {
             format!("{me} wants to read: {me} asks the other copies for their versions.")
@@ -40,18 +40,18 @@ pub fn tell(step: &StepView<'_, Dynamo>) -> Option<String> {
                 Request::Write(value) => format!("{me} wants to write {value}, but has no copy: {me} asks {to}."),
             }
         }
-        StepCause::Message { message, .. } => received(step, from, message)?,
+        StepCause::Message { message, .. } => tell_message(step, from, message)?,
         StepCause::Start => return None,
     })
 }
 
 /// A version’s value inside a sentence.
-pub(super) fn in_words(value: u32) -> String {
+pub(super) fn value_text(value: u32) -> String {
     if value == TOMBSTONE { "a tombstone".to_owned() } else { value.to_string() }
 }
 
 /// Sentence for a step in which a tombstone is made, stored, read or dropped; none for other steps.
-fn about_delete(step: &StepView<'_, Dynamo>) -> Option<String> {
+fn tell_delete(step: &StepView<'_, Dynamo>) -> Option<String> {
     let (me, had, has) = (step.me, &step.before?.stable.store, &step.after.stable.store);
     let (old, left) = (had.values(), has.without_tombstones());
     let stores = step.ran_line("put") || step.ran_line("store");
@@ -96,7 +96,7 @@ fn about_delete(step: &StepView<'_, Dynamo>) -> Option<String> {
 }
 
 /// Values that the process’s own client has read or written, now that its request has ended.
-fn ended(step: &StepView<'_, Dynamo>) -> Option<String> {
+fn result_text(step: &StepView<'_, Dynamo>) -> Option<String> {
     step.indications().find_map(|indication| match indication {
         Indication::Returns { versions, .. } => Some(versions.values()),
         Indication::Written { version, .. } => Some(version.value.to_string()),
@@ -105,8 +105,8 @@ fn ended(step: &StepView<'_, Dynamo>) -> Option<String> {
 }
 
 /// A replica makes a version, and keeps those beside it that its writer had not read.
-fn put(step: &StepView<'_, Dynamo>) -> Option<String> {
-    let (me, is, was) = (step.me, &step.after.stable.store, &step.before?.stable.store);
+fn tell_put(step: &StepView<'_, Dynamo>) -> Option<String> {
+    let (me, after, before) = (step.me, &step.after.stable.store, &step.before?.stable.store);
     let (client, new) = step.indications().find_map(|indication| match indication {
         Indication::Creates { client, version } => Some((*client, version)),
         _ => None,
@@ -116,48 +116,51 @@ fn put(step: &StepView<'_, Dynamo>) -> Option<String> {
         return Some(format!("{me} stores {value}, and one copy is enough here: the write is done at once."));
     }
     let (kept, replaced): (Vec<&Version>, Vec<&Version>) =
-        was.iter().partition(|old| is.iter().any(|version| version.dot == old.dot));
+        before.iter().partition(|old| after.iter().any(|version| version.dot == old.dot));
     let had_read = |old: &&&Version| old.dot.number <= new.context.of(old.dot.replica);
-    let values =
-        |versions: &[&Version]| listed(&versions.iter().map(|version| in_words(version.value)).collect::<Vec<_>>());
-    let (stay, go) = (values(&kept), values(&replaced));
+    let values = |versions: &[&Version]| {
+        join_with_and(&versions.iter().map(|version| value_text(version.value)).collect::<Vec<_>>())
+    };
+    let (kept_text, replaced_text) = (values(&kept), values(&replaced));
     Some(match (&kept[..], &replaced[..]) {
-        ([_], _) => format!("{client} had not read {stay}, so {value} does not replace it: {me} keeps both."),
-        ([_, ..], _) => format!("{client} had not read {stay}: {me} keeps them beside {value}."),
+        ([_], _) => format!("{client} had not read {kept_text}, so {value} does not replace it: {me} keeps both."),
+        ([_, ..], _) => format!("{client} had not read {kept_text}: {me} keeps them beside {value}."),
         (_, [_, ..]) if !replaced.iter().all(|old| had_read(&old)) => {
-            format!("{value} replaces {go}, although {client} had not read all of that.")
+            format!("{value} replaces {replaced_text}, although {client} had not read all of that.")
         }
         (_, [_, ..]) => {
-            format!("{client} had read {go}: now {value} replaces {go}, and {me} sends it to all copies.")
+            format!(
+                "{client} had read {replaced_text}: now {value} replaces {replaced_text}, and {me} sends it to all copies."
+            )
         }
         _ => format!("{client} wants to write {value}: {me} stores it and sends it to the other copies."),
     })
 }
 
-fn received(step: &StepView<'_, Dynamo>, from: ProcessId, message: &Message) -> Option<String> {
-    let (me, was) = (step.me, step.before?);
-    let (had, has) = (&was.stable.store, &step.after.stable.store);
-    let request = was.asking.as_ref().map(|asking| asking.request);
+fn tell_message(step: &StepView<'_, Dynamo>, from: ProcessId, message: &Message) -> Option<String> {
+    let (me, before) = (step.me, step.before?);
+    let (had, has) = (&before.stable.store, &step.after.stable.store);
+    let request = before.open_request.as_ref().map(|asking| asking.request);
     Some(match message {
         Message::Read { .. } => format!("{me} tells {from} which versions {me} has."),
         Message::Handoff { .. } => {
             format!("{from} hands over what {from} has kept for {me}: {me} stores it.")
         }
         Message::Write { versions, hint: Some(replica), .. } => {
-            let value = versions.contents();
+            let value = versions.contents_text();
             format!("{replica} does not answer: {me} keeps {value} for {replica} until {replica} is back.")
         }
         Message::Write { .. } if had == has => format!("{me} has what {from} sends already, and confirms it."),
         Message::Write { .. } if has.iter().len() > 1 => match has.tombstones().is_empty() {
             true => format!("{} were written without knowledge of each other: {me} keeps them all.", has.values()),
-            false => format!("{me} keeps {}: none of these replaces another.", has.contents()),
+            false => format!("{me} keeps {}: none of these replaces another.", has.contents_text()),
         },
         Message::Write { .. } => format!("{from} sends a new version: {me} stores it and confirms."),
         Message::Ack { .. } if step.ran_line("delete-hint") => {
             format!("{from} has its version now: {me} need not keep it any longer.")
         }
         Message::Ack { operation } | Message::Versions { operation, .. } => {
-            answered(step, from, was.operations.get(operation)?)?
+            tell_answer(step, from, before.operations.get(operation)?)?
         }
         Message::Reply { versions, .. } => match (request?, versions.iter().count()) {
             (Request::Write(value), _) => format!("{from} has answered: {me}’s write of {value} is done."),
@@ -174,8 +177,8 @@ fn received(step: &StepView<'_, Dynamo>, from: ProcessId, message: &Message) -> 
 }
 
 /// A copy has answered the node that coordinates the operation.
-fn answered(step: &StepView<'_, Dynamo>, from: ProcessId, operation: &Operation) -> Option<String> {
-    let (me, client, need) = (step.me, operation.client, operation.enough);
+fn tell_answer(step: &StepView<'_, Dynamo>, from: ProcessId, operation: &Operation) -> Option<String> {
+    let (me, client, need) = (step.me, operation.client, operation.quorum_size);
     let have = operation.answers.len() + usize::from(!operation.answers.contains_key(&from));
     let (reads, enough) = (operation.task == Task::Get, have >= usize::from(need));
     let repaired = step.indications().find_map(|indication| match indication {
@@ -189,9 +192,9 @@ fn answered(step: &StepView<'_, Dynamo>, from: ProcessId, operation: &Operation)
             format!("{have} copies have confirmed, enough: {me} tells {client} that the delete is done.")
         }
         (false, _) if step.ran_line("reply") => {
-            format!("{have} copies have the new version, enough: {me}’s write of {} is done.", ended(step)?)
+            format!("{have} copies have the new version, enough: {me}’s write of {} is done.", result_text(step)?)
         }
-        (true, _) if step.ran_line("reply") => match ended(step)? {
+        (true, _) if step.ran_line("reply") => match result_text(step)? {
             values if values.contains(" and ") => {
                 format!("{have} copies have answered, and no version replaces another: {me} reads {values}.")
             }
@@ -216,8 +219,8 @@ fn answered(step: &StepView<'_, Dynamo>, from: ProcessId, operation: &Operation)
 }
 
 /// Nobody has answered in time, or a stand-in tries to hand something over.
-fn due(step: &StepView<'_, Dynamo>, timer: Timer) -> Option<String> {
-    let (me, was, time) = (step.me, step.before?, waited(step));
+fn tell_timer(step: &StepView<'_, Dynamo>, timer: Timer) -> Option<String> {
+    let (me, was, time) = (step.me, step.before?, timer_duration(step));
     let to: Vec<ProcessId> = step.sent().map(|(to, _)| to).collect();
     let Timer::AnswersDue(number) = timer else {
         return Some(match timer {
@@ -225,7 +228,7 @@ fn due(step: &StepView<'_, Dynamo>, timer: Timer) -> Option<String> {
                 format!("{me} still keeps a version for {}: {me} tries to hand it over.", names(to))
             }
             _ if step.ran_line("next-replica") => {
-                let before = was.asking.as_ref()?.coordinator;
+                let before = was.open_request.as_ref()?.coordinator;
                 format!("No answer from {before} for {time}: {me} asks {} instead.", names(to))
             }
             _ => format!("{me} has asked all copies, one after the other, without an answer: {me} gives up."),

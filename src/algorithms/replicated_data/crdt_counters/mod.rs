@@ -20,7 +20,7 @@ mod words;
 pub use properties::Ghost;
 pub use scenarios::scenarios;
 
-use super::state_based::{Replica, Timer, Turn, merge_entries};
+use super::state_based::{Replica, RoundRobin, Timer, merge_entries};
 use crate::sim::prelude::*;
 
 /// State of a replica.
@@ -30,22 +30,22 @@ pub struct CrdtCounters {
     state: State,
     /// Of whom the last state that arrived told something new.
     #[variable(name = "news of")]
-    news: Set<ProcessId>,
+    new_updates_from: Set<ProcessId>,
     #[variable(skip)]
-    turn: Turn,
+    receivers: RoundRobin,
 }
 
 /// State that is sent, and that survives a crash.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct State {
-    object: Object,
+    crdt: Crdt,
     /// For the observer: of each replica, how many of its updates have gone into the object.
-    updates: PerProcess,
+    update_counts: PerProcess,
 }
 
 /// Payload of the object, with the variables of the listing.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Object {
+pub enum Crdt {
     GCounter { p: PerProcess },
     PnCounter { p: PerProcess, m: PerProcess },
     LwwRegister { x: Option<u32>, t: LamportTimestamp },
@@ -54,7 +54,7 @@ pub enum Object {
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Message)]
 #[message("STATE", "s", Payload)]
 pub struct Message {
-    #[field(each = State::parts)]
+    #[field(each = State::fields)]
     state: State,
 }
 
@@ -112,20 +112,20 @@ impl Algorithm for CrdtCounters {
 
     fn on_start(ctx: &mut Ctx<'_>) -> Self {
         let zeros = PerProcess::zero(ctx.count());
-        let object = match ctx.options().object {
-            0 => Object::GCounter { p: zeros.clone() },
-            1 => Object::PnCounter { p: zeros.clone(), m: zeros.clone() },
-            _ => Object::LwwRegister { x: None, t: LamportTimestamp { clock: 0, process: ProcessId(0) } },
+        let crdt = match ctx.options().object {
+            0 => Crdt::GCounter { p: zeros.clone() },
+            1 => Crdt::PnCounter { p: zeros.clone(), m: zeros.clone() },
+            _ => Crdt::LwwRegister { x: None, t: LamportTimestamp { clock: 0, process: ProcessId(0) } },
         };
-        Self::begin(State { object, updates: zeros }, ctx)
+        Self::start_with(State { crdt, update_counts: zeros }, ctx)
     }
 
     fn on_recover(stored: State, ctx: &mut Ctx<'_>) -> Self {
-        if stored.updates.is_empty() {
+        if stored.update_counts.is_empty() {
             return Self::on_start(ctx); // Nothing has been stored yet.
         }
         ctx.step("recover");
-        Self::begin(stored, ctx)
+        Self::start_with(stored, ctx)
     }
 
     fn on_message(&mut self, _: ProcessId, Message { state }: Message, ctx: &mut Ctx<'_>) {
@@ -134,7 +134,7 @@ impl Algorithm for CrdtCounters {
 
     fn on_timer(&mut self, Timer::SendDue: Timer, ctx: &mut Ctx<'_>) {
         ctx.step("send");
-        ctx.send(self.turn.next(ctx.me(), ctx.count()), Message { state: self.state.clone() });
+        ctx.send(self.receivers.next(ctx.me(), ctx.count()), Message { state: self.state.clone() });
         ctx.set_timer(Timer::SendDue, ctx.options().period);
     }
 
@@ -150,20 +150,20 @@ impl Algorithm for CrdtCounters {
     }
 
     fn refusal(&self, request: &Request) -> Option<&'static str> {
-        match (request, &self.state.object) {
-            (Request::Increment | Request::Decrement, Object::LwwRegister { .. }) => Some("it is a register"),
-            (Request::Decrement, Object::GCounter { .. }) => Some("a G-Counter only grows"),
-            (Request::Assign(_), Object::GCounter { .. } | Object::PnCounter { .. }) => Some("it is a counter"),
+        match (request, &self.state.crdt) {
+            (Request::Increment | Request::Decrement, Crdt::LwwRegister { .. }) => Some("it is a register"),
+            (Request::Decrement, Crdt::GCounter { .. }) => Some("a G-Counter only grows"),
+            (Request::Assign(_), Crdt::GCounter { .. } | Crdt::PnCounter { .. }) => Some("it is a counter"),
             _ => None,
         }
     }
 
     fn idle_variant(id: &str, settings: &PlanSettings<'_>) -> Option<&'static str> {
-        let object = settings.number("object");
+        let crdt_kind = settings.number("object");
         match id {
-            "sum-merge" | "one-entry" if object == 2 => Some("a register does not count"),
-            "one-vector" if object != 1 => Some("only a PN-Counter is decremented"),
-            "no-tie-break" | "clock-only" if object != 2 => Some("a counter has no timestamps"),
+            "sum-merge" | "one-entry" if crdt_kind == 2 => Some("a register does not count"),
+            "one-vector" if crdt_kind != 1 => Some("only a PN-Counter is decremented"),
+            "no-tie-break" | "clock-only" if crdt_kind != 2 => Some("a counter has no timestamps"),
             _ => None,
         }
     }
@@ -178,99 +178,100 @@ impl Algorithm for CrdtCounters {
 }
 
 impl CrdtCounters {
-    fn begin(state: State, ctx: &mut Ctx<'_>) -> Self {
+    fn start_with(state: State, ctx: &mut Ctx<'_>) -> Self {
         ctx.store(state.clone());
         ctx.set_timer(Timer::SendDue, ctx.options().period);
-        CrdtCounters { state, news: Set::new(), turn: Turn::default() }
+        CrdtCounters { state, new_updates_from: Set::new(), receivers: RoundRobin::default() }
     }
 
     fn upon_increment(&mut self, ctx: &mut Ctx<'_>) {
         ctx.step("increment");
         let entry = if ctx.options().one_entry { 0 } else { ctx.me().index() };
-        if let Object::GCounter { p } | Object::PnCounter { p, .. } = &mut self.state.object {
+        if let Crdt::GCounter { p } | Crdt::PnCounter { p, .. } = &mut self.state.crdt {
             p[entry] = p[entry].saturating_add(1);
         }
-        self.updated(Indication::Increment { value: self.state.object.value().unwrap_or_default() }, ctx);
+        self.commit_update(Indication::Increment { value: self.state.crdt.value().unwrap_or_default() }, ctx);
     }
 
     fn upon_decrement(&mut self, ctx: &mut Ctx<'_>) {
         ctx.step("decrement");
         let entry = if ctx.options().one_entry { 0 } else { ctx.me().index() };
-        if let Object::PnCounter { p, m } = &mut self.state.object {
+        if let Crdt::PnCounter { p, m } = &mut self.state.crdt {
             if ctx.options().one_vector {
                 p[entry] = p[entry].saturating_sub(1);
             } else {
                 m[entry] = m[entry].saturating_add(1);
             }
         }
-        self.updated(Indication::Decrement { value: self.state.object.value().unwrap_or_default() }, ctx);
+        self.commit_update(Indication::Decrement { value: self.state.crdt.value().unwrap_or_default() }, ctx);
     }
 
     fn upon_assign(&mut self, value: u32, ctx: &mut Ctx<'_>) {
         ctx.step("assign");
         let now = ctx.now().0 / MILLISECOND;
-        if let Object::LwwRegister { x, t } = &mut self.state.object {
+        if let Crdt::LwwRegister { x, t } = &mut self.state.crdt {
             let clock = if ctx.options().clock_only { now } else { now.max(t.clock + 1) };
             (*x, *t) = (Some(value), LamportTimestamp { clock, process: ctx.me() });
             let t = *t;
-            self.updated(Indication::Assign { value, t }, ctx);
+            self.commit_update(Indication::Assign { value, t }, ctx);
         }
     }
 
     /// An update is written down before anybody hears of it.
-    fn updated(&mut self, indication: Indication, ctx: &mut Ctx<'_>) {
-        self.state.updates[ctx.me().index()] += 1;
-        self.news.clear();
+    fn commit_update(&mut self, indication: Indication, ctx: &mut Ctx<'_>) {
+        self.state.update_counts[ctx.me().index()] += 1;
+        self.new_updates_from.clear();
         ctx.store_and_indicate(self.state.clone(), [indication]);
     }
 
     /// merge: the least state that is above both.
     fn upon_state(&mut self, theirs: State, ctx: &mut Ctx<'_>) {
-        let (before, options) = (self.state.object.value(), ctx.options());
-        let is_news = |replica: &ProcessId| theirs.updates[replica.index()] > self.state.updates[replica.index()];
-        self.news = ctx.all().filter(is_news).collect();
-        merge_entries(&mut self.state.updates, &theirs.updates);
-        match (&mut self.state.object, &theirs.object) {
-            (Object::GCounter { p }, Object::GCounter { p: q }) => {
+        let (before, options) = (self.state.crdt.value(), ctx.options());
+        let has_new_updates =
+            |replica: &ProcessId| theirs.update_counts[replica.index()] > self.state.update_counts[replica.index()];
+        self.new_updates_from = ctx.all().filter(has_new_updates).collect();
+        merge_entries(&mut self.state.update_counts, &theirs.update_counts);
+        match (&mut self.state.crdt, &theirs.crdt) {
+            (Crdt::GCounter { p }, Crdt::GCounter { p: their_p }) => {
                 ctx.step("max");
-                options.merge(p, q);
+                options.merge(p, their_p);
             }
-            (Object::PnCounter { p, m }, Object::PnCounter { p: q, m: n }) => {
+            (Crdt::PnCounter { p, m }, Crdt::PnCounter { p: their_p, m: their_m }) => {
                 ctx.step("max");
-                options.merge(p, q);
-                options.merge(m, n);
+                options.merge(p, their_p);
+                options.merge(m, their_m);
             }
-            (Object::LwwRegister { x, t }, Object::LwwRegister { x: y, t: u }) => {
-                let later = if options.no_tie_break { u.clock > t.clock } else { u > t };
+            (Crdt::LwwRegister { x, t }, Crdt::LwwRegister { x: their_x, t: their_t }) => {
+                let later = if options.no_tie_break { their_t.clock > t.clock } else { their_t > t };
                 if !later {
                     return ctx.ignore("no later assignment has arrived");
                 }
                 ctx.step("later");
-                (*x, *t) = (*y, *u);
+                (*x, *t) = (*their_x, *their_t);
             }
             _ => return ctx.ignore("it is the state of another type"),
         }
-        let value = self.state.object.value().filter(|value| before != Some(*value));
+        let value = self.state.crdt.value().filter(|value| before != Some(*value));
         ctx.store_and_indicate(self.state.clone(), value.map(|value| Indication::Merge { value }));
     }
 }
 
-impl Object {
+impl Crdt {
     /// value: the query. Nothing before the first assignment to a register.
     pub fn value(&self) -> Option<i64> {
         let sum = |entries: &PerProcess| entries.iter().copied().map(i64::from).sum::<i64>();
         match self {
-            Object::GCounter { p } => Some(sum(p)),
-            Object::PnCounter { p, m } => Some(sum(p) - sum(m)),
-            Object::LwwRegister { x, .. } => x.map(i64::from),
+            Crdt::GCounter { p } => Some(sum(p)),
+            Crdt::PnCounter { p, m } => Some(sum(p) - sum(m)),
+            Crdt::LwwRegister { x, .. } => x.map(i64::from),
         }
     }
 }
 
 /// An empty disk.
-impl Default for Object {
-    fn default() -> Object {
-        Object::GCounter { p: PerProcess::default() }
+impl Default for Crdt {
+    fn default() -> Crdt {
+        Crdt::GCounter { p: PerProcess::default() }
     }
 }
 
@@ -285,18 +286,18 @@ impl Options {
 }
 
 impl Replica for CrdtCounters {
-    type Object = Object;
+    type Object = Crdt;
 
-    fn object(&self) -> &Object {
-        &self.state.object
+    fn object(&self) -> &Crdt {
+        &self.state.crdt
     }
 
     fn updates(&self) -> &PerProcess {
-        &self.state.updates
+        &self.state.update_counts
     }
 
     fn reads(&self) -> String {
-        self.state.object.value().to_value().to_phrase()
+        self.state.crdt.value().to_value().to_phrase()
     }
 
     fn period(options: &Options) -> u64 {

@@ -1,6 +1,6 @@
 //! What merged counters and registers promise.
 
-use super::{CrdtCounters, Indication, Object};
+use super::{Crdt, CrdtCounters, Indication};
 use crate::algorithms::replicated_data::state_based::{Replica, replicas_agree, same_updates_same_state};
 use crate::sim::prelude::*;
 
@@ -10,7 +10,7 @@ pub struct Ghost(Map<(ProcessId, u32), Update>);
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 struct Update {
-    what: Indication,
+    operation: Indication,
     /// Number of each replica's updates that this one knew, itself included.
     past: PerProcess,
 }
@@ -19,14 +19,14 @@ impl Ghost {
     pub(super) fn observe(&mut self, process: ProcessId, replica: &CrdtCounters, indication: &Indication) {
         if !matches!(indication, Indication::Merge { .. }) {
             let past = replica.updates().clone();
-            self.0.insert((process, past[process.index()]), Update { what: *indication, past });
+            self.0.insert((process, past[process.index()]), Update { operation: *indication, past });
         }
     }
 
-    /// The first updates of each replica, as many as `had` counts.
-    fn among<'a>(&'a self, had: &'a PerProcess) -> impl Iterator<Item = (ProcessId, u32, &'a Update)> {
+    /// The first updates of each replica, as many as `counts` counts.
+    fn updates_up_to<'a>(&'a self, counts: &'a PerProcess) -> impl Iterator<Item = (ProcessId, u32, &'a Update)> {
         let all = self.0.iter().map(|((process, number), update)| (*process, *number, update));
-        all.filter(|(process, number, _)| *number <= had[process.index()])
+        all.filter(|(process, number, _)| *number <= counts[process.index()])
     }
 }
 
@@ -55,31 +55,31 @@ type Global<'a> = GlobalState<'a, CrdtCounters>;
 
 fn every_update_counts_once(view: &Global<'_>) -> Option<Violation> {
     let (id, replica) = view.touched()?;
-    let object = replica.object();
-    if matches!(object, Object::LwwRegister { .. }) {
+    let crdt = replica.object();
+    if matches!(crdt, Crdt::LwwRegister { .. }) {
         return None;
     }
-    let count = |(_, _, update): (ProcessId, u32, &Update)| match update.what {
+    let count = |(_, _, update): (ProcessId, u32, &Update)| match update.operation {
         Indication::Increment { .. } => 1,
         Indication::Decrement { .. } => -1,
         Indication::Assign { .. } | Indication::Merge { .. } => 0,
     };
-    let (value, due) = (object.value()?, view.ghost().among(replica.updates()).map(count).sum::<i64>());
-    let sentence = || format!("{id} reads {value}, and the updates that have reached it make {due}");
-    (value != due).then(|| Violation { process: Some(id), variable: "value", sentence: sentence() })
+    let (value, expected) = (crdt.value()?, view.ghost().updates_up_to(replica.updates()).map(count).sum::<i64>());
+    let sentence = || format!("{id} reads {value}, and the updates that have reached it make {expected}");
+    (value != expected).then(|| Violation { process: Some(id), variable: "value", sentence: sentence() })
 }
 
 fn replaced_for_good(view: &Global<'_>) -> Option<Violation> {
     let (id, replica) = view.touched()?;
-    let Object::LwwRegister { x: Some(x), t } = replica.object() else { return None };
-    let assignments = || view.ghost().among(replica.updates());
+    let Crdt::LwwRegister { x: Some(x), t } = replica.object() else { return None };
+    let assignments = || view.ghost().updates_up_to(replica.updates());
     let (writer, number, _) =
-        assignments().filter(|(_, _, update)| update.what == Indication::Assign { value: *x, t: *t }).last()?;
-    let knew = |(process, nth, update): &(ProcessId, u32, &Update)| {
+        assignments().filter(|(_, _, update)| update.operation == Indication::Assign { value: *x, t: *t }).last()?;
+    let replaces_it = |(process, nth, update): &(ProcessId, u32, &Update)| {
         (*process, *nth) != (writer, number) && update.past[writer.index()] >= number
     };
-    let (process, _, update) = assignments().find(knew)?;
-    let Indication::Assign { value, .. } = update.what else { return None };
+    let (process, _, update) = assignments().find(replaces_it)?;
+    let Indication::Assign { value, .. } = update.operation else { return None };
     let sentence = format!("{id} reads {x}, which {process} knew when it assigned {value}");
     Some(Violation { process: Some(id), variable: "x", sentence })
 }

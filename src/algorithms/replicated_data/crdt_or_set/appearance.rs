@@ -18,22 +18,22 @@ impl Appearance for CrdtOrSet {
     /// The elements with their tags. The colour tells which replica added them.
     fn holdings(&self, _: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
         let cell = |pair: &Tagged| HeldCell::new(format!("{}{}", pair.tag.0, pair.tag.1), pair.element);
-        let present = &self.state.object.present;
+        let present = &self.state.crdt.present;
         Some(if present.is_empty() { Holdings::state("nothing") } else { Holdings::cells(present.iter().map(cell)) })
     }
 
     fn summary(&self, _: u16) -> ProcessSummary {
         let cell = |pair: &Tagged| LogCell { text: pair.label(), tint: u32::from(pair.tag.0.0) + 1, settled: true };
-        let Object { present, removed } = &self.state.object;
+        let OrSet { present, removed } = &self.state.crdt;
         let mut summary = ProcessSummary { cells: present.iter().map(cell).collect(), ..ProcessSummary::default() };
         if !removed.is_empty() {
-            summary.notes.push(("removed", list(removed)));
+            summary.notes.push(("removed", pairs_value(removed)));
         }
         summary
     }
 
     fn chart_values(&self) -> Vec<u32> {
-        let Object { present, removed } = &self.state.object;
+        let OrSet { present, removed } = &self.state.crdt;
         vec![present.len() as u32, removed.len() as u32]
     }
 }
@@ -47,18 +47,18 @@ impl Tagged {
 }
 
 impl State {
-    pub(super) fn parts(&self) -> Vec<(&'static str, Value)> {
-        vec![("S", list(&self.object.present)), ("T", list(&self.object.removed))]
+    pub(super) fn fields(&self) -> Vec<(&'static str, Value)> {
+        vec![("S", pairs_value(&self.crdt.present)), ("T", pairs_value(&self.crdt.removed))]
     }
 }
 
-fn list(pairs: &Set<Tagged>) -> Value {
+fn pairs_value(pairs: &Set<Tagged>) -> Value {
     Value::List(pairs.iter().map(|pair| Value::text(pair.label())).collect())
 }
 
 impl Variables for State {
     fn variables(&self) -> Vec<Variable> {
-        let parts = [vec![("value", self.object.elements().to_value())], self.parts()].concat();
+        let parts = [vec![("value", self.crdt.elements().to_value())], self.fields()].concat();
         parts.into_iter().map(|(name, value)| Variable::durable(name, value)).collect()
     }
 }

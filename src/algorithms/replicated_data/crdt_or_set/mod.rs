@@ -16,7 +16,7 @@ mod words;
 pub use properties::Ghost;
 pub use scenarios::scenarios;
 
-use super::state_based::{Replica, Timer, Turn, merge_entries};
+use super::state_based::{Replica, RoundRobin, Timer, merge_entries};
 use crate::sim::prelude::*;
 
 /// State of a replica.
@@ -28,20 +28,20 @@ pub struct CrdtOrSet {
     #[variable(durable)]
     n: u32,
     #[variable(skip)]
-    turn: Turn,
+    receivers: RoundRobin,
 }
 
 /// State that is sent.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct State {
-    object: Object,
+    crdt: OrSet,
     /// For the observer: of each replica, how many of its updates have gone into the object.
-    updates: PerProcess,
+    update_counts: PerProcess,
 }
 
 /// Payload of the object, with the variables of the listing.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Object {
+pub struct OrSet {
     /// S: the elements, each with the tag of an add.
     present: Set<Tagged>,
     /// T: those that were removed.
@@ -68,7 +68,7 @@ pub struct Stable {
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Message)]
 #[message("STATE", "s", Payload)]
 pub struct Message {
-    #[field(each = State::parts)]
+    #[field(each = State::fields)]
     state: State,
 }
 
@@ -121,16 +121,16 @@ impl Algorithm for CrdtOrSet {
     };
 
     fn on_start(ctx: &mut Ctx<'_>) -> Self {
-        let state = State { object: Object::default(), updates: PerProcess::zero(ctx.count()) };
-        Self::begin(Stable { state, n: 0 }, ctx)
+        let state = State { crdt: OrSet::default(), update_counts: PerProcess::zero(ctx.count()) };
+        Self::start_with(Stable { state, n: 0 }, ctx)
     }
 
     fn on_recover(stable: Stable, ctx: &mut Ctx<'_>) -> Self {
-        if stable.state.updates.is_empty() {
+        if stable.state.update_counts.is_empty() {
             return Self::on_start(ctx); // Nothing has been stored yet.
         }
         ctx.step("recover");
-        Self::begin(stable, ctx)
+        Self::start_with(stable, ctx)
     }
 
     fn on_message(&mut self, _: ProcessId, Message { state }: Message, ctx: &mut Ctx<'_>) {
@@ -139,7 +139,7 @@ impl Algorithm for CrdtOrSet {
 
     fn on_timer(&mut self, Timer::SendDue: Timer, ctx: &mut Ctx<'_>) {
         ctx.step("send");
-        ctx.send(self.turn.next(ctx.me(), ctx.count()), Message { state: self.state.clone() });
+        ctx.send(self.receivers.next(ctx.me(), ctx.count()), Message { state: self.state.clone() });
         ctx.set_timer(Timer::SendDue, ctx.options().period);
     }
 
@@ -153,7 +153,7 @@ impl Algorithm for CrdtOrSet {
     fn refusal(&self, request: &Request) -> Option<&'static str> {
         match request {
             Request::Add(_) => None,
-            Request::Remove(element) => (!self.state.object.lookup(*element)).then_some("it is not in the set"),
+            Request::Remove(element) => (!self.state.crdt.lookup(*element)).then_some("it is not in the set"),
         }
     }
 
@@ -167,8 +167,8 @@ impl Algorithm for CrdtOrSet {
 }
 
 impl CrdtOrSet {
-    fn begin(Stable { state, n }: Stable, ctx: &mut Ctx<'_>) -> Self {
-        let replica = CrdtOrSet { state, n, turn: Turn::default() };
+    fn start_with(Stable { state, n }: Stable, ctx: &mut Ctx<'_>) -> Self {
+        let replica = CrdtOrSet { state, n, receivers: RoundRobin::default() };
         replica.store(None, ctx);
         ctx.set_timer(Timer::SendDue, ctx.options().period);
         replica
@@ -177,12 +177,12 @@ impl CrdtOrSet {
     fn upon_add(&mut self, element: u32, ctx: &mut Ctx<'_>) {
         ctx.step("add");
         self.n += 1;
-        self.state.object.present.insert(Tagged { element, tag: (ctx.me(), self.n) });
-        self.updated(Indication::Add { element }, ctx);
+        self.state.crdt.present.insert(Tagged { element, tag: (ctx.me(), self.n) });
+        self.commit_update(Indication::Add { element }, ctx);
     }
 
     fn upon_remove(&mut self, element: u32, ctx: &mut Ctx<'_>) {
-        let Object { present, removed } = &mut self.state.object;
+        let OrSet { present, removed } = &mut self.state.crdt;
         let observed: Vec<Tagged> = present.iter().filter(|pair| pair.element == element).copied().collect();
         if observed.is_empty() {
             return ctx.ignore("it is not in the set");
@@ -190,21 +190,21 @@ impl CrdtOrSet {
         ctx.step("remove");
         present.retain(|pair| pair.element != element);
         removed.extend(observed);
-        self.updated(Indication::Remove { element }, ctx);
+        self.commit_update(Indication::Remove { element }, ctx);
     }
 
     /// An update is written down before anybody hears of it.
-    fn updated(&mut self, indication: Indication, ctx: &mut Ctx<'_>) {
-        self.state.updates[ctx.me().index()] += 1;
+    fn commit_update(&mut self, indication: Indication, ctx: &mut Ctx<'_>) {
+        self.state.update_counts[ctx.me().index()] += 1;
         self.store(Some(indication), ctx);
     }
 
     fn upon_state(&mut self, theirs: &State, ctx: &mut Ctx<'_>) {
         ctx.step("merge");
-        let before = self.state.object.elements();
-        self.state.object.merge(&theirs.object, ctx.options());
-        merge_entries(&mut self.state.updates, &theirs.updates);
-        let elements = self.state.object.elements();
+        let before = self.state.crdt.elements();
+        self.state.crdt.merge(&theirs.crdt, ctx.options());
+        merge_entries(&mut self.state.update_counts, &theirs.update_counts);
+        let elements = self.state.crdt.elements();
         self.store((elements != before).then_some(Indication::Merge { elements }), ctx);
     }
 
@@ -214,13 +214,13 @@ impl CrdtOrSet {
     }
 }
 
-impl Object {
+impl OrSet {
     /// lookup: whether some add of the element is left.
     pub fn lookup(&self, element: u32) -> bool {
         self.present.iter().any(|pair| pair.element == element)
     }
 
-    fn merge(&mut self, theirs: &Object, options: &Options) {
+    fn merge(&mut self, theirs: &OrSet, options: &Options) {
         self.removed.extend(theirs.removed.iter().copied());
         self.present.extend(theirs.present.iter().copied());
         let removed = &self.removed;
@@ -237,18 +237,18 @@ impl Object {
 }
 
 impl Replica for CrdtOrSet {
-    type Object = Object;
+    type Object = OrSet;
 
-    fn object(&self) -> &Object {
-        &self.state.object
+    fn object(&self) -> &OrSet {
+        &self.state.crdt
     }
 
     fn updates(&self) -> &PerProcess {
-        &self.state.updates
+        &self.state.update_counts
     }
 
     fn reads(&self) -> String {
-        self.state.object.elements().to_value().to_string()
+        self.state.crdt.elements().to_value().to_string()
     }
 
     fn period(options: &Options) -> u64 {

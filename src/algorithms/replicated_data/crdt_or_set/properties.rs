@@ -10,7 +10,7 @@ pub struct Ghost(Map<(ProcessId, u32), Update>);
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 struct Update {
-    what: Indication,
+    operation: Indication,
     /// Number of each replica's updates that this one knew, itself included.
     past: PerProcess,
 }
@@ -19,7 +19,7 @@ impl Ghost {
     pub(super) fn observe(&mut self, process: ProcessId, replica: &CrdtOrSet, indication: &Indication) {
         if !matches!(indication, Indication::Merge { .. }) {
             let past = replica.updates().clone();
-            self.0.insert((process, past[process.index()]), Update { what: *indication, past });
+            self.0.insert((process, past[process.index()]), Update { operation: *indication, past });
         }
     }
 }
@@ -41,11 +41,11 @@ pub fn all() -> &'static [Property<CrdtOrSet>] {
 
 fn add_wins(view: &GlobalState<'_, CrdtOrSet>) -> Option<Violation> {
     let (id, replica) = view.touched()?;
-    let had = replica.updates();
-    let known = || view.ghost().0.iter().filter(|((process, number), _)| *number <= had[process.index()]);
+    let counts = replica.updates();
+    let known = || view.ghost().0.iter().filter(|((process, number), _)| *number <= counts[process.index()]);
     for element in 1..=9 {
-        let removes = || known().filter(|(_, update)| update.what == Indication::Remove { element });
-        let mut adds = known().filter(|(_, update)| update.what == Indication::Add { element });
+        let removes = || known().filter(|(_, update)| update.operation == Indication::Remove { element });
+        let mut adds = known().filter(|(_, update)| update.operation == Indication::Add { element });
         let unseen =
             adds.find(|((adder, number), _)| removes().all(|(_, remove)| remove.past[adder.index()] < *number));
         let sentence = match (unseen, replica.object().lookup(element)) {

@@ -1,12 +1,12 @@
 //! Steps of the observed-remove set in words, for somebody who watches a run.
 
 use super::*;
-use crate::algorithms::words::{listed, waited};
+use crate::algorithms::words::{join_with_and, timer_duration};
 
 /// Sentence for a step; none where general words do.
 pub fn tell(step: &StepView<'_, CrdtOrSet>) -> Option<String> {
     let me = step.me;
-    let was = &step.before.unwrap_or(step.after).state.object;
+    let before = &step.before.unwrap_or(step.after).state.crdt;
     Some(match &step.cause {
         StepCause::Recovery if step.ran_line("recover") => format!("{me} is back and finds its set on its disk."),
         StepCause::Request(Request::Remove(element)) if step.ignore_reason().is_some() => {
@@ -14,7 +14,7 @@ pub fn tell(step: &StepView<'_, CrdtOrSet>) -> Option<String> {
         }
         StepCause::Request(Request::Add(element)) => {
             let tag = (me, step.after.n);
-            let is_old = was.present.iter().chain(was.removed.iter()).any(|pair| pair.tag == tag);
+            let is_old = before.present.iter().chain(before.removed.iter()).any(|pair| pair.tag == tag);
             let tag = tag_name(tag);
             match is_old {
                 true => format!("{me} has forgotten its tags: {me} adds {element} with the old tag {tag} once more."),
@@ -22,13 +22,13 @@ pub fn tell(step: &StepView<'_, CrdtOrSet>) -> Option<String> {
             }
         }
         StepCause::Request(Request::Remove(element)) => {
-            let tags = was.present.iter().filter(|pair| pair.element == *element).map(|pair| tag_name(pair.tag));
+            let tags = before.present.iter().filter(|pair| pair.element == *element).map(|pair| tag_name(pair.tag));
             match &tags.collect::<Vec<_>>()[..] {
                 [tag] => {
                     format!("{me} sees {element} with the tag {tag}: {me} removes {element} by crossing out this tag.")
                 }
                 tags => {
-                    let tags = listed(tags);
+                    let tags = join_with_and(tags);
                     format!("{me} sees {element} with the tags {tags}: {me} removes {element} by crossing them out.")
                 }
             }
@@ -37,10 +37,12 @@ pub fn tell(step: &StepView<'_, CrdtOrSet>) -> Option<String> {
             let to = step.sent().next()?.0;
             match early {
                 true => format!("{me} sends its set to one other replica, now to {to}."),
-                false => format!("Every {} {me} sends its set to one other replica, now to {to}.", waited(step)),
+                false => {
+                    format!("Every {} {me} sends its set to one other replica, now to {to}.", timer_duration(step))
+                }
             }
         }
-        StepCause::Message { from, message } => merged(step, *from, was, &message.state.object),
+        StepCause::Message { from, message } => tell_merge(step, *from, before, &message.state.crdt),
         _ => return None,
     })
 }
@@ -51,21 +53,21 @@ fn tag_name((replica, number): (ProcessId, u32)) -> String {
 }
 
 /// What changes when a replica takes over the set of another one.
-fn merged(step: &StepView<'_, CrdtOrSet>, from: ProcessId, was: &Object, theirs: &Object) -> String {
-    let (me, is) = (step.me, &step.after.state.object);
-    let without = |one: &Object, other: &Object| -> Vec<Tagged> {
+fn tell_merge(step: &StepView<'_, CrdtOrSet>, from: ProcessId, before: &OrSet, theirs: &OrSet) -> String {
+    let (me, after) = (step.me, &step.after.state.crdt);
+    let without = |one: &OrSet, other: &OrSet| -> Vec<Tagged> {
         one.present.iter().filter(|pair| !other.lookup(pair.element)).copied().collect()
     };
     let elements = |pairs: &[Tagged]| {
         let elements: Set<u32> = pairs.iter().map(|pair| pair.element).collect();
-        listed(&elements.iter().map(u32::to_string).collect::<Vec<_>>())
+        join_with_and(&elements.iter().map(u32::to_string).collect::<Vec<_>>())
     };
-    let (lost, found) = (without(was, is), without(is, was));
-    let (gone, new) = (elements(&lost), elements(&found));
-    let left_out = theirs.present.iter().find(|pair| was.removed.contains(*pair) && !is.present.contains(*pair));
-    let crossed_out = was.present.iter().find(|pair| !is.present.contains(*pair));
-    match (&lost[..], &found[..]) {
-        ([pair, ..], _) if !is.removed.contains(pair) => {
+    let (lost, gained) = (without(before, after), without(after, before));
+    let (gone, new) = (elements(&lost), elements(&gained));
+    let left_out = theirs.present.iter().find(|pair| before.removed.contains(*pair) && !after.present.contains(*pair));
+    let crossed_out = before.present.iter().find(|pair| !after.present.contains(*pair));
+    match (&lost[..], &gained[..]) {
+        ([pair, ..], _) if !after.removed.contains(pair) => {
             format!("{gone} was removed once, and here that counts for ever: {me} loses {gone}.")
         }
         ([_, ..], [_, ..]) => {
@@ -76,7 +78,7 @@ fn merged(step: &StepView<'_, CrdtOrSet>, from: ProcessId, was: &Object, theirs:
             format!("{from} has crossed out {tag}, the tag of {gone}: {me} removes {gone} too.")
         }
         ([_, ..], []) => format!("{from} has crossed out all tags of {gone}: {me} removes that too."),
-        ([], [pair, ..]) if is.removed.contains(pair) => {
+        ([], [pair, ..]) if after.removed.contains(pair) => {
             format!("{from} still has {new}, and nobody looks at removed tags here: {new} is back at {me}.")
         }
         ([], [pair]) => {
@@ -90,11 +92,13 @@ fn merged(step: &StepView<'_, CrdtOrSet>, from: ProcessId, was: &Object, theirs:
                 format!("{from} still has {element} as {tag}. {me} knows that {tag} is crossed out, and leaves it out.")
             }
             (None, Some(Tagged { element, tag })) => {
-                let other = is.present.iter().find(|pair| pair.element == *element);
+                let other = after.present.iter().find(|pair| pair.element == *element);
                 let (tag, other) = (tag_name(*tag), other.map_or(String::new(), |pair| tag_name(pair.tag)));
                 format!("{tag} is crossed out, but {element} also has the tag {other}: {element} stays at {me}.")
             }
-            (None, None) if was == is => format!("{from} knows nothing that {me} does not know: nothing changes."),
+            (None, None) if before == after => {
+                format!("{from} knows nothing that {me} does not know: nothing changes.")
+            }
             (None, None) => format!("{me} learns new tags from {from}, but the elements stay the same."),
         },
     }

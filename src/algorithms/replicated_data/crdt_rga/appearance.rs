@@ -22,7 +22,7 @@ impl Appearance for CrdtRga {
     fn holdings(&self, _: &LocalEnv, _: &Options) -> Option<Holdings> {
         let cell = |element: &Element| HeldCell {
             settled: !element.deleted,
-            ..HeldCell::new(stamp(element.id), element.label())
+            ..HeldCell::new(stamp_text(element.id), element.label())
         };
         Some(if self.list.is_empty() {
             Holdings::state("no text")
@@ -53,10 +53,10 @@ impl Appearance for CrdtRga {
 
 impl Variables for CrdtRga {
     fn variables(&self) -> Vec<Variable> {
-        let element = |element: &Element| Value::text(format!("{}·{}", element.label(), stamp(element.id)));
+        let element = |element: &Element| Value::text(format!("{}·{}", element.label(), stamp_text(element.id)));
         let edit = |edit: &Edit| match *edit {
-            Edit::Insert { id, .. } => Value::text(format!("insert {}", stamp(id))),
-            Edit::Delete { id } => Value::text(format!("delete {}", stamp(id))),
+            Edit::Insert { id, .. } => Value::text(format!("insert {}", stamp_text(id))),
+            Edit::Delete { id } => Value::text(format!("delete {}", stamp_text(id))),
         };
         vec![
             Variable::volatile("text", Value::text(self.quoted_text())),
@@ -83,7 +83,7 @@ impl Element {
 }
 
 /// Timestamp in short: “2A” was made by A when its clock said 2.
-pub(super) fn stamp(id: LamportTimestamp) -> String {
+pub(super) fn stamp_text(id: LamportTimestamp) -> String {
     format!("{}{}", id.clock, id.process)
 }
 

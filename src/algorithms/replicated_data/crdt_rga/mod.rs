@@ -27,7 +27,7 @@ pub struct CrdtRga {
     /// Edits that have gone into the list.
     applied: Set<Edit>,
     /// Number of letters that were typed here.
-    typed: u32,
+    typed_count: u32,
 }
 
 /// Letter in the list, or its tombstone once it is deleted.
@@ -119,7 +119,7 @@ impl Algorithm for CrdtRga {
     }
 
     fn refusal(&self, request: &Request) -> Option<&'static str> {
-        (matches!(request, Request::Delete(_)) && self.at(1).is_none()).then_some("its text is empty")
+        (matches!(request, Request::Delete(_)) && self.visible_at(1).is_none()).then_some("its text is empty")
     }
 
     fn properties() -> &'static [Property<Self>] {
@@ -135,18 +135,18 @@ impl CrdtRga {
     fn upon_insert(&mut self, position: u32, ctx: &mut Ctx<'_>) {
         ctx.step("insert");
         let word = WORDS[ctx.me().index() % WORDS.len()];
-        let letter = Letter(word[self.typed as usize % word.len()]);
-        self.typed += 1;
+        let letter = Letter(word[self.typed_count as usize % word.len()]);
+        self.typed_count += 1;
         self.clock += 1;
         let id = LamportTimestamp { clock: self.clock, process: ctx.me() };
-        let edit = Edit::Insert { letter, id, anchor: self.at(position - 1).map(|element| element.id) };
+        let edit = Edit::Insert { letter, id, anchor: self.visible_at(position - 1).map(|element| element.id) };
         self.apply(edit, ctx);
         ctx.indicate(Indication::Insert { letter, position });
         ctx.send_all(ctx.others(), &edit);
     }
 
     fn upon_delete(&mut self, position: u32, ctx: &mut Ctx<'_>) {
-        let Some(&Element { id, letter, .. }) = self.at(position) else { return };
+        let Some(&Element { id, letter, .. }) = self.visible_at(position) else { return };
         ctx.step("delete");
         self.apply(Edit::Delete { id }, ctx);
         ctx.indicate(Indication::Delete { letter });
@@ -174,7 +174,9 @@ impl CrdtRga {
     fn apply(&mut self, edit: Edit, ctx: &mut Ctx<'_>) {
         self.applied.insert(edit);
         match edit {
-            Edit::Insert { letter, id, anchor } => self.place(Element { id, letter, deleted: false }, anchor, ctx),
+            Edit::Insert { letter, id, anchor } => {
+                self.insert_element(Element { id, letter, deleted: false }, anchor, ctx)
+            }
             Edit::Delete { id } if ctx.options().no_tombstone => self.list.retain(|element| element.id != id),
             Edit::Delete { id } => {
                 ctx.step("tombstone");
@@ -187,7 +189,7 @@ impl CrdtRga {
 
     /// Puts a letter into the list. A timestamp is greater than that of its anchor, so whoever skips a letter also skips all
     /// that hangs on it.
-    fn place(&mut self, new: Element, anchor: Option<LamportTimestamp>, ctx: &mut Ctx<'_>) {
+    fn insert_element(&mut self, new: Element, anchor: Option<LamportTimestamp>, ctx: &mut Ctx<'_>) {
         ctx.step("place");
         if !ctx.options().own_counter {
             self.clock = self.clock.max(new.id.clock);
@@ -218,7 +220,7 @@ impl CrdtRga {
     }
 
     /// Letter at a position of the visible text, counted from 1.
-    fn at(&self, position: u32) -> Option<&Element> {
+    fn visible_at(&self, position: u32) -> Option<&Element> {
         self.visible().nth(position.checked_sub(1)? as usize)
     }
 }

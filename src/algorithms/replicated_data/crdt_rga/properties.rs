@@ -15,7 +15,7 @@ impl Ghost {
     pub(super) fn observe(&mut self, process: ProcessId, replica: &CrdtRga, indication: &Indication) {
         let Indication::Insert { letter, position } = *indication else { return };
         let newest = LamportTimestamp { clock: replica.clock, process };
-        if replica.at(position).is_none_or(|element| element.id != newest) {
+        if replica.visible_at(position).is_none_or(|element| element.id != newest) {
             self.misplaced = Some((process, letter, position));
         }
     }
@@ -30,7 +30,7 @@ pub fn all() -> &'static [Property<CrdtRga>] {
                 strong_convergence,
             )
             .with_label("the same edits, the same text")
-            .with_evidence(diverged),
+            .with_evidence(divergence_evidence),
             Property::always(
                 "inserted where typed",
                 "A letter appears at the position at which it is typed.",
@@ -48,12 +48,12 @@ pub fn all() -> &'static [Property<CrdtRga>] {
     }
 }
 
-fn diverged(view: &Global<'_>) -> Evidence {
+fn divergence_evidence(view: &Global<'_>) -> Evidence {
     Evidence::find_conflict(view, |a, b| a.applied == b.applied && a.list != b.list)
 }
 
 fn strong_convergence(view: &Global<'_>) -> Option<Violation> {
-    let (id, other) = diverged(view).conflict?;
+    let (id, other) = divergence_evidence(view).conflict?;
     let sentence = format!("{id} and {other} have the same letters in different orders");
     Some(Violation { process: Some(id), variable: "list", sentence })
 }

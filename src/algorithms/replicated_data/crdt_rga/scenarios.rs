@@ -2,7 +2,7 @@
 
 use super::Request::{self, Delete, Insert};
 use super::card::CARD;
-use crate::algorithms::script::requests;
+use crate::algorithms::script::with_requests;
 use crate::sim::prelude::*;
 
 /// Edits, each with its time in ms and its replica.
@@ -24,14 +24,14 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
             title: "Two edit one text",
             headline: "A types “a” at position 2 while B types “d” in front of everything: where does B put the “a”?",
             look: "At position 3. The message names no position: it says “after the letter 1A”, wherever that stands by now.",
-            ..requests(two(), SHIFTED).shows(4..7, AGREE)
+            ..with_requests(two(), SHIFTED).shows(4..7, AGREE)
         },
         BuiltinScenario {
             id: "same-place",
             title: "Two letters for one place",
             headline: "A and B both type at the start, and each hears of the other later: whose letter comes first?",
             look: "B's, at both. The clocks are equal, so the names decide: 1B is greater than 1A, and “c” skips “d”.",
-            ..requests(two(), SAME_PLACE).shows(2..5, AGREE)
+            ..with_requests(two(), SAME_PLACE).shows(2..5, AGREE)
         },
         BuiltinScenario {
             id: "two-words",
@@ -39,14 +39,14 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
             headline: "A types “cat” and B types “dog” before either hears of the other: do the letters mix?",
             look: "No. Only the first letters compete, and each of the others hangs on the one before it. Words that are typed \
                    backwards can mix, because all their letters have the same anchor.",
-            ..requests(two(), TWO_WORDS).shows(6..13, AGREE)
+            ..with_requests(two(), TWO_WORDS).shows(6..13, AGREE)
         },
         BuiltinScenario {
             id: "deleted-anchor",
             title: "Typing after a deleted letter",
             headline: "A deletes “c” while B types “d” after it: where does A put the “d”?",
             look: "After the tombstone of “c”, which is no part of the text and still marks the place.",
-            ..requests(two(), DELETED_ANCHOR).shows(4..7, AGREE)
+            ..with_requests(two(), DELETED_ANCHOR).shows(4..7, AGREE)
         },
         BuiltinScenario {
             id: "late-anchor",
@@ -60,7 +60,7 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
             title: "Letters in the order of arrival",
             headline: "A and B both type at the start, and nobody compares timestamps: do they get the same text?",
             look: "No: each puts first what it got last. With the rule on, “c” skips “d” at B.",
-            ..requests(two().variant("no-skip"), SAME_PLACE)
+            ..with_requests(two().variant("no-skip"), SAME_PLACE)
                 .shows(2..5, ExpectedOutcome::Violates("same edits, same text"))
         },
         BuiltinScenario {
@@ -68,7 +68,7 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
             title: "Deleting a letter without a trace",
             headline: "A has taken “c” out of its list, and B's “d” belongs after it: where does it go?",
             look: "Nowhere: it waits for a letter that never comes. With the rule on, a tombstone marks the place.",
-            ..requests(two().variant("no-tombstone"), DELETED_ANCHOR)
+            ..with_requests(two().variant("no-tombstone"), DELETED_ANCHOR)
                 .shows(4..7, ExpectedOutcome::Violates("replicas agree"))
         },
         BuiltinScenario {
@@ -76,7 +76,7 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
             title: "Counting only one's own letters",
             headline: "A types “c” in front of B's “d”, with a clock that has not moved: where does it appear?",
             look: "Behind “d”, because 1A is less than 1B. With the rule on, A's clock follows what it receives, and “c” gets 2A.",
-            ..requests(two().variant("own-counter"), &[(0, B, Insert(1)), (15, A, Insert(1))])
+            ..with_requests(two().variant("own-counter"), &[(0, B, Insert(1)), (15, A, Insert(1))])
                 .shows(2..5, ExpectedOutcome::Violates("inserted where typed"))
         },
     ]

@@ -1,53 +1,60 @@
 //! Steps of the replicated growable array in words, for somebody who watches a run.
 
-use super::appearance::stamp;
+use super::appearance::stamp_text;
 use super::*;
 
 /// Sentence for a step; none where general words do.
 pub fn tell(step: &StepView<'_, CrdtRga>) -> Option<String> {
-    let (me, was) = (step.me, step.before?);
+    let (me, before) = (step.me, step.before?);
     Some(match (&step.cause, step.ignore_reason()) {
         (StepCause::Request(_), Some(_)) => format!("The text of {me} is empty: there is nothing to delete."),
         (_, Some(_)) => format!("{me} has this edit already: nothing changes."),
-        (StepCause::Message { from, message }, None) => received(step, was, *from, **message),
+        (StepCause::Message { from, message }, None) => tell_remote_edit(step, before, *from, **message),
         _ => match *step.sent().next()?.1 {
             Edit::Insert { letter, id, anchor } => {
                 format!(
                     "{me} types {letter} {}, and sends it with the new timestamp {}.",
-                    place(was, anchor),
-                    stamp(id)
+                    anchor_text(before, anchor),
+                    stamp_text(id)
                 )
             }
-            Edit::Delete { id } => format!("{me} deletes {}, and {}.", name(was, id), remains(step)),
+            Edit::Delete { id } => format!("{me} deletes {}, and {}.", letter_name(before, id), tombstone_clause(step)),
         },
     })
 }
 
 /// What a replica does about the edit of another one.
-fn received(step: &StepView<'_, CrdtRga>, was: &CrdtRga, from: ProcessId, edit: Edit) -> String {
-    let (me, is) = (step.me, step.after);
+fn tell_remote_edit(step: &StepView<'_, CrdtRga>, before: &CrdtRga, from: ProcessId, edit: Edit) -> String {
+    let (me, after) = (step.me, step.after);
     let (letter, id, anchor) = match edit {
         Edit::Insert { letter, id, anchor } => (letter, id, anchor),
         Edit::Delete { id } if step.ran_line("wait") => {
-            return format!("{from} has deleted {}, which {me} does not have: the deletion waits.", name(was, id));
+            return format!(
+                "{from} has deleted {}, which {me} does not have: the deletion waits.",
+                letter_name(before, id)
+            );
         }
         Edit::Delete { id } => {
-            return format!("{from} has deleted {}: {me} deletes it too, and {}.", name(was, id), remains(step));
+            return format!(
+                "{from} has deleted {}: {me} deletes it too, and {}.",
+                letter_name(before, id),
+                tombstone_clause(step)
+            );
         }
     };
-    let (place, new) = (place(was, anchor), stamp(id));
+    let (place, new) = (anchor_text(before, anchor), stamp_text(id));
     if step.ran_line("wait") {
         return format!("{letter} belongs {place}, which {me} does not have: {letter} must wait.");
     }
-    if is.waiting.len() < was.waiting.len() {
+    if after.waiting.len() < before.waiting.len() {
         return format!("{letter} was missing: {me} puts it {place}, and applies what has waited for it.");
     }
-    let index = anchor.and_then(|id| was.index_of(id)).map_or(0, |index| index + 1);
-    let Some(next) = was.list.get(index) else {
+    let index = anchor.and_then(|id| before.index_of(id)).map_or(0, |index| index + 1);
+    let Some(next) = before.list.get(index) else {
         return format!("{letter} from {from} belongs {place}, and nothing else is there: {me} adds it.");
     };
     let other = if next.deleted { "the tombstone".to_owned() } else { next.letter.to_string() };
-    let old = stamp(next.id);
+    let old = stamp_text(next.id);
     match (next.id > id, step.ran_line("skip")) {
         (true, true) => format!("{letter} belongs {place}, but {old} is greater than {new}: {other} stays ahead."),
         (true, false) => {
@@ -58,20 +65,20 @@ fn received(step: &StepView<'_, CrdtRga>, was: &CrdtRga, from: ProcessId, edit: 
 }
 
 /// Place that an anchor stands for: “at the start”, or after a letter.
-fn place(replica: &CrdtRga, anchor: Option<LamportTimestamp>) -> String {
-    anchor.map_or("at the start".to_owned(), |id| format!("after {}", name(replica, id)))
+fn anchor_text(replica: &CrdtRga, anchor: Option<LamportTimestamp>) -> String {
+    anchor.map_or("at the start".to_owned(), |id| format!("after {}", letter_name(replica, id)))
 }
 
 /// Name of a letter, as far as the replica knows it.
-fn name(replica: &CrdtRga, id: LamportTimestamp) -> String {
+fn letter_name(replica: &CrdtRga, id: LamportTimestamp) -> String {
     match replica.index_of(id).map(|index| replica.list[index]) {
-        Some(element) if element.deleted => format!("tombstone {}", stamp(id)),
+        Some(element) if element.deleted => format!("tombstone {}", stamp_text(id)),
         Some(element) => element.letter.to_string(),
-        None => format!("letter {}", stamp(id)),
+        None => format!("letter {}", stamp_text(id)),
     }
 }
 
 /// What is left of a letter that the step deletes.
-fn remains(step: &StepView<'_, CrdtRga>) -> &'static str {
+fn tombstone_clause(step: &StepView<'_, CrdtRga>) -> &'static str {
     if step.ran_line("tombstone") { "keeps a tombstone to mark its place" } else { "forgets where it stood" }
 }

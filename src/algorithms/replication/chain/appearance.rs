@@ -42,9 +42,9 @@ impl Appearance for Chain {
                 summary.first = 1;
                 summary.notes.extend(server.successor.map(|next| ("passes on to", next.to_value())));
             }
-            Self::Master(master) => summary.notes.push(("chain", Value::text(master.words()))),
+            Self::Master(master) => summary.notes.push(("chain", Value::text(master.chain_text()))),
             Self::Client { client, .. } => {
-                summary.notes.extend(client.open.map(|what| ("wants to", Value::text(what.words()))));
+                summary.notes.extend(client.open.map(|what| ("wants to", Value::text(what.text()))));
             }
             Self::Gone => {}
         }
@@ -60,7 +60,7 @@ impl Appearance for Chain {
 }
 
 impl Master {
-    fn words(&self) -> String {
+    fn chain_text(&self) -> String {
         let names: Vec<String> = self.chain.iter().map(ProcessId::to_string).collect();
         if names.is_empty() { "nobody".to_owned() } else { names.join(" → ") }
     }
@@ -75,9 +75,9 @@ impl Variables for Chain {
                 Variable::volatile("Hist", server.history.to_value()),
                 Variable::volatile("Sent", server.sent().to_value()),
             ],
-            Self::Master(master) => vec![Variable::volatile("chain", Value::text(master.words()))],
+            Self::Master(master) => vec![Variable::volatile("chain", Value::text(master.chain_text()))],
             Self::Client { client, head, tail } => vec![
-                Variable::volatile("operation", client.open.map(|what| what.words()).to_value()),
+                Variable::volatile("operation", client.open.map(|what| what.text()).to_value()),
                 Variable::volatile("number", client.number),
                 Variable::volatile("head", head.server.to_value()),
                 Variable::volatile("tail", tail.server.to_value()),

@@ -9,7 +9,7 @@ pub struct Master {
     /// From the head to the tail.
     pub(super) chain: Vec<ProcessId>,
     /// Number of changes of the chain so far.
-    pub(super) change: u32,
+    pub(super) change_count: u32,
 }
 
 type Ctx<'a> = Context<'a, Chain>;
@@ -18,7 +18,7 @@ impl Master {
     pub(super) fn upon_start(ctx: &mut Ctx<'_>) -> Self {
         let chain: Vec<ProcessId> = ctx.options().parts.servers().collect();
         chain.iter().for_each(|server| ctx.set_timer(Timer::Silent(*server), ctx.options().timeout));
-        Master { chain, change: 0 }
+        Master { chain, change_count: 0 }
     }
 
     pub(super) fn upon_ping(&mut self, from: ProcessId, ctx: &mut Ctx<'_>) {
@@ -30,35 +30,35 @@ impl Master {
     }
 
     pub(super) fn upon_silence(&mut self, server: ProcessId, ctx: &mut Ctx<'_>) {
-        let Some(place) = self.chain.iter().position(|other| *other == server) else {
+        let Some(index) = self.chain.iter().position(|other| *other == server) else {
             return ctx.ignore("that server is no longer in the chain");
         };
-        self.chain.remove(place);
-        self.change += 1;
+        self.chain.remove(index);
+        self.change_count += 1;
         ctx.indicate(Indication::Removed(server));
-        let before = place.checked_sub(1).and_then(|before| self.chain.get(before)).copied();
-        match (before, self.chain.get(place).copied()) {
+        let before = index.checked_sub(1).and_then(|before| self.chain.get(before)).copied();
+        match (before, self.chain.get(index).copied()) {
             (None, Some(head)) => {
                 ctx.step("head-failed");
-                ctx.send(head, Message::Predecessor { server: None, change: self.change });
+                ctx.send(head, Message::Predecessor { server: None, change: self.change_count });
             }
             (Some(before), Some(after)) => {
                 ctx.step("middle-failed");
-                ctx.send(after, Message::Predecessor { server: Some(before), change: self.change });
+                ctx.send(after, Message::Predecessor { server: Some(before), change: self.change_count });
             }
             (Some(tail), None) => {
                 ctx.step("tail-failed");
-                ctx.send(tail, Message::Successor { server: None, seq: 0, change: self.change });
+                ctx.send(tail, Message::Successor { server: None, seq: 0, change: self.change_count });
             }
             (None, None) => ctx.ignore("no server is left"),
         }
     }
 
     pub(super) fn upon_last(&mut self, from: ProcessId, seq: u32, ctx: &mut Ctx<'_>) {
-        let place = self.chain.iter().position(|server| *server == from);
-        let before = place.and_then(|place| self.chain.get(place.checked_sub(1)?)).copied();
+        let index = self.chain.iter().position(|server| *server == from);
+        let before = index.and_then(|index| self.chain.get(index.checked_sub(1)?)).copied();
         let Some(before) = before else { return ctx.ignore("nobody comes before that server any more") };
         ctx.step("mend");
-        ctx.send(before, Message::Successor { server: Some(from), seq, change: self.change });
+        ctx.send(before, Message::Successor { server: Some(from), seq, change: self.change_count });
     }
 }

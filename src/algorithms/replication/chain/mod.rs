@@ -23,7 +23,7 @@ pub use properties::Ghost;
 pub use scenarios::scenarios;
 pub use server::Server;
 
-use super::client::{Answer, BUSY, Client, Command, Parts, Request};
+use super::client::{Answer, BUSY, Client, Command, Request, Roles};
 use crate::algorithms::replication::client::impl_service_indication;
 use crate::sim::prelude::*;
 
@@ -95,8 +95,8 @@ impl_service_indication!(Indication {
 
 #[derive(Clone, Copy, Debug, Options)]
 pub struct Options {
-    #[option(with = Parts::of)]
-    parts: Parts,
+    #[option(with = Roles::of)]
+    parts: Roles,
     #[option(ms)]
     period: u64,
     #[option(ms)]
@@ -123,14 +123,14 @@ impl Algorithm for Chain {
     };
 
     fn on_start(ctx: &mut Context<'_, Self>) -> Self {
-        let (me, parts) = (ctx.me(), ctx.options().parts);
-        if parts.servers().any(|server| server == me) {
+        let (me, roles) = (ctx.me(), ctx.options().parts);
+        if roles.servers().any(|server| server == me) {
             Chain::Server(Server::upon_start(ctx))
-        } else if me == parts.watcher() {
+        } else if me == roles.watcher() {
             Chain::Master(Master::upon_start(ctx))
         } else {
             let end = |server: Option<ProcessId>| End { server: server.unwrap_or(ProcessId(0)), since: 0 };
-            Chain::Client { client: Client::default(), head: end(None), tail: end(parts.servers().next_back()) }
+            Chain::Client { client: Client::default(), head: end(None), tail: end(roles.servers().next_back()) }
         }
     }
 
@@ -186,7 +186,7 @@ impl Algorithm for Chain {
             }
             Request::Read => {
                 ctx.step("ask-tail");
-                if ctx.options().read_anywhere { nearest(ctx) } else { tail.server }
+                if ctx.options().read_anywhere { nearest_server(ctx) } else { tail.server }
             }
         };
         ctx.send(to, Message::Request(command));
@@ -201,14 +201,14 @@ impl Algorithm for Chain {
     }
 
     fn unmet_assumption(settings: &PlanSettings<'_>) -> Option<&'static str> {
-        let arrives = settings.micros("period") + settings.longest_delay().unwrap_or(0);
-        (settings.micros("timeout") <= arrives)
+        let max_ping_gap = settings.micros("period") + settings.longest_delay().unwrap_or(0);
+        (settings.micros("timeout") <= max_ping_gap)
             .then_some("assumes a master that is never wrong about a crash; here it does not wait for the next PING")
     }
 
     fn idle_variant(id: &str, settings: &PlanSettings<'_>) -> Option<&'static str> {
-        let short = id == "no-resend" && Parts::of(settings).servers().count() < 3;
-        short.then_some("a chain of two has nobody in the middle")
+        let is_idle = id == "no-resend" && Roles::of(settings).servers().count() < 3;
+        is_idle.then_some("a chain of two has nobody in the middle")
     }
 
     fn properties() -> &'static [Property<Self>] {
@@ -223,21 +223,27 @@ impl Algorithm for Chain {
 const GONE: &str = "it has crashed, and takes no part any more";
 
 /// Each client has a server of its own, in turn.
-fn nearest(ctx: &Context<'_, Chain>) -> ProcessId {
-    let parts = ctx.options().parts;
-    let place = parts.clients().position(|client| client == ctx.me()).unwrap_or(0);
-    parts.servers().cycle().nth(place).unwrap_or(ctx.me())
+fn nearest_server(ctx: &Context<'_, Chain>) -> ProcessId {
+    let roles = ctx.options().parts;
+    let index = roles.clients().position(|client| client == ctx.me()).unwrap_or(0);
+    roles.servers().cycle().nth(index).unwrap_or(ctx.me())
 }
 
 /// Sends an unanswered request again, to the new end of the chain.
-fn upon_new_end(client: &Client, end: &mut End, new: End, asks: fn(&Request) -> bool, ctx: &mut Context<'_, Chain>) {
+fn upon_new_end(
+    client: &Client,
+    end: &mut End,
+    new: End,
+    goes_to_end: fn(&Request) -> bool,
+    ctx: &mut Context<'_, Chain>,
+) {
     if new.since <= end.since {
         return ctx.ignore("it knows a later one");
     }
     ctx.step("ask-again");
     let was = std::mem::replace(end, new);
     if let Some(command) = client.command(ctx.me())
-        && asks(&command.what)
+        && goes_to_end(&command.what)
         && was.server != new.server
     {
         ctx.send(new.server, Message::Request(command));

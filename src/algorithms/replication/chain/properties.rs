@@ -1,12 +1,12 @@
 //! What chain replication promises.
 
 use super::{Chain, Indication, Server};
-use crate::algorithms::replication::client::Order;
+use crate::algorithms::replication::client::AtomicityMonitor;
 use crate::sim::prelude::*;
 
 /// What the observer remembers of the clients.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Ghost(Order);
+pub struct Ghost(AtomicityMonitor);
 
 impl Ghost {
     pub(super) fn observe(&mut self, process: ProcessId, indication: &Indication) {
@@ -37,7 +37,7 @@ pub fn all() -> &'static [Property<Chain>] {
                 "Each client gets an answer, as long as one server is up.",
                 every_operation_ends,
             ).with_label("everybody gets an answer")
-            .within(after_the_chain_is_mended),
+            .within(operation_bound),
         ]
     }
 }
@@ -45,13 +45,13 @@ pub fn all() -> &'static [Property<Chain>] {
 type Global<'a> = GlobalState<'a, Chain>;
 
 /// The master misses whoever is down, up to four delays mend the chain, and a command goes through all of it.
-fn after_the_chain_is_mended(view: &Global<'_>, delay: u64) -> u64 {
+fn operation_bound(view: &Global<'_>, delay: u64) -> u64 {
     let options = view.options();
     options.timeout + options.period + (8 + 2 * u64::from(view.count())) * delay
 }
 
 /// Servers that the master counts on, from the head to the tail.
-fn chain<'a>(view: &'a Global<'_>) -> Vec<(ProcessId, &'a Server)> {
+fn live_chain<'a>(view: &'a Global<'_>) -> Vec<(ProcessId, &'a Server)> {
     let Some(Chain::Master(master)) = view.process(view.options().parts.watcher()) else { return Vec::new() };
     let server = |id: &ProcessId| match view.process(*id) {
         Some(Chain::Server(server)) => Some((*id, server)),
@@ -62,7 +62,7 @@ fn chain<'a>(view: &'a Global<'_>) -> Vec<(ProcessId, &'a Server)> {
 
 fn update_propagation(view: &Global<'_>) -> Option<Violation> {
     let (_, Chain::Server(_)) = view.touched()? else { return None };
-    let chain = chain(view);
+    let chain = live_chain(view);
     let pairs = chain.iter().zip(chain.iter().skip(1));
     let mut diverged = pairs.filter(|((_, before), (_, after))| !after.history.is_prefix_of(&before.history));
     let ((before, _), (after, _)) = diverged.next()?;
@@ -71,13 +71,13 @@ fn update_propagation(view: &Global<'_>) -> Option<Violation> {
 }
 
 fn every_operation_ends(view: &Global<'_>) -> LivenessProgress {
-    let asks = |process: &Chain| matches!(process, Chain::Client { client, .. } if client.open.is_some());
-    let Some((id, _)) = view.live().find(|(_, process)| asks(process)) else { return LivenessProgress::Reached };
+    let is_waiting = |process: &Chain| matches!(process, Chain::Client { client, .. } if client.open.is_some());
+    let Some((id, _)) = view.live().find(|(_, process)| is_waiting(process)) else { return LivenessProgress::Reached };
     let watcher = view.options().parts.watcher();
     if !matches!(view.process(watcher), Some(Chain::Master(_))) {
         return LivenessProgress::Blocked(format!("{watcher}, the master, has crashed"));
     }
-    if chain(view).is_empty() {
+    if live_chain(view).is_empty() {
         return LivenessProgress::Blocked(format!("{id} waits for an answer, and no server is left"));
     }
     LivenessProgress::NotYet(format!("{id} still waits for an answer"))

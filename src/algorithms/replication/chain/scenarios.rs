@@ -2,7 +2,7 @@
 
 use super::Request::{Read, Write};
 use super::card::CARD;
-use crate::algorithms::script::message;
+use crate::algorithms::script::nth_message;
 use crate::sim::prelude::*;
 
 const ENDS: ExpectedOutcome = ExpectedOutcome::Holds { reached: &["every operation ends"] };
@@ -122,13 +122,13 @@ fn three_clients(plan: Plan) -> Plan {
 
 /// C is paused until B has taken its place and E has written. F does not hear of that for long, and asks C.
 fn slow_tail() -> Plan {
-    let plan = two_clients(Plan::new(&CARD)).at(ms(5)).pause(C).at(ms(265)).delay(message(B, F, 0), ms(400));
+    let plan = two_clients(Plan::new(&CARD)).at(ms(5)).pause(C).at(ms(265)).delay(nth_message(B, F, 0), ms(400));
     plan.at(ms(300)).request(E, Write(5)).at(ms(400)).request(F, Read).at(ms(450)).resume(C)
 }
 
 /// F's update is late on its way from A to B.
 fn read_anywhere() -> Plan {
     let plan = three_clients(Plan::new(&CARD).variant("read-anywhere")).at(0).request(F, Write(5));
-    let plan = plan.at(ms(11)).delay(message(A, B, 0), ms(80));
+    let plan = plan.at(ms(11)).delay(nth_message(A, B, 0), ms(80));
     plan.at(ms(15)).request(E, Read).at(ms(40)).request(G, Read)
 }

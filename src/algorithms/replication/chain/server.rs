@@ -70,15 +70,15 @@ impl Server {
                 ctx.step("pass-on");
                 ctx.send(successor, Message::Update { seq: self.history.len(), command });
             }
-            None => self.answer(ctx),
+            None => self.reply_to_unacked(ctx),
         }
     }
 
     /// The tail's: what is in Sent has reached the end of the chain.
-    fn answer(&mut self, ctx: &mut Ctx<'_>) {
-        for place in self.acked + 1..=self.history.len() {
+    fn reply_to_unacked(&mut self, ctx: &mut Ctx<'_>) {
+        for seq in self.acked + 1..=self.history.len() {
             ctx.step("answer");
-            if let Some((client, answer)) = self.history.answer(place) {
+            if let Some((client, answer)) = self.history.answer(seq) {
                 ctx.send(client, Message::Reply(answer));
             }
         }
@@ -118,15 +118,15 @@ impl Server {
             if ctx.options().forget_sent {
                 self.acked = self.history.len();
             }
-            self.answer(ctx);
+            self.reply_to_unacked(ctx);
             return ctx.send_all(ctx.options().parts.clients(), &Message::Tail { change });
         };
         ctx.step("new-successor");
         if ctx.options().no_resend {
             return;
         }
-        for (command, place) in self.history.0.iter().zip(1..).skip(seq as usize) {
-            ctx.send(successor, Message::Update { seq: place, command: *command });
+        for (command, next_seq) in self.history.0.iter().zip(1..).skip(seq as usize) {
+            ctx.send(successor, Message::Update { seq: next_seq, command: *command });
         }
     }
 }

@@ -1,21 +1,21 @@
 //! Steps of chain replication in words, for somebody who watches a run.
 
 use super::*;
-use crate::algorithms::words::{names, waited};
+use crate::algorithms::words::{names, timer_duration};
 
 /// Sentence for a step; none where general words do.
 pub fn tell(step: &StepView<'_, Chain>) -> Option<String> {
     let from = step.sender().unwrap_or(step.me);
     match (step.after, step.before) {
-        _ if step.ignore_reason().is_some() => ignored(step),
-        (Chain::Server(is), Some(Chain::Server(was))) => server(step, from, was, is),
-        (Chain::Master(is), Some(Chain::Master(was))) => master(step, from, was, is),
-        (Chain::Client { tail, .. }, Some(Chain::Client { client: was, .. })) => client(step, from, was, *tail),
+        _ if step.ignore_reason().is_some() => tell_ignored(step),
+        (Chain::Server(is), Some(Chain::Server(was))) => tell_server(step, from, was, is),
+        (Chain::Master(is), Some(Chain::Master(was))) => tell_master(step, from, was, is),
+        (Chain::Client { tail, .. }, Some(Chain::Client { client: was, .. })) => tell_client(step, from, was, *tail),
         _ => None,
     }
 }
 
-fn server(step: &StepView<'_, Chain>, from: ProcessId, was: &Server, is: &Server) -> Option<String> {
+fn tell_server(step: &StepView<'_, Chain>, from: ProcessId, was: &Server, is: &Server) -> Option<String> {
     let me = step.me;
     let clients: Set<ProcessId> =
         step.sent().filter(|(_, message)| matches!(message, Message::Reply(_))).map(|(to, _)| to).collect();
@@ -71,14 +71,14 @@ fn server(step: &StepView<'_, Chain>, from: ProcessId, was: &Server, is: &Server
     })
 }
 
-fn master(step: &StepView<'_, Chain>, from: ProcessId, was: &Master, is: &Master) -> Option<String> {
+fn tell_master(step: &StepView<'_, Chain>, from: ProcessId, was: &Master, is: &Master) -> Option<String> {
     let me = step.me;
     Some(match step.cause {
         StepCause::Timer { timer: Timer::Silent(gone), .. } => {
-            let place = was.chain.iter().position(|server| *server == gone)?;
-            let before = place.checked_sub(1).and_then(|before| is.chain.get(before));
-            let silence = format!("No sign of {gone} for {}", waited(step));
-            match (before, is.chain.get(place)) {
+            let index = was.chain.iter().position(|server| *server == gone)?;
+            let before = index.checked_sub(1).and_then(|before| is.chain.get(before));
+            let silence = format!("No sign of {gone} for {}", timer_duration(step));
+            match (before, is.chain.get(index)) {
                 (None, Some(after)) => format!("{silence}: {me} makes {after} the head."),
                 (Some(before), None) => format!("{silence}: {me} makes {before} the tail."),
                 (Some(before), Some(after)) => {
@@ -96,7 +96,7 @@ fn master(step: &StepView<'_, Chain>, from: ProcessId, was: &Master, is: &Master
     })
 }
 
-fn client(step: &StepView<'_, Chain>, from: ProcessId, was: &Client, tail: End) -> Option<String> {
+fn tell_client(step: &StepView<'_, Chain>, from: ProcessId, was: &Client, tail: End) -> Option<String> {
     let me = step.me;
     let to = step.sent().next().map(|(to, _)| to);
     Some(match step.cause {
@@ -119,12 +119,12 @@ fn client(step: &StepView<'_, Chain>, from: ProcessId, was: &Client, tail: End) 
     })
 }
 
-fn ignored(step: &StepView<'_, Chain>) -> Option<String> {
+fn tell_ignored(step: &StepView<'_, Chain>) -> Option<String> {
     let (me, reason) = (step.me, step.ignore_reason()?);
     if let StepCause::Timer { timer: Timer::Silent(gone), .. } = step.cause
         && reason == "no server is left"
     {
-        return Some(format!("No sign of {gone} for {}, and no server is left.", waited(step)));
+        return Some(format!("No sign of {gone} for {}, and no server is left.", timer_duration(step)));
     }
     let from = step.sender()?;
     Some(match reason {

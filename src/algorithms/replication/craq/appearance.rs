@@ -49,7 +49,7 @@ impl Appearance for Craq {
                 summary.cells = server.versions.iter().map(cell).collect();
             }
             Self::Client(client) => {
-                summary.notes.extend(client.open.map(|what| ("wants to", Value::text(what.words()))));
+                summary.notes.extend(client.open.map(|what| ("wants to", Value::text(what.text()))));
             }
         }
         summary
@@ -60,14 +60,14 @@ impl Variables for Craq {
     fn variables(&self) -> Vec<Variable> {
         match self {
             Self::Server(server) => {
-                let words = |version: &Version| Value::text(format!("{}: {}", version.number, version.value));
+                let version_value = |version: &Version| Value::text(format!("{}: {}", version.number, version.value));
                 vec![
-                    Variable::volatile("versions", Value::List(server.versions.iter().map(words).collect())),
+                    Variable::volatile("versions", Value::List(server.versions.iter().map(version_value).collect())),
                     Variable::volatile("clean", server.clean),
                 ]
             }
             Self::Client(client) => vec![
-                Variable::volatile("operation", client.open.map(|what| what.words()).to_value()),
+                Variable::volatile("operation", client.open.map(|what| what.text()).to_value()),
                 Variable::volatile("number", client.number),
             ],
         }

@@ -88,7 +88,7 @@ impl Options {
     }
 
     /// Each client reads at a server of its own, in turn.
-    fn nearest(&self, client: ProcessId) -> ProcessId {
+    fn nearest_server(&self, client: ProcessId) -> ProcessId {
         ProcessId((client.0 - self.servers) % self.servers)
     }
 }
@@ -142,7 +142,7 @@ impl Algorithm for Craq {
             }
             Request::Read => {
                 ctx.step("ask nearest");
-                ctx.options().nearest(ctx.me())
+                ctx.options().nearest_server(ctx.me())
             }
         };
         ctx.send(to, Message::Request(command));

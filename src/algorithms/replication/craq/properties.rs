@@ -1,12 +1,12 @@
 //! What CRAQ promises: the same as chain replication, wherever a client reads.
 
 use super::{Craq, Indication};
-use crate::algorithms::replication::client::Order;
+use crate::algorithms::replication::client::AtomicityMonitor;
 use crate::sim::prelude::*;
 
 /// What the observer remembers of the clients.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Ghost(Order);
+pub struct Ghost(AtomicityMonitor);
 
 impl Ghost {
     pub(super) fn observe(&mut self, process: ProcessId, indication: &Indication) {
@@ -35,7 +35,7 @@ pub fn all() -> &'static [Property<Craq>] {
             .with_label("clean is what the tail has"),
             Property::eventually("every operation ends", "Each client gets an answer.", every_operation_ends)
                 .with_label("everybody gets an answer")
-                .within(through_the_chain),
+                .within(operation_bound),
         ]
     }
 }
@@ -43,7 +43,7 @@ pub fn all() -> &'static [Property<Craq>] {
 type Global<'a> = GlobalState<'a, Craq>;
 
 /// An update goes through the chain, and a read takes four messages.
-fn through_the_chain(view: &Global<'_>, delay: u64) -> u64 {
+fn operation_bound(view: &Global<'_>, delay: u64) -> u64 {
     (u64::from(view.options().servers) + 4) * delay
 }
 
@@ -55,8 +55,8 @@ fn clean_at_the_tail(view: &Global<'_>) -> Option<Violation> {
 }
 
 fn every_operation_ends(view: &Global<'_>) -> LivenessProgress {
-    let asks = |process: &Craq| matches!(process, Craq::Client(client) if client.open.is_some());
-    let Some((id, _)) = view.live().find(|(_, process)| asks(process)) else { return LivenessProgress::Reached };
+    let is_waiting = |process: &Craq| matches!(process, Craq::Client(client) if client.open.is_some());
+    let Some((id, _)) = view.live().find(|(_, process)| is_waiting(process)) else { return LivenessProgress::Reached };
     match ProcessId::all(view.options().servers).find(|server| !view.is_up(*server)) {
         Some(server) => LivenessProgress::Blocked(format!("{id} waits for an answer, and {server} is crashed")),
         None => LivenessProgress::NotYet(format!("{id} still waits for an answer")),

@@ -57,17 +57,17 @@ impl Server {
             return ctx.send(ProcessId(ctx.me().0 + 1), Message::Update { version: number, command });
         }
         ctx.step("commit");
-        self.settle(number, ctx);
+        self.make_clean(number, ctx);
         ctx.send(command.client, Message::Reply(Answer { number: command.number, value, place: number }));
     }
 
     pub(super) fn upon_ack(&mut self, version: u32, ctx: &mut Ctx<'_>) {
         ctx.step("clean");
-        self.settle(version, ctx);
+        self.make_clean(version, ctx);
     }
 
     /// This version is clean, and older ones are not needed any more.
-    fn settle(&mut self, version: u32, ctx: &mut Ctx<'_>) {
+    fn make_clean(&mut self, version: u32, ctx: &mut Ctx<'_>) {
         self.clean = version;
         self.versions.retain(|known| known.number >= version);
         if let Some(before) = ctx.me().0.checked_sub(1) {
@@ -96,10 +96,13 @@ impl Server {
         self.answer(version.max(self.clean), command, ctx);
     }
 
-    fn answer(&self, number: u32, Command { client, number: of, .. }: Command, ctx: &mut Ctx<'_>) {
+    fn answer(&self, number: u32, Command { client, number: command_number, .. }: Command, ctx: &mut Ctx<'_>) {
         match self.versions.iter().find(|version| version.number == number) {
             Some(version) => {
-                ctx.send(client, Message::Reply(Answer { number: of, value: version.value, place: number }));
+                ctx.send(
+                    client,
+                    Message::Reply(Answer { number: command_number, value: version.value, place: number }),
+                );
             }
             None => ctx.ignore("it does not have that version any more"),
         }

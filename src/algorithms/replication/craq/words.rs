@@ -6,13 +6,13 @@ use super::*;
 pub fn tell(step: &StepView<'_, Craq>) -> Option<String> {
     let from = step.sender().unwrap_or(step.me);
     match (step.after, step.before?) {
-        (Craq::Server(is), Craq::Server(was)) => server(step, from, was, is),
-        (Craq::Client(_), Craq::Client(was)) => client(step, from, was),
+        (Craq::Server(is), Craq::Server(was)) => tell_server(step, from, was, is),
+        (Craq::Client(_), Craq::Client(was)) => tell_client(step, from, was),
         _ => None,
     }
 }
 
-fn server(step: &StepView<'_, Craq>, from: ProcessId, was: &Server, is: &Server) -> Option<String> {
+fn tell_server(step: &StepView<'_, Craq>, from: ProcessId, was: &Server, is: &Server) -> Option<String> {
     let me = step.me;
     let StepCause::Message { message, .. } = &step.cause else {
         return step.ignore_reason().map(|_| format!("{me} is a server: only clients read and write."));
@@ -54,7 +54,7 @@ fn server(step: &StepView<'_, Craq>, from: ProcessId, was: &Server, is: &Server)
     })
 }
 
-fn client(step: &StepView<'_, Craq>, from: ProcessId, was: &Client) -> Option<String> {
+fn tell_client(step: &StepView<'_, Craq>, from: ProcessId, was: &Client) -> Option<String> {
     let me = step.me;
     let to = step.sent().next().map(|(to, _)| to);
     Some(match &step.cause {

@@ -12,7 +12,7 @@ impl Appearance for PrimaryBackup {
     fn role(&self) -> Role {
         let (name, style) = match self {
             Self::Server(server) if server.is_primary => ("primary", RoleStyle::Leader),
-            Self::Server(server) if server.synced == 0 => ("empty", RoleStyle::Retired),
+            Self::Server(server) if server.synced_view == 0 => ("empty", RoleStyle::Retired),
             Self::Server(_) => ("backup", RoleStyle::Plain),
             Self::ViewService(_) => ("view service", RoleStyle::Coordinator),
             Self::Client { client, .. } if client.open.is_some() => ("asking", RoleStyle::Candidate),
@@ -45,7 +45,7 @@ impl Appearance for PrimaryBackup {
         let mut summary = ProcessSummary::default();
         match self {
             Self::Server(server) => {
-                let settled = if server.is_primary { server.everywhere().unwrap_or(0) } else { 0 };
+                let settled = if server.is_primary { server.replicated_len().unwrap_or(0) } else { 0 };
                 summary.cells = server.log.cells(settled);
                 summary.first = 1;
                 if let Some(view) = server.view.as_ref().filter(|view| server.is_primary && !view.backups.is_empty()) {
@@ -63,7 +63,7 @@ impl Appearance for PrimaryBackup {
                 }
             }
             Self::Client { client, .. } => {
-                summary.notes.extend(client.open.map(|what| ("wants to", Value::text(what.words()))));
+                summary.notes.extend(client.open.map(|what| ("wants to", Value::text(what.text()))));
             }
         }
         summary
@@ -78,29 +78,29 @@ impl Appearance for PrimaryBackup {
 
     fn counts_for(&self, from: ProcessId, message: &Message) -> Option<u8> {
         let (Self::Server(server), Message::Ack { view, length }) = (self, message) else { return None };
-        let is_news = server.acked.get(&from).is_none_or(|acked| acked < length);
-        (server.is_primary && *view == server.number() && *length == server.log.len() && is_news).then_some(0)
+        let is_new = server.acked.get(&from).is_none_or(|acked| acked < length);
+        (server.is_primary && *view == server.view_number() && *length == server.log.len() && is_new).then_some(0)
     }
 }
 
-fn view_of(view: &Option<View>) -> Value {
-    view.as_ref().map_or(Value::Nothing, |view| Value::text(format!("{}: {}", view.number, view.words())))
+fn view_value(view: &Option<View>) -> Value {
+    view.as_ref().map_or(Value::Nothing, |view| Value::text(format!("{}: {}", view.number, view.members_text())))
 }
 
 impl Variables for Stable {
     /// Each part stores something else.
     fn variables(&self) -> Vec<Variable> {
-        if self.latest > 0 {
-            return vec![Variable::durable("latest view", self.latest)];
+        if self.latest_view > 0 {
+            return vec![Variable::durable("latest view", self.latest_view)];
         }
-        if self.number > 0 {
-            return vec![Variable::durable("number", self.number)];
+        if self.command_number > 0 {
+            return vec![Variable::durable("number", self.command_number)];
         }
         if self.view.is_none() {
             return Vec::new();
         }
         vec![
-            Variable::durable("view", view_of(&self.view)),
+            Variable::durable("view", view_value(&self.view)),
             Variable::durable("acknowledged", self.acknowledged),
             Variable::durable("complete", Value::processes(&self.complete)),
         ]
@@ -111,19 +111,19 @@ impl Variables for PrimaryBackup {
     fn variables(&self) -> Vec<Variable> {
         match self {
             Self::Server(server) => vec![
-                Variable::volatile("view", view_of(&server.view)),
+                Variable::volatile("view", view_value(&server.view)),
                 Variable::volatile("log", server.log.to_value()),
-                Variable::volatile("complete in view", server.synced),
-                Variable::durable("latest view", server.latest),
+                Variable::volatile("complete in view", server.synced_view),
+                Variable::durable("latest view", server.latest_view),
             ],
             Self::ViewService(service) => vec![
-                Variable::durable("view", view_of(&service.view)),
+                Variable::durable("view", view_value(&service.view)),
                 Variable::durable("acknowledged", service.acknowledged),
                 Variable::durable("complete", Value::processes(&service.complete)),
                 Variable::volatile("up", Value::processes(&service.up)),
             ],
             Self::Client { client, view } => vec![
-                Variable::volatile("operation", client.open.map(|what| what.words()).to_value()),
+                Variable::volatile("operation", client.open.map(|what| what.text()).to_value()),
                 Variable::durable("number", client.number),
                 Variable::volatile("primary", view.as_ref().map(|view| view.primary).to_value()),
             ],

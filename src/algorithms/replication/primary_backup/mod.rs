@@ -24,7 +24,7 @@ pub use scenarios::scenarios;
 pub use server::Server;
 pub use view_service::ViewService;
 
-use super::client::{Answer, BUSY, Client, Command, CommandLog, Parts, Request};
+use super::client::{Answer, BUSY, Client, Command, CommandLog, Request, Roles};
 use crate::algorithms::replication::client::impl_service_indication;
 use crate::sim::prelude::*;
 
@@ -55,8 +55,8 @@ pub struct Stable {
     view: Option<View>,
     acknowledged: bool,
     complete: Set<ProcessId>,
-    number: u32,
-    latest: u32,
+    command_number: u32,
+    latest_view: u32,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Message)]
@@ -66,12 +66,12 @@ pub enum Message {
     #[message("PING", "PING", Control)]
     Ping(#[field(name = "view")] u32),
     #[message("VIEW", "VIEW", Special)]
-    View(#[field(each = View::parts)] View),
+    View(#[field(each = View::fields)] View),
     #[message("REQUEST", "REQ", Ask)]
     Request(#[field(each = Command::parts)] Command),
     #[message("UPDATE", "UPD", Payload)]
     Update {
-        #[field(with = View::value)]
+        #[field(with = View::shown_number)]
         view: View,
         log: CommandLog,
     },
@@ -91,14 +91,14 @@ pub enum Indication {
 }
 
 impl_service_indication!(Indication {
-    Self::View(view) => ("view", Decide, format!("makes view {}: {}", view.number, view.words())),
+    Self::View(view) => ("view", Decide, format!("makes view {}: {}", view.number, view.members_text())),
     Self::Primary(view) => ("primary", Elected, format!("is the primary of view {view}")),
 });
 
 #[derive(Clone, Copy, Debug, Options)]
 pub struct Options {
-    #[option(with = Parts::of)]
-    parts: Parts,
+    #[option(with = Roles::of)]
+    parts: Roles,
     /// The primary does not wait for its backups.
     #[option(equals = 1)]
     asynchronous: bool,
@@ -132,11 +132,11 @@ impl Algorithm for PrimaryBackup {
     };
 
     fn on_start(ctx: &mut Context<'_, Self>) -> Self {
-        let (me, parts) = (ctx.me(), ctx.options().parts);
-        let view = (!ctx.options().form_views).then(|| View::first(parts));
-        if parts.servers().any(|server| server == me) {
+        let (me, roles) = (ctx.me(), ctx.options().parts);
+        let view = (!ctx.options().form_views).then(|| View::first(roles));
+        if roles.servers().any(|server| server == me) {
             PrimaryBackup::Server(Server::upon_start(view, ctx))
-        } else if me == parts.watcher() {
+        } else if me == roles.watcher() {
             PrimaryBackup::ViewService(ViewService::upon_start(view, ctx))
         } else {
             PrimaryBackup::Client { client: Client::default(), view }
@@ -144,17 +144,17 @@ impl Algorithm for PrimaryBackup {
     }
 
     fn on_recover(stable: Stable, ctx: &mut Context<'_, Self>) -> Self {
-        let (me, parts) = (ctx.me(), ctx.options().parts);
-        if parts.servers().any(|server| server == me) {
-            PrimaryBackup::Server(Server::upon_recovery(stable.latest, ctx))
-        } else if me == parts.watcher() {
+        let (me, roles) = (ctx.me(), ctx.options().parts);
+        if roles.servers().any(|server| server == me) {
+            PrimaryBackup::Server(Server::upon_recovery(stable.latest_view, ctx))
+        } else if me == roles.watcher() {
             PrimaryBackup::ViewService(match stable.view {
                 Some(_) => ViewService::upon_recovery(stable, ctx),
                 // Nothing was stored, so the first view still holds.
-                None => ViewService::upon_start((!ctx.options().form_views).then(|| View::first(parts)), ctx),
+                None => ViewService::upon_start((!ctx.options().form_views).then(|| View::first(roles)), ctx),
             })
         } else {
-            PrimaryBackup::Client { client: Client { number: stable.number, open: None }, view: None }
+            PrimaryBackup::Client { client: Client { number: stable.command_number, open: None }, view: None }
         }
     }
 
@@ -185,19 +185,19 @@ impl Algorithm for PrimaryBackup {
             Self::Client { client, view } if client.open.is_none() => {
                 ctx.step("ask");
                 client.begin(request);
-                ctx.store(Stable { number: client.number, ..Stable::default() });
+                ctx.store(Stable { command_number: client.number, ..Stable::default() });
                 ctx.indicate(Indication::Begins(request));
-                ask(client, view.as_ref(), ctx);
+                send_open_command(client, view.as_ref(), ctx);
             }
             Self::Client { .. } => ctx.ignore(BUSY),
-            Self::Server(_) | Self::ViewService(_) => ctx.ignore(NO_CLIENT),
+            Self::Server(_) | Self::ViewService(_) => ctx.ignore(ONLY_CLIENTS),
         }
     }
 
     fn refusal(&self, _: &Request) -> Option<&'static str> {
         match self {
             Self::Client { client, .. } => client.open.is_some().then_some(BUSY),
-            Self::Server(_) | Self::ViewService(_) => Some(NO_CLIENT),
+            Self::Server(_) | Self::ViewService(_) => Some(ONLY_CLIENTS),
         }
     }
 
@@ -215,11 +215,11 @@ impl Algorithm for PrimaryBackup {
     }
 }
 
-const NO_CLIENT: &str = "only clients read and write";
+const ONLY_CLIENTS: &str = "only clients read and write";
 
 /// Sends the command that has not been answered to the primary, or to all servers where the client knows no view. Only
 /// the primary takes it.
-fn ask(client: &Client, view: Option<&View>, ctx: &mut Context<'_, PrimaryBackup>) {
+fn send_open_command(client: &Client, view: Option<&View>, ctx: &mut Context<'_, PrimaryBackup>) {
     let Some(command) = client.command(ctx.me()) else { return };
     match view {
         Some(view) => ctx.send(view.primary, Message::Request(command)),
@@ -233,7 +233,7 @@ fn upon_new_primary(client: &Client, view: &mut Option<View>, new: View, ctx: &m
     }
     ctx.step("ask-again");
     *view = Some(new);
-    ask(client, view.as_ref(), ctx);
+    send_open_command(client, view.as_ref(), ctx);
 }
 
 fn upon_reply(client: &mut Client, answer: Answer, ctx: &mut Context<'_, PrimaryBackup>) {
@@ -247,8 +247,8 @@ fn upon_reply(client: &mut Client, answer: Answer, ctx: &mut Context<'_, Primary
 
 impl View {
     /// The first server leads all others.
-    fn first(parts: Parts) -> View {
-        View { number: 1, primary: ProcessId(0), backups: parts.servers().skip(1).collect() }
+    fn first(roles: Roles) -> View {
+        View { number: 1, primary: ProcessId(0), backups: roles.servers().skip(1).collect() }
     }
 
     /// The primary, then its backups.
@@ -256,7 +256,7 @@ impl View {
         std::iter::once(self.primary).chain(self.backups.iter().copied())
     }
 
-    fn parts(&self) -> [(&'static str, Value); 3] {
+    fn fields(&self) -> [(&'static str, Value); 3] {
         [
             ("view", self.number.to_value()),
             ("primary", self.primary.to_value()),
@@ -264,11 +264,11 @@ impl View {
         ]
     }
 
-    fn value(&self) -> u32 {
+    fn shown_number(&self) -> u32 {
         self.number
     }
 
-    fn words(&self) -> String {
+    fn members_text(&self) -> String {
         match &*self.backups {
             [] => format!("{} alone", self.primary),
             backups => format!("{} with {}", self.primary, Value::processes(backups)),

@@ -1,12 +1,12 @@
 //! What primary-backup replication promises.
 
 use super::{Indication, PrimaryBackup, Server};
-use crate::algorithms::replication::client::Order;
+use crate::algorithms::replication::client::AtomicityMonitor;
 use crate::sim::prelude::*;
 
 /// What the observer remembers of the clients.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Ghost(Order);
+pub struct Ghost(AtomicityMonitor);
 
 impl Ghost {
     pub(super) fn observe(&mut self, process: ProcessId, indication: &Indication) {
@@ -39,7 +39,7 @@ pub fn all() -> &'static [Property<PrimaryBackup>] {
                 every_operation_ends,
             ).with_label("everybody gets an answer")
             .under(Synchrony::PartiallySynchronous, FailureModel::CrashRecovery)
-            .within(after_the_last_view),
+            .within(operation_bound),
         ]
     }
 }
@@ -51,7 +51,7 @@ const NEVER: u64 = 1 << 50;
 
 /// The view service notices who is down, makes a view, and the client asks its primary. With a timeout that correct
 /// servers miss, views may change for ever.
-fn after_the_last_view(view: &Global<'_>, delay: u64) -> u64 {
+fn operation_bound(view: &Global<'_>, delay: u64) -> u64 {
     let options = view.options();
     if options.timeout <= options.period + delay {
         return NEVER;
@@ -68,11 +68,11 @@ fn servers<'a>(view: &'a Global<'_>) -> impl Iterator<Item = (ProcessId, &'a Ser
 
 fn backups_follow(view: &Global<'_>) -> Option<Violation> {
     let (_, PrimaryBackup::Server(moved)) = view.touched()? else { return None };
-    let number = moved.number();
-    let (_, primary) = servers(view).find(|(_, server)| server.number() == number && server.is_primary)?;
+    let number = moved.view_number();
+    let (_, primary) = servers(view).find(|(_, server)| server.view_number() == number && server.is_primary)?;
     let has_diverged = |(_, server): &(ProcessId, &Server)| {
-        server.number() == number
-            && server.synced == number
+        server.view_number() == number
+            && server.synced_view == number
             && !server.is_primary
             && !server.log.is_prefix_of(&primary.log)
     };
@@ -82,15 +82,15 @@ fn backups_follow(view: &Global<'_>) -> Option<Violation> {
 }
 
 fn every_operation_ends(view: &Global<'_>) -> LivenessProgress {
-    let asks =
+    let is_waiting =
         |process: &PrimaryBackup| matches!(process, PrimaryBackup::Client { client, .. } if client.open.is_some());
-    let Some((id, _)) = view.live().find(|(_, process)| asks(process)) else { return LivenessProgress::Reached };
+    let Some((id, _)) = view.live().find(|(_, process)| is_waiting(process)) else { return LivenessProgress::Reached };
     let watcher = view.options().parts.watcher();
     let Some(PrimaryBackup::ViewService(service)) = view.process(watcher) else {
         return LivenessProgress::Blocked(format!("{watcher}, the view service, is crashed"));
     };
     if let Some(current) = &service.view {
-        let has_state = |server: &Server| server.synced > 0 || current.number == 1;
+        let has_state = |server: &Server| server.synced_view > 0 || current.number == 1;
         let can_lead = |(id, server): (ProcessId, &Server)| service.complete.contains(&id) && has_state(server);
         if !servers(view).any(can_lead) {
             let sentence = "no server is up that has the whole state, as far as the view service knows".to_owned();

@@ -2,7 +2,7 @@
 
 use super::Request::{Read, Write};
 use super::card::CARD;
-use crate::algorithms::script::message;
+use crate::algorithms::script::nth_message;
 use crate::sim::prelude::*;
 
 const ENDS: ExpectedOutcome = ExpectedOutcome::Holds { reached: &["every operation ends"] };
@@ -122,7 +122,7 @@ fn backup_down(plan: Plan) -> Plan {
 /// A is paused until B has taken its place and E has written there. F does not hear of that for long, and asks A.
 fn deposed(plan: Plan, what: super::Request) -> Plan {
     let plan = plan.processes(6).set("clients", 2).at(ms(5)).pause(A);
-    let plan = plan.at(ms(265)).delay(message(B, F, 0), ms(300)).at(ms(350)).request(E, Write(5));
+    let plan = plan.at(ms(265)).delay(nth_message(B, F, 0), ms(300)).at(ms(350)).request(E, Write(5));
     plan.at(ms(450)).request(F, what).at(ms(500)).resume(A)
 }
 

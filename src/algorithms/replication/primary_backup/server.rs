@@ -3,21 +3,21 @@
 use super::{Command, CommandLog, Indication, Message, PrimaryBackup, Request, Stable, Timer, View};
 use crate::sim::prelude::*;
 
-/// A server's variables. Only `latest` survives a crash.
+/// A server's variables. Only `latest_view` survives a crash.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Server {
     pub(super) view: Option<View>,
     /// Number of the latest view that it has heard of.
-    pub(super) latest: u32,
+    pub(super) latest_view: u32,
     /// Whether it leads the view.
     pub(super) is_primary: bool,
     /// The latest view in which it has the whole state; as primary: in which all backups have it too. 0 after a crash.
-    pub(super) synced: u32,
+    pub(super) synced_view: u32,
     pub(super) log: CommandLog,
     /// The primary's: how much of the log each backup has acknowledged in this view.
     pub(super) acked: Map<ProcessId, u32>,
     /// The primary's: places of commands whose clients wait for an answer.
-    waiting: Set<u32>,
+    unanswered: Set<u32>,
 }
 
 type Ctx<'a> = Context<'a, PrimaryBackup>;
@@ -28,11 +28,11 @@ impl Server {
         ctx.set_timer(Timer::PingDue, ctx.options().period);
         let acked = view.backups.iter().map(|backup| (*backup, 0)).collect();
         let is_primary = view.primary == ctx.me();
-        Server { view: Some(view), latest: 1, is_primary, synced: 1, acked, ..Server::default() }
+        Server { view: Some(view), latest_view: 1, is_primary, synced_view: 1, acked, ..Server::default() }
     }
 
-    pub(super) fn upon_recovery(latest: u32, ctx: &mut Ctx<'_>) -> Self {
-        let server = Server { latest, ..Server::default() };
+    pub(super) fn upon_recovery(latest_view: u32, ctx: &mut Ctx<'_>) -> Self {
+        let server = Server { latest_view, ..Server::default() };
         server.upon_ping_due(ctx);
         server
     }
@@ -41,39 +41,39 @@ impl Server {
     pub(super) fn upon_ping_due(&self, ctx: &mut Ctx<'_>) {
         let is_in_view = self.view.is_some();
         ctx.step(if is_in_view { "ping" } else { "join" });
-        let message = if is_in_view { Message::Ping(self.synced) } else { Message::Join };
+        let message = if is_in_view { Message::Ping(self.synced_view) } else { Message::Join };
         ctx.send(ctx.options().parts.watcher(), message);
         ctx.set_timer(Timer::PingDue, ctx.options().period);
     }
 
     pub(super) fn upon_view(&mut self, view: View, ctx: &mut Ctx<'_>) {
-        if view.number <= self.latest {
+        if view.number <= self.latest_view {
             return ctx.ignore("it knows that view");
         }
         let leads = view.primary == ctx.me();
-        if leads && view.number > 1 && self.synced == 0 && !ctx.options().promote_unsynced {
+        if leads && view.number > 1 && self.synced_view == 0 && !ctx.options().promote_unsynced {
             return ctx.ignore("it has lost its state, so it cannot lead");
         }
         ctx.step("view");
-        self.adopt(view.clone(), leads, ctx);
+        self.adopt_view(view.clone(), leads, ctx);
         if leads {
             ctx.step("lead");
             ctx.indicate(Indication::Primary(view.number));
             ctx.send_all(ctx.options().parts.clients(), &Message::View(view));
             self.update_backups(ctx);
-            self.settle(ctx);
+            self.commit_replicated(ctx);
         }
     }
 
     /// A backup answers nobody.
-    fn adopt(&mut self, view: View, leads: bool, ctx: &mut Ctx<'_>) {
-        self.latest = view.number;
-        ctx.store(Stable { latest: self.latest, ..Stable::default() });
+    fn adopt_view(&mut self, view: View, leads: bool, ctx: &mut Ctx<'_>) {
+        self.latest_view = view.number;
+        ctx.store(Stable { latest_view: self.latest_view, ..Stable::default() });
         self.view = Some(view);
         self.is_primary = leads;
         self.acked.clear();
         if !leads {
-            self.waiting.clear();
+            self.unanswered.clear();
         }
     }
 
@@ -99,71 +99,71 @@ impl Server {
         if known.is_none() {
             self.log.0.push(command);
         }
-        self.waiting.insert(known.unwrap_or(self.log.len()));
+        self.unanswered.insert(known.unwrap_or(self.log.len()));
         if ctx.options().asynchronous {
-            self.reply(self.log.len(), ctx);
+            self.reply_up_to(self.log.len(), ctx);
         }
         if known.is_none() {
             self.update_backups(ctx);
         }
-        self.settle(ctx);
+        self.commit_replicated(ctx);
     }
 
     pub(super) fn upon_update(&mut self, from: ProcessId, view: View, log: CommandLog, ctx: &mut Ctx<'_>) {
-        if view.number < self.latest && !ctx.options().no_fencing {
+        if view.number < self.latest_view && !ctx.options().no_fencing {
             ctx.step("refuse");
             return ctx.ignore("it comes from an earlier view");
         }
         ctx.step("update");
         let (number, length) = (view.number, log.len());
-        if number > self.number() {
-            self.adopt(view, false, ctx);
+        if number > self.view_number() {
+            self.adopt_view(view, false, ctx);
         }
         self.log = log;
-        self.synced = self.synced.max(number);
+        self.synced_view = self.synced_view.max(number);
         ctx.send(from, Message::Ack { view: number, length });
     }
 
     pub(super) fn upon_ack(&mut self, from: ProcessId, view: u32, length: u32, ctx: &mut Ctx<'_>) {
-        if view != self.number() || !self.is_primary {
+        if view != self.view_number() || !self.is_primary {
             return ctx.ignore("it belongs to an earlier view");
         }
         ctx.step("ack");
         let acked = self.acked.get_or_insert_with(from, || length);
         *acked = length.max(*acked);
-        self.settle(ctx);
+        self.commit_replicated(ctx);
     }
 
     /// Answers what all backups have.
-    fn settle(&mut self, ctx: &mut Ctx<'_>) {
-        let (Some(view), Some(everywhere)) = (&self.view, self.everywhere()) else { return };
-        if self.synced < view.number {
+    fn commit_replicated(&mut self, ctx: &mut Ctx<'_>) {
+        let (Some(view), Some(replicated)) = (&self.view, self.replicated_len()) else { return };
+        if self.synced_view < view.number {
             ctx.step("acknowledge-view");
-            self.synced = view.number;
-            ctx.send(ctx.options().parts.watcher(), Message::Ping(self.synced));
+            self.synced_view = view.number;
+            ctx.send(ctx.options().parts.watcher(), Message::Ping(self.synced_view));
         }
-        self.reply(everywhere, ctx);
+        self.reply_up_to(replicated, ctx);
     }
 
     /// Answers the clients that wait for one of the first commands.
-    fn reply(&mut self, until: u32, ctx: &mut Ctx<'_>) {
-        let due: Vec<u32> = self.waiting.iter().copied().filter(|place| *place <= until).collect();
-        for place in due {
+    fn reply_up_to(&mut self, until: u32, ctx: &mut Ctx<'_>) {
+        let due: Vec<u32> = self.unanswered.iter().copied().filter(|seq| *seq <= until).collect();
+        for seq in due {
             ctx.step("reply");
-            self.waiting.remove(&place);
-            if let Some((client, answer)) = self.log.answer(place) {
+            self.unanswered.remove(&seq);
+            if let Some((client, answer)) = self.log.answer(seq) {
                 ctx.send(client, Message::Reply(answer));
             }
         }
     }
 
     /// Length of the log that all backups have; `None` while one of them has not answered in this view.
-    pub(super) fn everywhere(&self) -> Option<u32> {
+    pub(super) fn replicated_len(&self) -> Option<u32> {
         let mut acked = self.view.as_ref()?.backups.iter().map(|backup| self.acked.get(backup).copied());
         acked.try_fold(self.log.len(), |least, acked| Some(least.min(acked?)))
     }
 
-    pub(super) fn number(&self) -> u32 {
+    pub(super) fn view_number(&self) -> u32 {
         self.view.as_ref().map_or(0, |view| view.number)
     }
 }

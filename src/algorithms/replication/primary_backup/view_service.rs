@@ -14,7 +14,7 @@ pub struct ViewService {
     /// crashed.
     pub(super) complete: Set<ProcessId>,
     /// Whether a server of the view has come back empty, so that it must get the state again.
-    restarted: bool,
+    member_restarted: bool,
     /// Servers that were heard of not long ago.
     pub(super) up: Set<ProcessId>,
 }
@@ -36,27 +36,27 @@ impl ViewService {
         if let Some(view) = view.as_ref().filter(|_| !acknowledged) {
             ctx.send_all(view.servers(), &Message::View(view.clone()));
         }
-        ViewService { view, acknowledged, complete, restarted: false, up }
+        ViewService { view, acknowledged, complete, member_restarted: false, up }
     }
 
-    fn hear(&mut self, server: ProcessId, ctx: &mut Ctx<'_>) {
+    fn note_alive(&mut self, server: ProcessId, ctx: &mut Ctx<'_>) {
         self.up.insert(server);
         ctx.set_timer(Timer::Silent(server), ctx.options().timeout);
     }
 
     pub(super) fn upon_join(&mut self, from: ProcessId, ctx: &mut Ctx<'_>) {
         ctx.step("joined");
-        self.hear(from, ctx);
+        self.note_alive(from, ctx);
         if self.complete.remove(&from) {
             self.store(ctx);
         }
-        self.restarted |= self.view.iter().flat_map(View::servers).any(|server| server == from);
+        self.member_restarted |= self.view.iter().flat_map(View::servers).any(|server| server == from);
         self.change_view(ctx);
     }
 
     pub(super) fn upon_ping(&mut self, from: ProcessId, number: u32, ctx: &mut Ctx<'_>) {
         ctx.step("heard");
-        self.hear(from, ctx);
+        self.note_alive(from, ctx);
         let acknowledges = |view: &&View| (view.primary, view.number) == (from, number);
         if let Some(view) = self.view.as_ref().filter(acknowledges).filter(|_| !self.acknowledged) {
             ctx.step("acknowledged");
@@ -83,7 +83,7 @@ impl ViewService {
         let backups: Vec<ProcessId> =
             ctx.options().parts.servers().filter(|server| *server != primary && kept(server)).collect();
         let number = self.view.as_ref().map_or(0, |view| view.number);
-        if !self.restarted
+        if !self.member_restarted
             && self.view.as_ref().is_some_and(|view| (view.primary, &view.backups) == (primary, &backups))
         {
             return;
@@ -91,7 +91,7 @@ impl ViewService {
         ctx.step("change-view");
         let view = View { number: number + 1, primary, backups };
         self.acknowledged = false;
-        self.restarted = false;
+        self.member_restarted = false;
         if self.view.is_none() {
             self.complete.insert(primary); // Nobody has any state yet.
         }

@@ -1,31 +1,34 @@
 //! Steps of primary-backup replication in words, for somebody who watches a run.
 
 use super::*;
-use crate::algorithms::words::{names, waited};
+use crate::algorithms::words::{names, timer_duration};
 
 /// Sentence for a step; none where general words do.
 pub fn tell(step: &StepView<'_, PrimaryBackup>) -> Option<String> {
     let from = step.sender().unwrap_or(step.me);
     match (step.after, step.before) {
-        _ if step.ignore_reason().is_some() => ignored(step, from),
-        (PrimaryBackup::Server(is), Some(PrimaryBackup::Server(was))) => server(step, from, was, is),
-        (PrimaryBackup::Server(is), _) => server(step, from, is, is),
-        (PrimaryBackup::ViewService(is), Some(PrimaryBackup::ViewService(was))) => view_service(step, from, was, is),
+        _ if step.ignore_reason().is_some() => tell_ignored(step, from),
+        (PrimaryBackup::Server(is), Some(PrimaryBackup::Server(was))) => tell_server(step, from, was, is),
+        (PrimaryBackup::Server(is), _) => tell_server(step, from, is, is),
+        (PrimaryBackup::ViewService(is), Some(PrimaryBackup::ViewService(was))) => {
+            tell_view_service(step, from, was, is)
+        }
         (PrimaryBackup::Client { client: is, view }, Some(PrimaryBackup::Client { client: was, .. })) => {
-            client(step, from, (was, is), view.as_ref())
+            tell_client(step, from, (was, is), view.as_ref())
         }
         _ => None,
     }
 }
 
-fn server(step: &StepView<'_, PrimaryBackup>, from: ProcessId, was: &Server, is: &Server) -> Option<String> {
+fn tell_server(step: &StepView<'_, PrimaryBackup>, from: ProcessId, was: &Server, is: &Server) -> Option<String> {
     let me = step.me;
     let backups = is.view.iter().flat_map(|view| &view.backups);
     let clients: Set<ProcessId> =
         step.sent().filter(|(_, message)| matches!(message, Message::Reply(_))).map(|(to, _)| to).collect();
     let clients = names(&clients);
-    let told = |is_it: fn(&Message) -> bool| step.sent().find(|(_, message)| is_it(message)).map(|(to, _)| to);
-    let watcher = told(|message| matches!(message, Message::Ping(_) | Message::Join));
+    let receiver_of =
+        |predicate: fn(&Message) -> bool| step.sent().find(|(_, message)| predicate(message)).map(|(to, _)| to);
+    let watcher = receiver_of(|message| matches!(message, Message::Ping(_) | Message::Join));
     Some(match step.cause {
         _ if step.ran_line("acknowledge-view") && step.ran_line("lead") => {
             format!("{from} makes {me} the primary, and there is no backup.")
@@ -59,7 +62,7 @@ fn server(step: &StepView<'_, PrimaryBackup>, from: ProcessId, was: &Server, is:
                 false => format!("{from} has {me}’s log: {me} still waits for {}.", names(missing)),
             }
         }
-        StepCause::Message { message: Message::Update { view, .. }, .. } => match view.number < was.latest {
+        StepCause::Message { message: Message::Update { view, .. }, .. } => match view.number < was.latest_view {
             true => format!("{from} is no longer the primary, but {me} takes over its log anyway."),
             false => format!("{from} is the primary: {me} takes over its log and says so."),
         },
@@ -78,13 +81,13 @@ fn server(step: &StepView<'_, PrimaryBackup>, from: ProcessId, was: &Server, is:
     })
 }
 
-fn view_service(
+fn tell_view_service(
     step: &StepView<'_, PrimaryBackup>,
     from: ProcessId,
     was: &ViewService,
     is: &ViewService,
 ) -> Option<String> {
-    let (me, time) = (step.me, waited(step));
+    let (me, time) = (step.me, timer_duration(step));
     let view = is.view.as_ref();
     let primary = view.map(|view| view.primary);
     let changes = step.ran_line("change-view");
@@ -121,7 +124,7 @@ fn view_service(
     })
 }
 
-fn client(
+fn tell_client(
     step: &StepView<'_, PrimaryBackup>,
     from: ProcessId,
     (was, is): (&Client, &Client),
@@ -133,7 +136,7 @@ fn client(
             format!("{me} does not know who the primary is: {me} asks all servers.")
         }
         (StepCause::Request(what), Some(View { primary, .. })) => {
-            format!("{me} wants to {}: {me} asks {primary}, the primary.", what.words())
+            format!("{me} wants to {}: {me} asks {primary}, the primary.", what.text())
         }
         _ if step.ran_line("ask-again") && is.open.is_some() => {
             format!("{from} says that {from} is the primary: {me} asks {from} again.")
@@ -149,7 +152,7 @@ fn client(
     })
 }
 
-fn ignored(step: &StepView<'_, PrimaryBackup>, from: ProcessId) -> Option<String> {
+fn tell_ignored(step: &StepView<'_, PrimaryBackup>, from: ProcessId) -> Option<String> {
     let me = step.me;
     Some(match step.ignore_reason()? {
         _ if step.ran_line("refuse") => format!("{from} is no longer the primary: {me} refuses its log."),

@@ -10,7 +10,7 @@ impl Appearance for SessionGuarantees {
     fn role(&self) -> Role {
         let (name, style) = match self {
             Self::Server(_) => ("server", RoleStyle::Coordinator),
-            Self::Client(client) if client.open.is_some() => ("asking", RoleStyle::Candidate),
+            Self::Client(client) if client.open_operation.is_some() => ("asking", RoleStyle::Candidate),
             Self::Client(_) => ("client", RoleStyle::Plain),
         };
         Role { name, style }
@@ -24,7 +24,7 @@ impl Appearance for SessionGuarantees {
     fn holdings(&self, _: &LocalEnv, _: &Options) -> Option<Holdings> {
         let known = match self {
             Self::Server(server) => server.has.clone(),
-            Self::Client(client) => client.knows(),
+            Self::Client(client) => client.known_writes(),
         };
         let cell = |(server, number): (u16, &u32)| HeldCell {
             settled: *number > 0,
@@ -55,7 +55,7 @@ impl Appearance for SessionGuarantees {
 
 impl Client {
     /// All writes that it has made or read.
-    pub(super) fn knows(&self) -> Writes {
+    pub(super) fn known_writes(&self) -> Writes {
         let mut known = self.read.clone();
         known.merge(&self.written);
         known
@@ -66,19 +66,19 @@ impl Variables for SessionGuarantees {
     fn variables(&self) -> Vec<Variable> {
         match self {
             Self::Server(server) => {
-                let words = |waiting: &Waiting| {
+                let waiting_value = |waiting: &WaitingOperation| {
                     Value::text(format!("{} wants to {}", waiting.client, waiting.operation.label()))
                 };
                 vec![
                     Variable::volatile("writes", server.has.to_value()),
-                    Variable::volatile("waiting", Value::List(server.waiting.iter().map(words).collect())),
+                    Variable::volatile("waiting", Value::List(server.waiting.iter().map(waiting_value).collect())),
                 ]
             }
             Self::Client(client) => vec![
                 Variable::volatile("server", client.server.to_value()),
                 Variable::volatile("read", client.read.to_value()),
                 Variable::volatile("written", client.written.to_value()),
-                Variable::volatile("operation", client.open.map(|operation| operation.label()).to_value()),
+                Variable::volatile("operation", client.open_operation.map(|operation| operation.label()).to_value()),
             ],
         }
     }

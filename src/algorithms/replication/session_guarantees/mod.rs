@@ -32,11 +32,11 @@ pub enum SessionGuarantees {
 pub struct Server {
     has: Writes,
     /// Operations that ask for more than it has, the first one first.
-    waiting: Vec<Waiting>,
+    waiting: Vec<WaitingOperation>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Waiting {
+pub struct WaitingOperation {
     client: ProcessId,
     operation: Operation,
     needs: Writes,
@@ -49,7 +49,7 @@ pub struct Client {
     /// The session's read vector and write vector.
     read: Writes,
     written: Writes,
-    open: Option<Operation>,
+    open_operation: Option<Operation>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Label)]
@@ -147,7 +147,7 @@ impl Algorithm for SessionGuarantees {
             return SessionGuarantees::Server(Server { has: none, waiting: Vec::new() });
         }
         let server = ProcessId((me.0 - servers) % servers);
-        SessionGuarantees::Client(Client { server, read: none.clone(), written: none, open: None })
+        SessionGuarantees::Client(Client { server, read: none.clone(), written: none, open_operation: None })
     }
 
     fn on_message(&mut self, from: ProcessId, message: Message, ctx: &mut Context<'_, Self>) {
@@ -180,7 +180,7 @@ impl Algorithm for SessionGuarantees {
 
     fn refusal(&self, _: &Request) -> Option<&'static str> {
         match self {
-            Self::Client(client) => client.open.is_some().then_some("its last operation has not ended"),
+            Self::Client(client) => client.open_operation.is_some().then_some("its last operation has not ended"),
             Self::Server(_) => Some(ONLY_CLIENTS),
         }
     }
@@ -207,12 +207,12 @@ impl Client {
         match request {
             Request::Read => {
                 ctx.step("read");
-                self.open = Some(Operation::Read);
+                self.open_operation = Some(Operation::Read);
                 ctx.send(self.server, Message::Read { needs: self.needs(Operation::Read, ctx.options()) });
             }
             Request::Write => {
                 ctx.step("write");
-                self.open = Some(Operation::Write);
+                self.open_operation = Some(Operation::Write);
                 ctx.send(self.server, Message::Write { needs: self.needs(Operation::Write, ctx.options()) });
             }
             Request::Move => {
@@ -241,14 +241,14 @@ impl Client {
     fn upon_value(&mut self, has: &Writes, ctx: &mut Context<'_, SessionGuarantees>) {
         ctx.step("value");
         self.read.merge(has);
-        self.open = None;
+        self.open_operation = None;
         ctx.indicate(Indication::Read);
     }
 
     fn upon_done(&mut self, from: ProcessId, number: u32, ctx: &mut Context<'_, SessionGuarantees>) {
         ctx.step("done");
-        self.written.merge(&one_write(from, number, ctx.options().servers));
-        self.open = None;
+        self.written.merge(&writes_up_to(from, number, ctx.options().servers));
+        self.open_operation = None;
         ctx.indicate(Indication::Written);
     }
 }
@@ -259,7 +259,7 @@ fn covers(has: &Writes, needs: &Writes) -> bool {
 }
 
 /// The write with this number at this server, and those before it there.
-fn one_write(server: ProcessId, number: u32, servers: u16) -> Writes {
+fn writes_up_to(server: ProcessId, number: u32, servers: u16) -> Writes {
     VectorClock(ProcessId::all(servers).map(|other| if other == server { number } else { 0 }).collect())
 }
 
@@ -275,7 +275,7 @@ impl Server {
             return self.serve(client, operation, ctx);
         }
         ctx.step("wait");
-        self.waiting.push(Waiting { client, operation, needs });
+        self.waiting.push(WaitingOperation { client, operation, needs });
     }
 
     fn serve(&mut self, client: ProcessId, operation: Operation, ctx: &mut Context<'_, SessionGuarantees>) {
@@ -294,7 +294,7 @@ impl Server {
     fn upon_sync(&mut self, has: &Writes, ctx: &mut Context<'_, SessionGuarantees>) {
         ctx.step("merge");
         self.has.merge(has);
-        for Waiting { client, operation, needs } in std::mem::take(&mut self.waiting) {
+        for WaitingOperation { client, operation, needs } in std::mem::take(&mut self.waiting) {
             self.upon_operation(client, operation, needs, ctx);
         }
     }

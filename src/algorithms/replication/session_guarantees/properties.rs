@@ -9,7 +9,7 @@ pub struct Ghost {
     read: Map<ProcessId, Writes>,
     written: Map<ProcessId, Writes>,
     /// For each guarantee, the first client to which it was not kept, and at which server.
-    broken: Map<Guarantee, (ProcessId, ProcessId)>,
+    violations: Map<Guarantee, (ProcessId, ProcessId)>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
@@ -29,7 +29,7 @@ impl Ghost {
         };
         for (session, guarantee) in [(&self.written, of_written), (&self.read, of_read)] {
             if session.get(client).is_some_and(|known| !super::covers(has, known)) {
-                self.broken.get_or_insert_with(guarantee, || (*client, server));
+                self.violations.get_or_insert_with(guarantee, || (*client, server));
             }
         }
         let none = || Writes::new(has.0.len() as u16);
@@ -37,7 +37,7 @@ impl Ghost {
             Operation::Read => self.read.get_or_insert_with(*client, none).merge(has),
             Operation::Write => {
                 let written = self.written.get_or_insert_with(*client, none);
-                written.merge(&super::one_write(server, has.of(server), has.0.len() as u16));
+                written.merge(&super::writes_up_to(server, has.of(server), has.0.len() as u16));
             }
         }
     }
@@ -49,25 +49,25 @@ pub fn all() -> &'static [Property<SessionGuarantees>] {
             Property::<SessionGuarantees>::always(
                 "read your writes",
                 "A client that reads finds all that it has written.",
-                |view| broken(view, Guarantee::ReadYourWrites),
+                |view| violation_of(view, Guarantee::ReadYourWrites),
             )
             .with_label("you find what you wrote"),
             Property::<SessionGuarantees>::always(
                 "monotonic reads",
                 "A client that reads finds all that it has found before.",
-                |view| broken(view, Guarantee::MonotonicReads),
+                |view| violation_of(view, Guarantee::MonotonicReads),
             )
             .with_label("you find what you found before"),
             Property::<SessionGuarantees>::always(
                 "writes follow reads",
                 "Where a client's write is, there is all that the client had read before.",
-                |view| broken(view, Guarantee::WritesFollowReads),
+                |view| violation_of(view, Guarantee::WritesFollowReads),
             )
             .with_label("no answer without its question"),
             Property::<SessionGuarantees>::always(
                 "monotonic writes",
                 "Where a client's write is, there are its earlier writes.",
-                |view| broken(view, Guarantee::MonotonicWrites),
+                |view| violation_of(view, Guarantee::MonotonicWrites),
             )
             .with_label("first writes come first"),
             Property::eventually("every operation ends", "Each client gets an answer.", every_operation_ends)
@@ -79,8 +79,8 @@ pub fn all() -> &'static [Property<SessionGuarantees>] {
 
 type Global<'a> = GlobalState<'a, SessionGuarantees>;
 
-fn broken(view: &Global<'_>, guarantee: Guarantee) -> Option<Violation> {
-    let &(client, server) = view.ghost().broken.get(&guarantee)?;
+fn violation_of(view: &Global<'_>, guarantee: Guarantee) -> Option<Violation> {
+    let &(client, server) = view.ghost().violations.get(&guarantee)?;
     let sentence = match guarantee {
         Guarantee::ReadYourWrites => format!("{client} reads at {server}, and does not find what it wrote itself"),
         Guarantee::MonotonicReads => format!("{client} reads at {server}, and does not find what it found before"),
@@ -93,9 +93,8 @@ fn broken(view: &Global<'_>, guarantee: Guarantee) -> Option<Violation> {
 }
 
 fn every_operation_ends(view: &Global<'_>) -> LivenessProgress {
-    let asks =
-        |process: &SessionGuarantees| matches!(process, SessionGuarantees::Client(client) if client.open.is_some());
-    let Some((id, _)) = view.live().find(|(_, process)| asks(process)) else { return LivenessProgress::Reached };
+    let is_waiting = |process: &SessionGuarantees| matches!(process, SessionGuarantees::Client(client) if client.open_operation.is_some());
+    let Some((id, _)) = view.live().find(|(_, process)| is_waiting(process)) else { return LivenessProgress::Reached };
     match ProcessId::all(view.options().servers).find(|server| !view.is_up(*server)) {
         Some(server) => LivenessProgress::Blocked(format!("{id} waits for an answer, and {server} is crashed")),
         None => LivenessProgress::NotYet(format!("{id} still waits for an answer")),

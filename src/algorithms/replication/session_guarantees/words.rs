@@ -7,13 +7,13 @@ use crate::algorithms::words::names;
 pub fn tell(step: &StepView<'_, SessionGuarantees>) -> Option<String> {
     let from = step.sender().unwrap_or(step.me);
     match (step.after, step.before?) {
-        (SessionGuarantees::Server(is), SessionGuarantees::Server(was)) => server(step, from, was, is),
-        (SessionGuarantees::Client(is), SessionGuarantees::Client(was)) => client(step, from, was, is),
+        (SessionGuarantees::Server(is), SessionGuarantees::Server(was)) => tell_server(step, from, was, is),
+        (SessionGuarantees::Client(is), SessionGuarantees::Client(was)) => tell_client(step, from, was, is),
         _ => None,
     }
 }
 
-fn server(step: &StepView<'_, SessionGuarantees>, from: ProcessId, was: &Server, is: &Server) -> Option<String> {
+fn tell_server(step: &StepView<'_, SessionGuarantees>, from: ProcessId, was: &Server, is: &Server) -> Option<String> {
     let me = step.me;
     let served: Vec<ProcessId> = step.sent().map(|(to, _)| to).collect();
     Some(match &step.cause {
@@ -44,9 +44,9 @@ fn server(step: &StepView<'_, SessionGuarantees>, from: ProcessId, was: &Server,
     })
 }
 
-fn client(step: &StepView<'_, SessionGuarantees>, from: ProcessId, was: &Client, is: &Client) -> Option<String> {
+fn tell_client(step: &StepView<'_, SessionGuarantees>, from: ProcessId, was: &Client, is: &Client) -> Option<String> {
     let (me, server) = (step.me, is.server);
-    let found = |has: &Writes| match covers(has, &was.knows()) {
+    let found = |has: &Writes| match covers(has, &was.known_writes()) {
         true => format!("{me} has read at {from}, and finds all that it knew of."),
         false => format!("{me} does not find all that it knew of at {from}."),
     };

@@ -7,7 +7,7 @@ impl Appearance for ChandyLamport {
     const NEXT: &'static str = "dijkstra-scholten";
 
     fn role(&self) -> Role {
-        let (name, style) = match self.latest() {
+        let (name, style) = match self.latest_snapshot() {
             None => ("running", RoleStyle::Plain),
             Some((_, part)) if part.open.is_empty() => ("recorded", RoleStyle::Informed),
             Some(_) => ("recording", RoleStyle::Candidate),
@@ -21,12 +21,12 @@ impl Appearance for ChandyLamport {
 
     /// The lane changes its tint where the process records: together these places are the cut.
     fn badge(&self) -> Option<Badge> {
-        self.latest().map(|(number, _)| Badge { letter: 'S', number })
+        self.latest_snapshot().map(|(number, _)| Badge { letter: 'S', number })
     }
 
     fn holdings(&self, own: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
         let part = self
-            .latest()
+            .latest_snapshot()
             .map(|(_, part)| HeldCell { settled: part.open.is_empty(), ..HeldCell::new("snapshot", part.recorded) });
         let cells = [HeldCell::new("now", self.balance)].into_iter().chain(part);
         Some(Holdings::cells(cells).with_count(HeldCount::from_summary(&self.summary(own.processes))))
@@ -35,7 +35,7 @@ impl Appearance for ChandyLamport {
     fn summary(&self, _: u16) -> ProcessSummary {
         let mut summary = ProcessSummary::default();
         summary.notes.push(("balance", self.balance.into()));
-        if let Some((number, part)) = self.latest() {
+        if let Some((number, part)) = self.latest_snapshot() {
             let of = self.incoming.len() as u16;
             let have = of.saturating_sub(part.open.len() as u16);
             summary.pips.push(QuorumProgress { label: "markers".to_owned(), have, of, enough: of });
@@ -48,7 +48,7 @@ impl Appearance for ChandyLamport {
     }
 
     fn counts_for(&self, from: ProcessId, message: &Message) -> Option<u8> {
-        let (latest, part) = self.latest()?;
+        let (latest, part) = self.latest_snapshot()?;
         (*message == Message::Marker(latest) && part.open.contains(&from)).then_some(0)
     }
 }
@@ -64,8 +64,8 @@ impl Snapshot {
 }
 
 /// Its part of the latest snapshot, as the inspector shows it.
-pub(super) fn latest_part(snapshots: &Map<u32, Snapshot>) -> [(&'static str, Value); 4] {
-    let (number, part) = latest(snapshots).unzip();
+pub(super) fn snapshot_variables(snapshots: &Map<u32, Snapshot>) -> [(&'static str, Value); 4] {
+    let (number, part) = latest_snapshot(snapshots).unzip();
     [
         ("snapshot", number.to_value()),
         ("recorded", part.map(|part| part.recorded).to_value()),

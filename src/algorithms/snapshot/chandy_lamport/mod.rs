@@ -36,7 +36,7 @@ pub struct ChandyLamport {
     #[variable(skip)]
     outgoing: Vec<ProcessId>,
     /// The parts of all snapshots, by their numbers.
-    #[variable(each = appearance::latest_part)]
+    #[variable(each = appearance::snapshot_variables)]
     snapshots: Map<u32, Snapshot>,
 }
 
@@ -79,17 +79,17 @@ impl Algorithm for ChandyLamport {
     fn on_start(ctx: &mut Context<'_, Self>) -> Self {
         let Options { money, holders, payments, ring, .. } = *ctx.options();
         let (me, count) = (ctx.me().0, ctx.count());
-        let away = |steps: u16| ProcessId((me + steps) % count);
+        let process_ahead = |steps: u16| ProcessId((me + steps) % count);
         let furthest = if ring { 1 } else { count - 1 };
         let mut process = ChandyLamport {
             balance: if me < holders { money } else { 0 },
             paid: 0,
             planned: payments,
-            incoming: (1..=furthest).map(|steps| away(count - steps)).collect(),
-            outgoing: (1..=furthest).map(away).collect(),
+            incoming: (1..=furthest).map(|steps| process_ahead(count - steps)).collect(),
+            outgoing: (1..=furthest).map(process_ahead).collect(),
             snapshots: Map::new(),
         };
-        process.plan(ctx);
+        process.schedule_payment(ctx);
         process
     }
 
@@ -108,12 +108,12 @@ impl Algorithm for ChandyLamport {
         if let Some(reason) = self.refusal(&request) {
             return ctx.ignore(reason);
         }
-        let whom = match request {
+        let payee = match request {
             Request::Snapshot => return self.upon_snapshot(ctx),
             Request::PayNext(_) => self.outgoing.first(),
             Request::PayPrevious(_) => self.outgoing.last(),
         };
-        if let (Request::PayNext(amount) | Request::PayPrevious(amount), Some(&to)) = (request, whom) {
+        if let (Request::PayNext(amount) | Request::PayPrevious(amount), Some(&to)) = (request, payee) {
             self.pay(to, amount, ctx);
         }
     }
@@ -121,7 +121,7 @@ impl Algorithm for ChandyLamport {
     fn refusal(&self, request: &Request) -> Option<&'static str> {
         match *request {
             Request::Snapshot => {
-                self.latest().is_some_and(|(_, part)| !part.open.is_empty()).then_some("it is recording one")
+                self.latest_snapshot().is_some_and(|(_, part)| !part.open.is_empty()).then_some("it is recording one")
             }
             Request::PayPrevious(_) if self.outgoing.last().is_some_and(|last| !self.incoming.contains(last)) => {
                 Some("the ring has no channel to it")
@@ -146,8 +146,8 @@ impl Algorithm for ChandyLamport {
 }
 
 impl ChandyLamport {
-    fn latest(&self) -> Option<(u32, &Snapshot)> {
-        latest(&self.snapshots)
+    fn latest_snapshot(&self) -> Option<(u32, &Snapshot)> {
+        latest_snapshot(&self.snapshots)
     }
 
     fn pay(&mut self, to: ProcessId, amount: u32, ctx: &mut Context<'_, Self>) {
@@ -159,7 +159,7 @@ impl ChandyLamport {
 
     fn upon_snapshot(&mut self, ctx: &mut Context<'_, Self>) {
         ctx.step("initiate");
-        self.record(self.latest().map_or(0, |(number, _)| number) + 1, ctx);
+        self.record(self.latest_snapshot().map_or(0, |(number, _)| number) + 1, ctx);
     }
 
     fn record(&mut self, snapshot: u32, ctx: &mut Context<'_, Self>) {
@@ -215,15 +215,15 @@ impl ChandyLamport {
             let amount = 1 + ctx.random_below(u64::from(self.balance.div_ceil(2))) as u32;
             self.pay(to, amount, ctx);
         }
-        self.plan(ctx);
+        self.schedule_payment(ctx);
     }
 
     /// Decides when it pays by itself the next time, if it does.
-    fn plan(&mut self, ctx: &mut Context<'_, Self>) {
+    fn schedule_payment(&mut self, ctx: &mut Context<'_, Self>) {
         if self.planned > 0 {
             let pace = ctx.options().pace;
-            let more = ctx.random_below(pace);
-            ctx.set_timer(Timer::PaymentDue, pace + more);
+            let jitter = ctx.random_below(pace);
+            ctx.set_timer(Timer::PaymentDue, pace + jitter);
         }
     }
 }
@@ -236,6 +236,6 @@ fn holders(settings: &PlanSettings<'_>) -> u16 {
     }
 }
 
-fn latest(snapshots: &Map<u32, Snapshot>) -> Option<(u32, &Snapshot)> {
+fn latest_snapshot(snapshots: &Map<u32, Snapshot>) -> Option<(u32, &Snapshot)> {
     snapshots.iter().next_back().map(|(&number, part)| (number, part))
 }

@@ -43,11 +43,11 @@ pub enum Indication {
     #[indication(
         "snapshot",
         Learn,
-        "has its part of snapshot {snapshot}: a balance of {recorded}, and {sum(channels)} on its channels"
+        "has its part of snapshot {snapshot}: a balance of {recorded}, and {money_in_transit(channels)} on its channels"
     )]
     Completed { snapshot: u32, recorded: u32, channels: Map<ProcessId, Vec<u32>> },
 }
 
-fn sum(channels: &Map<ProcessId, Vec<u32>>) -> u64 {
+fn money_in_transit(channels: &Map<ProcessId, Vec<u32>>) -> u64 {
     channels.values().flatten().map(|&amount| u64::from(amount)).sum()
 }

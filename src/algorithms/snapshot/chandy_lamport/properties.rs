@@ -7,37 +7,37 @@ use crate::sim::prelude::*;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Ghost {
     /// By snapshot and process: how many payments it had made when it recorded its state.
-    recorded: Map<(u32, ProcessId), u32>,
+    paid_at_cut: Map<(u32, ProcessId), u32>,
     /// By snapshot, receiver and sender: what was paid before the sender's cut and came after the receiver's.
     in_transit: Map<(u32, ProcessId, ProcessId), Vec<u32>>,
     /// By snapshot: how many parts are complete, and the money in them.
-    complete: Map<u32, (u16, u64)>,
-    latest: Option<u32>,
+    completed_parts: Map<u32, (u16, u64)>,
+    last_completed: Option<u32>,
     /// The first payment that was received before the cut and paid after it: snapshot, payer, receiver.
     orphan: Option<(u32, ProcessId, ProcessId)>,
     /// The first channel that was recorded wrongly, and what was on it.
-    wrong: Option<(u32, ProcessId, ProcessId)>,
+    wrong_channel: Option<(u32, ProcessId, ProcessId)>,
 }
 
 impl Ghost {
     pub(super) fn observe(&mut self, process: ProcessId, indication: &Indication) {
         match indication {
             Indication::Recorded { snapshot, paid } => {
-                self.recorded.insert((*snapshot, process), *paid);
+                self.paid_at_cut.insert((*snapshot, process), *paid);
             }
-            Indication::Received { from, number, amount } => self.receive(process, *from, *number, *amount),
+            Indication::Received { from, number, amount } => self.record_receipt(process, *from, *number, *amount),
             Indication::Completed { snapshot, recorded, channels } => {
-                self.complete(process, *snapshot, *recorded, channels);
+                self.record_completion(process, *snapshot, *recorded, channels);
             }
         }
     }
 
     /// Compares a payment with every cut that its payer or its receiver has made.
-    fn receive(&mut self, to: ProcessId, from: ProcessId, number: u32, amount: u32) {
-        let last = self.recorded.keys().next_back().map_or(0, |&(snapshot, _)| snapshot);
+    fn record_receipt(&mut self, to: ProcessId, from: ProcessId, number: u32, amount: u32) {
+        let last = self.paid_at_cut.keys().next_back().map_or(0, |&(snapshot, _)| snapshot);
         for snapshot in 1..=last {
-            let paid_after = self.recorded.get(&(snapshot, from)).is_some_and(|&paid| number > paid);
-            let received_after = self.recorded.contains_key(&(snapshot, to));
+            let paid_after = self.paid_at_cut.get(&(snapshot, from)).is_some_and(|&paid| number > paid);
+            let received_after = self.paid_at_cut.contains_key(&(snapshot, to));
             match (paid_after, received_after) {
                 (true, false) => self.orphan = self.orphan.or(Some((snapshot, from, to))),
                 (false, true) => {
@@ -49,17 +49,18 @@ impl Ghost {
         }
     }
 
-    fn complete(&mut self, to: ProcessId, snapshot: u32, recorded: u32, channels: &Map<ProcessId, Vec<u32>>) {
-        let (parts, money) = self.complete.get_or_insert_with(snapshot, || (0, 0));
+    fn record_completion(&mut self, to: ProcessId, snapshot: u32, recorded: u32, channels: &Map<ProcessId, Vec<u32>>) {
+        let (parts, money) = self.completed_parts.get_or_insert_with(snapshot, || (0, 0));
         *parts += 1;
         *money += channels.values().flatten().fold(u64::from(recorded), |sum, &amount| sum + u64::from(amount));
-        self.latest = Some(snapshot);
-        let every = (snapshot, to, ProcessId(0))..=(snapshot, to, ProcessId(u16::MAX));
-        let missing = self.in_transit.range(every).find(|((.., from), amounts)| channels.get(from) != Some(*amounts));
+        self.last_completed = Some(snapshot);
+        let incoming_channels = (snapshot, to, ProcessId(0))..=(snapshot, to, ProcessId(u16::MAX));
+        let missing =
+            self.in_transit.range(incoming_channels).find(|((.., from), amounts)| channels.get(from) != Some(*amounts));
         let missing = missing.map(|(&(_, to, from), _)| (snapshot, from, to));
         let extra = channels.keys().find(|&&from| !self.in_transit.contains_key(&(snapshot, to, from)));
         let extra = extra.map(|&from| (snapshot, from, to));
-        self.wrong = self.wrong.or(missing).or(extra);
+        self.wrong_channel = self.wrong_channel.or(missing).or(extra);
     }
 }
 
@@ -87,7 +88,7 @@ pub fn all() -> &'static [Property<ChandyLamport>] {
                 "Once somebody has started a snapshot, everybody has its part some day, if nobody crashes.",
                 every_snapshot_completes,
             ).with_label("every snapshot is finished")
-            .within(diameter_and_one),
+            .within(completion_bound),
         ]
     }
 }
@@ -103,17 +104,17 @@ fn consistent_cut(view: &Global<'_>) -> Option<Violation> {
 }
 
 fn channel_states(view: &Global<'_>) -> Option<Violation> {
-    let (snapshot, from, to) = view.ghost().wrong?;
-    let was = view.ghost().in_transit.get(&(snapshot, to, from)).map_or(&[][..], Vec::as_slice);
-    let was = Value::List(was.iter().map(|&amount| amount.into()).collect());
+    let (snapshot, from, to) = view.ghost().wrong_channel?;
+    let actual = view.ghost().in_transit.get(&(snapshot, to, from)).map_or(&[][..], Vec::as_slice);
+    let actual = Value::List(actual.iter().map(|&amount| amount.into()).collect());
     let sentence =
-        format!("in snapshot {snapshot} the channel from {from} to {to} held {was}, but something else is recorded");
+        format!("in snapshot {snapshot} the channel from {from} to {to} held {actual}, but something else is recorded");
     Some(Violation { process: Some(to), variable: "channel", sentence })
 }
 
 fn money_is_conserved(view: &Global<'_>) -> Option<Violation> {
-    let snapshot = view.ghost().latest?;
-    let &(parts, money) = view.ghost().complete.get(&snapshot)?;
+    let snapshot = view.ghost().last_completed?;
+    let &(parts, money) = view.ghost().completed_parts.get(&snapshot)?;
     let whole = u64::from(view.options().money) * u64::from(view.options().holders);
     (parts == view.count() && money != whole).then(|| Violation {
         process: None,
@@ -123,7 +124,8 @@ fn money_is_conserved(view: &Global<'_>) -> Option<Violation> {
 }
 
 fn every_snapshot_completes(view: &Global<'_>) -> LivenessProgress {
-    let latest = view.live().filter_map(|(_, process)| process.latest()).map(|(number, _)| number).fold(0, u32::max);
+    let latest =
+        view.live().filter_map(|(_, process)| process.latest_snapshot()).map(|(number, _)| number).fold(0, u32::max);
     let part = |process: &ChandyLamport, number| process.snapshots.get(&number).cloned();
     let lacks = |process: &ChandyLamport| {
         (1..=latest).find_map(|number| match part(process, number) {
@@ -141,7 +143,7 @@ fn every_snapshot_completes(view: &Global<'_>) -> LivenessProgress {
     }
 }
 
-fn diameter_and_one(view: &Global<'_>, delay: u64) -> u64 {
+fn completion_bound(view: &Global<'_>, delay: u64) -> u64 {
     let diameter = if view.options().ring { u64::from(view.count()) - 1 } else { 1 };
     (diameter + 1) * delay
 }

@@ -5,9 +5,9 @@ use crate::algorithms::words::names_or;
 
 /// Sentence for a step; none where general words do.
 pub fn tell(step: &StepView<'_, ChandyLamport>) -> Option<String> {
-    let (me, is) = (step.me, step.after);
-    let balance = is.balance;
-    let outgoing = names_or(&is.outgoing, "all others");
+    let (me, after) = (step.me, step.after);
+    let balance = after.balance;
+    let outgoing = names_or(&after.outgoing, "all others");
     let payment = step.sent().find_map(|(to, message)| match message {
         Message::Payment { amount, .. } => Some((to, *amount)),
         Message::Marker(_) => None,
@@ -15,7 +15,7 @@ pub fn tell(step: &StepView<'_, ChandyLamport>) -> Option<String> {
     Some(match &step.cause {
         StepCause::Request(Request::Snapshot) if step.ran_line("record") => match payment {
             Some((next, _)) => {
-                let noted = is.latest()?.1.recorded;
+                let noted = after.latest_snapshot()?.1.recorded;
                 format!("{me} notes its balance, {noted}, but pays {next} 1 before it tells anybody.")
             }
             None => format!("{me} begins a snapshot: {me} notes its balance, {balance}, and tells {outgoing}."),
@@ -24,7 +24,7 @@ pub fn tell(step: &StepView<'_, ChandyLamport>) -> Option<String> {
             format!("{from} has told {me} this before: nothing changes.")
         }
         StepCause::Message { from, message: Message::Marker(snapshot) } => {
-            let part = is.snapshots.get(snapshot)?;
+            let part = after.snapshots.get(snapshot)?;
             let noted = format!("{from} has noted its balance, so {me} notes its own");
             match payment {
                 Some((next, _)) => format!("{noted}, but pays {next} 1 before it tells anybody."),
@@ -32,11 +32,11 @@ pub fn tell(step: &StepView<'_, ChandyLamport>) -> Option<String> {
                     format!("{noted}, {balance}, and tells {outgoing}. {me}’s part is complete.")
                 }
                 None if step.ran_line("record") => format!("{noted}, {balance}, and tells {outgoing}."),
-                None => marked(step, *from, *snapshot, part)?,
+                None => tell_later_marker(step, *from, *snapshot, part)?,
             }
         }
         StepCause::Message { from, message: Message::Payment { amount, .. } } => {
-            let part = is.latest().map(|(_, part)| part).filter(|part| !part.open.is_empty());
+            let part = after.latest_snapshot().map(|(_, part)| part).filter(|part| !part.open.is_empty());
             match part {
                 _ if step.ran_line("in-transit") => {
                     format!("{me} has not heard yet that {from} noted its balance: {amount} count as on the way.")
@@ -60,7 +60,12 @@ pub fn tell(step: &StepView<'_, ChandyLamport>) -> Option<String> {
 }
 
 /// A process that has noted its balance hears that another one has.
-fn marked(step: &StepView<'_, ChandyLamport>, from: ProcessId, snapshot: u32, part: &Snapshot) -> Option<String> {
+fn tell_later_marker(
+    step: &StepView<'_, ChandyLamport>,
+    from: ProcessId,
+    snapshot: u32,
+    part: &Snapshot,
+) -> Option<String> {
     let (me, recorded) = (step.me, part.recorded);
     let noted = format!("{from} has noted its balance too");
     let sum: u64 = part.channels.values().flatten().map(|amount| u64::from(*amount)).sum();

@@ -40,6 +40,6 @@ impl Appearance for ChandyMisraHaas {
     }
 }
 
-pub(super) fn by_process(numbers: &Map<ProcessId, u32>) -> Value {
+pub(super) fn per_process_value(numbers: &Map<ProcessId, u32>) -> Value {
     Value::List(numbers.iter().map(|(process, number)| Value::text(format!("{process}: {number}"))).collect())
 }

@@ -30,13 +30,13 @@ pub struct ChandyMisraHaas {
     /// Number of probes that it has started.
     probes: u32,
     /// The newest probe of each process that it has passed on.
-    #[variable(with = appearance::by_process)]
+    #[variable(with = appearance::per_process_value)]
     seen: Map<ProcessId, u32>,
     /// Whether it knows that it is on a circle.
     deadlocked: bool,
     /// For observers: a probe that it has passed on twice.
     #[variable(skip)]
-    repeated: Unhashed<Option<(ProcessId, u32)>>,
+    repeated_probe: Unhashed<Option<(ProcessId, u32)>>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Message)]
@@ -123,17 +123,17 @@ impl Algorithm for ChandyMisraHaas {
             return ctx.ignore(reason);
         }
         match request {
-            Request::Need(whom) if whom == ctx.me() || whom.0 >= ctx.count() => {
+            Request::Need(holder) if holder == ctx.me() || holder.0 >= ctx.count() => {
                 ctx.ignore("that is not another process")
             }
-            Request::Need(whom) => self.wait_for(whom, ctx),
+            Request::Need(holder) => self.wait_for(holder, ctx),
             Request::Probe => self.send_probe(ctx),
         }
     }
 
     fn refusal(&self, request: &Request) -> Option<&'static str> {
         match request {
-            Request::Need(whom) => self.waits_for.contains(whom).then_some("it waits for that process already"),
+            Request::Need(holder) => self.waits_for.contains(holder).then_some("it waits for that process already"),
             Request::Probe => self.waits_for.is_empty().then_some("it waits for nobody"),
         }
     }
@@ -154,11 +154,11 @@ impl Algorithm for ChandyMisraHaas {
 
 /// The application: a process gives away what it has after a while, but not while it waits itself.
 impl ChandyMisraHaas {
-    fn wait_for(&mut self, whom: ProcessId, ctx: &mut Ctx<'_>) {
+    fn wait_for(&mut self, holder: ProcessId, ctx: &mut Ctx<'_>) {
         ctx.step("wait");
-        self.waits_for.insert(whom);
-        ctx.indicate(Indication::Waits(whom));
-        ctx.send(whom, Message::Request);
+        self.waits_for.insert(holder);
+        ctx.indicate(Indication::Waits(holder));
+        ctx.send(holder, Message::Request);
         ctx.cancel_timer(Timer::GrantDue);
         if ctx.options().patience > 0 {
             ctx.set_timer(Timer::ProbeDue, ctx.options().patience);
@@ -222,7 +222,7 @@ impl ChandyMisraHaas {
             return ctx.ignore("it has passed that probe on already");
         }
         if newest == Some(number) {
-            self.repeated = Unhashed(Some((initiator, number)));
+            self.repeated_probe = Unhashed(Some((initiator, number)));
         }
         self.seen.insert(initiator, number);
         if initiator == ctx.me() {

@@ -9,7 +9,7 @@ pub struct Ghost {
     /// Number of probes that each process has started.
     probes: Map<ProcessId, u32>,
     /// Processes that were on a cycle when they started a probe.
-    due: Set<ProcessId>,
+    must_detect: Set<ProcessId>,
 }
 
 /// Notes who sends out a probe while it is in a deadlock.
@@ -21,7 +21,7 @@ pub(super) fn watch(view: &Global<'_>) -> Option<Ghost> {
     let mut ghost = view.ghost().clone();
     ghost.probes.insert(id, process.probes);
     if is_deadlocked(view, id) {
-        ghost.due.insert(id);
+        ghost.must_detect.insert(id);
     }
     Some(ghost)
 }
@@ -31,7 +31,7 @@ pub fn all() -> &'static [Property<ChandyMisraHaas>] {
         &[
             Property::always("no false alarm", "Whoever reports a deadlock is on a circle of waits.", no_false_alarm)
                 .with_label("no false alarm"),
-            Property::always("probes come to rest", "No process passes the same probe on twice.", probes_rest)
+            Property::always("probes come to rest", "No process passes the same probe on twice.", no_probe_repeated)
                 .with_label("nobody passes a probe on twice"),
             Property::eventually(
                 "every deadlock is found",
@@ -56,8 +56,8 @@ fn is_deadlocked(view: &Global<'_>, id: ProcessId) -> bool {
     let mut found: Vec<ProcessId> = waits(id).collect();
     let mut next = 0;
     while let Some(&process) = found.get(next) {
-        let news: Vec<ProcessId> = waits(process).filter(|other| !found.contains(other)).collect();
-        found.extend(news);
+        let newly_found: Vec<ProcessId> = waits(process).filter(|other| !found.contains(other)).collect();
+        found.extend(newly_found);
         next += 1;
     }
     found.contains(&id)
@@ -70,16 +70,16 @@ fn no_false_alarm(view: &Global<'_>) -> Option<Violation> {
     Some(Violation { process: Some(id), variable: "deadlocked", sentence })
 }
 
-fn probes_rest(view: &Global<'_>) -> Option<Violation> {
+fn no_probe_repeated(view: &Global<'_>) -> Option<Violation> {
     let (id, process) = view.touched()?;
-    let (initiator, number) = process.repeated.0?;
+    let (initiator, number) = process.repeated_probe.0?;
     let sentence = format!("{id} has passed probe {number} of {initiator} on twice");
     Some(Violation { process: Some(id), variable: "seen", sentence })
 }
 
 fn deadlock_found(view: &Global<'_>) -> LivenessProgress {
     let unaware = |id: &&ProcessId| view.process(**id).is_some_and(|process| !process.deadlocked);
-    let Some(id) = view.ghost().due.iter().find(unaware) else { return LivenessProgress::Reached };
+    let Some(id) = view.ghost().must_detect.iter().find(unaware) else { return LivenessProgress::Reached };
     match ProcessId::all(view.count()).find(|&process| !view.is_up(process)) {
         Some(down) => LivenessProgress::Blocked(format!("{id}'s probe has not come back, and {down} is crashed")),
         None => LivenessProgress::NotYet(format!("{id}'s probe has not come back")),

@@ -33,26 +33,26 @@ impl sim::Request for Request {
 
     fn from_offer(offer: u8, _: u32) -> Option<Self> {
         match Self::receiver(offer) {
-            None => (offer == PROBE).then_some(Request::Probe),
-            whom => whom.map(Request::Need),
+            None => (offer == PROBE_INDEX).then_some(Request::Probe),
+            holder => holder.map(Request::Need),
         }
     }
 
     fn receiver(offer: u8) -> Option<ProcessId> {
-        let whom = if offer < PROBE { offer } else { offer - 1 };
-        (offer != PROBE && usize::from(offer) < Self::OFFERS.len()).then_some(ProcessId(u16::from(whom)))
+        let holder = if offer < PROBE_INDEX { offer } else { offer - 1 };
+        (offer != PROBE_INDEX && usize::from(offer) < Self::OFFERS.len()).then_some(ProcessId(u16::from(holder)))
     }
 }
 
 /// Place of the probe among the offers. That of a wait is the number of the process, or after the probe one more.
-const PROBE: u8 = 6;
+const PROBE_INDEX: u8 = 6;
 
 /// For scripts: offer and argument.
 impl From<Request> for (u8, u32) {
     fn from(request: Request) -> (u8, u32) {
         match request {
-            Request::Need(whom) => (whom.0 as u8 + u8::from(whom.0 as u8 >= PROBE), 0),
-            Request::Probe => (PROBE, 0),
+            Request::Need(holder) => (holder.0 as u8 + u8::from(holder.0 as u8 >= PROBE_INDEX), 0),
+            Request::Probe => (PROBE_INDEX, 0),
         }
     }
 }

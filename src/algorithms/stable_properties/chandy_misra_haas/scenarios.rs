@@ -2,7 +2,7 @@
 
 use super::Request::{Need, Probe};
 use super::card::CARD;
-use crate::algorithms::script::message;
+use crate::algorithms::script::nth_message;
 use crate::sim::prelude::*;
 
 const FOUND: ExpectedOutcome = ExpectedOutcome::Holds { reached: &["every deadlock is found"] };
@@ -99,8 +99,8 @@ fn waits(plan: Plan, edges: &[(ProcessId, ProcessId)]) -> Plan {
 fn late_probe(plan: Plan) -> Plan {
     let plan =
         plan.processes(3).set("patience", 0).set("hold", 20).at(0).request(A, Need(B)).at(ms(1)).request(C, Need(A));
-    let plan = plan.at(ms(12)).request(A, Probe).at(ms(13)).delay(message(A, B, 1), ms(30));
-    let plan = plan.at(ms(31)).delay(message(B, A, 0), ms(100));
+    let plan = plan.at(ms(12)).request(A, Probe).at(ms(13)).delay(nth_message(A, B, 1), ms(30));
+    let plan = plan.at(ms(31)).delay(nth_message(B, A, 0), ms(100));
     plan.at(ms(32)).request(B, Need(C))
 }
 

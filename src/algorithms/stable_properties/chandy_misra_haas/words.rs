@@ -1,12 +1,12 @@
 //! Steps of Chandy, Misra and Haas’s detection of deadlocks in words, for somebody who watches a run.
 
 use super::*;
-use crate::algorithms::words::{names, waited};
+use crate::algorithms::words::{names, timer_duration};
 
 /// Sentence for a step; none where general words do.
 pub fn tell(step: &StepView<'_, ChandyMisraHaas>) -> Option<String> {
-    let (me, is) = (step.me, step.after);
-    let waits = names(&is.waits_for);
+    let (me, after) = (step.me, step.after);
+    let waits = names(&after.waits_for);
     Some(match &step.cause {
         StepCause::Request(Request::Need(whom)) if step.ran_line("wait") => {
             format!("{me} needs something that {whom} has: {me} asks {whom}, and waits.")
@@ -15,25 +15,25 @@ pub fn tell(step: &StepView<'_, ChandyMisraHaas>) -> Option<String> {
             format!("{me} wants to know whether it is in a circle: {me} sends {waits} a probe.")
         }
         StepCause::Timer { .. } if step.ran_line("probe") => {
-            let time = waited(step);
+            let time = timer_duration(step);
             format!("{me} has waited for {time}: {me} sends {waits} a probe, to see whether it comes back.")
         }
         StepCause::Timer { timer: Timer::GrantDue, .. } => {
             let owes = &step.before?.owes;
-            let all = names(owes);
+            let waiters = names(owes);
             match owes.len() {
                 _ if step.ignore_reason().is_some() => format!("{me} waits itself, and can give nothing away."),
-                1 => format!("{me} has done its work: {me} gives {all} what {all} has waited for."),
-                _ => format!("{me} has done its work: {me} gives {all} what they have waited for."),
+                1 => format!("{me} has done its work: {me} gives {waiters} what {waiters} has waited for."),
+                _ => format!("{me} has done its work: {me} gives {waiters} what they have waited for."),
             }
         }
-        StepCause::Message { from, message: Message::Request } => match is.waits_for.is_empty() {
+        StepCause::Message { from, message: Message::Request } => match after.waits_for.is_empty() {
             true => {
                 format!("{from} asks {me} for what {me} still needs: {from} must wait until {me} has done its work.")
             }
             false => format!("{from} asks {me}, but {me} itself waits for {waits}: {from} gets nothing for now."),
         },
-        StepCause::Message { from, message: Message::Grant } => match is.waits_for.is_empty() {
+        StepCause::Message { from, message: Message::Grant } => match after.waits_for.is_empty() {
             true => format!("{from} gives {me} what {me} has waited for: {me} can go on."),
             false => format!("{from} gives {me} what it has, but {me} still waits for {waits}."),
         },

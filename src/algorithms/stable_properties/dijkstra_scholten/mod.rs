@@ -125,7 +125,7 @@ impl Algorithm for DijkstraScholten {
         ctx.step("begin");
         ctx.indicate(Indication::Begun);
         (self.engaged, self.announced) = (true, false);
-        self.take(tasks, ctx);
+        self.enqueue_task(tasks, ctx);
     }
 
     fn properties() -> &'static [Property<Self>] {
@@ -134,7 +134,7 @@ impl Algorithm for DijkstraScholten {
 }
 
 impl DijkstraScholten {
-    fn take(&mut self, size: u32, ctx: &mut Ctx<'_>) {
+    fn enqueue_task(&mut self, size: u32, ctx: &mut Ctx<'_>) {
         self.tasks.push(size);
         if self.tasks.len() == 1 {
             ctx.set_timer(Timer::WorkDue, ctx.options().work);
@@ -152,7 +152,7 @@ impl DijkstraScholten {
             ctx.indicate(Indication::Engaged(from));
         }
         self.engaged = true;
-        self.take(size, ctx);
+        self.enqueue_task(size, ctx);
     }
 
     /// Does the first of its tasks, and passes on what is left of it.
@@ -176,8 +176,8 @@ impl DijkstraScholten {
     }
 
     fn leave_if_idle(&mut self, ctx: &mut Ctx<'_>) {
-        let careless = ctx.options().ignore_deficit && ctx.me() == ROOT;
-        if !self.engaged || !self.tasks.is_empty() || (self.deficit > 0 && !careless) {
+        let ignores_deficit = ctx.options().ignore_deficit && ctx.me() == ROOT;
+        if !self.engaged || !self.tasks.is_empty() || (self.deficit > 0 && !ignores_deficit) {
             return;
         }
         self.engaged = false;

@@ -9,24 +9,24 @@ pub fn all() -> &'static [Property<DijkstraScholten>] {
             Property::always(
                 "the end is the end",
                 "When the end is announced, nobody works and no message of the computation is on its way.",
-                end_is_end,
+                no_false_termination,
             )
             .with_label("“all is done” must be true"),
             Property::always("one tree", "Whoever takes part has a parent that takes part, except the root.", one_tree)
                 .with_label("who gave work stays to the end"),
             Property::eventually("the end is announced", "Once all is over, the root says so.", end_is_announced)
                 .with_label("the end is noticed")
-                .within(|view, delay| MOST_TASKS * (view.options().work + 2 * delay)),
+                .within(|view, delay| MAX_TASKS * (view.options().work + 2 * delay)),
         ]
     }
 }
 
 /// No computation has more tasks.
-const MOST_TASKS: u64 = 30;
+const MAX_TASKS: u64 = 30;
 
 type Global<'a> = GlobalState<'a, DijkstraScholten>;
 
-fn end_is_end(view: &Global<'_>) -> Option<Violation> {
+fn no_false_termination(view: &Global<'_>) -> Option<Violation> {
     view.process(ROOT).filter(|root| root.announced)?;
     if let Some((id, _)) = view.live().find(|(_, process)| !process.tasks.is_empty()) {
         let sentence = format!("{ROOT} has announced the end, and {id} works");
@@ -43,11 +43,11 @@ fn end_is_end(view: &Global<'_>) -> Option<Violation> {
 }
 
 fn one_tree(view: &Global<'_>) -> Option<Violation> {
-    let lost = |(_, process): &(ProcessId, &DijkstraScholten)| {
+    let is_orphan = |(_, process): &(ProcessId, &DijkstraScholten)| {
         let parent = process.parent.filter(|_| process.engaged).and_then(|parent| view.process(parent));
         parent.is_some_and(|parent| !parent.engaged)
     };
-    let (id, process) = view.live().find(lost)?;
+    let (id, process) = view.live().find(is_orphan)?;
     let sentence = format!("{id} takes part, and {} does not any more", process.parent.to_value());
     Some(Violation { process: Some(id), variable: "parent", sentence })
 }

@@ -5,29 +5,29 @@ use crate::algorithms::words::names;
 
 /// Sentence for a step; none where general words do.
 pub fn tell(step: &StepView<'_, DijkstraScholten>) -> Option<String> {
-    let (me, is, was) = (step.me, step.after, step.before?);
+    let (me, after, before) = (step.me, step.after, step.before?);
     let from = step.sender().unwrap_or(me);
     let to: Vec<ProcessId> =
         step.sent().filter(|(_, message)| matches!(message, Message::Task(_))).map(|(to, _)| to).collect();
-    let has_tasks = !is.tasks.is_empty();
+    let has_tasks = !after.tasks.is_empty();
     Some(match step.cause {
         StepCause::Request(_) if step.ignore_reason().is_some() => {
             format!("{me} cannot begin now: only the first process begins, and only when nothing is under way.")
         }
         StepCause::Request(Request::Begin(1)) => format!("{me} has one task, and begins with it."),
         StepCause::Request(Request::Begin(tasks)) => format!("{me} has {tasks} tasks, and begins with the first."),
-        _ if step.ran_line("announce") && is.deficit > 0 => {
-            let missing = is.deficit;
+        _ if step.ran_line("announce") && after.deficit > 0 => {
+            let missing = after.deficit;
             format!("{me} has no task left: {me} says that all is done, although {missing} answers are missing.")
         }
         _ if step.ran_line("announce") => {
             format!("{me} has no task left, and all answers are here: {me} says that all is done.")
         }
         _ if step.ran_line("leave") && step.ran_line("work") => {
-            format!("{me} has done its last task and waits for no answer: {me} answers {}.", was.parent?)
+            format!("{me} has done its last task and waits for no answer: {me} answers {}.", before.parent?)
         }
         _ if step.ran_line("leave") => {
-            format!("{from} has answered, and {me} has nothing left to wait for: {me} answers {}.", was.parent?)
+            format!("{from} has answered, and {me} has nothing left to wait for: {me} answers {}.", before.parent?)
         }
         _ if step.ran_line("work") => match &to[..] {
             [to] => format!("{me} has done one task: {me} gives the rest to {to}, and waits for an answer."),
@@ -35,19 +35,19 @@ pub fn tell(step: &StepView<'_, DijkstraScholten>) -> Option<String> {
                 format!("{me} has done one task: {me} gives the rest to {}, and waits for their answers.", names(to))
             }
             [] if has_tasks => format!("{me} has done this task, and goes on with the next one."),
-            [] if is.deficit > 0 => format!("{me} has done all its tasks, and still waits for answers."),
+            [] if after.deficit > 0 => format!("{me} has done all its tasks, and still waits for answers."),
             [] => format!("{me} has done its last task, and has answered for it before."),
         },
         _ if step.ran_line("engage") => {
             format!("{me} had no work, and gets some from {from}: {me} answers only when all of it is done.")
         }
-        _ if step.ran_line("signal") && !was.engaged => {
+        _ if step.ran_line("signal") && !before.engaged => {
             format!("{me} gets work from {from}, and answers before the work is done.")
         }
         _ if step.ran_line("signal") => {
             format!("{me} takes part already: {me} answers {from} at once, and does this work as well.")
         }
-        _ if step.ran_line("count") => match (is.deficit, has_tasks) {
+        _ if step.ran_line("count") => match (after.deficit, has_tasks) {
             (1.., _) => format!("{from} has answered {me}: {me} still waits for other answers."),
             (0, true) => format!("{from} has answered {me}: {me} waits for no answer now, but still has work."),
             (0, false) => format!("{from} has answered {me}, which has nothing left to do: nothing changes."),

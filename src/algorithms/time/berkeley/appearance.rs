@@ -9,7 +9,7 @@ impl Appearance for Berkeley {
     const CLOCK: Option<ClockKind> = Some(ClockKind::Physical);
 
     fn role(&self) -> Role {
-        match (self.leads, self.adjusted) {
+        match (self.is_master, self.last_adjustment) {
             (true, _) => Role { name: "master", style: RoleStyle::Leader },
             (false, Some(adjusted)) if adjusted.round == self.round => {
                 Role { name: "adjusted client", style: RoleStyle::Informed }
@@ -23,7 +23,7 @@ impl Appearance for Berkeley {
     }
 
     fn holdings(&self, own: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
-        let polls = self.leads && self.polled.is_some();
+        let polls = self.is_master && self.polled_at.is_some();
         let all = (own.processes, own.processes);
         let read = polls.then(|| HeldCount::new("clocks read", self.estimates.keys(), all));
         Some(Holdings::result("", own.clock).with_count(read))
@@ -31,7 +31,7 @@ impl Appearance for Berkeley {
 
     fn summary(&self, processes: u16) -> ProcessSummary {
         let mut summary = ProcessSummary::default();
-        if self.leads && self.polled.is_some() {
+        if self.is_master && self.polled_at.is_some() {
             let have = self.estimates.len() as u16;
             summary.pips.push(QuorumProgress {
                 label: "clocks read".to_owned(),
@@ -39,31 +39,31 @@ impl Appearance for Berkeley {
                 of: processes,
                 enough: processes,
             });
-        } else if self.leads && !self.agreeing.is_empty() {
+        } else if self.is_master && !self.agreeing.is_empty() {
             summary.notes.push(("mean of", Value::processes(&self.agreeing)));
         }
-        if let Some(Adjustment { by, .. }) = self.adjusted {
-            summary.notes.push(("adjusted", signed(by)));
+        if let Some(Adjustment { by, .. }) = self.last_adjustment {
+            summary.notes.push(("adjusted", signed_duration(by)));
         }
         summary
     }
 
     fn counts_for(&self, from: ProcessId, message: &Message) -> Option<u8> {
-        let awaited = self.polled.is_some() && !self.estimates.contains_key(&from);
+        let awaited = self.polled_at.is_some() && !self.estimates.contains_key(&from);
         (awaited && matches!(message, Message::Time { round, .. } if *round == self.round)).then_some(0)
     }
 }
 
 impl Variables for Berkeley {
     fn variables(&self) -> Vec<Variable> {
-        let Self { leads, round, polled, estimates, agreeing, adjusted } = self;
-        let adjusted = adjusted.map_or(Value::Nothing, |adjusted| signed(adjusted.by));
+        let Self { is_master, round, polled_at, estimates, agreeing, last_adjustment: adjusted } = self;
+        let adjusted = adjusted.map_or(Value::Nothing, |adjusted| signed_duration(adjusted.by));
         let mut variables = vec![Variable::volatile("round", *round), Variable::volatile("adjusted", adjusted)];
-        if *leads {
+        if *is_master {
             let ahead = estimates.iter().map(|(process, estimate)| {
-                Value::text(format!("{process} {} ± {}", signed(estimate.ahead), Time(estimate.err)))
+                Value::text(format!("{process} {} ± {}", signed_duration(estimate.ahead), Time(estimate.err)))
             });
-            variables.push(Variable::volatile("polled", polled.map_or(Value::Nothing, Value::Time)));
+            variables.push(Variable::volatile("polled", polled_at.map_or(Value::Nothing, Value::Time)));
             variables.push(Variable::volatile("ahead", Value::List(ahead.collect())));
             variables.push(Variable::volatile("S", Value::processes(agreeing)));
         }

@@ -12,7 +12,7 @@ mod words;
 
 pub use scenarios::scenarios;
 
-use super::signed;
+use super::signed_duration;
 use crate::sim;
 use crate::sim::prelude::*;
 
@@ -21,17 +21,17 @@ pub const MASTER: ProcessId = ProcessId(0);
 /// State of a process. A client keeps only what it was told last.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Berkeley {
-    leads: bool,
+    is_master: bool,
     /// The number of the round.
     round: u32,
     /// When the poll was sent, by the master's clock; nothing between rounds.
-    polled: Option<Time>,
+    polled_at: Option<Time>,
     /// The master's estimates of the clocks, from this round or the last.
     estimates: Map<ProcessId, Estimate>,
     /// Whose clocks entered the mean.
     agreeing: Set<ProcessId>,
     /// Latest adjustment of the clock.
-    adjusted: Option<Adjustment>,
+    last_adjustment: Option<Adjustment>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -40,7 +40,7 @@ pub struct Adjustment {
     /// In microseconds.
     pub by: i64,
     /// Reading of the clock after the adjustment.
-    shows: Time,
+    clock_after: Time,
 }
 
 /// How far a clock is ahead of the master's, and by how much that can be wrong, in microseconds.
@@ -86,7 +86,7 @@ pub enum Request {
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Indication)]
 pub enum Indication {
-    #[indication("adjust", Learn, "changes its clock by {signed(*_0)}")]
+    #[indication("adjust", Learn, "changes its clock by {signed_duration(*_0)}")]
     Adjusted(i64),
 }
 
@@ -122,14 +122,14 @@ impl Algorithm for Berkeley {
 
     fn on_start(ctx: &mut Context<'_, Self>) -> Self {
         let process = Berkeley {
-            leads: ctx.me() == MASTER,
+            is_master: ctx.me() == MASTER,
             round: 0,
-            polled: None,
+            polled_at: None,
             estimates: Map::new(),
             agreeing: Set::new(),
-            adjusted: None,
+            last_adjustment: None,
         };
-        process.wait(ctx);
+        process.schedule_round(ctx);
         process
     }
 
@@ -152,26 +152,26 @@ impl Algorithm for Berkeley {
         match timer {
             Timer::RoundDue => {
                 self.poll(ctx);
-                self.wait(ctx);
+                self.schedule_round(ctx);
             }
             Timer::AnswersLate => {
                 ctx.step("late");
-                self.conclude(ctx);
+                self.finish_round(ctx);
             }
         }
     }
 
     fn on_request(&mut self, request: Request, ctx: &mut Context<'_, Self>) {
         match request {
-            Request::Poll if self.leads => self.poll(ctx),
+            Request::Poll if self.is_master => self.poll(ctx),
             Request::Poll => ctx.ignore("only the master begins a round"),
         }
     }
 
     fn refusal(&self, request: &Request) -> Option<&'static str> {
         match request {
-            Request::Poll if !self.leads => Some("only the master begins a round"),
-            Request::Poll if self.polled.is_some() => Some("a round is under way"),
+            Request::Poll if !self.is_master => Some("only the master begins a round"),
+            Request::Poll if self.polled_at.is_some() => Some("a round is under way"),
             Request::Poll => None,
         }
     }
@@ -190,9 +190,9 @@ impl Algorithm for Berkeley {
 }
 
 impl Berkeley {
-    fn wait(&self, ctx: &mut Context<'_, Self>) {
+    fn schedule_round(&self, ctx: &mut Context<'_, Self>) {
         let period = ctx.options().period;
-        if self.leads && period > 0 {
+        if self.is_master && period > 0 {
             ctx.set_timer(Timer::RoundDue, period);
         }
     }
@@ -200,7 +200,7 @@ impl Berkeley {
     fn poll(&mut self, ctx: &mut Context<'_, Self>) {
         ctx.step("poll");
         self.round += 1;
-        self.polled = Some(ctx.now());
+        self.polled_at = Some(ctx.now());
         self.estimates.clear();
         self.estimates.insert(ctx.me(), Estimate { ahead: 0, err: 0 });
         ctx.send_all(ctx.others(), &Message::Poll { round: self.round });
@@ -208,24 +208,24 @@ impl Berkeley {
     }
 
     fn upon_time(&mut self, from: ProcessId, round: u32, clock: Time, ctx: &mut Context<'_, Self>) {
-        let Some(polled) = self.polled.filter(|_| round == self.round) else {
+        let Some(polled_at) = self.polled_at.filter(|_| round == self.round) else {
             return ctx.ignore("the answer belongs to an earlier round");
         };
         ctx.step("estimate");
         let Options { min_delay, no_rtt, .. } = *ctx.options();
-        let way = ctx.now().since(polled) / 2;
-        let now_there = if no_rtt { clock } else { clock.after(way) };
+        let one_way_delay = ctx.now().since(polled_at) / 2;
+        let now_there = if no_rtt { clock } else { clock.after(one_way_delay) };
         let ahead = now_there.0.cast_signed() - ctx.now().0.cast_signed();
-        self.estimates.insert(from, Estimate { ahead, err: way.saturating_sub(min_delay) });
+        self.estimates.insert(from, Estimate { ahead, err: one_way_delay.saturating_sub(min_delay) });
         if self.estimates.len() == usize::from(ctx.count()) {
-            self.conclude(ctx);
+            self.finish_round(ctx);
         }
     }
 
     /// All have answered, or the others are too late.
-    fn conclude(&mut self, ctx: &mut Context<'_, Self>) {
+    fn finish_round(&mut self, ctx: &mut Context<'_, Self>) {
         ctx.step("adjust");
-        self.polled = None;
+        self.polled_at = None;
         ctx.cancel_timer(Timer::AnswersLate);
         let Options { tolerance, mean_of_all, send_absolute, .. } = *ctx.options();
         let tolerance = if mean_of_all { u64::MAX } else { tolerance };
@@ -252,14 +252,14 @@ impl Berkeley {
     }
 
     fn adjust(&mut self, by: i64, ctx: &mut Context<'_, Self>) {
-        let shows = Time(ctx.now().0.saturating_add_signed(by));
-        self.adjusted = Some(Adjustment { round: self.round, by, shows });
+        let clock_after = Time(ctx.now().0.saturating_add_signed(by));
+        self.last_adjustment = Some(Adjustment { round: self.round, by, clock_after });
         ctx.adjust_clock(by);
         ctx.indicate(Indication::Adjusted(by));
     }
 
     pub fn adjusted(&self) -> Option<Adjustment> {
-        self.adjusted
+        self.last_adjustment
     }
 
     pub fn agreeing(&self) -> &Set<ProcessId> {
@@ -271,12 +271,12 @@ impl Berkeley {
 /// behind. Such a set is all clocks from some clock on, up to `tolerance` ahead of it.
 fn largest_agreeing(estimates: &Map<ProcessId, Estimate>, tolerance: u64) -> Set<ProcessId> {
     let mut largest = Set::new();
-    let mut first = i64::MAX;
+    let mut best_lowest = i64::MAX;
     for lowest in estimates.values().map(|estimate| estimate.ahead) {
         let agrees = |estimate: &Estimate| estimate.ahead >= lowest && estimate.ahead.abs_diff(lowest) <= tolerance;
         let set: Set<ProcessId> = estimates.iter().filter(|(_, estimate)| agrees(estimate)).map(|(&p, _)| p).collect();
-        if (set.len(), std::cmp::Reverse(lowest)) > (largest.len(), std::cmp::Reverse(first)) {
-            (largest, first) = (set, lowest);
+        if (set.len(), std::cmp::Reverse(lowest)) > (largest.len(), std::cmp::Reverse(best_lowest)) {
+            (largest, best_lowest) = (set, lowest);
         }
     }
     largest
@@ -301,7 +301,7 @@ impl sim::Message for Message {
         match *self {
             Message::Poll { round } => vec![("r", round.into())],
             Message::Time { round, clock } => vec![("r", round.into()), ("C", Value::Time(clock))],
-            Message::Adjust { round, by } => vec![("r", round.into()), ("δ", signed(by))],
+            Message::Adjust { round, by } => vec![("r", round.into()), ("δ", signed_duration(by))],
             Message::Set { round, clock } => vec![("r", round.into()), ("avg", Value::Time(clock))],
         }
     }

@@ -1,10 +1,10 @@
 //! What the Berkeley algorithm promises.
 
-use super::{Berkeley, Estimate, MASTER, Options, largest_agreeing, signed};
+use super::{Berkeley, Estimate, MASTER, Options, largest_agreeing, signed_duration};
 use crate::sim::prelude::*;
 
 /// Half of a round trip and the mean are cut off to whole microseconds, and so are the readings of two clocks.
-const ROUNDING: u64 = 4;
+const ROUNDING_MICROS: u64 = 4;
 
 pub fn all() -> &'static [Property<Berkeley>] {
     const {
@@ -33,25 +33,25 @@ type Global<'a> = GlobalState<'a, Berkeley>;
 
 /// The estimates of the round that is just over, and the processes that they are about. Nothing while one of them has
 /// not been adjusted yet.
-fn finished<'a>(view: &Global<'a>) -> Option<&'a Berkeley> {
+fn master_after_round<'a>(view: &Global<'a>) -> Option<&'a Berkeley> {
     let master = view.process(MASTER)?;
     let done = |process: &ProcessId| {
-        let adjusted = view.process(*process).and_then(|client| client.adjusted);
+        let adjusted = view.process(*process).and_then(|client| client.last_adjustment);
         adjusted.is_some_and(|adjusted| adjusted.round == master.round)
     };
-    let over = master.polled.is_none() && master.round > 0;
+    let over = master.polled_at.is_none() && master.round > 0;
     (over && master.estimates.keys().all(done)).then_some(master)
 }
 
 /// Judged in the step in which the last of them was adjusted, before the clocks have drifted apart again.
 fn precision(view: &Global<'_>) -> Option<Violation> {
     let (id, touched) = view.touched()?;
-    let just_now = touched.adjusted.is_some_and(|adjusted| adjusted.shows == view.clock(id));
-    let master = finished(view).filter(|_| just_now)?;
+    let just_now = touched.last_adjustment.is_some_and(|adjusted| adjusted.clock_after == view.clock(id));
+    let master = master_after_round(view).filter(|_| just_now)?;
     let ahead = |process: ProcessId| view.clock(process).0.cast_signed() - view.now().0.cast_signed();
     // A round trip takes at most the master's patience, and so does an ADJUST; two clocks drift apart by 2ρ.
     let Options { drift, patience, .. } = view.options();
-    let slack = ROUNDING + 2 * drift * 2 * patience / 1_000_000;
+    let slack = ROUNDING_MICROS + 2 * drift * 2 * patience / 1_000_000;
     for (one, first) in &master.estimates {
         for (other, second) in &master.estimates {
             let apart = ahead(*one).abs_diff(ahead(*other));
@@ -59,7 +59,7 @@ fn precision(view: &Global<'_>) -> Option<Violation> {
             if apart > first.err + err + slack {
                 let sentence = format!(
                     "{one} and {other} differ by {} after the round, and were read to ± {} and ± {} µs",
-                    signed(apart.cast_signed()),
+                    signed_duration(apart.cast_signed()),
                     first.err,
                     err
                 );
@@ -71,15 +71,15 @@ fn precision(view: &Global<'_>) -> Option<Violation> {
 }
 
 fn outliers_do_not_count(view: &Global<'_>) -> Option<Violation> {
-    let master = finished(view)?;
+    let master = master_after_round(view)?;
     let tolerance = view.options().tolerance;
     let agreeing = largest_agreeing(&master.estimates, tolerance);
-    let changed = |process: &ProcessId| view.process(*process).and_then(|process| Some(process.adjusted?.by));
+    let changed = |process: &ProcessId| view.process(*process).and_then(|process| Some(process.last_adjustment?.by));
     let (process, by) = agreeing
         .iter()
         .filter_map(|process| Some((*process, changed(process)?)))
-        .find(|(_, by)| by.unsigned_abs() > tolerance + ROUNDING)?;
-    let sentence = format!("{process} agrees with most, and was changed by {}", signed(by));
+        .find(|(_, by)| by.unsigned_abs() > tolerance + ROUNDING_MICROS)?;
+    let sentence = format!("{process} agrees with most, and was changed by {}", signed_duration(by));
     Some(Violation { process: Some(process), variable: "adjusted", sentence })
 }
 
@@ -87,7 +87,7 @@ fn every_clock_is_adjusted(view: &Global<'_>) -> LivenessProgress {
     if !view.is_up(MASTER) {
         return LivenessProgress::Blocked(format!("the master, {MASTER}, is crashed"));
     }
-    match view.live().find(|(_, process)| process.adjusted.is_none()) {
+    match view.live().find(|(_, process)| process.last_adjustment.is_none()) {
         None => LivenessProgress::Reached,
         Some((id, _)) if view.options().period == 0 && view.is_over() => LivenessProgress::Blocked(format!(
             "{id} was not adjusted yet, and the master begins a round only when its user says so"

@@ -1,15 +1,15 @@
 //! Steps of the Berkeley algorithm in words, for somebody who watches a run.
 
 use super::*;
-use crate::algorithms::time::words::{apart, size};
-use crate::algorithms::words::{names, names_or, waited};
+use crate::algorithms::time::words::{magnitude_text, offset_text};
+use crate::algorithms::words::{names, names_or, timer_duration};
 
 /// Sentence for a step; none where general words do.
 pub fn tell(step: &StepView<'_, Berkeley>) -> Option<String> {
-    let (me, is, time) = (step.me, step.after, waited(step));
+    let (me, after, time) = (step.me, step.after, timer_duration(step));
     let from = step.sender().unwrap_or(me);
     let others = names_or(ProcessId::all(step.processes).filter(|other| *other != me), "all others");
-    let missing = names(ProcessId::all(step.processes).filter(|other| !is.estimates.contains_key(other)));
+    let missing = names(ProcessId::all(step.processes).filter(|other| !after.estimates.contains_key(other)));
     Some(match &step.cause {
         _ if step.ignore_reason().is_some() => match step.ignore_reason()? {
             "the answer belongs to an earlier round" => {
@@ -35,8 +35,8 @@ pub fn tell(step: &StepView<'_, Berkeley>) -> Option<String> {
             format!("{me}’s clock says {}: {me} tells {from}.", clock?)
         }
         StepCause::Message { message: Message::Time { .. }, .. } if step.ran_line("adjust") => {
-            let (mean, agreeing) = (is.adjusted?.by, names(&is.agreeing));
-            match is.agreeing.len() {
+            let (mean, agreeing) = (after.last_adjustment?.by, names(&after.agreeing));
+            match after.agreeing.len() {
                 1 => format!("All have replied, but no two clocks agree: {me} corrects all clocks to {agreeing}’s."),
                 some if some < usize::from(step.processes) => {
                     format!("All have replied, and {agreeing} agree best: {me} corrects all clocks to their mean.")
@@ -46,19 +46,19 @@ pub fn tell(step: &StepView<'_, Berkeley>) -> Option<String> {
                 }
                 _ => format!(
                     "All have replied. Their mean is {}: {me} corrects all clocks to the mean.",
-                    apart(mean, me)
+                    offset_text(mean, me)
                 ),
             }
         }
         StepCause::Message { message: Message::Time { .. }, .. } => {
-            let ahead = apart(is.estimates.get(&from)?.ahead, me);
+            let ahead = offset_text(after.estimates.get(&from)?.ahead, me);
             format!("By its reply, {from} is {ahead}. {me} still waits for {missing}.")
         }
         StepCause::Message { message: Message::Set { clock, .. }, .. } => {
             format!("{from} says what time it was when {from} sent this: {me} sets its clock to {clock}.")
         }
         StepCause::Message { message: Message::Adjust { by, .. }, .. } => {
-            let size = size(*by);
+            let size = magnitude_text(*by);
             match *by {
                 0 => format!("{from} says that {me} is at the mean: {me} leaves its clock as it is."),
                 1.. => format!("{from} says that {me} is {size} behind the mean: {me} sets its clock forward."),

@@ -9,7 +9,7 @@ impl Appearance for Cristian {
     const CLOCK: Option<ClockKind> = Some(ClockKind::Physical);
 
     fn role(&self) -> Role {
-        match (self.serves, self.slewing, self.t0, self.reading) {
+        match (self.is_server, self.slewing, self.t0, self.reading) {
             (true, ..) => Role { name: "server", style: RoleStyle::Coordinator },
             (_, true, ..) => Role { name: "slows its clock", style: RoleStyle::Holder },
             (_, _, Some(_), _) => Role { name: "waits for the time", style: RoleStyle::Candidate },
@@ -29,7 +29,7 @@ impl Appearance for Cristian {
     fn summary(&self, _: u16) -> ProcessSummary {
         let mut summary = ProcessSummary::default();
         if let Some(reading) = self.reading {
-            summary.notes.push(("was off by", signed(-reading.gap())));
+            summary.notes.push(("was off by", signed_duration(-reading.gap())));
             summary.notes.push(("±", Value::Time(Time(reading.err))));
         }
         summary
@@ -38,19 +38,19 @@ impl Appearance for Cristian {
 
 impl Variables for Cristian {
     fn variables(&self) -> Vec<Variable> {
-        let Self { serves, rid, t0, reading, slewing } = self;
-        if *serves {
+        let Self { is_server, rid, t0, reading, slewing } = self;
+        if *is_server {
             return vec![Variable::volatile("role", "time server")];
         }
-        let of = |value: fn(&Reading) -> Value| reading.as_ref().map_or(Value::Nothing, value);
+        let from_reading = |value: fn(&Reading) -> Value| reading.as_ref().map_or(Value::Nothing, value);
         vec![
             Variable::volatile("rid", *rid),
             Variable::volatile("T0", t0.map_or(Value::Nothing, Value::Time)),
-            Variable::volatile("T1", of(|reading| Value::Time(reading.t1))),
-            Variable::volatile("RTT", of(|reading| Value::Time(Time(reading.rtt)))),
-            Variable::volatile("target", of(|reading| Value::Time(reading.target))),
-            Variable::volatile("gap", of(|reading| signed(reading.gap()))),
-            Variable::volatile("err", of(|reading| Value::Time(Time(reading.err)))),
+            Variable::volatile("T1", from_reading(|reading| Value::Time(reading.t1))),
+            Variable::volatile("RTT", from_reading(|reading| Value::Time(Time(reading.rtt)))),
+            Variable::volatile("target", from_reading(|reading| Value::Time(reading.target))),
+            Variable::volatile("gap", from_reading(|reading| signed_duration(reading.gap()))),
+            Variable::volatile("err", from_reading(|reading| Value::Time(Time(reading.err)))),
             Variable::volatile("slewing", *slewing),
         ]
     }

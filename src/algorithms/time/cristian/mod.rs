@@ -13,19 +13,19 @@ mod words;
 
 pub use scenarios::scenarios;
 
-use super::signed;
+use super::signed_duration;
 use crate::sim::prelude::*;
 
 /// The time server.
 pub const SERVER: ProcessId = ProcessId(0);
 
 /// While a clock is ahead it runs this much slower, in parts per million.
-const SLEW: i32 = 100_000;
+const SLEW_PPM: i32 = 100_000;
 
 /// State of a process. The server keeps nothing but its clock.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Cristian {
-    serves: bool,
+    is_server: bool,
     /// The number of the last request.
     rid: u32,
     /// When it was sent, by the own clock; nothing while no answer is awaited.
@@ -83,7 +83,7 @@ pub enum Indication {
     #[indication(
         "reading",
         Learn,
-        "reads the server's clock as {_0.target} ± {Time(_0.err)}, {signed(_0.gap())} from its own"
+        "reads the server's clock as {_0.target} ± {Time(_0.err)}, {signed_duration(_0.gap())} from its own"
     )]
     Accepted(Reading),
 }
@@ -118,8 +118,8 @@ impl Algorithm for Cristian {
     const HINTS: Hints = Hints { reads_clock: true, ..Hints::DEFAULT };
 
     fn on_start(ctx: &mut Context<'_, Self>) -> Self {
-        let process = Cristian { serves: ctx.me() == SERVER, rid: 0, t0: None, reading: None, slewing: false };
-        process.wait(ctx);
+        let process = Cristian { is_server: ctx.me() == SERVER, rid: 0, t0: None, reading: None, slewing: false };
+        process.schedule_poll(ctx);
         process
     }
 
@@ -146,7 +146,7 @@ impl Algorithm for Cristian {
         match timer {
             Timer::PollDue => {
                 self.ask(ctx);
-                self.wait(ctx);
+                self.schedule_poll(ctx);
             }
             Timer::AnswerLate => {
                 ctx.step("retry");
@@ -161,14 +161,14 @@ impl Algorithm for Cristian {
 
     fn on_request(&mut self, request: Request, ctx: &mut Context<'_, Self>) {
         match request {
-            Request::Ask if self.serves => ctx.ignore("it is the server"),
+            Request::Ask if self.is_server => ctx.ignore("it is the server"),
             Request::Ask => self.ask(ctx),
         }
     }
 
     fn refusal(&self, request: &Request) -> Option<&'static str> {
         match request {
-            Request::Ask if self.serves => Some("it is the server"),
+            Request::Ask if self.is_server => Some("it is the server"),
             Request::Ask if self.t0.is_some() => Some("it has asked and waits for the answer"),
             Request::Ask => None,
         }
@@ -188,9 +188,9 @@ impl Algorithm for Cristian {
 }
 
 impl Cristian {
-    fn wait(&self, ctx: &mut Context<'_, Self>) {
+    fn schedule_poll(&self, ctx: &mut Context<'_, Self>) {
         let period = ctx.options().period;
-        if !self.serves && period > 0 {
+        if !self.is_server && period > 0 {
             ctx.set_timer(Timer::PollDue, period);
         }
     }
@@ -227,8 +227,8 @@ impl Cristian {
         } else {
             ctx.step("slew");
             self.slewing = true;
-            ctx.slew_clock(-SLEW);
-            ctx.set_timer(Timer::SlewDone, slowed(gap.unsigned_abs()));
+            ctx.slew_clock(-SLEW_PPM);
+            ctx.set_timer(Timer::SlewDone, slew_duration(gap.unsigned_abs()));
         }
         self.reading = Some(reading);
         ctx.indicate(Indication::Accepted(reading));
@@ -247,8 +247,8 @@ impl Cristian {
 }
 
 /// How long the slow clock must run, by its own time, to fall back by `gap` microseconds.
-fn slowed(gap: u64) -> u64 {
-    let slew = u64::from(SLEW.unsigned_abs());
+fn slew_duration(gap: u64) -> u64 {
+    let slew = u64::from(SLEW_PPM.unsigned_abs());
     gap.saturating_mul(1_000_000 - slew) / slew
 }
 

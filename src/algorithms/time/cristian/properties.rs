@@ -4,7 +4,7 @@ use super::{Cristian, SERVER};
 use crate::sim::prelude::*;
 
 /// Readings of two clocks are cut off to whole microseconds, and so is half of RTT.
-const ROUNDING: u64 = 3;
+const ROUNDING_MICROS: u64 = 3;
 
 pub fn all() -> &'static [Property<Cristian>] {
     const {
@@ -36,8 +36,8 @@ fn within_error(view: &Global<'_>) -> Option<Violation> {
     let reading =
         process.reading.filter(|reading| view.clock(id).0 == reading.t1.0.saturating_add_signed(reading.stepped))?;
     let server = view.clock(SERVER);
-    let wrong = server.0.abs_diff(reading.target.0);
-    if wrong <= reading.err + ROUNDING {
+    let error = server.0.abs_diff(reading.target.0);
+    if error <= reading.err + ROUNDING_MICROS {
         return None;
     }
     let sentence = format!("{id} reads {} ± {} µs, and the server's clock shows {server}", reading.target, reading.err);
@@ -55,7 +55,7 @@ fn every_client_reads(view: &Global<'_>) -> LivenessProgress {
     if !view.is_up(SERVER) {
         return LivenessProgress::Blocked(format!("the server, {SERVER}, is crashed"));
     }
-    match view.live().find(|(_, process)| !process.serves && process.reading.is_none()) {
+    match view.live().find(|(_, process)| !process.is_server && process.reading.is_none()) {
         None => LivenessProgress::Reached,
         Some((id, _)) if view.options().period == 0 && view.is_over() => {
             LivenessProgress::Blocked(format!("{id} has accepted no answer yet, and asks only when its user says so"))

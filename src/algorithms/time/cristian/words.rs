@@ -1,12 +1,12 @@
 //! Steps of Cristian’s clock synchronisation in words, for somebody who watches a run.
 
 use super::*;
-use crate::algorithms::time::words::size;
-use crate::algorithms::words::waited;
+use crate::algorithms::time::words::magnitude_text;
+use crate::algorithms::words::timer_duration;
 
 /// Sentence for a step; none where general words do.
 pub fn tell(step: &StepView<'_, Cristian>) -> Option<String> {
-    let (me, is, time) = (step.me, step.after, waited(step));
+    let (me, after, time) = (step.me, step.after, timer_duration(step));
     Some(match &step.cause {
         StepCause::Request(_) if step.ignore_reason().is_some() => {
             format!("{me} is the server, and asks nobody for the time.")
@@ -32,9 +32,9 @@ pub fn tell(step: &StepView<'_, Cristian>) -> Option<String> {
             format!("{me} is not waiting for this reply any more: {me} does not use it.")
         }
         StepCause::Message { from, message: Message::TimeResp { rid, time } } => {
-            let reading = is.reading?;
+            let reading = after.reading?;
             let (gap, rtt) = (reading.gap(), Time(reading.rtt));
-            let (ahead, is_old) = (size(gap), *rid != step.before?.rid);
+            let (ahead, is_old) = (magnitude_text(gap), *rid != step.before?.rid);
             match step.ran_line("slew") {
                 true if is_old => {
                     format!("This reply of {from} is old, but {me} counts it as new, and lets its clock run slower.")

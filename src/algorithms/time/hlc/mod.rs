@@ -15,7 +15,7 @@ pub use scenarios::scenarios;
 
 use std::fmt;
 
-use super::clock_client::{LocalEvent, Stamped};
+use super::clock_client::{ClockEvent, Stamped};
 use super::history::ClockHistory;
 use crate::sim::prelude::*;
 
@@ -43,14 +43,14 @@ pub struct Stamp {
 pub struct Message {
     #[field(last)]
     number: u32,
-    #[field(each = Stamp::parts)]
+    #[field(each = Stamp::fields)]
     stamp: Stamp,
 }
 
 /// Stable storage: stamps go on growing across a crash.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Variables)]
 pub struct Stable {
-    #[variable(each = Stamp::parts)]
+    #[variable(each = Stamp::fields)]
     stamp: Stamp,
     sent: u32,
 }
@@ -100,21 +100,21 @@ impl Algorithm for HybridClock {
             (true, true) => c.max(theirs.c) + 1,
             (true, false) => c + 1,
             (false, true) => theirs.c + 1,
-            (false, false) => self.reset(ctx),
+            (false, false) => self.counter_for_new_time(ctx),
         };
-        self.stamp(Stamp { l, c }, LocalEvent::Received(from, message.number), ctx);
+        self.stamp_event(Stamp { l, c }, ClockEvent::Received(from, message.number), ctx);
     }
 
     fn on_request(&mut self, request: Request, ctx: &mut Context<'_, Self>) {
         match request {
             Request::Local => {
                 ctx.step("local");
-                self.advance(LocalEvent::Local, ctx);
+                self.advance(ClockEvent::Local, ctx);
             }
             Request::Send(to) if self.others.contains(&to) => {
                 ctx.step("local");
                 self.sent += 1;
-                self.advance(LocalEvent::Sent(self.sent), ctx);
+                self.advance(ClockEvent::Sent(self.sent), ctx);
                 ctx.step("send");
                 ctx.send(to, Message { number: self.sent, stamp: self.stamp });
             }
@@ -137,24 +137,24 @@ impl Algorithm for HybridClock {
 
 impl HybridClock {
     /// A local event, or the sending of a message.
-    fn advance(&mut self, happening: LocalEvent, ctx: &mut Context<'_, Self>) {
+    fn advance(&mut self, event: ClockEvent, ctx: &mut Context<'_, Self>) {
         let Stamp { l: before, c } = self.stamp;
         let l = before.max(ctx.now());
-        let c = if l == before { c + 1 } else { self.reset(ctx) };
-        self.stamp(Stamp { l, c }, happening, ctx);
+        let c = if l == before { c + 1 } else { self.counter_for_new_time(ctx) };
+        self.stamp_event(Stamp { l, c }, event, ctx);
     }
 
     /// The counter at the first event that knows of a later physical time than all before it.
-    fn reset(&self, ctx: &Context<'_, Self>) -> u32 {
+    fn counter_for_new_time(&self, ctx: &Context<'_, Self>) -> u32 {
         if ctx.options().no_reset { self.stamp.c + 1 } else { 0 }
     }
 
     /// Stamps the event. The stamp is on disk before anybody learns of it.
-    fn stamp(&mut self, stamp: Stamp, happening: LocalEvent, ctx: &mut Context<'_, Self>) {
+    fn stamp_event(&mut self, stamp: Stamp, event: ClockEvent, ctx: &mut Context<'_, Self>) {
         self.pt = Some(ctx.now());
         self.stamp = if ctx.options().pt_only { Stamp { l: ctx.now(), c: 0 } } else { stamp };
         let stable = Stable { stamp: self.stamp, sent: self.sent };
-        ctx.store_and_indicate(stable, [Stamped { happening, stamp: self.stamp }]);
+        ctx.store_and_indicate(stable, [Stamped { happening: event, stamp: self.stamp }]);
     }
 
     /// What it knows of time after its last event: the physical clock's reading then, and the stamp.
@@ -164,7 +164,7 @@ impl HybridClock {
 }
 
 impl Stamp {
-    fn parts(&self) -> [(&'static str, Value); 2] {
+    fn fields(&self) -> [(&'static str, Value); 2] {
         [("l", self.l.to_value()), ("c", self.c.to_value())]
     }
 }

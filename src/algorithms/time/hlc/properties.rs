@@ -19,7 +19,7 @@ pub fn all() -> &'static [Property<HybridClock>] {
             Property::always(
                 "close to the clock",
                 "At every event, l is at most ε ahead of the process's physical clock, if no two clocks differ by more than ε.",
-                close,
+                close_to_clock,
             ).with_label("never far ahead of one’s clock"),
             Property::always(
                 "bounded counter",
@@ -38,7 +38,7 @@ fn violation(process: ProcessId, variable: &'static str, sentence: String) -> Op
 
 fn causality(view: &Global<'_>) -> Option<Violation> {
     let latest = view.ghost().latest()?;
-    let before = view.ghost().before().find(|before| before.stamp >= latest.stamp)?;
+    let before = view.ghost().causal_predecessors().find(|before| before.stamp >= latest.stamp)?;
     let sentence = format!(
         "event {} of {} has {}, and event {} of {}, which happened before it, has {}",
         latest.number, latest.process, latest.stamp, before.number, before.process, before.stamp
@@ -52,7 +52,7 @@ fn not_behind(view: &Global<'_>) -> Option<Violation> {
     violation(id, "l", format!("l of {id} is {}, and its clock shows {pt}", stamp.l))
 }
 
-fn close(view: &Global<'_>) -> Option<Violation> {
+fn close_to_clock(view: &Global<'_>) -> Option<Violation> {
     let (id, HybridClock { stamp, pt, .. }) = view.touched()?;
     let pt = pt.filter(|pt| stamp.l > pt.after(view.options().max_offset))?;
     violation(id, "l", format!("l of {id} is {}, and its clock shows only {pt}", stamp.l))
@@ -61,9 +61,9 @@ fn close(view: &Global<'_>) -> Option<Violation> {
 fn bounded_counter(view: &Global<'_>) -> Option<Violation> {
     let latest = view.ghost().latest().filter(|latest| latest.stamp.c > 0)?;
     // The initial l is 0, so at time 0 the start counts like an event.
-    let raising =
+    let max_count =
         view.ghost().count_before(|stamp| stamp.l == latest.stamp.l) + usize::from(latest.stamp.l == Time::ZERO);
-    if latest.stamp.c as usize <= raising {
+    if latest.stamp.c as usize <= max_count {
         return None;
     }
     let (process, count) = (latest.process, latest.stamp.c);

@@ -1,7 +1,7 @@
 //! The runs that come with the hybrid logical clock.
 
 use super::card::CARD;
-use crate::algorithms::time::clock_client::{A, B, C, fault, local, send};
+use crate::algorithms::time::clock_client::{A, B, C, local_event, send, with_fault};
 use crate::sim::prelude::*;
 
 const MS: i64 = MILLISECOND as i64;
@@ -62,8 +62,13 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
             headline: "A has an event every 5 ms, each at another time: what is there to count?",
             look: "Nothing: physical time tells the events apart by itself, and c should be 0. Here it grows with the \
                    length of the run, and no fixed number of bits is enough for it.",
-            ..send((0..4).fold(Plan::new(&CARD).variant("no-reset"), |plan, i| local(plan, 5 * i + 1, A)), 22, A, B)
-                .shows(5..7, ExpectedOutcome::Violates("bounded counter"))
+            ..send(
+                (0..4).fold(Plan::new(&CARD).variant("no-reset"), |plan, i| local_event(plan, 5 * i + 1, A)),
+                22,
+                A,
+                B,
+            )
+            .shows(5..7, ExpectedOutcome::Violates("bounded counter"))
         },
         BuiltinScenario {
             id: "accept-any",
@@ -90,11 +95,11 @@ fn round(plan: Plan) -> Plan {
 }
 
 fn set_back() -> Plan {
-    let plan = send(local(local(Plan::new(&CARD), 5, B), 10, B), 12, B, C);
-    let plan = fault(plan, 14, Fault::Crash { process: B });
-    let plan = fault(plan, 16, Fault::StepClock { process: B, micros: -8 * MS });
-    let plan = fault(plan, 18, Fault::Recover { process: B });
-    local(send(plan, 19, B, A), 30, B)
+    let plan = send(local_event(local_event(Plan::new(&CARD), 5, B), 10, B), 12, B, C);
+    let plan = with_fault(plan, 14, Fault::Crash { process: B });
+    let plan = with_fault(plan, 16, Fault::StepClock { process: B, micros: -8 * MS });
+    let plan = with_fault(plan, 18, Fault::Recover { process: B });
+    local_event(send(plan, 19, B, A), 30, B)
 }
 
 fn wild(plan: Plan) -> Plan {

@@ -4,8 +4,8 @@ use super::*;
 
 /// Sentence for a step; none where general words do.
 pub fn tell(step: &StepView<'_, HybridClock>) -> Option<String> {
-    let (me, is) = (step.me, step.after);
-    let (stamp, Stamp { l, c }) = (is.stamp, is.stamp);
+    let (me, after) = (step.me, step.after);
+    let (stamp, Stamp { l, c }) = (after.stamp, after.stamp);
     if let StepCause::Recovery = step.cause {
         return Some(format!("{me} is back, and goes on from {stamp}: that was on its disk."));
     }
@@ -17,7 +17,7 @@ pub fn tell(step: &StepView<'_, HybridClock>) -> Option<String> {
         }
         _ if step.ignore_reason().is_some() => format!("{me} has no link to that process: nothing is sent."),
         StepCause::Message { from, message } => {
-            let (theirs, pt) = (message.stamp.l, is.pt?);
+            let (theirs, pt) = (message.stamp.l, after.pt?);
             let says = format!("{from}’s message says {theirs}");
             match theirs {
                 _ if l < theirs.max(before) => {
@@ -36,7 +36,7 @@ pub fn tell(step: &StepView<'_, HybridClock>) -> Option<String> {
             }
         }
         StepCause::Request(request) => {
-            let pt = is.pt?;
+            let pt = after.pt?;
             let sends = match request {
                 Request::Send(to) => Some(format!("sends {stamp} to {to}")),
                 Request::Local => None,

@@ -13,7 +13,7 @@ mod words;
 pub use super::clock_client::Request;
 pub use scenarios::scenarios;
 
-use super::clock_client::{LocalEvent, Stamped};
+use super::clock_client::{ClockEvent, Stamped};
 use super::history::ClockHistory;
 use crate::sim::prelude::*;
 
@@ -90,7 +90,7 @@ impl Algorithm for LamportClock {
             self.overruled = Some(self.clock);
             self.clock = if no_plus_one { message.stamp } else { message.stamp + 1 };
         }
-        self.stamp(LocalEvent::Received(from, message.number), ctx);
+        self.stamp_event(ClockEvent::Received(from, message.number), ctx);
     }
 
     fn on_request(&mut self, request: Request, ctx: &mut Context<'_, Self>) {
@@ -118,14 +118,14 @@ impl LamportClock {
     fn upon_local(&mut self, ctx: &mut Context<'_, Self>) {
         ctx.step("local");
         self.tick(ctx);
-        self.stamp(LocalEvent::Local, ctx);
+        self.stamp_event(ClockEvent::Local, ctx);
     }
 
     fn upon_send(&mut self, to: ProcessId, ctx: &mut Context<'_, Self>) {
         ctx.step("send");
         self.tick(ctx);
         self.sent += 1;
-        self.stamp(LocalEvent::Sent(self.sent), ctx);
+        self.stamp_event(ClockEvent::Sent(self.sent), ctx);
         ctx.send(to, Message { number: self.sent, stamp: self.clock });
     }
 
@@ -137,13 +137,13 @@ impl LamportClock {
     }
 
     /// The clock's reading is the event's stamp. It is on disk before anybody learns of it.
-    fn stamp(&mut self, happening: LocalEvent, ctx: &mut Context<'_, Self>) {
+    fn stamp_event(&mut self, event: ClockEvent, ctx: &mut Context<'_, Self>) {
         let stable = Stable { clock: self.clock, sent: self.sent };
-        ctx.store_and_indicate(stable, [Stamped { happening, stamp: self.clock }]);
+        ctx.store_and_indicate(stable, [Stamped { happening: event, stamp: self.clock }]);
     }
 }
 
 /// The stamp as the total order has it: ties are broken by process.
-fn in_total_order(clock: u64, process: ProcessId) -> Value {
+fn stamp_value(clock: u64, process: ProcessId) -> Value {
     Value::Stamp { clock, process }
 }

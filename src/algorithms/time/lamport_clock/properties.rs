@@ -1,6 +1,6 @@
 //! What Lamport's clock promises, and what it does not.
 
-use super::{LamportClock, in_total_order};
+use super::{LamportClock, stamp_value};
 use crate::sim::prelude::*;
 
 pub fn all() -> &'static [Property<LamportClock>] {
@@ -36,7 +36,7 @@ fn violation(view: &Global<'_>, sentence: String) -> Option<Violation> {
 
 fn clock_condition(view: &Global<'_>) -> Option<Violation> {
     let latest = view.ghost().latest()?;
-    let before = view.ghost().before().find(|before| before.stamp >= latest.stamp)?;
+    let before = view.ghost().causal_predecessors().find(|before| before.stamp >= latest.stamp)?;
     let sentence = format!(
         "event {} of {} has stamp {}, and event {} of {}, which happened before it, has {}",
         latest.number, latest.process, latest.stamp, before.number, before.process, before.stamp
@@ -46,13 +46,13 @@ fn clock_condition(view: &Global<'_>) -> Option<Violation> {
 
 fn only_advances(view: &Global<'_>) -> Option<Violation> {
     let latest = view.ghost().latest()?;
-    let before = view.ghost().earlier().next_back().filter(|before| before.stamp >= latest.stamp)?;
+    let before = view.ghost().earlier_own_events().next_back().filter(|before| before.stamp >= latest.stamp)?;
     violation(view, format!("the clock of {} went from {} to {}", latest.process, before.stamp, latest.stamp))
 }
 
 fn unique_stamps(view: &Global<'_>) -> Option<Violation> {
     let latest = view.ghost().latest()?;
-    let same = view.ghost().earlier().find(|earlier| earlier.stamp == latest.stamp)?;
-    let stamp = in_total_order(*latest.stamp, latest.process);
+    let same = view.ghost().earlier_own_events().find(|earlier| earlier.stamp == latest.stamp)?;
+    let stamp = stamp_value(*latest.stamp, latest.process);
     violation(view, format!("the events {} and {} of {} both have {stamp}", same.number, latest.number, latest.process))
 }

@@ -1,7 +1,7 @@
 //! The runs that come with Lamport's clock.
 
 use super::card::CARD;
-use crate::algorithms::time::clock_client::{A, B, C, fault, local, send, six_events};
+use crate::algorithms::time::clock_client::{A, B, C, local_event, send, six_events, with_fault};
 use crate::sim::prelude::*;
 
 const ORDERED: ExpectedOutcome = ExpectedOutcome::Holds { reached: &[] };
@@ -24,7 +24,7 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
             look: "Select a process; “send to …” and “local event” are among its verbs, and the messages can be held, \
                    delayed and delivered in any order. Every lane carries its clock. Whatever you try, the number at \
                    the head of an arrow is greater than the one at its tail.",
-            ..send(local(Plan::new(&CARD), 0, A), 0, A, B).shows(2..4, ORDERED)
+            ..send(local_event(Plan::new(&CARD), 0, A), 0, A, B).shows(2..4, ORDERED)
         },
         BuiltinScenario {
             id: "six-events",
@@ -42,7 +42,7 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
             look: "A's event 6 was the reason for C's event 1, but the telephone is outside the system, and no stamp \
                    went with the call: C writes 1. A logical clock orders what passes through it, nothing else. That is \
                    what physical clocks are for.",
-            ..send(local((0..6).fold(Plan::new(&CARD), |plan, i| local(plan, 10 * i, A)), 70, C), 80, C, B)
+            ..send(local_event((0..6).fold(Plan::new(&CARD), |plan, i| local_event(plan, 10 * i, A)), 70, C), 80, C, B)
                 .shows(7..10, ORDERED)
         },
         BuiltinScenario {
@@ -89,18 +89,18 @@ fn six_eight_ten() -> Plan {
         plan = match tick {
             1 => send(plan, ms, A, B),
             9 => plan,
-            _ => local(plan, ms, A),
+            _ => local_event(plan, ms, A),
         };
         plan = match tick {
             2 | 7 => plan,
             3 => send(plan, ms, B, C),
             8 => send(plan, ms, B, A),
-            _ => local(plan, ms, B),
+            _ => local_event(plan, ms, B),
         };
         plan = match tick {
             4 => plan,
             6 => send(plan, ms, C, B),
-            _ => local(plan, ms, C),
+            _ => local_event(plan, ms, C),
         };
     }
     plan
@@ -108,12 +108,12 @@ fn six_eight_ten() -> Plan {
 
 /// A is two events ahead when it sends to B.
 fn ahead(plan: Plan) -> Plan {
-    send(local(local(plan, 0, A), 2, A), 4, A, B)
+    send(local_event(local_event(plan, 0, A), 2, A), 4, A, B)
 }
 
 /// B has stamps 1 to 4, crashes, misses a message, recovers and has two more events.
 fn with_crash(plan: Plan) -> Plan {
-    let plan = local(local(local(plan, 0, B), 2, B), 4, B);
-    let plan = fault(send(send(plan, 6, B, C), 8, A, B), 12, Fault::Crash { process: B });
-    local(local(fault(plan, 24, Fault::Recover { process: B }), 26, B), 28, B)
+    let plan = local_event(local_event(local_event(plan, 0, B), 2, B), 4, B);
+    let plan = with_fault(send(send(plan, 6, B, C), 8, A, B), 12, Fault::Crash { process: B });
+    local_event(local_event(with_fault(plan, 24, Fault::Recover { process: B }), 26, B), 28, B)
 }

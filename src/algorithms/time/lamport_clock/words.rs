@@ -4,14 +4,14 @@ use super::*;
 
 /// Sentence for a step; none where general words do.
 pub fn tell(step: &StepView<'_, LamportClock>) -> Option<String> {
-    let (me, is) = (step.me, step.after);
-    let now = is.clock;
+    let (me, after) = (step.me, step.after);
+    let now = after.clock;
     Some(match step.cause {
         _ if step.ignore_reason().is_some() => format!("{me} has no link to that process: nothing is sent."),
         StepCause::Recovery if now > 0 => {
             format!("{me} is back, and its clock goes on from {now}: that was on its disk.")
         }
-        StepCause::Recovery if is.sent > 0 => {
+        StepCause::Recovery if after.sent > 0 => {
             format!("{me} is back, and its clock begins at 0 again: the old time is forgotten.")
         }
         StepCause::Recovery => format!("{me} is back, and its clock begins at 0."),
@@ -21,7 +21,7 @@ pub fn tell(step: &StepView<'_, LamportClock>) -> Option<String> {
         StepCause::Request(Request::Send(to)) => {
             format!("{me} sends to {to}: {me}’s clock goes to {now}, and the message takes this timestamp along.")
         }
-        StepCause::Message { from, message: Message { stamp, .. } } => match is.overruled {
+        StepCause::Message { from, message: Message { stamp, .. } } => match after.overruled {
             Some(count) => {
                 format!(
                     "{me} would have written {count}, but {from}’s message says {stamp}: {me}’s clock goes to {now}."

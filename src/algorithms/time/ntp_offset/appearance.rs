@@ -9,7 +9,7 @@ impl Appearance for NtpOffset {
     const CLOCK: Option<ClockKind> = Some(ClockKind::Physical);
 
     fn role(&self) -> Role {
-        match (self.asks, self.offset) {
+        match (self.is_client, self.offset) {
             (false, _) => Role { name: "server", style: RoleStyle::Coordinator },
             (true, None) => Role { name: "client without the time", style: RoleStyle::Candidate },
             (true, Some(_)) => Role { name: "client with the time", style: RoleStyle::Informed },
@@ -22,7 +22,7 @@ impl Appearance for NtpOffset {
 
     fn holdings(&self, _: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
         let newest = self.servers.iter().filter_map(|(id, server)| Some((id, server.samples.last()?)));
-        let cells = newest.map(|(id, sample)| HeldCell::new(id, signed(sample.offset)));
+        let cells = newest.map(|(id, sample)| HeldCell::new(id, signed_duration(sample.offset)));
         Some(Holdings::cells(cells))
     }
 
@@ -30,10 +30,10 @@ impl Appearance for NtpOffset {
         let mut summary = ProcessSummary::default();
         let of = processes - 1;
         if let Some(offset) = self.offset {
-            summary.notes.push(("θ", signed(offset.middle())));
+            summary.notes.push(("θ", signed_duration(offset.middle())));
             summary.notes.push(("±", Value::Time(Time(offset.radius()))));
         }
-        if self.asks {
+        if self.is_client {
             let have = self.servers.values().filter(|server| !server.samples.is_empty()).count() as u16;
             summary.pips.push(QuorumProgress { label: "servers heard".to_owned(), have, of, enough: of / 2 + 1 });
         }
@@ -42,21 +42,21 @@ impl Appearance for NtpOffset {
 
     fn counts_for(&self, from: ProcessId, message: &Message) -> Option<u8> {
         let unheard = self.servers.get(&from).is_some_and(|server| server.samples.is_empty());
-        (self.asks && unheard && matches!(message, Message::NtpReply { .. })).then_some(0)
+        (self.is_client && unheard && matches!(message, Message::NtpReply { .. })).then_some(0)
     }
 }
 
 impl Variables for NtpOffset {
     fn variables(&self) -> Vec<Variable> {
-        let Self { asks, servers, offset, waiting } = self;
-        if !asks {
+        let Self { is_client, servers, offset, waiting } = self;
+        if !is_client {
             let waiting = waiting.iter().map(|(client, ..)| Value::Process(*client)).collect();
             return vec![Variable::volatile("waiting", Value::List(waiting))];
         }
-        let list = |server: &Server| Value::List(server.samples.iter().map(Sample::value).collect());
+        let list = |server: &Server| Value::List(server.samples.iter().map(Sample::display_value).collect());
         let samples = servers.iter().map(|(id, server)| Value::text(format!("{id} {}", list(server))));
         vec![
-            Variable::volatile("θ", offset.map_or(Value::Nothing, |offset| signed(offset.middle()))),
+            Variable::volatile("θ", offset.map_or(Value::Nothing, |offset| signed_duration(offset.middle()))),
             Variable::volatile("±", offset.map_or(Value::Nothing, |offset| Value::Time(Time(offset.radius())))),
             Variable::volatile("samples (θ, δ)", Value::List(samples.collect())),
         ]

@@ -13,20 +13,20 @@ mod select;
 mod words;
 
 pub use scenarios::scenarios;
-pub use select::{Interval, agreed};
+pub use select::{Interval, majority_interval};
 
-use super::signed;
+use super::signed_duration;
 use crate::sim::prelude::*;
 
 pub const CLIENT: ProcessId = ProcessId(0);
 
 /// Number of samples that are kept of each server.
-const KEPT: usize = 8;
+const MAX_SAMPLES: usize = 8;
 
 /// State of a process: the client, or a server.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct NtpOffset {
-    asks: bool,
+    is_client: bool,
     /// The client's: of each server, when the question left that is not answered yet, and the last samples.
     servers: Map<ProcessId, Server>,
     /// The client's: where its time is by what most servers say, as an offset from its own clock.
@@ -37,7 +37,7 @@ pub struct NtpOffset {
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Server {
-    asked: Option<Time>,
+    asked_at: Option<Time>,
     samples: Vec<Sample>,
 }
 
@@ -87,7 +87,7 @@ pub enum Request {
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Indication)]
 pub enum Indication {
-    #[indication("sample", Learn, "finds {_0} ahead by {signed(_1.offset)}, with a delay of {Time(_1.delay)}")]
+    #[indication("sample", Learn, "finds {_0} ahead by {signed_duration(_1.offset)}, with a delay of {Time(_1.delay)}")]
     Sampled(ProcessId, Sample),
 }
 
@@ -98,7 +98,7 @@ pub struct Options {
     #[option(ms)]
     turnaround: u64,
     /// By how much two clocks drift apart at most, in parts per million.
-    #[option(with = drift)]
+    #[option(with = relative_drift_ppm)]
     drift: u64,
     #[option(name = "average-all-samples")]
     average: bool,
@@ -118,10 +118,11 @@ impl Algorithm for NtpOffset {
     const HINTS: Hints = Hints { reads_clock: true, ..Hints::DEFAULT };
 
     fn on_start(ctx: &mut Context<'_, Self>) -> Self {
-        let asks = ctx.me() == CLIENT;
-        let servers = if asks { ctx.others().map(|server| (server, Server::default())).collect() } else { Map::new() };
-        let process = NtpOffset { asks, servers, offset: None, waiting: Vec::new() };
-        process.wait(ctx);
+        let is_client = ctx.me() == CLIENT;
+        let servers =
+            if is_client { ctx.others().map(|server| (server, Server::default())).collect() } else { Map::new() };
+        let process = NtpOffset { is_client, servers, offset: None, waiting: Vec::new() };
+        process.schedule_poll(ctx);
         process
     }
 
@@ -143,7 +144,7 @@ impl Algorithm for NtpOffset {
         match timer {
             Timer::PollDue => {
                 self.poll(ctx);
-                self.wait(ctx);
+                self.schedule_poll(ctx);
             }
             Timer::AnswerReady => self.answer(ctx),
         }
@@ -151,14 +152,14 @@ impl Algorithm for NtpOffset {
 
     fn on_request(&mut self, request: Request, ctx: &mut Context<'_, Self>) {
         match request {
-            Request::Poll if self.asks => self.poll(ctx),
+            Request::Poll if self.is_client => self.poll(ctx),
             Request::Poll => ctx.ignore("it is a server"),
         }
     }
 
     fn refusal(&self, request: &Request) -> Option<&'static str> {
         match request {
-            Request::Poll => (!self.asks).then_some("it is a server"),
+            Request::Poll => (!self.is_client).then_some("it is a server"),
         }
     }
 
@@ -172,9 +173,9 @@ impl Algorithm for NtpOffset {
 }
 
 impl NtpOffset {
-    fn wait(&self, ctx: &mut Context<'_, Self>) {
+    fn schedule_poll(&self, ctx: &mut Context<'_, Self>) {
         let period = ctx.options().period;
-        if self.asks && period > 0 {
+        if self.is_client && period > 0 {
             ctx.set_timer(Timer::PollDue, period);
         }
     }
@@ -183,7 +184,7 @@ impl NtpOffset {
         ctx.step("poll");
         let t1 = ctx.now();
         for (_, server) in self.servers.iter_mut() {
-            server.asked = Some(t1);
+            server.asked_at = Some(t1);
         }
         ctx.send_all(ctx.others(), &Message::Ntp { t1 });
     }
@@ -196,16 +197,16 @@ impl NtpOffset {
     }
 
     fn upon_answer(&mut self, from: ProcessId, [t1, t2, t3, t4]: [Time; 4], ctx: &mut Context<'_, Self>) {
-        let Some(server) = self.servers.get_mut(&from).filter(|server| server.asked == Some(t1)) else {
+        let Some(server) = self.servers.get_mut(&from).filter(|server| server.asked_at == Some(t1)) else {
             ctx.step("discard");
             return ctx.ignore("it answers an earlier question, or was answered already");
         };
         ctx.step("sample");
-        server.asked = None;
-        let offset = (ahead(t2, t1) + ahead(t3, t4)).div_euclid(2);
+        server.asked_at = None;
+        let offset = (lead_micros(t2, t1) + lead_micros(t3, t4)).div_euclid(2);
         let delay = t4.since(t1).saturating_sub(t3.since(t2));
         let sample = Sample { offset, delay, t1, t4 };
-        if server.samples.len() == KEPT {
+        if server.samples.len() == MAX_SAMPLES {
             server.samples.remove(0);
         }
         server.samples.push(sample);
@@ -216,8 +217,9 @@ impl NtpOffset {
     /// Takes the best sample of each server, and finds the interval on which most agree.
     fn select(&mut self, ctx: &mut Context<'_, Self>) {
         let options = ctx.options();
-        let said: Vec<Interval> = self.servers.values().filter_map(|server| server.says(ctx.now(), options)).collect();
-        self.offset = if options.no_selection { Interval::mean(&said) } else { agreed(&said) };
+        let intervals: Vec<Interval> =
+            self.servers.values().filter_map(|server| server.offset_interval(ctx.now(), options)).collect();
+        self.offset = if options.no_selection { Interval::mean(&intervals) } else { majority_interval(&intervals) };
         ctx.step(if self.offset.is_some() { "select" } else { "no-majority" });
     }
 
@@ -234,7 +236,7 @@ impl NtpOffset {
 
 impl Server {
     /// The clock filter: the sample with the smallest delay, and what the clocks may have drifted apart since.
-    fn says(&self, now: Time, options: &Options) -> Option<Interval> {
+    fn offset_interval(&self, now: Time, options: &Options) -> Option<Interval> {
         let best = self.samples.iter().rev().min_by_key(|sample| sample.delay)?;
         let sum: i64 = self.samples.iter().map(|sample| sample.offset).sum();
         let mean = sum.div_euclid(self.samples.len() as i64);
@@ -245,17 +247,17 @@ impl Server {
 }
 
 /// Each of the two clocks may drift as far as the bound says.
-fn drift(settings: &PlanSettings<'_>) -> u64 {
+fn relative_drift_ppm(settings: &PlanSettings<'_>) -> u64 {
     2 * settings.number("drift-bound").unsigned_abs()
 }
 
 /// Lead of `one` over `other`, in microseconds.
-fn ahead(one: Time, other: Time) -> i64 {
+fn lead_micros(one: Time, other: Time) -> i64 {
     one.0.cast_signed() - other.0.cast_signed()
 }
 
 impl Sample {
-    fn value(&self) -> Value {
-        Value::text(format!("({}, {})", signed(self.offset), Time(self.delay)))
+    fn display_value(&self) -> Value {
+        Value::text(format!("({}, {})", signed_duration(self.offset), Time(self.delay)))
     }
 }

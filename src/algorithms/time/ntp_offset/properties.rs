@@ -1,13 +1,13 @@
 //! What NTP's offset promises.
 
-use super::{CLIENT, NtpOffset, ahead};
+use super::{CLIENT, NtpOffset, lead_micros};
 use crate::sim::prelude::*;
 
 /// The four times are cut off to whole microseconds, and so is θ.
-const ROUNDING: u64 = 3;
+const ROUNDING_MICROS: u64 = 3;
 
 /// A server whose clock is wrong by no more than this, in microseconds, tells the truth.
-const TRUE: u64 = 50;
+const MAX_HONEST_ERROR_MICROS: u64 = 50;
 
 pub fn all() -> &'static [Property<NtpOffset>] {
     const {
@@ -34,20 +34,20 @@ pub fn all() -> &'static [Property<NtpOffset>] {
 
 type Global<'a> = GlobalState<'a, NtpOffset>;
 
-fn clients<'a>(view: &Global<'a>) -> Option<&'a NtpOffset> {
+fn touched_client<'a>(view: &Global<'a>) -> Option<&'a NtpOffset> {
     view.touched().filter(|(id, _)| *id == CLIENT).map(|(_, client)| client)
 }
 
 fn within_half_the_delay(view: &Global<'_>) -> Option<Violation> {
-    let client = clients(view)?;
+    let client = touched_client(view)?;
     for server in client.servers.keys() {
         // Only the sample of this very step is judged.
         let Some(sample) = client.last_sample(*server).filter(|sample| sample.t4 == view.clock(CLIENT)) else {
             continue;
         };
-        let truth = ahead(view.clock(*server), view.clock(CLIENT));
+        let truth = lead_micros(view.clock(*server), view.clock(CLIENT));
         let drifted = view.options().drift * sample.t4.since(sample.t1) / 1_000_000;
-        if truth.abs_diff(sample.offset) > sample.delay.div_ceil(2) + drifted + ROUNDING {
+        if truth.abs_diff(sample.offset) > sample.delay.div_ceil(2) + drifted + ROUNDING_MICROS {
             let sentence =
                 format!("{server} is ahead by {truth} µs, and θ is {} with δ {}", sample.offset, sample.delay);
             return Some(Violation { process: Some(CLIENT), variable: "samples (θ, δ)", sentence });
@@ -57,12 +57,12 @@ fn within_half_the_delay(view: &Global<'_>) -> Option<Violation> {
 }
 
 fn most_are_believed(view: &Global<'_>) -> Option<Violation> {
-    let client = clients(view)?;
+    let client = touched_client(view)?;
     let offset = client.offset?;
     let heard = || client.servers.iter().filter(|(_, server)| !server.samples.is_empty()).map(|(id, _)| *id);
-    let honest = |server: &ProcessId| view.clock(*server).0.abs_diff(view.now().0) <= TRUE;
-    let truth = ahead(view.now(), view.clock(CLIENT));
-    let slack = TRUE + ROUNDING;
+    let honest = |server: &ProcessId| view.clock(*server).0.abs_diff(view.now().0) <= MAX_HONEST_ERROR_MICROS;
+    let truth = lead_micros(view.now(), view.clock(CLIENT));
+    let slack = MAX_HONEST_ERROR_MICROS + ROUNDING_MICROS;
     let holds =
         truth >= offset.low.saturating_sub_unsigned(slack) && truth <= offset.high.saturating_add_unsigned(slack);
     if holds || 2 * heard().filter(honest).count() <= heard().count() {

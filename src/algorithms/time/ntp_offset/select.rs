@@ -36,11 +36,11 @@ impl Interval {
 /// If more than half of the intervals contain the true offset, so does this one, whatever the rest are (Marzullo 1984).
 /// The place where the *most* intervals meet need not: a wrong one may meet with some of the right ones, to one side of
 /// the truth.
-pub fn agreed(all: &[Interval]) -> Option<Interval> {
+pub fn majority_interval(all: &[Interval]) -> Option<Interval> {
     let enough = all.len() / 2 + 1;
-    let agreed = |offset: &i64| all.iter().filter(|interval| interval.contains(*offset)).count() >= enough;
-    let low = all.iter().map(|interval| interval.low).filter(agreed).min()?;
-    let high = all.iter().map(|interval| interval.high).filter(agreed).max()?;
+    let has_majority = |offset: &i64| all.iter().filter(|interval| interval.contains(*offset)).count() >= enough;
+    let low = all.iter().map(|interval| interval.low).filter(has_majority).min()?;
+    let high = all.iter().map(|interval| interval.high).filter(has_majority).max()?;
     Some(Interval { low, high })
 }
 
@@ -55,17 +55,17 @@ mod tests {
     /// The examples that are usually given for Marzullo's algorithm.
     #[test]
     fn most_agree_where_their_intervals_meet() {
-        assert_eq!(agreed(&intervals(&[(8, 12), (11, 13), (10, 12)])), Some(Interval { low: 10, high: 12 }));
-        assert_eq!(agreed(&intervals(&[(8, 12), (11, 13), (14, 15)])), Some(Interval { low: 11, high: 12 }));
-        assert_eq!(agreed(&intervals(&[(0, 1), (5, 6)])), None);
-        assert_eq!(agreed(&intervals(&[(3, 9)])), Some(Interval { low: 3, high: 9 }));
-        assert_eq!(agreed(&[]), None);
+        assert_eq!(majority_interval(&intervals(&[(8, 12), (11, 13), (10, 12)])), Some(Interval { low: 10, high: 12 }));
+        assert_eq!(majority_interval(&intervals(&[(8, 12), (11, 13), (14, 15)])), Some(Interval { low: 11, high: 12 }));
+        assert_eq!(majority_interval(&intervals(&[(0, 1), (5, 6)])), None);
+        assert_eq!(majority_interval(&intervals(&[(3, 9)])), Some(Interval { low: 3, high: 9 }));
+        assert_eq!(majority_interval(&[]), None);
     }
 
     /// The truth, 0, lies in three of four; all four meet only from 5 to 6.
     #[test]
     fn where_the_most_meet_need_not_be_the_truth() {
         let all = intervals(&[(-9, 6), (-1, 7), (-4, 8), (5, 20)]);
-        assert!(agreed(&all).is_some_and(|interval| interval.contains(0)));
+        assert!(majority_interval(&all).is_some_and(|interval| interval.contains(0)));
     }
 }

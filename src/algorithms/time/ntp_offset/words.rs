@@ -1,7 +1,7 @@
 //! Steps of NTP’s offset in words, for somebody who watches a run.
 
 use super::*;
-use crate::algorithms::time::words::apart;
+use crate::algorithms::time::words::offset_text;
 use crate::algorithms::words::names_or;
 
 /// Sentence for a step; none where general words do.
@@ -33,7 +33,7 @@ pub fn tell(step: &StepView<'_, NtpOffset>) -> Option<String> {
         StepCause::Message { .. } if step.ran_line("discard") => {
             format!("{me} is not waiting for this reply any more: {me} does not use it.")
         }
-        StepCause::Message { from, .. } => sampled(step, *from)?,
+        StepCause::Message { from, .. } => tell_sample(step, *from)?,
         _ if step.ran_line("poll") => {
             let servers = names_or(step.sent().map(|(to, _)| to), "all others");
             let own = step.sent().find_map(|(_, message)| match message {
@@ -47,14 +47,14 @@ pub fn tell(step: &StepView<'_, NtpOffset>) -> Option<String> {
 }
 
 /// What a reply says of the time.
-fn sampled(step: &StepView<'_, NtpOffset>, from: ProcessId) -> Option<String> {
-    let (me, is) = (step.me, step.after);
-    let samples = &is.servers.get(&from)?.samples;
+fn tell_sample(step: &StepView<'_, NtpOffset>, from: ProcessId) -> Option<String> {
+    let (me, after) = (step.me, step.after);
+    let samples = &after.servers.get(&from)?.samples;
     let Sample { offset, delay, .. } = *samples.last()?;
     let best = samples.iter().map(|sample| sample.delay).min()?;
-    let (seems, half) = (format!("{from} seems {}", apart(offset, me)), Time(delay.div_ceil(2)));
-    let is_alone = is.servers.iter().all(|(server, known)| *server == from || known.samples.is_empty());
-    Some(match is.offset {
+    let (seems, half) = (format!("{from} seems {}", offset_text(offset, me)), Time(delay.div_ceil(2)));
+    let is_alone = after.servers.iter().all(|(server, known)| *server == from || known.samples.is_empty());
+    Some(match after.offset {
         None => format!("{seems}, and no majority of the servers agrees: {me} cannot tell the time."),
         Some(_) if best < delay => {
             format!(

@@ -8,7 +8,7 @@ impl Appearance for VectorClocks {
     const CLOCK: Option<ClockKind> = Some(ClockKind::Vector);
 
     fn role(&self) -> Role {
-        if self.news.is_empty() {
+        if self.raised_entries.is_empty() {
             Role { name: "nothing new", style: RoleStyle::Plain }
         } else {
             Role { name: "has news", style: RoleStyle::Informed }
@@ -21,7 +21,7 @@ impl Appearance for VectorClocks {
 
     /// One column for each entry; tinted what the last message has raised.
     fn summary(&self, processes: u16) -> ProcessSummary {
-        let count = |(process, &number)| VectorEntry { number, news: self.news.contains(&process) };
+        let count = |(process, &number)| VectorEntry { number, news: self.raised_entries.contains(&process) };
         let vector = ProcessId::all(processes).zip(self.vector.0.0.iter()).map(count).collect();
         ProcessSummary { vector, ..ProcessSummary::default() }
     }

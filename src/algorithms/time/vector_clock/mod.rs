@@ -15,7 +15,7 @@ pub use scenarios::scenarios;
 
 use std::fmt;
 
-use super::clock_client::{LocalEvent, Stamped};
+use super::clock_client::{ClockEvent, Stamped};
 use super::history::ClockHistory;
 use crate::sim::prelude::*;
 
@@ -29,7 +29,7 @@ pub struct VectorClocks {
     sent: u32,
     /// Of whom the message that came last told something new.
     #[variable(name = "news of")]
-    news: Set<ProcessId>,
+    raised_entries: Set<ProcessId>,
     #[variable(skip)]
     others: Set<ProcessId>,
 }
@@ -68,14 +68,14 @@ impl Algorithm for VectorClocks {
 
     fn on_start(ctx: &mut Context<'_, Self>) -> Self {
         let vector = Vector(VectorClock::new(ctx.count()));
-        VectorClocks { vector, sent: 0, news: Set::new(), others: ctx.others().collect() }
+        VectorClocks { vector, sent: 0, raised_entries: Set::new(), others: ctx.others().collect() }
     }
 
     fn on_message(&mut self, from: ProcessId, message: Message, ctx: &mut Context<'_, Self>) {
         ctx.step("receive");
         let Options { merge_only, overwrite, wrong_index } = *ctx.options();
         let theirs = &message.vector.0;
-        self.news = ctx.all().filter(|q| theirs.0[q.index()] > self.vector.0.0[q.index()]).collect();
+        self.raised_entries = ctx.all().filter(|q| theirs.0[q.index()] > self.vector.0.0[q.index()]).collect();
         if overwrite {
             self.vector = message.vector;
         } else {
@@ -84,7 +84,7 @@ impl Algorithm for VectorClocks {
         if !merge_only {
             self.vector.0.tick(if wrong_index { from } else { ctx.me() });
         }
-        self.stamp(LocalEvent::Received(from, message.number), ctx);
+        self.stamp_event(ClockEvent::Received(from, message.number), ctx);
     }
 
     fn on_request(&mut self, request: Request, ctx: &mut Context<'_, Self>) {
@@ -117,25 +117,25 @@ impl VectorClocks {
     fn upon_local(&mut self, ctx: &mut Context<'_, Self>) {
         ctx.step("local");
         self.tick(ctx);
-        self.stamp(LocalEvent::Local, ctx);
+        self.stamp_event(ClockEvent::Local, ctx);
     }
 
     fn upon_send(&mut self, to: ProcessId, ctx: &mut Context<'_, Self>) {
         ctx.step("send");
         self.tick(ctx);
         self.sent += 1;
-        self.stamp(LocalEvent::Sent(self.sent), ctx);
+        self.stamp_event(ClockEvent::Sent(self.sent), ctx);
         ctx.send(to, Message { number: self.sent, vector: self.vector.clone() });
     }
 
     fn tick(&mut self, ctx: &Context<'_, Self>) {
         self.vector.0.tick(ctx.me());
-        self.news.clear();
+        self.raised_entries.clear();
     }
 
     /// The vector is the event's stamp.
-    fn stamp(&mut self, happening: LocalEvent, ctx: &mut Context<'_, Self>) {
-        ctx.indicate(Stamped { happening, stamp: self.vector.clone() });
+    fn stamp_event(&mut self, event: ClockEvent, ctx: &mut Context<'_, Self>) {
+        ctx.indicate(Stamped { happening: event, stamp: self.vector.clone() });
     }
 }
 

@@ -40,8 +40,8 @@ fn violation(process: ProcessId, sentence: String) -> Option<Violation> {
 fn exactly_happened_before(view: &Global<'_>) -> Option<Violation> {
     let history = view.ghost();
     let latest = history.latest()?;
-    let says = |earlier: &StampedEvent<'_, Vector>| earlier.stamp.happened_before(latest.stamp);
-    if let Some(before) = history.before().find(|before| !says(before)) {
+    let is_smaller = |earlier: &StampedEvent<'_, Vector>| earlier.stamp.happened_before(latest.stamp);
+    if let Some(before) = history.causal_predecessors().find(|before| !is_smaller(before)) {
         let StampedEvent { process, number, stamp } = before;
         let sentence = format!(
             "event {number} of {process} happened before event {} of {}, but {stamp} is not smaller than {}",
@@ -50,7 +50,7 @@ fn exactly_happened_before(view: &Global<'_>) -> Option<Violation> {
         return violation(latest.process, sentence);
     }
     let backwards = || history.last_of_others().find(|other| latest.stamp.happened_before(other.stamp));
-    let StampedEvent { process, number, stamp } = history.first_beside().find(says).or_else(backwards)?;
+    let StampedEvent { process, number, stamp } = history.first_concurrent().find(is_smaller).or_else(backwards)?;
     let sentence = format!(
         "event {number} of {process} and event {} of {} are concurrent, but {stamp} and {} are ordered",
         latest.number, latest.process, latest.stamp
@@ -69,12 +69,12 @@ fn own_entry_counts(view: &Global<'_>) -> Option<Violation> {
 
 fn nobody_knows_more(view: &Global<'_>) -> Option<Violation> {
     for (owner, own) in view.live() {
-        let of = owner.index();
-        let more = |other: &VectorClocks| other.vector.0.0[of] > own.vector.0.0[of];
-        if let Some((knows, other)) = view.live().find(|(_, other)| more(other)) {
-            let (theirs, mine) = (other.vector.0.0[of], own.vector.0.0[of]);
-            let sentence = format!("{knows} counts {theirs} events of {owner}, and {owner} itself counts {mine}");
-            return violation(knows, sentence);
+        let index = owner.index();
+        let knows_more = |other: &VectorClocks| other.vector.0.0[index] > own.vector.0.0[index];
+        if let Some((other_id, other)) = view.live().find(|(_, other)| knows_more(other)) {
+            let (theirs, mine) = (other.vector.0.0[index], own.vector.0.0[index]);
+            let sentence = format!("{other_id} counts {theirs} events of {owner}, and {owner} itself counts {mine}");
+            return violation(other_id, sentence);
         }
     }
     None

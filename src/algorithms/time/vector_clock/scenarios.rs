@@ -1,7 +1,7 @@
 //! The runs that come with vector clocks.
 
 use super::card::CARD;
-use crate::algorithms::time::clock_client::{A, B, C, fault, local, send, six_events};
+use crate::algorithms::time::clock_client::{A, B, C, local_event, send, six_events, with_fault};
 use crate::sim::prelude::*;
 
 const EXACT: ExpectedOutcome = ExpectedOutcome::Holds { reached: &[] };
@@ -25,7 +25,7 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
             look: "Select a process; “send to …” and “local event” are among its verbs, and the messages can be held, \
                    delayed and delivered in any order. Beside each process stands what it knows of each. An entry moves \
                    only along an arrow, and only up.",
-            ..send(local(Plan::new(&CARD), 0, A), 0, A, B).shows(2..4, EXACT)
+            ..send(local_event(Plan::new(&CARD), 0, A), 0, A, B).shows(2..4, EXACT)
         },
         BuiltinScenario {
             id: "by-hearsay",
@@ -59,7 +59,7 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
                        count?",
             look: "B has taken over A's vector with everything in it, also the 0 in its own place, and counts from there: \
                    C knows of two events of B, B itself of one. With the rule on, B goes on to 3.",
-            ..send(send(local(Plan::new(&CARD).variant("overwrite"), 0, B), 2, B, C), 14, A, B)
+            ..send(send(local_event(Plan::new(&CARD).variant("overwrite"), 0, B), 2, B, C), 14, A, B)
                 .shows(4..6, ExpectedOutcome::Violates("nobody knows more of me than I do"))
         },
         BuiltinScenario {
@@ -83,6 +83,6 @@ fn old_news() -> Plan {
     let first = MessageId { from: A, to: B, nth: 0, copy: 0 };
     let unordered = Network { fifo: false, ..Plan::new(&CARD).network };
     let plan = send(Plan::new(&CARD).network(unordered), 0, A, B);
-    let plan = fault(plan, 2, Fault::Hold { message: first });
-    fault(send(plan, 4, A, B), 20, Fault::Release { message: first })
+    let plan = with_fault(plan, 2, Fault::Hold { message: first });
+    with_fault(send(plan, 4, A, B), 20, Fault::Release { message: first })
 }

@@ -5,8 +5,8 @@ use crate::algorithms::words::names;
 
 /// Sentence for a step; none where general words do.
 pub fn tell(step: &StepView<'_, VectorClocks>) -> Option<String> {
-    let (me, is) = (step.me, step.after);
-    let own = is.vector.0.of(me);
+    let (me, after) = (step.me, step.after);
+    let own = after.vector.0.of(me);
     Some(match step.cause {
         _ if step.ignore_reason().is_some() => format!("{me} has no link to that process: nothing is sent."),
         StepCause::Recovery => format!("{me} is back, and has forgotten all its numbers: {me} begins at 0 again."),
@@ -19,9 +19,9 @@ pub fn tell(step: &StepView<'_, VectorClocks>) -> Option<String> {
         StepCause::Message { from, message } => {
             let mut merged = step.before?.vector.0.clone();
             merged.merge(&message.vector.0);
-            let lower = ProcessId::all(step.processes).any(|q| is.vector.0.of(q) < merged.of(q));
-            match is.news.len() {
-                _ if is.vector.0 == merged => {
+            let lower = ProcessId::all(step.processes).any(|q| after.vector.0.of(q) < merged.of(q));
+            match after.raised_entries.len() {
+                _ if after.vector.0 == merged => {
                     format!("{me} takes the higher numbers from {from}’s message, but does not count this event.")
                 }
                 _ if lower => {
@@ -32,7 +32,7 @@ pub fn tell(step: &StepView<'_, VectorClocks>) -> Option<String> {
                 }
                 0 => format!("{from}’s message tells {me} nothing new: {me} only adds 1 to its own number."),
                 news => {
-                    let news = if news > 3 { format!("{news} processes") } else { names(&is.news) };
+                    let news = if news > 3 { format!("{news} processes") } else { names(&after.raised_entries) };
                     format!(
                         "{from}’s message has news of {news}: {me} takes the higher numbers, and adds 1 to its own."
                     )
