@@ -1,4 +1,4 @@
-//! Parts of the scripts of scenarios.
+//! Helpers that build the fault scripts of scenarios.
 
 use crate::sim::prelude::*;
 

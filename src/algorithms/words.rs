@@ -13,7 +13,7 @@ pub fn names(processes: impl IntoIterator<Item: Borrow<ProcessId>>) -> String {
     names_or(&all, &format!("{} processes", all.len()))
 }
 
-/// “A, B and C”; where they are many, these words.
+/// “A, B and C”; for more than `MAX_NAMED` processes, the text `many`.
 pub fn names_or(processes: impl IntoIterator<Item: Borrow<ProcessId>>, many: &str) -> String {
     let names: Vec<String> = processes.into_iter().map(|process| process.borrow().to_string()).collect();
     if names.len() > MAX_NAMED { many.to_owned() } else { join_with_and(&names) }
@@ -44,7 +44,7 @@ pub fn all_others_have(processes: u16) -> String {
     }
 }
 
-/// How long the timer that fires had been set.
+/// Duration of the timer that caused the step; zero for any other cause.
 pub fn timer_duration<A: Algorithm>(step: &StepView<'_, A>) -> Time {
     match step.cause {
         StepCause::Timer { waited, .. } => Time(waited),

@@ -1,9 +1,8 @@
-//! The atlas: each algorithm stands here once, and nowhere else, with all that is known of it outside its own folder.
+//! The atlas: the only list of all algorithms, with everything that is known of each outside its own folder.
 //!
-//! A line has the id, the process of the algorithm, and once it is complete its `questions`
-//! (`src/question/shipped/ID.json`) and other names for the search, divided by semicolons. Chapters are those of the
-//! course, and their lines stand in the order in which to study them. `also` has algorithms of other chapters that have to
-//! do with this one too.
+//! A line has the id and the algorithm's process type, then optionally `questions` (which includes
+//! `src/question/shipped/ID.json`) and other names for the search, separated by semicolons. Chapters are those of the
+//! course, and their lines are in the order of study. `also` lists related algorithms of other chapters.
 
 use super::{CatalogEntry, entry};
 use crate::algorithms::*;
@@ -19,7 +18,7 @@ macro_rules! atlas {
         /// Chapters of a course, each with the ids of its algorithms.
         pub const CHAPTERS: &[(&str, &[&str])] = &[$(($chapter, &[$($id),*])),*];
 
-        /// Ids of algorithms that stand in another chapter and have to do with this one too.
+        /// Chapters, each with the ids of related algorithms from other chapters.
         pub const RELATED_BY_CHAPTER: &[(&str, &[&str])] = &[$($(($chapter, &$also),)?)*];
 
         /// Other names of algorithms: the id, then names divided by semicolons.

@@ -83,12 +83,12 @@ const PROGRAM: CatalogEntry = CatalogEntry {
 /// Entries that are in no list.
 const UNLISTED: &[CatalogEntry] = &[RECORDED, PROGRAM];
 
-/// Algorithm of a first visit. The page has it from the start; the others come with its tools.
+/// Algorithm of a first visit. It is in the page's first download; the others follow in the second.
 const PRELOADED: &[CatalogEntry] = &[entry::<TwoPhaseCommit>(two_phase_commit::scenarios)];
 
 thread_local! {
     static LOADED: Cell<&'static [CatalogEntry]> = const { Cell::new(if cfg!(feature = "parts") { PRELOADED } else { ALL }) };
-    /// What can be found by its id, and is in no list.
+    /// Entries of `UNLISTED` that are loaded.
     static LOADED_UNLISTED: Cell<&'static [CatalogEntry]> = const { Cell::new(if cfg!(feature = "parts") { &[] } else { UNLISTED }) };
 }
 
@@ -97,7 +97,8 @@ pub fn loaded() -> &'static [CatalogEntry] {
     LOADED.get()
 }
 
-/// Makes all algorithms available, recorded runs and programs too. The part of the program that calls this function carries them.
+/// Makes all algorithms available, recorded runs and programs too. Their code is linked into the part of the page that
+/// calls this function.
 pub fn load_all() {
     LOADED.set(ALL);
     LOADED_UNLISTED.set(UNLISTED);
@@ -111,7 +112,7 @@ pub fn register_custom(entries: impl IntoIterator<Item = CatalogEntry>) {
     CUSTOM_ENTRIES.get_or_init(|| entries.into_iter().collect());
 }
 
-/// Algorithms of the program itself, and then all that are loaded.
+/// Algorithms given to [`register_custom`], then all that are loaded.
 pub fn listed() -> impl Iterator<Item = &'static CatalogEntry> + Clone {
     CUSTOM_ENTRIES.get().into_iter().flatten().chain(loaded())
 }

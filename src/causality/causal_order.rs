@@ -1,8 +1,8 @@
 //! Happened-before as an index over a run (Lamport 1978), grown event by event.
 //!
-//! Twelve bytes an event and no vectors: a cone is one pass over the events, backwards or forwards, because a message
-//! is always sent at a smaller event number than it is received. A pass over 100,000 events takes less than a
-//! millisecond, which is less than any index of vectors would take to be copied.
+//! It takes eight bytes an event, four more in its lane, and stores no vector clocks. A causal past or future is one
+//! pass over the events, because a message is always sent at a smaller event number than it is received. A pass over
+//! 100,000 events takes less than a millisecond, which is less than copying an index of vectors would.
 
 use super::{is_uncounted, process_of};
 use crate::clocks::VectorClock;
@@ -19,8 +19,8 @@ pub struct ProcessEvent {
     pub process: ProcessId,
 }
 
-/// Frontier: a number of first entries in the lane of each process. It describes a cut, the causal past of an event, or
-/// what lies before a causal future. Its vector time is [`CausalOrder::vector`].
+/// Frontier: the length of a prefix of each process's lane. It describes a cut, the causal past of an event, or what
+/// lies before a causal future. Its vector time is [`CausalOrder::vector`].
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub struct Frontier(pub Vec<u32>);
 
@@ -30,6 +30,7 @@ impl Frontier {
         self.0.iter().sum()
     }
 
+    /// Number of entries of this process's lane that are inside.
     pub fn of(&self, process: ProcessId) -> u32 {
         self.0.get(process.index()).copied().unwrap_or(0)
     }
@@ -159,13 +160,13 @@ impl CausalOrder {
         VectorClock(self.lanes.iter().zip(&self.uncounted).zip(&cut.0).map(count).collect())
     }
 
-    /// Place of an event in its lane, counted from 1, which is the start. For a moment between two entries it is the
-    /// place of the earlier one.
+    /// Number of an event within its lane, counted from 1, which is the start. For a moment between two entries it is
+    /// that of the earlier one.
     pub fn number_in_lane(&self, point: ProcessEvent) -> u32 {
         self.events_of(point.process).partition_point(|event| *event <= point.event) as u32
     }
 
-    /// Event at this place of a lane, counted from 1, which is the start.
+    /// The `nth` entry of a process's lane, counted from 1, which is the start.
     pub fn nth_of(&self, process: ProcessId, nth: u32) -> Option<ProcessEvent> {
         let event = *self.events_of(process).get((nth as usize).checked_sub(1)?)?;
         Some(ProcessEvent { event, process })

@@ -21,7 +21,8 @@ impl CausalOrder {
     /// Lattice of the cuts from `from` to `to`, with at most `limit` of them. A level that would exceed the limit is
     /// left out, and so are those above.
     pub fn lattice(&self, from: &Frontier, to: &Frontier, limit: usize) -> CutLattice {
-        // For each process and event in between, what it waits for: another process, and the number of its events.
+        // For each process and each of its events between the cuts: the sender that it depends on, and the number of
+        // the send in that lane.
         let dependencies = |process: ProcessId| {
             let dependency = move |nth| {
                 let cause = self.cause(self.nth_of(process, nth)?)?;

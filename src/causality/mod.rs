@@ -1,13 +1,12 @@
 //! Causality over a recording: happened-before, causal past and future, cuts, and logical clocks.
 //!
-//! In the lane of a process stands everything at which its state may change or at which it sends: its start, a delivery, a
-//! timer, a request, a recovery, and its crash. What is done to a link or a message, and what only changes how fast or
-//! whether a process runs, is in no lane; it is ordered with nothing, and `trace` says what it reaches.
+//! The lane of a process holds every event at which its state may change or at which it sends: its start, a delivery, a
+//! timer, a request, a recovery, and its crash. Faults of links and messages, and those that only change how fast or
+//! whether a process runs, are in no lane and are unordered; `trace` computes what they influence.
 //!
-//! Clocks count less: an event is a local step, a sending or a receipt (Lamport 1978, Mattern 1989). A start and a recovery
-//! only give a process its state, and a crash is done to it, so the first thing that a process does is its event 1. A start
-//! or a recovery in which it sends is an event, because sending is. In a recorded run an event may receive several messages: the
-//! arrivals before the last bring what they know, and only the last is counted.
+//! Logical clocks count only local steps, sends and receipts (Lamport 1978, Mattern 1989). A crash is not counted, nor
+//! is a start or a recovery unless the process sends in it. In a recorded run an event may receive several messages:
+//! the timestamps of all are merged, and only the last arrival is counted.
 
 mod causal_order;
 mod lattice;

@@ -53,7 +53,7 @@ impl CausalOrder {
             }
             rounds.push(hops);
         }
-        // Back from the end: the newest round that reached a process in time is the one that counts.
+        // Walk back from `b`, each time taking the hop of the latest round that reached the process in time.
         let (mut path, mut at) = (Vec::new(), b);
         for hops in rounds.iter().rev() {
             if let Some(hop) = hops[at.process.index()].filter(|hop| hop.received.event <= at.event) {
@@ -80,7 +80,7 @@ impl CausalOrder {
     /// reading of a process's clock at an event.
     pub fn hybrid(&self, target: ProcessEvent, physical: impl Fn(u32, ProcessId) -> u64) -> HybridTimestamp {
         let past = self.past(target);
-        // Per process the stamp of its newest event so far, and the start's, in which any of them may have sent.
+        // Timestamp of each process's start, in which it may have sent; `newest` then follows its latest event.
         let start = |process| match self.is_counted(ProcessEvent { event: 0, process }) {
             true => HybridTimestamp::default().next(physical(0, process), None),
             false => HybridTimestamp::default(),
@@ -100,7 +100,7 @@ impl CausalOrder {
                 event => stamps[event as usize],
             });
             if !self.is_counted(point) {
-                // What an event of a recorded run receives before its last message.
+                // In a recorded run, an arrival that is part of a later event is merged without a tick.
                 newest[lane] = received.map_or(newest[lane], |received| received.max(newest[lane]));
                 continue;
             }

@@ -81,6 +81,7 @@ impl Budget {
         Budget { remaining: [UNLIMITED; BUDGET_NAMES.len()] }
     }
 
+    /// Number of times that this item may still happen.
     pub fn of(&self, kind: BudgetItem) -> u8 {
         self.remaining[kind as usize]
     }

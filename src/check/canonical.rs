@@ -6,7 +6,7 @@
 //! one colour they are called in all possible orders, and the least number counts. `ProcessId`, `Set`, `Map` and `PerProcess`
 //! tell the hasher what they are, so the same code hashes under other names.
 //!
-//! Schedules remain real ones: a way is found again by going it, and from a renamed state a renamed step leads on.
+//! Schedules remain real runs: a path is rebuilt by replay, and a renamed state has a correspondingly renamed step.
 
 use super::query::SearchQuery;
 use super::state::{NamedMessage, SearchState};
@@ -58,7 +58,8 @@ impl Symmetry {
     }
 }
 
-/// Calls `visit` with all names in which processes of one colour have that colour and a number, in every order.
+/// Calls `visit` with every naming of the processes. A name is the colour plus a rank, and ranks are permuted within
+/// each colour.
 fn for_each_naming(colours: &[u64], names: &mut Vec<u64>, visit: &mut dyn FnMut(&[u64])) {
     let Some(colour) = colours.get(names.len()) else { return visit(names) };
     for nth in 0..colours.iter().filter(|other| *other == colour).count() as u64 {

@@ -39,7 +39,7 @@ pub enum HandlerTrigger {
         process: ProcessId,
         timer: u32,
     },
-    /// Request, by its place in the query's list.
+    /// Request, by its index in the query's list.
     Request(u16),
 }
 

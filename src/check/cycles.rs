@@ -17,9 +17,9 @@ pub(super) const OPTIONAL: u64 = 0;
 #[derive(Default)]
 pub(super) struct TransitionGraph {
     edges: Vec<Edge>,
-    /// First edge of each state.
+    /// Index in `edges` of the first edge of each state.
     first_edge: Vec<u32>,
-    /// Properties that are open in each state, a bit for each.
+    /// Liveness properties that are not reached in each state, a bit for each.
     open_properties: Vec<u32>,
 }
 
@@ -54,7 +54,7 @@ impl TransitionGraph {
             return None;
         }
         let component = self.components(property);
-        // What is reached first comes first, because the way to it is shortest.
+        // States are tried in the order of discovery, so that the path to the cycle is shortest.
         let mut seen = vec![false; component.len()];
         (0..).zip(&component).find_map(|(number, &component_id)| {
             let known = component_id == UNASSIGNED || std::mem::replace(&mut seen[component_id as usize], true);
@@ -84,14 +84,14 @@ impl TransitionGraph {
                 self.append_path(here, state, component_id, component, &mut cycle)?;
                 cycle.push(edge.to);
             } else {
-                // Not taken: then it must be closed somewhere on the round.
+                // The choice is never made in this component, so the cycle must visit a state in which it is disabled.
                 let closed = states().find(|&state| self.edges_of(state).iter().all(|edge| edge.label != label))?;
                 self.append_path(here, closed, component_id, component, &mut cycle)?;
             }
         }
         let here = *cycle.last()?;
         if cycle.len() == 1 {
-            // Nothing is open in the first state but what goes round: one edge, then back.
+            // Fairness requires no particular edge: take any, then return.
             let edge = self.edges_of(from).iter().find(|edge| inside(edge.to))?;
             cycle.push(edge.to);
             self.append_path(edge.to, from, component_id, component, &mut cycle)?;

@@ -13,7 +13,7 @@ enum Successor<S: TransitionSystem> {
 }
 
 impl<S: TransitionSystem> Search<S> {
-    // Nearest first.
+    // Breadth-first.
 
     pub(super) fn add_initial_states(&mut self) {
         for start in 0..self.initial_states.len() {
@@ -29,12 +29,13 @@ impl<S: TransitionSystem> Search<S> {
 
     /// Expands the next state in breadth-first order. Returns whether there was one.
     ///
-    /// Sleep sets (Godefroid, "Partial-Order Methods for the Verification of Concurrent Systems", 1996, chapter 5): of two choices
-    /// that commute, the later one's state need not make the earlier one. In depth, a state that is found again must then make what
-    /// was asleep at first and is not now; here it need not. What a choice asleep in a state leads to has been found before
-    /// that state is expanded: let the state come from p by c, and x be asleep in it. Then p after x had been found before it, if x
-    /// was made in p because it came earlier, and if x was asleep in p by induction. So p after x is expanded
-    /// earlier, and from there c was made or, again by induction, leads to what had been found.
+    /// Sleep sets (Godefroid, "Partial-Order Methods for the Verification of Concurrent Systems", 1996, chapter 5): if
+    /// two choices commute, the successor by the later one need not make the earlier one. A depth-first search that
+    /// revisits a state must make the choices that were asleep then and are not now. Breadth-first search need not,
+    /// because the successor by a sleeping choice is found before the state is expanded. Proof: let the state come from
+    /// p by c, with x asleep in it. The successor of p by x was found earlier: either x was made in p before c, or x
+    /// was asleep in p and induction applies. So that successor is expanded earlier, and there c is made or, again by
+    /// induction, leads to a known state.
     pub(super) fn expand_breadth_first(&mut self) -> bool {
         let Some(QueuedState { number, depth, kept, sleep_set: sleep }) = self.queue.pop_front() else { return false };
         if depth >= self.limits.depth && self.has_deeper_states && !self.has_open_liveness {
@@ -112,7 +113,7 @@ impl<S: TransitionSystem> Search<S> {
         true
     }
 
-    // In depth.
+    // Iterative deepening.
 
     /// Takes one step of iterative deepening. Returns false when a round found no more than the one before.
     pub(super) fn expand_depth_first(&mut self) -> bool {
@@ -189,7 +190,7 @@ impl<S: TransitionSystem> Search<S> {
         true
     }
 
-    // By chance.
+    // Random walks.
 
     /// Takes one step of a random walk; at its end the next walk begins.
     pub(super) fn expand_randomly(&mut self, seed: u64) -> bool {

@@ -14,7 +14,7 @@ use super::world_system::{WorldSystem, fingerprint_of_names, receiver};
 use crate::model::{Digest, ProcessId};
 use crate::sim::{DynValue, Effect, EventKind, Host, flags};
 
-/// Number of places of each cache.
+/// Number of slots of each cache.
 const CACHE_SLOTS: usize = 1 << 14;
 
 /// Result of one call of a handler.
@@ -29,7 +29,7 @@ pub struct LocalStep {
     pub effect_count: usize,
 }
 
-/// Direct-mapped cache by fingerprint: a new entry replaces the one at its place.
+/// Direct-mapped cache by fingerprint: a new entry replaces the one in its slot.
 struct Cache<T>(Vec<Option<(u64, T)>>);
 
 impl<T> Default for Cache<T> {

@@ -1,9 +1,9 @@
 //! Model checker: searches all possible runs for a shortest one that violates a property.
 //!
-//! [`Search`] expands the states of any [`TransitionSystem`]: breadth-first, in depth with growing depth, or by chance. It keeps
-//! a fingerprint and a parent for each state, at most 28 bytes, and finds a way again by going it. [`WorldSystem`] is the
-//! system of the simulator's worlds. Its choices become the same actions that a person has, so whatever is found can be
-//! played.
+//! [`Search`] expands the states of any [`TransitionSystem`]: breadth-first, by iterative deepening, or in random
+//! walks. It keeps a fingerprint and a parent for each state, at most 28 bytes, and rebuilds a path by replay.
+//! [`WorldSystem`] is the system of the simulator's worlds. Its choices become the same actions that a person has, so
+//! whatever is found can be played.
 //!
 //! What is left of a [`Budget`] is part of a state. "No violation" names what was searched and is called a proof of
 //! nothing more.

@@ -138,7 +138,8 @@ impl WorldSystem {
         if world.cuts().next().is_some() {
             choices.push(SearchChoice::Heal);
         } else if budget.allows(BudgetItem::Partitions) {
-            // Every way to part few processes, the first of them in the first group; of many, each alone.
+            // Up to five processes: every split in two, with process 0 in the first group. With more: each process
+            // isolated.
             let count = u32::from(world.plan().processes);
             match count {
                 2..=5 => choices.extend((1..1 << (count - 1)).map(|groups: u64| SearchChoice::Part(groups << 1))),
@@ -174,7 +175,7 @@ impl WorldSystem {
         for at in 0..choices.len() {
             let SearchChoice::Run(handler) = choices[at] else { continue };
             let Some((process, effects)) = self.effects_of(state, handler) else { continue };
-            // After all of them is a crash after the event.
+            // A crash after the last effect is left out: it equals a crash after the event.
             choices.extend((1..effects.min(64) as u16).map(|after| SearchChoice::CrashAmid {
                 process,
                 after,

@@ -106,7 +106,8 @@ fn possible_requests(world: &World) -> Vec<(ProcessId, u8, u32)> {
             requests.push((process, offer, argument));
         }
     }
-    // The script of a program is only what it begins with. What that leaves out, or asks of one process alone, any may be asked.
+    // A program's script is only a starting point: any process may get a request that the script omits, or any request
+    // if the script has only one.
     let scripted = requests.clone();
     let is_open = |offer: u8| {
         let is_scripted = scripted.len() > 1 && scripted.iter().any(|request| request.1 == offer);

@@ -68,7 +68,7 @@ pub struct FoundPath<C> {
     pub round: Option<usize>,
 }
 
-/// Place at which a property was found violated, or witnessed.
+/// Where a property was found violated, or witnessed.
 enum FoundAt<C> {
     /// State with this number.
     State(u32),
@@ -92,7 +92,7 @@ pub(super) struct StackFrame<S: TransitionSystem> {
     pub state: S::State,
     pub choices: Vec<S::Choice>,
     pub next_choice: usize,
-    /// Whether a choice has led to another state.
+    /// Whether a choice that fairness requires has led to a successor.
     pub has_fair_step: bool,
 }
 
@@ -232,7 +232,7 @@ impl<S: TransitionSystem> Search<S> {
         }
     }
 
-    /// Number of choices on that path.
+    /// Number of choices on the path to the violation or witness of this property.
     pub fn path_length(&self, property: usize) -> Option<usize> {
         Some(match self.found.get(property)?.as_ref()? {
             FoundAt::State(number) => self.visited.path_to(*number).len() - 1,

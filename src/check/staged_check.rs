@@ -1,10 +1,10 @@
 //! Search in rounds, which answers a request for each of its properties.
 //!
-//! By default a search first follows the plan alone. What that shows is made again where time stands still and
-//! shortened until none of its steps can be left out (`shorten.rs`). Then it looks for a counterexample with fewer
-//! steps: first with no more timers, requests and faults than the known one takes, then with all that the script makes.
-//! If the plan alone shows nothing, all orders are searched, without faults and then with them. Where any order or
-//! random order is asked for, the plan is not followed first.
+//! By default a search first follows the plan alone. A counterexample from that round is replayed without the clock and
+//! shortened until none of its steps can be left out (`shorten.rs`). Then the search looks for one with fewer steps:
+//! first with no more timers, requests and faults than the known one takes, then with as many as the script has. If the
+//! plan alone shows nothing, all orders are searched, without faults and then with them. Where any order or random
+//! order is asked for, the plan is not followed first.
 //!
 //! Each exhausted round is a proof within its budget, which is named with the answer. Without one the answer says that
 //! another counterexample may be shorter. Each answer also names its last round, what of the algorithm its budget

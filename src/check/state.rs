@@ -14,6 +14,7 @@ pub struct SearchState {
     pub budget: Budget,
     pub(super) process_digests: Vec<u64>,
     pub(super) messages: Vec<NamedMessage>,
+    /// Fingerprint of what belongs to no process and no message, such as the observers.
     pub(super) surroundings_digest: u64,
 }
 
@@ -21,7 +22,7 @@ pub struct SearchState {
 #[derive(Clone, Copy)]
 pub(super) struct NamedMessage {
     pub fingerprint: u64,
-    /// Name by content. Where links keep order, the place on the link is part of it.
+    /// Name by content. Where links keep order, the number of messages ahead on the link is part of it.
     pub name: u64,
     pub serial: u32,
     pub id: MessageId,

@@ -12,7 +12,7 @@ use super::initial_faults::apply_initial_faults;
 use crate::model::{ProcessId, interned};
 use crate::sim::{Step, World};
 
-/// Greatest number of orders that are tried: those of six processes.
+/// Greatest number of permutations that are tried: those of six processes.
 const MAX_PERMUTATIONS: u64 = 720;
 
 /// Interchangeable processes.

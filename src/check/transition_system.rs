@@ -13,6 +13,7 @@ pub trait TransitionSystem {
     /// before.
     type Kept;
 
+    /// Initial states.
     fn starts(&mut self) -> Vec<Self::State>;
 
     /// Fingerprint of a state. Equal states have equal fingerprints; different states have different ones, except with

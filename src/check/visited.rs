@@ -78,7 +78,7 @@ impl VisitedStates {
         self.table.len() * 8 + self.fingerprints.len() * CHUNK_LEN * 12
     }
 
-    /// Number of the state with this fingerprint, or as an error the place in the table where it belongs.
+    /// Number of the state with this fingerprint, or as an error the free slot where it belongs.
     fn find(&self, fingerprint: u64) -> Result<u32, usize> {
         let mut slot = self.home_slot(fingerprint);
         loop {
@@ -99,8 +99,8 @@ impl VisitedStates {
         }
     }
 
-    /// Place in the table where the search for a fingerprint begins. It depends on the upper half, so the table may
-    /// have any length.
+    /// Slot at which probing for a fingerprint begins. It is scaled from the upper 32 bits, so the table may have any
+    /// length.
     fn home_slot(&self, fingerprint: u64) -> usize {
         (((fingerprint >> 32) * self.table.len() as u64) >> 32) as usize
     }

@@ -260,7 +260,7 @@ impl TransitionSystem for WorldSystem {
         {
             return None;
         }
-        // Of several moves only the last step is at hand.
+        // Only the last step is recorded, so after several the messages are read from the world.
         let messages = match moves.len() {
             1 => self.messages_after(state, &world),
             _ => messages_of(&world, 0).collect(),

@@ -9,7 +9,7 @@ use thiserror::Error;
 
 use crate::model::{ProcessId, SECOND, Time, is_default};
 
-/// Greatest drift of a clock's oscillator, in parts per million: half as fast, or half as fast again.
+/// Greatest drift of a clock's oscillator, in parts per million: rates range from 0.5 to 1.5.
 pub const MAX_DRIFT: i32 = 500_000;
 
 /// Greatest correction of a clock's rate by its process, in parts per million, so that time never stops.
@@ -18,7 +18,7 @@ pub const MAX_SLEW: i32 = 400_000;
 /// Greatest offset of a clock at the start, and greatest step at a time, in microseconds: one hour.
 pub const MAX_OFFSET: i64 = 3_600 * SECOND as i64;
 
-/// Parts in one: rates are in millionths, readings in millionths of a microsecond.
+/// Fixed-point scale: rates are in millionths, readings in millionths of a microsecond.
 const MILLION: i128 = 1_000_000;
 
 /// Error of a process's clock at the start of a run.

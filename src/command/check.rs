@@ -183,7 +183,7 @@ pub fn check(options: &CheckArguments, out: &mut impl Write) -> Result<ExitOutco
     let seconds = progress.elapsed().as_secs_f64();
     drop(progress);
     let answers: Vec<PropertyResult> = (0..goals.len()).map(|goal| staged_check.answer(goal)).collect();
-    // The shortest of all that was found, but what is so already where the search begins needs no way.
+    // The shortest counterexample. One that holds already where the search begins has no steps to show.
     let found = (0..goals.len()).filter_map(|index| match &answers[index] {
         PropertyResult::Found(counterexample) if !counterexample.is_at_start() => Some((index, counterexample)),
         _ => None,

@@ -22,7 +22,7 @@ pub fn main(own: impl IntoIterator<Item = CatalogEntry>) -> ExitCode {
     run_words(std::env::args_os().skip(1), &mut BufWriter::new(io::stdout().lock()))
 }
 
-/// Does what some words say, without the name of the program before them, and writes to `out` what would stand on standard output.
+/// Runs the command with these arguments, without the program's name, and writes its standard output to `out`.
 pub fn run_words(args: impl IntoIterator<Item = OsString>, out: &mut impl Write) -> ExitCode {
     let mut out = EscapingWriter(out);
     let answer = execute(args.into_iter(), &mut out).and_then(|found| {

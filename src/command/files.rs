@@ -57,7 +57,7 @@ fn logs_in_folder(path: &str, folder: &Path) -> Result<Vec<String>, CommandError
     for entry in fs::read_dir(folder).map_err(read_error)? {
         let entry = entry.map_err(read_error)?.path();
         let extension = entry.extension().map_or(String::new(), |extension| extension.to_string_lossy().to_lowercase());
-        // Logs that were put aside end in a number.
+        // Rotated logs end in a number.
         let is_log =
             LOG_EXTENSIONS.contains(&extension.as_str()) || extension.bytes().all(|letter| letter.is_ascii_digit());
         let is_hidden = entry.file_name().is_some_and(|name| name.to_string_lossy().starts_with('.'));
@@ -83,7 +83,7 @@ pub fn display_name(path: &str) -> &str {
     if path == STANDARD_INPUT { "standard input" } else { path }
 }
 
-/// The text of a file or of standard input, but never more of it than could be what is wanted.
+/// The text of a file or of standard input. More than `limit` bytes are an error.
 pub fn read_text(path: &str, limit: usize) -> Result<String, CommandError> {
     let name = || display_name(path).to_owned();
     let read_error = |error| CommandError::Read { path: name(), error };

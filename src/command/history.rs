@@ -40,7 +40,8 @@ struct Report<'a> {
     undecided: Vec<Vec<&'static str>>,
 }
 
-/// Places of operations in the order of their calls.
+/// Orders that explain the history: one for all, or one for each process. An operation is its index in the order of the
+/// calls.
 #[derive(Serialize)]
 #[serde(untagged)]
 enum Witness<'a> {

@@ -57,7 +57,7 @@ struct Property {
     kind: &'static str,
 }
 
-/// What clients can ask of a process. Scripts count requests by their places in the list, or name them.
+/// What clients can ask of a process. Scripts refer to a request by its index in the list, or by name.
 #[derive(Serialize)]
 struct Request {
     name: String,

@@ -1,4 +1,4 @@
-//! `orrery mark`: lessons that a class has handed in, marked by the runs.
+//! `orrery mark`: lessons that a class has handed in, graded by the runs.
 
 use std::io::Write;
 

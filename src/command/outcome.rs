@@ -13,7 +13,7 @@ pub enum ExitOutcome {
     Undecided,
 }
 
-/// A sentence on standard error. If nobody listens there, there is nobody to tell.
+/// Prints a line on standard error, with hidden characters escaped. A failure to write is ignored.
 pub fn print_stderr(sentence: &str) {
     let _ignored = writeln!(io::stderr(), "{}", escape_controls(sentence));
 }

@@ -46,7 +46,7 @@ impl Progress {
             return;
         }
         let line = format!("orrery: {} s: {}", elapsed.as_secs(), progress_text());
-        // If nobody listens there, there is nobody to tell.
+        // A failure to write to standard error cannot be reported anywhere.
         let _ignored = if self.is_terminal { write!(stderr(), "\r{line}\x1b[K") } else { writeln!(stderr(), "{line}") };
         (self.next_due, self.has_written) =
             (elapsed + if self.is_terminal { TERMINAL_INTERVAL } else { LOG_INTERVAL }, true);

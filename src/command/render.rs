@@ -18,9 +18,9 @@ use super::picture::FinishedPicture;
 use super::source;
 use super::values::PictureView;
 
-/// Share of both views that the diagram takes.
+/// Share of the height that the diagram takes in a picture of both views.
 const DIAGRAM_HEIGHT_SHARE: f32 = 0.63;
-/// Pixels for each step of a stretch, if the picture is not to have another size.
+/// Length of a step along time with `--from`, unless a size is given, px.
 const PX_PER_STEP: f32 = 26.0;
 
 /// Draws the run.
@@ -63,7 +63,7 @@ fn open_session(options: &RenderArguments) -> Result<(Session, String), CommandE
     let recording = &mut replayed.branches.get_mut(branch).recording;
     let has_end = run.end.until.is_some() || run.end.events.is_some();
     let last = source::record_to_end(recording, run.end, default_events);
-    // A file and a scenario say where to look; of a run that has only just been thought of, the end is shown.
+    // A file and a scenario name the event to show; otherwise the last one is shown.
     let has_opening_event =
         !has_end && (document.origin.is_some() || run.plan.scenario.is_some() || document.view.event > 0);
     let default_event = if has_opening_event { document.view.event.min(last) } else { last };

@@ -95,7 +95,7 @@ pub fn apply_options(
     Ok(())
 }
 
-/// Names the settings that there are, where one is asked for that there is not.
+/// Adds the names of the known settings to an error about an unknown one.
 fn with_known_names(entry: &CatalogEntry, error: PlanError) -> CommandError {
     let known: Vec<&str> = match error {
         PlanError::UnknownVariant { .. } => entry.card.variants.iter().map(|variant| variant.id).collect(),

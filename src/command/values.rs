@@ -152,7 +152,7 @@ pub fn layouts() -> [(&'static str, ArenaLayout); 6] {
     [Automatic, Ring, Columns, Grid, Tree, Line].map(|layout| (layout.name(), layout))
 }
 
-/// A number that is `wanted`.
+/// Parser for a number. `wanted` describes it in the error.
 pub fn number_parser<T: FromStr>(wanted: &'static str) -> impl Fn(&str) -> Result<T, ValueError> + Clone + Send + Sync {
     move |given| given.parse().map_err(|_| malformed(given, wanted))
 }

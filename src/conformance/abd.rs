@@ -1,7 +1,8 @@
 //! The register of Attiya, Bar-Noy and Dolev, with many writers.
 //!
-//! Whoever is asked to write or read asks a majority for its newest value, and then has a majority record the value that it wrote or
-//! will return. What it would send itself it does at once. While it serves a request, others stay in the network.
+//! A server that is asked to write or read queries a majority for the newest value, and then has a majority record the
+//! value that it writes or will return. It handles messages to itself at once. While it serves a request, other
+//! requests stay in the network.
 //!
 //! Source: H. Attiya, A. Bar-Noy, D. Dolev, "Sharing Memory Robustly in Message-Passing Systems", Journal of the ACM 42(1),
 //! 1995; with many writers: N. Lynch, A. Shvartsman, "Robust Emulation of Shared Memory", FTCS 1997.
@@ -42,7 +43,7 @@ pub struct Server {
     phase: Phase,
     /// Request that the server works on: the client's number and a bit for reading.
     request: u8,
-    /// In the first phase, by server: what it has, plus one.
+    /// In the first phase, by server: the stamped value that it reported, plus one; 0 if it has not replied.
     replies: [Stamped; MAX_SERVERS],
     /// In the second phase: a bit for each server that has recorded.
     recorded: u8,

@@ -40,7 +40,7 @@ pub enum Choice {
     ReceiveAnswer,
     Receive,
     Answer,
-    /// The place on the link.
+    /// Loses the message at this index on the link.
     LoseMessage(u8),
     LoseAnswer(u8),
 }

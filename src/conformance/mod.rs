@@ -1,8 +1,8 @@
 //! Small models of published specifications, written exactly as these are, so that the search can be compared with
 //! engines that others wrote: the numbers of their states are known.
 //!
-//! They say what is counted: *distinct* states, the initial ones included; states *generated*, duplicates, self-loops and initial
-//! ones included; and the *depth*, the number of states on the longest of the shortest ways.
+//! Three things are counted: *distinct* states, the initial ones included; states *generated*, duplicates, self-loops
+//! and initial ones included; and the *depth*, the number of states on the longest of the shortest paths.
 
 mod model;
 mod register;
@@ -56,7 +56,7 @@ pub fn run(args: &[&str]) -> Result<ModelReport, ModelRequestError> {
     open(args, Exploration { order, limits })
 }
 
-/// Hands the model that the words name to the visitor. Options of the search are not looked at.
+/// Builds the model that the arguments name, and passes it to the visitor. Options of the search are ignored.
 pub fn open<V: ModelVisitor>(args: &[&str], visitor: V) -> Result<V::Output, ModelRequestError> {
     let args = words::parse_request(args)?;
     let [first_size, second_size] = args.sizes;

@@ -10,6 +10,7 @@ pub trait Model {
     type State: Copy + Ord + Debug;
     type Choice: Copy + Eq + Hash + Debug;
 
+    /// Initial states.
     fn starts(&self) -> Vec<Self::State>;
 
     /// Fingerprint of a state, as in [`TransitionSystem::fingerprint`].
@@ -20,7 +21,7 @@ pub trait Model {
     /// `None` where the choice is no transition.
     fn after(&self, state: &Self::State, choice: Self::Choice) -> Option<Self::State>;
 
-    /// Whether a state counts, as in [`TransitionSystem::counts`].
+    /// Whether the search explores this state, as in [`TransitionSystem::counts`].
     fn counts(&self, state: &Self::State) -> bool {
         let _ = state;
         true
@@ -90,7 +91,7 @@ pub fn splitmix64(bits: u64) -> u64 {
     hash ^ hash >> 31
 }
 
-/// The places of the bits that are set, in ascending order.
+/// Indices of the bits that are set, in ascending order.
 pub fn bit_indices(mut set: u64) -> impl Iterator<Item = u8> {
     std::iter::from_fn(move || {
         let index = (set != 0).then(|| set.trailing_zeros() as u8)?;

@@ -1,7 +1,8 @@
 //! Single-decree Paxos behind a register.
 //!
-//! A server proposes what the first client asks it to write, under one ballot: its round, one higher than it has seen, and its
-//! number. What it would send itself it does at once. Reads are answered where a decision is known, else left lying.
+//! A server proposes what the first client asks it to write, under one ballot: its round, one higher than it has seen,
+//! and its number. It handles messages to itself at once. A read stays in the network until its server knows the
+//! decision.
 //!
 //! Source: L. Lamport, "Paxos Made Simple", ACM SIGACT News 32(4), 2001.
 
@@ -12,7 +13,8 @@ use super::register::{
 pub const SERVERS: u8 = 3;
 const MAJORITY: u32 = 2;
 
-/// A proposal under way has up to three messages for each of two others and an answer; each client has one of its own.
+/// Paxos with its clients. The network holds 28 messages: a proposal has up to three for each of two other servers and
+/// an answer, and each client has one.
 pub type PaxosRegister = Register<Paxos, { SERVERS as usize }, 28>;
 
 pub struct Paxos;
@@ -23,7 +25,7 @@ const ACCEPT: u8 = FIRST_INTERNAL_KIND + 2;
 const ACCEPTED: u8 = FIRST_INTERNAL_KIND + 3;
 const DECIDED: u8 = FIRST_INTERNAL_KIND + 4;
 
-/// Ballots and what was accepted are numbers that compare as the pairs do for which they stand; 0 is none.
+/// State of a server. Pairs are packed into integers that compare as the pairs do; 0 is none.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub struct Server {
     /// The round, and two bits for the server.
@@ -102,7 +104,7 @@ impl RegisterService for Paxos {
 }
 
 impl Server {
-    /// The ballot and the proposal as a message says them.
+    /// Ballot and proposal, packed as the content of a message.
     fn proposal_content(&self) -> u32 {
         u32::from(self.ballot) | u32::from(self.proposal) << 8
     }

@@ -19,7 +19,7 @@ pub trait RegisterService {
     fn upon_message(&self, me: u8, server: &mut Self::Server, envelope: Envelope, out: &mut Outbox);
 }
 
-/// A message: sender, receiver, kind and what it says. It is its own name.
+/// Message packed into 32 bits: sender, receiver, kind and content. Equal messages are indistinguishable.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub struct Envelope(u32);
 
@@ -285,6 +285,8 @@ fn is_linearizable(clients: &[Client]) -> bool {
     can_extend_order(clients, &predecessors, required, 0, INITIAL_VALUE)
 }
 
+/// Whether an order of the operations in `done`, which leaves `value` in the register, can be extended to all in
+/// `required`.
 fn can_extend_order(
     clients: &[Client],
     predecessors: &[u16; MAX_CLIENTS],
@@ -292,7 +294,7 @@ fn can_extend_order(
     mut done: u16,
     value: u8,
 ) -> bool {
-    // A read that fits here changes nothing: it may as well come now. Another may wait for just that.
+    // A read that fits changes nothing, so it is taken at once. That may enable further reads.
     let reads = |done: u16| {
         let fits = |index: usize| {
             required & !done & 2 << (2 * index) != 0

@@ -4,7 +4,8 @@ use super::register::{Envelope, GET, GET_OK, Outbox, PUT, PUT_OK, Register, Regi
 
 pub const MAX_SERVERS: usize = 4;
 
-/// Four messages of a client that are all kept where they can arrive again, and a read's answer has up to seven values.
+/// The servers with their clients. The network holds 64 messages: with redelivery all four of each client stay in it,
+/// and the answer to a read with up to seven values.
 pub type SingleCopyRegister = Register<SingleCopy, MAX_SERVERS, 64>;
 
 pub struct SingleCopy {

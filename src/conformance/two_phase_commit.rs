@@ -60,7 +60,7 @@ impl TwoPhaseCommit {
 }
 
 impl State {
-    /// The bits of everybody, one set beside the other.
+    /// The state packed into 64 bits: four sets of 15 bits, and the decision.
     fn bits(&self) -> u64 {
         // "Committed" and "aborted" exclude "prepared", so two bits tell the four states of a resource manager apart.
         let (low, high) = (self.prepared | self.aborted, self.committed | self.aborted);

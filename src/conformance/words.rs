@@ -63,6 +63,7 @@ pub enum ModelRequestError {
     Missing { model: &'static str, size: &'static str },
     #[error("{model}: there is nothing that “{given}” could be the size of")]
     TooMany { model: &'static str, given: String },
+    /// The numbers of clients (`one`) and servers (`two`) are each in range, but too large together.
     #[error("{model}: {one} clients with {two} servers send more messages than a state has room for")]
     Together { model: &'static str, one: u32, two: u32 },
     #[error("{model}: there is no option “{given}”; there are {}", option_names(model))]

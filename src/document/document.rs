@@ -74,7 +74,7 @@ pub struct DocumentView {
     pub axis: Option<String>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub lens: Option<String>,
-    /// Zoom of the diagram, in millionths of a pixel from one place to the next; 0 fits the whole run.
+    /// Zoom of the diagram, in millionths of a pixel from one position on the axis to the next; 0 fits the whole run.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub zoom: Option<u32>,
     #[serde(default, skip_serializing_if = "is_false")]
@@ -187,7 +187,7 @@ impl Document {
             && other.branches.iter().zip(&self.branches).all(is_extended)
     }
 
-    /// Replaces the branches of this document by recorded ones. The view's branch is one of theirs, by its place there.
+    /// Replaces the branches of this document by recorded ones. `view.branch` must be an index into `branches`.
     pub fn with_branches(mut self, branches: &BranchTree) -> Document {
         let branch = |branch: &crate::trace::Branch| {
             let script = &branch.recording.plan().script;
@@ -271,7 +271,7 @@ impl Document {
         if let Some(looked_at) = events.get_mut(self.view.branch as usize) {
             *looked_at = (*looked_at).max(self.view.event + 1);
         }
-        // A record is there as a whole.
+        // A recorded run is always replayed to its end.
         if let (Some(recorded), Some(first)) = (&self.plan.recorded, events.first_mut()) {
             *first = (*first).max(recorded.0.steps().saturating_add(1).min(MAX_EVENTS));
         }
@@ -387,10 +387,11 @@ impl Document {
         Ok(())
     }
 
+    /// Size of the groups of a partition or an isolation, if it exceeds the number of processes.
     fn oversized_group(&self, action: &Action) -> Option<usize> {
         let given = match action {
             Action::Fault(Fault::Isolate { group }) => group.len(),
-            // An empty group takes room too.
+            // Empty groups count too, because they take memory.
             Action::Fault(Fault::Partition { groups, .. }) => groups.len().max(groups.iter().map(Vec::len).sum()),
             _ => 0,
         };

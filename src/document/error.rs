@@ -1,4 +1,4 @@
-//! Errors and warnings of documents. Each is one sentence that names the place and what to do.
+//! Errors and warnings of documents. Each is one sentence that says where the problem is and what to do.
 
 use thiserror::Error;
 
@@ -124,7 +124,7 @@ impl Warning {
     }
 }
 
-/// Number of places in a record.
+/// Subject of the sentence of [`Warning::Remarks`].
 fn places(count: usize) -> String {
     if count == 1 { "one place of the record".to_owned() } else { format!("in {count} places the record") }
 }

@@ -16,7 +16,7 @@ pub const MAX_QUESTIONS: usize = 20;
 pub const MAX_NOTES: usize = 64;
 /// Greatest length of a note, in characters.
 pub const MAX_NOTE_CHARS: usize = 80;
-/// Greatest number of parts in the conditions of one question: each is looked for in the run.
+/// Greatest number of JSON objects in one question: each may cost a search of the run.
 const MAX_JSON_OBJECTS: usize = 128;
 
 /// Density of the page: how much of it is shown.

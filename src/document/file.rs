@@ -67,6 +67,7 @@ struct RecordedFile {
     exercise: Exercise,
 }
 
+/// Branches of a run that nobody has changed.
 fn untouched() -> Vec<DocumentBranch> {
     vec![DocumentBranch::main()]
 }
@@ -134,7 +135,7 @@ fn parse_file(text: &str) -> Result<(Document, Exercise), DocumentError> {
     let file: File = match serde_json::from_str(text) {
         Ok(file) => file,
         Err(error) => match named::expand_shorthand(text)? {
-            // Places in the new text would mislead.
+            // Lines and columns of the rewritten text would mislead.
             Some(text) => serde_json::from_str(&text).map_err(|error| named::unlocated_error(&error))?,
             None => return Err(json_error("file", &error)),
         },

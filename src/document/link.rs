@@ -105,6 +105,7 @@ struct LinkBody {
     lanes: Vec<u16>,
     #[serde(rename = "vs", default, skip_serializing_if = "Option::is_none")]
     stamps: Option<String>,
+    /// Whether stretches of events that concern one process alone are folded.
     #[serde(rename = "vq", default, skip_serializing_if = "is_false")]
     quiet: bool,
     #[serde(rename = "vy", default, skip_serializing_if = "Option::is_none")]
@@ -154,7 +155,8 @@ impl Document {
         if text.len() > MAX_INFLATED {
             return Err(too_long(text.len()));
         }
-        // A long text hardly fits into a link at all, and every step of the run asks for one.
+        // A long text is compressed quickly: it hardly fits into a link anyway, and the link is made anew at every
+        // step.
         let deflated =
             compress_to_vec(&text, if text.len() > LARGE_BODY_BYTES { QUICK_COMPRESSION } else { BEST_COMPRESSION });
         let (flags, body) = if deflated.len() < text.len() { (DEFLATED_FLAG, deflated) } else { (0, text) };
@@ -225,7 +227,7 @@ pub(super) fn read(code: &str) -> Result<(OpenedDocument, Exercise), DocumentErr
     let damaged = |what| DocumentError::Damaged { what };
     let bytes = URL_SAFE_NO_PAD.decode(code).map_err(|error| match error {
         DecodeError::InvalidByte(..) => damaged("it holds a character that no link has"),
-        // Every four characters are three bytes, so most cuts leave bits over.
+        // Four characters encode three bytes, so a truncated link usually has bits left over.
         _ => damaged("its end is missing"),
     })?;
     let Some((header, body)) = bytes.split_at_checked(HEADER_BYTES) else { return Err(damaged("its end is missing")) };

@@ -49,7 +49,7 @@ pub fn open(text: &str) -> Result<OpenedDocument, DocumentError> {
 /// Reads a link, a fragment or a file, together with its exercise: questions, notes, density. What is neither may be a
 /// program, or a record of a run in one of the forms of [`crate::recorded`].
 pub fn open_exercise(text: &str) -> Result<(OpenedDocument, Exercise), DocumentError> {
-    // A remark in a program may look like the end of a link.
+    // A comment in a program may look like the fragment of a link.
     if is_program(text) {
         let document = Document::of_program(text).map_err(DocumentError::from)?;
         return Ok((OpenedDocument { document, warnings: Vec::new() }, Exercise::default()));
@@ -71,7 +71,7 @@ pub fn open_native(text: &str) -> Option<Result<(OpenedDocument, Exercise), Docu
     open_native_input(&RecordInput::trimmed("", text))
 }
 
-/// Like [`open_native`], for a text that is read as a record next if it is neither.
+/// Like [`open_native`], for an input that remembers its format, because it may be read as a recorded run next.
 pub(crate) fn open_native_input(input: &RecordInput<'_>) -> Option<Result<(OpenedDocument, Exercise), DocumentError>> {
     let text = strip_bom(input.source.text).trim();
     if file::is_orrery_file(text) || (text.starts_with('{') && input.form() == RecordedForm::Text) {

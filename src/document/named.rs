@@ -1,6 +1,7 @@
-//! Names in files that people write by hand: `"network": "textbook"`, `"script": ["300ms crash A", "1s write x=7 at E"]`.
+//! Shorthand in files that people write by hand: `"network": "textbook"`, `"script": ["300ms crash A", "1s write x=7 at
+//! E"]`.
 //!
-//! The page reads them once it has its tools. Files that Orrery writes have numbers.
+//! The page can read it once the second part of its program is loaded. Files that Orrery writes have no shorthand.
 
 use std::cell::Cell;
 
@@ -48,17 +49,17 @@ thread_local! {
     static EXPANDER: Cell<Option<Expander>> = const { Cell::new(if cfg!(feature = "parts") { None } else { Some(expand_file) }) };
 }
 
-/// Lets files have names. What calls this function brings the reader into its part of the program.
+/// Enables shorthand in files. The parser is linked into that part of the page's program which calls this function.
 pub fn enable_shorthand() {
     EXPANDER.set(Some(expand_file));
 }
 
-/// The text of a file with numbers in place of names; `None` if it has no names, or is no JSON.
+/// Text of a file with its shorthand expanded; `None` if it has none, is no JSON, or shorthand is not enabled.
 pub(super) fn expand_shorthand(text: &str) -> Result<Option<String>, DocumentError> {
     EXPANDER.get().map_or(Ok(None), |expand| expand(text))
 }
 
-/// Error in a text that was made from another, without its place.
+/// Error in an expanded text, without line and column, which would not be those of the file.
 pub(super) fn unlocated_error(error: &serde_json::Error) -> DocumentError {
     let text = error.to_string();
     file_error(text.rsplit_once(" at line ").map_or(text.as_str(), |(problem, _)| problem))
@@ -86,7 +87,7 @@ fn expand_file(text: &str) -> Result<Option<String>, DocumentError> {
     Ok(found.then(|| file.to_string()))
 }
 
-/// Elements of the list at a place; none if there is no list.
+/// Elements of the list at a JSON pointer; none if there is no list.
 fn list_at<'a>(file: &'a mut Value, pointer: &str) -> impl Iterator<Item = &'a mut Value> {
     file.pointer_mut(pointer).and_then(Value::as_array_mut).into_iter().flatten()
 }
@@ -95,7 +96,7 @@ fn to_json_value(item: &impl Serialize) -> Result<Value, DocumentError> {
     serde_json::to_value(item).map_err(|problem| unlocated_error(&problem))
 }
 
-/// Puts the numbers of a preset in place of its name.
+/// Replaces the name of a preset by its settings. Returns whether it was a name.
 fn expand_network(network: &mut Value) -> Result<bool, DocumentError> {
     let Some(name) = network.as_str() else { return Ok(false) };
     let Some(preset) = Network::preset(name) else {
@@ -106,7 +107,7 @@ fn expand_network(network: &mut Value) -> Result<bool, DocumentError> {
     Ok(true)
 }
 
-/// Does something to every script of the file with its place, and to every decision.
+/// Visits every script entry and every decision of the file, with its location and the name of its action's field.
 fn for_each_action(
     file: &mut Value,
     act: &mut impl FnMut(&str, &mut Value, &'static str) -> Result<(), DocumentError>,
@@ -139,7 +140,7 @@ fn expand_actions(file: &mut Value) -> Result<(), DocumentError> {
     let entry = find_catalog_entry(id)?;
     let mut plan = file.get("plan").cloned().unwrap_or_default();
     if let Some(plan) = plan.as_object_mut() {
-        // It has the words that are about to be read.
+        // The script cannot be deserialised before it is expanded.
         plan.remove("script");
     }
     let plan: Plan = serde_json::from_value(plan).map_err(|problem| unlocated_error(&problem))?;

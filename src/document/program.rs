@@ -7,7 +7,7 @@ use crate::program::{self, Mistake};
 use crate::program_run::{default_plan, plan_title};
 
 impl Document {
-    /// Document of the run that a program begins with. The error lists the mistakes in the order of their places.
+    /// Document of the run that a program begins with. The error lists the mistakes in source order.
     pub fn of_program(text: &str) -> Result<Document, Vec<Mistake>> {
         let program = program::parse_program(text)?;
         let plan = default_plan(&program);

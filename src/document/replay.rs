@@ -28,7 +28,7 @@ pub struct DocumentReplay {
     /// Number of events that each branch needs.
     events_needed: Vec<u32>,
     branches: BranchTree,
-    /// Beginning of the next branch, if that has a script of its own.
+    /// Recording of the next branch up to its fork, while it is replayed under a script of its own.
     next_prefix: Option<Recording>,
 }
 

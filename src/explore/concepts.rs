@@ -9,7 +9,7 @@ pub struct Concept {
     pub name: &'static str,
     /// Other words for it, divided by semicolons: other names, and related concepts without an entry.
     pub also: &'static str,
-    /// Sentence.
+    /// Definition, in one sentence.
     pub meaning: &'static str,
     /// Scenarios that show it, the clearest first, as `algorithm/scenario`, divided by spaces.
     pub shown: &'static str,
@@ -22,7 +22,7 @@ impl Concept {
     }
 }
 
-/// The texts that only finding needs.
+/// Definitions of the field's concepts, and former titles of scenarios for the search.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Glossary {
     concepts: &'static str,

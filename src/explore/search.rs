@@ -54,8 +54,9 @@ impl Finder {
 
     /// Everything that fits the query, the likeliest first; nothing while the query has no word.
     ///
-    /// Whatever has the most of the query's words is found, as long as it is about nearly all of them, or the query has its name in
-    /// full: two-phase commit is no answer to “two-phase locking”. A word that is nowhere to be found is taken for mistyped.
+    /// The entries that match the most words of the query are returned, provided that they match three quarters of its
+    /// known words or the query has their name in full: two-phase commit is no answer to “two-phase locking”. A word
+    /// that matches nothing is taken for a typo.
     pub fn search(&self, query: &str) -> Vec<SearchHit> {
         let index = &self.0;
         let typed = search_words(&query.chars().take(MAX_QUERY_CHARS).collect::<String>());
@@ -237,7 +238,7 @@ fn shipped_entries(glossary: Glossary) -> impl Iterator<Item = Entry> {
         new_entry.add(OTHER_NAME_WEIGHT, concept.also);
         new_entry
     });
-    // Of equal answers the first one counts: an algorithm that several chapters need is asked for most.
+    // Ties keep this order, so the scenarios of algorithms that several chapters use come first.
     scenarios.sort_by_key(|(chapters, _)| Reverse(*chapters));
     let scenarios = scenarios.into_iter().map(|(_, scenario)| scenario);
     algorithms.into_iter().chain(scenarios).chain(concepts).chain(properties)

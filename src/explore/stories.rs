@@ -8,7 +8,7 @@ const STORIES: &str = include_str!("texts/stories.tsv");
 const IDEAS: &str = include_str!("texts/ideas.tsv");
 
 thread_local! {
-    /// The table of stories, which grows with the atlas and so comes with the page's tools.
+    /// Table of stories. It is large, so in the page it is empty until the second part of the program is loaded.
     static LOADED: Cell<&'static str> = const { Cell::new(if cfg!(feature = "parts") { "" } else { STORIES }) };
 }
 
@@ -53,7 +53,7 @@ pub fn idea(algorithm: &str) -> Option<Idea> {
     Some(Idea { purpose, rule, heading })
 }
 
-/// The columns behind this beginning of a line.
+/// Remaining columns of the line that begins with `prefix`.
 fn columns<const N: usize>(table: &'static str, prefix: &str) -> Option<[&'static str; N]> {
     let rest = table.lines().find_map(|line| line.strip_prefix(prefix))?;
     let mut columns = rest.split('\t');

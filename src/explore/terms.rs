@@ -6,16 +6,17 @@ use super::concepts::{Concept, Glossary};
 pub type Piece<'a> = (&'a str, Option<Concept>);
 
 impl Glossary {
-    /// The text in pieces. A concept is found by its name, in the singular or the plural, and only where it stands first.
+    /// Splits a text into plain pieces and names of concepts. A concept is found in the singular or the plural, at its
+    /// first occurrence only.
     pub fn terms<'a>(&self, text: &'a str) -> Vec<Piece<'a>> {
-        // Places stay the same: only ASCII letters change.
+        // Byte offsets stay the same: only ASCII letters change.
         let plain = text.to_ascii_lowercase();
         let mut found: Vec<(usize, usize, Concept)> = Vec::new();
         let mut concepts: Vec<Concept> = self.concepts().collect();
-        // “Perfect failure detector” is more than “failure detector”.
+        // Longest first, so that “perfect failure detector” wins over “failure detector”.
         concepts.sort_by_key(|concept| std::cmp::Reverse(concept.name.len()));
         for concept in concepts {
-            // “Safety and liveness” explains each of both, “Concurrent events” also “They are concurrent”.
+            // “Safety and liveness” matches either word, and “Concurrent events” also “They are concurrent”.
             let names = concept.name.to_ascii_lowercase();
             let names = names.split(" and ").map(|name| name.strip_suffix(" events").unwrap_or(name));
             // “Happened-before” is a noun; in a sentence one event happened before another.

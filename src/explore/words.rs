@@ -50,8 +50,8 @@ pub fn search_words(text: &str) -> Vec<String> {
 
 /// Points for a typed word and a written one, both from `search_words`: 20 for the same word, 0 for another one.
 ///
-/// With `allow_typos` a mistake counts as a letter that is missing, too many, wrong or in its neighbour's place: none in words of
-/// up to three letters, one up to seven, two in longer ones. The beginning of a longer word needs five letters.
+/// With `allow_typos`, letters may be missing, extra, wrong or swapped: none in words of up to three letters, one up to
+/// seven, two in longer ones. To match the beginning of a longer word with a typo, five letters must be typed.
 pub fn match_score(typed: &str, written: &str, allow_typos: bool) -> u32 {
     if typed == written {
         return 20;
@@ -99,7 +99,8 @@ fn is_ending(end: &[u8], last: u8) -> bool {
 /// The longest word that is compared letter by letter; what follows does not count.
 const MAX_WORD_BYTES: usize = 23;
 
-/// The fewest mistakes that turn the written word into the typed one; and the same for the best beginning of the written one.
+/// Edit distance, with transpositions, from the typed word to the written one, and to the closest prefix of the written
+/// one.
 fn edit_distances(typed: &[u8], written: &[u8]) -> (u8, u8) {
     let typed = &typed[..typed.len().min(MAX_WORD_BYTES)];
     let written = &written[..written.len().min(MAX_WORD_BYTES)];

@@ -285,7 +285,7 @@ pub enum When {
     At(Time),
     /// Right after this many events.
     After(u32),
-    /// Once this pattern has occurred, whatever stands before the entry in the script.
+    /// Once this pattern has occurred, regardless of earlier entries of the script.
     Once(EventPattern),
 }
 
@@ -319,7 +319,7 @@ pub enum EventPatternKind {
     Sent,
     /// A message is delivered.
     Delivered,
-    /// A process gives an indication with this mark: it was elected, it decided.
+    /// A process gives an indication of this kind: it was elected, it decided.
     Indicated(IndicationKind),
     Timer,
     Request,

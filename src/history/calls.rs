@@ -130,7 +130,7 @@ impl HistoryEntry {
             None => return Err(HistoryError::Missing { line, field: "f" }),
         };
         let function = operation_kind(name)?;
-        // What it writes must be said.
+        // The call of a write must have a value.
         if value.is_none() && (kind, function) == (EntryType::Invoke, OperationKind::Write) {
             return Err(HistoryError::Missing { line, field: "value" });
         }
@@ -242,7 +242,7 @@ fn has_newest_first(calls: &[HistoryEntry]) -> bool {
     })
 }
 
-/// The places in the order of what they hold, and whether that differs everywhere.
+/// Indices of the keys in ascending order of key, and whether all keys are distinct.
 fn sorted_indices(keys: &[i128]) -> (Vec<u32>, bool) {
     let order = indices_by_key(keys.iter().copied().zip(0..).collect());
     let unique = order.windows(2).all(|pair| keys[pair[0] as usize] < keys[pair[1] as usize]);
@@ -274,8 +274,8 @@ fn lines_contradict_times(calls: &[HistoryEntry]) -> bool {
     false
 }
 
-/// Whether this can only be a call for one of several keys, as Jepsen's `independent` writes it: `[key value]`. What asks for
-/// nothing has nil for its value, or already what will be answered.
+/// Whether the value of this call can only be `[key value]`, as Jepsen's `independent` writes it. An operation without
+/// an argument has nil as the value, or its later answer.
 fn is_keyed(call: &HistoryEntry) -> bool {
     let Datum::List(pair) = &call.value else { return false };
     call.kind == EntryType::Invoke
@@ -308,12 +308,12 @@ fn split_keys(calls: &mut [HistoryEntry]) {
     }
 }
 
-/// Whether an answer tells something, rather than repeat what was asked for.
+/// Whether the answer carries a result, rather than repeating the argument.
 fn returns_value(function: OperationKind) -> bool {
     matches!(function, OperationKind::Read | OperationKind::Get | OperationKind::Dequeue | OperationKind::Pop)
 }
 
-/// Knossos writes into a call what will be answered. Where each call has that, it asks for nothing.
+/// Resets the arguments of reads to nil if each call already holds its answer, as Knossos writes it.
 fn clear_prefilled_answers(calls: &mut [HistoryEntry]) {
     let mut asked: Map<&str, &Datum> = Map::new();
     let mut completed = false;
@@ -329,7 +329,7 @@ fn clear_prefilled_answers(calls: &mut [HistoryEntry]) {
             EntryType::Fail | EntryType::Info => {}
         }
     }
-    // Entries of a log are read by their places, which may be what they hold.
+    // Not for append logs: there the argument is an index, which may happen to equal the entry.
     if completed && calls.iter().all(|call| call.function != OperationKind::Append) {
         for call in calls.iter_mut().filter(|call| returns_value(call.function) && call.kind == EntryType::Invoke) {
             call.value = Datum::Nil;
@@ -341,7 +341,7 @@ fn pair_entries(calls: Vec<HistoryEntry>) -> Result<History, HistoryError> {
     let mut builder = HistoryBuilder::new();
     for HistoryEntry { line, client, kind, function, key, value, time: _, index: _ } in calls {
         if kind == EntryType::Invoke {
-            // What is asked for is written where the answer will be: as nil.
+            // An operation without an argument has nil as its value.
             builder.call(&client, function, key, value, None, line)?;
             continue;
         }

@@ -70,7 +70,7 @@ impl Default for HistoryLimits {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ClientView {
     pub client: Option<u32>,
-    /// Places in [`History::operations`].
+    /// Indices into [`History::operations`].
     pub order: Vec<u32>,
 }
 
@@ -79,10 +79,10 @@ pub struct ClientView {
 pub struct Inconsistency {
     /// The operation whose answer nothing explains.
     pub operation: u32,
-    /// The prefix that ends with that answer, in calls and answers, is refused already. For consistency models that do not ask
-    /// for real time, that is: whatever was answered later.
+    /// Length of the refused prefix that ends with that answer, in calls and answers. For consistency models without
+    /// real time, the history is refused whatever the later answers are.
     pub prefix: u32,
-    /// Whether no shorter prefix is. False if the work did not suffice to tell.
+    /// Whether no shorter prefix is refused. False if the limits did not suffice to tell.
     pub shortest: bool,
     pub why: String,
 }
@@ -102,7 +102,8 @@ pub struct HistoryReport {
     pub steps: u64,
 }
 
-/// Checks a history. `initial` is the value at first, if it is not the usual one; `should_continue` is asked now and then.
+/// Checks a history. `initial` overrides the object's initial value; `should_continue` is polled, and stops the check
+/// by returning false.
 pub fn check(
     history: &History,
     model: SequentialSpec,
@@ -184,15 +185,15 @@ impl Checker<'_> {
         search_order(&self.indexed, &mut self.states, items, order, &mut self.budget, probe)
     }
 
-    /// Forgets the states of earlier searches where they have become too many: one object's are nothing to the others.
+    /// Clears the table of states if it is full. Later searches do not need the states of earlier ones.
     fn clear_states_if_full(&mut self) {
         if self.states.is_full() {
             self.states = StateTable::new(&self.indexed.initial);
         }
     }
 
-    /// Each object by itself: what holds for each holds for all of them together (Herlihy, Wing 1990, theorem 1). All get a
-    /// few steps first, and what is undecided then gets more each time, so a hard one does not hide what is plain of another.
+    /// Checks each object by itself, because linearizability is local (Herlihy, Wing 1990, theorem 1). Undecided
+    /// objects get more steps in each round, so that a hard one does not hide an easy refusal of another.
     fn check_linearizable(&mut self) -> HistoryVerdict {
         let events_by_object = self.indexed.events_of_objects();
         let (mut orders, mut refusal, mut round_steps) = (Vec::new(), None::<Inconsistency>, FIRST_ROUND_STEPS);
@@ -261,9 +262,9 @@ impl Checker<'_> {
         (orders.len() == self.indexed.object_count as usize).then(|| self.merge_orders(&orders))
     }
 
-    /// The shortest prefix of an object's events that is refused. All orders of the first `furthest` answers were tried,
-    /// and none lets the next one in; but what is answered later was held to its answer in them, while in the prefix
-    /// it is open. So that is where to begin.
+    /// Finds the shortest refused prefix of an object's events by bisection. The search has explained the first
+    /// `furthest` answers, so that is a lower bound. It need not be exact: operations that are answered later were held
+    /// to their answers, but are open in a prefix.
     fn shortest_refusal(&mut self, events: &[HistoryEvent], furthest: u32) -> Inconsistency {
         let ends: Vec<usize> = (0..events.len()).filter(|index| events[*index].1).collect();
         let (mut low, mut high) = (furthest as usize, ends.len() - 1);
@@ -368,7 +369,7 @@ impl Checker<'_> {
         if !guarantees.has(SessionGuarantees::WRITES_FOLLOW_READS) {
             return self.find_views(guarantees, known_answers, &sources);
         }
-        // Without asking where answers come from, it is quick; and often that is refused already.
+        // First without writes-follow-reads: that needs no reads-from relation, and often refuses already.
         let rest = SessionGuarantees::EACH
             .into_iter()
             .filter(|(one, ..)| *one != SessionGuarantees::WRITES_FOLLOW_READS && guarantees.has(*one));
@@ -439,8 +440,8 @@ impl Checker<'_> {
         if unknown { Attempt::Undecided } else { Attempt::Allowed(views) }
     }
 
-    /// Asks of all operations for a few steps, then of each object's alone, and again with ever more steps: what is refused of
-    /// one object is refused of all.
+    /// Runs `attempt` on all operations, then on each object's alone, in rounds with ever more steps. A refusal of one
+    /// object refuses the whole history.
     fn check_without_real_time(&mut self, attempt: &dyn Fn(&mut Self, u32) -> Attempt, rule: &str) -> HistoryVerdict {
         let objects = u64::from(self.indexed.object_count);
         let mut round_steps = if objects > 1 { FIRST_ROUND_STEPS } else { u64::MAX };
@@ -506,14 +507,15 @@ impl Checker<'_> {
     }
 }
 
-/// The parts of operations in a prefix of a history. Those without an answer there are open, and may have happened or not.
+/// Search item of an operation in a prefix of a history. One without an answer there is open: it may have happened or
+/// not.
 fn item_in_prefix(indexed: &IndexedHistory, operation: u32, answered: bool) -> Option<SearchItem> {
     let could_change = indexed.operation(operation)?.on_object.could_update();
     (answered || could_change).then_some(SearchItem { operation, required: answered, checks_answer: answered })
 }
 
-/// The operations of one object and which of them must come before which: those that were answered before others were
-/// called. Each answer is a silent node. `item_of` is told whether an operation is answered here.
+/// Search items of one object with their real-time order: an operation that was answered before another was called
+/// comes first. Each answer is a barrier. `item_of` is told whether an operation is answered within these events.
 fn real_time_order(
     indexed: &IndexedHistory,
     events: &[HistoryEvent],

@@ -25,7 +25,7 @@ pub struct ClientOperation {
     pub object: u32,
 }
 
-/// History in the form that a check needs. Numbers of operations are places in [`History::operations`].
+/// History in the form that a check needs. Numbers of operations are indices into [`History::operations`].
 pub struct IndexedHistory {
     pub model: SequentialSpec,
     pub operations: Vec<Option<ClientOperation>>,
@@ -34,8 +34,9 @@ pub struct IndexedHistory {
     pub initial: Vec<u32>,
     /// In the order in which they happened.
     pub events: Vec<HistoryEvent>,
-    /// Operations in the order of their answers, and for each its place there.
+    /// Operations in the order of their answers.
     pub answer_order: Vec<u32>,
+    /// For each operation its index in `answer_order`; `None` if it has no answer.
     pub answer_rank: Vec<Option<u32>>,
     /// For each value the updates that put it somewhere, in the order of their calls.
     pub writers: Vec<Vec<u32>>,
@@ -361,6 +362,7 @@ fn object_operation(
 /// States by number.
 pub struct StateTable {
     offsets: Vec<u32>,
+    /// All states, concatenated as 32-bit words. State n begins at `offsets[n]`.
     words: Vec<u32>,
     index: Interner,
     scratch: Vec<u32>,

@@ -19,7 +19,7 @@ pub enum OrderError {
     Twice { operation: u32 },
 }
 
-/// Checks whether an order of operations (places in [`History::operations`]) explains every answer and keeps to real
+/// Checks whether an order of operations (indices into [`History::operations`]) explains every answer and keeps to real
 /// time. The inner error names the first operation that does not fit.
 pub fn check_order(
     history: &History,

@@ -17,7 +17,7 @@ pub fn operation_columns(line: &str) -> Option<&str> {
         if let Some(process) = before.filter(|_| word.starts_with(':')) {
             let numbered = process.parse::<i64>().is_ok();
             if (numbered && (is_type || function_follows)) || (is_type && function_follows) {
-                // The process is a part of the line, so this is where it stands.
+                // `process` is a subslice of `line`, so the difference of the pointers is its offset.
                 return Some(&line[process.as_ptr() as usize - line.as_ptr() as usize..]);
             }
         }
@@ -26,7 +26,7 @@ pub fn operation_columns(line: &str) -> Option<&str> {
     None
 }
 
-/// Time that stands in front of the columns. Hours without a date are none: a night may lie between them.
+/// Timestamp in front of the columns. A time of day without a date is ignored, because the log may pass midnight.
 fn time_before(columns: &str, line: &str) -> Option<i128> {
     let begin = &line[..line.len() - columns.len()];
     begin.split(|letter: char| !letter.is_ascii_digit() && !"-: T.,+Z".contains(letter)).find_map(parse_timestamp)

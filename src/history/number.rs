@@ -21,7 +21,7 @@ pub fn parse_number(word: &str) -> Option<Number> {
         Some(digits) => ("-", digits),
         None => ("", word.strip_prefix('+').unwrap_or(word)),
     };
-    // Clojure marks what is larger or more exact than usual.
+    // Clojure's suffixes for big integers and big decimals.
     let digits = digits.strip_suffix(['N', 'M']).unwrap_or(digits);
     let (digits, power) = digits.split_once(['e', 'E']).unwrap_or((digits, "0"));
     let (whole, fraction) = digits.split_once('.').unwrap_or((digits, ""));

@@ -13,7 +13,7 @@ use crate::model::Map;
 pub const MAX_OPERATIONS: usize = 100_000;
 pub const MAX_CLIENTS: usize = 10_000;
 
-/// Outcome of an operation. There are three, never two.
+/// Outcome of an operation: it took effect, it did not, or that is unknown.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum OperationOutcome {
     /// Took effect, with its answer if the file gives one.
@@ -26,17 +26,17 @@ pub enum OperationOutcome {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Operation {
-    /// The place of its client in [`History::clients`].
+    /// Index of its client in [`History::clients`].
     pub client: u32,
     pub function: OperationKind,
     /// The object that it acts on, where there are several.
     pub key: Option<Datum>,
     pub argument: Datum,
     pub outcome: OperationOutcome,
-    /// The places of call and answer in the order of all events. Those of an interval that is open have no answer.
+    /// Indices of call and answer in the order of all events. An open operation has no answer.
     pub call: u32,
     pub answer: Option<u32>,
-    /// Times of call and answer, in the unit of the file; places if the file has no times.
+    /// Times of call and answer, in the unit of the file; indices of events if the file has no times.
     pub called_at: i64,
     pub answered_at: Option<i64>,
     /// Lines of call and answer in the file.
@@ -79,7 +79,7 @@ pub struct History {
 pub struct HistoryBuilder {
     history: History,
     clients: Map<String, u32>,
-    /// The open operation of each client, and whether it is known that nobody will ever know its end.
+    /// Open operation of each client, and whether it has been given up with an unknown outcome.
     open: Vec<Option<(u32, bool)>>,
 }
 

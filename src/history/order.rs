@@ -1,6 +1,7 @@
 //! Partial order of operations, and which of them can come next.
 
-/// A partial order of items. Nodes beyond the items are silent: they stand for "all of these" and happen by themselves.
+/// Partial order of items. Nodes beyond the items are barriers: each is passed as soon as all its predecessors have
+/// happened.
 pub struct PartialOrder {
     successors: Vec<Vec<u32>>,
     in_degree: Vec<u32>,
@@ -17,7 +18,7 @@ impl PartialOrder {
         self.in_degree[after as usize] += 1;
     }
 
-    /// A silent node after all of these.
+    /// Adds a barrier after all of these nodes, and returns its node.
     pub fn add_barrier(&mut self, before: impl IntoIterator<Item = u32>) -> u32 {
         let node = self.successors.len() as u32;
         self.successors.push(Vec::new());
@@ -51,7 +52,7 @@ pub struct ReadySet {
     order: PartialOrder,
     /// Ascending.
     ready: Vec<u32>,
-    /// Number of silent nodes that have happened, and the greatest number so far.
+    /// Number of barriers that are passed now.
     barriers_passed: u32,
     max_barriers_passed: u32,
     stack: Vec<u32>,
@@ -86,7 +87,7 @@ impl ReadySet {
         !self.order.successors[item as usize].is_empty()
     }
 
-    /// The most silent nodes that had happened at once.
+    /// Greatest number of barriers that were passed at once.
     pub fn max_barriers_passed(&self) -> u32 {
         self.max_barriers_passed
     }

@@ -11,6 +11,7 @@ use crate::model::digest_of;
 /// Greatest depth of nested forms. A history needs four, an exception as data some more.
 const MAX_DEPTH: u32 = 32;
 
+/// Parsed value of EDN or JSON, with its line.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Form {
     pub line: u32,
@@ -43,7 +44,7 @@ impl Form {
         }
     }
 
-    /// Whether this is a word, however it is written.
+    /// Whether the form is this word, ignoring case, blanks and a leading colon.
     pub fn is_word(&self, word: &str) -> bool {
         self.text().is_some_and(|text| text.trim().trim_start_matches(':').eq_ignore_ascii_case(word))
     }
@@ -75,7 +76,7 @@ impl Form {
     }
 }
 
-/// Numbers in their order, then whatever else there is, always in the same.
+/// Sorts values canonically: numbers ascending, then all others by digest.
 fn sorted(items: Vec<Datum>) -> Vec<Datum> {
     let sort_key = |item: &Datum| match item {
         Datum::Number(number) => i128::from(*number),
@@ -85,7 +86,7 @@ fn sorted(items: Vec<Datum>) -> Vec<Datum> {
     order.into_iter().map(|number| items[number as usize].clone()).collect()
 }
 
-/// Reader of forms, with its place in the text.
+/// Reader of forms, with its byte offset in the text.
 pub struct FormReader<'a> {
     text: &'a str,
     offset: usize,
@@ -177,15 +178,15 @@ impl<'a> FormReader<'a> {
                 self.offset += 1;
                 FormKind::Set(self.forms_until(b'}', depth)?)
             }
-            // A pattern.
+            // A regular expression.
             [b'#', b'"', ..] => {
                 self.offset += 1;
                 FormKind::Text(self.read_string(b'"')?)
             }
-            // An object as old versions of Clojure print it, a name of a function, a number that is none.
+            // An object as old versions of Clojure print it; below, a symbolic value (`##Inf`) or a var (`#'f`).
             [b'#', b'<', ..] => FormKind::Text(self.read_object()?),
             [b'#', b'#' | b'\'', ..] => FormKind::Text(self.read_word().to_owned()),
-            // A tag says of which type the next form is, `^` something about it: we do not ask.
+            // Tags (`#name`) and metadata (`^`) are skipped.
             [b'#', ..] => {
                 self.offset += 1;
                 if self.read_word().is_empty() {
@@ -218,7 +219,7 @@ impl<'a> FormReader<'a> {
     }
 
     fn read_word(&mut self) -> &'a str {
-        // A character of its own, such as `\[`, may be one that otherwise ends a word.
+        // A character literal, such as `\[`, may be one that otherwise ends a word.
         let rest = &self.text[self.offset..];
         let escaped =
             rest.strip_prefix('\\').and_then(|rest| rest.chars().next()).map_or(0, |escaped| 1 + escaped.len_utf8());
@@ -290,7 +291,7 @@ impl<'a> FormReader<'a> {
                             || (0..digits).try_fold(0, |code, _| Some(code * 16 + rest.next()?.1.to_digit(16)?));
                         let mut code: Option<u32> = unit();
                         if let Some(high @ 0xD800..0xDC00) = code {
-                            // The first half of a pair.
+                            // The high half of a surrogate pair.
                             let pair = (rest.next(), rest.next());
                             let mut unit =
                                 || (0..4).try_fold(0, |code, _| Some(code * 16 + rest.next()?.1.to_digit(16)?));

@@ -5,7 +5,7 @@ use std::collections::BinaryHeap;
 
 use super::operation::{History, OperationOutcome};
 
-/// A place on the axis of events for each operation that has a point.
+/// Position on the axis of events for each operation that has a linearization point.
 #[derive(Clone, Debug, PartialEq)]
 pub struct LinearizationPoints(Vec<Option<f32>>);
 
@@ -55,7 +55,8 @@ impl LinearizationPoints {
         self.0[operation as usize] = Some(to.max(interval.call as f32).min(last as f32));
     }
 
-    /// Moves a point past the next one, or past the one before. There may be none on its operation's interval.
+    /// Moves a point past the next one, or past the one before. Returns false if its operation's interval does not
+    /// allow that.
     pub fn move_past_neighbour(&mut self, history: &History, operation: u32, later: bool) -> bool {
         let mut order = self.order();
         let Some(index) = order.iter().position(|other| *other == operation) else { return false };
@@ -99,13 +100,13 @@ impl LinearizationPoints {
 
     /// The order in which they stand, for [`super::check_order`].
     pub fn order(&self) -> Vec<u32> {
-        // No place is negative, and then the bits of numbers are in their order.
+        // Positions are never negative, so their bits compare as the floats do.
         let keyed = (0..).zip(&self.0).filter_map(|(number, at)| Some((i128::from((*at)?.to_bits()), number)));
         indices_by_key(keyed.collect())
     }
 }
 
-/// Numbers by their places, and by themselves where these are equal. A heap is less code in the page than a sort.
+/// Sorts pairs of key and index, and returns the indices. A heap is less code in the page than a sort.
 pub(super) fn indices_by_key(keyed: Vec<(i128, u32)>) -> Vec<u32> {
     let mut heap: BinaryHeap<Reverse<(i128, u32)>> = keyed.into_iter().map(Reverse).collect();
     std::iter::from_fn(|| heap.pop()).map(|Reverse((_, number))| number).collect()

@@ -81,7 +81,7 @@ pub fn read(text: &str, format: Option<HistoryFormat>) -> Result<History, Histor
     Ok(history)
 }
 
-/// Without the colours that a terminal was told, which stay in what was copied or saved from it.
+/// Removes the ANSI escape sequences that remain in text from a terminal.
 pub(crate) fn strip_ansi(text: &str) -> Cow<'_, str> {
     let Some((start, coloured)) = text.split_once("\u{1b}[") else { return text.into() };
     let mut plain = start.to_owned();

@@ -85,7 +85,8 @@ impl SourceFinder<'_> {
         number != self.operation && invocation.is_some_and(|invocation| fits(&invocation.on_object))
     }
 
-    /// One update for each of these values, or for none if `initial`.
+    /// All choices of one update for each of these values; also the empty choice if the `initial` value explains the
+    /// answer.
     fn sources_of_values(&self, values: &[ValueId], initial: bool) -> Option<ReadsFromChoices> {
         let mut choices: ReadsFromChoices = vec![Vec::new()];
         for value in values {
@@ -107,7 +108,7 @@ impl SourceFinder<'_> {
         Some(choices)
     }
 
-    /// A text from what was put, or what was there at first, and then appended.
+    /// All choices of a put, or the initial value, and of appends after it that spell this text.
     fn sources_of_text(&self, value: ValueId) -> Option<ReadsFromChoices> {
         let whole =
             self.candidates(|on_object| *on_object == ObjectOperation::Put(value)).into_iter().map(|put| vec![put]);

@@ -1,9 +1,9 @@
 //! Search for an order of operations that explains every answer.
 //!
-//! It is Wing and Gong's: try what can come next, go back where nothing fits ("Testing and verifying concurrent objects",
-//! 1993), with Lowe's memory of where one has been: the operations that have happened and the state that they led to,
-//! in whatever order ("Testing for linearizability", 2017). An operation that cannot change anything and fits is
-//! taken at once: if there is an order at all, there is one in which it comes here.
+//! The algorithm is Wing and Gong's backtracking ("Testing and verifying concurrent objects", 1993), with Lowe's cache
+//! of visited configurations: the set of operations that have happened, and the state that they led to ("Testing for
+//! linearizability", 2017). An operation that cannot change anything and fits is taken at once: if there is an order at
+//! all, there is one in which it comes here.
 
 use super::indexed::{IndexedHistory, StateTable};
 use super::order::{PartialOrder, ReadySet};
@@ -63,8 +63,7 @@ impl<'a> SearchBudget<'a> {
         !self.is_exhausted
     }
 
-    /// Limits the next part of the check to one in `divisor` of the steps that are left for now. Returns the limit
-    /// before.
+    /// Limits the next part of the check to the remaining steps divided by `divisor`. Returns the previous limit.
     pub fn limit_to_fraction(&mut self, divisor: u64) -> u64 {
         self.set_limit(self.steps + self.step_limit.saturating_sub(self.steps) / divisor)
     }
@@ -83,7 +82,8 @@ impl<'a> SearchBudget<'a> {
 pub enum OrderSearchResult {
     /// Operations in an order that explains them.
     Order(Vec<u32>),
-    /// No order does. `barriers_passed`: greatest number of silent nodes that any attempt has passed.
+    /// No order does. `barriers_passed` is the greatest number of barriers of the partial order that any attempt has
+    /// passed.
     NoOrder {
         barriers_passed: u32,
     },
@@ -148,7 +148,7 @@ impl EquivalentCalls {
         let open = |number: u32| !items[number as usize].required && !ready.has_successor(number);
         let operation_of = |number: u32| indexed.operation(items[number as usize].operation);
         let same = |one: u32, other: u32| match (operation_of(one), operation_of(other)) {
-            // Who calls matters to a lock alone, and there it is the client that is named.
+            // The client matters only for a lock.
             (Some(one), Some(other)) => {
                 one.object == other.object
                     && one.on_object == other.on_object
@@ -171,7 +171,7 @@ impl EquivalentCalls {
 
 struct PathEntry {
     item: u32,
-    /// The place among those that were ready, and where to go on.
+    /// Index in the ready set at which to resume after backtracking.
     resume_index: usize,
     state_before: u32,
 }

@@ -62,7 +62,7 @@ impl BitOr for SessionGuarantees {
     }
 }
 
-/// The part of an operation in an order that is not about real time. `known_answers`: only that many answers are looked at; of the
+/// Search item of an operation for models without real time. Only the first `known_answers` answers are checked; of the
 /// others it is only known whether they changed anything.
 pub fn search_item(indexed: &IndexedHistory, operation: u32, mine: bool, known_answers: u32) -> Option<SearchItem> {
     let on_object = &indexed.operation(operation)?.on_object;
@@ -112,7 +112,7 @@ pub fn client_view(
         }
     }
     let mut order = PartialOrder::new(items.len());
-    // Silent nodes: after all earlier updates, answers, and sources of answers, of each client.
+    // Barriers: after all earlier updates, answers, and sources of answers, of each client.
     let mut updates: Vec<Option<u32>> = vec![None; clients];
     let mut answers: Option<u32> = None;
     let mut read_sources: Vec<Option<u32>> = vec![None; clients];

@@ -85,7 +85,7 @@ pub enum SequentialSpec {
     Counter,
     /// `acquire`, `release`; only the client that holds it can release it.
     Mutex,
-    /// `append v`, which may answer at which place, from 0; `read → [v …]`, `read place → v`, or nil beyond the end.
+    /// `append v`, which may answer with its index, from 0; `read → [v …]`, `read index → v`, or nil beyond the end.
     AppendLog,
 }
 

@@ -48,7 +48,7 @@ impl ConfigurationSet {
     }
 }
 
-/// Numbers things by what they are: finds the number of an equal one.
+/// Hash index that gives equal values the same number. The caller stores the values.
 #[derive(Default)]
 pub struct Interner {
     buckets: Vec<Option<(u64, u32)>>,
@@ -56,7 +56,8 @@ pub struct Interner {
 }
 
 impl Interner {
-    /// The number of the thing with this digest that `equals`, or else `next`, under which it is known from now on.
+    /// Number of the value with this digest for which `equals` is true. If there is none, `next` is registered and
+    /// returned.
     pub fn intern(&mut self, digest: u64, next: u32, equals: impl Fn(u32) -> bool) -> u32 {
         if self.len * 2 >= self.buckets.len() {
             let all = std::mem::take(&mut self.buckets);

@@ -1,4 +1,4 @@
-//! Figure of a laboratory: outlines and words, with classes that `shipped/lab.css` styles.
+//! Figure of a laboratory: outlines and texts, with classes that `shipped/lab.css` styles.
 
 use super::Move;
 
@@ -48,7 +48,7 @@ pub(super) fn rounded_rect((x, y): Point, (width, height): Point, radius: f32) -
     format!("M{} {}{sides}z", x - across / 2.0, y - height / 2.0)
 }
 
-/// Point at this share of the way.
+/// Point at this fraction of the way between two points.
 pub(super) fn lerp(from: Point, to: Point, fraction: f32) -> Point {
     (from.0 + (to.0 - from.0) * fraction, from.1 + (to.1 - from.1) * fraction)
 }
@@ -94,12 +94,12 @@ impl Figure {
         self.draw_line("l-lane", (self.axis_start() - 8.0, y), (end, y));
     }
 
-    /// Where time begins.
+    /// Horizontal position at which the time axis begins.
     pub(super) fn axis_start(&self) -> f32 {
         if self.is_narrow { 54.0 } else { 76.0 }
     }
 
-    /// Line of now, with its name.
+    /// Draws the vertical line of the present moment, with its label.
     pub(super) fn draw_now_line(&mut self, x: f32, name: &str) {
         self.draw_line("l-ink", (x, 12.0), (x, self.height));
         self.draw_path("l-point", rounded_rect((x, 12.0), (46.0, 22.0), 3.0));

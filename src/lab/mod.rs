@@ -16,7 +16,8 @@ pub use screen::{Button, ButtonAction, ButtonGroup, LabTexts, Screen, Slider};
 
 /// Beginning of the address of a laboratory: `#lab=partition/a0w1`.
 pub const LAB_LINK_PREFIX: &str = "#lab=";
-/// Address of “When was it too late?”. It stands under a run, so it is the session's and no [`Lab`].
+/// Address of “When was it too late?”. That laboratory is shown under a run, so the session implements it and it is no
+/// [`Lab`].
 pub const TOO_LATE_LINK: &str = "#lab=late";
 /// Limit on the moves in an address.
 const MAX_MOVES: usize = 2_000;
@@ -24,8 +25,11 @@ const MAX_MOVES: usize = 2_000;
 /// One of the laboratories.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LabKind {
+    /// Consistency models.
     Read,
+    /// The CAP theorem.
     Partition,
+    /// The FLP impossibility result.
     Certain,
 }
 
@@ -35,7 +39,7 @@ pub type Badges = u16;
 const FIRST_FIVE_PUZZLES: Badges = 0b1_1111;
 const PARTITION_BADGE: Badges = 1 << 8;
 const CERTAIN_BADGE: Badges = 1 << 9;
-/// Mark for a change that has made the curve of “When was it too late?” flat.
+/// Badge for a change that has made the curve of “When was it too late?” flat.
 pub const TOO_LATE_BADGE: Badges = 1 << 10;
 
 impl LabKind {
@@ -51,7 +55,7 @@ impl LabKind {
         }
     }
 
-    /// Title, where it is named before its words have been fetched.
+    /// Title, for use before the texts of the laboratories have been fetched.
     pub fn title(self) -> &'static str {
         match self {
             LabKind::Read => "What may a read return?",
@@ -60,7 +64,7 @@ impl LabKind {
         }
     }
 
-    /// The laboratory that asks the question behind the chapter of this algorithm.
+    /// The laboratory that belongs to the chapter of this algorithm.
     pub fn for_algorithm(algorithm: &str) -> Option<LabKind> {
         match crate::catalog::CHAPTERS.iter().find(|(_, ids)| ids.contains(&algorithm))?.0 {
             "Consensus" => Some(LabKind::Certain),
@@ -77,7 +81,7 @@ impl LabKind {
         }
     }
 
-    /// Whether somebody with these marks has understood it.
+    /// Whether these badges include all that this laboratory requires.
     pub fn is_completed(self, badges: Badges) -> bool {
         badges & self.required_badges() == self.required_badges()
     }
@@ -87,7 +91,7 @@ impl LabKind {
 trait LabState {
     /// Makes a move. `None`: it is not possible now, and nothing has changed.
     fn apply(&mut self, lab_move: Move) -> Option<()>;
-    /// Marks that the present state deserves.
+    /// Badges that the present state deserves.
     fn earned_badges(&self) -> Badges;
     fn show(&self, texts: &LabTexts, screen: &mut Screen);
 }
@@ -131,7 +135,8 @@ impl Lab {
         format!("{LAB_LINK_PREFIX}{}{}{moves}", self.kind.id(), if moves.is_empty() { "" } else { "/" })
     }
 
-    /// Makes a move if it is possible, and returns the marks that it earns. A solution that came with a link earns none.
+    /// Makes a move if it is possible, and returns the badges that it earns. A solution that came with a link earns
+    /// none.
     pub fn play(&mut self, lab_move: Move) -> Badges {
         let before = self.state.earned_badges();
         if self.state.apply(lab_move).is_some() {
@@ -153,7 +158,7 @@ impl Lab {
         }
     }
 
-    /// What is shown to a learner with these marks. `is_narrow`: on a phone.
+    /// What is shown to a learner with these badges. `is_narrow`: on a phone.
     pub fn screen(&self, texts: &LabTexts, badges: Badges, is_narrow: bool) -> Screen {
         let mut screen = Screen { badges, figure: Figure::new(is_narrow), ..Screen::default() };
         if !self.moves.is_empty() {

@@ -14,17 +14,17 @@ pub enum MoveKind {
     Puzzle = b'p',
     /// Selects the n-th operation.
     Select = b's',
-    /// Moves the selected operation to the free place nearest to n.
+    /// Moves the selected operation to the free position nearest to time n.
     MoveBar = b'x',
-    /// Moves its call.
+    /// Moves the call of the selected operation.
     MoveCall = b'f',
-    /// Moves its answer.
+    /// Moves the answer of the selected operation.
     MoveAnswer = b'e',
-    /// Sets the value that it reads.
+    /// Sets the value that the selected read returns.
     SetValue = b'v',
     /// Takes the answer of a write away, or gives it back.
     ToggleAnswered = b'u',
-    /// Gives it to the n-th client.
+    /// Gives the selected operation to the n-th client.
     SetClient = b'k',
     /// Adds a read (0) or a write (1).
     Add = b'i',
@@ -36,7 +36,7 @@ pub enum MoveKind {
     Model = b'm',
     /// Shows the order of the n-th client, or the run in which Ann does not write.
     View = b'o',
-    /// Chooses who asks first: B (1), A (2), both (3).
+    /// Chooses which servers ask the other before they answer: none (0), B (1), A (2), both (3).
     SetPolicy = b'w',
     /// Heals the cut, or cuts again.
     ToggleCut = b'h',
@@ -98,6 +98,7 @@ impl MoveKind {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Move {
     pub kind: MoveKind,
+    /// Argument of the move: the n in the description of its kind.
     pub number: usize,
 }
 

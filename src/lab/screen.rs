@@ -1,4 +1,4 @@
-//! Screen of a laboratory as data, and the words that fill it.
+//! Screen of a laboratory as data, and the texts that fill it.
 
 use std::fmt::Display;
 
@@ -14,7 +14,7 @@ pub struct Screen {
     /// What the figure shows, for a screen reader after each move.
     pub announcement: String,
     pub figure: Figure,
-    /// Order that the figure draws, as a list.
+    /// Names of the operations of a history, in the order that the figure draws through them.
     pub operation_order: Vec<String>,
     /// Controls under the figure, and beside it.
     pub groups_below: Vec<ButtonGroup>,
@@ -33,7 +33,7 @@ impl Screen {
         self.side_groups.iter().chain(&self.groups_below).flat_map(|group| &group.buttons).chain(&self.footer_buttons)
     }
 
-    /// All that can be pressed now, by its name in the search.
+    /// Actions of all enabled buttons, each with the name under which the command search lists it.
     pub fn searchable_actions(&self) -> Vec<(String, ButtonAction)> {
         let mut named: Vec<(String, ButtonAction)> = Vec::new();
         for button in self.buttons().filter(|button| button.action != ButtonAction::Disabled) {
@@ -51,7 +51,7 @@ impl Screen {
         other.or_else(|| self.buttons().find(|button| button.key == Some(key)).map(|button| button.action.clone()))
     }
 
-    /// Adds up to three large buttons, numbered so that a room can vote with its fingers.
+    /// Adds up to three large buttons, numbered so that an audience can vote by showing fingers.
     pub(super) fn add_choices(&mut self, buttons: Vec<Button>) {
         let numbered = buttons.into_iter().zip(["1", "2", "3"]).map(|(button, key)| button.key(key));
         self.side_groups.push(ButtonGroup::new("picks", String::new(), numbered.collect()));
@@ -61,7 +61,7 @@ impl Screen {
 /// What a button does.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ButtonAction {
-    /// Nothing: it is not possible now.
+    /// The button cannot be pressed now.
     Disabled,
     Move(Move),
     Undo,
@@ -97,7 +97,7 @@ pub struct Button {
 }
 
 impl Button {
-    /// Button with a text; what follows a bar in it is a note.
+    /// Button with a text; each part after a `|` becomes a note.
     pub(super) fn new(text: &str, action: impl Into<ButtonAction>) -> Button {
         let mut parts = text.split('|').map(str::to_owned);
         let text = parts.next().unwrap_or_default();
@@ -124,7 +124,7 @@ impl Button {
         Button { class, ..self }
     }
 
-    /// The one that leads on, which a presenter's remote control presses.
+    /// Makes this the primary button, which Enter and a presenter's remote control press.
     pub(super) fn primary(self) -> Button {
         self.class("primary").key("Enter")
     }
@@ -169,7 +169,7 @@ impl LabTexts {
         LabTexts(text.lines().filter_map(|line| line.split_once(" = ")).collect())
     }
 
-    /// The n-th text with this key. One that is missing shows as an empty gap, which the tests look for.
+    /// The n-th text with this key; `{}` if it is missing, which the tests look for.
     pub fn nth(&self, key: &str, index: usize) -> &'static str {
         self.0.iter().filter(|(name, _)| *name == key).nth(index).map_or("{}", |(_, text)| text)
     }
@@ -197,7 +197,7 @@ impl LabTexts {
         (0..3).map(|index| Button::new(self.nth(key, index), MoveKind::Answer.with(index))).collect()
     }
 
-    /// The n-th way on: a text that begins with its address.
+    /// Button that opens a link, made of the n-th text with this key, which has the form `address|label`.
     pub(super) fn link_button(&self, key: &str, index: usize) -> Button {
         let (link, text) = self.nth(key, index).split_once('|').unwrap_or_default();
         Button::new(text, ButtonAction::Link(link.to_owned()))

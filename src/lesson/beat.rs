@@ -7,7 +7,7 @@ use super::setup::Setup;
 use super::task::Task;
 use crate::question::{Note, Question, QuestionRef};
 
-/// A chain of beats towards one goal.
+/// Sequence of steps towards one learning goal. Its file calls the steps beats.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Lesson {
@@ -16,22 +16,22 @@ pub struct Lesson {
     pub title: String,
     /// The chapter of the course to which it belongs.
     pub chapter: String,
-    /// Time that it takes alone.
+    /// Time that it takes a learner who works alone.
     pub minutes: u16,
     /// Learning goals: what a person can do afterwards, one sentence each.
     pub learns: Vec<String>,
     /// What is to be remembered at its end, one sentence each.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub remember: Vec<String>,
-    /// Numbers of the beats that come first, from 1; the others follow as they stand. Links name a beat by its place in
-    /// `beats`, so a beat never moves there.
+    /// Numbers of the beats that come first, from 1; the others follow in their order. Links name a beat by its index
+    /// in `beats`, so that list is never reordered.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub first: Vec<usize>,
     pub beats: Vec<Beat>,
 }
 
 impl Lesson {
-    /// Places of all beats from 0, each once, in the order in which they are gone through.
+    /// Indices of all beats, each once, in the order in which they are gone through.
     pub fn beat_order(&self) -> Vec<usize> {
         let mut order = Vec::new();
         for index in self.first.iter().map(|number| number.wrapping_sub(1)).chain(0..self.beats.len()) {
@@ -52,7 +52,7 @@ impl Lesson {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Beat {
-    /// A question of those that ship. It brings its run along.
+    /// Reference to a shipped question, which also determines the run.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub ask: Option<QuestionRef>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -63,7 +63,7 @@ pub struct Beat {
     pub task: Option<Task>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub fill: Option<Blanks>,
-    /// Words beside the events of a task or of blanks. A question has its own.
+    /// Notes beside the events of a task or of blanks. A question has its own.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub notes: Vec<Note>,
 }
@@ -80,7 +80,7 @@ pub enum Exercise<'a> {
 }
 
 impl Beat {
-    /// `None` if it names none, or several.
+    /// The exercise of this step; `None` if its fields give none, or several.
     pub fn exercise(&self) -> Option<Exercise<'_>> {
         match (&self.ask, &self.run, &self.predict, &self.task, &self.fill) {
             (Some(next), None, None, None, None) => Some(Exercise::Ask(next)),

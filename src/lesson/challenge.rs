@@ -10,7 +10,7 @@ use super::setup::Setup;
 use super::task::Task;
 use crate::trace::Decision;
 
-/// Name of the file that has all of them, as a lesson has its id.
+/// Id of the file with all challenges, which is fetched like that of a lesson.
 pub const CHALLENGES_FILE_ID: &str = "challenges";
 
 /// Greatest size of the file in bytes, and greatest number of challenges in it.
@@ -26,14 +26,14 @@ const RULE_OFF_SEGMENT: &str = "without";
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Challenge {
-    /// By which links and the browser's storage know it. No lesson has the same.
+    /// Id in links and in the browser's storage. No lesson has the same.
     pub id: String,
     pub run: Setup,
     pub task: Task,
-    /// Given where the algorithm cannot be brought to it as long as it keeps its rules.
+    /// Present if the goal cannot be reached while the algorithm keeps all its rules.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub impossible: Option<Impossibility>,
-    /// A shortest way to do it, without the rule that prevents it.
+    /// A shortest solution; for an impossible challenge, one with the rule switched off.
     pub solution: Vec<Decision>,
 }
 
@@ -43,7 +43,7 @@ pub struct Challenge {
 pub struct Impossibility {
     /// Reason, after “It can't be done.”
     pub because: String,
-    /// The rule without which it can: the id of a variant.
+    /// Id of the variant that switches off the rule which prevents the goal.
     pub without: String,
 }
 
@@ -52,14 +52,14 @@ pub struct Impossibility {
 pub struct Attempt {
     /// Id of the challenge.
     pub challenge: String,
-    /// Whether the rule was left out that prevents it.
+    /// Whether the rule that makes the challenge impossible was switched off.
     pub is_rule_off: bool,
     /// In the order of their events.
     pub decisions: Vec<Decision>,
 }
 
 impl Challenge {
-    /// The run in which it is tried. `is_rule_off`: the rule that prevents it is left out.
+    /// The run in which the challenge is tried. `is_rule_off`: without the rule that makes it impossible.
     pub fn setup(&self, is_rule_off: bool) -> Setup {
         let mut setup = self.run.clone();
         setup
@@ -111,7 +111,7 @@ impl Attempt {
     }
 }
 
-/// The goals of these challenges, kept as long as the program, like all texts that are searched.
+/// Goal sentences of these challenges. They are leaked, because the search index holds `&'static str`.
 pub fn goals_of(challenges: &[Challenge]) -> Vec<&'static str> {
     challenges.iter().map(|challenge| &*challenge.task.ask.clone().leak()).collect()
 }

@@ -1,4 +1,4 @@
-//! Errors in lessons and challenges: one sentence each, with the place.
+//! Errors in lessons and challenges: one sentence each, which says where the problem is.
 
 use thiserror::Error;
 
@@ -25,7 +25,7 @@ pub enum LessonError {
     ManyChallenges { given: usize, limit: usize },
 }
 
-/// Error in one place of a lesson.
+/// Error in one part of a lesson, or in one challenge.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum InvalidLesson {
     /// Texts and lists have the rules of those in questions.

@@ -15,7 +15,7 @@ pub struct Blanks {
     pub stop: Event,
     pub blanks: Vec<Blank>,
     pub hint: String,
-    /// The sentence that replaces the task.
+    /// Sentence that is shown once all blanks are right.
     pub told: String,
 }
 
@@ -24,6 +24,7 @@ pub struct Blanks {
 #[serde(deny_unknown_fields)]
 pub struct Blank {
     pub label: String,
+    /// Where in the run the right value is found.
     pub is: BlankSource,
     /// Rule that a wrong value breaks.
     pub rule: String,
@@ -57,7 +58,8 @@ impl Blanks {
         }
     }
 
-    /// Words beside events: a letter at each whose timestamp is asked for, and once all are right, the timestamps of all.
+    /// Notes beside events: a letter at each whose timestamp is asked for, and once all are right, the timestamps of
+    /// all.
     pub fn notes(&self, run: &Recording, is_solved: bool) -> Vec<(u32, String)> {
         let Some(kind) = self.blanks.iter().map(|blank| &blank.is).find(|source| source.stamped_event().is_some())
         else {

@@ -1,4 +1,5 @@
-//! A lesson that is handed in: a link with what was done in each beat. Whoever opens it marks it anew, by the runs.
+//! A lesson that is handed in: a link with what was done in each beat. Whoever opens it grades it anew, by replaying
+//! the runs.
 //!
 //! `#learn=` and base64url of deflated JSON. It says nothing of what was right, so nobody has to believe it.
 
@@ -73,7 +74,7 @@ impl LessonWork {
         Submission::from_link(text).map(|submission| submission.work)
     }
 
-    /// Marks every step of the lesson, by doing everything once more.
+    /// Grades every step of the lesson by replaying the work.
     pub fn grade(&self, lesson: &Lesson, questions: &Questions) -> Vec<Grade> {
         let work = |index: usize| self.work.get(index).and_then(Option::as_ref);
         let beats = lesson.beats.iter().enumerate();
@@ -81,7 +82,7 @@ impl LessonWork {
     }
 }
 
-/// Most links that are marked at once.
+/// Greatest number of links that are graded at once.
 const MAX_LINKS: usize = 1_000;
 
 /// The links in a text that people have sent: in lines, in mails, or one after the other.
@@ -92,7 +93,7 @@ pub fn submission_links(text: &str) -> impl Iterator<Item = &str> {
     words.filter(|word| LessonWork::is_link(word)).map(move |link| link.trim_end_matches(is_outside)).take(MAX_LINKS)
 }
 
-/// A name as it is shown: one line of letters.
+/// A learner's name, trimmed, without control characters and cut to its limit.
 pub fn clean_name(text: &str) -> String {
     text.trim().chars().filter(|letter| !letter.is_control()).take(MAX_LEARNER_NAME_CHARS).collect()
 }

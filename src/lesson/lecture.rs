@@ -1,4 +1,4 @@
-//! Lecture: what is shown to a room, in its order, with notes that only the speaker sees.
+//! Lecture: what is presented to an audience, in its order, with notes that only the speaker sees.
 //!
 //! `lectures.json` has those that ship, one for each chapter of the course. A file of one's own holds one of them:
 //!
@@ -34,11 +34,11 @@ const MAX_TEXT_CHARS: usize = 1_000;
 #[serde(deny_unknown_fields)]
 pub struct Lecture {
     pub title: String,
-    /// Question to say aloud before anything is on the wall.
+    /// Opening question, to be asked aloud before anything is projected.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub ask: String,
     pub steps: Vec<LectureStep>,
-    /// Sentence with which the room leaves.
+    /// Closing sentence that the audience is to remember.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub remember: String,
 }
@@ -157,7 +157,7 @@ impl Lecture {
         unpack::<Lecture>(LINK_PREFIX, text)?.validate()
     }
 
-    /// A lesson for a room: its parts in their order.
+    /// Lecture that presents the steps of a lesson in their order.
     pub fn of_lesson(lesson: &Lesson) -> Lecture {
         let step = |number: usize| LectureStep {
             show: LectureItem::Lesson(format!("{}/{number}", lesson.id)),
@@ -200,7 +200,8 @@ impl Lecture {
     }
 }
 
-/// Reads `lesson/number`, the number from 1; without it the first part is meant. Returns it from 0.
+/// Parses `lesson/number`, the number from 1, into the lesson's id and the index of the step. Without a number the
+/// first step is meant.
 pub fn parse_lesson_step(text: &str) -> (&str, u16) {
     let (id, number) = text.split_once('/').unwrap_or((text, "1"));
     (id, number.parse().unwrap_or(1u16).saturating_sub(1))

@@ -1,4 +1,4 @@
-//! Work of a person in one step, and its mark by the run.
+//! Work of a person in one step, and its grading by the run.
 
 use serde::{Deserialize, Serialize};
 
@@ -46,7 +46,7 @@ impl Beat {
         }
     }
 
-    /// Makes the run anew, does in it what was done, and marks it.
+    /// Grades the work by replaying it in a fresh run.
     pub fn grade(&self, work: &Work, questions: &Questions) -> Grade {
         match self.is_right(work, questions) {
             Some(true) => Grade::Right,
@@ -79,7 +79,7 @@ impl Beat {
 }
 
 impl Task {
-    /// Whether these acts do it, in a run from its start.
+    /// Whether these decisions reach the goal in a fresh run; `None` if they break a limit or the task never starts.
     pub(super) fn is_solved_by(
         &self,
         StartedRun { entry, plan, mut run }: StartedRun,

@@ -1,8 +1,8 @@
 //! Lessons, challenges and lectures.
 //!
-//! A [`Lesson`] is a list of steps, each something to predict, to do or to fill in. A [`Challenge`] is one goal to reach by acting
-//! in a run. The run marks both, with the events and conditions of [`question`](crate::question). A [`Lecture`] puts runs,
-//! questions and steps of lessons in an order, for a room.
+//! A [`Lesson`] is a list of steps, each something to predict, to do or to fill in. A [`Challenge`] is one goal to
+//! reach by acting in a run. The run grades both, with the events and conditions of [`question`](crate::question). A
+//! [`Lecture`] puts runs, questions and steps of lessons in an order, for an audience.
 //!
 //! `docs/teaching-formats.md` describes their JSON. The published page has the files of `shipped/` in `lessons/`, and fetches
 //! them when they are first needed.

@@ -1,4 +1,4 @@
-//! What somebody has handed in, marked by the runs: for a page, and as a table for a whole class.
+//! Graded submissions: a report for the page, and a CSV table for a whole class.
 
 use serde::Serialize;
 
@@ -9,13 +9,14 @@ use super::mark::{Grade, Work};
 use super::task::ActionKind;
 use crate::question::{GivenAnswer, Question, Questions};
 
-/// Lesson that was handed in, with its marks.
+/// Lesson that was handed in, with its grades.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct SubmissionReport {
     /// Name of the learner; empty if none was given.
     pub name: String,
     /// Title of the lesson.
     pub lesson: String,
+    /// Number of steps that were answered correctly.
     pub right: usize,
     pub beats: Vec<GradedBeat>,
 }
@@ -43,7 +44,7 @@ impl Grade {
 }
 
 impl Submission {
-    /// Marks what was done, by doing it once more.
+    /// Grades the work by replaying it.
     pub fn report(&self, lesson: &Lesson, questions: &Questions) -> SubmissionReport {
         let grades = self.work.grade(lesson, questions);
         let graded = |((beat, mark), index): ((&Beat, Grade), usize)| {
@@ -102,7 +103,7 @@ fn answer_text(given: &GivenAnswer, question: &Question) -> String {
     }
 }
 
-/// Marks all links in a text, each by itself. An error stands in the place of its link.
+/// Grades each link in a text. A link that cannot be graded gives an error.
 pub fn grade_all(text: &str, lessons: &Lessons, questions: &Questions) -> Vec<Result<SubmissionReport, String>> {
     let grade = |link: &str| {
         let submission = Submission::from_link(link).map_err(|error| error.to_string())?;

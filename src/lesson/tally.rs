@@ -34,7 +34,7 @@ impl CutTotals {
 }
 
 impl Tally {
-    /// Counts. An inconsistent cut counts wrong, and that is the point.
+    /// Sums the quantity over a cut. An inconsistent cut gives a wrong total, which is what a lesson wants to show.
     pub fn count(&self, run: &Recording, cut: &Frontier) -> CutTotals {
         let history = run.causal_order();
         let last = |process| history.nth_of(process, cut.of(process)).map_or(0, |point| point.event);

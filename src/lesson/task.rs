@@ -37,7 +37,7 @@ pub struct Task {
     pub acts: Option<u16>,
     /// Shown on demand.
     pub hint: String,
-    /// The sentence that replaces the task.
+    /// Sentence that is shown once the goal is reached.
     pub told: String,
 }
 
@@ -52,13 +52,13 @@ pub enum Goal {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         tally: Option<Tally>,
     },
-    /// Two concurrent events have Lamport times that differ by this.
+    /// Two concurrent events have Lamport times that differ by this number.
     Apart(u32),
-    /// The run comes to this.
+    /// This condition comes true in the run.
     Run(Box<Condition>),
 }
 
-/// A kind of act.
+/// Kind of action that a task may allow.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum ActionKind {
@@ -83,14 +83,14 @@ pub enum ActionKind {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum TaskStatus {
     Open,
-    /// The events show it.
+    /// The goal is reached, as these events show.
     Done(ConditionResult),
-    /// The act does not count, for this reason.
+    /// The attempt breaks a rule of the task; the text says which.
     Beside(String),
 }
 
 impl ActionKind {
-    /// Of what kind an act is; `None`: of one that no task asks for.
+    /// Kind of an action; `None` for those that no task can allow.
     pub fn of(action: &Action) -> Option<ActionKind> {
         Some(match action {
             Action::Deliver { .. } => ActionKind::Deliver,
@@ -116,7 +116,7 @@ impl ActionKind {
         matches!(self, ActionKind::Drop | ActionKind::Crash | ActionKind::Pause | ActionKind::Cut | ActionKind::Isolate)
     }
 
-    /// On a button, with a process, message or link behind it.
+    /// Label of a button, to be followed by a process, a message or a link.
     pub fn word(self) -> &'static str {
         match self {
             ActionKind::Request => "Ask",
@@ -206,7 +206,7 @@ impl Task {
     }
 }
 
-/// Two concurrent events whose Lamport times differ by this.
+/// Finds two concurrent events whose Lamport times differ by `difference`.
 fn find_concurrent_pair(run: &Recording, difference: u32, last: u32) -> Option<ConditionResult> {
     let mut run = run.clone();
     run.record_to(last.saturating_add(1));

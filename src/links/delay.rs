@@ -29,7 +29,7 @@ pub enum DelayDistribution {
 }
 
 impl DelayDistribution {
-    /// Usual delay, µs: the middle of the distribution, or nearly so.
+    /// Typical delay in microseconds: roughly the middle of the distribution.
     pub fn typical_micros(&self) -> u64 {
         match *self {
             DelayDistribution::Constant { micros } => micros,
@@ -103,7 +103,7 @@ fn normal_quantile(p: f64) -> f64 {
         let denominator = ((67.187_563_600 * r + 78.757_757_664) * r + 17.895_169_469) * r + 1.0;
         return q * numerator / denominator;
     }
-    // The end of the scale is as far out as the next number below it.
+    // p = 1 is treated as the next smaller number, so that the result is finite.
     let tail = if q < 0.0 { p } else { (1.0 - p).max(1.0 / (1u64 << 53) as f64) };
     let r = libm::sqrt(-libm::log(tail));
     let magnitude = if r <= 5.0 {

@@ -82,7 +82,8 @@ impl FlapSchedule {
         if self.in_transit == CutPolicy::Arrive || offset.saturating_add(micros) < up {
             return Some(departure.after(micros));
         }
-        // It travels only while the link is up. Seen from the beginning of its period, it has travelled `offset` by now.
+        // The message travels only while the link is up. Count as if it had left at the start of the period, `offset`
+        // ago.
         let travelled = offset.min(up) + micros;
         let arrival_offset = (travelled / up) * self.period + travelled % up;
         Some(departure.after(arrival_offset - offset))

@@ -62,7 +62,7 @@ pub const MAX_BANDWIDTH: u32 = 1_000_000;
 pub struct NetworkPreset {
     pub id: &'static str,
     pub name: &'static str,
-    /// Numbers of the network, in words.
+    /// Delays and rates of the network, as text for people.
     pub numbers: &'static str,
     pub network: Network,
 }

@@ -1,4 +1,4 @@
-//! Keyed random numbers: each belongs to a name, not to a moment.
+//! Keyed random numbers: each depends on the identity of what it is for, not on when it is drawn.
 //!
 //! The delay, loss and duplication of a message are functions of the seed, the purpose and the message's name (sender,
 //! receiver, number on that link, copy). A process's own draws are functions of the seed, the process and their number.

@@ -1,11 +1,12 @@
-//! Wrappers for fields that a state got later, or that no handler reads.
+//! Wrappers that keep a field out of a state's hash: always, or while it has its default value.
 //!
-//! **Invariant:** the digests of earlier runs stay what they were before the state had the field.
+//! **Invariant:** adding such a field to a state does not change the digests of runs that do not use it.
 
 use std::hash::{Hash, Hasher};
 use std::ops::{Deref, DerefMut};
 
-/// Field that was added to a state later. It is hashed like any other, except while it has its default value.
+/// Field that is hashed only while it differs from its default, so that adding it to a state keeps the digests of
+/// released runs.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Added<T>(pub T);
 

@@ -12,7 +12,7 @@ pub enum Synchrony {
     Synchronous,
 }
 
-/// Failure assumption: the worst that a process may do. Ordered from tamest to wildest.
+/// Failure assumption: the worst that a process may do. Ordered from mildest to most severe.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum FailureModel {
     None,
@@ -152,7 +152,7 @@ pub const fn line(label: &'static str, text: &'static str) -> PseudocodeLine {
 /// Card of an algorithm that is written in Rust. Its texts are constants.
 pub type Card = CardOf<'static>;
 
-/// Card of an algorithm: its description, as users read it. `'a` is the life of whatever owns the texts.
+/// Card of an algorithm: its description, as users read it. `'a` is the lifetime of the texts.
 #[derive(Clone, Copy, Debug)]
 pub struct CardOf<'a> {
     /// Name in links and on the command line: lower case, words joined by hyphens.
@@ -165,9 +165,11 @@ pub struct CardOf<'a> {
     pub timing: Synchrony,
     pub failures: FailureModel,
     pub links: LinkGuarantee,
-    /// Further assumptions in words, for example the number of failures borne.
+    /// Further assumptions as text, for example the number of failures tolerated.
     pub assumes: &'a str,
+    /// Name and description of each role.
     pub roles: &'a [(&'a str, &'a str)],
+    /// Costs: what is measured, and its amount.
     pub costs: &'a [(&'a str, &'a str)],
     pub pseudocode: &'a [PseudocodeLine<&'a str>],
     /// Differences from the source, and omissions.

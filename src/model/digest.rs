@@ -45,28 +45,29 @@ impl Default for Digest {
     }
 }
 
-/// Hasher for states and messages. It can hash under other names of the processes, for symmetry reduction.
+/// Hasher for states and messages. It can hash under a renaming of the processes, for symmetry reduction.
 ///
-/// Equal values have equal digests under any names. Two values that differ only by a renaming of the processes have
-/// equal digests under corresponding names. So what stands in order of the names must not be hashed in that order: the
-/// elements of a [`Set`](super::Set) or a [`Map`](super::Map) are summed up. `Hash` knows only of a `Hasher`, so they
-/// and [`ProcessId`](super::ProcessId) announce themselves by a `write_u128` of one of the constants here.
+/// Equal values have equal digests under any renaming. Two values that differ only by a renaming have equal digests
+/// under corresponding names. So a collection that is sorted by process must not be hashed in that order: the digests
+/// of the elements of a [`Set`](super::Set) or a [`Map`](super::Map) are summed. `Hash` sees only a `Hasher`, so these
+/// types and [`ProcessId`](super::ProcessId) identify themselves by passing one of the markers below to `write_u128`.
 pub struct StateHasher<'a> {
     digest: Digest,
-    /// Other names, by number of the process; with `None` its number is its name.
+    /// New name of each process, by its index; `None` for no renaming.
     names: Option<&'a [u64]>,
-    /// Collections under way: the digest of all that stands before each, and the sum of its elements.
+    /// Stack of the collections being hashed: the digest before each began, and the sum of its elements' digests.
     open_collections: Vec<(Digest, u64)>,
     /// Set while the next slice holds one number for each process.
     is_per_process: bool,
-    /// Number of words that were hashed, and how many of them belong to values that take little room.
+    /// Number of 8-byte words hashed.
     hashed_words: usize,
+    /// Number of hashed words that occupy no memory: see `TOGGLE_COMPACT`.
     compact_words: usize,
-    /// Value of `word_counts` before such a value, while it is hashed.
+    /// Value of `hashed_words` at the start of the compact section being hashed, if any.
     compact_start: Option<usize>,
 }
 
-/// Upper 64 bits of every marker for a process or a collection. No number of a program has them.
+/// Upper 64 bits of every marker. No number in a state has them.
 const MARKER_PREFIX: u128 = 0x6f72_7265_7279_3a3a << 64;
 /// Begins a collection whose order does not matter.
 pub(super) const BEGIN_UNORDERED: u128 = MARKER_PREFIX;
@@ -142,7 +143,7 @@ impl<'a> StateHasher<'a> {
     }
 }
 
-/// Name of a process under these names; without names its number.
+/// Name of a process under the renaming `names`; its number if there is none.
 pub fn renamed_process(names: Option<&[u64]>, process: u16) -> u64 {
     names.and_then(|names| names.get(usize::from(process))).map_or(u64::from(process), |name| *name)
 }

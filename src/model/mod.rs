@@ -68,7 +68,7 @@ impl<'a> MessageKind<&'a str> {
         MessageKind { name, short, family, layer: 0 }
     }
 
-    /// The same kind, for an algorithm that stands this many layers above.
+    /// The same kind with its layer increased by `by`, as an algorithm that uses this one lists it.
     pub const fn deeper(self, by: u8) -> Self {
         MessageKind { layer: self.layer + by, ..self }
     }
@@ -79,6 +79,7 @@ impl<'a> MessageKind<&'a str> {
 pub enum ReplyVerdict {
     Yes,
     No,
+    /// The answer contains nothing new.
     Same,
 }
 
@@ -98,8 +99,8 @@ impl From<bool> for ReplyVerdict {
     }
 }
 
-/// Meaning of an indication, which decides how it is drawn on the process's lane. The lightest come first: of several
-/// in one event, the weightiest is drawn.
+/// Meaning of an indication, which decides how it is drawn on the process's lane. Ordered by increasing importance: of
+/// several in one event, the most important is drawn.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum IndicationKind {
     /// A state change worth noting.

@@ -1,7 +1,7 @@
 //! Set of message numbers from many senders, kept as ranges.
 //!
-//! A process numbers its messages 1, 2, 3 …, so whoever has received all of them holds one range for each sender, however
-//! many there were. A set costs what its gaps cost, to keep, to copy and to search.
+//! A process numbers its messages 1, 2, 3 …, so a receiver of all of them holds one range for each sender. Memory and
+//! time grow with the number of gaps, not of elements.
 
 use std::hash::{Hash, Hasher};
 
@@ -81,7 +81,7 @@ impl Hash for RangeSet {
             for number in first..=last {
                 (process, number).hash(state);
                 state.write_u128(END_ELEMENT);
-                // Only the first takes room.
+                // Only the first number of a range counts as memory.
                 if number == first {
                     state.write_u128(TOGGLE_COMPACT);
                 }

@@ -33,7 +33,7 @@ pub struct Map<K, V> {
 impl<T: Hash + 'static> Hash for Set<T> {
     fn hash<H: Hasher>(&self, state: &mut H) {
         if TypeId::of::<T>() == TypeId::of::<u32>() {
-            // Numbers name nobody, and a vector of them is hashed as one piece.
+            // Numbers contain no process to rename, so the vector is hashed in one piece.
             self.items.hash(state);
         } else {
             hash_unordered(&self.items, state);

@@ -36,11 +36,13 @@ pub struct Badge {
     pub number: u32,
 }
 
-/// Row of dots: a count out of a total, with a bar after the number that is enough.
+/// Progress towards a quorum, drawn as a row of dots with a bar at the threshold.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct QuorumProgress {
     pub label: String,
+    /// Number counted so far.
     pub have: u16,
+    /// Total number of dots.
     pub of: u16,
     /// Threshold: how many are enough; 0 when there is none.
     pub enough: u16,
@@ -67,11 +69,11 @@ pub struct VectorEntry {
 /// Ring of keys, as a process knows it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct KeyRing {
-    /// Number of places on the ring. Place 0 is at the top, and the others follow clockwise.
+    /// Number of positions on the ring. Position 0 is at the top, and the others follow clockwise.
     pub places: u32,
-    /// Tokens by place, each with the process that owns the keys up to there.
+    /// Tokens by position, each with the process that owns the keys up to there.
     pub tokens: Vec<(u32, ProcessId)>,
-    /// Places of the keys that the process has.
+    /// Positions of the keys that the process has.
     pub keys: Vec<u32>,
 }
 
@@ -81,7 +83,7 @@ pub struct ProcessSummary {
     /// Progress towards quorums, each drawn as a row of dots.
     pub pips: Vec<QuorumProgress>,
     pub cells: Vec<LogCell>,
-    /// Index of the first cell if the cells are a log, from 1; 0 if they are a set, where no cell has a place.
+    /// Index of the first cell if the cells are a log, from 1; 0 if they are a set.
     pub first: u32,
     /// Number of cells, from the first on, that are applied.
     pub applied: u32,

@@ -19,7 +19,7 @@ const BOM: char = '\u{feff}';
 /// Decodes the text of a file: UTF-8 or UTF-16, with a byte-order mark or without, as editors, shells and spreadsheets
 /// save it.
 pub fn decode_text(bytes: Vec<u8>) -> Result<String, NotText> {
-    // UTF-16 without a mark shows by its zeros: what we read begins with a character of ASCII.
+    // UTF-16 without a BOM is recognised by a zero byte: all supported formats begin with an ASCII character.
     let to_code_unit: fn([u8; 2]) -> u16 = match bytes.as_slice() {
         [0xff, 0xfe, 0, 0, ..] => return Err(NotText { line: 1 }),
         [0xff, 0xfe, ..] | [1..=0xff, 0, ..] => u16::from_le_bytes,
@@ -35,7 +35,7 @@ pub fn decode_text(bytes: Vec<u8>) -> Result<String, NotText> {
     let mut text = String::with_capacity(bytes.len() / 2);
     let units = bytes.chunks(2).map(|pair| match pair {
         [first, second] => to_code_unit([*first, *second]),
-        // Half a unit at the end is no letter.
+        // An odd last byte becomes a lone surrogate, which fails to decode.
         _ => 0xdc00,
     });
     for letter in char::decode_utf16(units) {
@@ -64,8 +64,8 @@ thread_local! {
     static INTERNED: RefCell<BTreeSet<&'static str>> = const { RefCell::new(BTreeSet::new()) };
 }
 
-/// Text that lives as long as the program: the names of an algorithm's messages and variables do, and those of a recorded run come
-/// from outside. Each text is kept once.
+/// Interns a text, leaking each distinct one once. Names of messages and variables must be `'static`, but those of a
+/// recorded run are read at run time.
 pub fn interned(text: &str) -> &'static str {
     INTERNED.with_borrow_mut(|known| match known.get(text) {
         Some(known) => known,
@@ -83,7 +83,7 @@ pub fn is_control_or_bidi(letter: char) -> bool {
     letter.is_control() || matches!(letter, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}')
 }
 
-/// Text on one line, with hidden characters written as in JSON, so that a terminal shows them and does not act on them.
+/// Escapes control and bidirectional characters as JSON does, so that a terminal shows them and does not act on them.
 pub fn escape_controls(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     for letter in text.chars() {

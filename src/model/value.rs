@@ -126,7 +126,7 @@ impl Variable {
         Variable { name, value: value.into(), durable: true, layer: 0 }
     }
 
-    /// The same variable, for an algorithm that stands this many layers above.
+    /// The same variable with its layer increased by `by`, as an algorithm that uses this one lists it.
     pub fn deeper(self, by: u8) -> Variable {
         Variable { layer: self.layer + by, ..self }
     }

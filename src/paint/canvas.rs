@@ -109,7 +109,7 @@ impl CanvasPainter {
         }
     }
 
-    /// Paints the whole list. Without a ground the canvas is cleared first (the upper of two canvases).
+    /// Paints the whole list. Without a background the canvas is cleared first (the upper of two canvases).
     pub fn paint(
         &mut self,
         list: &DisplayList,
@@ -158,7 +158,7 @@ impl CanvasPainter {
         self.set_group_transform()
     }
 
-    /// The transform of the innermost group.
+    /// Sets the context's transform to that of the innermost group.
     fn set_group_transform(&self) -> Result<(), CanvasError> {
         let origin = self.origin();
         let (r, x, y) = (self.pixel_ratio, f64::from(origin.x), f64::from(origin.y));
@@ -178,7 +178,7 @@ impl CanvasPainter {
             DrawItem::Polyline { points, stroke } => self.draw_polyline(points, stroke)?,
             DrawItem::Circle { centre, radius, fill, stroke } => {
                 let (mut radius, mut edge) = (*radius, *stroke);
-                // A disc with an edge like itself is a larger disc, for half the work.
+                // A disc with an outline of its own colour is drawn as a larger disc, for half the work.
                 if let (Some(Fill::Solid(tone)), Some(stroke)) = (fill, stroke)
                     && (stroke.tone, stroke.dash) == (*tone, Dash::None)
                 {
@@ -261,7 +261,8 @@ impl CanvasPainter {
         }
     }
 
-    /// An upright or level line of an odd number of device pixels is put on their middles, else it is a grey blur.
+    /// Moves a vertical or horizontal line whose width is an odd number of device pixels onto pixel centres, so that it
+    /// is not blurred.
     fn snap_to_pixels(&self, from: Point, to: Point, stroke: &Stroke) -> (Point, Point) {
         let device_width = f64::from(stroke.width * self.colours.stroke) * self.pixel_ratio;
         let odd = (device_width - device_width.round()).abs() < 0.1 && device_width.round() as i64 % 2 == 1;
@@ -292,7 +293,7 @@ impl CanvasPainter {
         Ok(())
     }
 
-    /// Makes room in the current path for something of this style.
+    /// Counts `segments` into the pending path, after beginning a new one if its style differs or it is full.
     fn join_batch(&mut self, fill: Option<Fill>, stroke: Option<Stroke>, segments: usize) -> Result<(), CanvasError> {
         match &mut self.pending {
             Some((f, s, count)) if (*f, *s) == (fill, stroke) && *count < BATCH_SEGMENTS => *count += segments,
@@ -396,14 +397,14 @@ impl CanvasPainter {
             self.style.round = Some(round);
             self.context.set_line_cap(if round { "round" } else { "butt" });
             self.context.set_line_join(if round { "round" } else { "miter" });
-            // SVG's limit; the canvas starts with 10, which lets a zigzag grow thorns.
+            // SVG's limit; the canvas starts with 10, which gives sharp corners long spikes.
             self.context.set_miter_limit(4.0);
         }
     }
 
     fn set_dash(&self, pattern: Option<[f32; 2]>) {
         let lengths: js_sys::Array = pattern.into_iter().flatten().map(|v| JsValue::from_f64(f64::from(v))).collect();
-        // It fails for numbers that are none, and ours are constants.
+        // It fails only for invalid lengths, and ours are constants.
         let _ = self.context.set_line_dash(&lengths);
     }
 
@@ -418,7 +419,7 @@ impl CanvasPainter {
         }
         let at = centre + self.origin();
         let scale = self.pixel_ratio * f64::from(size / GLYPH_SIZE);
-        // Hardly any glyph is turned, and a sine that is right for every number is large.
+        // Few glyphs are rotated, and a general sine would add much code to the page.
         let direction = Point::at_turn(turn);
         let (sin, cos) = (f64::from(direction.x), f64::from(-direction.y));
         let mirror = if flip { -scale } else { scale };

@@ -30,7 +30,7 @@ impl Colours {
         Colours::new(1.0, |tone| grey(Theme::Projector.colour(tone)))
     }
 
-    /// Two colours and an accent, as the person's system has them. What hue would tell, shapes tell.
+    /// Foreground, background and accent of the person's system. Shapes carry the meaning that hue has elsewhere.
     pub fn system(ink: &str, background: &str, accent: &str) -> Colours {
         Colours::new(1.25, |tone| {
             let colour = match tone {

@@ -1,4 +1,4 @@
-//! A display list as outlines in one coordinate system, for whoever fills, strokes and clips outlines and knows nothing else.
+//! Flattens a display list into paths in one coordinate system, for backends that only fill, stroke and clip.
 
 use std::f32::consts::TAU;
 
@@ -42,7 +42,7 @@ pub trait Surface {
     }
 }
 
-/// Paints a picture, on its ground if it has one.
+/// Paints a picture, on its background if it has one.
 pub fn paint(list: &DisplayList, colours: &Colours, background: Option<Tone>, surface: &mut impl Surface) {
     let mut painter =
         Painter { colours, surface, groups: vec![Group { origin: pt(0.0, 0.0), opacity: 1.0, clips: false }] };

@@ -1,4 +1,4 @@
-//! Outlines of letters, for what is no browser: a PNG and a PDF hold the shapes of the fonts, not their names.
+//! Outlines of letters for the native painters: a PNG and a PDF hold the shapes of the fonts, not their names.
 //!
 //! The fonts are those of `static/fonts`, with the weights that pictures use and without the rules for joining letters. Their letters
 //! are as wide as [`FontTable`] says. They hold the Greek and Cyrillic letters of the same families too, each fitted to the width that
@@ -22,7 +22,7 @@ const FONT_FILES: [&[u8]; 6] = [
     include_bytes!("fonts/jetbrains-mono-600.ttf"),
 ];
 
-/// Place in the list of fonts.
+/// Index of the font's file in [`FONT_FILES`].
 pub fn font_file_index(font: Font) -> usize {
     match (font.mono, font.weight.value()) {
         (false, weight) => usize::from(weight / 100).clamp(4, 7) - 4,
@@ -79,7 +79,7 @@ fn fallback_box(letter: char, font: Font, at: Point) -> Path {
     let outer = Rect::new(at.x + line, at.y - height, width - 2.0 * line, height);
     let inner = outer.inflate(-line);
     let (left, right, top, bottom) = (inner.x, inner.right(), inner.y, inner.bottom());
-    // The other way round, so that it stays empty.
+    // Opposite winding, so that the inside is not filled.
     let hole = Path::polygon(&[pt(left, top), pt(left, bottom), pt(right, bottom), pt(right, top)]);
     Path([Path::boxes(&[outer]).0, hole.0].concat())
 }
@@ -92,7 +92,7 @@ struct Pen {
 
 impl Pen {
     fn to_picture(&self, x: f32, y: f32) -> Point {
-        // Letters are drawn upwards.
+        // The y axis of fonts points up.
         pt(self.origin.x + x * self.scale, self.origin.y - y * self.scale)
     }
 }

@@ -37,7 +37,7 @@ pub const HALO_WIDTH: f32 = 4.0;
 /// A number for SVG: two decimals, no trailing zeros, never "-0".
 pub fn svg_number(value: f32) -> String {
     let hundredths = libm::round(f64::from(value) * 100.0);
-    // A number that is none would make the whole document unreadable; the layout that produced it is wrong anyway.
+    // NaN or infinity would make the whole document unreadable; the layout that produced it is wrong anyway.
     if !hundredths.is_finite() || hundredths == 0.0 {
         return "0".into();
     }

@@ -24,7 +24,7 @@ const EM: f32 = 1000.0;
 const LETTERS_PER_FONT: usize = 255;
 const COMPRESSION_LEVEL: u8 = 9;
 
-/// Bytes of a PDF file with the picture, which has this title. Without a ground it is transparent.
+/// Bytes of a PDF file with the picture, which has this title. Without a background it is transparent.
 pub fn pdf(list: &DisplayList, colours: &Colours, background: Option<Tone>, title: &str) -> Vec<u8> {
     let mut page = Page::new();
     // From the upper left corner down, in pixels.
@@ -48,7 +48,7 @@ fn trace_path(content: &mut Content, path: &Path) {
         match *segment {
             PathSegment::Move(p) => _ = content.move_to(p.x, p.y),
             PathSegment::Line(p) => _ = content.line_to(p.x, p.y),
-            // The same curve with two handles.
+            // PDF has no quadratic curves: write the equivalent cubic.
             PathSegment::Quad(a, p) => {
                 let (first, second) = (here.lerp(a, 2.0 / 3.0), p.lerp(a, 2.0 / 3.0));
                 content.cubic_to(first.x, first.y, second.x, second.y, p.x, p.y);
@@ -85,7 +85,7 @@ impl Page {
         self.content.restore_state();
     }
 
-    /// Number of a letter: its font in the file, and its byte there.
+    /// Index of a letter's font in the file, and its byte in that font. A new letter is added.
     fn encode_letter(&mut self, letter: char, font: Font) -> (usize, u8) {
         let is_same_font = |entry: &(Font, Vec<char>)| font_file_index(entry.0) == font_file_index(font);
         for (font_index, entry) in self.letters.iter().enumerate().filter(|(_, entry)| is_same_font(entry)) {

@@ -15,11 +15,11 @@ const MAX_PIXELS: f32 = 1e8;
 /// Level of compression at which a picture is written quickly and is little larger than at the best.
 const COMPRESSION_LEVEL: u8 = 6;
 
-/// Pixels of a metre on a screen of usual sharpness.
+/// Pixel density at a pixel ratio of 1: 96 to an inch.
 const PIXELS_PER_METRE: u32 = 3780;
 
-/// Bytes of a PNG file with the picture, `pixel_ratio` device pixels to one of the picture's. Without a ground it is transparent. `None` for
-/// a picture without any pixel, or with more than a hundred million.
+/// Bytes of a PNG file with the picture, `pixel_ratio` device pixels to one of the picture's. Without a background it
+/// is transparent. `None` for a picture without any pixel, or with more than a hundred million.
 pub fn png(list: &DisplayList, colours: &Colours, background: Option<Tone>, pixel_ratio: u32) -> Option<Vec<u8>> {
     let [width, height] = [list.width, list.height].map(|side| (side * pixel_ratio as f32).ceil());
     if width * height > MAX_PIXELS {
@@ -101,7 +101,7 @@ impl Surface for PixelSurface {
     }
 }
 
-/// The file: its parts are told in the first chapters of the specification.
+/// Encodes pixels as a PNG file: the signature, and the chunks IHDR, pHYs, IDAT and IEND.
 fn encode_png(pixels: &Pixmap, transparent: bool, pixel_ratio: u32) -> Vec<u8> {
     let (width, height) = (pixels.width(), pixels.height());
     let channels = if transparent { 4 } else { 3 };
@@ -115,7 +115,7 @@ fn encode_png(pixels: &Pixmap, transparent: bool, pixel_ratio: u32) -> Vec<u8> {
             let all = [pixel.red(), pixel.green(), pixel.blue(), pixel.alpha()];
             here.extend_from_slice(&all[..channels]);
         }
-        // Each byte as its difference from the one above: most are alike.
+        // Filter type 2, "Up": each byte as its difference from the one above, which is mostly 0.
         raw.push(2);
         raw.extend(here.iter().zip(&above).map(|(byte, above)| byte.wrapping_sub(*above)));
         above = here;
@@ -141,7 +141,7 @@ fn encode_png(pixels: &Pixmap, transparent: bool, pixel_ratio: u32) -> Vec<u8> {
     out
 }
 
-/// The checksum of a part of the file: CRC-32.
+/// Checksum of a PNG chunk.
 fn crc32(bytes: &[u8]) -> u32 {
     let step = |sum: u32, byte: &u8| {
         (0..8).fold(sum ^ u32::from(*byte), |sum, _| if sum & 1 == 1 { (sum >> 1) ^ 0xEDB8_8320 } else { sum >> 1 })

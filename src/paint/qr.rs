@@ -1,4 +1,4 @@
-//! A QR code as a path: what a telephone reads from the wall of a room.
+//! QR codes as paths, for an audience to scan from a projection.
 
 use qrcodegen::{QrCode, QrCodeEcc, QrSegment, Version};
 
@@ -9,7 +9,7 @@ const QUIET_ZONE: i32 = 4;
 /// The largest code that is made has 97 modules a side. Projected as in a presentation, a larger one has modules so small
 /// that the last row of a room cannot read it.
 const MAX_VERSION: u8 = 20;
-/// Largest version for a code that fills the wall: 137 modules, five pixels each on a projector of 720 lines.
+/// Largest version for a code that fills the screen: 137 modules, five pixels each on a projector of 720 lines.
 const MAX_FULL_SCREEN_VERSION: u8 = 30;
 
 /// The dark modules of a code, each one unit wide.
@@ -25,7 +25,7 @@ pub fn qr_code(text: &str) -> Option<Code> {
     encode(MAX_VERSION, text)
 }
 
-/// The same for a code that fills the height of the wall, and so can hold twice as much.
+/// QR code that fills the height of the screen, and so can hold twice as much as [`qr_code`].
 pub fn full_screen_qr_code(text: &str) -> Option<Code> {
     encode(MAX_FULL_SCREEN_VERSION, text)
 }

@@ -27,7 +27,7 @@ pub struct SvgOptions<'a> {
     pub tooltips: bool,
 }
 
-/// The document.
+/// SVG document of a picture in the colours of a theme.
 pub fn svg(list: &DisplayList, theme: Theme, options: &SvgOptions) -> String {
     svg_in(list, &Colours::of(theme), options)
 }
@@ -35,8 +35,8 @@ pub fn svg(list: &DisplayList, theme: Theme, options: &SvgOptions) -> String {
 /// The layout measured the text without kerning; that is a property of CSS only, not an attribute.
 const NO_KERNING_STYLE: &str = " style=\"font-kerning:none\"";
 
-/// The same as an element of a page whose content security policy forbids attributes of style; the page's own styles must
-/// switch kerning off.
+/// SVG of a picture as an element of a page whose content security policy forbids attributes of style; the page's own
+/// styles must switch kerning off.
 pub fn element(list: &DisplayList, colours: &Colours, options: &SvgOptions) -> String {
     svg_in(list, colours, options).replacen(NO_KERNING_STYLE, "", 1)
 }
@@ -44,7 +44,7 @@ pub fn element(list: &DisplayList, colours: &Colours, options: &SvgOptions) -> S
 /// Placeholder for the suffix of ids, which is known only when the picture is complete. No text has this character.
 const ID_SUFFIX: char = '\u{1}';
 
-/// The document in any colours.
+/// SVG document of a picture in the given colours.
 pub fn svg_in(list: &DisplayList, colours: &Colours, options: &SvgOptions) -> String {
     let mut painter =
         Painter { colours, body: String::new(), glyphs: Set::new(), hatches: Set::new(), clips: Map::new() };
@@ -72,7 +72,7 @@ pub fn svg_in(list: &DisplayList, colours: &Colours, options: &SvgOptions) -> St
     }
     out.push_str(&painter.body);
     out.push_str("</svg>\n");
-    // Equal pictures may share their parts.
+    // The suffix is a digest, so only equal pictures share ids, which is harmless.
     let suffix = format!("-{:08x}", digest_of(&(definitions, painter.body)) as u32);
     out.replace(ID_SUFFIX, &suffix)
 }
@@ -97,7 +97,7 @@ pub fn escape(text: &str) -> String {
 struct Painter<'a> {
     colours: &'a Colours,
     body: String,
-    /// Glyphs in use: each is defined once, by kind, ground and hollowness.
+    /// Glyphs in use: each is defined once, by kind, background and hollowness.
     glyphs: Set<(GlyphKind, Tone, bool)>,
     hatches: Set<(Hatch, Tone)>,
     clips: Map<String, usize>,
@@ -206,7 +206,7 @@ impl Painter<'_> {
         if turn != 0.0 {
             let _ = write!(transform, " rotate({})", svg_number(turn * 360.0));
         }
-        // A factor needs more decimals than a place: 14 of 16 is 0.875.
+        // A factor needs more decimals than a coordinate: 14 of 16 is 0.875.
         let scale = libm::round(f64::from(size / GLYPH_SIZE) * 1e4) / 1e4;
         if flip {
             let _ = write!(transform, " scale({scale} {})", -scale);

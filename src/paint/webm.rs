@@ -9,11 +9,11 @@ pub struct Frame {
     pub data: Vec<u8>,
 }
 
-/// Pictures count their time from their cluster, in 16 bits with a sign, ms.
+/// Longest span of a cluster, ms. A frame's time is stored relative to its cluster, in 16 bits with a sign.
 const MAX_CLUSTER_MS: u32 = 30_000;
 
-/// The file of a film in VP8 of this size in pixels, and as long as this in milliseconds. `frames` are in the order of their
-/// times, the first of them a key.
+/// WebM file of a VP8 film of this size in pixels. `frames` are in the order of their times, and the first is a
+/// keyframe.
 pub fn webm((width, height): (u32, u32), duration_ms: u32, frames: &[Frame]) -> Vec<u8> {
     let head = [
         uint_element(&[0x42, 0x86], 1),

@@ -1,4 +1,4 @@
-//! Reader of values without operators: names, numbers, brackets, calls.
+//! Parser of expressions without operators: names, numbers, brackets, calls.
 
 use super::cursor::{Cursor, ParseResult, fail};
 use super::datum::Datum;
@@ -16,7 +16,7 @@ pub fn process_named(name: &str) -> Option<ProcessId> {
     }
 }
 
-/// Words that hold a line together, and can be no names.
+/// Reserved words, which cannot be used as names.
 const KEYWORDS: [&str; 17] = [
     "and", "or", "not", "in", "if", "elif", "else", "for", "while", "return", "break", "continue", "pass", "def",
     "True", "False", "None",
@@ -42,7 +42,7 @@ impl BracketContents {
     }
 }
 
-/// Reports a mistake unless a call has as many values as it takes.
+/// Fails unless the number of arguments of a call is in `min..=max`.
 fn check_arity(name: &Name, given: usize, min: u16, max: u16) -> ParseResult<()> {
     let given = u16::try_from(given).unwrap_or(u16::MAX);
     if (min..=max).contains(&given) {
@@ -58,7 +58,7 @@ fn check_arity(name: &Name, given: usize, min: u16, max: u16) -> ParseResult<()>
     fail(name.location, Problem::WrongArity { name: name.name.clone(), wanted, given })
 }
 
-/// The variable or entry that a value names, so that it can be set.
+/// Converts an expression to the target of an assignment: a variable, or an entry inside one.
 pub fn to_target(value: Expr) -> ParseResult<Target> {
     match value.kind {
         ExprKind::Name(name) => {
@@ -75,7 +75,7 @@ pub fn to_target(value: Expr) -> ParseResult<Target> {
 }
 
 impl Cursor<'_, '_> {
-    /// Reads the index after `value[`.
+    /// Parses the index or slice after `value[`.
     pub fn parse_subscript(&mut self, value: Expr) -> ParseResult<ExprKind> {
         let value = Box::new(value);
         let from = if self.peek() == Some(Token::Punct(":")) { None } else { Some(Box::new(self.parse_expr()?)) };
@@ -92,7 +92,7 @@ impl Cursor<'_, '_> {
         }
     }
 
-    /// Reads the values after `object.method(`.
+    /// Parses the arguments after `object.method(`.
     pub fn parse_method_call(&mut self, object: Expr, name: &Name) -> ParseResult<Expr> {
         let arguments = self.parse_arguments()?;
         let (method, min, max) = match look_up(&name.name, METHODS) {
@@ -117,7 +117,7 @@ impl Cursor<'_, '_> {
         Ok(Expr { location, kind })
     }
 
-    /// Reads the values of a call, after its opening bracket.
+    /// Parses the arguments of a call, after its opening bracket.
     pub fn parse_arguments(&mut self) -> ParseResult<Vec<Expr>> {
         Ok(self.parse_bracketed(")", CollectionForm::List)?.into_items())
     }
@@ -179,7 +179,7 @@ impl Cursor<'_, '_> {
         Ok(Expr { location, kind })
     }
 
-    /// Reads a value that begins with a name: a process, a call, or whatever the name turns out to mean.
+    /// Parses an expression that begins with a name: a process, a call, or a name that is resolved later.
     fn parse_name_or_call(&mut self, name: Name) -> ParseResult<Expr> {
         let location = name.location;
         if !self.eat("(") {
@@ -195,7 +195,7 @@ impl Cursor<'_, '_> {
         Ok(Expr { location, kind: ExprKind::BuiltinCall(builtin, arguments) })
     }
 
-    /// Reads a set or a map, after its opening bracket.
+    /// Parses a set or a map, after its opening bracket.
     fn parse_set_or_map(&mut self) -> ParseResult<Expr> {
         let location = self.location();
         if self.eat("}") {
@@ -236,7 +236,7 @@ impl Cursor<'_, '_> {
         Ok(Expr { location, kind: ExprKind::Set(items) })
     }
 
-    /// Reads `for … in … if …` after a value.
+    /// Parses `for … in … if …` after an expression.
     fn parse_comprehension(&mut self, form: CollectionForm, key: Option<Expr>, value: Expr) -> ParseResult<Expr> {
         let location = value.location;
         let mut loops = Vec::new();
@@ -257,7 +257,7 @@ impl Cursor<'_, '_> {
         Ok(Expr { location, kind: ExprKind::Comprehension(Box::new(comprehension)) })
     }
 
-    /// Reads names with commas between them, up to this word or sign.
+    /// Parses comma-separated names, and consumes the token `end` after them.
     pub fn parse_locals_until(&mut self, end: &'static str) -> ParseResult<Vec<Local>> {
         let mut names = Vec::new();
         loop {

@@ -1,11 +1,11 @@
-//! Collections: their parts, and what operators make of them.
+//! Indexing, slicing and operators of collections.
 
 use super::datum::Datum;
 use super::mistake::Problem;
 use super::phrases::Operator;
 use crate::model::Map;
 
-/// Place of an element in a list; negative ones count from the end.
+/// Offset of an element in a list of this length; a negative index counts from the end.
 fn list_offset(length: usize, index: &Datum, word_table: &[String]) -> Result<usize, Problem> {
     let Datum::Number(index) = *index else {
         return Err(Problem::WrongType { wanted: "a number", found: index.describe(word_table) });
@@ -30,7 +30,7 @@ pub fn get_item(object: &Datum, index: &Datum, word_table: &[String]) -> Result<
     }
 }
 
-/// Part of a list, from one place up to another; places beyond the ends are those of the ends.
+/// Slice `from..to` of a list. Negative bounds count from the end, and bounds beyond the ends are clamped.
 pub fn slice_list(object: &Datum, from: Option<i64>, to: Option<i64>, word_table: &[String]) -> Result<Datum, Problem> {
     let Datum::List(list) = object else {
         return Err(Problem::WrongType { wanted: "a list", found: object.describe(word_table) });
@@ -44,7 +44,7 @@ pub fn slice_list(object: &Datum, from: Option<i64>, to: Option<i64>, word_table
     Datum::list(list.items.get(from..to).unwrap_or_default().to_vec())
 }
 
-/// What an operator makes of two collections; `None` if it does not work with them.
+/// Applies a binary operator to two collections; `None` if it is not defined for them.
 pub fn combine_collections(operator: Operator, left: &Datum, right: &Datum) -> Option<Result<Datum, Problem>> {
     Some(match (operator, left, right) {
         (Operator::Plus, Datum::List(a), Datum::List(b)) => {
@@ -69,10 +69,10 @@ pub fn combine_collections(operator: Operator, left: &Datum, right: &Datum) -> O
     })
 }
 
-/// Change of a collection, and what the line gets for it.
+/// Mutation of a collection. It returns the value of the call, such as the element that `pop` removes.
 pub type Mutation<'c> = &'c mut dyn FnMut(&mut Datum) -> Result<Datum, Problem>;
 
-/// Changes what stands at these indices inside a value. Where that fails, the value stays as it was.
+/// Mutates the nested value that the indices of `path` lead to.
 pub fn mutate_at(
     object: &mut Datum,
     path: &[Datum],
@@ -81,7 +81,7 @@ pub fn mutate_at(
 ) -> Result<Datum, Problem> {
     let Some((index, rest)) = path.split_first() else { return change(object) };
     let mut inner = get_item(object, index, word_table)?;
-    // The collection lets go of the part, so that it can be changed in its place.
+    // Drop the collection's reference to the inner value, so that it is mutated in place and not copied.
     set_entry(object, index, Datum::Nothing, word_table)?;
     let result = mutate_at(&mut inner, rest, word_table, change);
     set_entry(object, index, inner, word_table)?;

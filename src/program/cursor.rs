@@ -1,11 +1,11 @@
-//! Reading of one line, token by token.
+//! Cursor over the tokens of one line.
 
 use super::lexer::Token;
 use super::limits::MAX_EXPR_DEPTH;
 use super::mistake::{Mistake, Problem, SourceLocation};
 use super::syntax::Name;
 
-/// Result of reading a part of a line.
+/// Result of parsing, or of resolving names.
 pub type ParseResult<T> = Result<T, Box<Mistake>>;
 
 pub fn fail<T>(location: SourceLocation, problem: Problem) -> ParseResult<T> {
@@ -16,7 +16,7 @@ pub fn fail<T>(location: SourceLocation, problem: Problem) -> ParseResult<T> {
 pub struct Cursor<'l, 'a> {
     pub tokens: &'l [(Token<'a>, SourceLocation)],
     pub next_index: usize,
-    /// Number of brackets and signs that are open.
+    /// Depth of the open brackets and prefix operators.
     nesting: u16,
 }
 
@@ -37,7 +37,7 @@ impl<'l, 'a> Cursor<'l, 'a> {
         self.next_index >= self.tokens.len()
     }
 
-    /// Place of the next token; at the end, right after the last.
+    /// Location of the next token; at the end of the line, right after the last.
     pub fn location(&self) -> SourceLocation {
         let end = |&(_, last): &(Token<'_>, SourceLocation)| SourceLocation {
             column: last.column.saturating_add(last.length),
@@ -48,7 +48,7 @@ impl<'l, 'a> Cursor<'l, 'a> {
         next.or_else(|| self.tokens.last().map(end)).unwrap_or_default()
     }
 
-    /// Takes this sign or word, if it comes next.
+    /// Consumes the next token if it is this punctuation or name. Returns whether it was.
     pub fn eat(&mut self, wanted: &str) -> bool {
         let found = match self.peek() {
             Some(Token::Name(name)) => name == wanted,
@@ -59,7 +59,7 @@ impl<'l, 'a> Cursor<'l, 'a> {
         found
     }
 
-    /// Says that something else should stand here.
+    /// Fails because `wanted` is expected instead of the next token.
     pub fn fail_expected<T>(&self, wanted: &str) -> ParseResult<T> {
         let wanted = wanted.to_owned();
         let found = match self.peek() {
@@ -90,7 +90,7 @@ impl<'l, 'a> Cursor<'l, 'a> {
         Ok(Name { name: name.to_owned(), location })
     }
 
-    /// Reads a number, with a minus or without, and says whether it has a unit.
+    /// Consumes a number with an optional minus. Returns it, and whether it has a unit of time.
     pub fn expect_number(&mut self) -> ParseResult<(i64, bool)> {
         let sign = if self.eat("-") { -1 } else { 1 };
         let Some(Token::Number { number, has_unit }) = self.peek() else { return self.fail_expected("a number") };
@@ -98,7 +98,7 @@ impl<'l, 'a> Cursor<'l, 'a> {
         Ok((sign * number, has_unit))
     }
 
-    /// Says that nothing more should stand in the line.
+    /// Fails unless all tokens are consumed.
     pub fn expect_end(&self) -> ParseResult<()> {
         match self.peek() {
             None => Ok(()),
@@ -118,7 +118,7 @@ impl<'l, 'a> Cursor<'l, 'a> {
         }
     }
 
-    /// Reads what is nested inside something else.
+    /// Calls `parse` one level deeper; fails beyond the limit of nesting.
     pub fn parse_nested<T>(&mut self, parse: impl FnOnce(&mut Self) -> ParseResult<T>) -> ParseResult<T> {
         if self.nesting >= MAX_EXPR_DEPTH {
             return fail(self.location(), Problem::NestedTooDeeply);

@@ -17,14 +17,14 @@ pub enum Datum {
     Bool(bool),
     Number(i64),
     Process(ProcessId),
-    /// Word, by its place in [`Program::word_table`](super::Program::word_table).
+    /// Symbolic constant such as `idle`, by its index in [`Program::word_table`](super::Program::word_table).
     Word(u16),
     List(Rc<Measured<Vec<Datum>>>),
     Set(Rc<Measured<Set<Datum>>>),
     Map(Rc<Measured<Map<Datum, Datum>>>),
 }
 
-/// Collection with its measures, which follow from what it holds.
+/// Collection with its cached size and depth.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Measured<T> {
     pub items: T,
@@ -34,7 +34,7 @@ pub struct Measured<T> {
     depth: u8,
 }
 
-/// Measures of a collection of these parts.
+/// Size and depth of a collection of these values; an error if either exceeds its limit.
 fn measure<'a>(parts: impl Iterator<Item = &'a Datum>) -> Result<(u32, u8), Problem> {
     let (mut size, mut depth) = (1_u32, 1);
     for part in parts {
@@ -73,7 +73,7 @@ impl Datum {
         Datum::set(processes.map(Datum::Process).collect()).unwrap_or(Datum::Nothing)
     }
 
-    /// Changes a list in its place; it is copied first if it has another owner. `None` if it is none.
+    /// Mutates a list in place, copying it first if it is shared. `None` if the value is no list.
     pub fn mutate_list<T>(
         &mut self,
         change: impl FnOnce(&mut Vec<Datum>) -> Result<T, Problem>,
@@ -87,7 +87,7 @@ impl Datum {
         }))
     }
 
-    /// Does the same with a set.
+    /// Mutates a set in place, copying it first if it is shared. `None` if the value is no set.
     pub fn mutate_set<T>(
         &mut self,
         change: impl FnOnce(&mut Set<Datum>) -> Result<T, Problem>,
@@ -101,7 +101,8 @@ impl Datum {
         }))
     }
 
-    /// Does the same with a map, which may be an empty set before or afterwards.
+    /// Mutates a map in place, copying it first if it is shared. The empty set counts as a map; `None` for other
+    /// values.
     pub fn mutate_map<T>(
         &mut self,
         change: impl FnOnce(&mut Map<Datum, Datum>) -> Result<T, Problem>,
@@ -131,7 +132,7 @@ impl Datum {
         }
     }
 
-    /// Number of plain values in it, which is how much work it is to go through it.
+    /// Number of plain values in it, which is the cost of traversing it.
     pub fn size(&self) -> u32 {
         self.size_and_depth().0
     }

@@ -1,4 +1,4 @@
-//! Working out values.
+//! Evaluation of expressions.
 
 use super::collections::{combine_collections, get_item, slice_list};
 use super::datum::Datum;
@@ -90,7 +90,7 @@ impl<'p> Interpreter<'p, '_> {
         }
     }
 
-    /// Value of a variable.
+    /// Value of a variable. `name` is for the error if it is unset; if empty, the source text at `location` is used.
     pub fn read_variable(&self, storage: Storage, location: SourceLocation, name: &str) -> EvalResult<Datum> {
         let value = match storage {
             Storage::Local(slot) => self.locals.get(self.frame_base + usize::from(slot)).and_then(Option::as_ref),
@@ -126,7 +126,7 @@ impl<'p> Interpreter<'p, '_> {
         }
     }
 
-    /// Variable of a process, in a property.
+    /// Evaluates `p.x` in a property: the variable `x` of the process `p`.
     fn eval_process_variable(&mut self, process: &'p Expr, name: &Name, variable: u16) -> EvalResult<Datum> {
         let process = match self.eval(process)? {
             Datum::Process(process) => process,
@@ -151,7 +151,7 @@ impl<'p> Interpreter<'p, '_> {
         exprs.iter().map(|expr| self.eval(expr)).collect()
     }
 
-    /// Works out conditions until one is `decisive`.
+    /// Evaluates conditions until one equals `decisive`: false for `and`, true for `or`.
     fn eval_short_circuit(&mut self, parts: &'p [Expr], decisive: bool) -> EvalResult<Datum> {
         for part in parts {
             if self.eval_bool(part)? == decisive {
@@ -226,7 +226,7 @@ impl<'p> Interpreter<'p, '_> {
         result.map_or_else(|| self.operand_error(comparison.symbol(), left, right, location), Ok)
     }
 
-    /// Says that an operator does not work with these values.
+    /// Fails because an operator is not defined for these operands.
     fn operand_error<T>(
         &self,
         sign: &'static str,
@@ -293,7 +293,7 @@ impl<'p> Interpreter<'p, '_> {
         )
     }
 
-    /// Runs the loops of a comprehension from this one on.
+    /// Runs the loops of a comprehension from the one at `depth` inwards, and collects keys and values.
     fn run_comprehension_loops(
         &mut self,
         comprehension: &'p Comprehension,
@@ -318,7 +318,7 @@ impl<'p> Interpreter<'p, '_> {
     }
 }
 
-/// Gives a problem its place.
+/// Attaches a source location to the error of a result.
 pub fn with_location<T>(location: SourceLocation, result: Result<T, Problem>) -> EvalResult<T> {
     result.or_else(|problem| runtime_error(location, problem))
 }

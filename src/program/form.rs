@@ -1,6 +1,6 @@
 //! Telling a program from the other texts that people open.
 
-/// Whether a text is meant as a program: its first line that says something begins a part of one.
+/// Whether a text is meant as a program: its first line that is neither blank nor a comment begins a top-level section.
 pub fn is_program(text: &str) -> bool {
     let line = text.lines().map(strip_comment).find(|line| !line.is_empty()).unwrap_or_default();
     let (word, rest) = line.split_once(' ').unwrap_or((line, ""));

@@ -128,7 +128,7 @@ impl<'p> Interpreter<'p, '_> {
         if let Some(pair) = items.windows(2).find(|pair| matches!(pair, [a, b] if a.compare(b).is_none())) {
             return self.ordering_error(&pair[0], &pair[1], expr.location);
         }
-        // The order of all values is that of the language wherever it has one.
+        // The derived `Ord` agrees with the language's order wherever that is defined.
         items.sort();
         with_location(expr.location, Datum::list(items))
     }
@@ -158,7 +158,7 @@ impl<'p> Interpreter<'p, '_> {
     }
 }
 
-/// What a function makes of nothing: `list()` and `set()`.
+/// Result of `list()` or `set()` without arguments.
 fn empty_collection(builtin: Builtin) -> Datum {
     match builtin {
         Builtin::List => Datum::list(Vec::new()).unwrap_or(Datum::Nothing),

@@ -1,4 +1,4 @@
-//! Interpreter: runs one event of one process, and notes what the process asks for.
+//! Interpreter: runs one event of one process, and collects its effects.
 
 use std::rc::Rc;
 
@@ -15,7 +15,7 @@ pub fn runtime_error<T>(location: SourceLocation, problem: Problem) -> EvalResul
     Err(Box::new(Mistake { place: location, problem }))
 }
 
-/// What a program can read around it.
+/// What a program can read of the run: identity, time, randomness, parameters, and other processes.
 pub trait Environment {
     /// Process whose event it is; `None` for a property, which is about all.
     fn me(&self) -> Option<ProcessId>;
@@ -60,7 +60,7 @@ pub enum ProgramEffect {
     Answer(Datum),
 }
 
-/// Line that an event went through, with the value that it left.
+/// Source line that an event executed, with its result as text.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LineTrace {
     pub line: u16,
@@ -77,18 +77,19 @@ pub struct Interpreter<'p, 's> {
     /// Variables of the process; empty for a property.
     pub(super) variables: &'s mut Vec<Datum>,
     pub(super) observer_variables: &'s mut Vec<Datum>,
-    /// What the process asks for.
+    /// Effects of the event so far, in order.
     pub effects: Vec<ProgramEffect>,
-    /// Lines that were run, each once, in the order of their first time.
+    /// Numbers of the executed lines, each once, in the order of first execution.
     pub executed_lines: Vec<u16>,
-    /// The same with values, if [`Interpreter::enable_tracing`] was called.
+    /// Executed lines with their results; `None` unless [`Interpreter::enable_tracing`] was called.
     pub line_traces: Option<Vec<LineTrace>>,
-    /// Steps so far.
+    /// Fuel spent so far, in evaluation steps.
     pub fuel_used: u32,
     eval_depth: u16,
     pub(super) call_depth: u16,
-    /// Names of the handlers and functions that are under way, and where those of the innermost begin.
+    /// Stack of the locals of all active handlers and functions; `None` for one that is not set yet.
     pub(super) locals: Vec<Option<Datum>>,
+    /// Index in `locals` at which the innermost frame begins.
     pub(super) frame_base: usize,
     /// Whether a durable variable has changed since the last write.
     pub(super) has_unsaved_changes: bool,
@@ -118,7 +119,7 @@ impl<'p, 's> Interpreter<'p, 's> {
         }
     }
 
-    /// Notes from here on what value each line leaves.
+    /// Records the result of each line that is executed from now on.
     pub fn enable_tracing(&mut self) {
         self.line_traces = Some(Vec::new());
     }
@@ -139,7 +140,7 @@ impl<'p, 's> Interpreter<'p, 's> {
         }
     }
 
-    /// Values that variables have at first.
+    /// Evaluates the initial values of these variables.
     pub fn eval_initial_values(&mut self, variables: &'p [VariableDeclaration]) -> EvalResult<Vec<Datum>> {
         variables
             .iter()
@@ -147,7 +148,7 @@ impl<'p, 's> Interpreter<'p, 's> {
             .collect()
     }
 
-    /// Runs a handler, unless its condition is false: then nothing happens, and the answer is false.
+    /// Runs a handler and then the `when` rules. Returns false, and does nothing, if the handler's condition is false.
     pub fn handle(&mut self, handler: &'p Handler, arguments: &[Datum]) -> EvalResult<bool> {
         if !self.guard_holds(handler, arguments)? {
             return Ok(false);
@@ -173,7 +174,7 @@ impl<'p, 's> Interpreter<'p, 's> {
             .map(|flow| flow.into_return_value())
     }
 
-    /// Runs something with names of its own.
+    /// Runs `body` in a new frame of locals, the first of which hold the arguments.
     pub(super) fn with_frame<T>(
         &mut self,
         local_count: u16,
@@ -240,7 +241,7 @@ impl<'p, 's> Interpreter<'p, 's> {
         self.run_body(observer, &[]).map(|_| ())
     }
 
-    /// Notes that a line is run, with its value if anybody asks for that.
+    /// Records that a line was executed. `value` is called only if tracing is enabled.
     pub(super) fn trace_line(&mut self, location: SourceLocation, value: impl FnOnce(&Self) -> String) {
         if !self.executed_lines.contains(&location.line) {
             self.executed_lines.push(location.line);
@@ -264,13 +265,13 @@ impl<'p, 's> Interpreter<'p, 's> {
         value.describe(&self.program.word_table)
     }
 
-    /// Counts steps, and ends what takes too many.
+    /// Spends fuel for `steps` evaluation steps; fails when the event has used up its fuel.
     pub(super) fn spend_fuel(&mut self, location: SourceLocation, steps: u32) -> EvalResult<()> {
         self.fuel_used = self.fuel_used.saturating_add(steps);
         if self.fuel_used > MAX_FUEL { runtime_error(location, Problem::OutOfFuel) } else { Ok(()) }
     }
 
-    /// Does a part of something larger, unless too many parts are under way.
+    /// Runs `body` one level of recursion deeper; fails before the stack could overflow.
     pub(super) fn with_depth_limit<T>(
         &mut self,
         location: SourceLocation,
@@ -285,7 +286,7 @@ impl<'p, 's> Interpreter<'p, 's> {
         result
     }
 
-    /// Works out a condition.
+    /// Evaluates a condition; fails unless it is `True` or `False`.
     pub(super) fn eval_bool(&mut self, expr: &'p Expr) -> EvalResult<bool> {
         match self.eval(expr)? {
             Datum::Bool(truth) => Ok(truth),

@@ -1,4 +1,4 @@
-//! Lexer: from a text to lines of names, numbers, texts and signs.
+//! Lexer: from source text to lines of names, numbers, quoted texts and punctuation.
 
 use super::limits::{MAX_LINE_CHARS, MAX_LINES, MAX_SOURCE_BYTES};
 use super::mistake::{Mistake, Problem, SourceLocation};
@@ -24,7 +24,7 @@ pub struct TokenLine<'a> {
     pub tokens: Vec<(Token<'a>, SourceLocation)>,
 }
 
-/// Signs of the language, longer ones before their beginnings.
+/// Operators and delimiters, each before its prefixes, so that the longest matches first.
 const PUNCTUATION: [&str; 29] = [
     "==", "!=", "<=", ">=", "+=", "-=", "*=", "|=", "&=", "//", "..", "(", ")", "[", "]", "{", "}", ",", ":", "=", "<",
     ">", "+", "-", "*", "%", "|", "&", ".",
@@ -55,7 +55,7 @@ const FOREIGN_PUNCTUATION: [(&str, &str); 21] = [
     ("!", "not"),
 ];
 
-/// Words that begin a part of a program. At the beginning of a line they end whatever bracket is still open.
+/// Keywords that begin a top-level section. In column 1 they end any bracket that is still open.
 const SECTION_KEYWORDS: [&str; 14] = [
     "algorithm",
     "run",
@@ -73,7 +73,7 @@ const SECTION_KEYWORDS: [&str; 14] = [
     "show",
 ];
 
-/// Splits a text into lines. What cannot be read is left out, with a mistake for it.
+/// Splits a text into lines of tokens. Invalid input is skipped and reported in `mistakes`.
 pub fn tokenise<'a>(text: &'a str, mistakes: &mut Vec<Mistake>) -> Vec<TokenLine<'a>> {
     let first = SourceLocation { line: 1, column: 1, length: 0 };
     if text.len() > MAX_SOURCE_BYTES {
@@ -113,7 +113,7 @@ pub fn tokenise<'a>(text: &'a str, mistakes: &mut Vec<Mistake>) -> Vec<TokenLine
     lines
 }
 
-/// Says that a bracket is still open, and leaves out the lines that it has swallowed.
+/// Reports the outermost unclosed bracket, if any, and drops the tokens of its continuation lines.
 fn report_unclosed(
     lines: &mut [TokenLine<'_>],
     open_brackets: &mut Vec<(&'static str, SourceLocation)>,
@@ -151,7 +151,7 @@ fn match_brackets(
     }
 }
 
-/// Reader of one line of the text.
+/// Lexer of one line of the text.
 struct LineLexer<'a> {
     rest: &'a str,
     line: u16,
@@ -160,7 +160,7 @@ struct LineLexer<'a> {
 }
 
 impl<'a> LineLexer<'a> {
-    /// Place of what comes next, of this length.
+    /// Location of the next `length` characters.
     fn location(&self, length: usize) -> SourceLocation {
         SourceLocation { line: self.line, column: self.column, length: u16::try_from(length).unwrap_or(u16::MAX) }
     }

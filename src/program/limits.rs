@@ -8,22 +8,22 @@ pub const MAX_SOURCE_BYTES: usize = 64 * 1024;
 pub const MAX_LINES: usize = 2_000;
 /// Longest line in characters.
 pub const MAX_LINE_CHARS: usize = 1_000;
-/// Brackets, and signs before a value, inside one another.
+/// Nesting depth of brackets and prefix operators.
 pub const MAX_EXPR_DEPTH: u16 = 30;
-/// Indices and parts after one value: `x[0][1]`.
+/// Subscripts, field accesses and method calls after one atom: `x[0][1]` has two.
 pub const MAX_POSTFIX_CHAIN: u16 = 10;
 /// Blocks inside one another.
 pub const MAX_BLOCK_DEPTH: u16 = 20;
-/// Most parts of one kind: variables, messages, requests, properties.
+/// Declarations of one kind: variables, messages, requests, properties.
 pub const MAX_DECLARATIONS: usize = 100;
-/// Most mistakes that are told at once.
+/// Mistakes that are reported at once.
 pub const MAX_MISTAKES: usize = 20;
 
-/// Steps of one event: each value, line and eighth element of a collection that is worked on counts.
+/// Evaluation steps of one event: one for each expression, each statement, and every eight elements that are processed.
 pub const MAX_FUEL: u32 = 20_000;
-/// Functions that are under way at once.
+/// Nested function calls.
 pub const MAX_CALL_DEPTH: u16 = 40;
-/// Values and lines that are under way at once, which is what the stack of the page's program bears.
+/// Nested expressions and statements during evaluation, across calls; chosen to fit the stack in the browser.
 pub const MAX_EVAL_DEPTH: u16 = 250;
 /// Messages, timers and indications of one event.
 pub const MAX_EFFECTS: usize = 1_000;

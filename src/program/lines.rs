@@ -1,4 +1,4 @@
-//! Reader of the lines of handlers, with their blocks.
+//! Parser of statements and their indented blocks.
 
 use super::atoms::{is_keyword, to_target};
 use super::cursor::{Cursor, ParseResult, fail};
@@ -8,10 +8,10 @@ use super::mistake::{Mistake, Problem, SourceLocation};
 use super::phrases::{COMPOUND_ASSIGNMENTS, foreign_word_hint, look_up};
 use super::syntax::{Expr, ExprKind, Statement, StatementKind, Target};
 
-/// Words that begin a part of a program, where no value is set.
+/// Keywords that begin a top-level section, unless the line assigns to a variable of that name.
 const SECTION_KEYWORDS: [&str; 5] = ["on", "when", "def", "always", "eventually"];
 
-/// Reader of lines that belong together by their indentation.
+/// Parser of lines that belong together by their indentation.
 pub struct BlockParser<'l, 'a> {
     pub lines: &'l [TokenLine<'a>],
     pub next_index: usize,
@@ -32,7 +32,8 @@ impl<'l, 'a> BlockParser<'l, 'a> {
         }
     }
 
-    /// Takes what was read, or notes the mistake and leaves out the lines that belong to this one.
+    /// Returns the parsed value. On a mistake, reports it and skips the following lines that are indented more than
+    /// `indent`.
     pub fn ok_or_recover<T>(&mut self, parsed: ParseResult<T>, indent: u16) -> Option<T> {
         parsed
             .map_err(|mistake| {
@@ -44,8 +45,8 @@ impl<'l, 'a> BlockParser<'l, 'a> {
             .ok()
     }
 
-    /// Next line that is indented more than `indent`, if it belongs to the block of the lines at `block_indent`, which the first one
-    /// begins.
+    /// Next line of the block whose header is at `indent`. The first line sets `block_indent`; lines that deviate from
+    /// it are reported and skipped.
     pub fn next_in_block(&mut self, indent: u16, block_indent: &mut Option<u16>) -> Option<&'l TokenLine<'a>> {
         loop {
             let line = self.lines.get(self.next_index).filter(|line| line.indent > indent)?;
@@ -58,7 +59,7 @@ impl<'l, 'a> BlockParser<'l, 'a> {
         }
     }
 
-    /// Reads what follows a colon: the rest of the line, or the indented lines below.
+    /// Parses what follows a colon: the rest of the line, or the indented lines below.
     pub fn parse_block(&mut self, cursor: &mut Cursor<'_, '_>, indent: u16) -> Vec<Statement> {
         let mut block = Vec::new();
         if self.depth >= MAX_BLOCK_DEPTH {
@@ -162,7 +163,7 @@ fn is_assignment(cursor: &Cursor<'_, '_>) -> bool {
     matches!(after_indices, Some(Token::Punct(sign)) if AFTER_TARGET.contains(&sign))
 }
 
-/// Reads a line that begins no block.
+/// Parses a statement that begins no block.
 fn parse_simple_statement(cursor: &mut Cursor<'_, '_>) -> ParseResult<Statement> {
     let location = cursor.location();
     let kind = match cursor.peek() {
@@ -176,7 +177,7 @@ fn parse_simple_statement(cursor: &mut Cursor<'_, '_>) -> ParseResult<Statement>
     Ok(Statement { location, kind })
 }
 
-/// Reads a line that begins with a word of the language; `None` for any other.
+/// Parses a statement that begins with a keyword, such as `send`; `None` for any other.
 fn parse_keyword_statement(word: &str, cursor: &mut Cursor<'_, '_>) -> Option<ParseResult<StatementKind>> {
     let next_is_name = matches!(cursor.peek_at(1), Some(Token::Name(_)));
     let parse: fn(&mut Cursor<'_, '_>) -> ParseResult<StatementKind> = match word {
@@ -227,7 +228,7 @@ fn parse_set_timer(cursor: &mut Cursor<'_, '_>) -> ParseResult<StatementKind> {
     Ok(StatementKind::SetTimer { timer, key: 0, after: cursor.parse_expr()? })
 }
 
-/// Reads a line that sets a variable or calls a function.
+/// Parses an assignment or a call.
 fn parse_assign_or_call(cursor: &mut Cursor<'_, '_>) -> ParseResult<StatementKind> {
     let left = cursor.parse_expr_list()?;
     let location = cursor.location();

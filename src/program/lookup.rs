@@ -1,4 +1,4 @@
-//! Looking up the names in lines and values.
+//! Name resolution in statements and expressions.
 
 use super::cursor::{ParseResult, fail};
 use super::datum::Datum;
@@ -141,7 +141,8 @@ impl Scope<'_> {
         )
     }
 
-    /// Looks up what is set. `overwrites` says that the old value does not matter.
+    /// Resolves the target of an assignment. `overwrites` means that its old value is not read, so it may be a new
+    /// local.
     fn resolve_target(&mut self, target: &mut Target, overwrites: bool) -> ParseResult<()> {
         let Target { name, storage, path } = target;
         self.resolve_exprs(path.iter_mut());
@@ -198,7 +199,7 @@ impl Scope<'_> {
         exprs.into_iter().for_each(|expr| self.resolve_expr(expr));
     }
 
-    /// Looks up the names in a value.
+    /// Resolves the names in an expression, and records any mistake.
     pub fn resolve_expr(&mut self, expr: &mut Expr) {
         let result = self.try_resolve_expr(expr);
         self.report_if_err(result);

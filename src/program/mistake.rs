@@ -2,7 +2,7 @@
 
 use thiserror::Error;
 
-/// Place in the text of a program. Lines and columns are counted from 1, columns and lengths in characters.
+/// Span in the source of a program. Lines and columns are counted from 1, columns and lengths in characters.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub struct SourceLocation {
     pub line: u16,
@@ -18,14 +18,14 @@ pub struct Mistake {
     pub problem: Problem,
 }
 
-/// Puts mistakes in the order of their places, one for each place.
+/// Sorts mistakes by location, and keeps one for each location.
 pub fn sort_and_dedup(mistakes: &mut Vec<Mistake>) {
     mistakes.sort_by_key(|mistake| mistake.place);
     mistakes.dedup_by_key(|mistake| mistake.place);
 }
 
 impl Mistake {
-    /// What to write at the place instead, where that is known.
+    /// Replacement for the text at the mistake's location, if one is known.
     pub fn correction(&self) -> Option<&str> {
         match &self.problem {
             Problem::UnknownName { near, .. } | Problem::NeverRead { near, .. } => near.as_deref(),
@@ -159,7 +159,7 @@ pub enum Problem {
     #[error("clients need a request {known}; write “on request …:”")]
     NoOperation { known: String },
 
-    // Remarks.
+    // Warnings.
     #[error("“{name}” is set here and never used{}", did_you_mean(near.as_ref()))]
     NeverRead { name: String, near: Option<String> },
     #[error("no line sends {name}")]

@@ -1,12 +1,12 @@
 //! Programs: algorithms that people write as a text.
 //!
-//! [`parse_program()`] turns a text into a [`Program`], or says all that is wrong with it. An [`Interpreter`] runs one event of one
-//! process and notes what the process asks for. `docs/language.md` describes the language.
+//! [`parse_program`] turns a text into a [`Program`], or says all that is wrong with it. An [`Interpreter`] runs one
+//! event of one process and collects its effects. `docs/language.md` describes the language.
 //!
 //! Read in this order: what a program consists of (`syntax.rs`), how a text becomes one (`lexer.rs`, `parts.rs`, `names.rs`),
 //! its values (`datum.rs`), and how it runs (`interpreter.rs`).
 //!
-//! **Invariant:** no text makes the reader or the interpreter panic, and both end within the limits of `limits.rs`.
+//! **Invariant:** no text makes the parser or the interpreter panic, and both end within the limits of `limits.rs`.
 //!
 //! **Invariant:** a program runs in the same way on every machine: whole numbers and ordered collections only.
 
@@ -66,12 +66,12 @@ pub struct ProgramText {
 }
 
 impl ProgramText {
-    /// Text in the language of today.
+    /// Text in the current version of the language.
     pub fn new(text: impl Into<String>) -> ProgramText {
         ProgramText { language: LANGUAGE_VERSION, text: text.into() }
     }
 
-    /// Reads the program. The error lists the mistakes in the order of their places, twenty at most.
+    /// Parses the program and resolves its names. The error lists the mistakes in source order, twenty at most.
     pub fn parse(&self) -> Result<Program, Vec<Mistake>> {
         if !(1..=LANGUAGE_VERSION).contains(&self.language) {
             let problem = Problem::UnsupportedVersion { given: self.language };
@@ -81,7 +81,8 @@ impl ProgramText {
     }
 }
 
-/// Reads a program in the language of today. The error lists the mistakes in the order of their places, twenty at most.
+/// Parses a program in the current version of the language and resolves its names. The error lists the mistakes in
+/// source order, twenty at most.
 pub fn parse_program(text: &str) -> Result<Program, Vec<Mistake>> {
     let mut program = parts::parse(text)?;
     names::resolve_names(&mut program)?;

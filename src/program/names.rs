@@ -1,4 +1,4 @@
-//! Checking a whole program: every name has one meaning, and every piece only does what it may.
+//! Name resolution of a whole program: every name has one meaning, and effects occur only where they are allowed.
 
 use super::limits::MAX_MISTAKES;
 use super::mistake::{Mistake, Problem, SourceLocation, sort_and_dedup};
@@ -6,7 +6,7 @@ use super::phrases::{BUILTINS, BuiltinName, look_up};
 use super::scope::{Declarations, Needs, Region, Scope};
 use super::syntax::{Expr, ExprKind, Handler, Name, Program, Statement, StatementKind, Storage};
 
-/// Looks up the names of a program.
+/// Resolves the names of a program in place.
 pub fn resolve_names(program: &mut Program) -> Result<(), Vec<Mistake>> {
     let declared = Declarations::of(program);
     let mut resolver =
@@ -52,7 +52,7 @@ struct Resolver<'d> {
     findings: Findings,
     /// What each function needs, and which functions it calls.
     function_needs: Vec<(Needs, Vec<u16>)>,
-    /// Calls of functions from elsewhere.
+    /// Calls from outside any function: the caller's region, the index of the function, and the location.
     calls: Vec<(Region, u16, SourceLocation)>,
 }
 
@@ -119,7 +119,8 @@ impl Resolver<'_> {
         }
     }
 
-    /// Looks up names in one piece of the program. Returns the number of its own names, and the variables that it reads.
+    /// Calls `resolve` in a fresh scope. Returns the number of its local slots, and the indices of the variables that
+    /// it reads.
     fn resolve_region(&mut self, region: Region, resolve: impl FnOnce(&mut Scope<'_>)) -> (u16, Vec<u16>) {
         let mut scope = Scope::new(self.declared, region);
         scope.indications = std::mem::take(&mut self.findings.indications);
@@ -141,7 +142,7 @@ impl Resolver<'_> {
 
     fn resolve_handler(&mut self, region: Region, handler: &mut Handler) {
         let Handler { parameters, condition, body, local_count, .. } = handler;
-        // The condition knows the names that the event brings, and comes before all others.
+        // The condition sees the handler's parameters, but no local of its body.
         let guard_slots = condition.as_mut().map_or(0, |condition| {
             let (slot_count, _) = self.resolve_region(Region::Condition, |scope| {
                 parameters.iter_mut().for_each(|local| scope.declare(local));
@@ -159,7 +160,7 @@ impl Resolver<'_> {
 
     fn resolve_functions(&mut self, program: &mut Program) {
         program.functions.iter_mut().for_each(|function| self.resolve_handler(Region::Function, &mut function.handler));
-        // What a called function needs, the calling one needs too; a chain is as long as there are functions at most.
+        // Propagate needs from callee to caller. No chain of calls is longer than the number of functions.
         for _ in 0..self.function_needs.len() {
             for function in 0..self.function_needs.len() {
                 let (mut needs, calls) = self.function_needs[function].clone();
@@ -185,7 +186,7 @@ impl Resolver<'_> {
         }
     }
 
-    /// Looks up the names in properties and in first values.
+    /// Resolves the names in properties and in initial values.
     fn resolve_top_level_exprs(&mut self, program: &mut Program) {
         for property in &mut program.properties {
             let condition = &mut property.condition;
@@ -217,7 +218,7 @@ impl Resolver<'_> {
     }
 }
 
-/// Where messages are sent, by their kinds.
+/// Kinds of the messages that a program sends, by destination.
 #[derive(Default)]
 struct SentKinds {
     to_anyone: Vec<u16>,
@@ -242,7 +243,7 @@ impl SentKinds {
         sent
     }
 
-    /// `sender_slot` is the place of the name for the sender of the message that arrives.
+    /// Records the sends in a block. `sender_slot` is the local that holds the sender of the message being handled.
     fn scan_block(&mut self, block: &[Statement], sender_slot: Option<u16>) {
         for statement in block {
             match &statement.kind {

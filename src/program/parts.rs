@@ -1,4 +1,4 @@
-//! Reader of a whole program, part by part. What the names in it mean is looked up later.
+//! Parser of the top-level sections of a program, such as `state:` and `on …:`. Names are resolved later.
 
 use super::cursor::{Cursor, ParseResult, fail};
 use super::datum::Datum;
@@ -13,15 +13,15 @@ use super::syntax::{
     RequestHandler, TemporalOperator, TimerHandler, VariableDeclaration,
 };
 
-/// Greatest number of a request that names no range.
+/// Upper bound of a request's argument if it declares no range.
 const DEFAULT_MAX_ARGUMENT: u32 = 99;
 
-/// Reads all parts of a program.
+/// Parses all sections of a program.
 pub fn parse(text: &str) -> Result<Program, Vec<Mistake>> {
     let mut mistakes = Vec::new();
     let lines = lexer::tokenise(text, &mut mistakes);
     if mistakes.iter().any(|mistake| matches!(mistake.problem, Problem::TooLong { .. })) {
-        // Without these lines others would look wrong that are not.
+        // Stop here: the lexer has dropped lines, which would cause spurious mistakes in others.
         sort_and_dedup(&mut mistakes);
         mistakes.truncate(MAX_MISTAKES);
         return Err(mistakes);
@@ -113,7 +113,7 @@ impl SectionParser<'_, '_> {
         }
     }
 
-    /// Says why a line begins no part.
+    /// Fails with the likeliest reason why a top-level line begins no section.
     fn fail_unknown_section(&self, word: &str, cursor: &Cursor<'_, '_>) -> ParseResult<()> {
         const STATEMENT_KEYWORDS: [&str; 12] =
             ["send", "timer", "cancel", "indicate", "answer", "if", "for", "while", "return", "pass", "elif", "else"];
@@ -266,7 +266,7 @@ impl SectionParser<'_, '_> {
         })
     }
 
-    /// Reads `:` and what is done.
+    /// Parses `:` and the body of a handler.
     fn parse_handler(
         &mut self,
         cursor: &mut Cursor<'_, '_>,
@@ -289,7 +289,7 @@ impl SectionParser<'_, '_> {
         Ok((Some(condition), self.source_since(cursor, from)))
     }
 
-    /// Text of the tokens from this one up to the next, on one line.
+    /// Source text of the tokens from index `from` up to the cursor, joined into one line.
     fn source_since(&self, cursor: &Cursor<'_, '_>, from: usize) -> String {
         let tokens = cursor.tokens.get(from..cursor.next_index).unwrap_or_default();
         let (Some((_, first)), Some((_, last))) = (tokens.first(), tokens.last()) else { return String::new() };
@@ -303,7 +303,7 @@ impl SectionParser<'_, '_> {
         lines.collect::<Vec<_>>().join(" ")
     }
 
-    /// Reads what is done upon an event.
+    /// Parses a handler after `on`.
     fn parse_event_handler(&mut self, cursor: &mut Cursor<'_, '_>, location: SourceLocation) -> ParseResult<()> {
         let name = cursor.expect_name("an event, such as “start” or the name of a message")?;
         match (name.name.as_str(), cursor.peek()) {
@@ -378,7 +378,7 @@ impl SectionParser<'_, '_> {
         push_bounded(&mut self.program.messages, message, location)
     }
 
-    /// Keeps a part that may stand only once.
+    /// Stores a handler that a program may have only once.
     fn set_once(
         &mut self,
         field: fn(&mut Program) -> &mut Option<Handler>,
@@ -449,7 +449,7 @@ impl SectionParser<'_, '_> {
     }
 }
 
-/// Adds a part, unless there are too many of its kind.
+/// Adds a declaration, unless there are too many of its kind.
 fn push_bounded<T>(parts: &mut Vec<T>, part: T, location: SourceLocation) -> ParseResult<()> {
     if parts.len() >= MAX_DECLARATIONS {
         return fail(location, Problem::TooLong { most: MAX_DECLARATIONS, of: "parts of this kind" });

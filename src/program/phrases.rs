@@ -20,7 +20,7 @@ pub fn join_names<T>(known: &[Phrase<T>]) -> String {
     known.iter().map(|(name, _)| *name).collect::<Vec<_>>().join(", ")
 }
 
-/// Name that the surroundings of a process give.
+/// Predefined name whose value comes from the environment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum BuiltinName {
     Me,
@@ -80,7 +80,7 @@ pub const OPERATORS: [&[Phrase<Operator>]; 4] = [
     &[("*", Operator::Times), ("//", Operator::Quotient), ("%", Operator::Remainder)],
 ];
 
-/// Signs that change a variable by an operator.
+/// Compound assignments, with the operator that each applies.
 pub const COMPOUND_ASSIGNMENTS: &[Phrase<Operator>] = &[
     ("+=", Operator::Plus),
     ("-=", Operator::Minus),
@@ -136,7 +136,7 @@ pub const BUILTINS: &[Phrase<Builtin>] = &[
 ];
 
 impl Builtin {
-    /// Least and greatest number of values in brackets.
+    /// Minimum and maximum number of arguments.
     pub fn arity_range(self) -> (u16, u16) {
         match self {
             Builtin::Min | Builtin::Max => (1, u16::MAX),
@@ -175,7 +175,7 @@ pub enum Method {
     Mutates(MutatingMethod),
 }
 
-/// Methods, with the least and the greatest number of values in their brackets.
+/// Methods, with their minimum and maximum number of arguments.
 pub const METHODS: &[Phrase<(Method, u16, u16)>] = &[
     ("get", (Method::Reads(ReadMethod::Get), 1, 2)),
     ("keys", (Method::Reads(ReadMethod::Keys), 0, 0)),

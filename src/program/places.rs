@@ -1,4 +1,4 @@
-//! Lines of the parts of a program, for whoever shows it.
+//! Line numbers of a program's handlers and properties, for highlighting its source.
 
 use std::ops::RangeInclusive;
 
@@ -23,7 +23,7 @@ impl Program {
         lines
     }
 
-    /// Lines of a property, by its place in [`Program::properties`].
+    /// Lines of a property, by its index in [`Program::properties`].
     pub fn lines_of_property(&self, property: usize) -> Option<RangeInclusive<u16>> {
         let first = self.properties.get(property)?.name.location.line;
         let below = self.text.lines().skip(usize::from(first));

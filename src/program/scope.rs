@@ -1,4 +1,4 @@
-//! What a program declares, and what a name means at a place.
+//! Declarations of a program, and the scope in which a name is resolved.
 
 use super::atoms::{is_keyword, process_named};
 use super::cursor::{ParseResult, fail};
@@ -63,7 +63,7 @@ impl Declarations {
         look_up(name, BUILTIN_NAMES).ok().map(ExprKind::BuiltinName)
     }
 
-    /// What a name is already, if nobody else may take it.
+    /// What a name already denotes, as text for an error; `None` if it is free.
     pub fn taken_as(&self, name: &str) -> Option<&'static str> {
         Some(match self.resolve_global(name) {
             Some(ExprKind::Variable(Storage::Observer(_))) => "a variable of the observer",
@@ -85,12 +85,12 @@ impl Declarations {
     }
 }
 
-/// Place of a name in a list.
+/// Index of a name in a list.
 pub fn index_of<'a>(mut names: impl Iterator<Item = &'a str>, name: &str) -> Option<u16> {
     names.position(|known| known == name).and_then(|index| u16::try_from(index).ok())
 }
 
-/// What a piece of a program may do.
+/// Kind of code that is being resolved. It decides what the code may read and do.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Region {
     /// Handler of an event, or lines after `when`.
@@ -98,7 +98,7 @@ pub enum Region {
     Function,
     /// Condition after `when`: it looks at its process, and does nothing.
     Condition,
-    /// First value of a variable.
+    /// Initial value of a variable.
     Initialiser,
     /// Property: it looks at all processes.
     Property,
@@ -113,7 +113,7 @@ impl Region {
     }
 }
 
-/// What a piece of a program needs of its surroundings. A function needs what the functions need that it calls.
+/// What a region of code needs of its environment. A function inherits the needs of those that it calls.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Needs {
     /// It reads variables of its process, or its name.
@@ -130,7 +130,7 @@ struct Binding {
     is_read: bool,
 }
 
-/// Names that are known at a place, and what was found out about the piece of the program around it.
+/// Names that are visible in one region of code, and what resolving it has found so far.
 pub struct Scope<'d> {
     pub declared: &'d Declarations,
     pub region: Region,
@@ -140,17 +140,17 @@ pub struct Scope<'d> {
     pub mistakes: Vec<Mistake>,
     pub warnings: Vec<Mistake>,
     pub needs: Needs,
-    /// Functions that are called, with the places.
+    /// Calls: the index of the function, and the location.
     pub calls: Vec<(u16, SourceLocation)>,
     /// Variables of processes that are read.
     pub variables_read: Vec<u16>,
     pub reads_clock: bool,
     pub random_reaches_state: bool,
-    /// Place that is looked at, for a mistake about what happens there.
+    /// Current location, at which a forbidden effect is reported.
     pub location: SourceLocation,
-    /// Loops around the place.
+    /// Number of enclosing loops.
     pub loop_depth: u16,
-    /// Whether the value is the time of a timer.
+    /// Whether the current expression is the delay of a timer.
     pub in_timer_delay: bool,
     /// Names of what is indicated.
     pub indications: Vec<String>,
@@ -177,7 +177,7 @@ impl<'d> Scope<'d> {
         }
     }
 
-    /// Keeps what was found, or notes the mistake.
+    /// Records the mistake, if the result is one.
     pub fn report_if_err(&mut self, result: ParseResult<()>) {
         if let Err(mistake) = result {
             self.mistakes.push(*mistake);
@@ -195,7 +195,7 @@ impl<'d> Scope<'d> {
         }
         local.slot = self.slot_count;
         self.slot_count = self.slot_count.saturating_add(1);
-        // An event brings what it brings, whether it is needed or not.
+        // Counts as read: an unused parameter gets no warning.
         self.locals.push(Binding { local: local.clone(), is_read: true });
     }
 
@@ -208,7 +208,7 @@ impl<'d> Scope<'d> {
         self.locals.truncate(count);
     }
 
-    /// Place of a name that a line of the handler sets.
+    /// Slot of a local that is assigned to. The first assignment declares it.
     pub fn find_or_add_local(&mut self, name: &Name) -> u16 {
         if let Some(binding) = self.locals.iter().rev().find(|binding| binding.local.name == name.name) {
             return binding.local.slot;
@@ -226,7 +226,7 @@ impl<'d> Scope<'d> {
         }
     }
 
-    /// Looks up what a value's name means here.
+    /// Resolves a name in an expression, and checks that this region may read it.
     pub fn resolve_name(&mut self, name: &str, location: SourceLocation) -> ParseResult<ExprKind> {
         if let Some(binding) = self.locals.iter_mut().rev().find(|binding| binding.local.name == name) {
             binding.is_read = true;
@@ -275,7 +275,7 @@ impl<'d> Scope<'d> {
         }
     }
 
-    /// Remarks on names that are set and never read: often a variable is misspelt.
+    /// Warns of locals that are set and never read: often a variable is misspelt.
     pub fn warn_unread(&mut self) {
         for Binding { local, .. } in self.locals.iter().filter(|known| !known.is_read) {
             let near = nearest_name(&local.name, self.declared.variables.iter().map(|known| known.name.as_str()));

@@ -1,4 +1,4 @@
-//! Running the lines of a handler.
+//! Execution of statements.
 
 use std::rc::Rc;
 
@@ -18,7 +18,7 @@ pub enum Flow {
 }
 
 impl Flow {
-    /// What a function returns that ends like this.
+    /// Return value of a function whose body ends with this flow.
     pub fn into_return_value(self) -> Datum {
         match self {
             Flow::Return(value) => value,
@@ -102,7 +102,7 @@ impl<'p> Interpreter<'p, '_> {
         Ok(Flow::Next)
     }
 
-    /// Works out the condition of a line.
+    /// Evaluates the condition of an `if` or a `while`, and traces its result.
     fn eval_traced_condition(&mut self, condition: &'p Expr) -> EvalResult<bool> {
         let holds = self.eval_bool(condition)?;
         self.trace_line(condition.location, |_| if holds { "true" } else { "false" }.to_owned());
@@ -127,7 +127,7 @@ impl<'p> Interpreter<'p, '_> {
         Ok(Flow::Next)
     }
 
-    /// Gives an element of a loop its name, or its parts their names.
+    /// Binds an element to the loop variable, or unpacks it into several.
     pub fn bind_loop_variables(&mut self, names: &'p [Local], item: Datum) -> EvalResult<()> {
         if let [only] = names {
             return self.write_variable(Storage::Local(only.slot), only.location, item);
@@ -139,7 +139,7 @@ impl<'p> Interpreter<'p, '_> {
         Ok(())
     }
 
-    /// Parts of a list for as many names.
+    /// Elements of a list that must have exactly `wanted` of them.
     fn unpack(&self, location: SourceLocation, wanted: usize, value: &Datum) -> EvalResult<Vec<Datum>> {
         match value {
             Datum::List(list) if list.items.len() == wanted => Ok(list.items.clone()),
@@ -164,7 +164,7 @@ impl<'p> Interpreter<'p, '_> {
         Ok(())
     }
 
-    /// Works out the indices of what is set.
+    /// Evaluates the indices of an assignment's target.
     pub fn eval_path(&mut self, target: &'p Target) -> EvalResult<Vec<Datum>> {
         target.path.iter().map(|index| self.eval(index)).collect()
     }
@@ -199,7 +199,7 @@ impl<'p> Interpreter<'p, '_> {
         Ok(())
     }
 
-    /// Changes a variable in its place. Nobody else holds it meanwhile, so its parts need not be copied.
+    /// Mutates a variable in place. The value is moved out meanwhile, so that copy-on-write does not copy it.
     pub fn mutate_variable(
         &mut self,
         target: &Target,
@@ -235,7 +235,7 @@ impl<'p> Interpreter<'p, '_> {
         self.program.variables.get(usize::from(variable)).is_some_and(|declaration| declaration.durable)
     }
 
-    /// Variable with its value, for the lines of a step.
+    /// Text `name = value` of a variable, for the trace of a line.
     fn target_trace_text(&self, target: &Target) -> String {
         let value = self.read_variable(target.storage, target.name.location, &target.name.name);
         value.map_or(String::new(), |value| format!("{} = {}", target.name.name, self.source_text(&value)))
@@ -248,7 +248,7 @@ impl<'p> Interpreter<'p, '_> {
         }
     }
 
-    /// Runs a line that asks for something outside the process.
+    /// Executes a statement with an effect: a send, a timer, an indication or an answer.
     fn exec_effect(&mut self, statement: &'p Statement) -> EvalResult<()> {
         let location = statement.location;
         match &statement.kind {

@@ -9,7 +9,7 @@ pub fn nearest_name<'a>(name: &str, known: impl IntoIterator<Item = &'a str>) ->
     };
     let distances =
         known.into_iter().map(|known| (edit_distance(&name.to_ascii_lowercase(), &known.to_ascii_lowercase()), known));
-    // A name of which no letter stays is another name.
+    // A name in which every letter would change is no likely misspelling.
     let near = distances.filter(|(distance, known)| *distance <= max_distance && *distance < known.chars().count());
     near.min().map(|(_, known)| known.to_owned())
 }

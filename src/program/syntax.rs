@@ -1,6 +1,7 @@
-//! Parts of a program, from the whole down to single values.
+//! Syntax tree of a program, from the whole down to expressions.
 //!
-//! The reader makes them with names as they are written. `names.rs` then looks up what each name means, and writes that beside it.
+//! The parser builds it with names as they are written. `names.rs` then resolves each name and fills in its index or
+//! slot.
 
 use super::datum::Datum;
 use super::mistake::{Mistake, SourceLocation};
@@ -21,7 +22,8 @@ pub struct Program {
     pub variables: Vec<VariableDeclaration>,
     /// Variables of the observer.
     pub observer_variables: Vec<VariableDeclaration>,
-    /// Words that variables can be. The [`Datum::Word`] of each is its place here.
+    /// Names of the words: symbolic constants, as in `phase: idle | held`. A [`Datum::Word`] is an index into this
+    /// list.
     pub word_table: Vec<String>,
     pub start: Option<Handler>,
     pub recover: Option<Handler>,
@@ -32,8 +34,9 @@ pub struct Program {
     pub functions: Vec<Function>,
     pub observer: Option<Handler>,
     pub properties: Vec<PropertyDeclaration>,
+    /// Object declared by `clients see`, with its initial value and the location of the declaration.
     pub clients_object: Option<(ClientsObject, Option<i64>, SourceLocation)>,
-    /// Words with their looks.
+    /// Words with the style in which a process in that role is drawn, from `show … as …`.
     pub role_styles: Vec<(Name, Look)>,
     /// Names of what the program indicates.
     pub indications: Vec<String>,
@@ -41,7 +44,7 @@ pub struct Program {
     pub reads_clock: bool,
     /// Whether a random number can reach more than the time of a timer.
     pub random_reaches_state: bool,
-    /// What looks like a mistake and is none, such as a name that is never used.
+    /// Likely mistakes that do not stop the program from running, such as a name that is never used.
     pub warnings: Vec<Mistake>,
 }
 
@@ -53,7 +56,7 @@ pub struct Assumptions {
     pub links: Option<LinkGuarantee>,
 }
 
-/// Name at a place.
+/// Name with its source location.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Name {
     pub name: String,
@@ -81,10 +84,10 @@ impl ParameterDeclaration {
 pub struct VariableDeclaration {
     pub name: Name,
     pub durable: bool,
-    /// Words that it can be, by their places in [`Program::word_table`]; empty if it can be anything.
+    /// Words that it can be, as indices into [`Program::word_table`]; empty if it can be anything.
     pub allowed_words: Vec<u16>,
     pub initial: Expr,
-    /// Number of local names in its first value.
+    /// Number of local slots that the initial value needs.
     pub local_count: u16,
 }
 
@@ -92,7 +95,7 @@ pub struct VariableDeclaration {
 #[derive(Clone, Debug, Default)]
 pub struct Handler {
     pub location: SourceLocation,
-    /// Names for what the event brings.
+    /// Locals that are bound on entry: a message's fields and sender, or the arguments of a request or function.
     pub parameters: Vec<Local>,
     /// Condition after `when`. Without one the event is always handled.
     pub condition: Option<Expr>,
@@ -104,7 +107,7 @@ pub struct Handler {
 #[derive(Clone, Debug)]
 pub struct RequestHandler {
     pub name: Name,
-    /// Name of its number, with the range.
+    /// Name, minimum and maximum of the numeric argument.
     pub argument: Option<(String, u32, u32)>,
     /// Condition as it is written; empty if there is none.
     pub guard_text: String,
@@ -150,11 +153,11 @@ pub struct PropertyDeclaration {
     /// Condition as it is written, on one line.
     pub condition_text: String,
     pub local_count: u16,
-    /// Variables of the processes that it reads, by their places.
+    /// Indices of the process variables that it reads.
     pub variables_read: Vec<u16>,
 }
 
-/// Name that belongs to a handler, with its place among the handler's values.
+/// Local variable, with its slot in the handler's frame.
 #[derive(Clone, Debug, Default)]
 pub struct Local {
     pub name: String,
@@ -162,7 +165,7 @@ pub struct Local {
     pub slot: u16,
 }
 
-/// Line of a handler.
+/// Statement in a handler or a function.
 #[derive(Clone, Debug)]
 pub struct Statement {
     pub location: SourceLocation,
@@ -197,7 +200,7 @@ pub struct Target {
     pub path: Vec<Expr>,
 }
 
-/// Who has a variable, with its place there.
+/// Where a variable is stored, with its index there.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Storage {
     Unresolved,

@@ -1,4 +1,4 @@
-//! Reader of values: operators, from the weakest to the strongest.
+//! Parser of expressions with operators, from the lowest precedence to the highest.
 
 use super::cursor::{Cursor, ParseResult, fail};
 use super::datum::Datum;
@@ -23,7 +23,7 @@ impl Cursor<'_, '_> {
         })
     }
 
-    /// Reads values with commas between them: more than one are a list.
+    /// Parses comma-separated expressions; more than one make a list.
     pub fn parse_expr_list(&mut self) -> ParseResult<Expr> {
         let first = self.parse_expr()?;
         if self.peek() != Some(Token::Punct(",")) {
@@ -94,7 +94,7 @@ impl Cursor<'_, '_> {
         Ok(Expr { location: first.location, kind: ExprKind::Compare(Box::new(first), rest) })
     }
 
-    /// Reads operators that bind at least this strongly.
+    /// Parses binary operators of at least this precedence.
     fn parse_binary(&mut self, precedence: usize) -> ParseResult<Expr> {
         let Some(operators) = OPERATORS.get(precedence) else { return self.parse_unary_minus() };
         let first = self.parse_binary(precedence + 1)?;
@@ -123,7 +123,7 @@ impl Cursor<'_, '_> {
         Ok(Expr { location, kind })
     }
 
-    /// Reads a value with its indices, parts and methods.
+    /// Parses an atom with its subscripts, field accesses and method calls.
     fn parse_postfix(&mut self) -> ParseResult<Expr> {
         let mut value = self.parse_atom()?;
         let mut count = 0;

@@ -24,11 +24,11 @@ pub fn algorithm(program: &Rc<Program>, plan: &Plan) -> Rc<dyn DynAlgorithm> {
 }
 
 thread_local! {
-    /// Steps that all programs of this thread have taken so far.
+    /// Evaluation steps that all programs of this thread have taken so far.
     static FUEL_USED: Cell<u64> = const { Cell::new(0) };
 }
 
-/// Counts the steps of one event, condition or property.
+/// Adds the evaluation steps of one event, condition or property to the thread's total.
 pub fn add_fuel_used(steps: u32) {
     FUEL_USED.set(FUEL_USED.get().wrapping_add(u64::from(steps)));
 }
@@ -49,9 +49,9 @@ pub struct ProgramAlgorithm {
     pub names: InternedNames,
     /// Label of each line, from line 1 on.
     line_labels: Vec<&'static str>,
-    /// What the observer knows at first.
+    /// Initial state of the observer.
     pub initial_observer: ObserverState,
-    /// Place in the Rust source that steps name: every line of a program is run from here.
+    /// Location in the Rust source that is reported for every line of a program.
     rust_location: &'static Location<'static>,
 }
 
@@ -75,7 +75,7 @@ impl ProgramAlgorithm {
         self.program_with_facts.program()
     }
 
-    /// Runs one event, and hands on what the process asks for.
+    /// Runs the handler of one event, and appends its effects to `effects`.
     fn run_handler(
         &self,
         state: &mut ProcessState,
@@ -177,7 +177,7 @@ fn call_handler<'p>(
     }
 }
 
-/// Number that a request brings, if it brings one.
+/// Arguments for a request's handler: its number, if it takes one.
 fn request_arguments(has_argument: bool, argument: u32) -> Vec<Datum> {
     if has_argument { vec![Datum::Number(i64::from(argument))] } else { Vec::new() }
 }
@@ -191,12 +191,13 @@ fn condition_text<'p>(program: &'p Program, event: &HandlerCall<'_>) -> &'p str 
     }
 }
 
-/// Lines that a step of a process went through, with the values that they left, in the order of their first time.
+/// Lines that a step of a process executed, with the values that they left, in the order of their first execution.
 ///
-/// The step is run once more. Random numbers are those of the step; a clock that is not perfect is taken for one.
+/// The step is run again with the same random numbers, and with the run's time instead of the process's own clock.
 pub fn trace_lines(program: &Program, plan: &Plan, step: &ProcessStep<'_>) -> Vec<LineTrace> {
     let before = step.before.and_then(ProcessState::downcast);
-    // What was stored is what the process has after it, unless the step changed it.
+    // Approximates the stored record by the durable variables after the step; they differ only if the step changed
+    // them.
     let after = ProcessState::downcast(step.after).map_or(&[][..], |state| &state.variables);
     let durable = program.variables.iter().zip(after).filter(|(declaration, _)| declaration.durable);
     let stored: Vec<Datum> = durable.map(|(_, value)| value.clone()).collect();
@@ -220,7 +221,7 @@ pub fn trace_lines(program: &Program, plan: &Plan, step: &ProcessStep<'_>) -> Ve
     let parameters = parameter_values(program, plan);
     let draws_after = step.step.effects.draws;
     let (mut found, mut draws) = (Vec::new(), 0);
-    // How many numbers the step drew is known once it has been run.
+    // The first pass counts the step's random draws; the second starts at the right one.
     for _ in 0..2 {
         let mut variables = before.map_or_else(Vec::new, |state| state.variables.clone());
         let mut observed = Vec::new();

@@ -1,4 +1,5 @@
-//! What stands beside a program's run: what each process holds, and who contradicts whom where a promise is broken.
+//! What the calm view shows beside the lanes of a program's run: what each process holds, and which processes conflict
+//! in a violation.
 
 use super::algorithm::ProgramAlgorithm;
 use super::kept::intern_bounded;
@@ -7,13 +8,13 @@ use crate::model::ProcessId;
 use crate::program::Datum;
 use crate::sim::{DynGlobalState, Evidence, HeldCell, Holdings};
 
-/// Most variables beside a process.
+/// Greatest number of variables shown beside a process.
 const MAX_CELLS: usize = 3;
-/// Longest value there, in characters.
+/// Greatest length of a shown value, in characters.
 const MAX_CELL_LENGTH: usize = 14;
 
 impl ProgramAlgorithm {
-    /// Role of a process, and its variables that no longer have their first value.
+    /// Role of a process, and its variables that no longer have their initial value.
     pub fn holdings_of(&self, state: &ProcessState) -> Holdings {
         let (program, role) = (self.program(), self.names.role_variable());
         let initial = initial_values(program, &program.variables, &self.parameters, state.me, state.process_count)
@@ -42,8 +43,8 @@ impl ProgramAlgorithm {
         }
     }
 
-    /// Evidence for a violated property. If it reads one variable of words, and exactly two processes have left the
-    /// first word, they contradict each other: both are inside, for example.
+    /// Evidence for a violated property. If it reads one enumeration variable, and exactly two processes have a value
+    /// other than the first, those two conflict: for example, both are in the critical section.
     pub fn evidence_of(&self, property: u8, global: &DynGlobalState<'_>) -> Option<Evidence> {
         let program = self.program();
         let promise = program.properties.get(usize::from(property.checked_sub(1)?))?;

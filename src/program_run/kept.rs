@@ -1,16 +1,16 @@
-//! Names that outlive a program, because recorded events keep some.
+//! Interning of a program's names, which must outlive it because recorded events refer to them.
 //!
-//! Each is kept once. Whoever types a program runs many versions of it, so there is a limit.
+//! Interned texts are never freed, and every edit of a program can add some, so their total size is bounded.
 
 use std::cell::Cell;
 use std::collections::BTreeSet;
 
 use crate::model::interned;
 
-/// Most bytes of all names together: those of some ten thousand versions.
+/// Greatest total size of the interned names, in bytes: enough for some ten thousand edits.
 const MAX_BYTES: usize = 1_000_000;
 
-/// Name of whatever came after the limit.
+/// Returned instead of a new name once the limit is reached.
 const PLACEHOLDER: &str = "…";
 
 thread_local! {
@@ -18,7 +18,7 @@ thread_local! {
     static INTERNED_BYTES: Cell<usize> = const { Cell::new(0) };
 }
 
-/// The same text, for as long as the program runs; “…” once there are too many.
+/// Interns a text; returns “…” if that would exceed `MAX_BYTES`.
 pub fn intern_bounded(text: &str) -> &'static str {
     let mut known = INTERNED.take();
     let found = known.get(text).copied().unwrap_or_else(|| {

@@ -104,7 +104,7 @@ impl Environment for PropertySurroundings<'_> {
         time_as_number(self.global.now)
     }
 
-    /// A property draws no numbers; the reader sees to that.
+    /// Never called: a program whose property draws a random number is rejected when it is read.
     fn random_below(&mut self, _: u64) -> u64 {
         0
     }
@@ -119,12 +119,12 @@ impl Environment for PropertySurroundings<'_> {
     }
 }
 
-/// Environment at time 0 with seed 0, for first values and conditions that are evaluated outside an event.
+/// Environment at time 0 with seed 0, for initial values and conditions that are evaluated outside an event.
 pub fn env_at_start(me: ProcessId, count: u16) -> HandlerEnv {
     HandlerEnv { me, count, now: Time::ZERO, seed: 0, has_legacy_rules: false }
 }
 
-/// First values of these variables, for the process `me` of `count`.
+/// Initial values of these variables at process `me`, in a run of `count` processes.
 pub fn initial_values(
     program: &Program,
     declarations: &[VariableDeclaration],

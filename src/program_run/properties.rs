@@ -8,7 +8,7 @@ use crate::model::{FailureModel, ProcessId};
 use crate::program::{EvalResult, Interpreter, Mistake, Problem, Program, PropertyDeclaration, TemporalOperator};
 use crate::sim::{DynGlobalState, FirstViolation, LivenessProgress, Violation};
 
-/// Place of the property that no line fails.
+/// Index of the built-in property that no line fails.
 const NO_MISTAKE_INDEX: u8 = 0;
 
 /// What the observer of a program knows before anything happens.
@@ -20,7 +20,7 @@ pub fn initial_observer_state(program: &Program, parameters: &[i64]) -> Observer
 }
 
 impl ProgramAlgorithm {
-    /// What the observer knows after an event, if that is new.
+    /// Runs the observer after an event. Returns its new state, or `None` if that is unchanged.
     pub fn run_observer(&self, global: &DynGlobalState<'_>) -> Option<ObserverState> {
         let before: &ObserverState = global.ghost.as_any().downcast_ref()?;
         if self.program().observer.is_none() || before.error.is_some() {
@@ -70,7 +70,7 @@ impl ProgramAlgorithm {
                     let variable = promise.variables_read.first().map_or("", |variable| self.names.variable(*variable));
                     violate(property, global.touched, variable, self.describe_values(promise, global));
                 }
-                // Nobody can say what a process holds that is down.
+                // A property that reads a variable of a crashed process is skipped.
                 Err(mistake) if is_read_of_crashed(&mistake) => {}
                 Err(mistake) => violate(NO_MISTAKE_INDEX, None, "", failure_sentence(&mistake)),
             }

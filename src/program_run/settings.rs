@@ -17,11 +17,11 @@ pub const CARD: Card = Card {
     ..Card::BLANK
 };
 
-/// Time of the first request in a plan that a program begins with.
+/// Time of the requests in a program's default plan.
 const FIRST_REQUEST_TIME: Time = Time(MILLISECOND);
 
-/// Plan that a program begins with: something happens, even if the program waits for requests. The first one is then asked of the
-/// first two processes that take it.
+/// Default plan of a program. So that something happens, its first kind of request, if any, is made at the first two
+/// processes that accept it.
 pub fn default_plan(program: &Program) -> Plan {
     let processes = if program.process_count == 0 { CARD.processes.default } else { program.process_count };
     let plan = Plan { program: Some(ProgramText::new(&*program.text)), ..Plan::new(&CARD).processes(processes) };
@@ -34,7 +34,7 @@ pub fn default_plan(program: &Program) -> Plan {
     })
 }
 
-/// What is asked first in a plan, as a title: “A and B want to enter”.
+/// Title that describes the first requests of a plan: “A and B want to enter”.
 pub fn plan_title(program: &Program, plan: &Plan) -> String {
     let requests = |entry: &ScriptEntry| match entry.act {
         Action::Request { process, offer, .. } => Some((process, offer)),
@@ -79,7 +79,7 @@ pub fn validate(program: &Program, plan: &Plan) -> Result<(), PlanError> {
     Ok(())
 }
 
-/// Values of a program's parameters in a plan, in their order. What is out of range is brought into it.
+/// Values of a program's parameters in a plan, in the order of their declaration, each clamped to its range.
 pub fn parameter_values(program: &Program, plan: &Plan) -> Vec<i64> {
     let value = |parameter: &ParameterDeclaration| {
         let given =

@@ -1,4 +1,4 @@
-//! What a program's processes look like and say, in the names of the program.
+//! Roles, variables, summaries and sentences for a program's processes, using the program's own names.
 
 use super::kept::intern_bounded;
 use super::process::ProcessState;
@@ -14,19 +14,19 @@ pub enum ProgramIndication {
     Answered(Datum),
 }
 
-/// Names of a program that recorded events keep.
+/// Names of a program, interned so that recorded events can keep them.
 pub struct InternedNames {
     variables: Vec<&'static str>,
-    /// Variable whose word is the role of a process.
+    /// Index of the first enumeration variable, whose value is the role of a process.
     role_variable: Option<usize>,
-    /// Words that variables can be, with their looks.
+    /// Role for each enumeration value of the program.
     roles: Vec<Role>,
     /// Names of the fields, by kind of message.
     fields: Vec<Vec<&'static str>>,
     indications: Vec<(&'static str, IndicationKind)>,
 }
 
-/// Most variables that stand beside a process in a picture.
+/// Greatest number of variables in the summary of a process.
 const MAX_NOTES: usize = 3;
 
 impl InternedNames {
@@ -53,12 +53,12 @@ impl InternedNames {
         self.variables.get(usize::from(variable)).copied().unwrap_or_default()
     }
 
-    /// Mark of an indication in the pictures.
+    /// Kind of the indication with this index.
     pub fn indication_kind(&self, kind: u16) -> IndicationKind {
         self.indications.get(usize::from(kind)).map_or(IndicationKind::Note, |(_, mark)| *mark)
     }
 
-    /// Place of the variable whose word is the role of a process.
+    /// Index of the variable whose value is the role of a process.
     pub fn role_variable(&self) -> Option<usize> {
         self.role_variable
     }
@@ -91,7 +91,7 @@ impl InternedNames {
             .collect()
     }
 
-    /// Variables beside a process: those that no longer have their first value come first.
+    /// Summary of a process: its first variables in the order of declaration, without the role.
     pub fn summary(&self, program: &Program, state: &ProcessState) -> ProcessSummary {
         let is_role = |index: usize| Some(index) == self.role_variable;
         let known = self.variables.iter().zip(&state.variables).enumerate().filter(|(index, _)| !is_role(*index));
@@ -105,7 +105,7 @@ impl InternedNames {
         names.iter().copied().zip(note.fields.iter().map(|field| field.to_value(&program.word_table))).collect()
     }
 
-    /// Name, mark and sentence of an indication. The sentence follows the name of the process.
+    /// Name, kind and sentence of an indication. The sentence follows the name of the process.
     pub fn describe_indication(
         &self,
         program: &Program,
@@ -196,7 +196,7 @@ fn describe_change(program: &Program, name: &str, before: &Datum, after: &Datum)
     format!("sets “{name}” to {}", after.to_source(&program.word_table))
 }
 
-/// Mark of an indication of this name.
+/// Kind of the indication with this name.
 fn indication_kind_named(name: &str) -> IndicationKind {
     match name {
         "enter" => IndicationKind::Enter,

@@ -9,7 +9,7 @@ use super::turn::Change;
 use crate::model::{ProcessId, Value};
 use crate::sim::{PropertyStatus, flags};
 
-/// A predicate over a run that goes on after the stop.
+/// Predicate over a run. It looks at what follows the stop, the event after which the question is asked.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Condition {
@@ -18,12 +18,12 @@ pub enum Condition {
     /// There is none.
     Never(Pattern),
     State(PropertyCondition),
-    /// The variable's value has these words.
+    /// The variable's value contains this text as whole words.
     Shows {
         of: Variable,
         text: String,
     },
-    /// Exactly these processes do it, each at least once.
+    /// Exactly the processes `is` have an event that matches.
     Who {
         event: Pattern,
         is: Vec<ProcessId>,
@@ -178,8 +178,8 @@ impl Judge {
         }
     }
 
-    /// The first event after the stop at which a property is broken that is broken at `end`. That something has not come in
-    /// time is told of the moment that is looked at, not of the event at which its time was up.
+    /// First event after the stop at which a property is broken that is broken at `end`. It takes a binary search,
+    /// because the status of a missed deadline names the event that is looked at, not the one at which the time was up.
     fn first_violation(&self, property: u8, end: u32) -> u32 {
         let (mut intact, mut broken) = (self.stop_event, end);
         while intact + 1 < broken {
@@ -195,7 +195,7 @@ impl Judge {
     /// First event from the stop on after which the number of processes with this role is at least `processes`.
     fn eval_at_once(&mut self, role: &str, processes: usize) -> Option<ConditionResult> {
         let (stop, end) = (self.stop_event, self.record_to_end());
-        // Only what changes a role can make them more.
+        // Only an event that changes a role can raise the number.
         let may_change_role =
             |event: &u32| *event == stop || self.run.row(*event).is_some_and(|row| row.has(flags::ROLE));
         let enough_have_role = |event: &u32| {

@@ -64,7 +64,7 @@ impl Judge {
         Some(lanes)
     }
 
-    /// Process of an event, and the event's place in that lane.
+    /// Process of an event, and the number of events in its lane up to this one.
     fn position_in_lane(&mut self, event: &Event) -> Option<(ProcessId, u32)> {
         let event = self.find_event(event)?;
         let history = self.run.causal_order();

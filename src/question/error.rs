@@ -1,4 +1,4 @@
-//! Errors in questions: one sentence each, with the place.
+//! Errors in questions: one sentence each, which says where the problem is.
 
 use thiserror::Error;
 

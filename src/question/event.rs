@@ -41,13 +41,13 @@ pub struct Pattern {
     /// To whom it is sent.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub to: Option<ProcessId>,
-    /// The sign of the message that is sent, else of that which arrives.
+    /// Verdict that the sent message carries, or else the arriving one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub sign: Option<ReplyVerdict>,
     /// The name of an indication: `commit`, `deliver`, `leader`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub says: Option<String>,
-    /// Words of its sentence.
+    /// Whole words that the sentence of the indication contains.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub text: Option<String>,
     /// The label of a step that the handler goes through, or `ignored`, or `held` for a message that is kept for later.
@@ -80,7 +80,7 @@ pub(super) fn is_false(flag: &bool) -> bool {
 }
 
 impl Pattern {
-    /// Whether this event fits the pattern, apart from its place among others.
+    /// Whether this event matches the pattern, ignoring `nth`, `past`, `after`, `before` and `until`.
     pub(super) fn matches(&self, run: &Recording, event: u32) -> bool {
         let Some(row) = run.row(event) else { return false };
         self.matches_row(row) && self.matches_messages(run, event, row) && self.matches_handler(run, event, row)
@@ -131,7 +131,7 @@ impl Pattern {
     }
 }
 
-/// Whether the message has this kind and this sign.
+/// Whether the message has this kind and this verdict.
 fn message_matches(run: &Recording, serial: u32, name: Option<&str>, sign: Option<ReplyVerdict>) -> bool {
     run.message(serial).is_some_and(|message| {
         let kind = run.algorithm().kinds().get(usize::from(message.kind)).map(|kind| kind.name);

@@ -20,7 +20,7 @@ const MAX_LIST_ITEMS: usize = 64;
 const MAX_SENTENCE_CHARS: usize = 300;
 const MAX_ANSWER_CHARS: usize = 80;
 
-/// A whole question as JSON, in bytes. It bounds what marking an answer can cost.
+/// Greatest size of a question as JSON, in bytes. It bounds what grading an answer can cost.
 const MAX_QUESTION_BYTES: usize = 8_000;
 
 /// A question that stands after an event of a run. [`crate::question`] describes the form.
@@ -42,7 +42,7 @@ pub struct Question {
     pub eyes: Option<ProcessId>,
     /// The run stops after this event.
     pub stop: Event,
-    /// The right answer itself; without it the question is a choice.
+    /// How the right answer is computed from the run; `None` for multiple choice, where each answer has a condition.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub right: Option<AnswerRule>,
     pub answers: Vec<Answer>,
@@ -66,10 +66,10 @@ pub struct Question {
 #[serde(deny_unknown_fields)]
 pub struct Answer {
     pub text: String,
-    /// Of a choice: it is right if this is true.
+    /// For multiple choice: the condition under which this answer is right.
     #[serde(rename = "if", default, skip_serializing_if = "Option::is_none")]
     pub condition: Option<Condition>,
-    /// Of all other questions: what it stands for.
+    /// For all other questions: the value that this answer stands for.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub is: Option<OfferedValue>,
     /// Reason why it is wrong in the run for which the question was written. The right answer has none.
@@ -85,7 +85,7 @@ pub struct Note {
     pub text: String,
 }
 
-/// Another question of those that ship.
+/// Reference to a shipped question.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct QuestionRef {

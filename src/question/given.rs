@@ -9,7 +9,7 @@ use crate::model::{MessageId, ProcessId};
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum GivenAnswer {
-    /// One of the answers on offer, by its place from 0. Allowed for every kind of question.
+    /// One of the answers on offer, by its index. Allowed for every kind of question.
     Choice(u16),
     Number(i64),
     Process(ProcessId),
@@ -37,18 +37,18 @@ pub enum OfferedValue {
     Cut(Vec<Event>),
 }
 
-/// An answer, marked by the run.
+/// An answer, graded by the run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct GradedAnswer {
-    /// The places of the right answers among those on offer. Empty where the run went so differently that none is right.
+    /// Indices of the right answers among those on offer. Empty where the run went so differently that none is right.
     pub right: Vec<u16>,
     /// Right values, where the question is not a choice; each of them is right.
     pub values: Vec<GivenAnswer>,
-    /// Whether the person's answer is right. `None`: no answer on offer is, so nothing is marked.
+    /// Whether the person's answer is right. `None`: no answer on offer is, so nothing is graded.
     pub is_right: Option<bool>,
     /// The event that decides: the run plays on up to there.
     pub decides: u32,
-    /// All events to light, ascending.
+    /// Events to highlight, ascending.
     pub lit: Vec<u32>,
     /// Sentence: the consequence, or what happened instead in a run that was changed.
     pub sentence: String,

@@ -16,7 +16,7 @@ pub(super) struct Judge {
     pub horizon: u32,
 }
 
-/// The events by which the run shows something.
+/// Events that show why a condition holds or an answer is right.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ConditionResult {
     /// Event that decides; `None` if it takes the whole run.
@@ -50,7 +50,7 @@ impl Judge {
         event <= self.horizon && (event < self.run.len() || self.run.record_to(event + 1))
     }
 
-    /// The last event that is looked at.
+    /// Records the run up to the horizon, and returns the last event that is looked at.
     pub fn record_to_end(&mut self) -> u32 {
         self.run.record_to(self.horizon.saturating_add(1));
         self.run.last().min(self.horizon)

@@ -1,4 +1,4 @@
-//! Marking an answer: the run goes on until it shows what is right.
+//! Grading an answer: the run goes on until it shows what is right.
 
 use super::event::{Event, Pattern, indications_at};
 use super::form::{Note, Question};
@@ -75,7 +75,7 @@ impl Judge {
         Some(GivenAnswer::Message(message.id))
     }
 
-    /// The place of the answer on offer that says what a person gave.
+    /// Index of the answer on offer that matches what a person gave.
     fn answer_index(&mut self, question: &Question, given: &GivenAnswer) -> Option<usize> {
         if let GivenAnswer::Choice(index) = given {
             return Some(usize::from(*index)).filter(|index| *index < question.answers.len());
@@ -108,8 +108,8 @@ impl Question {
         judge.find_event(&self.stop).filter(|stop| *stop <= last)
     }
 
-    /// The same, and records as far as it takes: at most 2,000 events. `None`: the run never gets there, so the question
-    /// is not asked.
+    /// Records the run up to the stop of this question, at most 2,000 events, and returns the stop. `None`: the run
+    /// never gets there, so the question is not asked.
     pub fn reach(&self, run: &mut Recording) -> Option<u32> {
         let stop = Judge::new(run, 0).find_event(&self.stop)?;
         run.record_to(stop + 1);
@@ -123,8 +123,8 @@ impl Question {
         placed.filter_map(|(event, note)| Some((event, judge.interpolate_note(&note.text, event)?))).collect()
     }
 
-    /// Marks an answer. `stop`: the event after which the question stands. The run goes on in a copy, as far as it must
-    /// to decide, so the recording need not have a future.
+    /// Grades an answer. `stop`: the event after which the question is asked. The run goes on in a copy, as far as it
+    /// must to decide, so the recording need not have a future.
     pub fn judge(&self, run: &Recording, stop: u32, given: &GivenAnswer) -> GradedAnswer {
         let mut judge = Judge::new(run, stop);
         let Verdict { right_indices: right, values, evidence } = judge.verdict(self);

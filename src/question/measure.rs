@@ -43,7 +43,7 @@ pub enum Measure {
         until: Option<Event>,
     },
     Sum(Vec<Measure>),
-    /// The n-th number, from 1, in what is said there.
+    /// The n-th number, from 1, in the sentence of the event's last indication.
     Said {
         event: Pattern,
         number: u8,
@@ -72,7 +72,7 @@ pub struct VariableCondition {
     pub processes: u16,
 }
 
-/// The right answer itself, where the question is not a choice.
+/// How the right answer is computed from the run, where the question is not multiple choice.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum AnswerRule {
@@ -94,7 +94,7 @@ pub enum AnswerRule {
         #[serde(default)]
         back: u8,
     },
-    /// The message that is sent at this event; of several the first like it.
+    /// The first message sent at this event that matches the pattern.
     Sent(Pattern),
     /// Any cut that meets this condition.
     Cut(Cut),
@@ -157,7 +157,7 @@ impl Judge {
         }
     }
 
-    /// Processes that do this, in the order of their first time, with the event of each.
+    /// Processes that have a matching event, in the order of their first match, with that event of each.
     pub(super) fn matching_processes(&mut self, pattern: &Pattern) -> (Vec<ProcessId>, Vec<u32>) {
         let (mut who, mut events) = (Vec::new(), Vec::new());
         for event in self.find_matches(pattern, usize::MAX) {

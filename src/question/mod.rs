@@ -1,7 +1,7 @@
-//! Questions inside a live run: the run stops, a person predicts, and the run itself marks the answer.
+//! Questions inside a live run: the run stops, a person predicts, and the run itself grades the answer.
 //!
-//! No right answer is written down anywhere. A question says how to find it in the run: whoever crashed a process before
-//! answering is marked by the run as it is now.
+//! No right answer is written down anywhere. A question says how to find it in the run: whoever crashed a process
+//! before answering is graded by the run as it is now.
 //!
 //! `docs/teaching-formats.md` describes the JSON of a [`Question`]. `shipped/<algorithm>.json` is a list of them; the published
 //! page has these files as `questions/<algorithm>.json`, and fetches them after its first picture.

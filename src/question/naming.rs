@@ -25,7 +25,7 @@ impl Event {
     }
 }
 
-/// The names of all that processes say in a run, as far as it is recorded: what `says` of a [`Pattern`] can name.
+/// Names of all indications in a run, as far as it is recorded: what `says` of a [`Pattern`] can name.
 pub fn indication_names(run: &Recording) -> Set<&'static str> {
     indication_names_in(run, 0..=run.last())
 }

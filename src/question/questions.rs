@@ -47,7 +47,7 @@ impl Questions {
         self.of_algorithm(algorithm).iter().filter(move |question| question.scenario == scenario)
     }
 
-    /// The question that follows one of this algorithm.
+    /// The question that a reference names. `algorithm` applies where the reference names none.
     pub fn next<'a>(&'a self, algorithm: &str, next: &'a QuestionRef) -> Option<&'a Question> {
         let algorithm = next.algorithm.as_deref().unwrap_or(algorithm);
         self.of_scenario(algorithm, &next.scenario).nth(usize::from(next.index))

@@ -17,7 +17,8 @@ pub enum AnswerTarget {
 }
 
 impl Question {
-    /// For each answer the thing that it stands for. `None`: it stands for none, or for one that is yet to come.
+    /// For each answer the process, event or message that it stands for. `None`: it stands for none, or for one that is
+    /// yet to come.
     pub fn answer_targets(&self, run: &Recording, stop: u32) -> Vec<Option<AnswerTarget>> {
         let mut judge = Judge::new(run, stop);
         let mut thing = |offered: &OfferedValue| match offered {

@@ -1,4 +1,4 @@
-//! The act that turns the outcome of a run, and the run that it makes.
+//! Counterfactuals: a change that gives a run another outcome, and the changed run.
 
 use std::rc::Rc;
 
@@ -22,7 +22,7 @@ pub struct Turn {
     pub then: String,
 }
 
-/// Difference of another run. At least one field is given.
+/// How another run differs from this one. At least one field is given.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Change {
@@ -102,7 +102,7 @@ impl Judge {
         let is_at_process =
             |run: &Recording, event: u32| run.row(event).and_then(crate::causality::process_of) == Some(process);
         let mut elsewhere = (1..=until.min(other.run.last())).filter(|event| is_at_process(&other.run, *event)).count();
-        // Elsewhere it may take more events until as much has happened to it.
+        // In the other run the process may need more events to get as far.
         while elsewhere < here.len() && other.reaches(until + 1) {
             until += 1;
             elsewhere += usize::from(is_at_process(&other.run, until));

@@ -1,8 +1,8 @@
-//! Order of a recorded run: from what a form states, event by event, to a run that can be stepped through.
+//! Sorts the events that a parser has collected into a causal order, so that the run can be stepped through.
 //!
-//! An event stands behind the one before it in its lane, and behind every sending that it receives. Where all events have times,
-//! those decide between what is concurrent; else the places from left to right do, from the top lane down. Times never change
-//! what happened before what: a receipt that is earlier than its sending only shows that two clocks differ.
+//! An event follows its predecessor in its lane and the sending of every message that it receives. Concurrent events
+//! are ordered by time if all events have times, otherwise by column and then by lane. Times never override causality:
+//! a receipt that is earlier than its sending only shows that two clocks differ.
 //!
 //! Receipts that would have to precede their own sendings are taken out, with a remark.
 
@@ -30,7 +30,8 @@ pub enum RecordedError {
     Form(String),
 }
 
-/// Run as a form states it. Events of one process stand in their order; those of different processes need not.
+/// Run that is being parsed. The events of each process are in order; those of different processes may be interleaved
+/// in any way.
 #[derive(Clone, Debug, Default)]
 pub struct RunBuilder {
     /// The run so far. [`RunBuilder::build`] gives it its order, its lanes and its virtual times.
@@ -112,7 +113,7 @@ impl RunBuilder {
         times().count() == self.run.events.len() && last.saturating_sub(first) <= MAX_DURATION_MICROS
     }
 
-    /// Events in the order of the run. Sets their places.
+    /// Returns the events in the order of the run, and sets the column (`place`) of each.
     fn sort_causally(&mut self, lanes: &[Vec<u32>], timed: bool, strict: bool) -> Vec<u32> {
         let mut order = Vec::with_capacity(self.run.events.len());
         // How many events of each lane are in order.
@@ -178,7 +179,7 @@ impl RunBuilder {
         order
     }
 
-    /// Takes out one receipt of a circle of events that would all have to precede each other, and returns the lane that can go on.
+    /// Removes one receipt from a causal cycle, and returns the lane that can go on.
     fn break_cycle(&mut self, lanes: &[Vec<u32>], done: &[usize], is_done: &[bool], strict: bool) -> usize {
         let next_event = |lane: usize| lanes[lane].get(done[lane]).copied();
         let awaited_message = |event: u32| {
@@ -187,7 +188,8 @@ impl RunBuilder {
                 |message: &&u32| self.run.messages[**message as usize].sent.is_some_and(|sent| !is_done[sent as usize]);
             receives.copied().find(|message| missing(&message))
         };
-        // Each first event waits for a sending in some lane, whose first event waits too: so the way back ends in a circle.
+        // The next event of each lane waits for a sending in a lane that waits too, so following the waits leads into a
+        // cycle.
         let mut lane = (0..lanes.len()).find(|lane| next_event(*lane).is_some()).unwrap_or(0);
         let mut cycle: Vec<(usize, u32, u32)> = Vec::new();
         while let Some(event) = next_event(lane) {
@@ -200,7 +202,7 @@ impl RunBuilder {
             let Some(sent) = self.run.messages[message as usize].sent else { break };
             lane = self.run.events[sent as usize].process.index();
         }
-        // What was written last closes the circle.
+        // The cycle is broken at the message that was written last.
         let line = |message: u32| self.run.messages[message as usize].line;
         let last = (0..cycle.len()).max_by_key(|index| line(cycle[*index].2)).unwrap_or(0);
         cycle.rotate_left(last);

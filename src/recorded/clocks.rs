@@ -1,7 +1,7 @@
-//! Messages that logged vector clocks tell of, where a log does not name them.
+//! Infers the messages of a log from its vector clocks, where the log does not name them.
 //!
-//! An event that knows more of another process than the event before it has heard of it. The arrow comes from the event that the
-//! clock names, and there is none for what follows from another arrow.
+//! If the entry of another process has grown since the previous event, a message was received from the event that the
+//! entry counts. No message is inferred where another one already explains the growth.
 
 use std::collections::BTreeMap;
 
@@ -16,7 +16,8 @@ fn entry(clock: &ClockEntries, process: u16) -> Option<u64> {
     clock.binary_search_by_key(&process, |(process, _)| *process).ok().map(|index| clock[index].1)
 }
 
-/// Joins the events by their vector clocks. Remarks on clocks that go back, or count events that the log does not have.
+/// Adds the messages that the vector clocks imply. Remarks on clocks that go back, or count events that the log does
+/// not have.
 pub fn infer_messages(builder: &mut RunBuilder) {
     let count = builder.run.processes.len();
     if count > MAX_PROCESSES {

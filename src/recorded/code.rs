@@ -1,6 +1,7 @@
-//! Code in a comment by which a drawing comes back exactly from a diagram, a picture or TikZ.
+//! Embeds the compressed source of a drawing in a comment of an exported diagram, picture or TikZ, so that it can be
+//! imported exactly.
 //!
-//! It has a checksum of all other lines: once somebody has changed those, they count and the code does not.
+//! The comment has a checksum of all other lines. If somebody has edited those, the embedded source is ignored.
 
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -13,14 +14,14 @@ use crate::model::digest_of;
 const SOURCE_PREFIX: &str = "orrery ";
 const BEST_COMPRESSION: u8 = 10;
 
-/// Adds the code of `text` as a last line, after this sign of a comment.
+/// Appends `text`, compressed, as a last line that begins with `comment_prefix`.
 pub fn embed_source(mut lines: String, comment_prefix: &str, text: &str) -> String {
     let code = URL_SAFE_NO_PAD.encode(compress_to_vec(text.as_bytes(), BEST_COMPRESSION));
     lines.push_str(&format!("{comment_prefix} {SOURCE_PREFIX}{:08x} {code}\n", checksum(&lines)));
     lines
 }
 
-/// Text in the code of a diagram that nobody has changed since.
+/// Source that [`embed_source`] has added; `None` if there is none, or the other lines were edited.
 pub fn extract_source(lines: &str) -> Option<String> {
     let source_line = lines.lines().find(|line| line.contains(SOURCE_PREFIX))?;
     let (_, code) = source_line.split_once(SOURCE_PREFIX)?;

@@ -9,7 +9,7 @@ use super::span_forms::{
 };
 use crate::model::parse_timestamp;
 
-/// Span of one of the consoles; `None` if the value is none.
+/// Parses a span as one of the console exporters prints it; `None` if the value is no such span.
 pub fn parse_console_span(span: &Value) -> Option<RequestSpan> {
     match () {
         () if span.get("context").is_some() => Some(parse_python_span(span)),
@@ -70,11 +70,11 @@ fn parse_go_span(span: &Value) -> RequestSpan {
     }
 }
 
-/// Its times are in microseconds, and its kinds are numbers that begin one lower than those of the protocol.
+/// The JavaScript exporter counts microseconds, and its numbers for span kinds are one lower than those of OTLP.
 fn parse_javascript_span(span: &Value) -> RequestSpan {
     let trace = hex_id(&string_field(span, "traceId"));
     let context = |object: &Value| (hex_id(&string_field(object, "traceId")), hex_id(&string_field(object, "spanId")));
-    // Before version 2 it was a field of its own.
+    // Before version 2 of the SDK the parent is in `parentId`.
     let parent = match span.get("parentSpanContext").filter(|parent| parent.is_object()) {
         Some(parent) => context(parent).1,
         None => hex_id(&string_field(span, "parentId")),

@@ -1,4 +1,5 @@
-//! Text that is in no form with a name of its own: a drawing that somebody has typed, a sequence diagram, or neither.
+//! Fallback for text whose format was not recognised: it may be a typed drawing, a sequence diagram without a header,
+//! or neither.
 
 use super::arrange::RecordedError;
 use super::run::RecordedRun;
@@ -6,7 +7,7 @@ use super::sequence::{Dialect, count_unread_lines, other_diagram_kind};
 use super::text::{MAX_DRAWING_BYTES, read_text};
 use crate::history;
 
-/// Refusal of a text that is none of the forms, which it names.
+/// Error message for a text in no known format. It lists the formats that can be read.
 pub const UNKNOWN_FORMAT_ERROR: &str = "no run is found in it; what can be read are files of Orrery, drawings as text, sequence diagrams of Mermaid and \
                      PlantUML, traces of OpenTelemetry, Jaeger and Zipkin, JSON lines, logs with vector clocks and Maelstrom's journal";
 
@@ -19,7 +20,7 @@ pub fn read_drawing(text: &str) -> Result<RecordedRun, RecordedError> {
     let prefix = prefix_within_limit(text);
     let run = read_text(prefix)?;
     if is_drawing(&run, prefix) {
-        // A text that is too long says so.
+        // If the text is too long, parsing all of it gives the error that says so.
         return if prefix.len() < text.len() { read_text(text) } else { Ok(run) };
     }
     if history::read(text, None).is_ok() {
@@ -47,7 +48,7 @@ pub fn is_web_sequence(text: &str) -> bool {
         .is_some_and(|unread_lines| unread_lines < mistakes || (unread_lines == 0 && has_activation))
 }
 
-/// As much of a text as can be a drawing, in whole lines.
+/// The whole lines of a text that fit into the size limit of a drawing.
 fn prefix_within_limit(text: &str) -> &str {
     if text.len() <= MAX_DRAWING_BYTES {
         return text;

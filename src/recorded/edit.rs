@@ -49,10 +49,10 @@ pub enum Edit {
         process: ProcessId,
         name: String,
     },
-    /// An event goes, with its messages.
+    /// Removes an event with its messages.
     RemoveEvent(u32),
     RemoveMessage(u32),
-    /// One place more, or less, is left free before an event.
+    /// Widens (`right`) or narrows the gap before an event by one column.
     Shift {
         event: u32,
         right: bool,
@@ -83,7 +83,7 @@ pub fn apply_edit(run: &RecordedRun, edit: &Edit) -> Result<String, String> {
     if !title.is_empty() || !comments.is_empty() {
         text = comments.iter().map(|comment| format!("{comment}\n")).collect::<String>() + &text;
     }
-    // What cannot be written would be lost without a word.
+    // Parse the result, because what cannot be written would otherwise be lost silently.
     match read_text(&text) {
         Ok(read) if read.mistake().is_none() => Ok(text),
         Ok(read) => Err(read.mistake().map_or_else(String::new, |mistake| mistake.text.clone())),
@@ -91,7 +91,7 @@ pub fn apply_edit(run: &RecordedRun, edit: &Edit) -> Result<String, String> {
     }
 }
 
-/// Gives every event without a name and words the first free letters, so that it can be spoken of.
+/// Gives every unnamed event the first free name, so that the text can refer to it.
 fn name_events(builder: &mut RunBuilder, run: &RecordedRun) {
     let mut taken: BTreeSet<String> = builder.run.events.iter().map(|event| event.name.to_string()).collect();
     taken.extend(run.processes.iter().map(|process| process.name.clone()));
@@ -243,7 +243,7 @@ fn connect(
     Ok(())
 }
 
-/// Takes a message out of its events. Its number stays, so that others keep theirs.
+/// Removes a message from the run and from its events. The numbers of later messages go down by 1.
 fn remove_message(builder: &mut RunBuilder, message: u32) {
     for event in &mut builder.run.events {
         event.sends.retain(|other| *other != message);
@@ -287,7 +287,7 @@ fn remove_event(builder: &mut RunBuilder, run: &RecordedRun, event: u32) -> Resu
     Ok(())
 }
 
-/// Gives events other numbers in all that names them; `None` takes them out.
+/// Updates the event numbers in messages and notes; `None` removes the reference.
 fn renumber(builder: &mut RunBuilder, new_number: impl Fn(u32) -> Option<u32>) {
     for message in &mut builder.run.messages {
         message.sent = message.sent.and_then(&new_number);

@@ -35,7 +35,7 @@ impl FieldNames {
         FieldNames::ALL.iter().position(|known| *known == field).map_or(field, |index| &self.names[index])
     }
 
-    /// Name of the field at this place of [`FieldNames::ALL`].
+    /// Name in the file of the field at this index of [`FieldNames::ALL`].
     pub fn get(&self, index: usize) -> &str {
         self.names.get(index).map_or("", String::as_str)
     }
@@ -52,8 +52,8 @@ pub(super) fn is_event_field(name: &str) -> bool {
     name == FieldNames::ALL[1] || SYNONYMS[1].contains(&name)
 }
 
-/// Names by which the fields of a text probably go, and all names that its first objects have, up to `max_names`. There are none where it
-/// has no objects in JSON.
+/// Guesses the names of the fields in a text. Also returns up to `max_names` keys of its first JSON objects; none if it
+/// has no objects.
 pub fn field_names(text: &str, max_names: usize) -> (FieldNames, Vec<String>) {
     let mut known: Vec<String> = Vec::new();
     let mut seen = BTreeSet::new();
@@ -85,7 +85,7 @@ pub fn field_names(text: &str, max_names: usize) -> (FieldNames, Vec<String>) {
 const SAMPLED_OBJECTS: usize = 20;
 const SAMPLED_BYTES: usize = 1 << 20;
 
-/// Beginning of a text, in whole lines. What has no object there has none.
+/// The first whole lines of a text, from which its format is guessed.
 pub(super) fn sampled_prefix(text: &str) -> &str {
     if text.len() <= SAMPLED_BYTES {
         return text;

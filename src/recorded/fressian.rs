@@ -18,8 +18,8 @@ pub const TRUNCATED_ENTRY: &str = "broken";
 /// Greatest depth of nested values.
 const MAX_DEPTH: u32 = 24;
 
-/// Journal as JSON, one entry a line; `None` if these bytes are none. A test that was killed leaves half an entry at the end, of which the
-/// last line tells.
+/// Converts a journal to JSON lines; `None` if the bytes are no journal. A test that was killed leaves half an entry at
+/// the end, which becomes a last line of the type [`TRUNCATED_ENTRY`].
 pub fn journal_text(bytes: &[u8]) -> Option<String> {
     if !JOURNAL_MAGIC.iter().any(|begin| bytes.starts_with(begin)) {
         return None;
@@ -58,7 +58,7 @@ struct FressianReader<'a> {
     cache: Vec<(Value, usize)>,
     /// Structures by their numbers: name, and number of parts.
     structures: Vec<(String, usize)>,
-    /// Length of everything so far: a cached value may hold others many times.
+    /// Size of all decoded values so far. It is limited, because cached values can expand exponentially.
     decoded_size: usize,
     /// Whether a value was begun and not ended.
     is_truncated: bool,
@@ -206,7 +206,7 @@ impl FressianReader<'_> {
         Some(self.bytes[range].to_vec().into())
     }
 
-    /// Text in `count` bytes. Letters beyond the first 65,536 are two halves of three bytes each, as in Java.
+    /// Reads a string of `count` bytes. Characters beyond U+FFFF are surrogate pairs of three bytes each, as in Java.
     fn read_string(&mut self, count: usize) -> Option<String> {
         let range = self.take_bytes(count)?;
         self.decoded_size += count;
@@ -227,7 +227,7 @@ impl FressianReader<'_> {
         Some(String::from_utf16_lossy(&units))
     }
 
-    /// Reads a value and keeps it. What it holds itself comes after it in the cache.
+    /// Reads a value and caches it. Values nested in it come after it in the cache.
     fn read_and_cache(&mut self, depth: u32) -> Option<Value> {
         let (index, before) = (self.cache.len(), self.decoded_size);
         self.cache.push((Value::Null, 0));

@@ -1,4 +1,4 @@
-//! First of our JSON lines: what belongs to a whole run, or to no event that a line could say it of.
+//! Header of Orrery's JSON lines: the first line, which holds what cannot be attached to a single event.
 
 use serde_json::{Value, json};
 
@@ -32,7 +32,7 @@ pub fn header(run: &RecordedRun) -> Value {
     header
 }
 
-/// What the first line says beside the names of the processes, until all events are there.
+/// Cuts, notes and spans of the header, kept until all events are read.
 #[derive(Default)]
 pub struct HeaderAnnotations {
     cuts: Vec<Value>,
@@ -49,7 +49,7 @@ impl HeaderAnnotations {
         HeaderAnnotations { cuts: list("cuts"), notes: list("notes"), spans: list("spans") }
     }
 
-    /// Adds it to the events. No place is beyond the end of its lane.
+    /// Adds the annotations to the run, with their positions clamped to the lengths of the lanes.
     pub fn add_to(self, builder: &mut RunBuilder) {
         let mut counts = vec![0u32; builder.run.processes.len()];
         for event in &builder.run.events {

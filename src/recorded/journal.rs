@@ -35,7 +35,7 @@ pub fn read_journal(sources: &[Source<'_>]) -> Result<RecordedRun, RecordedError
         _ => i64::MAX,
     };
     all.sort_by_key(id);
-    // n2 before n10, and not in the order in which they come to speak.
+    // Sort the processes naturally, n2 before n10, and not by their first appearance.
     let messages = all.iter().filter_map(|entry| entry.get("message"));
     let names = messages.flat_map(|message| [message.get("src"), message.get("dest")]).flatten().map(scalar_text);
     let sort_key = |name: String| {

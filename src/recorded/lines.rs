@@ -21,13 +21,13 @@ pub fn is_json_lines(text: &str) -> bool {
     has_event_fields(text, &field_names(text, usize::MAX).0)
 }
 
-/// Whether its objects name a process or an event by these names.
+/// Whether the objects of a text name a process or an event under these field names.
 pub fn has_event_fields(text: &str, names: &FieldNames) -> bool {
     let mut objects = JsonObjects::new(sampled_prefix(text));
     let Some((_, first)) = objects.next() else { return false };
     let has = |field| first.get(names.name_in_file(field)).is_some();
     let is_event = first.get("orrery").is_some_and(is_header) || has("event") || has("process");
-    // What clients asked and were told is no log.
+    // A Jepsen history of client operations is not a log of events.
     let is_history = first.get("f").is_some() && first.get("type").is_some();
     let count = 1 + objects.by_ref().take(1_000).count();
     is_event && !is_history && objects.unread_lines.0 as usize <= count
@@ -42,7 +42,7 @@ fn is_header(kind: &Value) -> bool {
 #[derive(Default)]
 pub(super) struct EventLine<'a> {
     number: u32,
-    /// Place of the file among all.
+    /// Index of the file among the sources.
     pub file_index: usize,
     pub process: String,
     pub fields: JsonObject<'a, Value>,
@@ -319,15 +319,15 @@ fn string_items(value: Option<Value>) -> impl Iterator<Item = String> {
     ids.into_iter().chain(one).map(|id| value_text(&id))
 }
 
-/// Time in microseconds: a date with a time, or a number, which counts seconds. One that is too large for these has counted since 1970 in
-/// smaller units.
+/// Parses a time into microseconds: a date with a time, or a number of seconds. A number too large for seconds is taken
+/// as Unix time in milli-, micro- or nanoseconds.
 fn parse_time(value: &Value) -> Option<i64> {
     const UNITS: [(f64, f64); 4] = [(1e11, 1e6), (1e14, 1e3), (1e17, 1.0), (1e20, 1e-3)];
     let number = match value {
         Value::Number(number) => number.as_f64()?,
         Value::String(text) => match text.trim().parse() {
             Ok(number) => number,
-            // Go's usual log has strokes in its dates.
+            // Go's standard logger writes dates with slashes.
             Err(_) => return i64::try_from(parse_timestamp(&text.replace('/', "-"))? / 1_000).ok(),
         },
         _ => return None,

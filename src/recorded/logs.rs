@@ -16,7 +16,7 @@ use super::run::{EventDetails, RecordedEvent, RecordedRun, StatedClock};
 use super::source::{Source, one_line};
 use crate::model::ProcessId;
 
-/// Where a log has what happened, seen from the line with the clock.
+/// Where the text of an event is, relative to the line with its clock.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Layout {
     TextBefore,

@@ -3,7 +3,8 @@
 //! Each form is read into the same [`RecordedRun`]: events of processes in an order that respects causality, and the messages between
 //! them. `sim` runs it like any other. [`read`] recognises a form by its content. `docs/recorded-runs.md` describes all of them.
 //!
-//! **Invariant:** what is read is bounded first. What does not fit together becomes a remark at its place, and is never hidden.
+//! **Invariant:** input is checked against size limits first. An inconsistency becomes a remark on its line, and is
+//! never hidden.
 
 mod source;
 mod arrange;
@@ -69,11 +70,11 @@ pub fn file_text(bytes: Vec<u8>) -> Result<String, NotText> {
     if let Some(journal) = fressian::journal_text(&bytes) {
         return Ok(journal);
     }
-    // What a console printed may still say its colours.
+    // Console output may contain ANSI colour codes.
     decode_text(bytes).map(|text| if text.contains("\u{1b}[") { strip_ansi(&text).into_owned() } else { text })
 }
 
-/// Form of a record.
+/// File format of a recorded run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RecordedForm {
     /// Spans of requests in JSON, as OpenTelemetry and Jaeger write them.
@@ -82,7 +83,7 @@ pub enum RecordedForm {
     Journal,
     /// Sequence diagram, alone or among other text.
     Sequence(Language),
-    /// Sequence diagram in the language of a site for them, which no line names.
+    /// Sequence diagram in the language of websequencediagrams.com or sequencediagram.org, which has no header line.
     WebSequence,
     /// Picture in TikZ that Orrery wrote.
     Tikz,
@@ -95,7 +96,7 @@ pub enum RecordedForm {
 }
 
 impl RecordedForm {
-    /// Form of a text, by its content.
+    /// Detects the format of a text by its content.
     pub fn of(text: &str) -> RecordedForm {
         let is_json = text.trim_start().starts_with(['{', '[']);
         if let Some(first) = sequence::find_diagrams(text).first() {
@@ -116,12 +117,12 @@ impl RecordedForm {
         }
     }
 
-    /// Form of a text whose fields somebody has named.
+    /// Detects the format of a text, given the names of its JSON fields.
     pub fn named(text: &str, names: &FieldNames) -> RecordedForm {
         RecordedForm::of(text).refine_by_fields(text, names)
     }
 
-    /// This form of a text, or JSON lines where it is none and has fields of these names.
+    /// Turns the fallback `Text` into `Lines` if the text has JSON objects with these field names.
     pub(crate) fn refine_by_fields(self, text: &str, names: &FieldNames) -> RecordedForm {
         match self {
             RecordedForm::Text if lines::has_event_fields(text, names) => RecordedForm::Lines,
@@ -211,7 +212,7 @@ pub(crate) fn read_inputs(
     Ok(runs)
 }
 
-/// Reads files of one form. `guess_names`: the names of the fields are those of another file.
+/// Reads files of one format. `guess_names`: `names` come from a file of another format, so they are guessed anew.
 fn read_form(
     sources: &[Source<'_>],
     form: RecordedForm,

@@ -1,4 +1,4 @@
-//! Names of processes whose log does not say them: those of its files.
+//! Names processes after their files, where the log does not name them.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -8,7 +8,7 @@ use super::source::Source;
 
 /// Fields by which one process of a machine is told from another, but not from one of another machine.
 const HOST_LOCAL_FIELDS: [&str; 2] = ["pid", "thread"];
-/// Field in which Rust's `tracing` has the module that says something.
+/// Field in which Rust's `tracing` names the module that logged a line.
 const MODULE_FIELD: &str = "target";
 
 /// Names the processes of lines that name none.

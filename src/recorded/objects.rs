@@ -73,7 +73,7 @@ impl<'a> Iterator for JsonObjects<'a> {
     }
 }
 
-/// An object with what it logs beside its other members, and not one level deeper.
+/// Moves the members of a nested payload to the top level, unless the object names its event there already.
 fn flatten_payload<'a>(mut object: JsonObject<'a, Value>) -> JsonObject<'a, Value> {
     if object.0.iter().any(|(name, _)| is_event_field(name)) {
         return object;

@@ -36,7 +36,7 @@ impl PrintedEvent<'_> {
         self.fields.get(name).filter(|value| !value.is_null()).map(value_text).unwrap_or_default()
     }
 
-    /// Whether it counts in the vectors.
+    /// Whether the event advances the vector clock of its process.
     fn ticks_clock(&self) -> bool {
         !self.vector.is_empty() && !["crash", "recover"].contains(&self.kind.as_str())
     }
@@ -53,7 +53,7 @@ pub fn read_run_output(sources: &[Source<'_>]) -> Result<RecordedRun, RecordedEr
         let name = indices.iter().find(|(_, known)| **known == index).map(|(name, _)| (*name).to_owned());
         builder.intern_process(&name.unwrap_or_else(|| ProcessId(index as u16).letter()));
     }
-    // Events of each process that count, and what each has heard of the others.
+    // For each process: its events that tick the clock, its last vector, and its open span of downtime.
     let mut lanes: BTreeMap<ProcessId, Vec<u32>> = BTreeMap::new();
     let mut last_vectors: BTreeMap<ProcessId, Vec<u32>> = BTreeMap::new();
     let mut crash_spans: BTreeMap<ProcessId, usize> = BTreeMap::new();
@@ -128,7 +128,7 @@ fn parse_event<'a>((line, fields): (u32, JsonObject<'a, Value>)) -> PrintedEvent
     PrintedEvent { line, kind: text("kind"), process: text("process"), vector, fields }
 }
 
-/// The place of each process in the vectors: the one whose entry counts its events.
+/// Index of each process in the vectors: that of the entry which counts its events.
 fn vector_indices<'a>(events: &'a [PrintedEvent<'_>]) -> BTreeMap<&'a str, usize> {
     let mut counts: BTreeMap<&str, (u32, BTreeSet<usize>)> = BTreeMap::new();
     for event in events.iter().filter(|event| event.ticks_clock() && !event.process.is_empty()) {
@@ -138,7 +138,7 @@ fn vector_indices<'a>(events: &'a [PrintedEvent<'_>]) -> BTreeMap<&'a str, usize
         possible.retain(|index| event.vector.get(*index) == Some(count));
     }
     let mut indices: BTreeMap<&str, usize> = BTreeMap::new();
-    // Who has only one place left takes it from the others.
+    // A process with one candidate index left takes it, which rules it out for the others.
     while let Some((name, index)) =
         counts.iter().find_map(|(name, (_, left))| (left.len() == 1).then(|| Some((*name, *left.first()?)))?)
     {

@@ -9,7 +9,7 @@ use crate::model::{ProcessId, Time};
 pub const MAX_EVENTS: usize = 1_000_000;
 /// Greatest number of processes.
 pub const MAX_PROCESSES: usize = 500;
-/// Greatest length of a text that is shown, in characters: a name, the words of an event.
+/// Greatest length of a name or of the description of an event, in characters.
 pub const MAX_LABEL_CHARS: usize = 2_000;
 
 /// Recorded run. Events stand in the order in which the run steps through them.
@@ -47,15 +47,16 @@ pub struct RecordedProcess {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct RecordedEvent {
     pub process: ProcessId,
-    /// Name, such as `a1`, by which it alone goes; empty for none.
+    /// Unique name, such as `a1`; empty for none.
     pub name: Box<str>,
-    /// What happened, in words; may be empty.
+    /// Description of what happened; may be empty.
     pub words: Box<str>,
     /// Time in microseconds, on the clock of the process.
     pub time: Option<i64>,
-    /// Places left free before it.
+    /// Number of empty columns before the event.
     pub gap: u32,
-    /// Place from left to right, from 1: behind the event before it and behind every sending that it receives.
+    /// Column in the drawing, from 1: to the right of the previous event and of the sending of every message that it
+    /// receives.
     pub place: u32,
     /// Line in the source, from 1; 0 where there is none.
     pub line: u32,
@@ -103,10 +104,11 @@ pub struct RecordedMessage {
     pub line: u32,
 }
 
-/// Span of a lane: crashed, in the critical section.
+/// Labelled interval of a lane, such as "crashed" or "in the critical section".
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Span {
     pub process: ProcessId,
+    /// Label of the span.
     pub words: String,
     /// Number of events of the process before its beginning, and before its end; `None`: it lasts to the end.
     pub from: u32,
@@ -121,29 +123,29 @@ impl Span {
         ["down", "crashed"].contains(&self.words.as_str())
     }
 
-    /// Whether both concern one process at some time.
+    /// Whether the two spans are on the same lane and overlap or touch.
     pub fn overlaps(&self, other: &Span) -> bool {
         let reaches_start_of = |one: &Span, other: &Span| one.to.is_none_or(|to| to >= other.from);
         self.process == other.process && reaches_start_of(self, other) && reaches_start_of(other, self)
     }
 }
 
-/// Text at events; without events it belongs to the whole.
+/// Text attached to some events, or to the whole run if there are none.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Note {
     pub events: Vec<u32>,
     pub text: String,
 }
 
-/// Cut after these events.
+/// Named cut through the run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RecordedCut {
     pub name: String,
-    /// Number of events of each process inside.
+    /// Number of events of each process before the cut.
     pub inside: Vec<u32>,
 }
 
-/// Remark on a place of the source: a mistake, a contradiction, something that was left out.
+/// Diagnostic for a line of the source: a mistake, a contradiction, something that was left out.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Remark {
     /// From 1; 0 where it concerns no line.
@@ -190,7 +192,7 @@ impl RecordedRun {
         self.processes.get(process.index()).map_or("?", |process| &process.name)
     }
 
-    /// Name of an event: its own, or its place in the lane, such as `A.3`.
+    /// Name of an event: its own, or its process and its number in the lane, such as `A.3`.
     pub fn label(&self, event: u32) -> String {
         let Some(recorded) = self.event(event) else { return String::new() };
         if !recorded.name.is_empty() {

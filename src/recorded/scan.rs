@@ -1,4 +1,4 @@
-//! Words of the text in which a person writes a run: names, texts in parentheses, times, arrows.
+//! Scanner for the text format of drawings: names, texts in parentheses, times, arrows.
 
 /// Part of a line that is still to be read.
 #[derive(Clone, Copy)]
@@ -41,7 +41,7 @@ impl<'a> Scanner<'a> {
         rest.is_some()
     }
 
-    /// Takes an arrow. Blanks stand on both sides of one to a message that is lost, because names may end in it.
+    /// Takes an arrow. That of a lost message, `-x`, needs blanks on both sides, because a name may end in `-x`.
     pub fn take_arrow(&mut self) -> Option<Arrow> {
         let blank = self.rest.starts_with(char::is_whitespace);
         self.skip_blanks();

@@ -1,4 +1,4 @@
-//! Files of a record, and their texts as they may be shown.
+//! Input files of a recorded run, and the cleaning of their texts for display.
 
 use serde_json::Value;
 
@@ -15,7 +15,7 @@ pub struct Source<'a> {
     pub text: &'a str,
 }
 
-/// Value as a text on one line, not longer than anybody reads.
+/// JSON value as text on one line, cut to [`MAX_LABEL_CHARS`].
 pub(super) fn value_text(value: &Value) -> String {
     match value {
         Value::String(text) => one_line(text),
@@ -23,7 +23,7 @@ pub(super) fn value_text(value: &Value) -> String {
     }
 }
 
-/// Text on one line, not longer than anybody reads.
+/// Text on one line, cut to [`MAX_LABEL_CHARS`]. Invisible characters become blanks.
 pub(super) fn one_line(text: &str) -> String {
     let text = text.trim();
     if text.len() <= MAX_LABEL_CHARS && text.bytes().all(|byte| matches!(byte, b' '..=b'~')) {

@@ -159,7 +159,7 @@ fn collect_spans(value: &Value, spans: &mut Vec<RequestSpan>) {
     }
 }
 
-/// Id as small hexadecimal digits, whichever way it is written; empty if it stands for none.
+/// Id as lower-case hexadecimal digits, however it is written; empty for an id of zeros.
 pub fn hex_id(id: &str) -> String {
     let id = id.strip_prefix("0x").unwrap_or(id);
     if !id.is_empty() && id.bytes().all(|digit| digit.is_ascii_hexdigit()) {
@@ -233,7 +233,7 @@ fn parse_jaeger_span(span: &Value, trace: &Value) -> RequestSpan {
     }
 }
 
-/// Span of the service with these attributes.
+/// Empty span of the service and the instance that these resource attributes name.
 pub fn span_for_service(resource: &Fields) -> RequestSpan {
     let (service, instance) = (attribute(resource, "service.name"), attribute(resource, "service.instance.id"));
     RequestSpan { service, instance, ..RequestSpan::default() }
@@ -276,7 +276,7 @@ pub fn string_field(object: &Value, name: &str) -> String {
     object.get(name).and_then(Value::as_str).unwrap_or_default().to_owned()
 }
 
-/// Whole number, which exporters write as a text, and others with a point; 0 if there is none.
+/// Integer in a field, which may be written as a string or as a float; 0 if there is none.
 pub fn integer_field(object: &Value, name: &str) -> i64 {
     match object.get(name) {
         Some(Value::String(text)) => text.trim().parse().unwrap_or(0),

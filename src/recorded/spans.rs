@@ -28,7 +28,7 @@ struct SpanEnds {
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum EventRole {
     Start,
-    /// The client asks this server, after others.
+    /// The client retries, with the server span at this index.
     Retry(usize),
     Within,
     End,
@@ -37,7 +37,7 @@ enum EventRole {
 /// Event before its lane is in order.
 struct SpanEvent {
     time: i64,
-    /// Its place among what happens at once: a span starts after its parent and ends before it.
+    /// Order among events with the same time: a span starts after its parent and ends before it.
     rank: (u32, u32),
     description: String,
     fields: Fields,
@@ -153,7 +153,7 @@ pub fn read_spans(sources: &[Source<'_>]) -> Result<RecordedRun, RecordedError> 
     builder.build(false)
 }
 
-/// Words and fields of the last event of a span.
+/// Description and fields of the last event of a span.
 fn describe_end(span: &RequestSpan) -> (String, Fields) {
     let Some(why) = &span.error else { return (format!("{} ends", span.name), Fields::new()) };
     let mut fields = vec![("status".to_owned(), "error".to_owned())];
@@ -248,7 +248,7 @@ fn tie_break_ranks(spans: &[RequestSpan], parents: &[Option<usize>]) -> Vec<(u32
     // The last one is taken first.
     let order = |number: &usize| std::cmp::Reverse((spans[*number].start, *number));
     open.sort_by_key(|(number, _)| order(number));
-    // Parents that form a circle have no beginning, and keep these.
+    // Spans whose parents form a cycle are never reached, and keep these ranks.
     let mut ranks = vec![(u32::MAX - 1, u32::MAX); spans.len()];
     let mut rank = 0;
     while let Some((number, is_begun)) = open.pop() {

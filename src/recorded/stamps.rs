@@ -1,4 +1,4 @@
-//! Logical timestamps of a recorded run, by the rules that textbooks teach, and the marking of a person's own.
+//! Logical timestamps of a recorded run, by the rules that textbooks teach, and the grading of a person's answers.
 //!
 //! Every timestamp is a list of numbers: one for Lamport's clock, one for each process in a vector, a row for each process in a
 //! matrix, and time and count in a hybrid clock.
@@ -83,7 +83,7 @@ impl ClockRule {
         stamps
     }
 
-    /// Number of numbers in a timestamp.
+    /// Number of entries in a timestamp.
     fn stamp_length(self, processes: usize) -> usize {
         match self.clock {
             LogicalClock::Lamport => 1,
@@ -177,7 +177,7 @@ fn merge(own: &mut [u64], other: &[u64]) {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum StampGrade {
     Right,
-    /// Right after what the person has written at this event, which was wrong.
+    /// Follow-up error: consistent with the person's wrong answer at the event with this number.
     Follows(u32),
     /// With the rule that explains the difference.
     Wrong(String),
@@ -198,7 +198,7 @@ pub fn parse_stamp(answer: &str, length: usize) -> Option<StampEntries> {
 }
 
 impl ClockRule {
-    /// Marks the answer at an event. `answers` gives the other answers of the person, by event.
+    /// Grades the answer at an event. `answers` gives the other answers of the person, by event.
     pub fn grade(
         self,
         run: &RecordedRun,

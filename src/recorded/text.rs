@@ -23,7 +23,7 @@ pub fn read_text(text: &str) -> Result<RecordedRun, RecordedError> {
     let builder = RunBuilder::from_run(RecordedRun { text: Some(text.to_owned()), ..RecordedRun::default() });
     let mut reader = Reader { builder, ..Reader::default() };
     let lines = || (1u32..).zip(text.lines()).map(|(number, line)| (number, without_comment(line).trim()));
-    // Whatever stands in a lane can be named before it.
+    // A first pass collects the names, so that an arrow can refer to an event of a later line.
     for (_, line) in lines() {
         reader.collect_names(line);
     }
@@ -63,7 +63,7 @@ struct Reader {
     line: u32,
     /// Events by their names.
     events: BTreeMap<String, u32>,
-    /// Names that lanes have, of processes and of events.
+    /// Names of all processes, and of all events, that the lanes of the text declare.
     process_names: BTreeMap<String, ()>,
     event_names: BTreeMap<String, ()>,
     /// How many events a process has, and which spans of it are open.
@@ -414,7 +414,7 @@ fn bad_time_error(given: &str) -> String {
     format!("“@{given}” is no time; write @20ms or @1.5s.")
 }
 
-/// Thing in a lane.
+/// Element of a lane's line.
 enum LaneItem {
     Gap,
     Event { name: String, words: String, time: Option<i64> },

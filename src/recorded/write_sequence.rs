@@ -42,7 +42,7 @@ struct DiagramWriter<'a> {
     run: &'a RecordedRun,
     language: Language,
     lines: Vec<String>,
-    /// For each process, the number of places between its events whose spans and cuts are written.
+    /// For each process, the number of gaps between its events whose spans and cuts are written.
     gaps_written: Vec<usize>,
 }
 
@@ -102,7 +102,7 @@ impl DiagramWriter<'_> {
         }
     }
 
-    /// Tells what begins and ends between the events of a process, up to this place.
+    /// Writes the notes for the spans and cuts of a process that are still missing, up to this gap between its events.
     fn write_gaps_up_to(&mut self, process: ProcessId, gap: usize) {
         for gap in self.gaps_written[process.index()]..=gap {
             self.write_gap(process, gap);
@@ -110,7 +110,7 @@ impl DiagramWriter<'_> {
         self.gaps_written[process.index()] = self.gaps_written[process.index()].max(gap + 1);
     }
 
-    /// Writes notes for the spans and cuts behind the first `gap` events of a process.
+    /// Writes notes for the spans and cuts after the first `gap` events of a process.
     fn write_gap(&mut self, process: ProcessId, gap: usize) {
         let run = self.run;
         let is_here = |other: u32| other as usize == gap;
@@ -169,7 +169,7 @@ impl DiagramWriter<'_> {
     fn write_arrow(&mut self, from: ProcessId, to: ProcessId, text: &str, lost: bool) {
         let (from, to, text) = (from.0 + 1, to.0 + 1, self.escaped(text));
         let line = match self.language {
-            // A message must have a text there.
+            // Mermaid requires a text.
             Language::Mermaid => format!(
                 "p{from}{}p{to}: {}",
                 if lost { "-x" } else { "->>" },
@@ -188,12 +188,12 @@ impl DiagramWriter<'_> {
         self.lines.push(format!("{over} over p{}: {}", process.0 + 1, self.escaped(text)));
     }
 
-    /// Text in which signs that mean something in the language stand by their numbers.
+    /// Text in which the special characters of the language are numeric entities.
     fn escaped(&self, text: &str) -> String {
         let mut out = String::with_capacity(text.len());
         let mut letters = text.chars().peekable();
         while let Some(letter) = letters.next() {
-            // An element, which would only change how the rest looks.
+            // PlantUML would read a tag as markup.
             let begins_tag = letter == '<' && letters.peek().is_some_and(|next| next.is_alphabetic() || *next == '/');
             match (self.language, letter) {
                 (_, '\n') | (Language::PlantUml, '"') => out.push(' '),

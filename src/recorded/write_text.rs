@@ -17,13 +17,13 @@ pub fn write_short_text(run: &RecordedRun) -> Option<String> {
     (min_text_length(run) <= MAX_DRAWING_BYTES).then(|| write_text(run)).filter(|text| text.len() <= MAX_DRAWING_BYTES)
 }
 
-/// Length that the text of a run has at least, in bytes. A log may have a hundred thousand events, and every step of the run asks for
-/// its link.
+/// Lower bound of the length of a run's text, in bytes. It saves writing out a long log at every step, only to find
+/// that it fits into no link.
 fn min_text_length(run: &RecordedRun) -> usize {
     if let Some(text) = &run.text {
         return text.len();
     }
-    // A place in a lane has a dot and a number.
+    // An unnamed event is written as `A.3`.
     let label = |event: &RecordedEvent| match event.name.len() {
         0 => run.name_of(event.process).len() + 2,
         named => named,
@@ -32,8 +32,8 @@ fn min_text_length(run: &RecordedRun) -> usize {
     run.events.iter().map(|event| event.words.len() + event.name.len() + 1 + ends(event)).sum()
 }
 
-/// The run as text: as it was typed, or written anew. What that text has no place for stays behind: stated clocks, variables, other
-/// fields.
+/// The run as text: as it was typed, or written anew. Logged clocks, variables and other fields are left out, because
+/// the format cannot express them.
 pub fn write_text(run: &RecordedRun) -> String {
     if let Some(text) = &run.text {
         return text.clone();
@@ -119,7 +119,7 @@ fn lane_items(run: &RecordedRun, process: ProcessId) -> Vec<String> {
         items.extend(std::iter::repeat_n(".".to_owned(), event.gap as usize));
         let words = if event.words.is_empty() { String::new() } else { in_parentheses(&event.words) };
         let item = match (event.name.is_empty(), words.is_empty()) {
-            // Without a name and words it has those of its place.
+            // An event without a name or a description is referred to by its number in the lane.
             (true, true) => "()".to_owned(),
             (true, false) => words,
             (false, true) => quote_name(&event.name).into_owned(),

@@ -5,10 +5,10 @@ use super::run::{RecordedRun, Span};
 use super::write_text::write_text;
 use crate::model::ProcessId;
 
-/// Least width of a place and height of a lane in the picture, in centimetres.
+/// Least width of a column and least height of a lane, in centimetres.
 const MIN_COLUMN_WIDTH: f32 = 1.2;
 const MIN_LANE_HEIGHT: f32 = 1.5;
-/// Width of a letter of a label, and of the longest line that one may have.
+/// Width of a character of a label, and of its longest line, in centimetres.
 const CHAR_WIDTH: f32 = 0.14;
 const MAX_LABEL_WIDTH: f32 = 3.0;
 
@@ -36,20 +36,20 @@ pub fn write_tikz(run: &RecordedRun, stamps: &[String]) -> String {
 
 struct TikzWriter<'a> {
     run: &'a RecordedRun,
-    /// Distance of each place from the left.
+    /// Distance of each column from the left, in centimetres.
     column_xs: Vec<f32>,
     lane_height: f32,
     has_stamps: bool,
 }
 
-/// Words above an event.
+/// Label above an event.
 fn event_label(run: &RecordedRun, event: u32) -> String {
     let recorded = &run.events[event as usize];
     let parts = [&*recorded.name, &*recorded.words].into_iter().filter(|words| !words.is_empty());
     parts.collect::<Vec<_>>().join(" ")
 }
 
-/// On which side of an event its words stand, so that no arrow runs through them.
+/// Side of an event on which its label stands, so that no arrow runs through it.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Side {
     Left,
@@ -74,9 +74,9 @@ fn text_width(text: &str) -> f32 {
     text.chars().count() as f32 * CHAR_WIDTH
 }
 
-/// Distance of each place from the left, wide enough for the words of the events and of the messages.
+/// Distance of each column from the left, with space for the labels of events and messages.
 fn lay_out_columns(run: &RecordedRun, stamps: &[String]) -> Vec<f32> {
-    // How far the words of an event reach to its left and to its right.
+    // How far the label of an event reaches to its left and to its right.
     let reach = |event: u32| {
         let stamp = stamps.get(event as usize).map_or(0.0, |stamp| text_width(stamp)) / 2.0;
         let words = text_width(&event_label(run, event)).min(MAX_LABEL_WIDTH);
@@ -114,7 +114,7 @@ fn lay_out_columns(run: &RecordedRun, stamps: &[String]) -> Vec<f32> {
     column_xs
 }
 
-/// Height of a lane, with room for the words of an event on several lines.
+/// Height of a lane, with space for a label of several lines.
 fn lane_height(run: &RecordedRun) -> f32 {
     let longest = (0..run.events.len() as u32).map(|event| text_width(&event_label(run, event))).fold(0.0, f32::max);
     MIN_LANE_HEIGHT.max(0.9 + 0.32 * (longest / MAX_LABEL_WIDTH).ceil())
@@ -150,7 +150,7 @@ impl TikzWriter<'_> {
             ));
         }
         for (number, span) in self.run.spans.iter().enumerate() {
-            // The words of spans at one place stand below each other.
+            // Labels of overlapping spans are stacked.
             let row = self.run.spans[..number].iter().filter(|other| other.overlaps(span)).count() as f32;
             let Span { process, words, from, to, .. } = span;
             let y = self.y(*process);
@@ -242,7 +242,7 @@ impl TikzWriter<'_> {
     }
 }
 
-/// Signs that are written in the mode for mathematics.
+/// Characters that are written in LaTeX's math mode.
 const MATH_SYMBOLS: [(char, &str); 62] = [
     ('<', "<"),
     ('>', ">"),
@@ -308,7 +308,7 @@ const MATH_SYMBOLS: [(char, &str); 62] = [
     ('Ω', "\\Omega"),
 ];
 
-/// Whether every LaTeX can print a letter: those of Western languages, and the marks of texts.
+/// Whether every LaTeX engine can print a character: Latin letters and common punctuation.
 fn is_portable_char(letter: char) -> bool {
     matches!(letter, '\n' | ' '..='~' | '\u{a1}'..='\u{17f}' | '–' | '—' | '‘' | '’' | '“' | '”' | '„' | '…' | '€')
 }

@@ -1,4 +1,4 @@
-//! Spans as Zipkin's server gives them, in its second format and in its first.
+//! Spans in Zipkin's JSON formats v1 and v2.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -16,7 +16,7 @@ pub fn is_zipkin(value: &Value) -> bool {
     has("traceId") && has("id") && (has("localEndpoint") || has("annotations") || has("kind") || has("timestamp"))
 }
 
-/// Adds the span, or both halves of a span of the first format.
+/// Adds the span; of format v1, its client half and its server half.
 pub fn add_zipkin_spans(span: &Value, spans: &mut Vec<RequestSpan>) {
     let trace = hex_id(&string_field(span, "traceId"));
     let micros = integer_field;
@@ -40,7 +40,7 @@ pub fn add_zipkin_spans(span: &Value, spans: &mut Vec<RequestSpan>) {
     };
     let service = |of: &Value, name: &str| of.get(name).map(|endpoint| string_field(endpoint, "serviceName"));
     let note = |note: &Value| (micros(note, "timestamp"), one_line(&string_field(note, "value")), Fields::new());
-    // The first format has the calls and answers of both sides among the notes, each with its service.
+    // Format v1 has the calls and replies of both sides among the annotations, each with its service.
     let halves = [("cs", "cr", SpanKind::Client), ("sr", "ss", SpanKind::Server)];
     let mut is_v1 = false;
     for (begin, end, kind) in halves {
@@ -68,7 +68,8 @@ pub fn add_zipkin_spans(span: &Value, spans: &mut Vec<RequestSpan>) {
     }
 }
 
-/// Tells callers and servers apart that have one id. What follows from it is the server's.
+/// Gives a client span a new id where it shares one with its server span. Children of that id then belong to the
+/// server.
 pub fn split_shared_ids(spans: &mut [RequestSpan]) {
     let mut kinds: BTreeMap<SpanId, BTreeSet<bool>> = BTreeMap::new();
     let is_call = |span: &RequestSpan| span.kind != SpanKind::Other;

@@ -10,7 +10,7 @@ use crate::session::view::inspector::QuickActionView;
 /// Setting that a field changes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FieldId {
-    /// A part of what links do: of all, or of a single one.
+    /// A setting of links: of a single one, or of all with `None`.
     Links(Option<(ProcessId, ProcessId)>, LinkField),
     /// The ends of the single link that is looked at.
     LinkFrom,
@@ -27,16 +27,19 @@ pub enum FieldId {
     SyncEvery,
     /// The process that is interfered with.
     Process,
+    /// Number of omitted messages, of 1000.
     Share,
-    /// Group of processes that lie together: a click adds a process or removes it.
+    /// Byzantine processes that collude: a click adds a process or removes it.
     Liar,
     Strategy,
-    /// To whom: a click on one of them adds it or takes it away.
+    /// Receivers of the Byzantine messages: a click adds a process or removes it.
     To,
     Receiver(ProcessId),
     Kind,
+    /// Size of a clock step.
     Jump,
     Rate,
+    /// Kind of effect that a crash point counts.
     Point,
     Count,
     /// The other end of the link.
@@ -44,14 +47,15 @@ pub enum FieldId {
     InTransit,
     OneWay,
     Side(ProcessId),
-    /// A part of a picture that leaves the page.
+    /// A setting of an exported picture.
     Figure(ExportField),
 }
 
-/// Part of what a link does.
+/// Setting of a link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LinkField {
     Preset,
+    /// Distribution of delays.
     Law,
     Least,
     Spread,
@@ -72,7 +76,7 @@ pub enum LinkField {
 /// Control of a field, with its value.
 #[derive(Clone, Debug, PartialEq)]
 pub enum FieldControl {
-    /// A number as it stands; may it have a fraction?
+    /// A number as text, and whether it may have a fraction.
     Number { value: String, fraction: bool },
     /// Choice among options, each by value and name, and the chosen value.
     Choice { options: Vec<(String, String)>, chosen: String },
@@ -109,7 +113,7 @@ pub struct GroupView {
     pub acts: Vec<QuickActionView>,
 }
 
-/// Digits behind the point: microseconds of milliseconds, hundredths.
+/// Decimal places of a field that shows milliseconds and holds microseconds.
 pub(in crate::session) const MS_DECIMALS: u32 = 3;
 pub(in crate::session) const TWO_DECIMALS: u32 = 2;
 
@@ -124,7 +128,7 @@ pub(in crate::session) fn number_field(
     FieldView { name: name.to_owned(), meaning, knob: field_id, control }
 }
 
-/// A choice among names; its value is the place in the list.
+/// A choice among names; its value is the index in the list.
 pub(in crate::session) fn choice_field(
     name: &str,
     meaning: &'static str,

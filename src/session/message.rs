@@ -51,11 +51,11 @@ pub enum SessionMessage {
     Branch(BranchMessage),
     /// Changes the fault script of the shown branch.
     Script(ScriptMessage),
-    /// Zoom and place of the diagram.
+    /// Zoom and scroll position of the diagram.
     Diagram(DiagramMessage),
     /// Contents and style of the pictures.
     View(ViewMessage),
-    /// Places of processes in the arena.
+    /// Positions of processes in the arena.
     Arena(ArenaMessage),
     /// Asks about causality.
     Causality(CausalityMessage),
@@ -67,7 +67,7 @@ pub enum SessionMessage {
     Question(QuestionMessage),
     /// Guided lessons.
     Lesson(LessonMessage),
-    /// What a room is shown, and in which order.
+    /// Lectures: what an audience is shown, and in which order.
     Lecture(LectureMessage),
     /// Goals to reach by acting in a run.
     Challenge(ChallengeMessage),
@@ -75,7 +75,7 @@ pub enum SessionMessage {
     Lab(LabMessage),
     /// Material for others: questions, and notes on steps.
     Exercise(ExerciseMessage),
-    /// In front of a room.
+    /// Presentation mode.
     Present(PresentMessage),
     /// Gives a command another key.
     Keymap(KeymapMessage),
@@ -117,7 +117,7 @@ impl SessionMessage {
     }
 }
 
-/// Each group is a message as it stands, so that callers name only what they mean.
+/// Implements `From` for each group of messages, so that callers need not wrap them.
 macro_rules! groups {
     ($($group:ident($message:ident),)*) => {
         $(impl From<$message> for SessionMessage {

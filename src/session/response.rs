@@ -20,7 +20,7 @@ pub(super) struct Response {
 
 /// Change of the session that a tool asks for, because it changes only itself.
 pub(super) enum SessionChange {
-    /// Shows a panel over the run, which rests meanwhile.
+    /// Shows a panel over the run, and pauses playback.
     ShowPanel(Panel),
     /// Goes to this event.
     Seek(u32),
@@ -53,7 +53,7 @@ impl Response {
 }
 
 impl Session {
-    /// Gives a message to a tool, and does what it wants to be done.
+    /// Updates a tool, and applies its response.
     pub(super) fn update_tool(&mut self, tool: impl FnOnce(&mut Workspace) -> Response) {
         let response = tool(&mut self.workspace);
         self.apply_response(response);

@@ -49,9 +49,9 @@ pub struct Notice {
 pub struct Session {
     /// What one process can know at the playhead, while a lens is on.
     pub(super) lens_view: Option<LensView>,
-    /// What has happened by now, while the future is hidden.
+    /// The run truncated at the playhead, while the future is hidden.
     pub(super) past: Option<Box<Shown>>,
-    /// What can be gone back on.
+    /// Undo and redo history.
     pub(super) undo: UndoStack,
     pub workspace: Workspace,
     pub feedback: Feedback,
@@ -89,7 +89,7 @@ pub struct Workspace {
     pub(crate) shown: Shown,
     /// Library of runs and its search.
     pub explore: Explore,
-    /// The search of all that could happen.
+    /// The model checker.
     pub checks: CheckPanel,
     /// Sweeps: the same plan under many seeds.
     pub sweeps: SweepPanel,
@@ -112,7 +112,7 @@ pub struct Workspace {
     pub labs: Labs,
     /// The question that is to be asked as soon as its file has arrived.
     pub awaited: Option<QuestionRef>,
-    /// Algorithms whose questions could not be had.
+    /// Algorithms whose file of questions could not be fetched.
     pub(super) failed_questions: Set<String>,
 }
 
@@ -162,7 +162,7 @@ impl Session {
         Shown::from_branches(entry, branches, branch, event).into()
     }
 
-    /// The run that stands here before anybody has chosen one.
+    /// The run that is shown before anybody has chosen one.
     pub fn landing() -> Session {
         Shown::landing().into()
     }
@@ -223,7 +223,7 @@ impl Session {
         }
     }
 
-    /// Does what the person asks, of a session that is shown whole.
+    /// Applies a message to the whole run, regardless of a lens or a question's limit.
     pub(super) fn apply(&mut self, message: SessionMessage) {
         let (before, branch) = (self.playback.event, self.run.branch);
         self.caches.causal.clear();
@@ -284,7 +284,7 @@ impl Session {
     /// Opens another run. The browser can go back to the one that is left.
     pub(super) fn open_run(&mut self, next: Shown) {
         self.run.left = self.fragment();
-        // Nobody waits any longer for what was to be opened before.
+        // Cancel whatever was pending to be opened.
         (self.workspace.awaited, self.workspace.learning.pending_beat, self.run.opening) = (None, None, None);
         self.workspace.challenges.pending_link = None;
         self.undo = UndoStack::default();
@@ -292,15 +292,15 @@ impl Session {
         self.run.opened += 1;
     }
 
-    /// Shows another run in the way in which the person likes to look at runs. Returns what was shown before.
+    /// Replaces the shown run and keeps the person's view settings. Returns the previous one.
     pub(super) fn replace_run(&mut self, mut next: Shown) -> Shown {
         if self.run.entry.card.id != next.run.entry.card.id {
-            // What was asked of one algorithm means nothing to another.
+            // The checker's settings are specific to an algorithm.
             self.workspace.checks = std::mem::take(&mut self.workspace.checks).with_defaults();
         }
         let (looks, panel) = (self.view.looks.clone().carried_over_to(&next.view.looks), next.view.panel);
         next.view = View { looks, panel, ..self.view.clone() };
-        // The steps of a film are those of a run.
+        // A film's range of steps belongs to the old run.
         (next.view.picture.from, next.view.picture.to) = (None, None);
         next.playback.jumps = self.playback.jumps + 1;
         next.run.opened = self.run.opened;

@@ -58,20 +58,20 @@ pub struct Shown {
 pub struct View {
     /// Contents and style of the pictures.
     pub looks: ViewOptions,
-    /// Place in [`SPEEDS`].
+    /// Index in [`SPEEDS`].
     pub speed: usize,
     pub panel: Panel,
-    /// The picture that is to leave the page.
+    /// Options of the exported picture.
     pub picture: ExportOptions,
-    /// Whether that is a picture of all tools even while the calm view is shown.
+    /// Whether exports show the view *All tools* even while the calm view is shown.
     pub exports_tools: bool,
     /// The person's own keys.
     pub keymap: Keymap,
-    /// The run is shown to a room.
+    /// State of the presentation mode; `None` outside it.
     pub presenting: Option<Presentation>,
-    /// An answer is a vote: it is held up, and tells nothing yet.
+    /// Whether an answer first counts as a vote, which reveals nothing.
     pub is_voting: bool,
-    /// Part of the page that is shown.
+    /// Calm view or all tools.
     pub density: Density,
     /// Whether the future after the playhead is hidden in every run.
     pub hides_future: bool,
@@ -114,7 +114,7 @@ pub(super) struct Caches {
     pub causal: Cache<(u32, u32), CausalOverlay>,
     /// The events that show why a property is violated.
     pub evidence: EvidenceCache,
-    /// Events of the program's line that is looked at: in which branch, of which length, up to which event.
+    /// Events that ran the selected line of the program, keyed by branch, its length and playhead.
     pub line_events: LineCache,
     /// Clock stamps and folded stretches of the pictures.
     pub diagram: DiagramCache,
@@ -204,14 +204,14 @@ impl Shown {
             other => other,
         };
         shown.causality.pinned = self.causality.pinned.and_then(|pinned| known.known_event_number(pinned));
-        // Several events may become known at once, so none is flown to.
+        // Several events may become known at once, so the step counts as a jump and is not animated.
         shown.playback.jumps = self.playback.jumps.wrapping_add(self.playback.event);
         shown.lens = Lens { process: Some(process), eyes: Some(known.viewpoint().clone()) };
         shown
     }
 
-    /// A recording that is made from this one, looked at in the same way. What names events or messages is left out: they
-    /// have other numbers there, or do not exist.
+    /// The same view on a shorter recording derived from this one. State that names events or messages is left out:
+    /// they have other numbers there, or do not exist.
     fn with_recording(&self, recording: Recording, event: u32) -> Shown {
         let mut run = Run::new(self.run.entry, BranchTree::new(recording), 0);
         run.title.clone_from(&self.run.title);

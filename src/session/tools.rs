@@ -1,4 +1,4 @@
-//! Tools of a session: everything beyond a first visit.
+//! Tools of a session: all code that a first visit does not need.
 //!
 //! Natively it is always there. The page loads it after its first picture, so that the first download stays small however much
 //! Orrery learns to do: until then [`SessionMessage::needs_tools`] says which messages have to wait.
@@ -25,7 +25,7 @@ thread_local! {
     static TOOLS: Cell<Option<Tools>> = const { Cell::new(if cfg!(feature = "parts") { None } else { Some(ALL_TOOLS) }) };
 }
 
-/// Lets sessions do everything, with all algorithms. What calls this function brings all of it into its part of the program.
+/// Enables all tools and algorithms. Their code is linked into the part of the program that calls this function.
 pub fn load_tools() {
     catalog::load_all();
     document::enable_shorthand();
@@ -38,7 +38,7 @@ pub fn has_algorithm(id: &str) -> bool {
     catalog::find(id).is_some()
 }
 
-/// Applies a message that is none of a first visit.
+/// Applies a message that needs the tools, or refuses it while they are not loaded.
 pub(super) fn apply(session: &mut Session, message: SessionMessage) {
     match TOOLS.get() {
         Some(tools) => (tools.apply)(session, message),
@@ -46,7 +46,7 @@ pub(super) fn apply(session: &mut Session, message: SessionMessage) {
     }
 }
 
-/// After a message: nothing is judged before the tools are here, for what is judged comes with them.
+/// Lets the tools react to any message. Does nothing before they are loaded, when no lesson or challenge can be open.
 pub(super) fn after_message(session: &mut Session, message: &SessionMessage) {
     if let Some(tools) = TOOLS.get() {
         (tools.after_message)(session, message);

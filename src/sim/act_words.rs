@@ -1,7 +1,7 @@
-//! Faults and requests as a person writes them: `crash A`, `write x=7 at E`, `300ms split A, B | C`.
+//! Parser for faults and requests as a person writes them: `crash A`, `write x=7 at E`, `300ms split A, B | C`.
 //!
-//! They are the words in which the page and the command tell them, and shorter ones. Files and the command's options take them in place of
-//! an [`Action`] with its numbers.
+//! It accepts the phrases that the page and the command print, and shorter forms. Files and command-line options may
+//! use them instead of a serialised [`Action`].
 
 use thiserror::Error;
 
@@ -13,7 +13,7 @@ use crate::faults::{Fault, When};
 use crate::links::CutPolicy;
 use crate::model::{MILLISECOND, MessageId, ProcessId, SECOND, Time};
 
-/// Reason why words mean no action.
+/// Reason why a text cannot be parsed as an action.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum ParseActionError {
     #[error(
@@ -39,7 +39,7 @@ pub enum ParseActionError {
     ExtraWords { given: String, example: String },
 }
 
-/// A time such as `5s`, `1.5s`, `300ms`, `250us` or `2min`.
+/// Parses a time such as `5s`, `1.5s`, `300ms`, `250us` or `2min`.
 pub fn read_time(text: &str) -> Option<Time> {
     let units = [("ms", MILLISECOND), ("us", 1), ("µs", 1), ("min", 60 * SECOND), ("m", 60 * SECOND), ("s", SECOND)];
     let (number, unit) =
@@ -66,7 +66,7 @@ pub fn read_script_entry(
     Ok(ScriptEntry { when, act: read_action(act, algorithm, plan)? })
 }
 
-/// `300ms`, `at 300 ms:`, `after event 17,`, and what follows.
+/// Parses a leading `300ms`, `at 300 ms:` or `after event 17,`. Returns it with the rest of the text.
 fn read_when(text: &str) -> Option<(When, &str)> {
     let next_word = |text: &str| -> (String, usize) {
         let word = text.split_whitespace().next().unwrap_or_default();
@@ -107,7 +107,7 @@ struct ActionReader<'a> {
     plan: &'a Plan,
 }
 
-/// Words that say nothing more than what stands beside them.
+/// Words that the parser skips.
 const FILLERS: [&str; 10] = ["the", "link", "links", "between", "and", "from", "to", "network", "network:", "by"];
 
 impl ActionReader<'_> {
@@ -127,7 +127,7 @@ impl ActionReader<'_> {
         })
     }
 
-    /// `A-B`, `A->B`, or two words; and whether only one direction is meant.
+    /// Parses `A-B`, `A->B` or `A B`. Returns both ends, and whether only one direction is meant.
     fn read_link(&self, words: &[&str]) -> Result<Option<(ProcessId, ProcessId, bool)>, ParseActionError> {
         let ends =
             ["<->", "->", "→", "–", "-"].into_iter().find_map(|arrow| Some((words.first()?.split_once(arrow)?, arrow)));
@@ -142,7 +142,7 @@ impl ActionReader<'_> {
         }
     }
 
-    /// `A->B #1`, the second copy of it `A->B #1 copy 2`.
+    /// Parses `A->B #1` or `A->B #1 copy 2`. Returns the message and the number of words consumed.
     fn read_message(&self, verb: &str, words: &[&str]) -> Result<(MessageId, usize), ParseActionError> {
         let no_message = || ParseActionError::NoMessage { given: self.given_text(), verb: verb.to_owned() };
         let number_index = words.iter().position(|word| word.starts_with('#')).ok_or_else(no_message)?;
@@ -233,7 +233,7 @@ impl ActionReader<'_> {
         })
     }
 
-    /// The request whose name the text begins with; of several the longest.
+    /// Parses a request: the one with the longest name that the text begins with.
     fn read_request(&self) -> Result<Action, ParseActionError> {
         let strip_name = |name: &str| {
             let rest = self

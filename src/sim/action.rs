@@ -14,15 +14,16 @@ use crate::model::{MessageId, ProcessId};
 pub enum Action {
     /// Delivers a message now.
     Deliver { message: MessageId },
-    /// Fires a timer now, by its place in the algorithm's list.
+    /// Fires a timer now, given by its key.
     Fire { process: ProcessId, timer: u32 },
-    /// Makes a request of the layer above: the index of the offer, and its number (0 when it takes none).
+    /// Makes a client request. `offer` is its index in the algorithm's kinds of request; `argument` is 0 if it takes
+    /// none.
     Request { process: ProcessId, offer: u8, argument: u32 },
     /// Injects a fault, or ends one.
     Fault(Fault),
 }
 
-/// Reason why an action cannot happen now. Each reads as a reason beside the refused row.
+/// Reason why an action cannot happen now. The page shows its text beside the refused action.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum Refusal {
     #[error("there is no process {0}")]

@@ -21,11 +21,12 @@ pub trait Appearance: Algorithm {
     /// Names of the numbers that a chart over time shows of a process, each at most eleven letters long.
     const CHARTED: &'static [&'static str] = &[];
 
-    /// Marks of the indications that end a request: it is over when its process next gives one. By default charts tell
-    /// nothing of requests.
+    /// Kinds of indication that end a request: it is over when its process next gives one. If empty, charts show no
+    /// requests.
     const ENDS_REQUEST: &'static [IndicationKind] = &[];
 
-    /// Logical clock that the algorithm is about: its timestamps stand at the events when one of its runs is opened.
+    /// Logical clock that the algorithm is about: its timestamps are shown at the events when one of its runs is
+    /// opened.
     const CLOCK: Option<ClockKind> = None;
 
     /// Lesson that a few runs teach: one sentence of at most 90 characters, true to the sources on the card.
@@ -51,19 +52,20 @@ pub trait Appearance: Algorithm {
         ProcessSummary { notes: first.collect(), ..ProcessSummary::default() }
     }
 
-    /// State of the process, as drawn to the right of the playhead while a run is watched. By default its next timer
-    /// stands there, and its last row of dots or the values of its summary.
+    /// What the process holds or waits for, drawn to the right of the playhead in the calm view. By default the view
+    /// shows its next timer, and its last quorum or the values of its summary.
     fn holdings(&self, own: &LocalEnv, options: &Self::Options) -> Option<Holdings> {
         let _ = (own, options);
         None
     }
 
-    /// State of the process as one of many, with a name that follows a number: “with the rumour”. By default its role.
+    /// Role by which processes are grouped and counted in a large run. Its name follows a number: “with the rumour”. By
+    /// default [`Appearance::role`].
     fn group_role(&self) -> Role {
         self.role()
     }
 
-    /// Ring or tree that the algorithm works on, which stands beside the lanes while a run is watched. Most have none.
+    /// Ring or tree that the algorithm works on, drawn beside the lanes in the calm view. Most have none.
     fn shape(view: &GlobalState<'_, Self>) -> Option<Shape> {
         let _ = view;
         None
@@ -79,8 +81,8 @@ pub trait Appearance: Algorithm {
         None
     }
 
-    /// Sentence that says what happened in a step of this process, and why: cause first, at most 90 characters. Where there is
-    /// none, general words do.
+    /// Sentence that says what happened in a step of this process, and why: cause first, at most 90 characters. With
+    /// `None` a generic sentence is used.
     fn tell(step: &StepView<'_, Self>) -> Option<String> {
         let _ = step;
         None
@@ -93,14 +95,15 @@ pub trait Appearance: Algorithm {
         false
     }
 
-    /// Row of the summary's dots in which this message would fill one if it arrived now. By default none.
+    /// Index of the quorum in [`ProcessSummary::pips`] towards which this message would count if it arrived now. By
+    /// default none.
     fn counts_for(&self, from: ProcessId, message: &Self::Message) -> Option<u8> {
         let _ = (from, message);
         None
     }
 }
 
-/// Ring or tree with the places of the processes.
+/// Ring or tree in which an algorithm arranges its processes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Shape {
     Ring(RingShape),
@@ -110,7 +113,7 @@ pub enum Shape {
 /// Processes and keys on a ring.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct RingShape {
-    /// Number of places. Place 0 is at the top, and the others follow clockwise.
+    /// Number of positions. Position 0 is at the top, and the others follow clockwise.
     pub position_count: u32,
     pub nodes: Vec<RingNode>,
     pub keys: Vec<RingKey>,
@@ -129,7 +132,7 @@ impl RingShape {
     }
 }
 
-/// Place of a process on a ring. A process may have several.
+/// Position of a process on a ring. A process may have several.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RingNode {
     pub process: ProcessId,
@@ -144,13 +147,13 @@ pub struct RingNode {
 pub struct RingKey {
     /// From 0 to [`RingShape::position_count`].
     pub position: u32,
-    /// Process that has it, as far as whoever acted last has found out.
+    /// Owner of the key, as far as the process that acted last knows.
     pub owner: Option<ProcessId>,
-    /// Whether the run is about this key: it has a name.
+    /// Whether the run is about this key, so that it is labelled.
     pub is_sought: bool,
 }
 
-/// Processes under those that they depend on.
+/// Tree or forest of processes, drawn with children below their parents.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct TreeShape {
     /// Processes at the top.
@@ -158,7 +161,7 @@ pub struct TreeShape {
     pub links: Vec<TreeLink>,
     /// Texts beside processes, such as how many answers each waits for.
     pub labels: Vec<(ProcessId, String)>,
-    /// What is said of processes that no link reaches; empty where there are none.
+    /// Label for processes that no link reaches; empty if there are none.
     pub unlinked_label: &'static str,
 }
 

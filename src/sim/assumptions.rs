@@ -131,8 +131,8 @@ impl Plan {
         settings.into_iter().chain(self.unmet_assumptions(algorithm.card())).collect()
     }
 
-    /// Reasons why the algorithm does not promise this property under the plan, each as a sentence without its full stop. There
-    /// is none where a rule is off that keeps the property: then that is the reason.
+    /// Reasons why the algorithm does not promise this property under the plan, each as a sentence without its full
+    /// stop. Empty if an enabled variant breaks the property, because the variant is then the reason.
     pub fn reasons_not_promised(&self, algorithm: &dyn DynAlgorithm, property: &PropertyInfo<&str>) -> Vec<String> {
         let card = algorithm.card();
         let breaks = |variant: &Variant<&str>| variant.breaks == property.name && self.variants.contains(variant.id);
@@ -229,7 +229,7 @@ impl Plan {
     ) {
         let Network { delay, loss, duplicate, fifo, corrupt, bandwidth, authenticated, flap } = *network;
         let loses = loss > 0 || corrupt > 0 || flap.is_some();
-        // What a stack of links makes up for.
+        // A link layer compensates for some faults of the network.
         let kind = self.stack.kind;
         if card.links >= LinkGuarantee::Perfect && kind == LinkAbstraction::FairLoss {
             if loss > 0 {
@@ -247,7 +247,7 @@ impl Plan {
         } else if loss == 1000 || corrupt == 1000 {
             found.push(UnmetAssumption::Unfair { which });
         }
-        // What is sent again arrives behind what was sent after it.
+        // A retransmission can arrive after later messages.
         let retransmits = loses && kind != LinkAbstraction::FairLoss;
         let has_constant_delay =
             matches!(delay, DelayDistribution::Constant { .. }) && duplicate == 0 && flap.is_none();

@@ -34,7 +34,7 @@ pub(super) const MAX_RULES: usize = 64;
 
 /// Rule: for which messages a process has which strategy. Colluding processes share it.
 struct Rule {
-    /// Receivers that the rule is for; none stands for all.
+    /// Receivers that the rule is for; empty means all.
     to: Vec<ProcessId>,
     kind: Option<u16>,
     strategy: ByzantineStrategy,
@@ -213,7 +213,7 @@ impl World {
     }
 }
 
-/// Whether chance strikes this message, at a rate of `per_mille` in a thousand.
+/// Whether a keyed random draw selects this message, with a probability of `per_mille` in a thousand.
 fn is_hit_by_chance(seed: u64, purpose: RandomPurpose, id: MessageId, per_mille: u16) -> bool {
     per_mille > 0 && keyed_random_below(seed, purpose, id, 1000) < u64::from(per_mille)
 }

@@ -1,13 +1,13 @@
 //! Composition: an algorithm that uses another one.
 //!
-//! The algorithm above holds the state of the one below as a field and lends it a context of its own. The one below is
-//! an ordinary [`Algorithm`], which can also be run alone, and knows nothing of this. What it sends and what it sets
-//! timers for is wrapped into a message and a timer of the algorithm above; what it stores becomes a part of the stored
-//! record; what it indicates is returned by [`Context::call`].
+//! The upper algorithm holds the state of the lower one as a field and calls it with a context of its own. The lower
+//! one is an ordinary [`Algorithm`], which can also run alone. Its messages and timers are wrapped into those of the
+//! upper algorithm, its stable state becomes a part of the upper one's, and its indications are returned by
+//! [`Context::call`].
 //!
-//! Steps, effects, ignored events, variables and kinds of message carry their **layer**: 0 is the algorithm itself, 1
-//! and further what it uses, from the top down. The layer of an event is the uppermost one that had a part in it. Where
-//! layers are folded, pictures and inspector show layer 0 alone.
+//! Pseudocode steps, effects, ignored events, variables and kinds of message carry their **layer**: 0 is the algorithm
+//! itself, 1 and higher are those that it uses, from the top down. The layer of an event is the uppermost one that took
+//! part in it. When the user collapses the layers, pictures and inspector show only layer 0.
 
 use std::rc::Rc;
 
@@ -20,7 +20,7 @@ use crate::model::{Card, IndicationKind};
 
 /// Algorithm that uses the algorithm `L`, and holds its state as a field.
 pub trait Uses<L: Algorithm>: Algorithm {
-    /// Layer of `L`: its place in [`Algorithm::USES`], counted from 1.
+    /// Layer of `L`: its index in [`Algorithm::USES`], counted from 1.
     const DEPTH: u8 = 1;
 
     /// Wraps a message of `L` into a message of this algorithm.
@@ -29,6 +29,7 @@ pub trait Uses<L: Algorithm>: Algorithm {
     /// Wraps a timer of `L` into a timer of this algorithm.
     fn wrap_timer(below: L::Timer) -> Self::Timer;
 
+    /// Part of this algorithm's options that belongs to `L`.
     fn options_below(own: &Self::Options) -> &L::Options;
 
     /// Part of the stored record that belongs to `L`; `None` if `L` stores nothing.
@@ -52,13 +53,14 @@ impl<A: Algorithm> Context<'_, A> {
 }
 
 impl PlanSettings<'_> {
-    /// Settings for the algorithm that this one uses. Parameters that the uppermost card lists too have its default.
+    /// Settings for the lower algorithm that has this card. A parameter that the top algorithm's card also lists takes
+    /// its default from there.
     pub fn below(&self, card: &'static Card) -> PlanSettings<'_> {
         PlanSettings { plan: self.plan, card, top_card: self.top_card.or(Some(self.card)) }
     }
 }
 
-/// Extent of a handler's effects before it calls the algorithm below.
+/// State of `HandlerEffects` before a call to the lower algorithm, to tell which entries that call added.
 struct Checkpoint {
     effect_count: usize,
     step_count: usize,
@@ -70,7 +72,8 @@ impl HandlerEffects {
         Checkpoint { effect_count: self.list.len(), step_count: self.steps.len(), ignored: self.ignored.take() }
     }
 
-    /// Moves everything asked for since `checkpoint` this many layers down. Only `wrap` knows the types.
+    /// Adds `depth` to the layer of everything recorded since `checkpoint`, and applies `wrap` to each new effect.
+    /// `wrap` is a callback so that this function need not be generic.
     fn nest_effects_since(&mut self, checkpoint: Checkpoint, depth: u8, wrap: &mut dyn FnMut(&mut Effect)) {
         for entry in &mut self.list[checkpoint.effect_count..] {
             entry.layer += depth;
@@ -127,7 +130,7 @@ fn wrap_stable_update<A: Uses<L>, L: Algorithm>(change: StableUpdate) -> Effect 
 /// Change of a stored record: from the one that is stored, if any, to the new one.
 pub type StableUpdate = Rc<dyn Fn(Option<&dyn DynValue>) -> Rc<dyn DynValue>>;
 
-/// Name, mark and sentence of an indication, given without its type.
+/// Name, kind and sentence of a type-erased indication of type `I`.
 pub(super) fn describe_indication<I: Indication>(indication: &dyn DynValue) -> (&'static str, IndicationKind, String) {
     let indication: &I = downcast(indication);
     (indication.name(), indication.mark(), indication.sentence())

@@ -2,8 +2,9 @@
 //!
 //! One value is one process, and its fields are the variables of the textbook. There is one handler for each "upon".
 //!
-//! A request is one of the algorithm's offers and at most one number, so that it fits into a link, a script and a
-//! button. Requests are handed in at a process: clients are not processes, so the diagram has no lanes for them.
+//! A request is an *offer* (an index into [`Request::OFFERS`], the kinds of request) and at most one number, so that it
+//! fits into a link, a script and a button. Requests are made at a process: clients are not processes, so the diagram
+//! has no lanes for them.
 
 use std::hash::Hash;
 
@@ -53,7 +54,7 @@ pub trait Algorithm: Variables + Clone + Eq + Hash + 'static {
     /// "a useful contact resets the counter". Such documents keep their old rules ([`PlanSettings::rules_version`]).
     const CORRECTIONS: &'static [&'static str] = &[];
 
-    /// The same for rules that were corrected since documents of version 2.
+    /// Like [`Algorithm::CORRECTIONS`], for rules that were corrected since documents of version 2.
     const CORRECTIONS_SINCE_2: &'static [&'static str] = &[];
 
     /// Upon start: returns the initial state.
@@ -107,7 +108,7 @@ pub trait Algorithm: Variables + Clone + Eq + Hash + 'static {
         None
     }
 
-    /// Forgery at this place of [`Algorithm::FORGERIES`], for a message to `to`; `None` where there is none.
+    /// Forgery at this index of [`Algorithm::FORGERIES`], for a message to `to`; `None` where there is none.
     fn forge(forgery: u8, message: &Self::Message, to: ProcessId, processes: u16) -> Option<Self::Message> {
         let _ = (forgery, message, to, processes);
         None
@@ -139,7 +140,8 @@ pub trait Algorithm: Variables + Clone + Eq + Hash + 'static {
     /// names matters, as in a ring or as a tie-break, nor where a name hides in a number, such as a timer's key. A list
     /// with an element for each process must be a [`PerProcess`](crate::model::PerProcess) or a map.
     ///
-    /// `gets_requests` tells whether the layer above may make requests of the process. `false` is always right.
+    /// `gets_requests` tells whether the layer above may make requests of the process. Returning `false` is always
+    /// right.
     /// `tests/checker/symmetry.rs` tests the answers.
     fn is_interchangeable(options: &Self::Options, process: ProcessId, gets_requests: bool) -> bool {
         let _ = (options, process, gets_requests);
@@ -187,16 +189,16 @@ pub trait Message: Clone + Eq + Hash + 'static {
     /// Index of this message's kind in [`Message::KINDS`].
     fn kind(&self) -> u16;
 
-    /// Number of kinds, from the first on, that documents of versions 1 and 2 know. They count kinds by their places, those
-    /// of the links below included.
+    /// Number of leading [`Message::KINDS`] that documents of versions 1 and 2 know. They refer to kinds by index, and
+    /// the link layer's kinds follow these.
     const FORMER_KINDS: usize = Self::KINDS.len();
 
-    /// Kind as which these documents count this message.
+    /// Index of this message's kind in documents of versions 1 and 2.
     fn former_kind(&self) -> u16 {
         self.kind()
     }
 
-    /// Verdict that an answer carries.
+    /// Verdict of a reply: yes, no or nothing new. `None` for other messages.
     fn sign(&self) -> Option<ReplyVerdict> {
         None
     }
@@ -217,7 +219,7 @@ pub trait Timer: Copy + Eq + 'static {
     /// All timers, each with the name of what is due when it fires.
     const ALL: &'static [(Self, &'static str)] = &[];
 
-    /// Number of this timer for the simulator: its place in the list.
+    /// Number that identifies this timer to the simulator: by default its index in [`Timer::ALL`].
     fn key(self) -> u32 {
         let index = Self::ALL.iter().position(|(known, _)| *known == self);
         assert!(index.is_some(), "a timer is missing in Timer::ALL");
@@ -237,6 +239,7 @@ pub trait Timer: Copy + Eq + 'static {
 
 /// Requests of the layer above, offered to the user as a verb and at most one number.
 pub trait Request: Clone + 'static {
+    /// Kinds of request. An *offer* is an index into this list.
     const OFFERS: &'static [RequestKind];
 
     /// Request for the offer at this index; `None` when there is no such offer.
@@ -316,6 +319,7 @@ pub trait Indication: Clone + Eq + Hash + 'static {
     /// Name, for counting: `leader`, `commit`, `enter`.
     fn name(&self) -> &'static str;
 
+    /// Kind of the indication, which decides how it is drawn.
     fn mark(&self) -> IndicationKind;
 
     /// Sentence about the event without its subject: "leads term 3".
@@ -348,7 +352,7 @@ pub enum ClientResponse {
 pub struct PlanSettings<'a> {
     pub(super) plan: &'a Plan,
     pub(super) card: &'a Card,
-    /// Card of the algorithm that uses this one.
+    /// Card of the top algorithm, if this one is used by another. Its defaults of parameters take precedence.
     pub(super) top_card: Option<&'a Card>,
 }
 
@@ -378,7 +382,7 @@ impl PlanSettings<'_> {
         self.plan.shortest_delay()
     }
 
-    /// Value of a parameter in milliseconds, or its default, in microseconds.
+    /// Reads a parameter that is given in milliseconds, or its default, and converts it to microseconds.
     pub fn micros(&self, name: &str) -> u64 {
         self.number(name).unsigned_abs() * MILLISECOND
     }

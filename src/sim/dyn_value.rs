@@ -9,10 +9,10 @@ use crate::model::StateHasher;
 
 /// Value whose type the simulator does not know: a state, a message, a stored record, a ghost.
 ///
-/// Every method here is compiled once for each such type, so there are no more than it takes.
+/// Every method is compiled once for each such type, so the trait is kept minimal.
 pub trait DynValue: Any {
     fn copy(&self) -> Rc<dyn DynValue>;
-    /// Feeds the value to a hasher.
+    /// Feeds the value to a hasher, for its fingerprint.
     fn print(&self, hasher: &mut StateHasher<'_>);
 }
 
@@ -34,7 +34,7 @@ impl dyn DynValue {
         self.digest_renamed(None)
     }
 
-    /// Digest under other names of the processes.
+    /// Digest under a renaming of the processes.
     pub fn digest_renamed(&self, names: Option<&[u64]>) -> u64 {
         let mut hasher = StateHasher::new(names);
         self.print(&mut hasher);

@@ -13,8 +13,11 @@ pub enum Effect {
     Send {
         to: ProcessId,
         message: Rc<dyn DynValue>,
+        /// Index of the message's kind.
         kind: u16,
+        /// Verdict, if the message is a reply.
         sign: Option<ReplyVerdict>,
+        /// Line of the source that sent it.
         line: u32,
     },
     SetTimer {
@@ -39,7 +42,7 @@ pub enum Effect {
         indication: Rc<dyn DynValue>,
         mark: IndicationKind,
     },
-    /// Indication of an algorithm that this one uses, with the function that gives its name, mark and sentence.
+    /// Indication of an algorithm that this one uses. `tell` returns its name, kind and sentence.
     Inner {
         indication: Rc<dyn DynValue>,
         mark: IndicationKind,
@@ -68,13 +71,13 @@ pub struct LayeredEffect {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ExecutedStep {
     pub label: &'static str,
-    /// Place in the Rust source.
+    /// Location in the Rust source.
     pub at: &'static Location<'static>,
     /// Layer whose pseudocode has the step: 0 is the algorithm itself.
     pub layer: u8,
 }
 
-/// Reason why an event was dropped, with the layer that dropped it and the place in the Rust source.
+/// Reason why an event was dropped, with the layer that dropped it and the location in the Rust source.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct IgnoredEvent {
     pub reason: &'static str,
@@ -86,13 +89,14 @@ pub struct IgnoredEvent {
 #[derive(Clone, Default)]
 pub struct HandlerEffects {
     pub list: Vec<LayeredEffect>,
+    /// Steps of the pseudocode that the handler executed, in order.
     pub steps: Vec<ExecutedStep>,
     pub ignored: Option<IgnoredEvent>,
     /// Whether the message was buffered: kept until it may be handled.
     pub buffered: bool,
     /// In a recorded run: the event that has happened, by its number in the record.
     pub event: Option<u32>,
-    /// In a recorded run: the message belongs to an event that is still to come, so its arrival is none.
+    /// In a recorded run: whether this arrival is part of a later recorded event, and so is not an event of its own.
     pub joined: bool,
     /// Number of random numbers that the process has drawn so far.
     pub draws: u32,

@@ -43,8 +43,8 @@ pub struct ForgedMessage {
 /// [`interned`](crate::model::interned), which keeps each word once.
 pub trait DynAlgorithm {
     fn facts(&self) -> &AlgorithmFacts<'_>;
-    /// Algorithm that this one carries, if it is a layer of links. What is asked without a process's state is then asked
-    /// of it, unless the layer has an answer of its own.
+    /// Algorithm that this one wraps, if this is a link layer. By default, methods that take no process state delegate
+    /// to it.
     fn wrapped(&self) -> Option<&dyn DynAlgorithm> {
         None
     }
@@ -94,8 +94,8 @@ pub trait DynAlgorithm {
         let _ = message;
         Vec::new()
     }
-    /// Whether the process is interchangeable with all others for which this is true. `gets_requests` tells whether the layer
-    /// above may make requests of it.
+    /// Whether the process is interchangeable with all others for which this is true. `gets_requests` tells whether the
+    /// layer above may make requests of it.
     fn is_interchangeable(&self, process: ProcessId, gets_requests: bool) -> bool {
         let _ = (process, gets_requests);
         false
@@ -150,7 +150,7 @@ pub trait DynAlgorithm {
         let _ = (state, processes);
         ProcessSummary::default()
     }
-    /// State of the process as one of many.
+    /// Role by which processes are grouped and counted in a large run.
     fn group_role(&self, state: &dyn DynValue) -> Role {
         self.role_and_badge(state).0
     }
@@ -177,7 +177,7 @@ pub trait DynAlgorithm {
         let _ = state;
         Vec::new()
     }
-    /// Row of the summary's dots in which the message would fill one.
+    /// Index of the summary's quorum towards which the message would count.
     fn counts_for(&self, state: &dyn DynValue, from: ProcessId, message: &dyn DynValue) -> Option<u8> {
         let _ = (state, from, message);
         None
@@ -196,7 +196,7 @@ pub trait DynAlgorithm {
     fn timer_name(&self, timer: u32) -> &str {
         self.wrapped().map_or("next", |carried| carried.timer_name(timer))
     }
-    /// Name, mark and sentence of an indication.
+    /// Name, kind and sentence of an indication.
     fn indication(&self, indication: &dyn DynValue) -> (&'static str, IndicationKind, String) {
         self.wrapped().map_or(("event", IndicationKind::Note, String::new()), |carried| carried.indication(indication))
     }
@@ -212,13 +212,13 @@ pub trait DynAlgorithm {
     fn operation(&self, indication: &dyn DynValue) -> Option<u64> {
         self.wrapped()?.operation(indication)
     }
-    /// Sentence that says what happened in a step of a process, and why; none where general words do.
+    /// Sentence that says what happened in a step of a process, and why; with `None` a generic sentence is used.
     fn tell(&self, step: &ProcessStep<'_>) -> Option<String> {
         let _ = step;
         None
     }
-    /// Work that algorithms of this kind have done so far in this thread, where an event can take long: in steps, of which a browser
-    /// takes some millions a second.
+    /// Fuel that interpreted algorithms have used so far in this thread, in evaluation steps; 0 for compiled ones. A
+    /// browser does some millions a second.
     fn fuel_used(&self) -> u64 {
         self.wrapped().map_or(0, |carried| carried.fuel_used())
     }
@@ -261,7 +261,7 @@ impl<A: Appearance> AlgorithmAdapter<A> {
         })
     }
 
-    /// Does the same with given functions that read the options and show the stored record.
+    /// Like `from_plan`, with explicit functions that read the options and list the stable variables.
     pub(crate) fn from_plan_with(
         plan: &Plan,
         options: fn(&PlanSettings<'_>) -> A::Options,
@@ -280,7 +280,7 @@ impl<A: Appearance> AlgorithmAdapter<A> {
 
     /// Facts that the algorithm declares as constants.
     fn declared_facts(settings: &PlanSettings<'_>, options: &A::Options) -> AlgorithmFacts<'static> {
-        // Runs of versions 1 and 2 of documents offer what they knew.
+        // Runs from documents of versions 1 and 2 have only the kinds of message that those versions knew.
         let has_legacy_rules = settings.plan.rules_version() <= 2;
         let kinds = if has_legacy_rules { &A::Message::KINDS[..A::Message::FORMER_KINDS] } else { A::Message::KINDS };
         let corrections = [(1, A::CORRECTIONS), (2, A::CORRECTIONS_SINCE_2)];

@@ -1,4 +1,4 @@
-//! What an algorithm is, as data. What its processes do stands in [`DynAlgorithm`].
+//! Static description of an algorithm, as data. Its behaviour is in [`DynAlgorithm`].
 
 use super::contract::{ClientObject, Hints, RequestKind};
 use super::erased::DynAlgorithm;
@@ -17,8 +17,9 @@ pub struct AlgorithmFacts<'a> {
     /// Cards of the algorithms and links that this one uses, from the top down. The pseudocode of layer n is on the n-th,
     /// counted from 1.
     pub uses: Vec<&'static Card>,
-    /// Kinds of message, by the number that a message gives.
+    /// Kinds of message, indexed by a message's `kind`.
     pub kinds: Vec<MessageKind<&'a str>>,
+    /// Kinds of request, indexed by a request's `offer`.
     pub offers: Vec<RequestKind<&'a str>>,
     /// Receiver that the name of each offer mentions; empty where none does.
     pub receivers: Vec<Option<ProcessId>>,
@@ -32,7 +33,7 @@ pub struct AlgorithmFacts<'a> {
     pub hints: Hints,
     /// Names of the numbers that charts show of a process.
     pub charted: Vec<&'a str>,
-    /// Marks of the indications that end a request.
+    /// Kinds of indication that end a request.
     pub ends_request: Vec<IndicationKind>,
     /// Logical clock that the algorithm is about.
     pub clock: Option<ClockKind>,
@@ -71,7 +72,7 @@ impl AlgorithmFacts<'_> {
     };
 }
 
-/// The facts by name: [`AlgorithmFacts`] describes them.
+/// Getters for the fields of [`AlgorithmFacts`], which documents them.
 impl dyn DynAlgorithm + '_ {
     pub fn card(&self) -> &CardOf<'_> {
         &self.facts().card

@@ -1,5 +1,5 @@
-//! Fingerprints of worlds: equal for equal states, whatever way led to them. A [`World::digest`] is equal for equal
-//! runs.
+//! Fingerprints of worlds: equal for equal states, whatever path led to them. In contrast, [`World::digest`] is equal
+//! only for equal runs.
 
 use std::rc::Rc;
 
@@ -50,7 +50,7 @@ impl World {
                 digest.mix(byzantine.fingerprint());
             }
         }
-        // Where chance has a say, it goes by how many messages went over each link before.
+        // Random draws are keyed by the number of messages sent on each link, so those numbers are part of the state.
         if self.uses_randomness() {
             for link in &host.links {
                 digest.mix(u64::from(link.to.0) << 32 | u64::from(link.sent_count));

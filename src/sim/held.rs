@@ -13,13 +13,13 @@ pub struct LocalEnv {
     pub clock: Time,
 }
 
-/// State of one process, as drawn to the right of the playhead while a run is watched.
+/// What one process holds or waits for, as drawn to the right of the playhead in the calm view.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Holdings {
     pub cells: Vec<HeldCell>,
     /// State in one or a few words, such as “in doubt”, or what leads to the result, such as “reads”.
     pub label: String,
-    /// Result, after the words; empty where there is none.
+    /// Result, shown after the label; empty where there is none.
     pub result: String,
     /// Whether the state is final, such as a decision.
     pub settled: bool,
@@ -37,7 +37,7 @@ impl Holdings {
         Holdings { settled: true, ..Holdings::state(label) }
     }
 
-    /// A value with the words that lead to it, such as “reads” and 4.
+    /// A value with the label that precedes it, such as “reads” and 4.
     pub fn result(label: impl Into<String>, result: impl ToString) -> Holdings {
         Holdings { result: result.to_string(), ..Holdings::state(label) }
     }
@@ -46,7 +46,7 @@ impl Holdings {
         Holdings { cells: cells.into_iter().collect(), ..Holdings::default() }
     }
 
-    /// What the summary of a process says: its cells and its last row of dots, or else its values.
+    /// Holdings derived from a summary: its cells and its last quorum, or else its first two notes.
     pub fn from_summary(summary: &ProcessSummary) -> Holdings {
         let vector_cells = summary.vector.iter().zip(0u16..).map(|(entry, index)| HeldCell {
             settled: entry.number > 0,
@@ -66,12 +66,12 @@ impl Holdings {
         Holdings { count: count.into(), ..self }
     }
 
-    /// The state with its result, in words: “committed x=1”.
+    /// Label and result as one text: “committed x=1”.
     pub fn state_text(&self) -> String {
         format!("{} {}", self.label, self.result).trim().to_owned()
     }
 
-    /// The same, or else what stands in the cells.
+    /// Label and result or, if both are empty, the contents of the cells.
     pub fn state_or_cells_text(&self) -> String {
         let cells = self.cells.iter().map(|cell| {
             format!("{} {} {}", cell.name, cell.value, if cell.settled { "" } else { "(pending)" }).trim().to_owned()
@@ -97,7 +97,7 @@ pub struct HeldCell {
     pub value: String,
     /// Whether the value is final: drawn solid, otherwise dashed.
     pub settled: bool,
-    /// Colour of its ground, from 1; 0 for none.
+    /// Index of the background colour, from 1; 0 for none.
     pub tint: u32,
 }
 
@@ -118,9 +118,9 @@ pub struct HeldCount {
     /// What is counted, in one or two words: “votes”.
     pub label: String,
     pub counted: u16,
-    /// Number of processes that may be in it.
+    /// Number of processes that could be counted.
     pub total: u16,
-    /// Number that is enough; 0 where none is.
+    /// Number that is enough; 0 if there is no threshold.
     pub threshold: u16,
     /// Processes that are counted, if they are known.
     pub members: Vec<ProcessId>,
@@ -145,7 +145,7 @@ impl HeldCount {
         }
     }
 
-    /// The last row of dots of a summary.
+    /// Count of the last quorum of a summary.
     pub fn from_summary(summary: &ProcessSummary) -> Option<HeldCount> {
         let QuorumProgress { label, have, of, enough } = summary.pips.last()?.clone();
         let members = if summary.quorum.len() == usize::from(have) { summary.quorum.clone() } else { Vec::new() };
@@ -176,7 +176,8 @@ impl Evidence {
         Evidence { conflict: pair, ..Evidence::default() }
     }
 
-    /// The process that has just acted contradicts the first of the others for which this is true, given the states of both.
+    /// Evidence that the process which has just acted conflicts with the first other one for which `contradicts` holds,
+    /// given the states of both.
     pub fn find_conflict<A: Algorithm>(view: &GlobalState<'_, A>, contradicts: impl Fn(&A, &A) -> bool) -> Evidence {
         let pair = view.touched().and_then(|(id, state)| {
             let (other, _) = view.live().find(|(other, theirs)| *other != id && contradicts(state, theirs))?;

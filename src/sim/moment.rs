@@ -17,7 +17,7 @@ pub const F: ProcessId = ProcessId(5);
 pub const G: ProcessId = ProcessId(6);
 pub const H: ProcessId = ProcessId(7);
 
-/// Milliseconds in microseconds.
+/// Converts milliseconds to microseconds.
 pub const fn ms(milliseconds: u64) -> u64 {
     milliseconds * MILLISECOND
 }

@@ -14,6 +14,7 @@ use crate::model::{Map, MessageId, ProcessId, ReplyVerdict, Time};
 #[derive(Clone, Copy, Debug)]
 pub struct HandlerEnv {
     pub me: ProcessId,
+    /// Number of processes.
     pub count: u16,
     /// Time on the process's own clock.
     pub now: Time,
@@ -47,13 +48,13 @@ pub struct Host {
     /// Faults in force: see [`Host::faults`].
     #[doc(hidden)]
     pub quirks: Option<Rc<FaultState>>,
+    /// Number of random numbers that the process has drawn.
     pub(super) draws: u32,
     /// Ends of links, by receiver in ascending order. Links that were never used have no entry.
     pub(super) links: Vec<LinkEnd>,
     /// Time until which the sender's end of a link of limited bandwidth is busy, by receiver.
     pub(super) busy_until: Map<ProcessId, Time>,
-    /// Highest copy that a fault has made of a message, by receiver and number. No copy gets the name of an earlier
-    /// one.
+    /// Highest copy number that a fault has given a message, by receiver and message number, so that no id is reused.
     pub(super) highest_copies: Map<(ProcessId, u32), u8>,
 }
 
@@ -72,6 +73,7 @@ pub(super) struct LinkEnd {
 pub struct ArmedCrash {
     /// Number of effects that are left; 0 strikes before the first effect of the next handler.
     pub left: u32,
+    /// Effects that are counted.
     pub of: EffectFilter,
     /// Kind of message to which the count of sends is restricted.
     pub kind: Option<u16>,
@@ -170,8 +172,8 @@ impl Host {
         Rc::make_mut(self.quirks.get_or_insert_default())
     }
 
-    /// Sender's end of the link to another process. It is looked up at every send, so the places where it stands after
-    /// a broadcast are tried first.
+    /// Sender's end of the link to another process, created on first use. It is looked up at every send, so the two
+    /// indices that it can have after a broadcast are tried first.
     pub(super) fn link_end_mut(&mut self, to: ProcessId) -> &mut LinkEnd {
         let guesses = [to.index(), to.index().wrapping_sub(1)];
         let guessed = guesses.into_iter().find(|&index| self.links.get(index).is_some_and(|link| link.to == to));
@@ -198,6 +200,7 @@ impl Host {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ArmedTimer {
     pub timer: u32,
+    /// Time at which the timer was set.
     pub set: Time,
     pub due: Time,
     pub(super) tie_break: u32,
@@ -222,8 +225,10 @@ pub enum PendingEvent {
 #[derive(Clone)]
 pub struct InFlight {
     pub id: MessageId,
+    /// Index among all messages of the run, in the order of sending.
     pub serial: u32,
     pub kind: u16,
+    /// Verdict, if the message is a reply.
     pub sign: Option<ReplyVerdict>,
     pub held: bool,
     /// Whether the message waits at a cut.

@@ -23,8 +23,8 @@ const MAX_LINK_OVERRIDES: usize = 4_096;
 /// Latest time in a script, about three years: sums with virtual times stay far from overflow.
 pub(super) const MAX_TIME: Time = Time(100_000_000 * SECOND);
 
-/// Rules by which algorithms run today. They are counted like the versions of documents, so that a document of an
-/// earlier version keeps the rules that it was made with.
+/// Current version of the algorithms' rules. It is numbered like the versions of documents, so that an older document
+/// keeps the rules that it was made with.
 pub const CURRENT_RULES: u8 = 3;
 
 /// Variant that stands for the rules of version 1 in documents of version 2 and in programs written for them.
@@ -246,8 +246,8 @@ impl Plan {
         self
     }
 
-    /// Shows this plan as a scenario, which opens at the first of these events and is recorded up to the last. The words stand
-    /// before it: `BuiltinScenario { id, title, headline, look, ..plan.shows(3..12, expected) }`.
+    /// Makes a scenario of this plan, which opens at `events.start` and is recorded up to `events.end`. The caller adds
+    /// the texts: `BuiltinScenario { id, title, headline, look, ..plan.shows(3..12, expected) }`.
     pub fn shows(self, events: Range<u32>, expected: ExpectedOutcome) -> BuiltinScenario {
         let Range { start: open_at, end: events } = events;
         BuiltinScenario { id: "", title: "", headline: "", look: "", plan: self, open_at, events, expected }

@@ -1,7 +1,7 @@
 //! Prelude for algorithms: `use orrery::sim::prelude::*;`.
 //!
-//! An algorithm's own `Message`, `Timer`, `Request`, `Indication` and `Options` hide the traits of these names, not the
-//! derives. Who needs the trait itself says `sim::prelude::Message`.
+//! An algorithm's own `Message`, `Timer`, `Request`, `Indication` and `Options` shadow the traits of these names, not
+//! the derives. To name the trait itself, write `sim::prelude::Message`.
 
 pub use orrery_derive::{Indication, Label, Message, Options, Request, Timer, Variables};
 

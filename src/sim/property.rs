@@ -100,8 +100,8 @@ impl<A: Algorithm> Property<A> {
         self
     }
 
-    /// Says the property in a few words, as they stand in the picture at the event that violates it: “only one may lead a
-    /// term”. At most 32 characters.
+    /// Sets the short label that the picture shows at the event that violates the property: “only one may lead a term”.
+    /// At most 32 characters.
     pub const fn with_label(mut self, label: &'static str) -> Self {
         self.label = label;
         self
@@ -114,7 +114,7 @@ impl<A: Algorithm> Property<A> {
         self
     }
 
-    /// The property in a few words; its name, where there are none.
+    /// Short label of the property; its name if none was set.
     pub fn label(&self) -> &'static str {
         if self.label.is_empty() { self.info.name } else { self.label }
     }

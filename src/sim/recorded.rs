@@ -85,7 +85,8 @@ impl Plan {
                     .and_then(|last| lane.get(last as usize))
                     .map_or(Time::ZERO, |event| run.event_time(*event))
             };
-            // When the record says so, else right after the event before it, and right before the next one.
+            // The crash and the recovery happen at their recorded times, else right after the previous event and right
+            // before the next.
             let virtual_time = |time: Option<i64>| time.and_then(|time| run.virtual_time(time));
             let crash_time = virtual_time(span.times.0).unwrap_or_default().max(time_after(span.from).after(1));
             let recovery_time = |events: u32| {
@@ -113,7 +114,7 @@ impl Plan {
 pub fn algorithm(plan: &Plan) -> Rc<dyn DynAlgorithm> {
     let run = plan.recorded.as_ref().map_or_else(Arc::default, |recorded| recorded.0.clone());
     let mut remarks: BTreeMap<u32, Vec<u32>> = BTreeMap::new();
-    // A line with a mistake was left out, so there is nothing to see of it.
+    // A line with a mistake was skipped, so its remark has no event to be shown at.
     let event_remarks = (0..).zip(&run.remarks).filter(|(_, remark)| !remark.is_mistake);
     let mut event_remarks: Vec<(u32, u32)> =
         event_remarks.filter_map(|(index, remark)| Some((remark.event?, index))).collect();
@@ -140,7 +141,7 @@ pub fn algorithm(plan: &Plan) -> Rc<dyn DynAlgorithm> {
     Rc::new(Replay { record, message_kinds: kind_of, remarks, states })
 }
 
-/// Kinds of the messages in a record, which are what the messages say, and the kind of each message.
+/// Kinds of message in a record, one for each distinct text, and the index of each message's kind.
 fn collect_kinds(run: &RecordedRun) -> (Vec<MessageKind<&str>>, Vec<u16>) {
     let mut kinds = Vec::new();
     let mut known: BTreeMap<&str, u16> = BTreeMap::new();
@@ -149,7 +150,7 @@ fn collect_kinds(run: &RecordedRun) -> (Vec<MessageKind<&str>>, Vec<u16>) {
         let name = &message.text[..end];
         let name = if name.is_empty() || known.len() >= MAX_KINDS { "message" } else { name };
         *known.entry(name).or_insert_with(|| {
-            // Beside an arrow there is only what the record says.
+            // A message without text gets no label at its arrow.
             let short = if name == "message" { "" } else { name };
             kinds.push(MessageKind::new(name, short, MessageFamily::Ask));
             kinds.len() as u16 - 1
@@ -162,7 +163,7 @@ fn collect_kinds(run: &RecordedRun) -> (Vec<MessageKind<&str>>, Vec<u16>) {
 /// Span and logged variables of a process after an event. They hold until another event changes them.
 #[derive(Clone, Copy, Default)]
 struct RecordedState {
-    /// Last span of the record that goes on.
+    /// Index of the last span that is still open.
     span: Option<u32>,
     /// Last event with logged variables.
     last_logged_event: Option<u32>,
@@ -227,13 +228,13 @@ struct ReplayState {
     events_done: u32,
     /// Messages that have arrived, and belong to an event that is still to come.
     arrived: Vec<u32>,
-    /// Event of the last handler.
+    /// Recorded event that the last handler performed, if any.
     performed_event: Option<u32>,
-    /// Digest of what its events say, up to the last one.
+    /// Digest of the texts and logged states of its events so far.
     events_digest: u64,
 }
 
-/// Two executions are compared by what they say, not by the numbers of their events.
+/// Hashes the contents of events, not their numbers, so that different records can be compared.
 impl Hash for ReplayState {
     fn hash<H: Hasher>(&self, state: &mut H) {
         (self.process, self.events_done, self.arrived.len() as u32, self.events_digest).hash(state);

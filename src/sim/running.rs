@@ -67,7 +67,7 @@ impl World {
             }
         }
         if effects.joined {
-            // What was received counts with the event that it belongs to.
+            // The arrival is part of a later event, so it does not tick the clock.
             step.row.flags |= flags::JOINED;
             host.lamport -= 1;
         }

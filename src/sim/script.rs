@@ -18,7 +18,7 @@ use crate::model::{ProcessId, Time, digest_of};
 /// State of the script's entries that wait for a pattern of events.
 #[derive(Clone)]
 pub(super) struct PatternWatch {
-    /// Entries whose pattern has not occurred often enough, each with the number of times that are missing.
+    /// Entries whose pattern has not occurred often enough: index, and number of occurrences still needed.
     waiting: Vec<(u32, u32)>,
     /// Entries that are due, the earliest first.
     due: Vec<(Time, u32)>,

@@ -1,10 +1,10 @@
 //! Stubborn, perfect and first-in-first-out links, as a layer under any algorithm.
 //!
-//! The layer is a [`DynAlgorithm`] around a [`DynAlgorithm`]: compiled once, whatever stands on it. Each message of the
-//! algorithm travels in a segment with a number; acknowledgements and what is sent again are messages of the lowest
-//! layer, which a reader may fold away. All that the layer remembers is volatile: after a crash a sender no longer knows
-//! what was not acknowledged, and a receiver may deliver again what it delivered before. Logged links, which keep both on
-//! stable storage, are not built.
+//! The layer is a [`DynAlgorithm`] that wraps another, so it is compiled once for all algorithms. Each message of the
+//! algorithm travels in a numbered segment; acknowledgements and retransmissions are messages of the lowest layer,
+//! which the user can hide. The layer's state is volatile: after a crash a sender no longer knows what was not
+//! acknowledged, and a receiver may deliver a message again. Logged links, which keep both on stable storage, are not
+//! implemented.
 //!
 //! Source: C. Cachin, R. Guerraoui, L. Rodrigues, "Introduction to Reliable and Secure Distributed Programming", 2011,
 //! sections 2.4.3 (stubborn links), 2.4.4 (perfect links) and 3.9 (FIFO order). There a perfect link stands on a stubborn
@@ -35,7 +35,7 @@ use crate::model::{
 /// Timer of the link layer. An algorithm's own timers count from 0.
 const RESEND_TIMER: u32 = u32::MAX;
 
-/// Puts an algorithm on the links that this plan asks for.
+/// Wraps an algorithm in the link layer that `stack` asks for, if any.
 pub fn with_link_layer(inner: Rc<dyn DynAlgorithm>, stack: LinkStack) -> Rc<dyn DynAlgorithm> {
     if stack.is_none() {
         return inner;
@@ -103,7 +103,7 @@ struct Inbox {
     out_of_order: Map<u32, Option<Payload>>,
 }
 
-/// Message of the algorithm above.
+/// Message of the wrapped algorithm, compared and hashed by its digest.
 #[derive(Clone)]
 struct Payload(Rc<dyn DynValue>);
 
@@ -150,7 +150,7 @@ impl DynValue for LayeredState {
 }
 
 self_cell! {
-    /// Algorithm that stands on the links, with the facts of both.
+    /// Wrapped algorithm, with its facts extended by those of the link layer.
     struct InnerWithFacts {
         owner: Rc<dyn DynAlgorithm>,
         #[covariant]
@@ -158,6 +158,7 @@ self_cell! {
     }
 }
 
+/// Algorithm wrapped in a link layer.
 struct LinkLayer {
     inner_with_facts: InnerWithFacts,
     stack: LinkStack,
@@ -190,7 +191,8 @@ impl LinkLayer {
         &**self.inner_with_facts.borrow_owner()
     }
 
-    /// The step as the algorithm has made it: with its messages out of their segments, and nothing that the link layer did.
+    /// The step as the wrapped algorithm sees it: its messages unwrapped, and without the link layer's pseudocode
+    /// steps.
     fn unwrap_step(&self, step: &Step) -> Step {
         let mut unwrapped = step.clone();
         unwrapped.effects.steps.retain(|step| step.layer < self.depth);
@@ -239,7 +241,7 @@ impl LinkLayer {
         Rc::new(state)
     }
 
-    /// Puts the messages that the algorithm has sent since `first_effect` into segments, and keeps them until they are
+    /// Wraps the messages sent by the effects from `first_effect` on in segments, and keeps them until they are
     /// acknowledged.
     fn wrap_sends(&self, links: &mut LinkState, first_effect: usize, env: &HandlerEnv, effects: &mut HandlerEffects) {
         let mut sent = false;
@@ -496,8 +498,8 @@ impl DynAlgorithm for LinkLayer {
         self.inner().holdings(inner_state(state), own)
     }
 
-    /// The algorithm speaks of its own steps. What the links do by themselves has general words, and so has an arrival that lets several
-    /// messages through at once.
+    /// Lets the wrapped algorithm describe its own steps. Returns `None` for steps of the link layer alone, and for an
+    /// arrival that delivers several messages at once.
     fn tell(&self, step: &ProcessStep<'_>) -> Option<String> {
         let cause = match step.cause {
             ProcessStepCause::Message { from, message } => {

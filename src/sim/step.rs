@@ -47,7 +47,8 @@ pub enum EventKind {
     Corrupted,
     /// A message was damaged by hand.
     Corrupt,
-    /// In a recorded run: an event that no message has caused. It stands last because digests of released runs count the places.
+    /// In a recorded run: an event that no message has caused. It must stay last: digests of released runs include the
+    /// discriminants.
     Local,
 }
 
@@ -135,7 +136,7 @@ pub mod flags {
     pub const TIMER_CANCELLED: u16 = 1 << 10;
     /// The message was buffered: it is kept until it may be handled.
     pub const BUFFERED: u16 = 1 << 11;
-    /// In a recorded run: the message belongs to an event that is still to come, so its arrival is none.
+    /// In a recorded run: this arrival is part of a later recorded event, and so is not an event of its own.
     pub const JOINED: u16 = 1 << 12;
 }
 
@@ -147,6 +148,7 @@ pub struct EventRow {
     pub message: u32,
     /// Serial of the first message sent; `sent` of them follow one another.
     pub first_sent: u32,
+    /// Term, ballot or epoch of the process after the event; 0 if it has none.
     pub badge: u32,
     /// Lamport time of the process after the event (0 for events without a process).
     pub lamport: u32,
@@ -155,13 +157,14 @@ pub struct EventRow {
     pub process: ProcessId,
     /// Other end of the link, or [`NO_PROCESS`].
     pub peer: ProcessId,
+    /// Number of messages sent.
     pub sent: u16,
     pub flags: u16,
     pub kind: EventKind,
     pub role: RoleStyle,
-    /// Uppermost layer that had a part in the event: above 0 only algorithms that this one uses had.
+    /// Uppermost layer that took part in the event; greater than 0 if only lower algorithms did.
     pub layer: u8,
-    /// Weightiest indication of the event.
+    /// Kind of the most important indication of the event.
     pub mark: Option<IndicationKind>,
 }
 
@@ -204,11 +207,12 @@ pub enum DeliveryStatus {
     Corrupted,
 }
 
-/// Message at the moment of its sending. Its serial is its place in the order of sending over the whole run.
+/// Message at the moment of its sending. Its serial is its index in the order of sending over the whole run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct SentMessage {
     pub id: MessageId,
     pub kind: u16,
+    /// Verdict, if the message is a reply.
     pub sign: Option<ReplyVerdict>,
     /// Time at which it will arrive if nothing interferes.
     pub due: Time,
@@ -226,7 +230,7 @@ pub struct Step {
     pub fates: Vec<(u32, DeliveryStatus)>,
     /// Messages sent earlier that will now arrive at another time.
     pub moved: Vec<(u32, Time)>,
-    /// Messages in flight whose content this step replaced: serial, kind and sign.
+    /// Messages in flight whose content this step replaced: serial, new kind and new verdict.
     pub forged: Vec<(u32, u16, Option<ReplyVerdict>)>,
     /// Effects that the handler asked for, in order.
     pub effects: HandlerEffects,

@@ -1,4 +1,4 @@
-//! Step of one process as its algorithm tells it in a sentence: what happened, and why.
+//! View of one process's step, from which its algorithm writes a sentence about what happened and why.
 
 use super::contract::{Algorithm, Request, Timer};
 use super::dyn_value::DynValue;

@@ -411,8 +411,8 @@ impl World {
         self.pending.iter().rposition(is_it)
     }
 
-    /// Refusal that names the message which must arrive before this one, on a link that keeps order. The order is that
-    /// of setting out, so a copy made later stands behind what was sent in the meantime.
+    /// On a FIFO link: the refusal that names the message which must arrive before this one. The order is by serial, so
+    /// a later copy queues behind what was sent in the meantime.
     pub(super) fn fifo_refusal(&self, message: &InFlight) -> Option<Refusal> {
         let link = (message.id.from, message.id.to);
         if !self.keeps_order(link.0, link.1) {

@@ -52,7 +52,7 @@ impl Setting for i64 {
     }
 }
 
-/// Where a parameter does not fit, the nearest number that does.
+/// Implements [`Setting`] for integer types. A parameter outside the type's range saturates.
 macro_rules! settings {
     ($($number:ty)*) => {$(
         impl Setting for $number {

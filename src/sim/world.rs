@@ -29,6 +29,7 @@ pub struct World {
     event_count: u32,
     /// Number of messages sent, copies included.
     pub(super) next_serial: u32,
+    /// Counter that orders pending events which are due at the same time.
     next_tie_break: u32,
     /// Index of the first entry of the script that has not had its turn, among those that are taken in order.
     pub(super) script_index: u32,
@@ -54,8 +55,8 @@ pub struct World {
     pub(super) violations: Rc<Vec<FirstViolation>>,
     /// Number of lost messages that the algorithm assumes to arrive, by link.
     pub(super) loss_counts: Rc<Map<(ProcessId, ProcessId), u32>>,
-    /// Time of the last act of the script or the user, or until which it delays a message. An early delivery does not
-    /// count.
+    /// Time of the last action of the script or the user, or the new arrival time of a message that it delayed.
+    /// Liveness bounds count from here. An early delivery does not move it.
     last_disturbance: Time,
     pub(super) digest: Digest,
 }
@@ -240,7 +241,7 @@ impl World {
         (0..self.algorithm.properties().len()).map(|property| self.property_status(property as u8)).collect()
     }
 
-    /// Status of the property at this place of the algorithm's list.
+    /// Status of the property at this index of the algorithm's list.
     pub fn property_status(&self, property: u8) -> PropertyStatus {
         let is_safety = || self.has_violated(property);
         match self.property_status_without_excuse(property) {
@@ -329,7 +330,7 @@ impl World {
         let mut hasher = StateHasher::new(None);
         let states = self.hosts.iter().flat_map(|host| [&host.state, &host.stable]);
         states.flatten().chain([&self.ghost]).for_each(|object| (**object).print(&mut hasher));
-        // What was sent to several processes at once is there once.
+        // Consecutive messages that share a payload count it once.
         let mut last: Option<&Rc<dyn DynValue>> = None;
         for pending in &self.pending {
             let PendingEvent::Message(InFlight { payload, .. }) = &pending.what else { continue };
@@ -352,7 +353,7 @@ impl World {
         digest.value()
     }
 
-    /// Place of the earliest event that can happen. Paused processes and held messages are passed over.
+    /// Index in `pending` of the earliest event that can happen. Paused processes and held messages are skipped.
     fn earliest_enabled(&self) -> Option<usize> {
         if self.obstacle_count == 0 {
             return self.pending.len().checked_sub(1);
@@ -473,9 +474,9 @@ impl World {
         tie_break
     }
 
-    /// Place of (due, order) in the list of pending events, which runs from latest to earliest.
+    /// Binary search for (`due`, `tie_break`) in the pending events, which are sorted from latest to earliest.
     pub(super) fn search_pending(&self, due: Time, tie_break: u32) -> Result<usize, usize> {
-        // One number is compared without a branch, and every event comes here several times.
+        // Both are packed into one number, which compares without a branch: this runs several times for each event.
         let key = |due: Time, tie_break: u32| u128::from(due.0) << 32 | u128::from(tie_break);
         self.pending.binary_search_by(|pending| key(due, tie_break).cmp(&key(pending.due, pending.tie_break)))
     }

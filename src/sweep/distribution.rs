@@ -16,6 +16,7 @@ pub struct ValueCounts {
 /// do not exceed, so it is always one of them.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Distribution {
+    /// Number of values.
     pub values: u32,
     pub min: u64,
     pub quartiles: [u64; 3],

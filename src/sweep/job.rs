@@ -81,7 +81,7 @@ impl SeedRun {
             if self.world.events() >= self.max_events {
                 return true;
             }
-            // Only the event itself tells when it is.
+            // The time of an event is known only after it has happened, so keep a world to return to.
             let before = (self.until < FOREVER).then(|| self.world.clone());
             if !self.world.advance(&mut self.step) {
                 return true;

@@ -1,7 +1,8 @@
 //! When it was too late: how many runs that are the same up to an event end in the same violation.
 //!
-//! After each event of a run that breaks a property, runs go on from there with new chance. What is on its way by then arrives as
-//! it would have, and timers keep their end. Where more than half of them break the property for the last time, it was too late.
+//! From each event of a run that violates a property, continuations are run with other seeds. Messages in flight and
+//! timers keep their times. It was too late at the event from which on more than half of the continuations violate the
+//! property.
 
 use std::rc::Rc;
 
@@ -19,11 +20,11 @@ const MAX_RUNS: u32 = 200;
 /// Height of a curve that still counts as flat, in per cent: where delays have no bound, it never reaches 0.
 const FLAT_PERCENT: u32 = 2;
 
-/// Runs that went on after one event.
+/// Result of the continuations from one event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct TooLatePoint {
     pub event: u32,
-    /// Number of those that broke the property.
+    /// Number of continuations that violated the property.
     pub violations: u32,
 }
 
@@ -49,7 +50,8 @@ pub enum Lateness {
 }
 
 impl TooLateCurve {
-    /// Events that a run gets, for a violation at this event. Other runs may take longer to go wrong than this one lasts.
+    /// Number of events to which a continuation is run, for a violation at this event. It may take longer to go wrong
+    /// than the original.
     pub fn event_limit(violation: u32) -> u32 {
         violation.saturating_add(violation.max(MIN_EXTRA_EVENTS))
     }
@@ -116,7 +118,8 @@ pub fn violates_with_seed(world: &World, seed: u64, property: u8, events: u32) -
     true
 }
 
-/// The point of an event, from the world after it.
+/// Runs a continuation for each seed of the inclusive range from `world`, the world after `event`, and counts the
+/// violations.
 pub fn sample_point(event: u32, world: &Rc<World>, seeds: (u64, u64), property: u8, events: u32) -> TooLatePoint {
     let violations = (seeds.0..=seeds.1).filter(|seed| violates_with_seed(world, *seed, property, events)).count();
     TooLatePoint { event, violations: violations as u32 }

@@ -21,12 +21,12 @@ pub struct Branch {
 pub struct RemovedBranch {
     index: usize,
     branch: Branch,
-    /// Branches that had left it, by their places without it, each with the event at which it left.
+    /// Branches that forked from it: index after the removal, and event of the fork.
     children: Vec<(usize, u32)>,
 }
 
 impl RemovedBranch {
-    /// Place of the branch in the tree.
+    /// Index that the branch had in the tree.
     pub fn index(&self) -> usize {
         self.index
     }
@@ -42,7 +42,7 @@ pub struct BranchFuture {
     /// Last event that both futures have.
     pub shared: u32,
     pub recording: Recording,
-    /// Branches that left the future which is not in place, each with the event at which it left.
+    /// Branches that forked from the future which is swapped out: index, and event of the fork.
     children: Vec<(usize, u32)>,
 }
 
@@ -142,7 +142,7 @@ impl BranchTree {
     /// Last event that two branches share, given where they left the tree.
     pub fn last_shared_event(&self, one: usize, other: usize) -> u32 {
         let mut ends = [(one, u32::MAX), (other, u32::MAX)];
-        // A branch stands after the one that it left.
+        // A branch always has a greater index than its parent.
         while ends[0].0 != ends[1].0 {
             let later = usize::from(ends[1].0 > ends[0].0);
             let (branch, end) = ends[later];
@@ -153,8 +153,8 @@ impl BranchTree {
         ends[0].1.min(ends[1].1).min(last(one)).min(last(other))
     }
 
-    /// Exchanges the future of a branch. Branches that left the old future leave the shared part instead, until that
-    /// future is back.
+    /// Swaps the future of a branch with `future`. Branches that forked from the old future fork from the last shared
+    /// event instead, until that future is swapped back.
     pub fn exchange(&mut self, future: &mut BranchFuture) {
         std::mem::swap(&mut self.get_mut(future.branch).recording, &mut future.recording);
         let restored = std::mem::take(&mut future.children);
@@ -171,8 +171,8 @@ impl BranchTree {
         }
     }
 
-    /// Removes a branch. Branches that left it now leave its parent, at an event up to which all three are alike. The
-    /// first branch cannot be removed: `None`.
+    /// Removes a branch. Its children now fork from its parent, at an event that all three share. Returns `None` for
+    /// the first branch, which cannot be removed.
     pub fn remove(&mut self, branch: usize) -> Option<RemovedBranch> {
         let (grandparent, fork_event) = self.branches.get(branch)?.parent?;
         let removed = self.branches.remove(branch);

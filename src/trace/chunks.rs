@@ -1,5 +1,5 @@
-//! Long vector whose copies share everything but their last chunk, so that a fork costs little. It can forget its
-//! beginning.
+//! Long vector whose clones share their chunks until they write to them, so that a fork costs little. Its oldest chunks
+//! can be dropped (*forgotten*) without changing the indices of the other items.
 
 use std::rc::Rc;
 
@@ -35,7 +35,7 @@ impl<T: Clone> ChunkedVec<T> {
         self.length - self.forgotten_len
     }
 
-    /// Forgets items before `index`, as far as they fill chunks.
+    /// Drops every chunk that lies entirely before `index`.
     pub fn forget_before(&mut self, index: usize) {
         let chunks = (index.min(self.length).saturating_sub(self.forgotten_len)) / CHUNK_LEN;
         self.chunks.drain(..chunks);
@@ -65,7 +65,7 @@ impl<T: Clone> ChunkedVec<T> {
         Rc::make_mut(self.chunks.get_mut(chunk)?).get_mut(index % CHUNK_LEN)
     }
 
-    /// Removes all items but the first `length`. Forgotten ones count as kept.
+    /// Removes the items from index `length` on. The length never falls below the number of forgotten items.
     pub fn truncate(&mut self, length: usize) {
         let length = length.max(self.forgotten_len);
         if length >= self.length {

@@ -103,7 +103,9 @@ struct ComparedRun {
     lanes: Vec<Vec<u32>>,
     /// Event of each trigger, by lane.
     triggers: Vec<Map<u64, u32>>,
+    /// Number of occurrences of each cause so far, by its digest.
     cause_counts: Map<u64, u32>,
+    /// Digest of each lane's local history so far.
     histories: Vec<u64>,
 }
 
@@ -121,7 +123,7 @@ impl RunComparison {
         let mut base = shared.min(one.last()).min(other.last());
         let alike = |event| {
             let row = one.row(event);
-            // Rows do not have the words of a record.
+            // Rows lack the texts of a recorded run, so equal rows prove nothing there.
             let recorded = one.algorithm().recorded().is_some();
             !recorded && row.is_some() && row == other.row(event) && one.act(event) == other.act(event)
         };
@@ -181,7 +183,7 @@ impl RunComparison {
         match self.entry(1 - side, event) {
             // An event without a process has no local history.
             _ if lane + 1 == self.runs[side].lanes.len() => EventMatch::Same(event),
-            // It was taken for another one there: the process cannot tell them apart.
+            // That event is already matched with another one of this run, by local history.
             Some(it) if self.same_event(1 - side, it).is_some() => EventMatch::Only,
             Some(it) if it.outcome == entry.outcome => EventMatch::Again(event),
             _ => EventMatch::Differs(event),
@@ -260,7 +262,7 @@ impl RunComparison {
         let root_in_lane = |lane: &Vec<u32>| {
             let differs = |event: &u32| !matches!(self.pairing(side, *event), EventMatch::Same(_));
             let point = lane.iter().copied().find(differs).and_then(|event| causal_order.point(event))?;
-            // What was caused by something that differs is not where it began.
+            // An event whose cause already differs is not a root of the difference.
             let is_root = causal_order.cause(point).is_none_or(|cause| {
                 cause.event <= self.base || matches!(self.pairing(side, cause.event), EventMatch::Same(_))
             });
@@ -344,7 +346,7 @@ impl ComparedRun {
 
 /// Longest chain of pairs in which both sides rise. The first sides must be ascending already.
 fn longest_rising_chain(pairs: &[(u32, u32)]) -> Vec<(u32, u32)> {
-    // Of the chains of each length, the pair that ends the one whose end is least.
+    // For each chain length, the index of the smallest pair that ends such a chain.
     let mut ends: Vec<usize> = Vec::new();
     let mut predecessors: Vec<Option<usize>> = Vec::with_capacity(pairs.len());
     for (index, pair) in pairs.iter().enumerate() {

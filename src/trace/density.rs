@@ -1,10 +1,9 @@
-//! Event density: an index of how many events of each class there are where, so that a picture of a million events
-//! costs what its pixels cost.
+//! Event density: prefix sums of events by process and class, so that the cost of drawing a million events depends only
+//! on the number of pixels.
 //!
-//! Events are counted for each process and class. Every block of events begins with the counts so far, so to count what
-//! lies between two events is to subtract, whatever lies between. Where that is too coarse, a number for each event says
-//! what it counts as. The events that no picture may leave out are listed.
-//! Less than three bytes an event; grows with the recording; forks share the blocks.
+//! Every block of events stores the counts before it, so counting the events in a range is one subtraction. Where
+//! blocks are too coarse, a tag for each event gives its class. Events that every picture must show are listed
+//! separately. The index takes less than three bytes an event and grows with the recording; forks share the blocks.
 
 #[doc(hidden)]
 pub use crate::former::density::*;
@@ -119,7 +118,7 @@ impl ProcessCondition {
 
 /// Class of an event. `family` is that of the message it is about. `None` if no process did anything.
 pub fn class_of(row: &EventRow, family: Option<MessageFamily>) -> Option<EventClass> {
-    // What was lost happened to nobody.
+    // A lost arrival runs no handler, so it is not counted.
     row.at_process().filter(|_| !row.kind.is_lost_arrival())?;
     Some(match family {
         _ if row.layer > 0 => EventClass::Below,

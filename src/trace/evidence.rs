@@ -23,6 +23,7 @@ struct Report {
     event: u32,
     world_after: Rc<World>,
     process: Option<ProcessId>,
+    /// Pairs of the process's state and an indication that it gave.
     indications: Vec<(Rc<dyn DynValue>, Rc<dyn DynValue>)>,
 }
 
@@ -204,7 +205,7 @@ impl EvidenceSearch<'_> {
         let included_event =
             |(report, included): (&Report, &bool)| (*included && report.event > 0).then_some(report.event);
         found.extend(self.reports.iter().zip(&included).filter_map(included_event));
-        // The event that made each other process what it is, as far as that matters.
+        // For each other process, the latest event without which the violation would differ.
         let touched = self.reports[last].process.filter(|_| is_safety);
         let count = self.reports[last].world_after.hosts().len() as u16;
         for process in ProcessId::all(count).filter(|process| Some(*process) != touched) {

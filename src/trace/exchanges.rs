@@ -49,9 +49,9 @@ impl Recording {
 
     fn find_replies(&self, from: u32, to: u32) -> Vec<Exchange> {
         let mut found = Vec::new();
-        // Events that sent what a process (first) has received from another (second) and not replied to yet.
+        // By (receiver, sender): the sending events of messages that have no reply yet.
         let mut unanswered: BTreeMap<(ProcessId, ProcessId), Vec<u32>> = BTreeMap::new();
-        // A reply asks for none.
+        // Serials of replies, which do not count as requests themselves.
         let mut replies = BTreeSet::new();
         for (_, row) in self.rows(from, to) {
             if let Some((sender, sent)) = self.origin_of_received(row).filter(|(_, sent)| *sent >= from)
@@ -78,11 +78,12 @@ impl Recording {
         found
     }
 
+    /// Broadcasts or gatherings between these events.
     fn find_rounds(&self, pattern: ExchangePattern, from: u32, to: u32) -> Vec<Exchange> {
         let others = usize::from(self.plan().processes).saturating_sub(1);
         let mut found = Vec::new();
         let mut open: BTreeMap<ProcessId, (u32, Set<ProcessId>)> = BTreeMap::new();
-        // With two processes every message would be one.
+        // With two processes every message would count as a broadcast or a gathering.
         if others < 2 {
             return found;
         }
@@ -121,7 +122,7 @@ impl Recording {
         (arrives && message.id.from != message.id.to).then_some((message.id.from, message.sent))
     }
 
-    /// Messages that a process sent in an event, by serial; what a fault duplicates nobody sends.
+    /// Messages that a process sent in an event, with their serials. Copies made by a fault are left out.
     fn sent_by_row(&self, row: &EventRow) -> impl Iterator<Item = (u32, &MessageRow)> {
         let sent = if row.kind.is_fault() { 0 } else { u32::from(row.sent) };
         (row.first_sent..row.first_sent + sent).filter_map(|serial| Some((serial, self.message(serial)?)))

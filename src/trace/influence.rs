@@ -1,8 +1,8 @@
 //! Influence of an action: the events that it could have changed.
 //!
-//! A missing event has influence too, and no recording shows it. So a process that the action reaches in one fork
-//! counts as reached at the same place in the other. Entries of the script that wait for something else than a time
-//! watch all processes and carry influence anywhere.
+//! An event that does not happen has influence too, and no recording shows it. So a process that the action reaches in
+//! one fork counts as reached at the same index of its lane in the other. Script entries that wait for anything but a
+//! time observe all processes, and so can carry influence anywhere.
 
 use super::recording::{MessageRow, Recording};
 use crate::causality::{Frontier, ProcessEvent, SentMessageInfo};
@@ -10,14 +10,14 @@ use crate::faults::Fault;
 use crate::model::ProcessId;
 use crate::sim::{Action, DeliveryStatus, EventKind, NO_PROCESS};
 
-/// Range of places to which an event can be moved in the order of all events. The others keep their order, no
-/// process notices a difference, and each fault has the same effect as before.
+/// Range of indices to which an event can be moved in the order of all events. The others keep their order, no process
+/// notices a difference, and each fault has the same effect as before.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ReorderRange {
-    /// First and last place.
+    /// First and last index.
     pub first: u32,
     pub last: u32,
-    /// Event right before the first place, and the one right after the last. The event cannot pass them.
+    /// Event right before the range, and the one right after it. The moved event cannot pass them.
     pub after: u32,
     pub before: Option<u32>,
 }
@@ -49,7 +49,7 @@ impl Recording {
         let sent_here = affected_message.is_some_and(|message| message.sent == point.event);
         let on_link = row.kind.is_injected_fault() && row.peer != NO_PROCESS;
         let at_end = affected_message.is_none() && row.peer == point.process;
-        // Where order is kept, a copy stands behind what its link was given before.
+        // On a FIFO link, a copy queues behind what was sent before it.
         let plan = self.plan();
         let doubled = row.kind == EventKind::Duplicate && (plan.network.fifo || !plan.links.is_empty());
         let same_link = |message: &MessageRow| (message.id.from, message.id.to) == (row.process, row.peer);
@@ -83,6 +83,7 @@ impl Recording {
         })
     }
 
+    /// Points in the lanes at which the influence of this event begins.
     fn influence_origins(&self, event: u32) -> Vec<ProcessEvent> {
         let Some(row) = self.row(event) else { return Vec::new() };
         let from_now = |process: ProcessId| ProcessEvent { event, process };
@@ -132,7 +133,8 @@ pub fn unaffected_by(whole: &Recording, fork: &Recording, event: u32) -> Frontie
         let limit = &mut common[seed.process.index()];
         *limit = earlier.min(*limit);
     }
-    // What the fork did to a message, the other run did not: there it may have arrived.
+    // The message that the fork's action affected may have arrived in the other run: its receipt there is influenced
+    // too.
     let other_receipt = fork.row(event + 1).and_then(|row| whole.message(row.message)).map(|message| message.ended);
     let other_receipt = other_receipt.and_then(|receipt| causal_orders[1].point(receipt));
     let (mut side, mut unchanged_passes) = (0, 0);

@@ -17,7 +17,7 @@ use crate::sim::{Action, DeliveryStatus, Plan, Refusal, SentMessage, Step, World
 /// Greatest product of processes and events for which the age of knowledge is computed.
 const MAX_SIZE_FOR_AGES: usize = 2_000_000;
 
-/// Event that is replayed as given, without asking the world whether it could happen.
+/// Event that a replay must apply next, instead of the one that the clock would choose.
 #[derive(Clone, PartialEq)]
 pub(super) struct ForcedEvent {
     at: Time,
@@ -141,7 +141,7 @@ impl Recording {
         let mut recording = match (earlier, common) {
             (Some(earlier), Some(common)) => earlier.recording.with_forced_events(Rc::new(forced_events), common),
             _ => {
-                // What the script has in store is not known to anybody.
+                // No process knows the script.
                 let plan = Plan { script: Vec::new(), ..(**self.plan()).clone() };
                 Recording::new(self.algorithm().clone(), Rc::new(plan), Vec::new())
                     .with_forced_events(Rc::new(forced_events), 0)
@@ -233,7 +233,7 @@ impl Recording {
         Viewpoint { process, heard: ProcessId::all(self.plan().processes).map(heard).collect() }
     }
 
-    /// First `common` events of this run with another list of given events, ready to be continued.
+    /// First `common` events of this run with another list of forced events, ready to be continued.
     fn with_forced_events(&self, forced_events: Rc<Vec<ForcedEvent>>, common: u32) -> Recording {
         let mut run = self.clone();
         run.truncate_after(common, self.world_at(common));
@@ -258,7 +258,7 @@ impl Recording {
         run
     }
 
-    /// Replays the next given event. Returns false when it cannot happen, or there is none left.
+    /// Records the next forced event. Returns false when it cannot happen, or there is none left.
     pub(super) fn record_forced(&mut self) -> bool {
         let mut step = std::mem::take(&mut self.scratch_step);
         let forced_events = self.forced_events.clone();
@@ -297,7 +297,7 @@ impl Recording {
     }
 }
 
-/// Replays a given event in a world that stands right before it.
+/// Replays a forced event in the world right before it.
 pub(super) fn replay_forced(world: &mut World, forced: &ForcedEvent, step: &mut Step) {
     for action in &forced.hidden_actions {
         apply_hidden(world, forced.at, action, step);

@@ -34,8 +34,8 @@ pub const MAX_EVENTS: u32 = 1_000_001;
 /// Greatest number of messages in a recording: another 200 MB.
 pub const MAX_MESSAGES: u32 = 4_000_000;
 
-/// Steps that the algorithm of a recording may take, and how many more for each event: a stranger's program must not keep anybody
-/// waiting for long.
+/// Fuel, in evaluation steps, that the algorithm of a recording may use, plus `FUEL_PER_EVENT` for each event. It keeps
+/// an untrusted program from running for long.
 const BASE_FUEL: u64 = 5_000_000;
 const FUEL_PER_EVENT: u64 = 2_000;
 
@@ -64,6 +64,7 @@ pub struct MessageRow {
     /// Event that decided its fate, or [`NEVER`]. A message lost on its link ends with the event that sent it.
     pub ended: u32,
     pub kind: u16,
+    /// Verdict, if the message is a reply.
     pub sign: Option<ReplyVerdict>,
     pub fate: DeliveryStatus,
     /// Whether its time of arrival was changed.
@@ -81,6 +82,7 @@ pub struct Recording {
     pub(super) messages: ChunkedVec<MessageRow>,
     /// Keyframes, ascending; the first is event 0 unless the beginning is forgotten.
     pub(super) keyframes: Vec<Keyframe>,
+    /// World after the newest event.
     pub(super) head: Rc<World>,
     /// Requests and faults, by event.
     actions: Vec<(u32, Action)>,
@@ -102,9 +104,9 @@ pub struct Recording {
     pub(super) intermediate_worlds: RefCell<WorldCache>,
     /// Happened-before relation, computed up to where it was needed. Forks share it until they grow.
     causal_order: RefCell<Rc<CausalOrder>>,
-    /// Given events that are replayed instead of chosen, in the run that a process knows.
+    /// Events that are replayed instead of chosen, in the run that a process knows.
     pub(super) forced_events: Option<Rc<Vec<ForcedEvent>>>,
-    /// Steps that the algorithm has taken for these events.
+    /// Evaluation steps that the algorithm has taken for the recorded events.
     fuel_used: u64,
     /// Density of events, computed up to where it was needed. Forks share it until they grow.
     pub(super) density: RefCell<Rc<EventDensity>>,
@@ -468,7 +470,7 @@ impl Recording {
 
     /// Removes everything after `event`, whose world is `world`.
     pub(super) fn truncate_after(&mut self, event: u32, world: Rc<World>) {
-        // Steps are not kept by event, so the share that remains is estimated.
+        // Fuel is not recorded by event, so the share that remains is estimated.
         self.fuel_used = self.fuel_used * u64::from(event + 1) / u64::from(self.len().max(1));
         self.rows.truncate(event as usize + 1);
         self.messages.truncate(world.serials() as usize);

@@ -47,7 +47,8 @@ impl Recording {
         };
         let mut step = Step::default();
         for cut in &lattice.cuts {
-            // One event less is another cut of the lattice: its newest, of which nothing in the cut is a consequence.
+            // Removing the cut's newest event gives another cut of the lattice, because nothing in the cut depends on
+            // that event.
             let below = newest(cut).and_then(|newest| {
                 let mut below = cut.clone();
                 below.0[newest.process.index()] -= 1;
@@ -100,7 +101,7 @@ impl Recording {
         let mut needed = whole;
         for process in ProcessId::all(needed.0.len() as u16) {
             let (mut low, mut high) = (past.of(process), needed.of(process));
-            // All of it or nothing is the usual answer, so nothing is tried first.
+            // Usually all of a process's concurrent events are needed or none, so none is tried first.
             let mut tried = low;
             while low < high {
                 let mut fewer = needed.clone();
@@ -149,7 +150,8 @@ impl Recording {
         let before = (without_process && !lost).then(|| world.clone());
         let result = world.apply_at(row.at, &action, step);
         debug_assert!(result.is_ok() || without_process, "event {event}: {result:?}");
-        // Of what is under way here, a cut destroys only what it did destroy: the rest had been received by then.
+        // A replayed fault must lose only the messages that it lost in the recorded run; the others had been received
+        // by then.
         if let Some(before) = before.filter(|_| result.is_ok() && !step.fates.is_empty()) {
             let fates = self.replayed(event).step.fates;
             let lost: Vec<_> = fates.iter().filter_map(|(serial, _)| Some(self.message(*serial)?.id)).collect();

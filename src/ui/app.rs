@@ -64,7 +64,7 @@ pub struct App {
     /// Drag along a lane that is under way.
     pub(super) handle_drag: Option<HandleDrag>,
     pub(super) gesture: Gesture,
-    /// Pull at the paper of a watched run.
+    /// Drag on the picture of a watched run, which moves the playhead.
     pub(super) time_drag: Option<TimeDrag>,
     /// Distance that the wheel has turned over the simple view since its last whole step, px.
     pub(super) wheel_remainder: f64,
@@ -86,7 +86,7 @@ pub struct App {
     address: Address,
     /// Time at which the elements last followed the session, in the browser's milliseconds.
     pub(super) rendered_at: f64,
-    /// Counter that goes up whenever the words beside the pictures may have changed.
+    /// Counter that goes up whenever the text beside the pictures may have changed.
     pub(super) text_version: u32,
     /// What waits until the tools have loaded: the last message, and what was typed after it.
     pub(super) waiting_for_tools: Vec<SessionMessage>,
@@ -154,7 +154,7 @@ impl Component for App {
         let embed = Embed::from_address();
         match embed {
             Some(embed) if embed.is_calm => session.update(QuestionMessage::SetDensity(Density::Simple)),
-            // Between its pictures and its row a frame has no place for answers.
+            // An embedded page with all tools has no space for answers.
             Some(_) => session.update(QuestionMessage::Leave),
             None => {}
         }
@@ -231,7 +231,7 @@ impl Component for App {
             // The buttons stand in the picture from the first moment on.
             let session = self.session.borrow();
             sheet.paint(&session);
-            // On the wall a focus would point at an answer, and Space would give it.
+            // In a presentation the focus would point at an answer, and Space would give it.
             let question = session.visible().question_view().filter(|_| session.view.presenting.is_none());
             self.question_focus.follow(question.as_ref());
         } else {
@@ -329,7 +329,7 @@ impl Component for App {
                 self.receive_tools(ctx, arrived);
                 true
             }
-            // Only the tools have what sends these.
+            // Only components that come with the tools send the other messages.
             other => tools::loaded().is_some_and(|tools| (tools.update)(self, ctx, other)),
         }
     }
@@ -338,7 +338,7 @@ impl Component for App {
         let whole = self.session.borrow();
         let session = whole.visible();
         let shared = self.session.clone();
-        // What is chosen in what is shown has another number in the whole run.
+        // Events of the visible run have other numbers in the whole run.
         let act = ctx.link().callback(move |message| AppMessage::Session(shared.borrow().to_whole_run(message)));
         let link = ctx.link();
         let presenting = session.view.presenting.is_some();
@@ -391,7 +391,7 @@ impl Component for App {
 }
 
 impl App {
-    /// Is the simple view shown? A page inside another one has its own.
+    /// Whether the simple view is shown. An embedded page shows it only if its address asks for it.
     pub(super) fn is_simple(&self) -> bool {
         self.embed.is_none_or(|embed| embed.is_calm) && entrance::is_simple(&self.session.borrow())
     }
@@ -422,7 +422,7 @@ impl App {
         if self.is_simple() && needs_tools {
             self.session.borrow_mut().update(QuestionMessage::SetDensity(Density::Tools));
         }
-        // What a sweep brings, many times a second, is not in the address, and neither are the questions that have come.
+        // Progress of sweeps and searches, and files that have loaded, do not change the address.
         let changes_address = !matches!(
             message,
             SessionMessage::Sweep(SweepMessage::Came { .. })

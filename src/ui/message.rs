@@ -14,7 +14,7 @@ pub enum AppMessage {
     Key(KeyboardEvent),
     PointerMove(CanvasId, PointerEvent),
     PointerLeave,
-    /// The pointer moves over the sheet, which is the picture of the simple view.
+    /// The pointer moves over the picture of the calm view.
     CalmMove(PointerEvent),
     CalmClick(MouseEvent),
     CalmPress(PointerEvent),
@@ -51,7 +51,7 @@ pub enum AppMessage {
 }
 
 impl AppMessage {
-    /// Whether it can change the words beside the pictures other than by a message to the session.
+    /// Whether it can change the text beside the pictures other than by a message to the session.
     pub fn may_change_text(&self) -> bool {
         !matches!(
             self,

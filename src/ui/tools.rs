@@ -50,8 +50,9 @@ pub struct Tools {
     pub sentence_heading: fn(&Shown, String, &Callback<SessionMessage>) -> Html,
     /// What happened in the step that is shown.
     pub step_sentence: fn(&Shown) -> String,
-    /// Makes its picture one that is watched, and gives the places of the buttons in it.
+    /// Sets the picture options for a watched run.
     pub set_watch_options: fn(&Shown, &mut Options),
+    /// Boxes of the buttons in the picture of a watched run.
     pub watch_button_rects: fn(&Shown, &Layout, (f32, f32)) -> ElementRects,
     pub update: fn(&mut App, &Context<App>, AppMessage) -> bool,
     /// Draws a frame of the workbench's pictures: how many events playback goes on, and whether another frame is needed.
@@ -107,7 +108,7 @@ pub async fn load_tools() -> Result<(), JsValue> {
 /// Styles that a first visit does not need.
 const STYLES: &str = include_str!("../../static/tools.css");
 
-/// The cut.
+/// Split point of the WebAssembly module: what only this function reaches is downloaded separately.
 #[cfg(feature = "parts")]
 #[wasm_split(tools, fallible)]
 fn part() -> Result<&'static Tools, SplitLoaderError> {

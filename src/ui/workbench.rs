@@ -55,7 +55,7 @@ pub fn page(app: &App, ctx: &Context<App>, act: &Callback<SessionMessage>) -> Ht
     let memoised = |draw| memo::memo(&app.session, act, app.text_version, draw);
     let diagram_label = compare::diagram_label(session);
     let presenting = session.view.presenting.is_some();
-    // How far a talk has come tells nothing of what comes next.
+    // The progress bar may use the whole run, unless a lens or a question hides its length.
     let progress_run: &Shown =
         if whole.lens.process.is_none() && whole.question_view().is_none() { &whole } else { session };
     let pictures_only = presenting || app.embed.is_some();

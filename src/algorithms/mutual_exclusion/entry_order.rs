@@ -18,8 +18,8 @@ impl EntryOrder {
         self.latest = Some(stamp);
     }
 
-    /// Stronger than an order among requests that wait at the same time: whoever asks after somebody's entry has answered
-    /// that request before, and so carries a greater stamp.
+    /// Violation if any two entries were out of stamp order, even if their requests never waited at the same time:
+    /// whoever asks after an entry has answered that request before, and so carries a greater stamp.
     pub(super) fn violation(&self) -> Option<Violation> {
         let (before, after) = self.first_inversion?;
         let [before, after] = [before, after].map(|stamp| stamp.to_value());

@@ -1,5 +1,5 @@
-//! What every algorithm of mutual exclusion has on its upper side: somebody asks for the section, is in it for a while, and
-//! leaves it.
+//! The client interface that the algorithms of mutual exclusion share: a process asks for the critical section, is in
+//! it for a while, and leaves it.
 
 use crate::sim::prelude::*;
 
@@ -26,7 +26,7 @@ pub enum Request {
 }
 
 impl Request {
-    /// Why a process in this state cannot be asked for it.
+    /// Why a process in this state refuses the request; `None` if it accepts.
     pub fn refusal_in(self, state: State) -> Option<&'static str> {
         match (self, state) {
             (Request::Enter, State::Released) | (Request::Leave, State::Held) => None,
@@ -53,7 +53,8 @@ pub(super) fn stamps_value(requests: &Set<LamportTimestamp>) -> Value {
     Value::List(requests.iter().map(ToValue::to_value).collect())
 }
 
-/// Progress of an algorithm with a token towards nobody waiting. Any crash may have taken the token or cut its path.
+/// Progress of “every request enters” for an algorithm with a token. Any crash blocks it: it may have taken the token
+/// or cut its path.
 pub(super) fn token_wait_progress<A: Algorithm>(
     view: &GlobalState<'_, A>,
     is_waiting: fn(&A) -> bool,

@@ -1,4 +1,4 @@
-//! Words that all algorithms of mutual exclusion have in common.
+//! Sentences that the algorithms of mutual exclusion share.
 
 use crate::sim::prelude::*;
 

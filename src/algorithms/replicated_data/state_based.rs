@@ -12,7 +12,7 @@ pub enum Timer {
     SendDue,
 }
 
-/// Turn of the replica that is sent the next state.
+/// Chooses the receiver of the next state: each of the other replicas in turn.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct RoundRobin(u16);
 
@@ -27,6 +27,7 @@ impl RoundRobin {
 
 /// Replica of a state-based object.
 pub trait Replica: Algorithm {
+    /// The payload of the CRDT.
     type Object: PartialEq;
 
     fn object(&self) -> &Self::Object;
@@ -34,7 +35,7 @@ pub trait Replica: Algorithm {
     /// Number of each replica's updates that have gone into the object. Only the observer reads it.
     fn updates(&self) -> &PerProcess;
 
-    /// Value of the object, for a sentence.
+    /// The value that a query of the CRDT returns, as text for a sentence.
     fn reads(&self) -> String;
 
     /// Time from one state that a replica sends to the next, in microseconds.
@@ -59,7 +60,7 @@ pub const fn same_updates_same_state<A: Replica>() -> Property<A> {
     .with_evidence(|view| Evidence::find_conflict(view, |a, b| a.updates() == b.updates() && a.object() != b.object()))
 }
 
-/// Every update is known to all when each replica has sent its state to each of the others once.
+/// Eventual convergence. Every update is known to all once each replica has sent its state to each of the others.
 pub const fn replicas_agree<A: Replica>() -> Property<A> {
     Property::eventually(
         "replicas agree",

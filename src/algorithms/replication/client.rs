@@ -1,9 +1,9 @@
-//! What replicated services have in common: who plays which part, clients that read and write one variable, and the log
-//! of their commands.
+//! What replicated services have in common: the roles of the processes, clients that read and write one variable, and
+//! the log of their commands.
 
 use crate::sim::prelude::*;
 
-/// Who plays which part: servers come first, then the process that watches them, and clients last.
+/// Roles of the processes: servers come first, then the process that watches them, and clients last.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Roles {
     servers: u16,
@@ -45,6 +45,7 @@ pub enum Request {
 pub struct Command {
     pub client: ProcessId,
     pub number: u32,
+    /// The read or write that the client has requested.
     pub what: Request,
 }
 
@@ -112,9 +113,11 @@ pub(crate) use impl_service_indication;
 pub struct Client {
     /// The number of its latest command.
     pub number: u32,
+    /// The request that has not been answered yet.
     pub open: Option<Request>,
 }
 
+/// Why a client refuses a request while another is open.
 pub const BUSY: &str = "its last operation has not ended";
 
 impl Client {
@@ -134,8 +137,8 @@ impl Client {
     }
 }
 
-/// The commands that a server has, the oldest first. It says all of its state: a variable has the value that was written
-/// last.
+/// The commands that a server has, the oldest first. They are its whole state: the variable has the value that was
+/// written last.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct CommandLog(pub Vec<Command>);
 
@@ -148,7 +151,7 @@ impl CommandLog {
         self.0.is_empty()
     }
 
-    /// The place of this command, from 1, if it is there.
+    /// Sequence number of this command, from 1, if it is in the log.
     pub fn find(&self, command: &Command) -> Option<u32> {
         self.0.iter().position(|known| known == command).map(|index| index as u32 + 1)
     }
@@ -162,7 +165,7 @@ impl CommandLog {
         self.0.iter().take(count as usize).rev().find_map(written).unwrap_or(0)
     }
 
-    /// The answer to the command at this place, from 1, with its client.
+    /// The answer to the command with this sequence number, from 1, with its client.
     pub fn answer(&self, seq: u32) -> Option<(ProcessId, Answer)> {
         let command = self.0.get(seq.checked_sub(1)? as usize)?;
         Some((command.client, Answer { number: command.number, value: self.value(seq), place: seq }))
@@ -221,12 +224,14 @@ impl Answer {
 /// What the observer remembers of operations, to judge whether they could have happened one after the other.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct AtomicityMonitor {
-    /// Of each operation under way: the greatest place of all that had ended when it began.
+    /// For each client's open operation: `greatest_seq` when it began.
     seq_at_begin: Map<ProcessId, u32>,
+    /// Greatest sequence number in the answer to an operation that has ended.
     greatest_seq: u32,
-    /// The value that clients were told for each place.
+    /// The value that clients were told for each sequence number.
     values: Map<u32, u32>,
-    /// The first answer that fits no order, with the greatest place that had ended before and the value told before.
+    /// The first answer that fits no order, with the greatest sequence number that had ended before and the value told
+    /// before.
     wrong_answer: Option<(ProcessId, Answer, u32, u32)>,
 }
 

@@ -11,7 +11,7 @@ pub enum Timer {
     Silent(ProcessId),
 }
 
-/// There is one timer for each server, so they cannot be listed.
+/// Not derived, because there is one timer for each server.
 impl sim::Timer for Timer {
     fn key(self) -> u32 {
         match self {

@@ -1,5 +1,5 @@
-//! The application above a logical clock: it has no purpose but the user's. Whoever is told to send sends; a script can
-//! tell it so, too.
+//! The application above a logical clock: a process sends a message or has a local event when the user or a script
+//! requests it.
 
 use std::fmt::Display;
 use std::hash::Hash;
@@ -19,7 +19,7 @@ const fn offer(name: &'static str) -> RequestKind {
     RequestKind { name, argument: None }
 }
 
-/// One offer for each receiver, because a button says more than a number; so at most six processes take part.
+/// One kind of request for each receiver, so that each has its own button; at most six processes take part.
 impl sim::Request for Request {
     const OFFERS: &'static [RequestKind] = &[
         offer("send to A"),
@@ -44,7 +44,7 @@ impl sim::Request for Request {
     }
 }
 
-/// The place of the local event among the requests on offer; the one of “send to” is the receiver's.
+/// Index of the local event among the kinds of request. The index of “send to” is the number of the receiver.
 pub const LOCAL_INDEX: u8 = 6;
 
 impl Request {
@@ -67,7 +67,7 @@ pub enum ClockEvent {
     Received(ProcessId, u32),
 }
 
-/// An event has happened, and this is its stamp.
+/// An event with its timestamp.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Stamped<S> {
     pub happening: ClockEvent,

@@ -28,7 +28,7 @@ pub struct StampedEvent<'a, S> {
 pub struct ClockHistory<S> {
     /// The events of each process, in order. Shared, because a recording keeps many states of a history.
     lanes: Vec<Vec<Rc<Event<S>>>>,
-    /// By sender and number of a message: the place of its sending in the sender's lane.
+    /// By sender and number of a message: the index of its send event in the sender's lane.
     send_indices: Map<(ProcessId, u32), u32>,
     latest_process: Option<ProcessId>,
 }
@@ -40,7 +40,7 @@ impl<S> Default for ClockHistory<S> {
 }
 
 impl<S: Clone> ClockHistory<S> {
-    /// Files the event that `process`, one of `count`, has just had.
+    /// Records the event that `process`, one of `count`, has just had.
     pub fn record(&mut self, count: u16, process: ProcessId, event: &Stamped<S>) {
         self.lanes.resize_with(usize::from(count), Vec::new);
         let last = self.lanes[process.index()].last();
@@ -59,7 +59,7 @@ impl<S: Clone> ClockHistory<S> {
         self.latest_process = Some(process);
     }
 
-    /// The event that was filed last.
+    /// The event that was recorded last.
     pub fn latest(&self) -> Option<StampedEvent<'_, S>> {
         let process = self.latest_process?;
         self.event_at(process, self.lanes[process.index()].len() as u32)
@@ -79,8 +79,8 @@ impl<S: Clone> ClockHistory<S> {
         self.past_counts().filter_map(|(process, number)| self.event_at(process, number))
     }
 
-    /// How many of the events that happened before the latest one are like this, where the last events of a process are
-    /// like it, if any.
+    /// Number of events that happened before the latest one and satisfy the predicate. Each process's events are
+    /// counted from the newest back to the first that does not.
     pub fn count_before(&self, predicate: impl Fn(&S) -> bool) -> usize {
         let newest_first = |(process, number): (ProcessId, u32)| {
             (1..=number).rev().filter_map(move |number| self.event_at(process, number))

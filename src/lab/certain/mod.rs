@@ -17,10 +17,10 @@ pub const INITIAL_VALUES: [bool; SERVERS] = [true, true, false];
 const STEPS_PER_ROUND: usize = 2 * SERVERS;
 /// Steps after which the learner has won.
 const STEPS_TO_WIN: usize = 3 * STEPS_PER_ROUND;
-/// Place of “coins” among the answers to the closing question. The other two change no assumption of the theorem.
+/// Index of “coins” among the answers to the closing question. The other two change no assumption of the theorem.
 const COINS_ANSWER: usize = 2;
 
-/// A server has heard another.
+/// Delivery of one message to a server, and the server's reaction.
 #[derive(Clone, Copy)]
 struct Step {
     from: usize,
@@ -66,7 +66,8 @@ impl Game {
         self.steps.len() % SERVERS
     }
 
-    /// The step in which a server made what it sends in this half of a round, counted over all rounds.
+    /// The step that produced what a server sends in this phase. A round has two phases; they are counted over all
+    /// rounds.
     fn step_before(&self, phase: usize, server: usize) -> Option<&Step> {
         self.steps.get(phase.checked_sub(1)? * SERVERS + server)
     }

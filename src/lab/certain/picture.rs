@@ -1,4 +1,4 @@
-//! Figure of a game: a column for each half of a round, and under the lanes what can still be decided.
+//! Figure of a game: a column for each of the two phases of a round, and under the lanes what can still be decided.
 
 use super::view::vote_index;
 use super::{Game, SERVERS, senders};

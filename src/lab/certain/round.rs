@@ -68,7 +68,7 @@ impl Round {
         }
     }
 
-    /// The states after the server whose turn it is has heard this one: one for each side of its coin.
+    /// Possible states after the next receiver has got the message of `from`: one for each side of its coin.
     fn successors(self, from: usize, has_coins: bool) -> impl Iterator<Item = Round> {
         [false, has_coins].into_iter().filter_map(move |fallback| self.receive(self.next_receiver()?, from, fallback))
     }
@@ -95,7 +95,7 @@ impl Round {
         (0..3).map(|from| self.disagreement_chance_after(from, has_coins)).fold(0.0, f32::max)
     }
 
-    /// The same, if the next message is from this server.
+    /// Like [`Round::disagreement_chance`], given that the next message comes from `from`.
     pub(super) fn disagreement_chance_after(self, from: usize, has_coins: bool) -> f32 {
         let mut sides: Vec<Round> = self.successors(from, has_coins).collect();
         sides.dedup();

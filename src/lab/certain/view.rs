@@ -3,7 +3,7 @@
 use super::{COINS_ANSWER, Game, INITIAL_VALUES, Round, SERVERS, STEPS_PER_ROUND, Vote, senders};
 use crate::lab::{Button, ButtonAction, ButtonGroup, LabTexts, MoveKind, Screen};
 
-/// Place of the words for a vote: 0, 1, none.
+/// Index of the text for a vote: 0, 1, none.
 pub fn vote_index(vote: Vote) -> usize {
     vote.map_or(2, usize::from)
 }

@@ -1,4 +1,7 @@
-//! “What a partition costs”: two copies of one value, and four ways to answer with and without a cut between them.
+//! “What a partition costs”: two copies of one value, and four policies for answering, with and without a cut between
+//! the copies.
+//!
+//! The client Ann writes at server A, and the client Ben reads at server B.
 
 mod picture;
 mod store;
@@ -10,7 +13,7 @@ use super::{Badges, LabKind, LabState, LabTexts, Move, MoveKind, Screen};
 
 /// Longest delay between the servers, in milliseconds.
 const MAX_LATENCY_MS: usize = 150;
-/// Bits of a way to answer: which server asks the other first.
+/// Bits of a policy: whether server A, and server B, asks the other before it answers.
 const A_ASKS: usize = 0b10;
 const B_ASKS: usize = 0b01;
 const POLICY_COUNT: usize = 4;
@@ -18,14 +21,14 @@ const ALL_POLICIES_MASK: u8 = (1 << POLICY_COUNT) - 1;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Stage {
-    /// What is Ben told?
+    /// The learner is to predict what Ben's read returns.
     FirstQuestion,
     /// The learner has just given this answer.
     Answered(usize),
     Trying,
-    /// “There is no such way”, before all were tried.
+    /// The learner claims that no policy works, but has not tried all.
     ClaimedTooEarly,
-    /// The same, after all four.
+    /// The learner claims that no policy works, after trying all four.
     Claimed,
     /// The question about three copies, with the last answer.
     LastQuestion(Option<usize>),
@@ -35,7 +38,7 @@ enum Stage {
 pub(super) struct PartitionLab {
     store: StoreSettings,
     stage: Stage,
-    /// Ways that were tried under the cut, a bit for each.
+    /// Policies that were tried under the cut, a bit for each.
     tried_policies: u8,
 }
 

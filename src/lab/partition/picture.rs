@@ -5,11 +5,11 @@ use crate::lab::figure::{lerp, rounded_rect};
 use crate::lab::read::{Bar, OPEN_READ_LABEL};
 use crate::lab::{Figure, LabTexts};
 
-/// Place of WRITE among the register's messages; those of a read come before it, its acknowledgement after it.
+/// Index of WRITE among the register's kinds of messages; those of a read come before it, its acknowledgement after it.
 const WRITE_KIND: usize = 2;
 
 impl Outcome {
-    /// How a client fared: a class, and words.
+    /// CSS class and text for the result of a client's operation.
     pub(super) fn result_label(&self, texts: &LabTexts, key: &str, bar: &Bar) -> (&'static str, String) {
         let class = match self.result(bar) {
             ClientResult::Stored | ClientResult::Fresh => "l-yes",
@@ -30,7 +30,7 @@ fn draw_cut(texts: &LabTexts, figure: &mut Figure, y: f32, end: f32) {
     figure.draw_text("l-note", (left, y + 18.0), &texts.get("cut"));
 }
 
-/// Draws a run. `hides_answer`: only until Ben's question reaches B.
+/// Draws a run. `hides_answer`: only until Ben's request reaches B.
 pub fn draw_run(texts: &LabTexts, figure: &mut Figure, store: StoreSettings, outcome: &Outcome, hides_answer: bool) {
     let (left, height, is_narrow) = (figure.axis_start(), figure.height, figure.is_narrow);
     let now_x = figure.width - if is_narrow { 28.0 } else { 190.0 };

@@ -30,6 +30,7 @@ pub struct StoreSettings {
     pub is_cut: bool,
     /// Delay between servers.
     pub latency_ms: usize,
+    /// Whether the first client, Ann, makes her write.
     pub ann_writes: bool,
 }
 
@@ -37,7 +38,7 @@ pub struct StoreSettings {
 pub struct ServerMessage {
     pub from: usize,
     pub sent_at_ms: usize,
-    /// Place among the register's kinds of messages.
+    /// Index among the register's kinds of messages.
     pub kind: usize,
 }
 

@@ -59,7 +59,7 @@ impl PartitionLab {
         Button::new(texts.nth("heal", usize::from(self.store.is_cut)), MoveKind::ToggleCut.with(0)).key("h")
     }
 
-    /// The switch of each server, and the four ways with what came of those that were tried.
+    /// Adds the switch of each server, and the four policies with the results of those that were tried.
     fn show_policies(&self, texts: &LabTexts, screen: &mut Screen) {
         let current = self.store.policy;
         for (server, bit) in [(0, A_ASKS), (1, B_ASKS)] {

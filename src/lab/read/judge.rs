@@ -73,7 +73,7 @@ impl Model {
         self.explain(bars).is_some()
     }
 
-    /// Minimal part of a forbidden history that is still forbidden. A read keeps the writes of its value.
+    /// Minimal part of a forbidden history that is still forbidden. A write stays as long as a read of its value does.
     pub fn minimal_violation(self, bars: &[Bar]) -> Vec<Bar> {
         for removed in bars {
             let rest: Vec<Bar> = bars.iter().copied().filter(|bar| bar != removed).collect();
@@ -105,7 +105,7 @@ pub(super) fn read_from_future(bars: &[Bar]) -> Option<&Bar> {
     bars.iter().find(|bar| !is_written_in_time(bars, bar, bar.value))
 }
 
-/// Calls (`true`) and answers in order of time, each with the place of its bar. Bars that only touch do not overlap.
+/// Calls (`true`) and answers in order of time, each with the index of its bar. Bars that only touch do not overlap.
 fn events(bars: &[Bar]) -> Vec<(u32, Bar, bool)> {
     let time = |(_, bar, is_call): &(u32, Bar, bool)| (if *is_call { Some(bar.call) } else { bar.answer }, *is_call);
     let mut events = Vec::new();
@@ -117,7 +117,7 @@ fn events(bars: &[Bar]) -> Vec<(u32, Bar, bool)> {
     events
 }
 
-/// Asks the checker of histories, and renames what it finds to places and clients of bars.
+/// Runs the history checker, and translates the orders that it finds into indices and clients of bars.
 fn find_orders(bars: &[Bar], model: ConsistencyModel) -> Option<Vec<ClientView>> {
     let (mut builder, mut bar_indices) = (HistoryBuilder::new(), Vec::new());
     for (index, bar, is_call) in events(bars) {

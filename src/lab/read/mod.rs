@@ -17,7 +17,7 @@ const END_TIME: usize = 100;
 const MAX_BARS: usize = 12;
 const MAX_CLIENTS: usize = 4;
 const MAX_VALUE: usize = 99;
-/// Place of “reads ?” among the words for what a bar does.
+/// Index of “reads ?” among the texts for what a bar does.
 pub(super) const OPEN_READ_LABEL: usize = 3;
 /// Length of the shortest bar, and of a new one.
 const MIN_BAR_LENGTH: usize = 4;
@@ -33,6 +33,7 @@ pub(super) struct Editor {
     viewer: usize,
     /// Number of the puzzle, or 0.
     puzzle: usize,
+    /// Whether the first question is still open.
     is_asking: bool,
     /// Answers to the first question, a bit for each value.
     guessed: u8,

@@ -32,7 +32,7 @@ fn point_times(order: &[Bar]) -> Vec<f32> {
 }
 
 impl Editor {
-    /// Draws the bars and an order. If there is a reason, bars outside it fade.
+    /// Draws the bars and an order. If there is a violation, the bars outside it fade.
     pub(super) fn draw(&self, texts: &LabTexts, figure: &mut Figure, order: &[Bar], violation: &[Bar]) {
         let clients = self.bars.iter().fold(2, |count, bar| count.max(bar.client + 1));
         if figure.is_narrow {

@@ -10,7 +10,7 @@ use crate::lab::{Button, ButtonAction, ButtonGroup, LabKind, LabState, LabTexts,
 const NUDGE_DISTANCE: usize = 4;
 
 impl Bar {
-    /// Place of its words: a read, a write, a write without an answer.
+    /// Index of its label: a read, a write, a write without an answer.
     pub(super) fn label_index(&self) -> usize {
         usize::from(self.writes) + usize::from(self.answer.is_none())
     }
@@ -79,7 +79,7 @@ impl Editor {
             .collect()
     }
 
-    /// Those of them that a model allows.
+    /// The offered values that a model allows.
     fn allowed_values(&self, model: Model) -> Vec<usize> {
         let is_allowed = |value: &usize| {
             self.after_move(MoveKind::SetValue.with(*value)).is_some_and(|next| model.allows(&next.bars))
@@ -182,7 +182,7 @@ impl Editor {
         screen.keys.push(("m", MoveKind::Model.with((self.model as usize + 1) % Model::ALL.len())));
     }
 
-    /// A step of the selected bar or of its answer, over whatever is in the way.
+    /// Move that shifts the selected bar, or its answer, a little earlier or later, jumping over other bars.
     fn nudge(&self, kind: MoveKind, is_later: bool) -> Option<Move> {
         let bar = self.selected_bar();
         let now = if kind == MoveKind::MoveAnswer { bar.answer? } else { bar.call };

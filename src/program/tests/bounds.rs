@@ -1,4 +1,4 @@
-//! No text makes the reader or the interpreter panic, and both come to an end.
+//! No text makes the parser or the interpreter panic, and both terminate.
 
 use std::thread;
 
@@ -20,7 +20,7 @@ impl SeededRng {
     }
 }
 
-/// Reads a program, and lets everything happen in it that can.
+/// Parses a program and runs up to eight random handlers. Returns whether it could be parsed.
 fn parse_and_run(text: &str, rng: &mut SeededRng) -> bool {
     let program = match parse_program(text) {
         Ok(program) => program,

@@ -5,8 +5,8 @@ use std::fmt::Write;
 use super::support::{Process, format_mistakes};
 use crate::program::parse_program;
 
-/// Programs, each followed by what is said about it, in lines that begin with `>`. What is one line stands in a handler.
-/// `UPDATE_GOLDEN=1 cargo test` writes what is said now.
+/// Programs, each followed by its diagnostics in lines that begin with `>`. A one-line program is wrapped in a handler.
+/// `UPDATE_GOLDEN=1 cargo test` rewrites the diagnostics.
 const MISTAKES: &str = include_str!("mistakes.txt");
 
 /// A program in which line 12 is this one.
@@ -17,7 +17,7 @@ fn wrap_in_handler(line: &str) -> String {
     )
 }
 
-/// All that is said about a program, read or run.
+/// Mistakes from parsing or starting a program, one a line.
 fn diagnostics(text: &str) -> String {
     match parse_program(text) {
         Err(mistakes) => format_mistakes(&mistakes),

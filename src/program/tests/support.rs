@@ -25,7 +25,7 @@ pub fn format_mistakes(mistakes: &[Mistake]) -> String {
     mistakes.iter().map(|mistake| format!("{mistake}\n")).collect()
 }
 
-/// Surroundings of A among three processes.
+/// Environment of process A among three.
 pub struct StubEnvironment {
     pub draw_count: u64,
 }

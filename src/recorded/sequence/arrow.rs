@@ -28,7 +28,7 @@ pub enum Direction {
     Both,
 }
 
-/// Line between the two ends.
+/// Arrow symbol between the two ends, such as `-->>`.
 #[derive(Clone, Copy, Debug)]
 struct ArrowToken {
     length: usize,
@@ -37,7 +37,7 @@ struct ArrowToken {
     is_dotted: bool,
 }
 
-/// Signs of Mermaid, each after those that begin with it.
+/// Arrows of Mermaid. One that is a prefix of another comes after it.
 const MERMAID_ARROWS: [(&str, Direction); 34] = [
     ("<<-->>", Direction::Both),
     ("<<->>", Direction::Both),
@@ -119,7 +119,7 @@ pub fn read(line: &str, dialect: Dialect) -> Option<Arrow> {
 }
 
 impl Arrow {
-    /// The right end without what is said of it beside its name.
+    /// Strips delay, activation, link and colour from the right end. Delay and activation are stored in the arrow.
     fn strip_modifiers<'a>(&mut self, mut end: &'a str, dialect: Dialect) -> &'a str {
         if let Some((delay, rest)) = end.strip_prefix('(').and_then(|rest| rest.split_once(')'))
             && let Some(delay) = if delay.trim().is_empty() { Some(0) } else { delay.trim().parse().ok() }
@@ -175,7 +175,7 @@ pub fn split_at_colon(line: &str) -> (&str, &str) {
     (line, "")
 }
 
-/// Places of a text outside double quotes.
+/// Byte offsets of the characters outside double quotes.
 fn unquoted_offsets(text: &str) -> impl Iterator<Item = usize> {
     let mut is_quoted = false;
     let last = text.rfind('"').unwrap_or(0);
@@ -185,7 +185,7 @@ fn unquoted_offsets(text: &str) -> impl Iterator<Item = usize> {
     })
 }
 
-/// The arrow that begins here. `follows_blank`: a blank stands before it.
+/// Parses the arrow at the start of `text`.
 fn parse_token(text: &str, follows_blank: bool, dialect: Dialect) -> Option<ArrowToken> {
     for (arrow, direction) in [('→', Direction::Right), ('←', Direction::Left), ('↔', Direction::Both)] {
         if text.starts_with(arrow) {

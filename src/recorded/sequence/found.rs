@@ -85,7 +85,8 @@ pub fn find_diagrams(text: &str) -> Vec<FoundDiagram<'_>> {
     if !["sequenceDiagram", "@startuml", "```", "~~~", ":::"].iter().any(|delimiter| text.contains(delimiter)) {
         return found;
     }
-    // Text outside fences that is not looked at yet, and the fence that is open: its sign, its word, its first line.
+    // The open fence: its delimiter, its language, and the line and offset of its content. Then the line and offset of
+    // the unfenced text that is still to be searched.
     let mut open: Option<(&str, String, u32, usize)> = None;
     let mut unfenced_start = (1, 0);
     let mut at = 0;
@@ -136,7 +137,7 @@ fn fenced_diagram<'a>(text: &'a str, line: u32, word: &str) -> Option<FoundDiagr
     Some(FoundDiagram { dialect, text, line, other_kind: other })
 }
 
-/// Diagrams that say themselves what they are.
+/// Collects the diagrams that begin with `sequenceDiagram` or `@startuml`.
 fn collect_by_header<'a>(text: &'a str, line: u32, found: &mut Vec<FoundDiagram<'a>>) {
     if !text.contains("sequenceDiagram") && !text.contains("@startuml") {
         return;
@@ -157,7 +158,8 @@ fn collect_by_header<'a>(text: &'a str, line: u32, found: &mut Vec<FoundDiagram<
             () if line.starts_with("@startuml") => Some(Dialect::PlantUml),
             () => None,
         };
-        // Mermaid also stands in pages. What follows a diagram of PlantUML may be the comment by which it comes back exactly.
+        // Mermaid may be embedded in HTML. A diagram of PlantUML stays open, because the comment with its embedded
+        // source may follow it.
         let is_closed = open == Some(Dialect::Mermaid) && line.starts_with("</");
         if let Some(dialect) = open.filter(|_| is_closed || begun.is_some()) {
             close(dialect, first, from);
@@ -198,7 +200,7 @@ fn other_mermaid_kind(word: &str) -> Option<&'static str> {
     OTHER_MERMAID_KINDS.iter().find(|(begin, _)| word.starts_with(begin)).map(|(_, name)| *name)
 }
 
-/// What a text is whose first line has the name of another diagram of Mermaid, or of Graphviz.
+/// Kind of diagram, such as "a flowchart", if the text is Graphviz, or Mermaid but no sequence diagram.
 pub fn other_diagram_kind(text: &str) -> Option<&'static str> {
     let word = first_word(text)?;
     let first = text.lines().map(str::trim).find(|line| line.starts_with(word))?;
@@ -216,7 +218,7 @@ pub fn other_diagram_kind(text: &str) -> Option<&'static str> {
     (known && (is_alone || !rest.starts_with([':', '-', '('])) && !rest.contains("->")).then_some(name)
 }
 
-/// What a diagram of PlantUML is that is no sequence diagram.
+/// Kind of a PlantUML diagram, such as "a class diagram"; `None` for a sequence diagram.
 fn other_plantuml_kind(text: &str, line: u32, dialect: Dialect) -> Option<&'static str> {
     if dialect != Dialect::PlantUml {
         return None;

@@ -10,7 +10,7 @@ pub struct Lane {
     pub alias: String,
     /// Name that is shown.
     pub display_name: String,
-    /// Its place from left to right, if that is said.
+    /// Sort key from left to right, if one is declared.
     pub order: Option<i32>,
 }
 
@@ -75,7 +75,7 @@ fn alias_in(configuration: &str) -> Option<String> {
     alias.map(|alias| alias.trim().to_owned()).filter(|alias| !alias.is_empty())
 }
 
-/// Declaration without its stereotype, link, colours and order, which it gives beside.
+/// Strips stereotype, link, colours and order from a declaration. Returns the rest and the order.
 fn without_styles(text: &str) -> (String, Option<i32>) {
     let mut rest = text.to_owned();
     for (begin, end) in [("<<", ">>"), ("[[", "]]"), ("[style", "]")] {

@@ -73,7 +73,7 @@ impl Reader {
         self.flush_arrows();
     }
 
-    /// Makes events and messages of the arrows that leave at one height. Each arrives as much later as it takes.
+    /// Makes events and messages of the arrows that leave at one height. They arrive in the order of their delays.
     pub fn flush_arrows(&mut self) {
         let waiting = std::mem::take(&mut self.pending);
         let mut ends: Vec<(u32, usize, bool)> = Vec::new();
@@ -86,7 +86,7 @@ impl Reader {
         for (_, number, is_receipt) in ends {
             let PendingMessage { arrow, from, to, line } = &waiting[number];
             let process = if is_receipt { to.filter(|_| !arrow.is_lost) } else { *from };
-            // A message to oneself is an event, whose words it has.
+            // A message to oneself becomes a single event with the text of the message.
             let is_to_self = from == to;
             if let Some(process) = process.filter(|_| !(is_to_self && is_receipt)) {
                 let description = if is_to_self { plain_text(&arrow.text) } else { String::new() };

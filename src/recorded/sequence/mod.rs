@@ -31,7 +31,7 @@ pub enum Language {
 pub enum Dialect {
     Mermaid,
     PlantUml,
-    /// That of websequencediagrams.com and sequencediagram.org, which have no line that names them.
+    /// Language of websequencediagrams.com and sequencediagram.org, which has no header line.
     Web,
 }
 
@@ -72,7 +72,7 @@ pub fn read_sequence(text: &str, first_line: u32, dialect: Dialect) -> Result<Re
     for process in &reader.builder.run.processes {
         lanes.push((reader.lane_orders.get(&process.name).copied().unwrap_or(0), process.name.clone()));
     }
-    // Lanes may say their places only after others have come.
+    // A lane may declare its order after other lanes have appeared, so the script is read again with the lanes sorted.
     let reader = if reader.lane_orders.is_empty() {
         reader
     } else {

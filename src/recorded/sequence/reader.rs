@@ -17,7 +17,7 @@ pub enum OpenText {
     /// Over whom a note stands, and its text so far.
     Note(Vec<String>, String),
     Title(String),
-    /// Words that belong to no lane.
+    /// Legend, header or footer, whose text is dropped.
     Ignored,
 }
 
@@ -25,17 +25,18 @@ pub enum OpenText {
 pub struct Block {
     /// Whether all of its parts happen, and not only the first.
     runs_all_branches: bool,
-    /// Whether its first part is over.
+    /// Whether its first alternative has ended, so that the rest is skipped.
     is_skipping: bool,
 }
 
 pub struct Reader {
     pub dialect: Dialect,
     pub builder: RunBuilder,
-    /// Shown names of lanes by those that arrows use.
+    /// Display name of each lane, by its alias.
     pub display_names: BTreeMap<String, String>,
-    /// Names that arrows use, by the shown names.
+    /// Alias of the first lane with each display name.
     pub aliases: BTreeMap<String, String>,
+    /// Declared sort keys of lanes, by display name.
     pub lane_orders: BTreeMap<String, i32>,
     pub blocks: Vec<Block>,
     /// What was left out, with how often.
@@ -59,10 +60,10 @@ pub struct Reader {
 /// Keywords that declare a lane.
 const LANE_KEYWORDS: [&str; 9] =
     ["participant", "actor", "boundary", "control", "entity", "database", "collections", "queue", "rparticipant"];
-/// Words that begin a part of a diagram in every language.
+/// Keywords that begin a block in every language.
 const BLOCK_KEYWORDS: [&str; 10] =
     ["loop", "rect", "box", "group", "par", "par_over", "critical", "opt", "alt", "break"];
-/// Words that begin a part of a diagram in all languages but Mermaid.
+/// Keywords that begin a block in all languages but Mermaid.
 const NON_MERMAID_BLOCKS: [&str; 14] = [
     "par2",
     "partition",
@@ -325,7 +326,7 @@ impl Reader {
         self.display_names.get(&name).cloned().unwrap_or(name)
     }
 
-    /// The process at the end of an arrow, which may name it twice; `None` for the margin of the diagram.
+    /// Process at one end of an arrow, which may declare it as `"Alice" as A`; `None` for the margin of the diagram.
     pub fn resolve_end(&mut self, name: &str) -> Option<ProcessId> {
         let margin = ["", "[", "]", "?", "[x", "[o", "x]", "o]", "[*]"];
         if margin.contains(&name) {

@@ -34,7 +34,7 @@ pub fn strip_keyword<'a>(line: &'a str, word: &str) -> Option<&'a str> {
 fn parse_mermaid<'a>(lines: impl Iterator<Item = (u32, &'a str)>) -> Script {
     let mut script = Script::default();
     let (mut in_front_matter, mut is_begun) = (false, false);
-    // Sign that ends what was begun on an earlier line and means no message.
+    // Terminator of the multi-line block that is being skipped.
     let mut skip_until: Option<&str> = None;
     // Statement with a configuration that goes on.
     let mut open: Option<Statement> = None;
@@ -87,7 +87,8 @@ fn parse_mermaid<'a>(lines: impl Iterator<Item = (u32, &'a str)>) -> Script {
     script
 }
 
-/// Parts of a line of Mermaid: `;` ends a statement and `#` begins a comment, unless they belong to a sign such as `#9829;`.
+/// Splits a line of Mermaid: `;` ends a statement and `#` begins a comment, unless they belong to an entity such as
+/// `#9829;`.
 fn split_statements(line: &str) -> Vec<&str> {
     let (mut parts, mut from, mut at) = (Vec::new(), 0, 0);
     while let Some(found) = line[at..].find(['#', ';']).map(|found| at + found) {
@@ -108,7 +109,7 @@ fn split_statements(line: &str) -> Vec<&str> {
     parts
 }
 
-/// Things of several lines that mean no message, by their beginnings and their ends.
+/// Multi-line blocks that are skipped: how each begins and ends.
 const SKIPPED_BLOCKS: [(&str, &str); 6] = [
     ("<style>", "</style>"),
     ("!procedure", "!endprocedure"),
@@ -143,7 +144,7 @@ fn parse_plantuml(text: &str, first_line: u32, dialect: Dialect) -> Script {
             continue;
         }
         if let Some((begin, end)) = SKIPPED_BLOCKS.iter().find(|(begin, _)| strip_keyword(text, begin).is_some()) {
-            // A picture of one line has its end there.
+            // The block may end on the line on which it begins.
             skip_until = Some(*end).filter(|end| !text[begin.len()..].contains(end));
             continue;
         }

@@ -1,8 +1,8 @@
-//! Words of a sequence diagram as a reader sees them: without the signs that only say how they look.
+//! Turns the labels of a sequence diagram into plain text: decodes entities and strips markup.
 
 use crate::recorded::source::one_line;
 
-/// Signs that have a name in HTML and that diagrams use.
+/// Named HTML entities that diagrams use.
 const HTML_ENTITIES: [(&str, char); 18] = [
     ("quot", '"'),
     ("amp", '&'),
@@ -63,7 +63,8 @@ fn parse_tag(text: &str) -> Option<(Option<char>, usize)> {
     }
 }
 
-/// Sign by its number or its name: `#9829;`, `&#9829;`, `&infin;`, `<U+221E>`.
+/// Parses an entity such as `#9829;`, `&#9829;`, `&infin;` or `<U+221E>`. Returns its character and its length in
+/// bytes.
 fn parse_entity(text: &str) -> Option<(Option<char>, usize)> {
     if let Some(code) = text.strip_prefix("<U+").or_else(|| text.strip_prefix("<u+")) {
         let end = code.find('>')?;

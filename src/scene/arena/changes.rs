@@ -1,7 +1,7 @@
 //! Changes of the newest step, written at the process: each old value struck through, the new one boxed.
 //!
-//! It stands in free space beside the card, over no other card and inside the picture; where there is none, the panel's
-//! sentences say it alone.
+//! The text goes in free space beside the process's card, inside the picture. If there is no such space, only the panel
+//! shows the changes.
 
 use super::layout::{ArenaGeometry, MIN_RADIUS_FOR_NAME};
 use super::messages::Traffic;
@@ -17,16 +17,16 @@ use crate::sim::World;
 
 /// Greatest number of lines at a process; further changes are counted.
 const MAX_LINES: usize = 4;
-/// The widest that a line may be, a name and an old value of it, and how high it is, px.
+/// Sizes of a line, px: the maximum width of the line, of its variable name and of its old value; then its height.
 const MAX_LINE_WIDTH: f32 = 190.0;
 const MAX_NAME_WIDTH: f32 = 96.0;
 const MAX_OLD_WIDTH: f32 = 44.0;
 const LINE_HEIGHT: f32 = 17.0;
-/// The least distance to what it must not cover.
+/// Distance between the text and its card, px.
 const GAP: f32 = 3.0;
 
-/// Room around a process, px: from its middle to the sides and the bottom of its card, and to its top, where a hand is
-/// raised; beyond the disc of a process without a card; and to a name that stands outside.
+/// Space reserved around a process, px: from the centre of its card to the sides and bottom, and to the top, where the
+/// role sign is; around a disc without a card; around a disc whose name is written outside it.
 const CARD_EXTENT: (f32, f32) = (42.0, 50.0);
 const DISC_MARGIN: f32 = 4.0;
 const NAME_MARGIN: f32 = 24.0;
@@ -101,8 +101,8 @@ pub(super) struct ChangeNotes {
     omitted_count: usize,
 }
 
-/// Finds a place for what the newest step changed, off what is `taken`; `details` are what stands beside each process.
-/// Where there is no room for four lines there may be for fewer.
+/// Lays out the changes of the newest step, avoiding the `taken` areas; `details` is the area of each process's
+/// details. Lines are dropped until the text fits.
 pub(super) fn lay_out(
     flight: &Traffic<'_>,
     details: &[Option<Rect>],
@@ -166,7 +166,7 @@ fn variables(input: &SceneInput<'_>, world: &World, process: ProcessId) -> Vec<V
     variables
 }
 
-/// Line: the name, what it was, what it is now.
+/// One changed variable: its name, its old value and its new value.
 struct Line {
     name: String,
     old: String,

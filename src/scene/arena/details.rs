@@ -162,7 +162,8 @@ pub fn draw_cell_frame(list: &mut DisplayList, rect: Rect, progress: EntryProgre
 /// The height of a vector's columns with their numbers and names.
 const VECTOR_HEIGHT: f32 = 42.0;
 
-/// A vector as columns: the number over each, whose it is under it, its own one boxed.
+/// Draws a vector as columns, each with its number above and its process below; the process's own column is boxed.
+/// Returns the width.
 fn draw_vector(
     list: &mut DisplayList,
     input: &SceneInput<'_>,
@@ -197,7 +198,7 @@ fn draw_vector(
         }
         list.rect(Rect::new(x - 3.0 * s, foot - bar_height, 6.0 * s, bar_height), 0.0, Some(Fill::Solid(tone)), None);
         list.line(pt(x - 4.5 * s, foot), pt(x + 4.5 * s, foot), Stroke::new(Tone::Ink2, 1.0));
-        // News is told by weight as well.
+        // A new value is bold as well as coloured.
         let weight = if count.news { FontWeight::Strong } else { FontWeight::Text };
         let number = Text::new(
             count.number.to_string(),

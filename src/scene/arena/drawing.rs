@@ -22,7 +22,7 @@ const MAX_SPARSE_PROCESSES: u16 = 64;
 /// Draws the arena of this moment at this size.
 pub fn arena(input: &SceneInput<'_>, width: f32, height: f32) -> DisplayList {
     let mut list = DisplayList::new(width, height);
-    // Nothing can be seen in less than this, and no direction be told.
+    // A smaller picture shows nothing, and directions in it are undefined.
     if width < 8.0 || height < 8.0 {
         return list;
     }
@@ -164,7 +164,7 @@ fn draw_links(list: &mut DisplayList, input: &SceneInput<'_>, geometry: &ArenaGe
     let s = geometry.scale;
     let mut marks: Vec<Point> = Vec::new();
     let pairs = || ProcessId::all(count).flat_map(move |a| (a.0 + 1..count).map(move |b| (a, ProcessId(b))));
-    // Among many, links are drawn only where there are few.
+    // With many processes, links are drawn only if the topology is sparse.
     let is_crowded = count > MAX_SPARSE_PROCESSES
         || count > MAX_DETAILED_PROCESSES
             && !geometry.detailed

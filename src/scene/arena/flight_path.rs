@@ -1,4 +1,4 @@
-//! The way of a message through the arena: straight, or in an arc around what stands in between.
+//! The path of a message through the arena: straight, or an arc around the processes in between.
 
 use crate::scene::draw::path::{Point, segment_distance};
 
@@ -31,14 +31,14 @@ impl FlightPath {
         }
         let lift = match blocked {
             false => 0.0,
-            // Over what stands in a row, since details stand under it.
+            // Prefer to pass above a row of processes, since their details are below it.
             true if right < left - 0.5 => right,
             true => -left,
         };
         FlightPath { from, to, lift: lift.clamp(-0.4 * length, 0.4 * length) }
     }
 
-    /// No higher or lower than a picture of this height has room for.
+    /// Same path, flattened to stay inside a picture of this height.
     pub fn within(self, height: f32) -> FlightPath {
         let (middle, up) = (self.from.lerp(self.to, 0.5).y, (self.to - self.from).unit().perp().y);
         let (top, bottom) = (MARGIN - middle, height - MARGIN - middle);
@@ -66,13 +66,13 @@ impl FlightPath {
         FlightPath { from, to, lift: self.lift * rest * rest }
     }
 
-    /// The point after this part of it.
+    /// The point at this fraction of the path, from 0 to 1.
     pub fn at(&self, fraction: f32) -> Point {
         let side = (self.to - self.from).unit().perp() * self.lift;
         self.from.lerp(self.to, fraction) + side * (4.0 * fraction * (1.0 - fraction))
     }
 
-    /// Direction of the path at this part of the way.
+    /// Direction of the path at this fraction of it.
     pub fn direction(&self, fraction: f32) -> Point {
         self.at(fraction + 0.02) - self.at(fraction - 0.02)
     }

@@ -12,7 +12,7 @@ use crate::scene::input::arrangement::{ArenaArrangement, ArenaLayout, ArenaOffse
 pub const MAX_DETAILED_PROCESSES: u16 = 9;
 /// The most that are drawn as cards, where the person asks for a layout that has room for them.
 const MAX_CARDS: u16 = 16;
-/// A card's disc, and the circle of its timer around it.
+/// Radius of a card's disc, px.
 const CARD_DISC_RADIUS: f32 = 25.0;
 /// Least distance between cards, px.
 const MIN_CARD_PITCH: f32 = 88.0;
@@ -137,7 +137,7 @@ impl ArenaGeometry {
         None
     }
 
-    /// The way between two processes that a link takes, around those that stand in between. It is the same way back.
+    /// The path of the link between two processes, around those in between. It is the same in both directions.
     pub fn link_path(&self, from: ProcessId, to: ProcessId) -> FlightPath {
         let (a, b) = (self.centres[from.index()], self.centres[to.index()]);
         if !self.detailed {
@@ -145,7 +145,7 @@ impl ArenaGeometry {
         }
         let others = self.centres.iter().enumerate();
         let others = others.filter(|(index, _)| *index != from.index() && *index != to.index());
-        // Told from the first of the two, so that both ways are one.
+        // Computed from the lower process id, so that both directions give the same path.
         let back = from > to;
         let (a, b) = if back { (b, a) } else { (a, b) };
         let course = FlightPath::around(a, b, others.map(|(_, centre)| *centre), self.disc + 12.0 * self.scale);
@@ -193,7 +193,7 @@ fn resolve_layout(layout: ArenaLayout, input: &LayoutInput<'_>) -> ArenaLayout {
     }
 }
 
-/// Positions of all processes, with a margin of `margin` if the picture allows it. `pitch`: preferred distance, px.
+/// Positions of all processes, inside `margin` if the picture allows it. `pitch`: preferred distance, px.
 fn position_processes(
     layout: ArenaLayout,
     input: &LayoutInput<'_>,

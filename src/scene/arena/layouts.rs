@@ -18,11 +18,11 @@ pub struct LayoutInput<'a> {
     pub links: Option<&'a [(ProcessId, ProcessId)]>,
     /// Group of each process, from 0; empty if there are no groups.
     pub groups: &'a [u8],
-    /// Does the script part the processes into these groups?
+    /// Does the fault script partition the processes into these groups?
     pub parted: bool,
 }
 
-/// From which side of a process its details go away.
+/// The side of a process on which its details are drawn.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum DetailSide {
     Left,
@@ -65,7 +65,7 @@ pub(super) struct ProcessPositions {
 const MIN_DISC_PITCH: f32 = 30.0;
 /// Details narrower than this stand under their process rather than beside it.
 const MIN_DETAILS_WIDTH: f32 = 84.0;
-/// Room that a card needs above its middle: a hand is raised over its timer.
+/// Space that a card needs above its centre, px: the role sign is drawn above the timer.
 pub(super) const CARD_HEADROOM: f32 = 52.0;
 /// The widest details.
 const MAX_DETAILS_WIDTH: f32 = 190.0;
@@ -127,7 +127,7 @@ pub(super) fn two_rows(count: u16, width: f32, height: f32, scale: f32) -> (Vec<
     let below = count - above;
     let side = (width * 0.19).min(215.0 * scale);
     let (left, right) = (side, width - side);
-    // The lower row is drawn in, so that links between the rows are long enough for a token.
+    // The lower row is indented, so that links between the rows are long enough for a token.
     let indent = match below {
         0 | 1 => 0.0,
         2 | 3 => width * 0.13,
@@ -172,7 +172,7 @@ pub(super) fn two_rows(count: u16, width: f32, height: f32, scale: f32) -> (Vec<
 
 /// Number of columns and rows in which neighbours are farthest from each other.
 fn grid_shape(count: u16, width: f32, height: f32) -> (u16, u16) {
-    // Few have details beside them, so they share the height rather than the width.
+    // Up to 16 processes have details beside them, so prefer rows to columns.
     let height = if count <= 16 { 1.6 * height } else { height };
     let mut best = (1, count, -1.0);
     for columns in 1..=count {
@@ -185,7 +185,7 @@ fn grid_shape(count: u16, width: f32, height: f32) -> (u16, u16) {
     (best.0, best.1)
 }
 
-/// Middle of part `index` when a length is divided into `slots` equal parts, at least `edge` from both ends.
+/// Centre of slot `index` when a length is divided into `slots` equal slots, at least `edge` from both ends.
 fn slot_centre(index: f32, slots: u16, length: f32, edge: f32) -> f32 {
     let each = length / f32::from(slots.max(1));
     let inset = (each / 2.0).max(edge);
@@ -193,7 +193,7 @@ fn slot_centre(index: f32, slots: u16, length: f32, edge: f32) -> f32 {
     if slots > 1 { inset + step * index } else { length / 2.0 }
 }
 
-/// The least distance from one part to the next.
+/// Distance between the centres of neighbouring slots.
 fn slot_pitch(slots: u16, length: f32, edge: f32) -> f32 {
     if slots > 1 { slot_centre(1.0, slots, length, edge) - slot_centre(0.0, slots, length, edge) } else { f32::MAX }
 }
@@ -282,7 +282,7 @@ fn neighbours(input: &LayoutInput<'_>) -> Option<Vec<Vec<u16>>> {
     Some(neighbours)
 }
 
-/// Parents and levels, from the first process down along the links; without links, each passes on to two.
+/// Parents and levels of a breadth-first tree from the first process; a binary tree if no links are given.
 fn levels(input: &LayoutInput<'_>) -> (Vec<Option<u16>>, Vec<Vec<u16>>) {
     let count = input.count;
     let Some(neighbours) = neighbours(input) else {
@@ -324,7 +324,7 @@ fn levels(input: &LayoutInput<'_>) -> (Vec<Option<u16>>, Vec<Vec<u16>>) {
     (parents, levels)
 }
 
-/// The first process on top, those that hear it under it.
+/// A tree with the first process on top and each process above its children.
 pub(super) fn tree(input: &LayoutInput<'_>, edge: Point) -> ProcessPositions {
     let LayoutInput { count, width, height, scale, .. } = *input;
     let (parents, levels) = levels(input);
@@ -381,7 +381,7 @@ pub(super) fn tree(input: &LayoutInput<'_>, edge: Point) -> ProcessPositions {
         for (place, &at) in level.iter().enumerate() {
             let (row, x) = if is_wide {
                 let place = place as u16;
-                // Folded, one who follows another stands beneath.
+                // A folded level is filled column by column.
                 (place % rows, slot_centre(f32::from(place / rows), across, width, edge.x))
             } else {
                 (0, slot_centre(column[usize::from(at)], leaves, width, edge.x))

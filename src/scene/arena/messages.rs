@@ -31,7 +31,7 @@ struct FlyingMessage<'a> {
     serial: u32,
     row: &'a MessageRow,
     progress: f32,
-    /// Lost, and shown at the place where it went.
+    /// The message is lost, and is shown where that happened.
     is_lost: bool,
 }
 
@@ -61,7 +61,7 @@ pub(super) struct Traffic<'a> {
 }
 
 impl<'a> Traffic<'a> {
-    /// `obstacles`: what stands beside processes. No token lies on it, nor on a process.
+    /// `obstacles`: the areas of the processes' details. No token is put on them, nor on a process.
     pub fn new(
         input: &'a SceneInput<'a>,
         geometry: &'a ArenaGeometry,
@@ -141,7 +141,7 @@ impl<'a> Traffic<'a> {
         }
     }
 
-    /// Draws the messages. Words keep off the areas that are `taken`.
+    /// Draws the messages. Labels avoid the areas that are `taken`.
     pub fn draw_messages(&self, list: &mut DisplayList, taken: &[Rect]) {
         let (input, geometry) = (self.input, self.geometry);
         let mut batch = MarkBatch::default();
@@ -154,7 +154,7 @@ impl<'a> Traffic<'a> {
         labels.draw(list);
     }
 
-    /// The areas of the tokens, and the ends of their ways.
+    /// The area of each token, with the ends of its path.
     pub fn token_areas(&self) -> impl Iterator<Item = (Rect, (Point, Point))> {
         let wide = 2.6 * token_radius(self.geometry);
         self.flying.iter().map(move |flying| {
@@ -191,7 +191,7 @@ fn flying_messages<'a>(input: &SceneInput<'a>) -> Vec<FlyingMessage<'a>> {
     let mut flying = Vec::new();
     for serial in input.messages_between(input.event, input.event) {
         let Some(row) = input.recording.message(serial) else { continue };
-        // Of the others nobody knows where they are.
+        // Through a lens, a message of unknown fate is shown only in the step that sends it.
         if input.is_end_unknown(row) && row.sent != input.event {
             continue;
         }
@@ -300,7 +300,7 @@ fn draw_message(
     list.hit(HitShape::Circle(at, size), HitTarget::Message(serial), sentence);
 }
 
-/// The ground of what is chosen or pointed at.
+/// Draws the circle behind a token that is selected or hovered.
 fn draw_halo(list: &mut DisplayList, at: Point, radius: f32, selected: bool) {
     let tone = if selected { Tone::Selection } else { Tone::Raised };
     let edge = Stroke::new(Tone::Ink0, if selected { 1.5 } else { 1.0 });
@@ -364,8 +364,8 @@ struct MessageLabels<'a> {
     scale: f32,
     /// Lower right corner of the picture.
     picture: Point,
-    /// Wanted labels: the old text, struck through; the text; places; and the weight. A label with weight 0 must not be
-    /// left out.
+    /// Labels to place: the old text, struck through; the text; candidate areas; and the priority. A label with
+    /// priority 0 is never left out.
     pending: Vec<(String, String, Vec<Rect>, u8)>,
 }
 
@@ -392,7 +392,7 @@ impl<'a> MessageLabels<'a> {
         font.scaled(self.scale)
     }
 
-    /// Under a token, over it or beside it; after what it was.
+    /// Queues a label for below, above or beside a token. `was` is the text before a forgery, if any.
     fn add_label(&mut self, (was, text): (String, String), at: Point, size: f32, priority: u8) {
         let font = self.font(priority);
         let (w, h) = (self.input.measure.width(&text, font) + self.old_text_width(&was, font), font.size * 1.1);
@@ -410,13 +410,13 @@ impl<'a> MessageLabels<'a> {
         if was.is_empty() { 0.0 } else { self.input.measure.width(was, font) + 5.0 * self.scale }
     }
 
-    /// The weightiest first.
+    /// Draws the labels, priority 0 first.
     fn draw(mut self, list: &mut DisplayList) {
         for priority in 0..=2 {
             let font = self.font(priority);
             for (was, text, places, _) in self.pending.iter().filter(|label| label.3 == priority) {
                 let found = self.placer.place_clear(places);
-                // How many there are must be told even where it covers something.
+                // A label with priority 0 is drawn even if it covers something.
                 let Some(place) = found.or((priority == 0 && !places.is_empty()).then_some(0)) else { continue };
                 let tone = if priority == 0 { Tone::Ink0 } else { Tone::Ink1 };
                 let at = pt(places[place].centre().x, places[place].centre().y + font.baseline_offset());

@@ -31,7 +31,7 @@ impl PartitionLine {
         self.letters[a.index()] != self.letters[b.index()]
     }
 
-    /// After what part of its way a message that is stopped here stands still, in front of the seam.
+    /// Fraction of its path at which a message stops, just before this line.
     pub fn stop_progress(&self, path: &FlightPath, scale: f32) -> Option<f32> {
         const SAMPLES: u16 = 40;
         let is_near_line = |part: &u16| {
@@ -48,7 +48,8 @@ impl PartitionLine {
     }
 }
 
-/// The seam between two groups that cannot talk to each other, where they stand apart from each other.
+/// The straight line between the two groups of a partition; `None` unless there are exactly two and a line separates
+/// them.
 pub fn find_line(input: &SceneInput<'_>, geometry: &ArenaGeometry, width: f32, height: f32) -> Option<PartitionLine> {
     let letters = groups(input);
     let first = *letters.first()?;
@@ -89,7 +90,8 @@ fn clip_line(at: Point, along: Point, width: f32, height: f32) -> Option<(Point,
     (first < last).then(|| (at + along * first, at + along * last))
 }
 
-/// The groups' names: with a seam in the corners on their sides, how many each has; else a letter at each process.
+/// Draws the names of the groups: with a partition line, each name and size in a corner on its side; else a letter at
+/// each process.
 pub fn draw_group_names(
     list: &mut DisplayList,
     input: &SceneInput<'_>,

@@ -86,7 +86,7 @@ pub(super) fn draw_details(
         list.circle(at, 9.0 * s, Some(Fill::Solid(Tone::Canvas)), None);
         list.glyph(Glyph::new(GlyphKind::Snapshot, at, Tone::Hue(Hue::Magenta)).size(17.0 * s));
     }
-    // Who is about to fill a dot, each once. A process does not see what is on its way to it.
+    // Senders whose messages in flight will fill a quorum dot. Through a lens, these are unknown.
     let mut coming: Set<(u8, ProcessId)> = Set::new();
     if !summary.pips.is_empty() && input.viewpoint().is_none() {
         for pending in input.world.pending().iter() {
@@ -172,7 +172,7 @@ fn draw_dot(
     let badge = host.state.as_ref().and_then(|state| input.world.algorithm().badge(&**state));
     let term = badge.map(|badge| badge.number).filter(|number| *number > 0 && r >= MIN_RADIUS_FOR_NAME);
     match term {
-        // Where there is room for a name, the ground is the term's and the ring the part that it plays.
+        // If the dot is large enough for a name, its fill shows the term and its ring the role.
         Some(number) => {
             let superseded = input.is_superseded(&input.world, process);
             let dash = if superseded { Dash::Gaps } else { Dash::None };

@@ -39,7 +39,7 @@ pub(super) fn draw(list: &mut DisplayList, input: &SceneInput<'_>, geometry: &Ar
         let Some(row) = summary.pips.last().filter(|_| !summary.quorum.is_empty()) else { continue };
         let label = format!("{}: {} of {}", row.label, row.have, row.of);
         let edge = Stroke::new(Tone::Hue(hue), 2.0);
-        // Reached, its edge is whole.
+        // The outline is solid once the quorum is reached.
         let edge = if row.have >= row.enough { edge } else { edge.dash(Dash::Slow) };
         let hull = draw_area(list, input, geometry, &summary.quorum, (hatch, hue, edge));
         labels.push(QuorumLabel { text: label, hue, hull });

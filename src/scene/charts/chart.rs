@@ -8,10 +8,10 @@ use crate::scene::draw::path::{Point, Rect};
 use crate::scene::input::geometry::DiagramGeometry;
 use crate::scene::input::scene_input::SceneInput;
 
-/// Length of a line beyond the last event that was heard of a process, in places.
+/// Length of a line beyond the last known event of a process, in axis units.
 const LAST_HEARD_OVERHANG: f32 = 0.45;
 
-/// Messages in flight, by family, from one place to another.
+/// Start and end on the time axis, px, and the number of messages in flight between them, by family.
 pub type InFlightSpan = (f32, f32, [u32; 5]);
 
 /// The charts of one picture, with their samples.
@@ -22,7 +22,7 @@ pub struct Chart<'a> {
     /// The first and the last event that can be seen.
     pub visible_events: (u32, u32),
     pub samples: &'a [ChartSample],
-    /// Is a moment one place for all lanes?
+    /// Does a moment have the same position on all lanes?
     pub is_axis_shared: bool,
     /// End of the past, along the axis.
     pub playhead: f32,
@@ -86,7 +86,7 @@ impl Chart<'_> {
         }
     }
 
-    /// Place of an event of a process.
+    /// Position of an event of a process along the time axis, px.
     pub fn event_px(&self, event: u32, process: ProcessId) -> f32 {
         let time_scale = self.input.time_scale();
         self.geometry.along(if self.is_axis_shared {

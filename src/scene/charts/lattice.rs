@@ -14,8 +14,8 @@ const RADIUS: f32 = 7.0;
 /// Levels wider than this are drawn closer together.
 const MAX_LEVEL_HEIGHT: f32 = 420.0;
 
-/// The picture: levels from left to right. `path` are the cuts that the run went through and `broken` those at which a
-/// property is violated, by their places. The hit of a cut is a handle with its place.
+/// Draws the lattice, levels from left to right. `path` has the indices of the cuts that the run went through, `broken`
+/// of those at which a property is violated. The hit target of a cut is a handle with its index.
 pub fn lattice(history: &CausalOrder, lattice: &CutLattice, path: &[usize], broken: &[usize]) -> DisplayList {
     let widest = (0..lattice.levels.len()).map(|level| lattice.level(level).len()).max().unwrap_or(1) as f32;
     let pitch = ROW_PITCH.min(MAX_LEVEL_HEIGHT / widest);

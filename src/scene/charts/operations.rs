@@ -17,7 +17,7 @@ const MARGIN: f32 = 16.0;
 const TOP_MARGIN: f32 = 30.0;
 /// The longest name of a client, px.
 const MAX_NAME_WIDTH: f32 = 120.0;
-/// Behind the last event: open ends, and words of what ended last.
+/// Space after the last event, for open ends and the last label, px.
 const TAIL_WIDTH: f32 = 110.0;
 /// Length of the teeth at an open end.
 const TOOTH_LENGTH: f32 = 4.0;
@@ -73,11 +73,12 @@ impl HistoryScale {
         HistoryScale::new(history, measure, self.step * times)
     }
 
+    /// The x of a position on the axis of events, px.
     pub fn along(&self, position: f32) -> f32 {
         self.left + self.step * (position + 0.5)
     }
 
-    /// The place on the axis of events that lies there.
+    /// The position on the axis of events at this x.
     pub fn place(&self, along: f32) -> f32 {
         (along - self.left) / self.step - 0.5
     }
@@ -264,7 +265,7 @@ impl Picture<'_> {
         let next_call = self
             .next_of_client(number)
             .map_or(f32::MAX, |other| self.x_of(history.operations[other as usize].call as f32));
-        // The end of a bar that is in sight, with its words, is not left out of it.
+        // The label of a visible bar stays inside the viewport.
         let end = (next_call - 6.0).min(self.right()).min((self.viewport.w - 6.0).max(bar.x + BAR_HEIGHT));
         let left = bar.x.min(end - measure.width(&text, font).ceil()).max(self.scale.left.min(bar.x));
         (text, font, left, end)
@@ -300,7 +301,7 @@ impl Picture<'_> {
         (self.scale.left - LANE_HEIGHT, self.viewport.w + LANE_HEIGHT)
     }
 
-    /// The way from each point to the next.
+    /// Draws a dotted line from each linearization point to the next.
     fn connect_points(&self, list: &mut DisplayList) {
         let (Some(points), sight) = (self.input.points, self.visible_range()) else { return };
         let mut before: Option<Point> = None;

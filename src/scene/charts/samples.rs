@@ -107,7 +107,8 @@ impl ChartSamples {
         samples
     }
 
-    /// Reads the moment after an event, or from far away one that is near, unless it was the last.
+    /// Appends the sample after an event, or with `use_keyframe` that of the keyframe before it, unless `samples` has
+    /// it already.
     fn push_sample(&mut self, input: &SceneInput<'_>, event: u32, use_keyframe: bool, samples: &mut Vec<ChartSample>) {
         let recording = input.recording;
         let keyframe = use_keyframe.then(|| recording.keyframe_before(event));
@@ -125,12 +126,12 @@ impl ChartSamples {
     }
 }
 
-/// Is each lane read at its own events? A process knows no others of those it has heard of.
+/// Is each lane sampled at its own events? It is when lanes have separate axes, and through a lens.
 pub(super) fn is_sampled_by_lane(input: &SceneInput<'_>) -> bool {
     !input.time_scale().axis.is_shared() || input.viewpoint().is_some()
 }
 
-/// The events of each lane that can be seen, and the one before; of many every second, fourth …
+/// The visible events of each lane, and the one before them; thinned out by a power of two if there are many.
 fn lane_events(input: &SceneInput<'_>, geometry: &DiagramGeometry) -> Set<u32> {
     let (from, to) = geometry.window();
     let columns = ((geometry.far_edge() - geometry.near_edge()) / SAMPLE_PITCH_PX).max(1.0) as usize;

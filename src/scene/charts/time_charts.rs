@@ -116,7 +116,8 @@ struct Bar {
 const MAX_BAR_ROWS: usize = 4;
 
 impl Chart<'_> {
-    /// The messages in flight of those that were sent by an event.
+    /// Numbers of messages in flight along the axis. Where lanes have separate axes, only what happened up to
+    /// `last_event` counts.
     fn count_in_flight(&self, last_event: u32) -> Vec<InFlightSpan> {
         let input = self.input;
         if self.is_axis_shared || self.visible_events.1 - self.visible_events.0 > MAX_SCANNED_EVENTS {
@@ -174,7 +175,7 @@ impl Chart<'_> {
         counted
     }
 
-    /// Stacked steps.
+    /// Draws the messages in flight as a stacked step chart.
     fn draw_in_flight(&self, list: &mut DisplayList, past: bool) {
         let Some(offset) = self.row_offset(0) else { return };
         let until_now = (past && !self.is_axis_shared).then(|| self.count_in_flight(self.input.event));
@@ -364,7 +365,7 @@ impl Chart<'_> {
         bars
     }
 
-    /// Ragged while there is no result.
+    /// Draws the bar of a request, with a ragged end while there is no result.
     fn draw_bar(&self, list: &mut DisplayList, bar: &Bar, past: bool) {
         let Some(offset) = self.row_offset(chart_count(self.input) - 1) else { return };
         let last_event = if past { self.input.event } else { u32::MAX };

@@ -13,8 +13,8 @@ use crate::trace::{MessageRow, NEVER};
 /// Greatest number of visible messages among which overtaking is marked.
 const MAX_MESSAGES_FOR_OVERTAKING: usize = 400;
 
-/// The fate of a message that is drawn from one point to another. Where it crosses an earlier one of its link that it
-/// overtook, `crossing` says.
+/// The state of a message's arrow. `crossing`: the point where it crosses an earlier message of its link that it
+/// overtook.
 pub fn fate(
     geometry: &DiagramGeometry,
     input: &SceneInput<'_>,
@@ -23,7 +23,7 @@ pub fn fate(
 ) -> ArrowState {
     let ended = input.has_ended(row);
     if row.sent as f32 > input.moment {
-        // What is known of the future, and no arrow that arrives where nothing does.
+        // Not sent yet: its recorded fate is shown, so that no arrow arrives for a message that will be lost.
         return match row.fate {
             DeliveryStatus::Lost | DeliveryStatus::Dropped | DeliveryStatus::Omitted => ArrowState::Lost,
             DeliveryStatus::Cut => {
@@ -80,7 +80,7 @@ pub fn original_arrival(
     Some(geometry.point(input.time_scale().position_on_lane(event.min(row.ended as f32 - 0.5), row.id.to), row.id.to.0))
 }
 
-/// Part of the way before the first seam that the message meets.
+/// Fraction of a message's path before the first seam (the line between two lanes whose link is cut) that it meets.
 pub(in crate::scene) fn seam_progress(input: &SceneInput<'_>, row: &MessageRow) -> f32 {
     let world = input.recording.world_at(row.ended.min(input.recording.last()));
     let mut lanes = input.lanes();
@@ -94,7 +94,7 @@ pub(in crate::scene) fn seam_progress(input: &SceneInput<'_>, row: &MessageRow) 
     crossed.map_or(0.5, |crossed| (crossed as f32 + 0.5) / (crossed_lanes.len() - 1) as f32)
 }
 
-/// Part of the way between two points that the bar of a message keeps before the middle of a seam.
+/// Gap between the bar of a stopped message and the middle of the seam, as a fraction of the path between two points.
 pub fn before_seam(geometry: &DiagramGeometry, from: Point, to: Point) -> f32 {
     let (path, time) = (to - from, geometry.time_direction());
     6.0 * geometry.scale / (path.x * time.y - path.y * time.x).abs().max(1.0)
@@ -124,7 +124,7 @@ pub fn target_at_seam(
     from + (stops - from) * (1.0 / progress)
 }
 
-/// Message of a link: its number there, its serial, and both ends of its line.
+/// Message of a link: its number there, its serial, the event of its arrival, and both ends of its line.
 type LinkMessage = (u32, u32, u32, Point, Point);
 
 /// Messages that overtook an earlier one of their link, and where the two lines cross.

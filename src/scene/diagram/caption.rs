@@ -18,13 +18,13 @@ pub struct EdgeCaption {
     pub edge: Tone,
 }
 
-/// Writes them one over the other, the first one lowest.
+/// Draws the captions stacked, the first one lowest.
 pub fn draw(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInput<'_>, captions: &[EdgeCaption]) {
     let s = geometry.scale;
     let (sign_font, font) = (Font::new(22.0).mono().weight(FontWeight::Strong).scaled(s), Font::BODY.scaled(s));
     let plot = geometry.plot();
     let (left, right) = (plot.x.max(0.0) + 8.0 * s, geometry.width - 8.0 * s);
-    // Under the axes whose places are no times stands a footnote.
+    // The logical axis and the axis of local clocks have a footnote there.
     let mut bottom = geometry.height - if input.time_scale().axis.is_shared() { 4.0 } else { 20.0 } * s;
     for caption in captions {
         let available_width = right - left - 24.0 * s;

@@ -13,7 +13,8 @@ use crate::scene::input::scene_input::{AbandonedFuture, SceneInput};
 use crate::scene::symbols::badge::draw_diamond;
 use crate::trace::{ComparedSide, EventMatch, RunComparison};
 
-/// The width of the strip that stands for everything before the divergence, and the heights of the lines of words.
+/// Width of the strip for everything before the divergence; heights of a title and of the line that says whether a
+/// process can tell the runs apart; px.
 pub const FOLD: f32 = 64.0;
 const TITLE_HEIGHT: f32 = 26.0;
 const VERDICT_HEIGHT: f32 = 24.0;
@@ -163,7 +164,7 @@ fn draw_title(list: &mut DisplayList, moments: &ComparedMoments<'_>, side: Compa
 /// Names of the first and the second run. Letters would look like processes.
 pub(in crate::scene) const RUN_NUMBERS: [&str; 2] = ["1", "2"];
 
-/// Draws the events that both runs share as one strip before the pin.
+/// Draws the events that both runs share as one strip before the divergence.
 fn draw_shared_prefix(
     list: &mut DisplayList,
     geometry: &DiagramGeometry,

@@ -71,7 +71,7 @@ pub fn draw(
             badge::draw_backwards_sign(list, middle, s, Tone::Hue(Hue::Red));
         }
     }
-    // Where lanes stand too close for handles there are the keys.
+    // Crowded lanes have no handles; the keyboard still moves the cut.
     for (process, &at) in input.lanes().into_iter().zip(points.iter().skip(1)).filter(|_| !geometry.is_crowded()) {
         let chosen = input.selection == Selection::Process(process);
         let fill = if chosen || input.hover == Some(HitTarget::Handle(u32::from(process.0))) {

@@ -120,7 +120,7 @@ impl<'a> VisibleColumns<'a> {
         (column >= 0.0 && column < self.columns as f32).then_some(column as usize)
     }
 
-    /// Changes that are nearer to each other than a line is wide are drawn as the last of them.
+    /// Records a change of condition. Changes less than 3 px apart are merged into the last of them.
     fn push_condition(&mut self, group: usize, along: f32, condition: ProcessCondition) {
         let spans = &mut self.conditions[group];
         match spans.last_mut() {
@@ -240,7 +240,7 @@ impl<'a> VisibleColumns<'a> {
             + 0.5
     }
 
-    /// The lane itself: terms as its ground, then the line, and the rail of a leader.
+    /// Draws a lane: terms as its background, then the line, and the rail of a leader.
     fn draw_lane(&self, list: &mut DisplayList, group: usize) {
         let (geometry, playhead) = (self.geometry, self.playhead_on(group));
         let thickness = self.strips[group].1;
@@ -322,7 +322,7 @@ impl<'a> VisibleColumns<'a> {
         line(list, thickness + rail_width, stroke);
     }
 
-    /// The counts: how high a bar is says how many, on a scale of doublings.
+    /// Draws the counts as stacked bars, on a logarithmic scale.
     fn draw_bars(&self, batch: &mut MarkBatch) {
         let shown = |class: EventClass| class != EventClass::Below || !self.input.folded;
         let total = |counts: &ClassCounts| -> u32 {
@@ -333,7 +333,7 @@ impl<'a> VisibleColumns<'a> {
         let scale = 1.0 / libm::log2f(1.0 + max_count as f32);
         for group in 0..self.groups {
             let (thickness, playhead) = (self.strips[group].1, self.playhead_on(group));
-            // Bars of one class that meet, as high as each other, are one.
+            // Adjacent bars of one class and height are merged.
             let mut open: [Option<(f32, f32, f32, f32)>; FILLS.len()] = [None; FILLS.len()];
             let close = |batch: &mut MarkBatch, index: usize, bar: Option<(f32, f32, f32, f32)>| {
                 let Some((start, end, up, high)) = bar else { return };
@@ -384,7 +384,7 @@ impl<'a> VisibleColumns<'a> {
         let gap = (size * 1.2 / self.column_width).ceil() as usize;
         let mut column = 0;
         while let Some(first) = cells[column..].iter().position(decided).map(|place| place + column) {
-            // Those that a star of their own would cover go with it.
+            // Decisions whose stars would overlap share one.
             let mut last = first;
             while let Some(next) = cells[last + 1..].iter().take(gap).position(decided) {
                 last += next + 1;

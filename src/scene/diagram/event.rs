@@ -9,7 +9,7 @@ use crate::scene::input::scene_input::{SceneInput, Selection};
 use crate::scene::symbols::mark::MarkState;
 use crate::sim::{EventKind, EventRow, flags};
 
-/// Length of the tabs that stick out of the marks of a crowd.
+/// Length of the tab that shows causal past or future on a mark in crowded lanes, px.
 pub(super) const TAB_LENGTH: f32 = 2.6;
 
 /// The mark of an event.

@@ -8,7 +8,7 @@ use crate::scene::input::geometry::DiagramGeometry;
 use crate::scene::input::moved_event::{EventSlide, MovedEvent};
 use crate::scene::input::scene_input::SceneInput;
 
-/// The lane over which it may be moved, with a bar at each end; where it came from; what holds it up.
+/// Draws the range in which the event may be moved, its original position, and the event that blocks it.
 pub fn draw(
     list: &mut DisplayList,
     geometry: &DiagramGeometry,

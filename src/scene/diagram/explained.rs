@@ -11,7 +11,7 @@ use crate::scene::input::scene_input::SceneInput;
 /// Opacity of everything that is not part of the explanation.
 const DIMMED_OPACITY: f32 = 0.3;
 
-/// Lights these events in a finished diagram, in their order from 1 on, and the messages that lead from one to a later one.
+/// Highlights these events in a finished diagram, numbered from 1, and the messages that lead from one to a later one.
 pub fn highlight(list: &mut DisplayList, input: &SceneInput<'_>, view: Viewport, events: &[u32]) {
     let geometry = DiagramGeometry::of(input, view, list.width, list.height);
     if events.is_empty() || !geometry.has_room() {
@@ -24,7 +24,7 @@ pub fn highlight(list: &mut DisplayList, input: &SceneInput<'_>, view: Viewport,
     };
     list.items.insert(0, DrawItem::Push(ItemGroup::Opacity(DIMMED_OPACITY)));
     list.items.push(DrawItem::Pop);
-    // Names and lifelines stay: without them the numbers would stand nowhere.
+    // Names and lifelines are drawn again undimmed, so that each number can be assigned to its process.
     let mut names = DisplayList::new(list.width, list.height);
     lanes::draw_names(&mut names, &geometry, input);
     list.items.append(&mut names.items);

@@ -7,7 +7,7 @@ use crate::scene::draw::theme::Tone;
 use crate::scene::input::geometry::DiagramGeometry;
 use crate::scene::input::scene_input::SceneInput;
 
-/// A pale band over the lanes for each run in sight, and how many events it is.
+/// Draws a pale band over the lanes for each visible folded stretch, with its number of events.
 pub fn draw(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInput<'_>, from: u32, to: u32) {
     let Some(folds) = input.time_scale().folds.as_deref() else { return };
     let (start, end) = geometry.extent();

@@ -1,4 +1,4 @@
-//! The words in the diagram. They are written last, over everything, each where it covers the least.
+//! Labels of the diagram. They are drawn last, over everything, each where it covers the least.
 
 use crate::scene::draw::display_list::{DisplayList, Fill, Stroke, Text};
 use crate::scene::draw::path::{Point, Rect, pt};
@@ -21,13 +21,14 @@ pub enum LabelKind {
     Stamp,
 }
 
-/// Word and the points beside which it may stand, the best first.
+/// A label and the areas in which it may be placed, the best first.
 struct PendingLabel {
     kind: LabelKind,
     text: String,
     /// Before the text and struck through: what it was.
     old_text: String,
-    /// Instead of the text, the components of a vector clock, which is the own one, and are they written out?
+    /// A vector clock to draw instead of the text: its components, the index of the process's own, and whether numbers
+    /// are shown.
     vector: Option<(Vec<u32>, usize, bool)>,
     candidates: Vec<Rect>,
 }
@@ -35,7 +36,7 @@ struct PendingLabel {
 /// The width of a column without a number.
 const COLUMN_WIDTH: f32 = 6.0;
 
-/// Columns as high as their numbers are great among each other.
+/// Draws a vector clock as columns, scaled to its greatest component.
 fn draw_vector(list: &mut DisplayList, area: Rect, values: &[u32], own_index: usize, (shows_numbers, s): (bool, f32)) {
     let column_width = area.w / values.len().max(1) as f32;
     let max_value = values.iter().copied().max().unwrap_or(1).max(1);
@@ -57,7 +58,7 @@ fn draw_vector(list: &mut DisplayList, area: Rect, values: &[u32], own_index: us
     }
 }
 
-/// The words of one diagram.
+/// The labels of one diagram.
 pub struct LabelLayout<'a> {
     input: &'a SceneInput<'a>,
     /// Area that labels must stay in.
@@ -98,7 +99,7 @@ impl<'a> LabelLayout<'a> {
         self.add_label(LabelKind::Loss, (was, is), at, 10.0, &rows, false);
     }
 
-    /// At a distance over a point or under it: words that belong to a lane with rails and washes of its own.
+    /// Adds a label at one of two vertical offsets from a point, clear of the lane's rail and background.
     pub fn add_off_lane(&mut self, kind: LabelKind, text: String, at: Point, rows: [f32; 2]) {
         self.add_label(kind, (String::new(), text), at, 3.0, &rows, true);
     }
@@ -116,7 +117,7 @@ impl<'a> LabelLayout<'a> {
         );
     }
 
-    /// A vector clock as small columns, the own one boxed; `shows_numbers`: with the numbers on them.
+    /// Adds a vector clock as small columns, with the process's own one boxed.
     pub fn columns(&mut self, values: Vec<u32>, own_index: usize, shows_numbers: bool, at: Point, is_vertical: bool) {
         let s = self.input.scale;
         let digits = values

@@ -10,7 +10,7 @@ use crate::scene::input::groups::groups;
 use crate::scene::input::scene_input::{SceneInput, Selection};
 use crate::scene::words::short::short_duration;
 
-/// The names of the lanes, their groups while the network is cut, and the ground that the pointer can hit.
+/// Draws the names of the lanes and their groups in a partition, and adds the lanes' hit areas.
 pub fn draw_names(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInput<'_>) {
     let last = ProcessId(input.process_count().saturating_sub(1)).to_string();
     let space = if geometry.view.vertical { input.measure.width(&last, Font::MARK) + 5.0 } else { 14.0 };

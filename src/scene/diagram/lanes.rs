@@ -44,12 +44,12 @@ struct Stretch {
 }
 
 impl Stretch {
-    /// Same stretch with places instead of moments.
+    /// Same stretch with both ends converted from moments to axis positions.
     fn map_ends(self, place: impl Fn(f32) -> f32) -> Stretch {
         Stretch { from: place(self.from), to: place(self.to), ..self }
     }
 
-    /// Does the same hold in both?
+    /// Is the process in the same condition, role and term in both?
     fn has_same_state(&self, other: &Stretch) -> bool {
         let lasting = |stretch: &Stretch| {
             let Stretch { status, duration_percent: percent, byzantine, role, superseded, badge, .. } = *stretch;
@@ -384,7 +384,7 @@ fn draw_role_rail(list: &mut DisplayList, geometry: &DiagramGeometry, process: P
     }
 }
 
-/// Writes the text of a rail at its start, and on a long one again and again.
+/// Draws the sign of a role at the start of its rail; a crown is repeated along a long one.
 fn draw_role_signs(
     list: &mut DisplayList,
     geometry: &DiagramGeometry,
@@ -432,7 +432,7 @@ fn draw_seams(
 ) {
     for (lane, pair) in (1..).zip(input.lanes().windows(2)) {
         let &[before, after] = pair else { continue };
-        // Between the two lanes, so also along them.
+        // Midway between the positions of the moment on the two lanes.
         let place = |moment| {
             input
                 .time_scale()

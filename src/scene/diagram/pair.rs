@@ -13,7 +13,7 @@ use crate::scene::input::causal_overlay::PairOverlay;
 use crate::scene::input::geometry::DiagramGeometry;
 use crate::scene::input::scene_input::SceneInput;
 
-/// Draws the way under the marks: broad as if with a highlighter, and in it the lanes that it follows.
+/// Draws the causal path under the marks, as a broad highlight with a dark line where it follows a lane.
 pub fn draw_path(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInput<'_>, pair: &PairOverlay) {
     let s = geometry.glyph_scale();
     let at = |event: u32, process: ProcessId| {
@@ -77,7 +77,8 @@ fn lane_of(input: &SceneInput<'_>, event: u32) -> u16 {
     input.recording.row(event).and_then(|row| row.at_process()).map_or(0, |process| process.0)
 }
 
-/// A ring about the pinned event; an arrow at the edge for an event that lies beyond it. Its place when it can be seen.
+/// Draws a ring around the pinned event, or an arrow at the edge for an event out of view. Returns the event's axis
+/// position if it is visible.
 fn draw_endpoint(
     list: &mut DisplayList,
     geometry: &DiagramGeometry,
@@ -110,7 +111,7 @@ fn draw_endpoint(
         (false, true) => at,
         (false, false) => at - pt(width, 0.0),
     };
-    // On a plate, for the way may lie under it.
+    // On a plate, since the causal path may lie under it.
     let plate = Rect::new(at.x - 3.0 * s, at.y - 9.0 * s, width + 6.0 * s, 18.0 * s);
     list.rect(plate, 4.0 * s, Some(Fill::Solid(Tone::Canvas)), None);
     labels.keep_off(plate);

@@ -144,7 +144,7 @@ fn draw_selection(
     batch.draw(list);
 }
 
-/// Area in which words may stand.
+/// Area in which labels may be placed.
 fn label_bounds(geometry: &DiagramGeometry) -> Rect {
     let plot = geometry.plot();
     let axis = if geometry.view.vertical { 44.0 * geometry.scale } else { 0.0 };
@@ -192,7 +192,7 @@ fn draw_event(
     }
     labels.block(at, 11.0 * glyph_scale);
     if input.tied.is_some() && !input.is_in_both_runs(event) {
-        // Here stands which of two runs has it.
+        // Reserved for the mark that says which of two compared runs has the event.
         labels.block(at + pt(0.0, 15.0 * glyph_scale), 16.0 * glyph_scale.max(0.7));
     }
     if event as f32 <= input.moment {

@@ -30,7 +30,7 @@ fn is_timed(axis: TimeAxis) -> bool {
     matches!(axis, TimeAxis::Real | TimeAxis::Local)
 }
 
-/// Microseconds, or the count that an axis shows, from one number to the next, so that they can be read.
+/// Interval between the numbers of the axis, in microseconds or in what the axis counts; wide enough to read them.
 fn label_interval(geometry: &DiagramGeometry, input: &SceneInput<'_>) -> u64 {
     let min_steps = 52.0 / geometry.view.per_step;
     if !is_timed(input.time_scale().axis) {
@@ -49,7 +49,7 @@ fn next_round_number(floor: u64) -> u64 {
         .unwrap_or(below * 10)
 }
 
-/// Microseconds as milliseconds, without what need not be said.
+/// Microseconds as milliseconds, without trailing zeros.
 fn milliseconds(micros: u64) -> String {
     let (whole, part) = (micros / MILLISECOND, micros % MILLISECOND);
     match part {
@@ -132,7 +132,7 @@ fn draw_axis(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneIn
     list.hit(HitShape::Rect(band), HitTarget::Axis, "time axis");
 }
 
-/// On lanes that stand by their own clocks: where true time passes, so that it shows which clock runs fast.
+/// On the axis of local clocks, draws ticks of true time on each lane, which show whose clock runs fast.
 pub fn ticks(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInput<'_>, from: u32, to: u32) {
     let (time_scale, recording) = (input.time_scale(), input.recording);
     if time_scale.axis != TimeAxis::Local || geometry.is_crowded() {
@@ -287,7 +287,7 @@ fn draw_frontier(list: &mut DisplayList, geometry: &DiagramGeometry, input: &Sce
     list.polyline(points, Stroke::new(Tone::Ink1, 1.25).dash(Dash::Dots));
 }
 
-/// A message that was received, by the clock of its receiver, before it was sent, by that of its sender, says so.
+/// Marks a message that, by the local clocks, was received before it was sent.
 pub fn mark_if_backwards(
     list: &mut DisplayList,
     geometry: &DiagramGeometry,

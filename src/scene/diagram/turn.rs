@@ -9,11 +9,11 @@ pub type DrawnDiagram<'a> = (&'a DisplayList, &'a DiagramGeometry);
 
 /// Milliseconds that a turn takes.
 pub const DURATION_MS: f32 = 450.0;
-/// Words fade for this part of it, and return for as long at its end.
+/// Share of the animation during which text fades out, and again fades in at the end.
 const TEXT_FADE_SHARE: f32 = 0.27;
 
-/// The diagram on its way from `horizontal`, in which time runs right, to `vertical`, in which it runs down: first the words
-/// fade, then everything moves to its place, then the words return. `progress`: how much of the turn is over, from 0 to 1.
+/// A frame of the animation from `horizontal`, in which time runs right, to `vertical`, in which it runs down: text
+/// fades out, everything moves, text fades in. `progress` is from 0 to 1.
 pub fn turning(horizontal: DrawnDiagram<'_>, vertical: DrawnDiagram<'_>, progress: f32) -> DisplayList {
     if progress < TEXT_FADE_SHARE {
         return with_text_opacity(horizontal.0, 1.0 - progress / TEXT_FADE_SHARE);
@@ -34,7 +34,7 @@ pub fn turning(horizontal: DrawnDiagram<'_>, vertical: DrawnDiagram<'_>, progres
     list
 }
 
-/// The picture with its words as strong as this, and nothing to point at.
+/// The picture with its text at this opacity, and without hit areas.
 fn with_text_opacity(picture: &DisplayList, opacity: f32) -> DisplayList {
     let mut list = DisplayList::new(picture.width, picture.height);
     for item in &picture.items {
@@ -46,7 +46,7 @@ fn with_text_opacity(picture: &DisplayList, opacity: f32) -> DisplayList {
     list
 }
 
-/// The ground of hatched boxes of its own.
+/// The background of hatched boxes, as a separate item.
 fn hatch_background(item: &DrawItem) -> Option<DrawItem> {
     let DrawItem::Boxes { rects, ground: Some(ground), .. } = item else { return None };
     Some(DrawItem::Boxes { rects: rects.clone(), ground: None, fill: *ground })

@@ -178,12 +178,12 @@ pub enum Anchor {
     End,
 }
 
-/// A mark of the sheet.
+/// A placed symbol: the mark of an event, or an icon.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Glyph {
     pub kind: GlyphKind,
     pub centre: Point,
-    /// The side of its box; 16 is natural, 14 of it are live.
+    /// The side of its box, px. At the natural size of 16, the drawing takes 14.
     pub size: f32,
     pub tone: Tone,
     /// Colour behind the glyph: hollow parts are filled with it.
@@ -398,7 +398,7 @@ impl DisplayList {
         self.hits.push(Hit { shape, id, label: label.into() });
     }
 
-    /// Of the hits from this one on, only what is in the area can be pointed at: the rest of them is not seen.
+    /// Clips the hit areas from index `first` on to `area`.
     pub fn clip_hits(&mut self, first: usize, area: &Rect) {
         let clipped = self.hits.split_off(first);
         let within = |hit: Hit| hit.shape.within(area).map(|shape| Hit { shape, ..hit });

@@ -30,7 +30,7 @@ pub enum HitTarget {
 }
 
 impl HitTarget {
-    /// Large areas behind the marks: they are meant only where no mark is near.
+    /// Is this a background area? Such an area is hit only where no mark is near.
     pub fn is_ground(self) -> bool {
         matches!(self, HitTarget::Lane(_) | HitTarget::Axis)
     }
@@ -122,8 +122,8 @@ pub const MIN_HIT_SIZE: f32 = 24.0;
 /// The smallest target of a finger, px.
 pub const MIN_TOUCH_HIT_SIZE: f32 = 44.0;
 
-/// The nearest hit whose target, `min_size` px across at least, contains the point. Among equally near ones the later
-/// wins; ground is considered only when no mark is near.
+/// The nearest hit whose area, enlarged to at least `min_size` px across, contains the point. Among equally near ones
+/// the later wins; background areas count only when no mark is near.
 pub fn nearest(hits: &[Hit], p: Point, min_size: f32) -> Option<&Hit> {
     let near = |is_background: bool| {
         let mut best: Option<(&Hit, f32)> = None;

@@ -123,7 +123,7 @@ impl Rect {
         self.part_of(a, b).is_some()
     }
 
-    /// From what part to what part of the line from `a` to `b` it is inside, if it is at all.
+    /// The fractions of the segment from `a` to `b` at which it enters and leaves the rectangle, if it meets it.
     pub fn part_of(&self, a: Point, b: Point) -> Option<(f32, f32)> {
         let (mut enter, mut leave) = (0.0f32, 1.0f32);
         let slabs = [(a.x, b.x - a.x, self.x, self.right()), (a.y, b.y - a.y, self.y, self.bottom())];
@@ -450,7 +450,7 @@ fn push_elliptic_arc(
     }
 }
 
-/// A zigzag from `from` to `to`: `amplitude` to either side, a turn every `half` px (stretched to come out even).
+/// A zigzag from `from` to `to`: `amplitude` to either side, a corner every `half` px (stretched to come out even).
 pub fn zigzag(from: Point, to: Point, amplitude: f32, half: f32) -> Vec<Point> {
     let count = libm::roundf(from.distance(to) / half).max(1.0);
     let side = (to - from).unit().perp() * amplitude;
@@ -458,7 +458,7 @@ pub fn zigzag(from: Point, to: Point, amplitude: f32, half: f32) -> Vec<Point> {
     (0..=count as u32).map(turn).collect()
 }
 
-/// A wavy line (a lane that may lie): a quarter of a wave is `quarter` px long.
+/// A wavy line, as for the lane of a Byzantine process: a quarter of a wave is `quarter` px long.
 pub fn wave(from: Point, to: Point, amplitude: f32, quarter: f32) -> Path {
     let count = libm::roundf(from.distance(to) / (2.0 * quarter)).max(1.0);
     let side = (to - from).unit().perp() * amplitude;

@@ -28,7 +28,7 @@ impl FontWeight {
     }
 }
 
-/// From this scale on, a picture is drawn for a room.
+/// Scale from which a picture counts as presented to a lecture room.
 pub const PRESENTING_SCALE: f32 = 2.0;
 /// Smallest text that can be read from the last row of a room, px.
 const MIN_PRESENTING_SIZE: f32 = 22.0;
@@ -77,7 +77,7 @@ impl Font {
     }
 }
 
-/// Whoever knows how wide text is.
+/// Measures the width of text.
 pub trait TextMeasure {
     fn width(&self, text: &str, font: Font) -> f32;
 }
@@ -164,7 +164,7 @@ pub struct LabelPlacer {
 }
 
 impl LabelPlacer {
-    /// Drawing text is the slowest thing a canvas does (2,000 labels take 50 ms), so there is an end to it.
+    /// Maximum number of labels. Drawing text is the slowest thing a canvas does (2,000 labels take 50 ms).
     pub const LIMIT: usize = 300;
 
     /// `gap`: the least distance between two labels.
@@ -182,7 +182,7 @@ impl LabelPlacer {
         self.lines.push((from, to));
     }
 
-    /// Takes the free place that the fewest lines cross, the first of equals, and says which it was.
+    /// Reserves the free candidate that the fewest lines cross, the first of equals, and returns its index.
     pub fn place_clear(&mut self, candidates: &[Rect]) -> Option<usize> {
         if self.remaining == 0 {
             return None;

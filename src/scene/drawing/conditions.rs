@@ -1,4 +1,4 @@
-//! What a process is in for a while, as spans of its lane: down, paused, cut off from others.
+//! Lasting conditions of a process, as spans of its lane: down, paused, cut off from others.
 
 use crate::model::{Map, ProcessId};
 use crate::recorded::Span;
@@ -60,7 +60,7 @@ impl Conditions {
         }
     }
 
-    /// Lets spans say who is cut off from whom now.
+    /// Updates the spans that say which process is cut off from which.
     fn update_cuts(&mut self, world: &World, drawn: &dyn Fn(ProcessId) -> u32) {
         const CUT_PREFIX: &str = "cut off from ";
         let now = cover_cut_links(world);
@@ -79,7 +79,7 @@ impl Conditions {
     }
 }
 
-/// The fewest processes that tell all cut links, each with those from which it is cut off.
+/// A greedy vertex cover of the cut links: a few processes, each with those from which it is cut off.
 fn cover_cut_links(world: &World) -> Map<ProcessId, Vec<ProcessId>> {
     let mut uncovered: Map<ProcessId, Vec<ProcessId>> = Map::new();
     for (from, to, _) in world.cuts() {

@@ -14,7 +14,7 @@ pub(super) const STAMP_FONT: Font = Font::new(13.0).mono();
 
 /// Greatest room for a name, px.
 const MAX_NAME_WIDTH: f32 = 150.0;
-/// From one place to the next, at least and at most.
+/// Minimum and maximum distance between columns of events, px.
 const STEP_RANGE: (f32, f32) = (44.0, 120.0);
 /// From one lane to the next, at least and at most.
 const PITCH_RANGE: (f32, f32) = (76.0, 138.0);
@@ -87,7 +87,7 @@ impl DrawingLayout {
         }
     }
 
-    /// Height of a lane.
+    /// The y of a lane.
     pub fn lane(&self, process: ProcessId) -> f32 {
         self.top + self.pitch * f32::from(process.0)
     }

@@ -1,4 +1,4 @@
-//! Words of a drawing: timestamps, names, texts, each where nothing is in its way.
+//! Labels of a drawing: timestamps, names and texts, each placed where nothing is in its way.
 
 use super::DrawingOptions;
 use super::layout::{DrawingLayout, LABEL_FONT, STAMP_FONT};

@@ -105,7 +105,7 @@ impl ArenaArrangement {
         (Some(layout), self.moved.iter().map(|(process, shift)| (process.0, shift.0, shift.1)).collect())
     }
 
-    /// From a link or a file; what nobody knows any more is the usual one.
+    /// Arrangement from a link or a file; an unknown layout name gives the default.
     pub fn read(layout: Option<&str>, moved: &[(u16, i16, i16)]) -> ArenaArrangement {
         let Some(layout) = layout else { return ArenaArrangement::default() };
         let base = layout.strip_prefix("free-").and_then(ArenaLayout::named).filter(|base| *base != ArenaLayout::Free);

@@ -1,7 +1,7 @@
 //! Causality in the pictures: the past and the future of an event, a pair of events, a cut, a moved event.
 //!
-//! A past is one number a process, and so is a future. Both are worked out once for an event; to ask about one mark is
-//! to compare two numbers.
+//! A causal past is one event number per process, and so is a future. Both are computed once per event, so classifying
+//! a mark takes one comparison.
 
 use std::rc::Rc;
 
@@ -118,17 +118,17 @@ pub struct PairOverlay {
     pub sentence: String,
     /// The earlier and the later one, when one could have influenced the other.
     pub ends: Option<(ProcessEvent, ProcessEvent)>,
-    /// The messages of a shortest way between them.
+    /// The messages of a shortest causal path between them.
     pub hops: Vec<CausalHop>,
 }
 
 impl PairOverlay {
-    /// Is this message one of the way?
+    /// Is this message on the causal path?
     pub fn carries(&self, row: &MessageRow) -> bool {
         self.hops.iter().any(|hop| (hop.sent.event, hop.received.event) == (row.sent, row.ended))
     }
 
-    /// The parts of the way that lie on lanes: a process, from one event to a later one.
+    /// The parts of the causal path that lie on lanes: a process, from one event to a later one.
     pub(in crate::scene) fn lane_segments(&self) -> Vec<(ProcessId, u32, u32)> {
         let Some((from, to)) = self.ends else { return Vec::new() };
         let mut at = from;

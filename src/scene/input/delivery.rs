@@ -4,7 +4,7 @@ use super::scene_input::SceneInput;
 use crate::sim::{EventKind, flags};
 use crate::trace::MessageRow;
 
-/// Has its receiver got it, and keeps it until its turn comes?
+/// Has the message arrived, and is its receiver still buffering it?
 pub fn is_held_back(input: &SceneInput<'_>, row: &MessageRow) -> bool {
     let arrived = input.has_ended(row) && input.recording.row(row.ended).is_some_and(|row| row.has(flags::BUFFERED));
     let Some(state) = input.world.host(row.id.to).and_then(|host| host.state.as_ref()).filter(|_| arrived) else {

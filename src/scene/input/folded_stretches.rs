@@ -19,7 +19,7 @@ pub(in crate::scene) struct FoldedStretch {
     steps_saved: u32,
 }
 
-/// The folded runs of a recording.
+/// The folded stretches of a recording.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct FoldedStretches {
     pub(in crate::scene) stretches: Vec<FoldedStretch>,
@@ -27,7 +27,7 @@ pub struct FoldedStretches {
     scanned: u32,
     /// First event of the stretch that is still growing.
     growing_from: u32,
-    /// Runs that the person unfolded, by their first event.
+    /// Stretches that the person unfolded, by their first event.
     unfolded: Set<u32>,
 }
 
@@ -53,7 +53,7 @@ impl FoldedStretches {
         self.close_stretch(self.scanned);
     }
 
-    /// The run that began at `growing_from` ends before this event.
+    /// Ends the growing stretch before this event.
     fn close_stretch(&mut self, end: u32) {
         if end < self.growing_from + MIN_EVENTS || self.unfolded.contains(&self.growing_from) {
             return;
@@ -62,7 +62,7 @@ impl FoldedStretches {
         self.stretches.push(FoldedStretch { first: self.growing_from, last: end - 1, steps_saved: saved });
     }
 
-    /// The run that an event belongs to.
+    /// The folded stretch that an event belongs to.
     fn stretch_at(&self, event: u32) -> Option<&FoldedStretch> {
         let index = self.stretches.partition_point(|stretch| stretch.last < event);
         self.stretches.get(index).filter(|stretch| stretch.first <= event)
@@ -72,7 +72,7 @@ impl FoldedStretches {
         self.stretch_at(event).is_some()
     }
 
-    /// Did all of a message happen within one run?
+    /// Was the message sent and ended within one folded stretch?
     pub fn swallows(&self, row: &MessageRow) -> bool {
         self.stretch_at(row.sent).is_some_and(|stretch| row.ended <= stretch.last)
     }
@@ -82,7 +82,7 @@ impl FoldedStretches {
         let after = self.stretches.partition_point(|stretch| stretch.last < event);
         let before = after.checked_sub(1).map_or(0, |index| self.stretches[index].steps_saved);
         match self.stretches.get(after).filter(|stretch| stretch.first <= event) {
-            // A run takes the room of one step.
+            // A folded stretch is as wide as one step.
             Some(stretch) => {
                 (stretch.first - before) as f32 + (event - stretch.first) as f32 / (stretch.last - stretch.first) as f32
             }

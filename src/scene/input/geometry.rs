@@ -47,6 +47,7 @@ pub struct DiagramGeometry {
     origin: f32,
     /// Across the lanes: where the first lane is, and how far the next.
     first_lane: f32,
+    /// Distance between neighbouring lanes, px.
     pub pitch: f32,
 }
 
@@ -89,7 +90,7 @@ impl DiagramGeometry {
 
     /// Level of detail for this number of visible events.
     pub fn level(&self, events: u32) -> DetailLevel {
-        // A crowd's steps are shared out among many lanes, so each has few.
+        // Crowded lanes have few events each, so steps may be narrower.
         let closest = if self.is_crowded() { 1.0 } else { 4.0 };
         match self.view.per_step {
             pixels if events > MAX_DRAWN_EVENTS || pixels < closest => DetailLevel::Density,
@@ -119,7 +120,7 @@ impl DiagramGeometry {
         self.lane_positions.place(process).map_or(-100.0 * self.scale, |lane| self.lane(lane))
     }
 
-    /// Position of the lane at this place, counted from 0, px.
+    /// Position of the lane with this index across the time axis, px.
     pub fn lane(&self, lane: u16) -> f32 {
         self.first_lane + f32::from(lane) * self.pitch
     }
@@ -135,7 +136,7 @@ impl DiagramGeometry {
         self.first_lane + lane * self.pitch
     }
 
-    /// The place nearest to a point, counted from 0.
+    /// Index of the lane nearest to a point.
     pub fn lane_at(&self, point: Point) -> u16 {
         let across = if self.view.vertical { point.x } else { point.y };
         let lane = ((across - self.first_lane) / self.pitch).round().max(0.0) as u16;
@@ -187,7 +188,7 @@ impl DiagramGeometry {
         }
     }
 
-    /// Along the axis: how much of the plot lies before its first step, and how long it is.
+    /// Along the time axis, px: the distance from the plot's start to its first step, and the plot's length.
     pub fn plot_inset_and_length(&self) -> (f32, f32) {
         let plot = self.plot();
         let (start, length) = if self.view.vertical { (plot.y, plot.h) } else { (plot.x, plot.w) };

@@ -113,7 +113,7 @@ impl LanePositions {
         LanePositions(Some(places.into()))
     }
 
-    /// The place of the lane of a process, from 0. A hidden one has none.
+    /// Index of the lane of a process; `None` if it is hidden.
     pub fn place(&self, process: u16) -> Option<u16> {
         match &self.0 {
             None => Some(process),

@@ -60,7 +60,7 @@ pub struct SceneInput<'a> {
     pub measure: &'a dyn TextMeasure,
     /// Size factor: 1 on a laptop, 1.5 on a projector.
     pub scale: f32,
-    /// Only the algorithm itself is drawn, not what it stands on.
+    /// Are lower protocol layers hidden, so that only the algorithm itself is drawn?
     pub folded: bool,
     /// The clock whose stamps stand at the events, and where they are read.
     pub stamps: Option<(TimestampKind, &'a RefCell<TimestampCache>)>,
@@ -198,7 +198,7 @@ impl<'a> SceneInput<'a> {
         serials
     }
 
-    /// Is this event drawn? Folded, what only happened below is not, unless something became of it that all should see.
+    /// Is this event drawn? With `folded`, events of lower layers are not, except for violations and crashes.
     pub fn shows(&self, row: &EventRow) -> bool {
         !self.folded || row.layer == 0 || row.has(flags::VIOLATION | flags::CRASHED)
     }

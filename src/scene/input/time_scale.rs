@@ -1,7 +1,7 @@
-//! The time axes of the space-time diagram: what a place along the lanes means, and where that puts an event.
+//! The time axes of the space-time diagram, and the position of each event on them.
 //!
-//! A place is counted in units, each as wide as a step is on the usual axis. Nothing is computed but for what is asked:
-//! a place costs at most a binary search in the recording.
+//! A position is counted in units, each as wide as one step of the step axis. Positions are computed on demand, with at
+//! most one binary search in the recording.
 
 use std::rc::Rc;
 
@@ -58,7 +58,7 @@ impl TimeAxis {
         ][self as usize]
     }
 
-    /// Does an event without a lane of its own have one place for all lanes?
+    /// Does a moment have the same position on all lanes?
     pub fn is_shared(self) -> bool {
         matches!(self, TimeAxis::Step | TimeAxis::Real)
     }
@@ -105,7 +105,7 @@ impl<'a> TimeScale<'a> {
         }
     }
 
-    /// Is the place of an event its number, but for one that is drawn elsewhere?
+    /// Is the position of each event its number, apart from a moved event?
     fn is_plain_step_axis(&self) -> bool {
         self.axis == TimeAxis::Step && self.folds.is_none() && self.columns.is_none()
     }
@@ -115,22 +115,22 @@ impl<'a> TimeScale<'a> {
         TimeScale { recording, folds: None, ..self.clone() }
     }
 
-    /// Scale with an event at another place.
+    /// Scale with one event moved to another position.
     pub fn shifted(self, shift: Option<MovedEvent>) -> TimeScale<'a> {
         TimeScale { shift, ..self }
     }
 
-    /// Is "now" one place for all lanes?
+    /// Does a moment have the same position on all lanes?
     pub fn is_shared(&self) -> bool {
         self.axis.is_shared() && self.shift.is_none()
     }
 
     fn micros_to_units(&self, micros: u64) -> f32 {
-        // The whole part apart from the rest: a float holds no day in microseconds.
+        // Quotient and remainder separately: an f32 is too imprecise for a day in microseconds.
         (micros / self.micros) as f32 + (micros % self.micros) as f32 / self.micros as f32
     }
 
-    /// A clock may have been set back behind what the first of them showed at the start.
+    /// Position of a local clock reading; negative if the clock was set back to before `base`.
     fn clock_position(&self, time: Time) -> f32 {
         match time.0.checked_sub(self.base) {
             Some(since) => self.micros_to_units(since),
@@ -138,13 +138,13 @@ impl<'a> TimeScale<'a> {
         }
     }
 
-    /// Place that a lane has reached at an event of any process.
+    /// Position that a lane has reached at an event of any process.
     fn lane_position_at(&self, event: u32, process: ProcessId) -> f32 {
         match self.axis {
             TimeAxis::Step => match (self.columns, &self.folds) {
                 (Some((base, columns)), _) if event > base => {
                     let column = columns.get((event - base - 1) as usize).copied();
-                    // What is not compared any more goes on after the last.
+                    // Events after the compared ones follow the last column.
                     column.map_or_else(|| extrapolate_column(event, base, columns), |column| column as f32)
                 }
                 (None, Some(folds)) => folds.place(event),
@@ -161,13 +161,13 @@ impl<'a> TimeScale<'a> {
         }
     }
 
-    /// Lamport time, and for a crash or a recovery, which do not move it on, a place before the next event.
+    /// Lamport time of an event. A crash or a recovery does not advance it, and is placed a fraction after it.
     fn logical_position(&self, history: &CausalOrder, own: u32, process: ProcessId) -> f32 {
         let after = history.entries_since_counted(ProcessEvent { event: own, process }) as f32;
         self.recording.row(own).map_or(0.0, |row| row.lamport as f32) + after / (after + 1.0)
     }
 
-    /// Place that a lane has reached at a moment, which may lie between two events or beyond the last.
+    /// Position that a lane has reached at a moment, which may lie between two events or after the last.
     pub fn position_on_lane(&self, moment: f32, process: ProcessId) -> f32 {
         self.interpolate(moment, |event| self.lane_position_at(event, process))
     }
@@ -200,20 +200,20 @@ impl<'a> TimeScale<'a> {
         ProcessId::all(count).map(|lane| self.lane_position_at(event, lane)).fold(0.0, f32::max)
     }
 
-    /// Place of an event, or of a moment on the way from one event to the next. It is on the lane of its process;
-    /// without a process it is the place of the lane that is furthest on.
+    /// Position of an event on the lane of its process, interpolated for a moment between two events. An event without
+    /// a process takes the position of the lane that is furthest on.
     pub fn position_of_event(&self, moment: f32) -> f32 {
         self.interpolate(moment, |event| self.own_lane_position(event))
     }
 
-    /// The furthest place of the recording.
+    /// The furthest position of the recording.
     pub fn end(&self) -> f32 {
         let last = self.recording.last();
         let lanes = ProcessId::all(if self.axis.is_shared() { 1 } else { self.recording.plan().processes });
         lanes.map(|process| self.lane_position_at(last, process)).fold(0.0, f32::max)
     }
 
-    /// The events between which everything lies that can be seen between two places, and perhaps more.
+    /// First and last event of a range that contains all visible events, and perhaps more.
     pub fn visible_events(&self, geometry: &DiagramGeometry) -> (u32, u32) {
         let last = self.recording.last();
         let (from, to) = geometry.window();
@@ -231,7 +231,7 @@ impl<'a> TimeScale<'a> {
         (from.min(last), ProcessId::all(lanes).map(end).max().unwrap_or(last))
     }
 
-    /// The first event at which a lane is at a place of this kind.
+    /// The first event at which the position of a lane satisfies `reached`, by binary search.
     fn first_event_where(&self, process: ProcessId, reached: impl Fn(f32) -> bool) -> u32 {
         let (mut low, mut high) = (0, self.recording.len());
         while low < high {
@@ -241,7 +241,7 @@ impl<'a> TimeScale<'a> {
         low
     }
 
-    /// Place of an event of a process, without a search.
+    /// Position of an event of a process, read from its row where the axis allows it.
     pub fn position_of_row(&self, event: u32, row: &EventRow) -> f32 {
         match self.axis {
             TimeAxis::Step if self.is_plain_step_axis() && self.shift.is_none() => event as f32,
@@ -255,7 +255,7 @@ impl<'a> TimeScale<'a> {
         }
     }
 
-    /// The first event at which a lane has reached a place.
+    /// The first event at which a lane has reached a position.
     pub fn first_event_at(&self, process: ProcessId, position: f32) -> u32 {
         match self.axis {
             TimeAxis::Step if self.is_plain_step_axis() => (position.max(0.0).ceil() as u32).min(self.recording.len()),
@@ -270,12 +270,12 @@ impl<'a> TimeScale<'a> {
         }
     }
 
-    /// Distance between two events in places; a folded stretch is one place.
+    /// Number of steps between two events; a folded stretch counts as one.
     pub fn steps_between(&self, from: u32, to: u32) -> u32 {
         self.folds.as_ref().map_or(to - from, |folds| (folds.place(to) - folds.place(from)) as u32)
     }
 
-    /// The visible event that is nearest to a place; of several the one that was executed last.
+    /// The visible event that is nearest to a position; of several the one that was executed last.
     pub fn nearest(&self, geometry: &DiagramGeometry, position: f32) -> u32 {
         if self.is_plain_step_axis() {
             let position = position.round().max(0.0) as u32;
@@ -334,7 +334,7 @@ impl<'a> TimeScale<'a> {
             }
         };
         match self.axis {
-            // Nothing is received before its cause has a lesser depth.
+            // A receipt is at least one level deeper than its send.
             TimeAxis::Logical if is_estimated || row.fate == DeliveryStatus::InFlight => sent + 1.0,
             TimeAxis::Logical => self.lane_position_at(row.ended, to).max(sent + 1.0),
             _ if row.fate == DeliveryStatus::InFlight => due(),

@@ -14,8 +14,8 @@ const COLUMN_WIDTH: f32 = 3.0;
 /// Least width of the frame, px, so that it can be seen and dragged.
 const MIN_FRAME_WIDTH: f32 = 8.0;
 
-/// Draws it along the bottom of a picture. `window`: the first and the last event that the diagram shows. `span`: the
-/// last event that has a place, `right_margin` pixels before the end.
+/// Draws the minimap along the bottom of a picture. `window`: the first and the last event that the diagram shows.
+/// `span`: the event at the right end of the scale, `right_margin` px before the edge.
 pub fn minimap(list: &mut DisplayList, input: &SceneInput<'_>, window: (u32, u32), span: u32, right_margin: f32) {
     let recording = input.recording;
     let last = recording.last().max(1) as f32;
@@ -32,7 +32,7 @@ pub fn minimap(list: &mut DisplayList, input: &SceneInput<'_>, window: (u32, u32
     let rates = if has_no_lens { rates(input, columns) } else { vec![1.0; columns as usize] };
     let (min_rate, max_rate) =
         rates.iter().fold((f32::INFINITY, 0.0f32), |(low, high), rate| (low.min(*rate), high.max(*rate)));
-    // Each doubling of the rate is as high as any other; where nothing varies all bars are half as high as there is room.
+    // Heights are logarithmic in the rate; the scale spans at least one doubling.
     let range = libm::log2f(max_rate / min_rate).max(1.0);
     let mut outline = vec![pt(area.x, area.bottom())];
     for (column, rate) in rates.iter().enumerate() {
@@ -57,7 +57,7 @@ pub fn minimap(list: &mut DisplayList, input: &SceneInput<'_>, window: (u32, u32
             continue;
         }
         last_x[style_index] = at;
-        // A violation is a bar from top to bottom, a crash one that hangs, anything else a short one that stands.
+        // A violation takes the full height, a crash the upper part, anything else a short piece at the bottom.
         let (top, end) =
             [(area.y, area.bottom()), (area.y, area.y + area.h * 0.6), (area.bottom() - 5.0, area.bottom())]
                 [style_index];

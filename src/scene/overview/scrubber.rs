@@ -21,7 +21,7 @@ const MIN_LANDMARK_GAP: f32 = 15.0;
 #[derive(Clone, Copy)]
 pub struct BranchTrack<'a> {
     pub recording: &'a Recording,
-    /// The row of the track that it leaves, and the last event that both share.
+    /// The row of the track from which it forks, and the last event that both share.
     pub leaves: Option<(usize, u32)>,
     /// The run that is looked at.
     pub current: bool,
@@ -62,7 +62,7 @@ pub fn strip(input: &SceneInput<'_>, tracks: &[BranchTrack<'_>], width: f32, hei
         let last = track.recording.last() as f32;
         let from = track.leaves.map_or(0.0, |(_, from)| from as f32);
         let fork = |stroke: Stroke| (fork_path(&scale, tracks, row), stroke);
-        // The part of a run that another one left is not a part of that other one.
+        // The shown run follows an ancestor's track only up to its fork.
         let segment = segments.iter().find(|(other, ..)| *other == row);
         let (start, end) = segment.map_or((from, from), |(_, start, end)| (*start, *end));
         let (path, stroke) = fork(Stroke::new(if segment.is_some() { Tone::Ink0 } else { Tone::Ink2 }, 1.5));
@@ -105,7 +105,7 @@ fn current_segments(tracks: &[BranchTrack<'_>]) -> Vec<(usize, f32, f32)> {
     }
 }
 
-/// From the track that it leaves down to its own.
+/// The line from a fork's parent track down to its own.
 fn fork_path(scale: &Scale, tracks: &[BranchTrack<'_>], row: usize) -> Option<Path> {
     let (parent, from) = tracks[row].leaves?;
     let (x, above, below) = (scale.x(from as f32), row_y(parent), row_y(row));

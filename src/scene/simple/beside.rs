@@ -1,4 +1,4 @@
-//! Right of now: what each process still waits for, and what it holds.
+//! The now panel, right of the playhead: what each process still waits for, and what it holds.
 //!
 //! A timer is a line that shortens, on one scale for all, so that the shortest is seen at once. What a process holds is drawn
 //! in `held.rs`.
@@ -27,12 +27,12 @@ const PLAYHEAD_GAP: f32 = 40.0;
 /// From a timer to what stands under it, px on a laptop.
 const SECOND_ROW_OFFSET: f32 = 28.0;
 
-/// Draws what stands right of now, on a phone under it.
+/// Draws a row for each process right of the playhead; on a phone, a column below it.
 pub fn draw(list: &mut DisplayList, input: &SceneInput<'_>, panel: &NowPanelOptions, layout: &Layout) {
     let (longest, unnamed_timer) = (timer_full_scale(input), majority_timer(input));
     let before = before_newest_event(input);
     let (mut waits, mut holds) = (false, false);
-    // How far down something stands, on a phone.
+    // Lowest y drawn so far, which matters on a phone.
     let mut lowest = 0.0f32;
     for &(process, across) in layout.lanes() {
         if input.viewpoint().is_some_and(|viewpoint| viewpoint.process != process) {
@@ -67,7 +67,7 @@ pub fn draw(list: &mut DisplayList, input: &SceneInput<'_>, panel: &NowPanelOpti
     draw_heading(list, input, panel, layout, (waits, holds));
 }
 
-/// Area of one process right of now.
+/// Area of one process in the now panel.
 pub fn held_area<'a>(
     list: &DisplayList,
     input: &'a SceneInput<'a>,
@@ -104,7 +104,7 @@ fn before_newest_event(input: &SceneInput<'_>) -> Option<(ProcessId, std::rc::Rc
     Some((acted, input.recording.world_at(before)))
 }
 
-/// Writes over the first lane, on a phone at the lower end, what it is that stands there.
+/// Draws the heading of the now panel: above the first lane, or on a phone at the bottom.
 pub fn draw_heading(
     list: &mut DisplayList,
     input: &SceneInput<'_>,

@@ -1,4 +1,4 @@
-//! What stands beyond the line of now: a row for each lane, a ring or tree, or a field of all processes.
+//! Content of the now panel, right of the playhead: a row for each lane, a ring or tree, or a grid of all processes.
 
 use std::rc::Rc;
 
@@ -12,7 +12,7 @@ use crate::sim::Shape;
 /// Least number of processes at which discs have no names and stand closer.
 const MIN_COUNT_UNNAMED: usize = 65;
 
-/// Kind of picture beyond the line of now.
+/// Kind of picture right of the playhead.
 #[derive(Clone, Debug, PartialEq)]
 pub enum NowPanel {
     /// What each process holds or waits for, beside its lane.
@@ -39,7 +39,7 @@ impl NowPanel {
     /// Kind of picture for this run, which is the same at all of its moments.
     pub fn for_run(input: &SceneInput<'_>) -> NowPanel {
         if input.viewpoint().is_some() {
-            // What all have together is known to nobody.
+            // No single process knows the global structure.
             return NowPanel::Rows;
         }
         let acted = input.acting_process();
@@ -51,12 +51,12 @@ impl NowPanel {
         }
     }
 
-    /// Whether there is one picture of all processes, and lanes only for those who take part.
+    /// Whether the panel is one picture of all processes. Then only recently active processes have lanes.
     pub fn is_overview(&self) -> bool {
         *self != NowPanel::Rows
     }
 
-    /// Lays the field out in this area.
+    /// Lays the grid out in this area, if there is one.
     pub fn fit(&mut self, area: &Rect, screen: Screen) {
         if let NowPanel::Grid(grid) = self {
             grid.fit(area, screen);
@@ -73,7 +73,7 @@ impl ProcessGrid {
     /// Uses the largest distance between discs at which all of them have room, up to the usual one.
     fn fit(&mut self, area: &Rect, screen: Screen) {
         let count = self.processes.len();
-        // A name needs a disc of this radius: three letters of 11 px, in a room of 22 px.
+        // A disc with a name must hold three letters of 11 px, or of 22 px when presenting.
         let (max_pitch, min_pitch, min_named_radius) = match screen {
             Screen::Room => (if count < MIN_COUNT_UNNAMED { 62.0 } else { 44.0 }, 12.0, 25.0),
             _ => (if count < MIN_COUNT_UNNAMED { 44.0 } else { 26.0 }, 10.0, 14.0),

@@ -1,4 +1,4 @@
-//! Columns of the paper: each event has one of its own, and a stretch of events that is folded shares one.
+//! Columns of the calm view's time axis: one for each event, or for a folded stretch of events.
 //!
 //! The steps between them differ, so that no message runs through an event that is not its own, and a broadcast does not
 //! look like a chain.
@@ -50,7 +50,7 @@ pub struct Scale {
     pub marks: f32,
 }
 
-/// The events from `first` up to now that are drawn on these lanes. They have no places yet.
+/// A column, not yet positioned, for each event from `first` up to the playhead that is drawn on these lanes.
 pub fn event_columns(input: &SceneInput<'_>, lanes: &[(ProcessId, f32)], first: u32) -> Vec<Column> {
     let lane = |process: ProcessId| lanes.iter().find(|(lane, _)| *lane == process).map(|(_, across)| *across);
     let column = |event: u32| {
@@ -73,7 +73,7 @@ fn sender(input: &SceneInput<'_>, event: u32, row: &EventRow) -> Option<(u32, Pr
     arrives.then_some((message.sent, message.id.from, message.kind))
 }
 
-/// Gives each column its place behind the first one, which stands at 0.
+/// Positions each column after the one before; the first is at 0.
 pub fn position_columns(columns: &mut [Column], scale: Scale) {
     for next in 0..columns.len() {
         let (before, column) = (&columns[..next], &columns[next]);

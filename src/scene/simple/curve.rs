@@ -1,4 +1,4 @@
-//! A way between two discs, straight or bent, along which a message can stand.
+//! A path between two discs, straight or bent, along which a message can be drawn.
 
 use std::f32::consts::TAU;
 
@@ -8,12 +8,13 @@ use crate::scene::draw::path::{Path, Point};
 /// Number of straight pieces in a curve.
 const SEGMENTS: u8 = 24;
 
-/// Points along a way, at equal parts of it.
+/// Points along a path, at equal steps of its parameter.
 #[derive(Clone, Debug)]
 pub struct Curve(Vec<Point>);
 
 impl Curve {
-    /// From one disc to another, drawn towards a point in between. `clearance` is the distance from the middle of each.
+    /// Quadratic Bézier curve between two discs, with control point `towards`. `clearance` is its distance from the
+    /// centre of each.
     pub fn bent(from: Point, to: Point, towards: Point, clearance: (f32, f32)) -> Curve {
         let (from, to) = (from + (towards - from).unit() * clearance.0, to + (towards - to).unit() * clearance.1);
         Curve::sampled(|t| from.lerp(towards, t).lerp(towards.lerp(to, t), t))
@@ -31,7 +32,7 @@ impl Curve {
         Curve((0..=SEGMENTS).map(|piece| at(f32::from(piece) / f32::from(SEGMENTS))).collect())
     }
 
-    /// Point at this part of the way, from 0 to 1.
+    /// Point at this fraction of the curve, from 0 to 1.
     pub fn at(&self, fraction: f32) -> Point {
         let position = fraction.clamp(0.0, 1.0) * f32::from(SEGMENTS);
         let piece = (position as usize).min(self.0.len().saturating_sub(2));
@@ -53,7 +54,7 @@ impl Curve {
         list.polyline(self.0.clone(), stroke);
     }
 
-    /// Draws the way with an arrowhead of this length at its end.
+    /// Draws the curve with an arrowhead of this length at its end.
     pub fn draw_arrow(&self, list: &mut DisplayList, stroke: Stroke, head: f32) {
         let length: f32 = self.segments().map(|(from, to)| from.distance(to)).sum();
         let shaft = 1.0 - (0.8 * head / length.max(1.0)).min(0.8);
@@ -64,7 +65,7 @@ impl Curve {
         self.draw_arrowhead(list, 1.0, stroke, head);
     }
 
-    /// Draws an arrowhead whose tip is at this part of the way.
+    /// Draws an arrowhead whose tip is at this fraction of the curve.
     pub fn draw_arrowhead(&self, list: &mut DisplayList, fraction: f32, stroke: Stroke, length: f32) {
         let (tip, along) = (self.at(fraction), self.direction(fraction));
         let (back, side) = (tip - along * length, along.perp() * (0.42 * length));

@@ -87,7 +87,7 @@ pub fn draw(
         if !cut.label.is_empty() {
             let font = Font::new(layout.sizes().label_font).weight(FontWeight::Strong);
             let tone = if wrong { Tone::TextHue(Hue::Red) } else { Tone::Ink0 };
-            // It keeps off the sign of now, and the processes there.
+            // The label keeps clear of the playhead's flag and of the process discs.
             let last = layout.playhead() - 2.4 * font.size - 0.5 * input.measure.width(&cut.label, font);
             let at =
                 if layout.is_vertical() { top + pt(4.0, -6.0) } else { pt(top.x.min(last), top.y - 0.6 * font.size) };

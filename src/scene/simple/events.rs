@@ -53,7 +53,7 @@ fn draw_event(
     let Some(at) = on_a_lane else { return draw_network_event(list, input, options, layout, (event, row), labels) };
     let kinds = input.recording.algorithm().kinds();
     let subject = (row.message != NO_MESSAGE).then(|| input.recording.message(row.message)).flatten();
-    // A request has the colour of what it makes the process say.
+    // A request has the colour of the first message that it causes.
     let first_sent =
         (row.sent > 0 && row.kind == EventKind::Request).then(|| input.recording.message(row.first_sent)).flatten();
     let tone = subject.or(first_sent).map_or(Tone::Hue(Hue::Slate), |message| family_of(kinds, message).tone());
@@ -80,7 +80,7 @@ fn draw_event(
         MarkState::Rest
     };
     let size = glyph.size * mark_scale;
-    // What changed nothing steps back.
+    // Events that changed nothing are faded.
     let is_idle = row.has(flags::IGNORED) || row.kind == EventKind::LostAtCrashed;
     let is_faded = layout.is_watched() && is_idle && event != input.event && state == MarkState::Rest;
     list.faded(if is_faded { IDLE_OPACITY } else { 1.0 }, |list| {
@@ -92,7 +92,7 @@ fn draw_event(
         return;
     }
     let (text, rank) = ranked_label(input, options, event, row);
-    // The sentence over the picture tells of the newest event, and that a process is down is seen on now.
+    // The sentence above the picture describes the newest event, and the disc of a process shows that it is down.
     let is_redundant = layout.is_watched() && event == input.event || row.kind == EventKind::LostAtCrashed;
     let text = if is_redundant && rank < LabelRank::Note { String::new() } else { text };
     if layout.lane_pitch >= 2.4 * layout.sizes().label_font || rank == LabelRank::Note {

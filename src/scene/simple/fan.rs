@@ -17,7 +17,7 @@ pub struct Departure {
     pub is_fixed: bool,
 }
 
-/// Turn of each message that is on its way, in radians, by its serial. Those that are far enough from others have none.
+/// Rotation of each message in flight, in radians, by its serial. Those that are far enough from others have none.
 pub fn fan_out(mut all: Vec<Departure>) -> Map<u32, f32> {
     all.sort_by(|a, b| {
         (a.sent, a.angle, a.serial).partial_cmp(&(b.sent, b.angle, b.serial)).unwrap_or(a.sent.cmp(&b.sent))

@@ -1,4 +1,4 @@
-//! Field of all processes beyond the line of now, and over it how many are in each state.
+//! Grid of all processes right of the playhead, and above it how many are in each state.
 
 use super::beyond::ProcessGrid;
 use super::layout::Layout;
@@ -39,7 +39,7 @@ pub fn draw(list: &mut DisplayList, input: &SceneInput<'_>, layout: &Layout, gri
         }
         list.hit(HitShape::Circle(at, grid.radius), target, sentence::hit(input, target));
     }
-    // Those to whom nothing has happened come after those to whom something has.
+    // Special roles first, then the plain one, then crashed processes; within each, the most frequent first.
     counts.sort_by_key(|(role, is_down, count)| (*is_down, role.style == RoleStyle::Plain, u16::MAX - count));
     draw_counts(list, input, layout, &counts);
 }
@@ -53,7 +53,7 @@ fn state(input: &SceneInput<'_>, process: ProcessId) -> (Role, bool) {
     }
 }
 
-/// Draws a process by its state, which colour, edge and pattern tell apart. The one that acted last is lit.
+/// Draws a process by its state, which colour, edge and pattern tell apart. The one that acted last is highlighted.
 fn draw_disc(
     list: &mut DisplayList,
     (at, radius): (Point, f32),

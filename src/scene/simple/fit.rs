@@ -1,4 +1,5 @@
-//! Paper that keeps in view what a question or a sentence names: it shrinks, and then folds, before it lets that go.
+//! Keeps the events that a question or a sentence names in view, by narrowing the steps and then by folding other
+//! events.
 
 use super::columns::{Column, MIN_STEP_PX, Scale, position_columns};
 use crate::model::{IndicationKind, Set};
@@ -29,7 +30,8 @@ enum FoldLevel {
     Unnamed,
 }
 
-/// Places these events so that the `named` ones lie within `space` px before the last. `mark_scale`: factor on a laptop's marks.
+/// Positions these events so that the `named` ones lie within `space` px before the last. `mark_scale`: factor on a
+/// laptop's marks.
 pub fn fit_columns(
     input: &SceneInput<'_>,
     events: &[Column],
@@ -50,7 +52,7 @@ pub fn fit_columns(
     let mut columns = Vec::new();
     for (first, level, min_factor) in tries {
         columns = fold(input, events, named, level, recent);
-        // What stands before the first one that is needed fills the paper, as far as there is any.
+        // A few columns before the first needed one are kept, to fill any space that is left.
         let needed = columns.partition_point(|column| column.last < first);
         columns.drain(..needed.saturating_sub(RECENT_EVENTS));
         let needed = needed.min(RECENT_EVENTS);

@@ -1,4 +1,5 @@
-//! What one process holds, in its room right of now: cells, a state, and a count with the letters of its members.
+//! What one process holds, in its area right of the playhead: cells, a state, and a count with the letters of its
+//! members.
 
 use super::layout::Layout;
 use crate::model::ProcessId;
@@ -16,7 +17,7 @@ const MAX_CELLS: usize = 5;
 /// From what stands on the lane to a count under it, px on a laptop.
 const SECOND_ROW_OFFSET: f32 = 31.0;
 
-/// Area of one process right of now, on a phone under it. It shrinks by what is drawn into it.
+/// Area of one process right of the playhead, on a phone below it. Drawing into it advances `cursor`.
 pub struct HeldArea<'a> {
     pub input: &'a SceneInput<'a>,
     pub layout: &'a Layout,
@@ -34,7 +35,8 @@ pub struct HeldArea<'a> {
     pub used_right: f32,
 }
 
-/// Draws what a process holds, as far as there is room. What differs from before is lit. Says whether there was anything.
+/// Draws what a process holds, as far as it fits, and highlights cells that differ from `before`. Returns whether it
+/// holds anything.
 pub fn draw_held(list: &mut DisplayList, area: &mut HeldArea<'_>, held: &Holdings, before: Option<&Holdings>) -> bool {
     if *held == Holdings::default() {
         return false;
@@ -59,7 +61,7 @@ pub fn draw_held(list: &mut DisplayList, area: &mut HeldArea<'_>, held: &Holding
 }
 
 impl HeldArea<'_> {
-    /// Font of this size on a laptop. In a room nothing is too small for the last row.
+    /// Font that has this size on a laptop; at least 22 px when presenting.
     fn scaled_font(&self, size: f32) -> Font {
         Font::new(if self.layout.is_presenting() { (size * self.scale).max(22.0) } else { size * self.scale })
     }
@@ -264,8 +266,8 @@ impl HeldArea<'_> {
         }
     }
 
-    /// Processes whose message will put them into the count of the process on this lane. Nobody sees what is on its way to
-    /// itself.
+    /// Processes whose message in flight will add them to this count. Empty through a lens, since a receiver cannot
+    /// know them.
     fn pending_members(&self, count: &HeldCount) -> Vec<ProcessId> {
         let world = &self.input.world;
         let host = world.host(self.process).filter(|_| self.input.viewpoint().is_none());

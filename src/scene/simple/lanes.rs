@@ -13,7 +13,7 @@ use crate::scene::symbols::mark::seam;
 use crate::sim::{ProcessStatus, World};
 use std::rc::Rc;
 
-/// The names of the lanes, and the ground that can be pointed at.
+/// Draws the names of the lanes, and adds their hit areas.
 pub fn draw_names(list: &mut DisplayList, input: &SceneInput<'_>, options: &Options, layout: &Layout) {
     if layout.is_thumbnail() {
         return;

@@ -11,6 +11,7 @@ use crate::scene::input::scene_input::SceneInput;
 /// The measures of a screen, in pixels.
 #[derive(Debug)]
 pub struct Sizes {
+    /// Font sizes: of process names, of secondary text, and of event labels.
     pub name_font: f32,
     pub small_font: f32,
     pub label_font: f32,
@@ -90,18 +91,18 @@ const CARD: Sizes = Sizes {
     ..LAPTOP
 };
 
-/// Width right of now, px: timers or counts, and the buttons.
+/// Width of the now panel, right of the playhead, px: timers or counts, and the buttons.
 const PANEL_WIDTH: f32 = 606.0;
 const PROJECTOR_PANEL_WIDTH: f32 = 580.0;
-/// Height under now on a phone, px.
+/// Height of the now panel on a phone, where it is below the playhead, px.
 const PHONE_PANEL_HEIGHT: f32 = 176.0;
-/// Width right of now, and height under it on a phone, for a ring, a tree or a field of all processes, px.
+/// Width of the now panel, and its height on a phone, if it shows a ring, a tree or a grid of all processes, px.
 const OVERVIEW_WIDTH: f32 = 726.0;
 const PHONE_OVERVIEW_HEIGHT: f32 = 296.0;
-/// Share of a projector's width right of now for a picture of all processes.
+/// Share of a projector's width that a picture of all processes takes.
 const PROJECTOR_OVERVIEW_SHARE: f32 = 0.54;
 
-/// Width of the ways from now to the answers, px.
+/// Distance from the playhead to the answer buttons, px.
 const ANSWER_GAP: f32 = 170.0;
 const PROJECTOR_ANSWER_GAP: f32 = 70.0;
 
@@ -113,7 +114,7 @@ const PHONE_BUTTON_GAP: f32 = 110.0;
 pub struct Layout {
     screen: Screen,
     sizes: &'static Sizes,
-    /// Whether what the processes wait for or hold stands beyond now.
+    /// Whether there is a now panel, with what the processes wait for or hold.
     watched: bool,
     width: f32,
     height: f32,
@@ -125,7 +126,7 @@ pub struct Layout {
     /// Events on the paper. Invariant: none is the start, and none lies after the playhead.
     pub(super) columns: Vec<Column>,
     playhead: f32,
-    /// What stands beyond the line of now, and where.
+    /// Content of the now panel, right of the playhead, and the area for its picture of all processes.
     pub(super) now_panel: NowPanel,
     pub(super) overview_area: Rect,
 }
@@ -146,7 +147,7 @@ impl Layout {
         };
         let across = if screen == Screen::Phone { width } else { height - sizes.top_margin };
         let count = shown.len().max(1) as f32;
-        // The first disc keeps off the sign of now.
+        // The first disc keeps clear of the playhead's flag.
         let flag_clearance = if sizes.top_margin > 0.0 {
             (2.15 * sizes.label_font - sizes.top_margin - 0.18 * across / count).max(0.0)
         } else {
@@ -223,7 +224,7 @@ impl Layout {
         &self.lanes
     }
 
-    /// Size of text and gaps right of now, as a factor on a laptop's.
+    /// Size of text and gaps in the now panel, as a factor on a laptop's.
     pub(super) fn panel_scale(&self) -> f32 {
         if self.is_presenting() { 1.5 } else { 1.0 }
     }
@@ -268,7 +269,7 @@ impl Layout {
         }
     }
 
-    /// The place of an event along time. One that has no mark stands at what was before it.
+    /// Position of an event along time, px. An event without a column takes that of the one before it.
     pub(super) fn position_of_event(&self, event: u32) -> f32 {
         let after = self.columns.partition_point(|column| column.first <= event);
         match after.checked_sub(1).and_then(|index| self.columns.get(index)) {
@@ -337,7 +338,7 @@ impl Layout {
         if self.is_vertical() { 0.0 } else { 2.15 * self.sizes().label_font }
     }
 
-    /// Radius of a process on the line of now, px.
+    /// Radius of a process's disc on the playhead, px.
     pub(super) fn disc_radius(&self) -> f32 {
         if self.is_thumbnail() { 0.0 } else { (1.22 * self.sizes().name_font).min(0.32 * self.lane_pitch) }
     }
@@ -351,7 +352,7 @@ impl Layout {
     }
 }
 
-/// Area for one picture of all processes: beyond the discs on the line of now, under a heading, and before the buttons.
+/// Area for one picture of all processes: after the discs on the playhead, below a heading, and before the buttons.
 fn overview_area(screen: Screen, buttons_width: f32, now: f32, (width, height): (f32, f32)) -> Rect {
     let (gap, heading, edge) = match screen {
         Screen::Room => (62.0, 48.0, 24.0),
@@ -377,7 +378,8 @@ fn sizes(screen: Screen) -> &'static Sizes {
     }
 }
 
-/// Position of now along time, which it keeps throughout a run. `has_overview`: a picture of all processes stands beyond it.
+/// Position of the playhead along time, constant throughout a run. `has_overview`: the now panel is a picture of all
+/// processes.
 fn playhead_position(options: &Options, has_overview: bool, (width, height): (f32, f32)) -> f32 {
     let [button_width, button_height, _, edge] = sizes(options.screen).button;
     let answers = width - edge - button_width;

@@ -39,7 +39,8 @@ enum KnownStatus {
     Stopped,
 }
 
-/// The recording knows at once that a link loses a message. The picture does when the message should have arrived.
+/// Status of a message as the picture shows it. A loss on a link is recorded at once, but shown only when the message
+/// should have arrived.
 fn known_status(input: &SceneInput<'_>, row: &MessageRow) -> KnownStatus {
     if row.ended > input.event || input.is_end_unknown(row) {
         return KnownStatus::InFlight;
@@ -90,7 +91,7 @@ pub fn draw(
     }
 }
 
-/// Turns that keep the messages of one event apart.
+/// Rotations, by serial, that keep the messages of one event apart.
 fn fan_rotations(input: &SceneInput<'_>, layout: &Layout) -> Map<u32, f32> {
     let direction = |serial: u32| {
         let row = input.recording.message(serial)?;
@@ -215,8 +216,8 @@ fn arrival_state(input: &SceneInput<'_>, row: &MessageRow) -> ArrowState {
     }
 }
 
-/// Part of its way that a message is drawn to have come, by what such messages usually take: when it will arrive, nobody
-/// knows yet.
+/// Fraction of its path at which a message in flight is drawn. It is estimated from the usual delay, so as not to
+/// reveal the real arrival.
 pub fn progress(input: &SceneInput<'_>, (serial, row): (u32, &MessageRow)) -> f32 {
     let sent = input.recording.row(row.sent);
     let elapsed = input.world.now().since(sent.map_or(row.due, |sent| sent.at)) as f32;
@@ -229,7 +230,7 @@ pub fn progress(input: &SceneInput<'_>, (serial, row): (u32, &MessageRow)) -> f3
     if row.ended == input.event + 1 { travelled + (1.0 - travelled) * step_progress } else { travelled }
 }
 
-/// Draws the messages on their way to processes without a lane: they end at the discs of the field.
+/// Draws the messages in flight to processes without a lane: they end at the discs of the grid.
 pub fn draw_to_grid(
     list: &mut DisplayList,
     input: &SceneInput<'_>,
@@ -252,7 +253,7 @@ pub fn draw_to_grid(
     }
 }
 
-/// Draws a message on its way to a disc. It leaves with a turn, by which it keeps off others of the same event.
+/// Draws a message in flight to a disc. `rotation` keeps it apart from other messages of the same event.
 fn draw_in_flight(
     list: &mut DisplayList,
     input: &SceneInput<'_>,
@@ -265,7 +266,7 @@ fn draw_in_flight(
     let mark_scale = layout.mark_scale;
     let end = process - (process - from).unit() * (radius + 3.0 * mark_scale);
     let fraction = progress(input, (serial, row));
-    // It comes to its end along the straight line that it will have been.
+    // The rotation fades out near the end, so that the token lands on the line of the delivered arrow.
     let rotation = rotation * (4.0 * (1.0 - fraction)).min(1.0) * if layout.is_vertical() { -1.0 } else { 1.0 };
     let at = from + ((end - from) * fraction).rotated(rotation);
     let family = family_of(input.recording.algorithm().kinds(), row);

@@ -1,8 +1,8 @@
 //! Picture of the calm view: large lanes, words at the events, and nothing that comes after the playhead.
 //!
-//! The past is a white area, the *paper*. It ends at the playhead, the *line of now*, on which the processes stand.
-//! Beyond that line is what they wait for or hold, or the answers to a question. [`Layout`] has the positions of lanes,
-//! playhead and answers, so that the interface can put its buttons there.
+//! The past is a white area, the *paper*. It ends at the playhead, the *line of now*, on which each process is a disc.
+//! Right of it is the *now panel*, with what the processes wait for or hold, or else the answers to a question.
+//! [`Layout`] has the positions of lanes, playhead and answers, so that the interface can put its buttons there.
 
 // In reading order; each uses those above it. (Empty lines keep rustfmt from sorting them.)
 
@@ -79,7 +79,7 @@ pub fn simple(input: &SceneInput<'_>, options: &Options, width: f32, height: f32
     list.fill_rect(sheet, Fill::Solid(Tone::Canvas));
     draw_top_border(&mut list, &layout);
     let mut labels = Labels::new(input, &layout);
-    // At the start the paper carries words.
+    // At the start no lanes are drawn, to leave the area free for text.
     let is_blank = options.now_panel.is_some() && input.moment == 0.0 && options.screen != Screen::Card;
     if !is_blank {
         lanes::draw_names(&mut list, input, options, &layout);
@@ -111,7 +111,7 @@ pub fn simple(input: &SceneInput<'_>, options: &Options, width: f32, height: f32
     list
 }
 
-/// Draws the processes on the line of now, and what stands beyond it.
+/// Draws the process discs on the playhead, and the now panel right of it.
 fn draw_now_panel(
     list: &mut DisplayList,
     input: &SceneInput<'_>,
@@ -180,7 +180,7 @@ fn thicken(list: &mut DisplayList, from: usize, factor: f32) {
     }
 }
 
-/// A soft way from one point to another that leaves and arrives along the direction of time.
+/// A smooth path from one point to another that leaves and arrives along the direction of time.
 fn s_curve(from: Point, to: Point, time: Point) -> Path {
     let length = (to - from).x * time.x + (to - from).y * time.y;
     Path(vec![

@@ -1,4 +1,4 @@
-//! Line of now: the processes stand on it, each at the end of its lane.
+//! Process discs on the playhead, each at the end of its lane.
 
 use super::layout::Layout;
 use super::words::Labels;
@@ -23,7 +23,7 @@ const MAX_NAME_WIDTH: f32 = 96.0;
 const MIN_NAMED_RADIUS: f32 = 8.0;
 const MIN_PRESENTING_RADIUS: f32 = 12.0;
 
-/// Draws the processes on the line of now. `highlighted`: the one that a question is about.
+/// Draws the processes on the playhead. `highlighted`: the one that a question is about.
 pub fn draw(
     list: &mut DisplayList,
     input: &SceneInput<'_>,
@@ -79,7 +79,7 @@ fn draw_on_playhead(
 pub enum DiscPlacement {
     Playhead {
         is_highlighted: bool,
-        /// Whether the sign of now leaves no space for a crown above the disc.
+        /// Whether the playhead's flag leaves no space for a crown above the disc.
         is_under_flag: bool,
         is_presenting: bool,
     },
@@ -139,7 +139,7 @@ pub fn draw_process(
         let above = at - pt(0.0, radius + 2.0 * scale);
         match (style, placement) {
             (RoleStyle::Candidate, DiscPlacement::Shape { .. }) => {}
-            // Straight above it might reach into the sign of now.
+            // Straight above, the sign might overlap the playhead's flag.
             (RoleStyle::Candidate, _) => draw_role_sign(list, at - pt(0.95, 0.7) * radius, role, 8.0, scale),
             (_, DiscPlacement::Playhead { is_under_flag: true, .. }) => {
                 draw_role_sign(list, at - pt(0.85, 0.8) * radius, role, 8.0, scale)
@@ -194,7 +194,7 @@ pub fn draw_name(
 ) {
     let font = Font::new((0.91 * radius).max(min_font_size)).weight(FontWeight::Id);
     let name = process.to_string();
-    // In a room a name may come closer to the edge than be too small.
+    // When presenting, a name may come close to the edge rather than shrink.
     let width = if min_font_size >= 22.0 { 1.8 } else { 1.5 } * radius;
     let (font, name) = fit_name(input.measure, &name, font, width);
     list.text(Text::new(name, at + pt(0.0, font.baseline_offset()), font, ink).middle());

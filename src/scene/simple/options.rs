@@ -15,7 +15,7 @@ pub enum Screen {
     Laptop,
     /// Narrow and tall: time runs down.
     Phone,
-    /// From the last row of a room: nothing is smaller than 22 px.
+    /// A projector, read from the last row of a lecture room: no text is smaller than 22 px.
     Room,
     /// A small picture on a card of Explore: no words.
     Card,
@@ -32,7 +32,7 @@ pub struct Options {
     pub roles: Map<ProcessId, String>,
     /// The event at which a question is asked. It stays on the paper when the run goes on.
     pub question: Option<u32>,
-    /// Process that the question is about. Its disc is lit until the question is answered.
+    /// Process that the question is about. Its disc is highlighted until the question is answered.
     pub about: Option<ProcessId>,
     /// The question has been answered: a line says where, once the run has gone on.
     pub answered: bool,
@@ -41,36 +41,37 @@ pub struct Options {
     pub until: Option<u32>,
     /// The run is over and shown as a whole: there is no playhead.
     pub whole: bool,
-    /// Events with a halo.
+    /// Events that are highlighted with a halo.
     pub lit: Set<u32>,
-    /// Events that stay on the paper, which shrinks and folds for them. Without [`Options::now_panel`], so do those that are lit,
-    /// have notes or may be chosen.
+    /// Events that stay in view; steps shrink and other events fold to make space. Without [`Options::now_panel`], so
+    /// do those that are highlighted, have notes or may be chosen.
     pub kept_in_view: Set<u32>,
-    /// Possible continuations of lanes beyond the playhead.
+    /// Connectors from the ends of lanes to the answer buttons.
     pub ways: Vec<Way>,
     /// Events and messages that may be chosen, each with the number of its answer.
     pub choices: Vec<(HitTarget, u16)>,
     /// Chosen event or message.
     pub chosen: Option<HitTarget>,
     pub cuts: Vec<Cut>,
-    /// Distance of the paper from its place along time, px.
+    /// Scroll offset of the events along time, px.
     pub shift: f32,
-    /// Part of its way that the paper still has to move since the newest event was written: 1 at first, 0 when it rests.
+    /// Fraction of the scroll animation for the newest event that remains: 1 at its start, 0 at rest.
     pub scroll_lag: f32,
-    /// The run is watched: beyond now stands what the processes wait for or hold. In a question the answers stand there.
+    /// The panel right of the playhead, with what the processes wait for or hold. `None` in a question, whose answers
+    /// are shown there.
     pub now_panel: Option<NowPanelOptions>,
 }
 
-/// What stands beyond the line of now while a run is watched.
+/// Options of the panel right of the playhead, shown while a run is watched.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct NowPanelOptions {
-    /// What stands right of now, in a few words: “how long each still waits for a leader”. Empty for usual words.
+    /// Heading of the panel: “how long each still waits for a leader”. Empty for the default.
     pub heading: String,
-    /// Width beyond the line of now that buttons need, px.
+    /// Width of the panel that buttons need, px; on a phone, their height.
     pub buttons_width: f32,
     /// Fault that somebody is about to cause: what it would hit is marked.
     pub preview: Option<Fault>,
-    /// What draws the line of now and all beyond it.
+    /// Functions that draw the process discs and the panel.
     pub renderer: NowPanelRenderer,
 }
 
@@ -78,7 +79,7 @@ pub struct NowPanelOptions {
 /// asks a question, does not contain their code.
 #[derive(Clone, Copy)]
 pub struct NowPanelRenderer {
-    /// Draws the processes on the line of now, and what stands beyond it.
+    /// Draws the process discs on the playhead, and the panel right of it.
     pub(super) draw: fn(&mut DisplayList, &SceneInput<'_>, &NowPanelOptions, &Layout, &mut Labels<'_>),
     /// Time that the algorithm gives an event, if it is a clock.
     pub(super) timestamp_text: fn(&SceneInput<'_>, u32) -> Option<String>,
@@ -102,7 +103,7 @@ impl std::fmt::Debug for NowPanelRenderer {
     }
 }
 
-/// One way in which a lane can go on: from the playhead to a button.
+/// Connector from the end of a lane, at the playhead, to a button: a possible continuation of the run.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Way {
     pub from: ProcessId,

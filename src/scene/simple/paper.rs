@@ -1,7 +1,7 @@
-//! Paper of a run: an event keeps its place on it, and it moves on under the processes.
+//! Lanes and event columns of the calm view, which scroll away from the playhead like the paper of a chart recorder.
 //!
-//! An event is written close beside its process. Then the paper carries it away, as far as the lines need that come next.
-//! Places depend on what has happened alone, so that nothing moves when the future is hidden.
+//! An event appears close to the disc of its process, then scrolls away to make space for the next messages. Positions
+//! depend only on the past, so that nothing moves when the future is hidden.
 
 use super::columns::{Column, PREFERRED_STEPS, Scale, event_columns, position_columns};
 use super::fit::fit_columns;
@@ -11,30 +11,30 @@ use crate::model::{ProcessId, Set};
 use crate::scene::draw::display_list::HitTarget;
 use crate::scene::input::scene_input::SceneInput;
 
-/// Distance from now at which an event is written, px.
+/// Distance from the playhead at which a new event appears, px.
 const ENTRY_GAP: f32 = 34.0;
-/// Distance from now at which the newest event rests, px: farther if its messages must be seen leaving.
+/// Distance from the playhead at which the newest event rests, px: farther if its messages must be seen leaving.
 const RESTING_GAP: f32 = 84.0;
 const SENDER_RESTING_GAP: f32 = 150.0;
 /// The same distances while named events must stay in view, px.
 const TIGHT_GAP: f32 = 52.0;
 const SENDER_TIGHT_GAP: f32 = 90.0;
-/// Position of now for which the steps are made, px.
+/// Position of the playhead for which the step widths are designed, px.
 const REFERENCE_PLAYHEAD: f32 = 760.0;
 /// Greatest age of an event that is kept in view, in events.
 const MAX_KEPT_AGE: u32 = 2_000;
-/// Places are worked out from an event on that is this many events back at least, and a multiple of `BLOCK_EVENTS`.
+/// Layout starts at least this many events back, at a multiple of `BLOCK_EVENTS`.
 const LOOKBACK_EVENTS: u32 = 96;
 const BLOCK_EVENTS: u32 = 128;
-/// Greatest number of processes that all have lanes. More stand in a field beyond now.
+/// Greatest number of processes that all have lanes. More are shown as a grid in the now panel.
 pub const MAX_LANES: usize = 12;
-/// Lanes that remain if there are more, or where all processes stand beyond now: those of the processes that acted last.
+/// Number of lanes if the now panel shows all processes: those of the processes that acted last.
 const ACTIVE_LANES: usize = 5;
 /// Least number of lanes, so that a run does not begin with a single one.
 const MIN_LANES: usize = 3;
 
-/// The processes that have a lane, from the first on: all, or those that acted last. `has_overview`: all of them stand beyond now.
-/// `length`: length of the paper, px on a laptop.
+/// The processes that have a lane, in order: all, or those that acted last. `has_overview`: the now panel shows all of
+/// them. `length`: length of the lanes, px on a laptop.
 pub fn lanes(input: &SceneInput<'_>, has_overview: bool, length: f32) -> Vec<ProcessId> {
     let mut shown = input.lanes();
     if shown.len() <= if has_overview { ACTIVE_LANES } else { MAX_LANES } {
@@ -47,7 +47,7 @@ pub fn lanes(input: &SceneInput<'_>, has_overview: bool, length: f32) -> Vec<Pro
         }
     };
     let earliest = input.event.saturating_sub(LOOKBACK_EVENTS);
-    // No lane is for an event that has left the paper.
+    // Only events that are still in view count.
     let mut remaining = ((length - RESTING_GAP) / PREFERRED_STEPS[0]).ceil().max(1.0) as usize;
     for event in (earliest..=input.event).rev() {
         let Some(row) = input.recording.row(event).filter(|_| remaining > 0) else { continue };
@@ -61,7 +61,7 @@ pub fn lanes(input: &SceneInput<'_>, has_overview: bool, length: f32) -> Vec<Pro
     shown
 }
 
-/// The events up to now with their places along time, where the line of now is at `playhead`.
+/// The events up to the playhead, with their positions along time.
 pub fn columns(
     input: &SceneInput<'_>,
     options: &Options,
@@ -70,7 +70,7 @@ pub fn columns(
     sizes: &Sizes,
 ) -> Vec<Column> {
     let mark_scale = sizes.max_mark_scale / 1.6;
-    // A room sees as many events as a laptop, although its marks are larger.
+    // A projector shows as many events as a laptop, although its marks are larger.
     let steps =
         if options.screen == Screen::Room { (playhead / REFERENCE_PLAYHEAD).min(mark_scale) } else { mark_scale };
     let named = events_to_keep(input, options);
@@ -110,7 +110,7 @@ pub fn columns(
     columns
 }
 
-/// Events that have to stay on the paper. None where it simply moves on, as it does while a run is watched.
+/// Events that must stay in view. `None` if the picture simply scrolls on, as it does while a run is watched.
 fn events_to_keep(input: &SceneInput<'_>, options: &Options) -> Option<Set<u32>> {
     let mut named = options.kept_in_view.clone();
     if options.now_panel.is_none() {

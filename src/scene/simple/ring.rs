@@ -1,4 +1,4 @@
-//! Ring beyond the line of now: its places, its keys, and the way of a message across it or round it.
+//! Ring in the now panel, right of the playhead: its nodes, its keys, and the paths of messages across it or around it.
 
 use std::f32::consts::TAU;
 
@@ -19,7 +19,7 @@ struct Ring<'a> {
     shape: &'a RingShape,
     centre: Point,
     radius: f32,
-    /// Nodes by their place, with the turn from the top at which each is drawn.
+    /// Nodes in ring order, each with the angle at which it is drawn, in turns from the top.
     nodes: Vec<(&'a RingNode, f32)>,
     has_labels: bool,
 }
@@ -99,7 +99,7 @@ fn ring_radius(shape_area: &ShapeArea<'_>, shape: &RingShape) -> f32 {
     across.min(down).max(2.0 * disc)
 }
 
-/// Moves places apart that are closer than this part of a turn.
+/// Moves angles apart that are closer than `min_gap`; both are in turns.
 fn push_apart(turns: &mut [f32], min_gap: f32) {
     let count = turns.len();
     for _ in 0..RELAXATION_ROUNDS {
@@ -116,7 +116,7 @@ fn push_apart(turns: &mut [f32], min_gap: f32) {
 }
 
 impl Ring<'_> {
-    /// Turn from the top at which a place is drawn: between the same nodes as on the ring itself.
+    /// Angle of a position on the ring, in turns from the top, interpolated between the nodes before and after it.
     fn angle_of(&self, place: u32) -> f32 {
         let ring_size = self.shape.position_count.max(1) as f32;
         let own = place as f32 / ring_size;
@@ -134,7 +134,7 @@ impl Ring<'_> {
         begin.1 + (end.1 - begin.1) * fraction
     }
 
-    /// Lights the stretch of the owner of a key: from the node before it to its own place.
+    /// Highlights the arc of a key's owner, from its predecessor to itself, and returns the owner.
     fn highlight_owner(&self, list: &mut DisplayList, shape_area: &ShapeArea<'_>, key: &RingKey) -> Option<ProcessId> {
         let owner = key.owner?;
         let index = self.nodes.iter().position(|(node, _)| node.process == owner)?;
@@ -197,7 +197,7 @@ impl Ring<'_> {
         }
     }
 
-    /// The messages that led to the newest event, one after the other. The last one is lit.
+    /// Draws the messages that led to the newest event. The last one is highlighted.
     fn draw_causal_chain(&self, list: &mut DisplayList, shape_area: &mut ShapeArea<'_>, discs: &[ProcessDisc]) {
         let chain = shape_area.causal_chain();
         let curve =
@@ -225,7 +225,7 @@ impl Ring<'_> {
         Curve::bent(from.at, to.at, towards, (from.radius + 2.0, to.radius + 3.0))
     }
 
-    /// Shows that each sends to the next one, and lights the message of the newest event.
+    /// Draws an arrow from each node to the next, and highlights the message of the newest event.
     fn draw_directions(&self, list: &mut DisplayList, shape_area: &ShapeArea<'_>, discs: &[ProcessDisc]) {
         let newest = shape_area.input.newest_message();
         for (index, from) in discs.iter().enumerate() {
@@ -241,7 +241,7 @@ impl Ring<'_> {
         }
     }
 
-    /// The way round the ring to the next process.
+    /// The arc from one process to another, if that is its successor.
     fn arc_to_successor(&self, discs: &[ProcessDisc], from: ProcessId, to: ProcessId) -> Option<Curve> {
         let index = discs.iter().position(|spot| spot.process == from)?;
         let next = (index + 1) % discs.len();
@@ -251,7 +251,7 @@ impl Ring<'_> {
     }
 }
 
-/// Disc of a process, if it has one place.
+/// Disc of a process, if it has exactly one.
 fn only_disc_of(discs: &[ProcessDisc], process: ProcessId) -> Option<ProcessDisc> {
     let mut own = discs.iter().filter(|spot| spot.process == process);
     own.next().copied().filter(|_| own.next().is_none())

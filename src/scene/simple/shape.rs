@@ -1,4 +1,4 @@
-//! Ring or tree of an algorithm, beyond the line of now: the places of the processes, and the messages between them.
+//! Ring or tree of an algorithm, right of the playhead: the discs of the processes, and the messages between them.
 
 use super::curve::Curve;
 use super::layout::Layout;
@@ -19,7 +19,7 @@ use crate::trace::MessageRow;
 /// Greatest number of messages in the causal chain that is drawn.
 const MAX_CHAIN_LENGTH: usize = 12;
 
-/// A process at one of its places.
+/// The disc of a process; on a ring a process may have several.
 #[derive(Clone, Copy, Debug)]
 pub struct ProcessDisc {
     pub process: ProcessId,
@@ -27,7 +27,7 @@ pub struct ProcessDisc {
     pub radius: f32,
 }
 
-/// What is needed to draw in the area beyond now.
+/// What is needed to draw a ring or tree in the now panel.
 pub struct ShapeArea<'a> {
     pub input: &'a SceneInput<'a>,
     pub layout: &'a Layout,
@@ -116,7 +116,7 @@ impl<'a> ShapeArea<'a> {
         chain
     }
 
-    /// Draws the ground under the message that the newest event is about.
+    /// Draws the highlight under a curve.
     pub fn highlight(&self, list: &mut DisplayList, curve: &Curve) {
         curve.draw(list, Stroke::new(Tone::Selection, 9.0 * self.scale).round());
     }
@@ -126,8 +126,8 @@ impl<'a> ShapeArea<'a> {
         Stroke::new(family.tone(), 2.2 * self.scale.min(1.3))
     }
 
-    /// Draws the messages on their way for which there is a curve. What one says stands beside it, towards this point, if it
-    /// is short.
+    /// Draws the messages in flight for which there is a curve. A short first field is written beside the token,
+    /// towards `label_side`.
     pub fn draw_in_flight(
         &mut self,
         list: &mut DisplayList,

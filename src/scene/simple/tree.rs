@@ -1,4 +1,4 @@
-//! Tree or network beyond the line of now: each process under the one that leads to it.
+//! Tree or network right of the playhead: each process below its parent.
 
 use super::curve::Curve;
 use super::shape::{ProcessDisc, ShapeArea};
@@ -14,7 +14,7 @@ struct Node {
     process: ProcessId,
     level: usize,
     parent: Option<usize>,
-    /// Processes under it that have none under them, itself if it has none.
+    /// Number of leaves in its subtree.
     leaves: f32,
 }
 
@@ -67,7 +67,7 @@ fn draw_link(list: &mut DisplayList, shape_area: &ShapeArea<'_>, link: &TreeLink
     }
 }
 
-/// The way between two discs. On one level it passes under the discs between them.
+/// The curve between two discs. It bends downwards if other discs lie between them.
 fn link_curve(discs: &[ProcessDisc], from: ProcessId, to: ProcessId) -> Option<Curve> {
     let disc = |process| discs.iter().find(|disc| disc.process == process);
     let (from, to) = (disc(from)?, disc(to)?);
@@ -80,7 +80,7 @@ fn link_curve(discs: &[ProcessDisc], from: ProcessId, to: ProcessId) -> Option<C
     Some(Curve::bent(from.at, to.at, middle + pt(0.0, bend), (from.radius + 2.0, to.radius + 3.0)))
 }
 
-/// The discs, and the line of the words over those that no link reaches.
+/// The discs, and the y of the caption above those that no link reaches.
 fn lay_out(shape_area: &ShapeArea<'_>, shape: &TreeShape) -> (Vec<ProcessDisc>, Option<f32>) {
     let nodes = breadth_first(shape);
     let reached: Set<ProcessId> = nodes.iter().map(|node| node.process).collect();

@@ -1,5 +1,5 @@
-//! The event that breaks a property: right of now stands what the property has read, with what contradicts itself lit, and a red
-//! line on now joins the processes that contradict each other.
+//! The event that violates a property. The panel right of the playhead shows the values that the property read, with
+//! the conflicting ones highlighted, and a red line on the playhead joins the conflicting processes.
 
 use super::beside::{draw_heading_text, heading_anchor, held_area};
 use super::held::draw_held;
@@ -34,7 +34,7 @@ pub fn new_violation(input: &SceneInput<'_>) -> Option<NewViolation> {
     input.viewpoint().is_none().then_some(NewViolation { evidence, culprits })
 }
 
-/// Draws the red line between the processes that contradict each other. The discs of others stand on it.
+/// Draws the red line between the processes that contradict each other. The discs are drawn over it.
 pub fn draw_conflict_line(list: &mut DisplayList, layout: &Layout, violation: &NewViolation) {
     let Some((a, b)) = violation.evidence.conflict else { return };
     if let (Some(a), Some(b)) = (layout.lane(a), layout.lane(b)) {
@@ -65,7 +65,7 @@ pub fn draw(
         };
         let mut area = held_area(list, input, panel, layout, (process, across));
         if between_lanes.is_some() && !layout.is_vertical() {
-            // Under a lane stand the words.
+            // Leave the space below the lane to the label.
             area.max_y = across + 20.0 * area.scale;
         }
         let (first_item, origin) = (list.items.len(), area.cursor);
@@ -94,7 +94,7 @@ pub fn draw(
     }
 }
 
-/// Writes the property in the place of the heading.
+/// Draws the label of the violated property instead of the panel's heading.
 pub fn draw_as_heading(
     list: &mut DisplayList,
     input: &SceneInput<'_>,
@@ -107,7 +107,7 @@ pub fn draw_as_heading(
     }
 }
 
-/// Place of the words right of the red line, between two lanes; none if there is too little room.
+/// Point for the label, right of the red line and between two lanes; `None` if there is too little space.
 fn label_between_lanes(layout: &Layout, violation: &NewViolation) -> Option<Point> {
     let scale = layout.panel_scale();
     if layout.is_vertical() || layout.now_panel.is_overview() || layout.lane_pitch < 56.0 * scale {
@@ -116,13 +116,13 @@ fn label_between_lanes(layout: &Layout, violation: &NewViolation) -> Option<Poin
     let lanes = layout.lanes();
     let lane_indices =
         violation.culprits.iter().filter_map(|culprit| lanes.iter().position(|(process, _)| process == culprit));
-    // Under the upper one of them, or over it if it is the last.
+    // Below the uppermost culprit, or above it if its lane is the last.
     let upper = lane_indices.min()?;
     let side = if upper + 1 < lanes.len() { 0.5 } else { -0.5 };
     Some(pt(layout.playhead() + 40.0 * scale, lanes[upper].1 + side * layout.lane_pitch))
 }
 
-/// Writes the property in a few words, with its sign. This is the middle of their left end.
+/// Draws the violation icon and the property in a few words. `at` is the middle of the label's left edge.
 fn draw_label(
     list: &mut DisplayList,
     input: &SceneInput<'_>,
@@ -136,7 +136,7 @@ fn draw_label(
     let (text, icon_size) = (violation.evidence.label, 1.25 * font.size);
     list.glyph(Glyph::new(GlyphKind::Violation, at + pt(0.5 * icon_size, 0.0), Tone::Hue(Hue::Red)).size(icon_size));
     let start = at + pt(1.45 * icon_size, font.baseline_offset());
-    // Alone, the words of a property read as if it held.
+    // Without the prefix, the text would read as if the property held.
     let violated = format!("violated: {text}");
     let fits = |lines: &Vec<&str>| lines.iter().all(|line| start.x + input.measure.width(line, font) <= end);
     let forms = [vec![violated.as_str()], split_in_two(&violated), vec![text]];

@@ -1,4 +1,5 @@
-//! The playhead, the ways in which a lane can go on from there, and what may be chosen in the picture itself.
+//! The playhead, the connectors from it to the answer buttons, and the marks of what may be chosen in the picture
+//! itself.
 
 use super::layout::Layout;
 use super::options::{Line, Options};
@@ -13,11 +14,11 @@ use crate::scene::input::scene_input::SceneInput;
 /// The radius of a ring round something that may be chosen, px at the size of the workbench.
 const RING_RADIUS: f32 = 7.5;
 
-/// The ways from the playhead to the buttons.
+/// Draws the connectors from the playhead to the buttons.
 pub fn draw(list: &mut DisplayList, options: &Options, layout: &Layout) {
     let width = layout.sizes().lifeline_width;
     for connector in &options.ways {
-        // On a phone an act stands under the answers, and its way would lead through them.
+        // On a phone the button of an action is below the answers, and its connector would cross them.
         let hidden = layout.is_vertical() && connector.line == Line::Act;
         let Some(across) = layout.lane(connector.from).filter(|_| !hidden) else { continue };
         let from = layout.point(layout.playhead(), across);

@@ -1,4 +1,4 @@
-//! Words at events: what happened, in two or three words, where no mark and as few lines as possible are in the way.
+//! Labels of events: what happened, in two or three words, placed clear of marks and of as many lines as possible.
 
 use super::layout::Layout;
 use super::options::Options;
@@ -26,7 +26,7 @@ const MAX_LABEL_BYTES: usize = 26;
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum LabelRank {
     Minor,
-    /// A fault, a decision, or an event that is lit.
+    /// A fault, a decision, or an event that is highlighted.
     Major,
     /// An author's note or a timestamp. It is written even over a line.
     Note,
@@ -63,12 +63,12 @@ impl<'a> Labels<'a> {
         }
     }
 
-    /// Keeps words off a mark.
+    /// Keeps labels off a mark.
     pub fn block(&mut self, at: Point, radius: f32) {
         self.taken.push(Rect::centred(at, 2.0 * radius, 2.0 * radius));
     }
 
-    /// Keeps words off the signs among these.
+    /// Keeps labels off the glyphs and rectangles among these items.
     pub fn block_items(&mut self, items: &[DrawItem]) {
         for item in items {
             match item {
@@ -79,7 +79,7 @@ impl<'a> Labels<'a> {
         }
     }
 
-    /// Lets words avoid a line where they can.
+    /// Lets labels avoid a line where they can.
     pub fn avoid(&mut self, from: Point, to: Point) {
         self.lines.push((from, to));
     }
@@ -99,7 +99,7 @@ impl<'a> Labels<'a> {
         }
     }
 
-    /// Writes what there is room for: words that somebody wrote wherever they fit, all others only where nothing crosses them.
+    /// Draws the labels that fit: notes in any free area, all others only where no line crosses them.
     pub fn draw(mut self, list: &mut DisplayList) {
         let mut pending = std::mem::take(&mut self.pending);
         pending.sort_by_key(|label| std::cmp::Reverse(label.rank));
@@ -244,7 +244,7 @@ pub fn ranked_label(input: &SceneInput<'_>, options: &Options, event: u32, row: 
     (text, rank)
 }
 
-/// State that a process has entered in this event, as it stands right of now: “prepared”.
+/// State that a process has entered in this event, as the now panel words it: “prepared”.
 fn entered_state(input: &SceneInput<'_>, event: u32, row: &EventRow) -> Option<String> {
     let process = row.at_process().filter(|_| input.viewpoint().is_none() && event > input.recording.first())?;
     let held = |event: u32| {
@@ -319,7 +319,7 @@ fn indication_text(input: &SceneInput<'_>, event: u32, row: &EventRow) -> Option
     if sentence.len() <= MAX_LABEL_BYTES {
         return Some(sentence);
     }
-    // Who commits is not said to decide.
+    // Keep the verb “commits” rather than fall back to “decides”.
     sentence.starts_with("commits ").then(|| "commits".to_owned())
 }
 

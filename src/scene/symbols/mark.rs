@@ -85,7 +85,7 @@ pub fn mark(list: &mut DisplayList, glyph: Glyph, state: MarkState, scale: f32, 
     }
 }
 
-/// The mark of something recorded beyond the playhead: pale, but its tab says its part in causality as clearly as ever.
+/// Draws the mark of an event after the playhead: pale, but with its causal tab opaque.
 pub fn draw_future_mark(list: &mut DisplayList, glyph: Glyph, state: MarkState, scale: f32, time: Point) {
     let rest = match state {
         MarkState::Past | MarkState::Future => {
@@ -106,7 +106,7 @@ fn draw_causal_tab(list: &mut DisplayList, glyph: &Glyph, state: MarkState, scal
     list.line(at - half, at + half, Stroke::new(Tone::Hue(hue), 3.0));
 }
 
-/// The seam between two groups: two zigzags 6 px apart.
+/// Draws a seam, the line that marks a network partition: two zigzags 6 px apart.
 pub fn seam(list: &mut DisplayList, from: Point, to: Point, scale: f32) {
     let apart = (to - from).unit().perp() * (3.0 * scale);
     for side in [-1.0, 1.0] {

@@ -13,7 +13,7 @@ const MAX_VALUE_CHARS: usize = 60;
 pub enum ValueChange {
     /// Another value in its place.
     Replaced { was: String, is: String },
-    /// New and missing members of a set, or at the end of a list.
+    /// Members added to (`more`) and removed from (`less`) a set or the end of a list.
     Grown { more: Vec<String>, less: Vec<String> },
     /// Entries of a list of the same length, by place from 0.
     Entries(Vec<(usize, String, String)>),

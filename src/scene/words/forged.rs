@@ -8,7 +8,7 @@ use crate::scene::input::scene_input::{SceneInput, Selection};
 use crate::sim::{DynAlgorithm, DynValue, Effect};
 use crate::trace::{MessageRow, Recording};
 
-/// The two, as short as they can be told.
+/// The original and the forged content of a message, reduced to what differs.
 pub struct ForgedText {
     pub was: String,
     pub is: String,
@@ -17,7 +17,7 @@ pub struct ForgedText {
 /// Message that the sender's algorithm gave its link, with its kind. The sending is replayed.
 pub fn original_message(recording: &Recording, row: &MessageRow) -> Option<(Rc<dyn DynValue>, u16)> {
     let step = recording.replayed(row.sent).step;
-    // Several may have gone the same way in this step.
+    // This step may have sent several messages on the same link.
     let mut same_link =
         step.sent.iter().filter(|sent| sent.id.copy == 0 && (sent.id.from, sent.id.to) == (row.id.from, row.id.to));
     let index = same_link.position(|sent| sent.id.nth == row.id.nth)?;
@@ -61,7 +61,7 @@ fn differing_texts(algorithm: &dyn DynAlgorithm, was: PayloadAndKind<'_>, is: Pa
     (only_in(&fields[0], &fields[1]), only_in(&fields[1], &fields[0]))
 }
 
-/// Is it told at this message now? To say it of all in sight would take a replay for each.
+/// Is the forgery of this message spelled out now? Doing so for all visible messages would take a replay for each.
 pub fn is_shown(input: &SceneInput<'_>, serial: u32, row: &MessageRow) -> bool {
     let pointed = input.hover == Some(HitTarget::Message(serial)) || input.selection == Selection::Message(serial);
     row.forged && (pointed || row.sent == input.event || row.ended == input.event)

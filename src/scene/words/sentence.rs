@@ -82,9 +82,9 @@ pub fn event(recording: &Recording, number: u32) -> String {
             let comma = if forced_suffix(row).is_empty() { "" } else { "," };
             sentence.push_str(&format!("{comma} and sends {}", describe_sends(recording, &sent)));
         }
-        // What the link delivers twice nobody sends.
+        // A duplicate is made by the link, not sent by a process.
         EventKind::Duplicate => {}
-        // The sentence is about what is done to it.
+        // The process is not the subject of the sentence so far, so it is named.
         _ => sentence.push_str(&format!("; {who} sends {}", describe_sends(recording, &sent))),
     }
     if row.has(flags::CRASHED) {
@@ -361,7 +361,7 @@ fn clock_step_text(micros: i64) -> String {
     format!("{} {}", crate::model::Time(micros.unsigned_abs()), if micros < 0 { "back" } else { "forward" })
 }
 
-/// "100 ppm too fast".
+/// "100 parts per million faster".
 fn clock_rate_text(ppm: i32) -> String {
     format!("{} parts per million {}", ppm.unsigned_abs(), if ppm < 0 { "slower" } else { "faster" })
 }

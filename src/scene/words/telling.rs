@@ -1,7 +1,7 @@
 //! Step of a run in one sentence for somebody who watches it: cause first, in everyday words, at most 90 characters.
 //!
-//! The algorithm speaks first ([`Appearance::tell`](crate::sim::prelude::Appearance::tell)); what can happen in every run has
-//! general words.
+//! The algorithm's own sentence ([`Appearance::tell`](crate::sim::prelude::Appearance::tell)) is preferred; events that
+//! can happen in every run have generic ones.
 
 use super::{consequence, recorded, sentence};
 use crate::faults::{ByzantineStrategy, Fault};

@@ -35,9 +35,9 @@ pub struct CausalityState {
     pub cut: Option<Frontier>,
     /// The cut is drawn as close to this event as it can be.
     pub cut_anchor: u32,
-    /// An event that is drawn elsewhere on its lane, and the one that it was held up by.
+    /// The event that is drawn at another position on its lane, and the event that blocks it from moving further.
     pub slide: Option<(MovedEvent, Option<u32>)>,
-    /// The property that is opened, by its place in the algorithm's list.
+    /// Index of the opened property in the algorithm's list.
     pub explained: Option<u8>,
 }
 
@@ -57,17 +57,17 @@ pub enum CausalityMessage {
     Cut(ProcessId, u32),
     /// Moves the cut's handle at the focused process by this number of events.
     Handle(i32),
-    /// Draws the focused event later by this number of places.
+    /// Draws the focused event later by this number of steps.
     Slide(i32),
-    /// Draws this event at this place.
+    /// Draws an event (first) at the position of a step (second).
     SlideTo(u32, u32),
     /// Every event is drawn in its place again.
     NoSlide,
-    /// Cuts the run at the global state with this place in the lattice.
+    /// Cuts the run at the global state with this index in the lattice.
     State(u32),
     /// Tells past, future and concurrent events apart in the diagram, or no longer.
     Cone,
-    /// Opens the property at this place of the algorithm's list, or closes it.
+    /// Opens the property with this index in the algorithm's list, or closes it.
     Explain(u8),
     /// Opens the next property that is violated.
     ExplainNext,
@@ -75,7 +75,7 @@ pub enum CausalityMessage {
     Show(bool),
 }
 
-/// An event that can be gone to, in words.
+/// Number of an event to jump to, and its sentence.
 pub type EventLink = (u32, String);
 
 /// Causal relation of two events.
@@ -84,7 +84,7 @@ pub struct PairView {
     /// →, ← or ∥, as seen from the pinned event.
     pub sign: &'static str,
     pub sentence: String,
-    /// A shortest way from the earlier to the later one.
+    /// A shortest causal path from the earlier event to the later one.
     pub path: Vec<EventLink>,
 }
 
@@ -122,14 +122,14 @@ pub struct StatesView {
     /// Event of the first global state: 0, unless there are too many since the start.
     pub from: u32,
     pub lattice: CutLattice,
-    /// The places of the cuts that the run went through.
+    /// Lattice indices of the cuts that the run went through.
     pub path: Vec<usize>,
-    /// The places of the cuts at which a safety property is violated.
+    /// Lattice indices of the cuts at which a safety property is violated.
     pub broken: Vec<usize>,
     pub sentences: Vec<String>,
 }
 
-/// The event, the branch and the length of the recording that they were worked out for.
+/// Global states, keyed by playhead, branch and length of the recording.
 pub(in crate::session) type StatesCache = Cache<(u32, usize, u32), StatesView>;
 
 /// Explanation of a violated property.
@@ -181,7 +181,7 @@ impl Shown {
         }))
     }
 
-    /// The sentence of a mark under the pointer; of an event also how it stands to what is looked at.
+    /// Tooltip of the mark under the pointer. For an event it adds the causal relation to the focused event.
     pub fn tooltip_of(&self, hit: HitTarget, label: String) -> String {
         let mut label = if label.is_empty() { self.sentence_of(hit) } else { label };
         let (HitTarget::Event(event), focused) = (hit, self.focused_event()) else { return label };
@@ -245,7 +245,8 @@ impl Shown {
                 view.stamps.push(("matrix", rows.join(" ")));
             }
             view.stamps.push(("hybrid", order.hybrid(point, clock).to_string()));
-            // An algorithm that is a clock has the say about its own stamps, also where it counts otherwise, or wrongly.
+            // An algorithm that implements a clock overrides the computed stamp, even if it counts differently or
+            // wrongly.
             if let Some((clock, own)) = own_stamp(recording, event) {
                 let shown = view.stamps.iter_mut().find(|(name, _)| name.eq_ignore_ascii_case(clock.name()));
                 shown.into_iter().for_each(|(_, stamp)| stamp.clone_from(&own));
@@ -318,7 +319,7 @@ impl Shown {
             let fits = end.size() - begin.size() < MAX_STATES;
             fits.then(|| order.lattice(&begin, &end, MAX_STATES as usize)).filter(|lattice| !lattice.exceeded)
         };
-        // The later it begins, the fewer there are: where they are too many, it begins with the first event that will do.
+        // A later start gives fewer states: bisect for the earliest start whose lattice fits the limit.
         let (mut from, mut fitting_start) = (recording.first(), self.playback.event);
         if lattice_since(from).is_none() {
             while from < fitting_start {

@@ -18,8 +18,8 @@ use crate::sim::{Action, PropertyKind, PropertyStatus, ScriptEntry, Step, World}
 
 /// Beginning of a sentence for a property that is not violated but may never be reached; the reason follows.
 pub const MAY_WAIT: &str = "It may never come about all the same, as the assumptions allow";
-/// Reasons why the algorithm does not promise this property where the search has found it violated, each as a sentence without
-/// its full stop. The faults that the search has chosen count too.
+/// Reasons why the algorithm does not promise this property in the counterexample, each as a sentence without its full
+/// stop. The faults that the search has chosen count too.
 pub fn reasons_not_promised(world: &World, found: &Counterexample, property: u8) -> Vec<String> {
     let mut plan = (**world.plan()).clone();
     let faults = found.schedule.acts().into_iter().filter(|(_, act)| matches!(act, Action::Fault(_)));
@@ -42,7 +42,7 @@ const MAX_DEPTH: u32 = 1_000;
 /// Messages to the checker.
 #[derive(Clone, Debug, PartialEq)]
 pub enum CheckMessage {
-    /// Property to check, by its place, or all of them.
+    /// Index of the property to check. `None`: all of them.
     Property(Option<u8>),
     /// From the event that is looked at, or from the start.
     Here(bool),
@@ -57,10 +57,11 @@ pub enum CheckMessage {
     Start,
     /// Stops it; what was found stays.
     Cancel,
+    /// Progress of the search with this number.
     News(u32, CheckProgress),
     /// The search with this number cannot go on.
     Failed(u32),
-    /// Makes what was found of this goal a fork, and goes to where it ends.
+    /// Opens the counterexample of this goal as a fork, at its last event.
     Open(usize),
     /// Opens the counterexample with all rules kept, as a run of its own.
     Restore(usize),
@@ -70,6 +71,7 @@ pub enum CheckMessage {
 #[derive(Clone)]
 pub struct CheckPanel {
     pub property: Option<u8>,
+    /// Whether the search begins at the playhead instead of at the start.
     pub here: bool,
     pub pace: Option<SchedulingMode>,
     /// Budget as it was typed, valid or not.
@@ -130,7 +132,7 @@ pub struct CheckJob {
     pub news: CheckProgress,
     /// By goal: its property's name.
     pub names: Vec<String>,
-    /// By goal: what was found as sentences, one an event.
+    /// By goal: the counterexample, one sentence for each event.
     pub told: Vec<Vec<String>>,
 }
 
@@ -156,6 +158,7 @@ pub struct CheckProgress {
     pub states: u64,
     pub transitions: u64,
     pub depth: u32,
+    /// Number of states that are still to be expanded.
     pub waiting: usize,
     pub bytes: usize,
     /// Time spent on the search, ms.
@@ -371,8 +374,8 @@ struct RunWithAllRules {
 }
 
 impl CheckJob {
-    /// The document that was searched, with what was found as a fork, and the event after which that begins. With `current`:
-    /// that document instead, if all that was searched is still in it.
+    /// The searched document with the counterexample as a fork, and the event after which the fork begins. Uses
+    /// `current` instead if it still contains all that was searched.
     fn counterexample_fork(
         &self,
         progress: &CheckProgress,
@@ -428,7 +431,7 @@ impl CheckJob {
         Some(RunWithAllRules { document, sentence })
     }
 
-    /// The run that was searched, with what was found as a fork of it, as text.
+    /// The searched run with the counterexample as a fork, as JSON.
     pub fn document(&self, goal: usize) -> Option<String> {
         self.counterexample_fork(&self.news, goal, None).and_then(|(document, _)| document.to_json().ok())
     }
@@ -506,7 +509,7 @@ impl CheckPanel {
             states,
             symmetry: self.symmetry,
         };
-        // What no round of it could make use of is refused, not left out.
+        // Symmetry reduction that no round could use is refused, not silently ignored.
         if let Some(why) = task.symmetry.then(|| task.symmetry_error()).flatten() {
             return Err(format!("{why}."));
         }
@@ -526,8 +529,8 @@ impl CheckPanel {
         Ok(())
     }
 
-    /// Opens what was found as a fork of the run that was searched, at its last event, told apart from what did not
-    /// cause it. Forks made since then stay.
+    /// Opens the counterexample as a fork of the searched run, at its last event, with its causes highlighted. Forks
+    /// made since the search are kept.
     fn open_counterexample(&self, goal: usize, shown: &Shown) -> Response {
         let found =
             self.last.as_ref().and_then(|check| check.counterexample_fork(&check.news, goal, Some(shown.document())));
@@ -554,7 +557,7 @@ impl CheckPanel {
     }
 }
 
-/// Opens a document, and then does something more.
+/// Response that opens a document and then applies `then`.
 fn open_document(document: &Document, then: Option<SessionChange>) -> Response {
     match document.to_json() {
         Ok(text) => {

@@ -22,7 +22,7 @@ pub(in crate::session) struct ClientHistory {
 /// Client at a process. It does one thing at a time, so there are as many clients as the run needs.
 struct Client {
     name: String,
-    /// Place of the client in the history.
+    /// Index of the client in the history.
     index: u32,
     awaited: AwaitedAnswer,
 }
@@ -31,11 +31,11 @@ struct Client {
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum AwaitedAnswer {
     Idle,
-    /// The operation that it asked for in this event, or one of a process that has only one at a time.
+    /// Answer to an operation without a number: it was called in this event, or its process has only one at a time.
     Unnumbered,
     /// The operation with this number.
     Numbered(u64),
-    /// For nothing that will ever come: its process has crashed since.
+    /// An answer that will never come, because the process has crashed since.
     LostInCrash,
 }
 
@@ -50,7 +50,7 @@ struct HistoryCollector {
 }
 
 impl HistoryCollector {
-    /// A client that has nothing to do asks for something; if there is none, another one comes.
+    /// Records a call by an idle client of the process. Adds a client if none is idle.
     fn call(&mut self, process: ProcessId, (function, argument): (OperationKind, Option<i64>), event: u32) {
         let clients = self.clients_at.get_or_insert_with(process, Vec::new);
         let idle = clients.iter().position(|client| client.awaited == AwaitedAnswer::Idle).unwrap_or_else(|| {
@@ -74,7 +74,7 @@ impl HistoryCollector {
         }
     }
 
-    /// The operation that was just asked for at this process has a number.
+    /// Gives a number to the operation that was just called at this process.
     fn number_last_call(&mut self, process: ProcessId, operation: u64) {
         let mut clients = self.clients_at.get_mut(&process).into_iter().flatten();
         if let Some(client) = clients.find(|client| client.awaited == AwaitedAnswer::Unnumbered) {
@@ -95,7 +95,7 @@ impl HistoryCollector {
             let _ = self.builder.answer(&name, OperationOutcome::Ok(result), None, 0);
             return;
         };
-        // Whoever is told that its value stands has set it, unless another one did who wanted the same.
+        // A client that gets back its own value has set it, unless another client set the same value before.
         let is_own_value = pending.argument == Datum::List(vec![Datum::Nil, Datum::Number(value)]);
         let has_set = is_own_value && !self.cas_values.contains(&value);
         let _ = self.builder.answer(
@@ -155,7 +155,7 @@ pub(in crate::session) fn client_history(recording: &Recording) -> ClientHistory
                 break;
             }
             let replay = recording.replayed(event);
-            // A crash in the middle keeps the rest from being told.
+            // Effects after a crash in the middle of the handler did not happen.
             for entry in replay.step.effects.list.iter().take(replay.step.done) {
                 let Effect::Indicate { indication, .. } = &entry.effect else { continue };
                 let operation = algorithm.operation(&**indication);

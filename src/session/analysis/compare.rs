@@ -74,6 +74,7 @@ pub(in crate::session) struct ComparisonCache {
     branches: (usize, usize),
     lengths: (u32, u32),
     comparison: RunComparison,
+    /// For each run, whether each event after the fork point has an equal in the other run.
     is_matched: [Rc<Vec<bool>>; 2],
     /// Events of the second run that have no equal in the first.
     unmatched_events: Rc<Vec<u32>>,
@@ -107,6 +108,7 @@ pub struct CompareView {
     pub overlaid: bool,
     /// Playheads of the two runs.
     pub moments: [u32; 2],
+    /// Last event that both runs share.
     pub base: u32,
     /// First difference of the two runs, in words.
     pub divergence: String,
@@ -165,7 +167,8 @@ impl Shown {
         cached
     }
 
-    /// While a long run is played, what is new is taken up only now and then.
+    /// Whether the cached comparison may be reused. While a long run plays, it is extended only after growing by an
+    /// eighth.
     fn is_fresh_enough(&self, known: &ComparisonCache, lengths: (u32, u32)) -> bool {
         let events = |lengths: (u32, u32)| lengths.0 + lengths.1;
         let compared = events(known.lengths) - 2 * known.comparison.base;
@@ -478,7 +481,7 @@ impl Session {
         }
     }
 
-    /// After every message: the fork beside is another than the one that is looked at, and recorded as far.
+    /// After every message: keeps the compared fork different from the shown one, and records it equally far.
     pub(in crate::session) fn follow_branch_change(&mut self, before: usize) {
         if self.run.branch != before && self.comparison.ghost == Some(self.run.branch) {
             self.comparison.ghost = Some(before).filter(|before| *before < self.run.branches.list().len());
@@ -510,7 +513,7 @@ impl Session {
         ));
     }
 
-    /// Says what comes of a change of the past, where both futures are drawn anyway.
+    /// Puts the outcome of a change of the past into the notice, if both futures are drawn anyway.
     pub(in crate::session) fn notify_change_outcome(&mut self, message: &SessionMessage) {
         let is_drawn = self.view.density == Density::Tools && !self.hides_future() && self.lens.process.is_none();
         if is_drawn

@@ -32,7 +32,7 @@ impl Shown {
         }
     }
 
-    /// Number of this process's events that stand at or before this place on the time axis.
+    /// Number of this process's events at or before this position on the time axis.
     pub fn events_before(&self, time_scale: &TimeScale<'_>, process: ProcessId, position: f32) -> u32 {
         let order = self.recording().causal_order();
         order

@@ -28,7 +28,7 @@ pub struct ExplanationView {
     pub rules: Vec<RuleView>,
 }
 
-/// The events, and the branch, its length, the event and the property for which they were found.
+/// Events that explain a violation, keyed by branch, its length, violating event and property.
 pub(in crate::session) type EvidenceCache = Cache<(usize, u32, u32, u8), Vec<u32>>;
 
 impl Shown {
@@ -48,7 +48,7 @@ impl Shown {
         Some(ExplanationView { events, rules, property })
     }
 
-    /// The events that the diagram lights for the opened property.
+    /// The events that the diagram highlights for the opened property.
     pub fn explained_events(&self) -> Rc<Vec<u32>> {
         let broken =
             self.causality.explained.filter(|_| self.lens.viewpoint().is_none()).and_then(|property| {
@@ -64,7 +64,7 @@ impl Shown {
 }
 
 impl Session {
-    /// Opens the property at this place of the algorithm's list, or closes it. If it is violated, the playhead goes there.
+    /// Opens the property with this index, or closes it. If it is violated, the playhead goes to the violation.
     pub(in crate::session) fn explain(&mut self, property: u8) {
         if self.causality.explained == Some(property) {
             self.causality.explained = None;
@@ -76,7 +76,7 @@ impl Session {
         self.causality.explained = Some(property);
         if let PropertyStatus::Broken { event, .. } = self.world().property_status(property) {
             self.seek(event);
-            // All of them are to be seen at once.
+            // Zoom out if some of the explaining events are out of view.
             let (from, to) = self.visible_event_range();
             if self.explained_events().iter().any(|event| *event < from || *event > to) {
                 (self.diagram.zoom, self.diagram.scroll) = (Zoom::Whole, None);

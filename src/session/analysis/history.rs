@@ -1,5 +1,5 @@
-//! The history of what clients asked and were told, of this run or from a file: which consistency allows it, and the points of
-//! an order that a person may look for by hand.
+//! Panel for a history of client operations, from this run or from a file: which consistency model allows it, and
+//! linearization points that a person can move by hand.
 
 use crate::history::{
     ConsistencyModel, Datum, History, HistoryError, HistoryLimits, HistoryReport, HistoryVerdict, Inconsistency,
@@ -25,7 +25,7 @@ const INITIAL_STEP_LIMIT: u64 = 100_000;
 const MAX_STEP_LIMIT: u64 = 1_000_000;
 /// Most operations that are listed in words.
 const MAX_ROWS: usize = 1_000;
-/// Configurations remembered meanwhile, 16 MB or less.
+/// Most configurations that the search remembers, 16 MB or less.
 const MAX_CONFIGURATIONS: usize = 1 << 18;
 
 /// Messages to the panel of histories.
@@ -40,18 +40,18 @@ pub enum HistoryMessage {
     },
     /// Goes back from the file to the run.
     Run,
-    /// By its place in [`models`].
+    /// Chooses the model by its index in [`models`].
     Model(usize),
-    /// By its place in [`consistencies`].
+    /// Chooses the consistency by its index in [`consistencies`].
     Consistency(usize),
     /// Initial value of the object, as it was typed. Empty: the usual value.
     Initial(String),
-    /// Judges again with more work.
+    /// Judges again with a higher limit of steps.
     Longer,
     Choose(u32),
     /// The operation that takes effect after the chosen one, or before.
     Next(bool),
-    /// Moves a point to a place on the axis of calls and answers.
+    /// Moves a linearization point to a position on the axis of calls and answers.
     Slide(u32, f32),
     /// Moves the chosen point past the next one, or past the one before.
     Pass(bool),
@@ -71,7 +71,7 @@ pub fn too_long(name: &str) -> String {
     )
 }
 
-/// The names of what a history can be held against.
+/// Names of the consistency models that a history can be checked against.
 pub fn consistencies() -> impl Iterator<Item = &'static str> {
     ConsistencyModel::ALL.into_iter().map(|(name, _)| name)
 }
@@ -87,7 +87,7 @@ pub struct HistoryPanel {
     /// See [`HistoryPanel::judged`].
     #[doc(hidden)]
     pub trial: Option<JudgedHistory>,
-    /// The place of the chosen consistency.
+    /// Index of the chosen consistency in [`consistencies`].
     pub consistency: usize,
 }
 
@@ -98,9 +98,9 @@ impl HistoryPanel {
     }
 }
 
-/// History, how it was judged, and where its points stand.
+/// A history with its verdict and its linearization points.
 pub struct JudgedHistory {
-    /// The file; none is the run itself.
+    /// Name of the file. `None`: the history is that of the run.
     pub file: Option<String>,
     pub history: History,
     pub model: SequentialSpec,
@@ -108,13 +108,13 @@ pub struct JudgedHistory {
     calls: Vec<u32>,
     /// Whether later answers are left out, because the run is too long.
     pub cut: bool,
-    /// The place of the consistency that was asked for, and how many steps that may take.
+    /// Index of the chosen consistency in [`consistencies`].
     consistency_index: usize,
     allowed_steps: u64,
     pub report: HistoryReport,
     /// The smallest sets of session guarantees that cannot be kept together.
     broken_guarantees: Vec<SessionGuarantees>,
-    /// The points at first, and as they stand now. Only an order in real time has any.
+    /// Linearization points before the person moved any. `None` unless linearizability is checked.
     initial_points: Option<LinearizationPoints>,
     pub points: Option<LinearizationPoints>,
     /// Reason why the order of the points does not explain the history.
@@ -246,7 +246,7 @@ impl JudgedHistory {
         }
     }
 
-    /// The places of what it was held against, in [`models`] and in [`consistencies`].
+    /// Indices of the model in [`models`] and of the consistency in [`consistencies`].
     pub fn chosen_indices(&self) -> (usize, usize) {
         (SequentialSpec::ALL.iter().position(|model| *model == self.model).unwrap_or(0), self.consistency_index)
     }
@@ -260,7 +260,7 @@ impl JudgedHistory {
         self.points != self.initial_points
     }
 
-    /// Can the judgement be given more work?
+    /// Whether the verdict is undecided and the limit of steps can still be raised.
     pub fn may_take_longer(&self) -> bool {
         self.report.verdict == HistoryVerdict::Undecided && self.allowed_steps < MAX_STEP_LIMIT
     }
@@ -403,7 +403,7 @@ impl JudgedHistory {
         HistoryScale::filling(&self.history, &FontTable, width).zoomed(&self.history, &FontTable, times)
     }
 
-    /// Place of the chosen operation in the picture.
+    /// Position of the chosen operation on the time axis, and its client.
     pub fn chosen_place(&self) -> Option<(f32, u32)> {
         let number = self.chosen?;
         let operation = &self.history.operations[number as usize];

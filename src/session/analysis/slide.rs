@@ -16,7 +16,7 @@ impl Shown {
 
     /// Time scale on the given axis. A moved event is drawn elsewhere on the axis of steps only.
     pub fn time_scale_on(&self, axis: TimeAxis) -> TimeScale<'_> {
-        // The run may have become another one under it.
+        // The run may have changed since the event was moved.
         let is_valid = |shift: &MovedEvent| {
             let point = self.recording().causal_order().point(shift.event);
             point.is_some_and(|point| point.process == shift.process) && shift.to <= self.recording().last()
@@ -85,14 +85,14 @@ impl Shown {
 }
 
 impl Session {
-    /// Moves the focused event by `by` places.
+    /// Moves the focused event by `by` steps.
     pub(in crate::session) fn slide_by(&mut self, by: i32) {
         let event = self.focused_event();
         let at = self.causality.slide.filter(|(shift, _)| shift.event == event).map_or(event, |(shift, _)| shift.to);
         self.slide_to(event, at.saturating_add_signed(by));
     }
 
-    /// Draws this event at this place, or as close to it as causality permits.
+    /// Draws this event at this position, or as close to it as causality permits.
     pub(in crate::session) fn slide_to(&mut self, event: u32, position: u32) {
         if self.view.looks.axis != TimeAxis::Step {
             return self

@@ -1,4 +1,4 @@
-//! A sweep as the person sees it: how many seeds, how far it has come, what came out, and the way into one of its runs.
+//! Panel of sweeps: number of seeds, progress, outcomes, and opening one of the runs.
 
 use crate::document::{DEFAULT_EVENT_LIMIT, Document};
 use crate::session::response::{Response, SessionChange};
@@ -19,13 +19,14 @@ pub enum SweepMessage {
     /// Number of seeds of the next sweep.
     Seeds(u32),
     Start,
-    /// Stops it; what has come is kept.
+    /// Stops the sweep and keeps the outcomes so far.
     Cancel,
     /// Number of workers of the sweep with this number; 0: the page itself runs it in slices.
     Workers {
         number: u32,
         workers: u32,
     },
+    /// Outcomes that have arrived for the sweep with this number.
     Came {
         number: u32,
         outcomes: Vec<RunOutcome>,
@@ -73,6 +74,7 @@ pub struct SweepJob {
     pub job: SweepPlan,
     pub title: String,
     scenario: Option<BuiltinScenario>,
+    /// Number of seeds to run.
     pub wanted: u32,
     pub running: bool,
     pub workers: Option<u32>,
@@ -81,7 +83,7 @@ pub struct SweepJob {
     /// Summary of the outcomes so far.
     pub tally: SweepSummary,
     pub order: SweepSorting,
-    /// Places in `outcomes`, in the order of the table.
+    /// Indices into `outcomes`, in the order of the table.
     sorted: Vec<u32>,
     visible_rows: usize,
 }

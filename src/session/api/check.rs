@@ -1,4 +1,4 @@
-//! A search that a script asks for, and what it is told: with the words of the headless command's `check`.
+//! Searches started by a script, and their results, with the same names as the headless command's `check`.
 
 use serde::{Deserialize, Serialize};
 
@@ -241,7 +241,7 @@ impl CheckJob {
         }
     }
 
-    /// Place of the property whose schedule has the fewest steps.
+    /// Index of the property whose counterexample has the fewest steps.
     pub fn best(&self) -> Option<usize> {
         let steps = |(index, reply): (usize, &PropertyReply)| match reply {
             PropertyReply::Found { steps, .. } => Some((*steps, index)),

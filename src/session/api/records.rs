@@ -221,7 +221,7 @@ pub fn forks(shown: &Shown) -> Vec<ForkRecord> {
 /// The views of a run that can be drawn.
 pub const VIEWS: [&str; 2] = ["space-time", "arena"];
 
-/// A size at which this view of the run has room: `None` when there is no such view.
+/// Default size of this view of the run, px. `None` if there is no such view.
 pub fn usual_size(shown: &Shown, view: &str, theme: Theme) -> Option<(f32, f32)> {
     let processes = shown.recording().plan().processes;
     let (lanes, scale) = (f32::from(processes), theme.enlargement());
@@ -265,7 +265,7 @@ pub fn picture_on(
 
 #[derive(Clone, Debug, Serialize)]
 pub struct MarkRecord {
-    /// What the pointer is told there.
+    /// Tooltip of the mark.
     pub text: String,
     /// Point at which the pointer is on the mark, px.
     pub x: f32,

@@ -11,7 +11,7 @@ use crate::trace::Decision;
 const ENOUGH_FAILURES: usize = 3;
 
 impl OpenChallenge {
-    /// Keeps an attempt that has failed. One that goes on from another takes its place.
+    /// Records the current attempt as failed. An attempt that extends an earlier one replaces it.
     fn note_failure(&mut self) {
         let acts = &self.attempt.decisions;
         if let Some(earlier) = self.failed_attempts.iter_mut().find(|earlier| acts.starts_with(earlier)) {
@@ -35,7 +35,7 @@ impl Session {
             return;
         }
         if matches!(message, SessionMessage::Challenge(_) | SessionMessage::Act(_)) {
-            // What is told of a fork would lie over the goal. A refusal stays.
+            // The notice about a fork would cover the goal. A refusal is kept.
             self.feedback.notice.take_if(|notice| !notice.bad);
         }
         if matches!(message, SessionMessage::Challenge(_)) {
@@ -53,7 +53,7 @@ impl Session {
         });
     }
 
-    /// Judges the run as it is now. `autoplay`: it goes on by itself to what comes of the last act.
+    /// Judges the run as it is now. With `autoplay` it plays on to the outcome of the last act.
     fn judge_challenge(&mut self, open: &mut OpenChallenge, autoplay: bool) {
         let Some(task) = self.workspace.challenges.list().get(open.index).map(|challenge| challenge.task.clone())
         else {
@@ -93,7 +93,8 @@ impl Session {
         self.playback.play_range = Some((self.playback.event, event));
     }
 
-    /// The run stops where it shows that the goal is reached. Who has tried the impossible often enough is told so.
+    /// Stops playback at the event that reaches the goal. After enough failures, reveals that an impossible challenge
+    /// is impossible.
     pub(in crate::session) fn advance_challenge(&mut self, open: &mut OpenChallenge) {
         if open.phase == Phase::Running {
             if self.playback.event >= open.outcome_event {
@@ -113,7 +114,7 @@ impl Session {
         }
     }
 
-    /// Tells that it can't be done. Who has understood that has solved it too.
+    /// Reveals that the challenge is impossible, which counts as solving it.
     pub(in crate::session) fn reveal_impossible(&mut self, open: &mut OpenChallenge) {
         open.is_known_impossible = true;
         self.playback.playing = false;
@@ -126,7 +127,7 @@ impl Session {
         learning.noted += 1;
     }
 
-    /// Does in the run what somebody has done. If it is a solution, the run stands where the challenge begins, ready to be played.
+    /// Replays the acts of an attempt. If they solve the challenge, the playhead returns to its start, ready to play.
     pub(in crate::session) fn replay_attempt(&mut self, acts: &[Decision]) {
         let Some(open) = self.workspace.challenges.open.clone().filter(|_| !acts.is_empty()) else { return };
         let last = self.workspace.challenges.list()[open.index].task.horizon(open.start);

@@ -18,7 +18,7 @@ use crate::trace::{BranchTree, Decision};
 pub enum ChallengeMessage {
     /// Shows the list of challenges, or that of lessons.
     ShowList(bool),
-    /// Begins the challenge at this place in the list, from 0.
+    /// Begins the challenge with this index.
     Open(u16),
     /// Opens the challenge that a fragment names, with what was done in it.
     OpenLink(String),
@@ -36,23 +36,23 @@ pub enum ChallengeMessage {
     Solve,
 }
 
-/// Challenges, as far as they are here, and the one that is open.
+/// The loaded challenges, and the one that is open.
 #[derive(Default)]
 pub struct Challenges {
     list: OnceCell<Rc<Vec<Challenge>>>,
     /// Whether the page *Learn* lists them, in place of the lessons.
     pub is_listed: bool,
     pub(in crate::session) open: Option<OpenChallenge>,
-    /// The fragment that is to be opened as soon as the file is here.
+    /// URL fragment to open once the file of challenges is loaded.
     pub(in crate::session) pending_link: Option<String>,
 }
 
 /// A challenge in its run.
 #[derive(Clone)]
 pub(in crate::session) struct OpenChallenge {
-    /// Place in the list, from 0.
+    /// Index in the list of challenges.
     pub index: usize,
-    /// Number of opened runs when it began. Another number means that the person looks at another run.
+    /// Serial number of the challenge's run. If the shown run has another, the person has left the challenge.
     pub run_serial: u32,
     /// Plan with which the run began, and the event after which the person may act.
     pub plan: Rc<Plan>,
@@ -72,7 +72,7 @@ pub(in crate::session) struct OpenChallenge {
     pub is_known_impossible: bool,
     /// Reason why an act does not count.
     pub remark: Option<String>,
-    /// Different attempts that have failed, without those that others go on from.
+    /// Distinct failed attempts; none is a prefix of another.
     pub failed_attempts: Vec<Vec<Decision>>,
 }
 
@@ -82,7 +82,7 @@ thread_local! {
 }
 
 impl Challenges {
-    /// From easy to hard; empty until their file is here.
+    /// Challenges from easy to hard; empty until their file is loaded.
     pub fn list(&self) -> &Rc<Vec<Challenge>> {
         self.list.get_or_init(|| SHIPPED.with(Rc::clone))
     }
@@ -130,7 +130,7 @@ impl Session {
         is_read
     }
 
-    /// Opens what waited for the file.
+    /// Opens the link that arrived before the file of challenges was loaded.
     pub(in crate::session) fn open_pending_challenge(&mut self) {
         if let Some(link) = self.workspace.challenges.pending_link.take() {
             self.open_challenge_link(link);
@@ -229,7 +229,7 @@ impl Session {
         }
     }
 
-    /// Whether the person has solved the challenge at this place, or was rightly told that it can't be done.
+    /// Whether the person has solved the challenge with this index, or has learnt that it is impossible.
     pub(in crate::session) fn has_solved(&self, index: usize) -> bool {
         let challenge = self.workspace.challenges.list().get(index);
         challenge.is_some_and(|challenge| self.workspace.learning.progress.done(&challenge.id) > 0)
@@ -255,7 +255,7 @@ impl Session {
         }
         let Some(mut open) = self.workspace.challenges.open.take() else { return };
         change(self, &mut open);
-        // What was done may have opened another one.
+        // `change` may have opened another challenge.
         self.workspace.challenges.open.get_or_insert(open);
     }
 }

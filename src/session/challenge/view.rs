@@ -29,16 +29,16 @@ pub struct ChallengeView {
     /// Number of the challenge, from 1, and the number of all.
     pub number: usize,
     pub count: usize,
-    /// What the person begins with. `None`: something has happened since, and the sentence of the step stands there; or the goal
-    /// is reached.
+    /// Opening situation. `None` once the run has moved on, when the step's sentence replaces it, or once the goal is
+    /// reached.
     pub situation: Option<String>,
     /// The goal.
     pub goal: String,
-    /// What replaces the goal: why it was possible, or that it can't be done.
+    /// Text that replaces the goal: why it was possible, or why it is impossible.
     pub explanation: Option<String>,
     /// Open until the goal is reached, then running to the event that shows it.
     pub phase: Phase,
-    /// Acts that count.
+    /// Kinds of acts that the challenge allows.
     pub allowed: Vec<ActionKind>,
     /// Number of acts so far, and the most that are allowed.
     pub acts_done: usize,
@@ -54,7 +54,7 @@ pub struct ChallengeView {
     pub groups: Vec<ActGroup>,
 }
 
-/// The process of which something is asked, or whose timer runs out.
+/// The process that receives the request, or whose timer fires.
 fn process_of(action: &Action) -> Option<ProcessId> {
     match action {
         Action::Fire { process, .. } | Action::Request { process, .. } => Some(*process),
@@ -63,8 +63,8 @@ fn process_of(action: &Action) -> Option<ProcessId> {
 }
 
 impl Shown {
-    /// Acts that count and are possible now. A message that is late is held back, until somebody lets it go on; a request
-    /// comes with its usual number, and with one that nobody has used.
+    /// Acts that the challenge allows and that are possible now. A delay becomes a hold until release; a request is
+    /// offered with its default argument and with an unused one.
     fn allowed_acts(&self, allow: &[ActionKind]) -> Vec<ActGroup> {
         let algorithm = self.recording().algorithm();
         let expand = |(name, action): (String, Action)| match action {
@@ -80,7 +80,7 @@ impl Shown {
         self.acts_for(allow).into_iter().map(group).collect()
     }
 
-    /// The choices for what is touched, as far as they count.
+    /// Choices for the selected process or message, limited to those that the challenge allows.
     fn allowed_touch_view(&self, allow: &[ActionKind]) -> Option<TouchView> {
         let mut touched = self.touch_view()?;
         let is_allowed = |choice: &TouchChoice| match &choice.message {
@@ -120,7 +120,7 @@ impl Shown {
 }
 
 impl Session {
-    /// All challenges that are here, from easy to hard.
+    /// All loaded challenges, from easy to hard.
     pub fn challenge_list(&self) -> Vec<ChallengeRow> {
         let row = |(index, challenge): (usize, &Challenge)| ChallengeRow {
             goal: challenge.task.ask.clone(),
@@ -176,7 +176,7 @@ impl Session {
         })
     }
 
-    /// The choices for what is touched in the run of a challenge, as far as they count.
+    /// Choices for the selected process or message, limited to those that the open challenge allows.
     pub fn challenge_touch_view(&self) -> Option<TouchView> {
         let open = self.workspace.challenges.open.as_ref()?;
         let challenge = self.workspace.challenges.list().get(open.index)?;

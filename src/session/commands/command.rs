@@ -10,7 +10,7 @@ use crate::session::{
     ReadMessage, RunMessage, SelectionMessage, TooLateMessage, ViewMessage, WriteMessage,
 };
 
-/// Named act.
+/// A command: its name, its keys and the message that it sends.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Command {
     pub name: &'static str,

@@ -49,7 +49,7 @@ const FORMER_NAMES: [(&str, &str); 39] = [
     ("Make the process Byzantine", "Make the process byzantine"),
     ("Let the Byzantine process follow the algorithm again", "Let the byzantine process be honest again"),
     ("Split the network into groups", "Partition the processes into groups"),
-    // Words of the field that stand in no name.
+    // Technical terms that no command name contains.
     ("Split the network: the ticked processes on one side", "Cut the ticked processes off: partition, split brain"),
     ("Show the causal past, the future and concurrent events", "Happened before, causality, light cone"),
     ("Find a bug (model checking)", "Model checker: search for a counterexample, a violated property"),

@@ -1,4 +1,4 @@
-//! Keys of the person's own: each command may have another key than the usual ones.
+//! Custom key bindings: each command may have one key in place of its default keys.
 
 use crate::model::Map;
 use crate::session::commands::command::{Command, commands};
@@ -11,7 +11,7 @@ use crate::session::{ActMessage, PanelMessage, PlaybackMessage, RunMessage, View
 /// Messages that change keys.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum KeymapMessage {
-    /// The next key that is pressed becomes the key of the command with this name; of none: nobody waits for a key.
+    /// Binds the next key that is pressed to the command with this name. `None` cancels that.
     Await(Option<&'static str>),
     /// Pressed key, with Shift or without.
     Pressed {
@@ -23,7 +23,7 @@ pub enum KeymapMessage {
     ResetAll,
 }
 
-/// By a command's name, the one key that it has instead of its usual ones.
+/// Custom keys by command name. Each replaces the command's default keys.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Keymap {
     custom: Map<&'static str, String>,
@@ -60,10 +60,12 @@ impl Keymap {
         }
     }
 
+    /// Whether the command has a custom key.
     pub fn is_own(&self, command: &Command) -> bool {
         self.custom.contains_key(&command.name)
     }
 
+    /// Whether any command has a custom key.
     pub fn has_own(&self) -> bool {
         !self.custom.is_empty()
     }
@@ -84,10 +86,10 @@ impl Keymap {
         found.map(|command| command.message.clone())
     }
 
-    /// The key of the command that usually has this one.
+    /// Label of the current key of the command whose default key is `default_key`.
     pub fn key_label(&self, default_key: &str) -> String {
         let wanted = normalise_case(default_key);
-        // A step asks this for every verb that it shows; hardly anybody has keys of their own.
+        // Called for every quick action at every step, so skip the search when there are no custom keys.
         let command = || commands().into_iter().find(|command| command.keys.contains(&wanted.as_str()));
         let custom = self.has_own().then(command).flatten().and_then(|command| self.custom.get(command.name).cloned());
         key_name(&custom.unwrap_or(wanted))
@@ -131,7 +133,7 @@ impl Keymap {
                 wanted.push((command.name, key.to_owned()));
             }
         }
-        // Keys may have gone round in a ring, so each is tried again until no further one fits.
+        // One binding may free the key that another needs, so refused bindings are retried until none is added.
         loop {
             let before = wanted.len();
             for (name, key) in std::mem::take(&mut wanted) {
@@ -195,7 +197,7 @@ impl Keymap {
 }
 
 impl Session {
-    /// Would this do anything now? What is in doubt counts as possible.
+    /// Whether this message would have an effect now. True when in doubt.
     pub fn can(&self, message: &SessionMessage) -> bool {
         use crate::session::CausalityMessage;
         use crate::session::StatusTone;

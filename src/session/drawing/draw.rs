@@ -71,9 +71,9 @@ pub struct DrawingPanel {
     pub refused: Option<String>,
     undo_texts: Vec<String>,
     redo_texts: Vec<String>,
-    /// Chosen place: a process, and how many of its events come before.
+    /// Cursor: a process, and the index of an event in its lane, or the lane's length for the free slot at its end.
     pub place: (ProcessId, u32),
-    /// Event at which a message begins.
+    /// Event at which the message that is being drawn begins.
     pub begun: Option<u32>,
     pub clock: Option<LogicalClock>,
     pub counting: CountingRule,
@@ -103,7 +103,7 @@ impl Default for DrawingPanel {
 }
 
 impl DrawingPanel {
-    /// Takes another text. What cannot be read leaves the picture as it was.
+    /// Sets the text and parses it. Invalid text leaves the picture as it was.
     fn set_text(&mut self, text: String) {
         match read_text(&text) {
             Ok(run) => (self.run, self.refused) = (Rc::new(run), None),
@@ -116,7 +116,7 @@ impl DrawingPanel {
         self.clamp_cursor();
     }
 
-    /// Keeps the text that is there for undoing, and takes another one.
+    /// Sets the text, and keeps the old one for undo.
     fn set_text_with_undo(&mut self, text: String) {
         if text == self.text {
             return;
@@ -179,7 +179,7 @@ impl DrawingPanel {
         drawing(&self.run, &self.options(), &FontTable, available_size)
     }
 
-    /// Where the person is, for screen readers.
+    /// Description of the cursor, for screen readers.
     pub fn spoken(&self) -> String {
         let process = self.run.name_of(self.place.0);
         let here = match self.chosen() {

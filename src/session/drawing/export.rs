@@ -1,10 +1,10 @@
-//! The drawing in the forms in which it leaves the page.
+//! Export formats of the drawing.
 
 use super::draw::DrawingPanel;
 use crate::recorded::{Language, write_lines, write_sequence, write_text};
 use crate::scene::drawing::DrawingSheet;
 
-/// Form of a drawing outside the page.
+/// File format in which a drawing is exported.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum DrawingForm {
     Svg,

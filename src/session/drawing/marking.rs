@@ -1,4 +1,4 @@
-//! The worksheet on the screen: timestamps that a person writes into blanks, each with its mark.
+//! The worksheet on the screen: timestamps that a person writes into blanks, and their grades.
 
 use super::draw::DrawingPanel;
 use crate::model::Map;
@@ -6,18 +6,18 @@ use crate::recorded::StampGrade;
 use crate::session::response::Response;
 
 impl DrawingPanel {
-    /// The person's answers with their marks.
+    /// The person's answers with their grades, by event.
     pub(super) fn graded_answers(&self) -> Map<u32, (String, Option<StampGrade>)> {
         self.answers.iter().map(|(event, text)| (*event, (text.clone(), self.grade(*event)))).collect()
     }
 
-    /// Mark of the answer at an event.
+    /// Grade of the answer at an event.
     pub fn grade(&self, event: u32) -> Option<StampGrade> {
         let answer = self.answers.get(&event)?;
         Some(self.rule()?.grade(&self.run, event, answer, |other| self.answers.get(&other).cloned()))
     }
 
-    /// What is to be said of the answer at an event.
+    /// Sentence that says whether the answer at an event is right, or why not.
     pub fn verdict(&self, event: u32) -> Option<String> {
         let name = self.run.label(event);
         Some(match self.grade(event)? {

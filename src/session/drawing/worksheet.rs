@@ -1,4 +1,4 @@
-//! Link to a worksheet: whoever opens it fills in the timestamps on the screen, and each is marked there.
+//! Link to a worksheet: whoever opens it fills in the timestamps on the screen, and each is graded there.
 //!
 //! `#worksheet=` and base64url of deflated JSON. The answers are not in it: they are worked out from the drawing.
 

@@ -48,7 +48,7 @@ pub struct CardView {
     pub title: &'static str,
     /// The question that it asks, or what there is to see.
     pub asks: String,
-    /// The algorithm's name, and what else is to be known before.
+    /// Footer of the card: the algorithm's name, the duration and notes.
     pub foot: String,
     pub has_question: bool,
     /// Whether this run is shown.
@@ -114,7 +114,7 @@ impl Session {
             chapter.algorithms.iter().filter_map(|id| self.workspace.explore.scenarios(id)).collect();
         let ranked = |(_, scenarios): &(&CatalogEntry, &'_ [BuiltinScenario])| {
             let mut indices: Vec<usize> = (0..scenarios.len()).collect();
-            // What opens at its beginning waits to be tried, and there is little to see of it yet.
+            // Scenarios that open at their start have nearly empty thumbnails, so they come last.
             indices.sort_by_key(|index| *index > 0 && scenarios[*index].open_at <= 2);
             indices
         };
@@ -159,7 +159,7 @@ impl Session {
     fn card_of(&self, entry: &'static CatalogEntry, scenario: &BuiltinScenario) -> CardView {
         let question = self.question_of(entry, scenario);
         let mut foot = format!("{} · {} min", entry.card.name, self.estimated_minutes(entry, scenario));
-        // They stand in the order in which to see them.
+        // Scenarios are listed in the recommended order.
         let first = self.workspace.explore.scenarios(entry.card.id).and_then(|(_, all)| all.first());
         let first = first.map(|first| (entry.card.id, first.id));
         let beginning = STARTER_SCENARIOS.into_iter().find(|(algorithm, _)| *algorithm == entry.card.id).or(first);
@@ -175,7 +175,7 @@ impl Session {
             title: scenario.title,
             asks: match (question, explore::story(entry.card.id, scenario.id)) {
                 (Some(question), _) => format!("{} {}", question.situation, question.ask),
-                // With these words the run opens.
+                // The run opens with this text.
                 (None, Some(Story { situation, question, .. })) => format!("{situation} {question}"),
                 (None, None) => scenario.headline.to_owned(),
             },

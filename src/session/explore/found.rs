@@ -56,7 +56,7 @@ impl Session {
             }
             SearchTarget::Command(number @ FIRST_MOVE..) => {
                 let found = self.workspace.explore.moves.get(usize::from(number - FIRST_MOVE));
-                // A move on a page shows that page again; one under a run needs the search out of the way.
+                // A move in a laboratory's page reopens that page; a move below a run needs the search closed first.
                 found
                     .map_or_else(Vec::new, |(_, message)| vec![PanelMessage::Show(Panel::None).into(), message.clone()])
             }
@@ -151,7 +151,7 @@ fn lesson_at(number: u16) -> Option<&'static str> {
     lesson::LESSON_IDS.get(index).copied()
 }
 
-/// The place of the challenge that has this number: challenges are counted on from the last lesson.
+/// Index of the challenge that has this number: challenges are counted on from the last lesson.
 fn challenge_at(number: u16) -> u16 {
     number.saturating_sub((commands().len() + lesson::LESSON_IDS.len()) as u16)
 }

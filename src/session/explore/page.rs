@@ -24,7 +24,7 @@ pub enum ExploreMessage {
     Type(String),
     /// Moves the choice down by this number of results, or up when negative.
     Choose(i32),
-    /// The texts have arrived that the first download leaves out.
+    /// The glossary has been loaded; the first download leaves it out.
     Learn(Glossary),
 }
 
@@ -34,7 +34,7 @@ pub enum ExplorePage {
     /// All chapters, each with a few runs.
     #[default]
     Course,
-    /// All runs of a chapter, by its place in the course.
+    /// All runs of a chapter, by its index in the course.
     Chapter(usize),
     /// All runs of the algorithm with this id.
     Algorithm(&'static str),
@@ -62,7 +62,7 @@ pub struct Explore {
     goals: Option<Vec<&'static str>>,
     /// Moves of the laboratory from which the search was opened, by name.
     pub(super) moves: Vec<(&'static str, SessionMessage)>,
-    /// Made when somebody searches.
+    /// Search index, built on the first search.
     finder: OnceCell<Finder>,
     /// All scenarios, by algorithm in the order of the course; made when they are looked at.
     all_scenarios: OnceCell<Vec<(&'static CatalogEntry, Vec<BuiltinScenario>)>>,
@@ -118,22 +118,22 @@ impl Explore {
         self.finder.get_or_init(|| Finder::new(self.glossary, command_names(goals(), &self.moves))).search(query)
     }
 
-    /// Are the texts here that the first download leaves out?
+    /// Whether the glossary is loaded; the first download leaves it out.
     pub fn has_texts(&self) -> bool {
         self.glossary.concepts().next().is_some()
     }
 
-    /// The texts, as far as they are here.
+    /// The glossary; empty until it is loaded.
     pub fn glossary(&self) -> Glossary {
         self.glossary
     }
 
-    /// From now on these are the texts.
+    /// Sets the glossary and resets the search index.
     pub(in crate::session) fn set_glossary(&mut self, glossary: Glossary) {
         (self.glossary, self.finder) = (glossary, OnceCell::new());
     }
 
-    /// From now on challenges are found by these goals.
+    /// Sets the goals by which challenges are found, and resets the search index.
     pub(in crate::session) fn set_challenge_goals(&mut self, goals: Vec<&'static str>) {
         (self.goals, self.finder) = (Some(goals), OnceCell::new());
     }
@@ -143,7 +143,7 @@ impl Explore {
         self.glossary.concepts().collect()
     }
 
-    /// Begins where the person was last; who chose a command there wants no other one.
+    /// Opens at the last page, or at the course if that was the list of commands.
     pub(in crate::session) fn open(&mut self) {
         self.query.clear();
         if self.page == ExplorePage::Commands {
@@ -152,7 +152,7 @@ impl Explore {
         self.entry_page = self.page;
     }
 
-    /// Takes back what was done last: the search, or the way to another page. Was there anything?
+    /// Clears the search, or else returns to the entry page. Returns whether anything changed.
     pub(in crate::session) fn go_back(&mut self) -> bool {
         if !self.query.is_empty() {
             self.query.clear();

@@ -59,7 +59,8 @@ impl Session {
     pub(in crate::session) fn act(&mut self, action: &Action) -> Result<(), Refused> {
         self.playback.playing = false;
         let before = (self.run.branch, self.playback.event);
-        // In a challenge it matters that it happens earlier, even if nothing else would come before it.
+        // In a challenge, making a delivery or a timer early counts as an act, even if it would be the next event
+        // anyway.
         let is_early = self.is_in_challenge() && matches!(action, Action::Deliver { .. } | Action::Fire { .. });
         if !is_early && self.recording().happens_next(self.playback.event, action) {
             self.step(1);

@@ -19,7 +19,7 @@ use crate::sim::{Action, World};
 const MAX_LISTED_PROCESSES: u16 = 24;
 /// Most processes whose messages are offered for a replay.
 const MAX_REPLAY_TARGETS: u16 = 12;
-/// The names of the groups of a partition; the first place is no group.
+/// Names of the groups of a partition; index 0 stands for no group.
 const SIDES: [&str; 5] = ["–", "α", "β", "γ", "δ"];
 
 /// Thing that can be done to what is selected, with the numbers of the [`FaultForm`].
@@ -65,12 +65,12 @@ pub struct FaultForm {
     /// Of a thousand messages, how many are omitted.
     omitted_per_mille: u16,
     strategy: ByzantineStrategy,
-    /// To whom; none stands for all.
+    /// Receivers of the Byzantine messages. Empty: all.
     receivers: Set<ProcessId>,
     message_kind: Option<u16>,
     clock_step_us: i64,
     drift_ppm: i32,
-    /// Place in the list of crash points.
+    /// Index in the list of crash points.
     crash_point: usize,
     crash_after: u32,
     in_transit: CutPolicy,
@@ -117,7 +117,7 @@ impl Shown {
         }
     }
 
-    /// Processes that lie together: the chosen group with the process itself.
+    /// Byzantine processes that collude: the chosen group and the process itself.
     fn colluders(&self, process: ProcessId) -> Vec<ProcessId> {
         let mut group = self.selection.group.clone();
         group.insert(process);

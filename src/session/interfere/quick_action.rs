@@ -111,7 +111,7 @@ impl Shown {
         }
     }
 
-    /// A request's number counts up, so that two writes differ.
+    /// Gives a request an argument above all used so far, so that two writes differ. Other actions are unchanged.
     pub fn with_fresh_argument(&self, action: Action) -> Action {
         let Action::Request { process, offer, argument } = action else { return action };
         let offers = self.recording().algorithm().offers();

@@ -17,13 +17,13 @@ pub enum SelectionMessage {
     Next(i32),
     /// The next of the messages on their way from one process to another.
     OnLink(ProcessId, ProcessId),
-    /// Asks about the variable with this name, or no longer.
+    /// Shows or hides the explanation of the variable with this name.
     Term(&'static str),
     /// Puts a process into the group that is to be split off, or takes it out.
     ToggleGroup(ProcessId),
     /// Shows what this fault would hit, or no longer.
     Preview(Option<Fault>),
-    /// Sets the value of a request at the selected process, by the place of its kind among those on offer.
+    /// Sets the argument of a request at the selected process: index of the request's kind, and the value.
     RequestValue(u8, u32),
 }
 
@@ -33,9 +33,9 @@ pub struct SelectionState {
     pub selection: Selection,
     /// Processes chosen to be split off, or to act together.
     pub group: Set<ProcessId>,
-    /// The variable that is asked about.
+    /// Name of the variable whose explanation is shown.
     pub term: Option<&'static str>,
-    /// Line of the program of which all events are looked at, from 1.
+    /// Selected line of the program, from 1. All events that ran it are highlighted.
     pub line: Option<u16>,
     /// Fault that the pointer or the keyboard is on.
     pub preview: Option<Fault>,
@@ -74,8 +74,8 @@ impl Session {
         }
     }
 
-    /// Goes round the processes, or round the messages in flight when one of them is selected. A run that is watched has no
-    /// list of messages, so there the round goes through both.
+    /// Cycles through the processes, or through the messages in flight when one of them is selected. The calm view has
+    /// no list of messages, so there it cycles through both.
     fn select_next(&mut self, by: i32) {
         let world = self.world();
         let in_flight = messages_in_flight(&world).rev().map(|message| Selection::Message(message.serial));

@@ -28,7 +28,7 @@ pub enum SplitMessage {
 /// A split that is being chosen.
 #[derive(Clone, Debug, Default)]
 pub struct Split {
-    /// Is it offered?
+    /// Whether the controls for choosing the sides are shown.
     pub open: bool,
     /// Line through the arena that parts the sides, as it was drawn.
     pub line: Option<[Point; 2]>,

@@ -30,7 +30,7 @@ pub enum TooLateMessage {
     Ask,
     /// Shows the curve, after a guess at the step or without one.
     ShowCurve(Option<u32>),
-    /// Asks it of a run of the same script that goes wrong although its delays vary.
+    /// Finds a run of the same script that has the violation with varying delays, and asks the question there.
     VaryDelays,
     Close,
 }
@@ -41,7 +41,7 @@ impl From<TooLateMessage> for SessionMessage {
     }
 }
 
-/// The open question, with what names its run.
+/// The open question, and the run, branch and plan that it is about.
 pub(in crate::session) struct TooLateQuestion {
     run_serial: u32,
     branch: usize,
@@ -56,21 +56,24 @@ pub(in crate::session) struct TooLateQuestion {
     curve: Option<TooLateCurve>,
 }
 
-/// When it was too late.
+/// Question or answer of “When was it too late?”, as the page shows it.
 #[derive(Clone, Debug, PartialEq)]
 pub struct TooLateView {
     pub sentence: String,
-    /// The event from which on it was likely.
+    /// Event from which on the violation was likely.
     pub too_late_event: Option<u32>,
-    /// For each event that was tried how many of a hundred runs end like this one. Empty while the learner is asked.
+    /// For each sampled event, the percentage of runs from there that have the violation. Empty while the learner is
+    /// asked.
     pub violation_percents: Vec<(u32, u32)>,
     /// First and last event of the curve.
     pub event_range: (u32, u32),
-    /// The playhead, and what the curve says there.
+    /// Event at the playhead, at most the last of the curve.
     pub playhead: u32,
+    /// The curve's value at the playhead as a sentence; only the step while the learner is asked.
     pub playhead_caption: String,
     /// What can be done next, by name.
     pub choices: Vec<(String, SessionMessage)>,
+    /// Whether the learner's change has prevented the violation and made the curve flat.
     pub is_solved: bool,
 }
 
@@ -178,7 +181,7 @@ impl Session {
     fn plan_with_varying_delays(&self) -> Option<Plan> {
         let question = self.workspace.labs.too_late.as_ref()?;
         let DelayDistribution::Constant { micros } = question.plan.network.delay else { return None };
-        // Round the same mean, so that the faults of the script still meet what they were timed for.
+        // Keep the mean delay, so that the script's faults still hit the events that they were timed for.
         let delay = DelayDistribution::Uniform { min: micros / 2, max: micros.saturating_add(micros / 2) };
         let network = Network { delay, ..question.plan.network };
         (1..=SEEDS_TRIED).map(|seed| Plan::clone(&question.plan).network(network).seed(seed)).find(|plan| {

@@ -21,7 +21,7 @@ pub enum LabMessage {
     Present,
     /// Opens the search, which finds these moves by their names as long as it is open.
     Search(Vec<(String, SessionMessage)>),
-    /// To the laboratory that stands under a run instead of over it.
+    /// Message to “When was it too late?”, which is shown below a run instead of covering it.
     TooLate(TooLateMessage),
 }
 
@@ -29,7 +29,7 @@ pub enum LabMessage {
 #[derive(Default)]
 pub struct Labs {
     pub open: Option<Lab>,
-    /// Marks that were earned in this session.
+    /// Badges that were earned in this session.
     pub badges: Badges,
     /// Address of the open one. It is kept so that the code which writes it stays out of the first download.
     link: String,

@@ -1,4 +1,4 @@
-//! All lectures that are here, and the one that is being given.
+//! All loaded lectures, and the one that is being given.
 
 use std::rc::Rc;
 
@@ -11,7 +11,7 @@ use crate::session::{Density, Panel, PresentMessage};
 /// Messages to lectures.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum LectureMessage {
-    /// The lectures that ship have arrived. Without a text they could not be had.
+    /// The file of shipped lectures has arrived. `None`: fetching it failed.
     Loaded(Option<String>),
     /// Lectures of the person's own, as the browser has kept them.
     RestoreSaved(String),
@@ -19,15 +19,15 @@ pub enum LectureMessage {
     Import(String),
     /// Shows the steps of a lecture, or no longer.
     Select(Option<LectureId>),
-    /// Gives it to a room from its beginning.
+    /// Presents a lecture from its beginning.
     Present(LectureId),
     /// Goes on where the last lecture was left.
     Resume,
     /// A new one, with what is shown as its first step.
     New,
-    /// Makes one that ships the person's own.
+    /// Copies a shipped lecture to the person's own.
     Copy(LectureId),
-    /// Deletes one of the person's own, by its place.
+    /// Deletes one of the person's own lectures, by its index.
     Delete(u16),
     /// Restores the lecture that was deleted last.
     UndoDelete,
@@ -35,18 +35,18 @@ pub enum LectureMessage {
     Add,
     /// Adds the drawing of *Draw* to the same lecture as `Add` would.
     AddDrawing,
-    /// Takes a step out of it, by its place.
+    /// Removes the step with this index from the selected lecture.
     RemoveStep(u16),
-    /// Moves the step at this place by a number of places.
+    /// Moves the step with this index by an offset.
     MoveStep(u16, i8),
     SetField(LectureField, String),
-    /// Adds a number of votes to the answer at this place, in the last round of voting.
+    /// Adds a number of votes to the answer with this index, in the last round of voting.
     AddVotes(u16, i16),
-    /// The room votes again.
+    /// Begins another round of voting.
     VoteAgain,
 }
 
-/// Which lecture is meant, by its place in its list.
+/// Identifies a lecture: by its index in its list, or by its lesson.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum LectureId {
     Shipped(u16),
@@ -55,7 +55,7 @@ pub enum LectureId {
     Lesson(String),
 }
 
-/// Lecture that is being given. Before its first step stands its question, after the last one what is to be remembered.
+/// Lecture that is being given. A slide with its question precedes the steps, and one with its takeaway follows them.
 #[derive(Clone, Debug)]
 pub(in crate::session) struct OpenLecture {
     pub lecture: Rc<Lecture>,
@@ -67,7 +67,7 @@ pub(in crate::session) struct OpenLecture {
 #[derive(Default)]
 pub struct LectureLibrary {
     pub(in crate::session) shipped: Vec<Lecture>,
-    /// Their file could not be had.
+    /// Whether fetching the shipped lectures failed.
     pub(in crate::session) has_load_failed: bool,
     pub(in crate::session) own: Vec<Lecture>,
     /// Number of changes, by which the page knows when to store them.
@@ -95,7 +95,7 @@ impl LectureLibrary {
         self.revision += 1;
     }
 
-    /// Lectures that ship, as far as they are here.
+    /// Shipped lectures; empty in the page until they are loaded.
     pub(in crate::session) fn shipped(&self) -> &[Lecture] {
         #[cfg(not(target_arch = "wasm32"))]
         if self.shipped.is_empty() {

@@ -7,17 +7,17 @@ use crate::scene::drawing::{Blanks, DrawingOptions, drawing};
 use crate::session::DrawingPanel;
 use crate::session::session::Session;
 
-/// Room in which a drawing is laid out, px. Enlarged from there to the smallest projector, its words are 22 px high.
+/// Size at which a drawing is laid out, px. Enlarged from there to the smallest projector, its text is 22 px high.
 const SLIDE_SIZE: (f32, f32) = (580.0, 340.0);
 
 impl Session {
-    /// The fragment that opens the drawing on the wall.
+    /// URL fragment of the drawing that the current step shows.
     pub fn lecture_drawing_link(&self) -> Option<&str> {
         let LectureItem::Own { link, .. } = &self.lecture_step()?.show else { return None };
         DrawingPanel::is_link(link).then_some(link)
     }
 
-    /// Title and picture of the drawing on the wall. The picture is small, and is to be enlarged.
+    /// Title and picture of the drawing that the current step shows. The picture is small, and is to be enlarged.
     pub fn lecture_drawing(&self) -> Option<(&str, DisplayList)> {
         let LectureItem::Own { title, link } = &self.lecture_step()?.show else { return None };
         let panel = DrawingPanel::from_link(link)?;
@@ -27,7 +27,7 @@ impl Session {
         Some((title, drawing(&panel.run, &options, &FontTable, SLIDE_SIZE).0))
     }
 
-    /// What stands in *Draw*, as it is shown in a lecture, or why that cannot be.
+    /// The drawing of the *Draw* panel as a lecture item, or why it cannot be one.
     pub(in crate::session) fn drawing_item(&self) -> Result<LectureItem, &'static str> {
         let panel = &self.workspace.drawing;
         if panel.run.events.is_empty() || panel.refused.is_some() {

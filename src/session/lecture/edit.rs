@@ -108,7 +108,7 @@ impl Session {
         let mut added = None;
         self.with_selected_lecture(|lecture| {
             lecture.steps.push(step);
-            // One that could not be read again would be gone at the next visit.
+            // A lecture that fails to parse again would be lost at the next visit.
             match Lecture::read(&lecture.write()) {
                 Ok(_) => added = Some(format!("Step {} of “{}”: {title}", lecture.steps.len(), lecture.title)),
                 Err(_) => _ = lecture.steps.pop(),
@@ -120,7 +120,7 @@ impl Session {
         }
     }
 
-    /// What is shown, as a lecture names it, or why it cannot be a step.
+    /// The shown lesson, question or run as a lecture item, or why it cannot be one.
     fn current_lecture_item(&self) -> Result<LectureItem, &'static str> {
         if let Some((id, place)) = self.lesson_and_beat() {
             return Ok(LectureItem::Lesson(format!("{id}/{}", place + 1)));
@@ -141,7 +141,7 @@ impl Session {
             (Some(question), _) => (question.ask, self.question_fragment().unwrap_or_default()),
             (None, Some(shipped)) if self.is_as_shipped() => {
                 let of = format!("{}/{}", self.run.entry.card.id, shipped.id);
-                // Whoever has watched it to its end means all of it.
+                // With the playhead at the end, the whole run is added.
                 let from = Some(self.playback.event).filter(|event| *event < self.story_end()).unwrap_or(0);
                 return Ok(LectureItem::Run(RunExcerpt { of, from, to: None }));
             }

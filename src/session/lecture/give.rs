@@ -9,7 +9,7 @@ use crate::session::session::Session;
 use crate::session::shown::Shown;
 use crate::session::{Density, DrawingPanel, LessonMessage, Phase};
 
-/// Sentence alone on the wall: the question before a lecture, or what is to be remembered after it.
+/// Slide with one sentence: the question before a lecture, or the takeaway after it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SlideView {
     pub title: String,
@@ -30,7 +30,7 @@ impl Session {
         Some((open.step_number.min(all), all))
     }
 
-    /// What stands alone on the wall.
+    /// The opening or closing slide, while it is shown.
     pub fn lecture_slide(&self) -> Option<SlideView> {
         let open = self.workspace.lectures.open.as_ref().filter(|_| self.view.presenting.is_some())?;
         let lecture = &open.lecture;
@@ -67,12 +67,12 @@ impl Session {
             open.step_number = step_number;
         }
         if let Some(presenting) = &mut self.view.presenting {
-            // What lay over the last step would hide this one.
+            // Overlays of the previous step would hide this one.
             (presenting.framed, presenting.code, presenting.counts_votes) = (false, false, false);
         }
     }
 
-    /// Whether the step could be shown. If not, it is said why.
+    /// Shows a step, and returns whether that worked. If not, a notice says why.
     fn show_lecture_step(&mut self, step: &LectureStep) -> bool {
         self.view.density = Density::Simple;
         match &step.show {
@@ -85,7 +85,7 @@ impl Session {
                 true
             }
             LectureItem::Own { link, .. } if DrawingPanel::is_link(link) => {
-                // It covers the run, whose question no digit may answer.
+                // The drawing covers the run, so digit keys must not answer the run's question.
                 (self.questions.active, self.playback.playing) = (None, false);
                 if DrawingPanel::from_link(link).is_none() {
                     self.refuse("The drawing of this step is damaged: add it to the lecture again.".to_owned());

@@ -64,7 +64,7 @@ impl Session {
         Some(LectureView { id: name, lecture, titles, link })
     }
 
-    /// Title of the lecture that was left before its end.
+    /// Title of the lecture that was left before its end, and the step at which it was left.
     pub fn interrupted_lecture(&self) -> Option<(&str, usize)> {
         self.workspace.lectures.interrupted.as_ref().map(|left| (left.lecture.title.as_str(), left.step_number))
     }
@@ -101,7 +101,7 @@ impl Session {
         })
     }
 
-    /// Title of a step. The words of a question are known once its file is here.
+    /// Title of a step. The text of a question is known only once its file is loaded.
     pub(in crate::session) fn step_title(&self, step: &LectureStep) -> String {
         let scenario = |path: &str| {
             let target = QuestionRef::parse(path)?;

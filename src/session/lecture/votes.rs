@@ -1,4 +1,4 @@
-//! Votes of a room, counted by the speaker: before and after neighbours have talked.
+//! Votes of the audience, counted by the speaker in up to two rounds: before and after discussion.
 
 use crate::model::Map;
 use crate::session::session::Session;
@@ -6,16 +6,16 @@ use crate::session::session::Session;
 /// Most votes for one answer.
 const MAX_VOTES: u16 = 999;
 
-/// For each question, by its words: the votes, and in each vote the hands for each answer.
+/// By text of the question: for each round, the number of votes for each answer.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Votes(Map<String, Vec<Vec<u16>>>);
 
 /// Votes on the question that is shown.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct VotesView {
-    /// For each answer its text, and its hands in each vote.
+    /// For each answer its text, and its number of votes in each round.
     pub answers: Vec<(String, Vec<u16>)>,
-    /// Greatest number of all hands in one vote.
+    /// Largest total of votes in one round; at least 1.
     pub max_total: u16,
 }
 

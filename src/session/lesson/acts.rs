@@ -17,7 +17,7 @@ const MAX_OFFERED: usize = 16;
 #[derive(Clone, Debug, PartialEq)]
 pub struct ActGroup {
     pub verb: ActionKind,
-    /// To what, and the act.
+    /// Each act, with the label of its target.
     pub acts: Vec<(String, Action)>,
 }
 
@@ -46,7 +46,7 @@ fn candidate_acts(world: &World, verb: ActionKind) -> Vec<(String, Action)> {
         ActionKind::Isolate => {
             let all: Vec<ProcessId> = processes().collect();
             let alone = all.iter().map(|process| vec![*process]);
-            // Of groups, those that stand side by side from the first lane on.
+            // Of larger groups, only the first n processes are offered.
             let together = (2..all.len().saturating_sub(1)).map(|count| all[..count].to_vec());
             let isolate = |group: Vec<ProcessId>| (sentence::names(&group), Action::Fault(Fault::Isolate { group }));
             alone.chain(together).map(isolate).collect()

@@ -1,4 +1,4 @@
-//! Marking a beat: after every act, or when the person asks for it.
+//! Grading a beat (a step of a lesson): after every act, or when the person asks for it.
 
 use crate::causality::Frontier;
 use crate::lesson::{Exercise, Goal, Lesson, TaskStatus, Work};
@@ -24,7 +24,7 @@ impl Shown {
 }
 
 impl Session {
-    /// Marks the open beat again after a message.
+    /// Grades the open beat again after a message.
     pub(in crate::session) fn regrade_lesson(&mut self, message: &SessionMessage) {
         if matches!(message, SessionMessage::Lesson(_)) || self.workspace.learning.open.is_none() {
             return;
@@ -39,7 +39,7 @@ impl Session {
         });
     }
 
-    /// Writes beside the events a beat's notes, and the timestamps of which it speaks unless they are its answers.
+    /// Annotates events with the beat's notes and with the timestamps that it mentions, unless those are its answers.
     pub(super) fn refresh_beat_notes(&mut self, open: &OpenBeat) {
         let run = self.recording();
         let Some(beat) = self.lesson_of(open).and_then(|lesson| lesson.beats.get(open.beat)) else { return };
@@ -71,7 +71,8 @@ impl Session {
         self.workspace.learning.lessons().get(&open.lesson)
     }
 
-    /// An answer counts when it is given, if nothing was done to the run before: nobody has to wait until the run has decided.
+    /// Records an answer as soon as it is given, without waiting for the deciding event, provided that the run is
+    /// unchanged.
     fn record_answer(&mut self, open: &mut OpenBeat) {
         let Some(asked) = self.questions.active.as_ref().filter(|asked| asked.turn_result.is_none()) else { return };
         let (phase, given) = (asked.phase, asked.given_answer.clone());
@@ -99,7 +100,7 @@ impl Session {
                 let event = evidence.event.unwrap_or(last).min(self.recording().last()).max(self.playback.event);
                 evidence.event = Some(event);
                 (open.evidence, open.phase) = (Some(evidence), Phase::Running);
-                // What is told of the act itself would stand beside the outcome.
+                // The notice about the act would compete with the outcome.
                 self.feedback.notice = None;
                 self.playback.playing = self.playback.event < event;
                 let acts = self.recording().decisions().to_vec();
@@ -118,7 +119,7 @@ impl Session {
         }
     }
 
-    /// Marks what is only marked when the person asks for it.
+    /// Grades blanks or a cut. These are graded only on request.
     pub(in crate::session) fn check_beat(&mut self, open: &mut OpenBeat) {
         let Some(beat) = self.lesson_of(open).and_then(|lesson| lesson.beats.get(open.beat)).cloned() else { return };
         match beat.exercise() {

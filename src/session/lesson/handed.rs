@@ -10,14 +10,14 @@ use crate::session::session::Session;
 pub struct SubmissionView {
     /// The lesson's title.
     pub title: String,
-    /// For each beat what was asked, and how the run marks it. `None` while files are being fetched.
+    /// For each beat its question and its grade. `None` while files are being fetched.
     pub beats: Option<Vec<(String, Grade)>>,
 }
 
 /// Submitted solutions, as the teacher sees them.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ClassView {
-    /// Those that are marked.
+    /// Reports of the submissions that are graded.
     pub reports: Vec<SubmissionReport>,
     /// Number of those whose files are still being fetched.
     pub pending_count: usize,
@@ -57,7 +57,7 @@ impl Session {
         Some(ClassView { pending_count: submissions.len() - reports.len(), csv: reports_csv(&reports), reports })
     }
 
-    /// Takes all links in a text.
+    /// Opens and grades all submission links in a text.
     pub(in crate::session) fn open_submissions(&mut self, text: &str) {
         let (mut submissions, mut problems) = (Vec::new(), Vec::new());
         for (number, link) in (1..).zip(submission_links(text)) {
@@ -85,7 +85,7 @@ impl Session {
         }
     }
 
-    /// Gives up marking a submission: the files of its lesson could not be loaded.
+    /// Drops the ungraded submissions of a lesson whose files could not be loaded.
     pub(in crate::session) fn drop_submissions_of(&mut self, lesson: &str) {
         let handed = &mut self.workspace.learning.submissions;
         let before = handed.len();
@@ -95,7 +95,7 @@ impl Session {
         }
     }
 
-    /// Marks what was handed in, and a lesson that has ended, as soon as each lesson and its questions are here.
+    /// Grades the submissions, and a lesson that has just ended, once their lessons and questions are loaded.
     pub(in crate::session) fn grade_submissions(&mut self) {
         let is_fetched = |algorithm: &String| {
             self.view.questions.has(algorithm) || self.workspace.failed_questions.contains(algorithm)
@@ -115,7 +115,7 @@ impl Session {
             if lesson.beats.iter().all(has_question) {
                 *report = Some(handed.report(lesson, &self.view.questions));
             } else {
-                // Nobody's answer is wrong because a file is missing.
+                // A missing file must not make an answer count as wrong.
                 lacking = Some(lesson.id.clone());
             }
         }

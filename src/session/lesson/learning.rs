@@ -22,7 +22,7 @@ use crate::trace::BranchTree;
 pub enum LessonMessage {
     /// Goes to the first beat of a lesson that is not done.
     Open(String),
-    /// Goes to this beat of a lesson, by its place in the file from 0, as links name it.
+    /// Goes to this beat of a lesson, by its index in the file, as links name it.
     OpenAt(String, u16),
     /// Goes to this beat of the open lesson, counted from 0 in the order in which they are gone through.
     Go(u16),
@@ -34,27 +34,27 @@ pub enum LessonMessage {
     Leave,
     /// Shows the hint of the task, or hides it.
     Hint,
-    /// Writes something into a blank, by its place from 0.
+    /// Writes text into the blank with this index.
     Fill(u16, String),
     /// Sets the number of this process's events that lie inside the cut, its start included.
     Cut(ProcessId, u32),
-    /// Marks the blanks, or the cut.
+    /// Grades the blanks, or the cut.
     Check,
     /// Forgets what was done in every lesson.
     Forget,
-    /// The file of a lesson has arrived: its id and text. Without a text it could not be had.
+    /// The file of a lesson has arrived: its id and text. `None`: fetching it failed.
     Loaded(String, Option<String>),
     /// Progress that the browser has kept of earlier visits.
     Recall(String),
-    /// Marks what people have handed in: all links in a text.
+    /// Opens and grades all submission links in a text.
     Receive(String),
     /// Writes the name under which lessons are handed in.
     SetLearnerName(String),
-    /// Puts away what was handed in.
+    /// Closes the submissions, and the summary of a finished lesson.
     PutAway,
 }
 
-/// Lessons, as far as they are here, and what was done in them.
+/// The loaded lessons, and the progress in them.
 #[derive(Default)]
 pub struct Learning {
     lessons: OnceCell<Rc<Lessons>>,
@@ -66,15 +66,15 @@ pub struct Learning {
     pub(in crate::session) open: Option<OpenBeat>,
     /// The beat that is to begin as soon as its files have arrived.
     pub(in crate::session) pending_beat: Option<(String, Option<usize>)>,
-    /// Files that could not be had.
+    /// Ids of the files that could not be fetched.
     pub(in crate::session) failed_files: Set<String>,
-    /// Submitted solutions, each with its marks as soon as all files are loaded.
+    /// Submitted solutions, each with its report once all files are loaded.
     pub(in crate::session) submissions: Vec<GradedSubmission>,
     /// Lesson that was gone through to its end, and is summed up.
     pub(in crate::session) finished_lesson: Option<GradedSubmission>,
 }
 
-/// Submitted solution, and its marks as soon as all files are loaded.
+/// Submitted solution, and its report once all files are loaded.
 pub(in crate::session) type GradedSubmission = (Submission, Option<SubmissionReport>);
 
 /// Refusal when a file could not be loaded.
@@ -103,12 +103,12 @@ impl Learning {
     }
 }
 
-/// A beat in a run.
+/// The open beat (a step of a lesson), with its run.
 #[derive(Clone)]
 pub(in crate::session) struct OpenBeat {
     pub lesson: String,
     pub beat: usize,
-    /// Number of opened runs when the beat began. Another number means that the person looks at another run.
+    /// Serial number of the beat's run. If the shown run has another, the person has left the lesson's run.
     pub run_serial: u32,
     /// Plan with which the run began, and the event after which the person may act.
     pub plan: Rc<Plan>,
@@ -204,7 +204,7 @@ impl Session {
         self.reveal_load_failure(had_failed);
     }
 
-    /// After a file has arrived.
+    /// After a file has arrived: opens the beat or challenge that waited for it, and grades submissions.
     pub(in crate::session) fn resume_pending_lesson(&mut self) {
         if !self.lesson_load_failed()
             && let Some((lesson, beat)) = self.workspace.learning.pending_beat.take()
@@ -217,7 +217,7 @@ impl Session {
         self.grade_submissions();
     }
 
-    /// Whether a file could not be had without which the awaited beat cannot begin.
+    /// Whether fetching a file failed that the pending beat needs.
     pub(in crate::session) fn lesson_load_failed(&self) -> bool {
         let learning = &self.workspace.learning;
         let Some((id, beat)) = &learning.pending_beat else { return false };
@@ -337,7 +337,7 @@ impl Session {
         if open.run_serial == opened {
             change(self, &mut open);
         }
-        // What was done may have opened another one.
+        // `change` may have opened another beat.
         self.workspace.learning.open.get_or_insert(open);
     }
 }

@@ -17,6 +17,7 @@ pub struct LessonRow {
     pub title: String,
     pub chapter: String,
     pub minutes: u16,
+    /// What the lesson teaches.
     pub learns: Vec<String>,
     pub beats: usize,
     pub done: usize,
@@ -51,7 +52,7 @@ pub struct BeatView {
     pub told: Option<String>,
     /// Reason why an act does not count.
     pub remark: Option<String>,
-    /// Is there a hint, and which, if it is to be seen?
+    /// `None`: there is no hint. `Some(None)`: there is one, but it is hidden.
     pub hint: Option<Option<String>>,
     pub exercise: ExerciseView,
 }
@@ -74,7 +75,7 @@ pub enum ExerciseView {
     Fill(Vec<BlankView>),
 }
 
-/// Place of the cut on one process.
+/// Position of the cut on one process.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct CutRow {
     pub process: ProcessId,
@@ -146,7 +147,7 @@ impl Session {
         })
     }
 
-    /// All lessons that are here, in the order of the course.
+    /// All loaded lessons, in the order of the course.
     pub fn lesson_list(&self) -> Vec<LessonRow> {
         let learning = &self.workspace.learning;
         let row = |lesson: &crate::lesson::Lesson| LessonRow {

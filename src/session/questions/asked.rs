@@ -26,11 +26,11 @@ pub enum QuestionMessage {
     /// Asks the first question of the scenario that is shown.
     Ask,
     Answer(GivenAnswer),
-    /// Votes for an answer in front of others, by its place, without being told what happens; or takes that back.
+    /// Votes for the answer with this index without revealing the outcome. `None` takes the vote back.
     Vote(Option<u16>),
     /// Sets the number of this process's events that lie inside the drawn cut, its start included.
     MoveCut(ProcessId, u32),
-    /// Goes at once to where the run was to play on to.
+    /// Skips the playback to the question's stop, or to the deciding event.
     Arrive,
     /// Asks the same question once more.
     Again,
@@ -38,13 +38,13 @@ pub enum QuestionMessage {
     Turn,
     /// The question that follows.
     Next,
-    /// What is to be remembered of the algorithm.
+    /// Shows the summary of the algorithm.
     ShowSummary,
     /// Shows the run without its question.
     Leave,
-    /// Asks again for the files that could not be had.
+    /// Fetches the files again that failed to load.
     RetryLoading,
-    /// Does not wait any longer for what could not be had.
+    /// Stops waiting for the files that failed to load.
     SkipLoading,
     /// Hides what comes after the playhead, in every run, or shows it again.
     HideFuture,
@@ -76,30 +76,30 @@ pub struct QuestionState {
     pub(in crate::session) exercise: Exercise,
     /// The question that somebody is writing.
     pub(in crate::session) draft: Option<QuestionDraft>,
-    /// Words of the person's own beside events.
+    /// The person's own notes, by event.
     pub(in crate::session) notes: Vec<(u32, String)>,
     /// Whether only the past is shown.
     pub(in crate::session) is_past_only: bool,
 }
 
-/// A question in a run.
+/// The question that is being asked in a run, with its answer and judgement so far.
 #[derive(Clone, Debug)]
 pub(in crate::session) struct ActiveQuestion {
     pub question: Rc<Question>,
-    /// Place of the question in its scenario, from 0.
+    /// Index of the question in its scenario.
     pub index: u16,
     /// The event after which the run stops for it.
     pub stop_event: u32,
     pub phase: Phase,
     pub given_answer: Option<GivenAnswer>,
-    /// Answer that was held up, by its place.
+    /// Index of the answer that was voted for.
     pub vote: Option<u16>,
     pub judgement: Option<GradedAnswer>,
     /// Result of the run after the change that turned its outcome.
     pub turn_result: Option<String>,
-    /// Words beside events.
+    /// Notes beside events, by event.
     pub notes: Vec<(u32, String)>,
-    /// Things in the picture that the answers stand for.
+    /// For each answer, the object in the picture that it stands for.
     pub answer_targets: Vec<Option<AnswerTarget>>,
     /// The cut that the person draws, once it was moved.
     pub cut: Option<Frontier>,
@@ -123,7 +123,7 @@ impl ActiveQuestion {
         }
     }
 
-    /// Events get the numbers that they have in another view of the run, in which `last` is the newest.
+    /// Renumbers the events for another view of the run, in which `last` is the newest.
     pub fn renumber_events(&mut self, new_number: impl Fn(u32) -> Option<u32>, last: u32) {
         self.stop_event = new_number(self.stop_event).unwrap_or(last);
         self.answer_targets.clear();
@@ -159,7 +159,7 @@ impl Shown {
     pub(in crate::session) fn next_question(&self) -> Option<QuestionRef> {
         let asked = self.questions.active.as_ref()?;
         let id = self.run.entry.card.id;
-        // Who has begun with an algorithm stays with it.
+        // Only questions of the same algorithm follow.
         let is_new = |next: &QuestionRef| {
             next.algorithm.as_deref().is_none_or(|algorithm| algorithm == id) && !self.view.seen.has_question(id, next)
         };
@@ -188,7 +188,7 @@ impl Session {
             QuestionMessage::Open(next) => self.open_question(next),
             QuestionMessage::Ask => self.ask_first_question(),
             QuestionMessage::Answer(given) => {
-                // Whoever was shown the answer goes on alone.
+                // Once an answer is revealed, voting ends.
                 self.view.is_voting = false;
                 self.answer(given);
             }
@@ -202,7 +202,7 @@ impl Session {
             QuestionMessage::Again if self.is_in_challenge() => tools::apply(self, ChallengeMessage::Restart.into()),
             QuestionMessage::Again => self.ask_again(),
             QuestionMessage::Turn => self.turn_outcome(true),
-            // Lessons and challenges come with the tools.
+            // The code of lessons and challenges is in the second download, behind `tools`.
             QuestionMessage::Next if self.is_in_lesson() => tools::apply(self, LessonMessage::Next.into()),
             QuestionMessage::Next if self.is_in_challenge() => tools::apply(self, ChallengeMessage::Next.into()),
             QuestionMessage::Next => match self.next_question() {
@@ -292,7 +292,7 @@ impl Session {
         let question = all.next();
         let is_reached = question.is_none_or(|question| question.reach(opened.recording_mut()).is_some());
         if question.is_none() && self.view.density == Density::Simple {
-            // Who watches a run sees it from its start.
+            // The calm view shows a run from its start.
             opened.playback.event = 0;
         }
         self.open_run(opened);
@@ -306,7 +306,7 @@ impl Session {
         }
     }
 
-    /// The question that follows, in the run as it is where it can be asked there.
+    /// Goes to a question: in the current run if it can be asked there, else in its own scenario.
     pub(in crate::session) fn go_to_question(&mut self, next: QuestionRef) {
         if next.scenario.is_empty() {
             return self.go_to_own_question(next.index);
@@ -394,7 +394,7 @@ impl Session {
         self.play_to_decision(ActiveQuestion { phase: Phase::Running, judgement: Some(judged), ..asked });
     }
 
-    /// Goes at once to where the run is to play on to.
+    /// Skips the playback to the question's stop, its deciding event, or the outcome of a task.
     pub(in crate::session) fn skip_playback(&mut self) {
         if let Some(limit) = self.reveal_limit() {
             self.recording_mut().record_to(limit + 1);
@@ -415,7 +415,7 @@ impl Session {
         self.refresh_notes();
     }
 
-    /// Finds the events beside which there are words: the person's own, and the question's.
+    /// Finds the events of all notes again, the person's and the question's, and the targets of the answers.
     pub(in crate::session) fn refresh_notes(&mut self) {
         self.questions.notes = notes_in(&self.questions.exercise.notes, self.recording());
         let Some(mut asked) = self.questions.active.take() else { return };
@@ -425,7 +425,7 @@ impl Session {
         self.questions.active = Some(asked);
     }
 
-    /// After an act of the person, which may have made another run of it, or have moved the playhead.
+    /// Updates the question's stop and phase after a message that may have changed the run or moved the playhead.
     pub(in crate::session) fn refresh_question(&mut self, message: &SessionMessage) {
         let is_act = matches!(message, SessionMessage::Act(_));
         let changes_run = message.changes_run();

@@ -1,4 +1,4 @@
-//! The run that a link or a card names, while its files are on the way, and after they could not be had.
+//! Loading screen for the run that a link or a card names: while its files are fetched, and after that has failed.
 
 use crate::catalog;
 use crate::lesson::CHALLENGES_FILE_ID;
@@ -6,31 +6,31 @@ use crate::question::QuestionRef;
 use crate::session::Panel;
 use crate::session::session::Session;
 
-/// What is to be shown as soon as its files are here.
+/// Loading screen: what will be shown once its files have arrived.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LoadingView {
-    /// The algorithm, or that it is a lesson.
+    /// Name of the algorithm, or “Lesson” or “Challenge”.
     pub category: String,
     pub title: String,
-    /// A file could not be had.
+    /// Whether fetching a file failed.
     pub has_failed: bool,
     /// Whether the run can be seen without its question.
     pub has_run: bool,
 }
 
 impl Session {
-    /// Is there nothing to show but what is on its way?
+    /// Whether the loading screen is shown in place of a run, also after a failure.
     pub fn shows_loading(&self) -> bool {
         let is_awaited = self.workspace.awaited.is_some() || self.workspace.learning.pending_beat.is_some();
         (self.run.is_placeholder && (is_awaited || self.run.opening.is_some())) || self.has_load_failed()
     }
 
-    /// Whether a file could not be had for which something waits.
+    /// Whether fetching a file failed that a pending question or lesson needs.
     pub(in crate::session) fn has_load_failed(&self) -> bool {
         self.question_load_failed() || self.lesson_load_failed()
     }
 
-    /// After a file should have come: what the page says of a failure must not lie under a panel.
+    /// Closes the panel if loading has just failed, so that the error can be seen.
     pub(in crate::session) fn reveal_load_failure(&mut self, had_failed: bool) {
         if !had_failed && self.has_load_failed() {
             self.view.panel = Panel::None;
@@ -55,7 +55,7 @@ impl Session {
             let (line, title) = ("Challenge".to_owned(), "Opening a challenge".to_owned());
             return Some(LoadingView { category: line, title, has_failed: self.lesson_load_failed(), has_run: false });
         }
-        // Until its file is here, a lesson has only the name of that.
+        // Until a lesson's file is loaded, its id serves as its title.
         let named = || id.replace('-', " ");
         let title = self.workspace.learning.lessons().get(id).map_or_else(named, |lesson| lesson.title.clone());
         Some(LoadingView {
@@ -71,13 +71,13 @@ impl Session {
         self.workspace.awaited.as_ref().filter(|_| !self.awaits_question())
     }
 
-    /// Whether the file could not be had for which a question waits.
+    /// Whether fetching the file of the pending question failed.
     fn question_load_failed(&self) -> bool {
         let awaited = self.workspace.awaited.as_ref().and_then(|next| next.algorithm.as_ref());
         awaited.is_some_and(|algorithm| self.workspace.failed_questions.contains(algorithm))
     }
 
-    /// Asks once more for the files that could not be had.
+    /// Fetches the files again that failed to load.
     pub(in crate::session) fn retry_loading(&mut self) {
         self.workspace.failed_questions.clear();
         self.workspace.learning.failed_files.clear();

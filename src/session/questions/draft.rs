@@ -1,4 +1,5 @@
-//! A question that somebody is writing: where it asks, its answers, and when each is right. The run marks it at once.
+//! A question that somebody is writing: where it asks, its answers, and when each is right. It is graded against the
+//! run at once.
 
 use crate::model::{ProcessId, Set};
 use crate::question::{
@@ -32,7 +33,7 @@ pub enum Claim {
 }
 
 impl Claim {
-    /// Must somebody say what is said, or the value?
+    /// Whether the claim needs an expected word or value.
     pub fn needs_word(&self) -> bool {
         matches!(self, Claim::Says(_) | Claim::Variable(..))
     }
@@ -76,7 +77,7 @@ pub struct QuestionDraft {
     pub answers: Vec<AnswerDraft>,
     /// Text after the run has decided. Empty: the right answer itself.
     pub consequence: String,
-    /// Places of the answers that the run marks as right.
+    /// Indices of the answers that are right in this run.
     pub(in crate::session) right_answers: Vec<u16>,
 }
 
@@ -91,7 +92,7 @@ pub struct ClaimView {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct AnswerDraftView {
     pub draft: AnswerDraft,
-    /// The place of its condition in the list of [`DraftView::claims`].
+    /// Index of its condition in [`DraftView::claims`].
     pub claim: usize,
     /// The run says that it is right.
     pub is_right: bool,
@@ -116,7 +117,7 @@ impl QuestionDraft {
         self.answers.iter().all(|answer| answer.claim == Claim::Otherwise)
     }
 
-    /// The written question. `right_answers`: the answers that the run marks as right.
+    /// The draft as a question about the shown run.
     fn to_question(&self, shown: &Shown) -> Question {
         let claims: Vec<Option<Condition>> = self.answers.iter().map(AnswerDraft::condition).collect();
         let others: Vec<Condition> = claims.iter().flatten().cloned().collect();
@@ -155,12 +156,12 @@ impl QuestionDraft {
 }
 
 impl AnswerDraft {
-    /// `None`: when nothing of the others is so.
+    /// Condition under which the answer is right. `None`: when no other answer is.
     fn condition(&self) -> Option<Condition> {
         let word = self.word.trim().to_owned();
         match &self.claim {
             Claim::Otherwise => None,
-            // All of no conditions hold in every run.
+            // An empty conjunction holds in every run.
             Claim::AlwaysRight => Some(Condition::All(Vec::new())),
             Claim::Says(process) => {
                 let (process, says) = (Some(*process), Some(word));
@@ -206,7 +207,7 @@ impl Shown {
             let variables = state.map(|state| run.algorithm().variables(&**state)).unwrap_or_default();
             for variable in variables {
                 let claim = Claim::Variable(process, variable.name.to_owned());
-                // What the algorithm stands on may have a variable of the same name; the first is meant.
+                // A lower layer may have a variable of the same name; the first is meant.
                 if !claims.contains(&claim) {
                     claims.push(claim);
                 }
@@ -239,7 +240,7 @@ impl Shown {
         }
     }
 
-    /// The question that is being written, if it can be kept.
+    /// The draft as a question, or the reason why it is incomplete.
     pub(in crate::session) fn validate_draft(&self, draft: &QuestionDraft) -> Result<Question, String> {
         let question = draft.to_question(self);
         let unsaid = draft.answers.iter().position(|answer| answer.claim.needs_word() && answer.word.trim().is_empty());
@@ -287,7 +288,7 @@ impl Shown {
 }
 
 impl Session {
-    /// Has the run mark the question that is being written.
+    /// Finds out which answers of the draft are right in the run.
     pub(in crate::session) fn grade_draft(&mut self) {
         let Some(mut draft) = self.questions.draft.take() else { return };
         let question = draft.to_question(self);

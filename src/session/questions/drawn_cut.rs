@@ -13,7 +13,7 @@ use crate::session::shown::Shown;
 pub struct DrawnCut {
     /// Number of events of each lane inside the cut, the start included.
     pub lanes: Vec<u32>,
-    /// The most that there can be.
+    /// Number of events of each lane up to the question's stop.
     pub most: Vec<u32>,
     /// The last event of each lane before the cut.
     pub last: Vec<u32>,
@@ -37,7 +37,7 @@ impl Shown {
             // Under a lens there is no whole run to cut.
             _ if !asked.wants_cut() || self.lens.viewpoint().is_some() => return None,
             Some(GivenAnswer::Cut(lanes)) => Frontier(lanes.clone()),
-            // Who chose one of those on offer has drawn none.
+            // An answer that was chosen from the list has no drawn cut.
             Some(_) => return None,
             None => asked.cut.clone().unwrap_or_else(|| all.clone()),
         };

@@ -20,7 +20,7 @@ pub enum ExerciseMessage {
     /// Forks that were undone go along with the run, or stay behind.
     ShareUndone(bool),
     Title(String),
-    /// Words beside the event at the playhead; without any, it has none.
+    /// Sets the note of the event at the playhead. Empty text removes it.
     Note(String),
     /// Part of the page that others see first. `None`: as they like it.
     Density(Option<Density>),
@@ -33,7 +33,7 @@ pub enum ExerciseMessage {
     Keep,
     /// Gives the question up that is being written.
     Drop,
-    /// Takes a question out of the run, by its place.
+    /// Removes the question with this index from the run.
     Remove(u16),
 }
 
@@ -44,7 +44,7 @@ pub enum DraftField {
     Ask,
     Consequence,
     Answer(u8),
-    /// Condition of the answer, by the place in [`DraftView::claims`](crate::session::DraftView).
+    /// Condition of the answer, by its index in [`DraftView::claims`](crate::session::DraftView).
     Claim(u8),
     /// Expected word, or the value.
     Word(u8),
@@ -88,7 +88,7 @@ impl Shown {
         self.questions.active.as_ref().map_or(&self.questions.notes, |asked| &asked.notes)
     }
 
-    /// Is the question still to come with which this run was given?
+    /// Whether the question that was shared with this run is still being loaded.
     pub(in crate::session) fn awaits_question(&self) -> bool {
         self.questions.exercise.asks.is_some()
     }
@@ -193,7 +193,8 @@ impl Session {
         self.notify("This is what others will see. Share gives them the link.".to_owned());
     }
 
-    /// Takes up what came along with the run, and asks the question at which it was opened, or that which comes next.
+    /// Applies the exercise that was shared with the run, and asks the question at which it was shared, or else the
+    /// next one.
     pub(in crate::session) fn begin_exercise(&mut self, mut exercise: Exercise) {
         if let Some(density) = exercise.density {
             self.view.density = density;
@@ -215,7 +216,7 @@ impl Session {
         }
     }
 
-    /// Asks a question that ships in the run as it is, as soon as it is known.
+    /// Asks a shipped question in the current run, once its file is loaded.
     fn ask_in_current_run(&mut self, next: QuestionRef) {
         let id = self.run.entry.card.id;
         if !self.view.questions.has(id) {
@@ -240,7 +241,7 @@ impl Session {
         }
     }
 
-    /// The question is open, and the playhead stays where it is, if that is not beyond it.
+    /// Opens the question and leaves the playhead where it is, unless that is beyond the stop.
     fn ask_without_playing(&mut self, question: Question, index: u16, stop: u32) {
         let event = self.playback.event.min(stop);
         self.play_to_question(ActiveQuestion::new(Rc::new(question), index, stop));

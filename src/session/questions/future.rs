@@ -23,7 +23,7 @@ impl Shown {
 
     /// Is what comes after the playhead hidden?
     pub fn hides_future(&self) -> bool {
-        // The calm picture draws none of it anyway, and forks are compared by what comes of them.
+        // The calm view never draws the future anyway, and a comparison of forks needs it.
         let is_presenting_tools =
             self.view.presenting.is_some() && self.view.density == Density::Tools && self.comparison.compare.is_none();
         is_presenting_tools
@@ -33,7 +33,8 @@ impl Shown {
             || self.reveal_limit().is_some()
     }
 
-    /// A digit answers the open question. Where a room votes, an answer is first held up, however it was given.
+    /// Turns a digit into an answer to the open question. While voting, an answer first becomes a vote; repeating it
+    /// reveals the outcome.
     pub(in crate::session) fn as_answer(&self, message: SessionMessage) -> SessionMessage {
         let Some(asked) = self.questions.active.as_ref().filter(|asked| asked.phase == Phase::Open) else {
             return message;
@@ -66,7 +67,7 @@ impl Session {
         }
     }
 
-    /// Moves the playhead no further than the question allows. Everything else is done as ever.
+    /// Applies a message, but keeps the playhead at or before `limit`.
     pub(in crate::session) fn apply_within_limit(&mut self, limit: u32, message: SessionMessage) {
         let SessionMessage::Playback(playback) = message else { return self.apply(message) };
         let event = self.playback.event;
@@ -88,7 +89,8 @@ impl Session {
         self.apply(SessionMessage::Playback(allowed));
     }
 
-    /// Moves the diagram that is shown, because it is shorter than that of the run.
+    /// Applies zooming and scrolling to the truncated run while the future is hidden. Returns whether the message was
+    /// handled.
     pub(in crate::session) fn apply_to_past(&mut self, message: &SessionMessage) -> bool {
         let (SessionMessage::Diagram(message), Some(past), true) = (message, &mut self.past, message.moves_diagram())
         else {

@@ -1,4 +1,4 @@
-//! The steps of the story: what a room is led through, one press at a time.
+//! The steps of the story: what an audience is led through, one key press at a time.
 //!
 //! A run has hundreds of events and a story has a dozen. Its steps are the events that the question and the notes name, and
 //! decisions, changes of role, faults and violations. Heartbeats are passed over.
@@ -68,11 +68,11 @@ impl Session {
         let asked = self.questions.active.as_ref().map(|asked| (asked.phase, asked.stop_event, asked.index));
         let event = self.playback.event;
         match asked {
-            // What is on its way arrives.
+            // Playback that is under way is skipped to its end.
             Some((Phase::Coming | Phase::Running, ..)) => return self.skip_playback(),
             Some((Phase::Open, stop, _)) if event >= stop => {
                 let framed = self.view.presenting.is_some_and(|presenting| presenting.framed);
-                // Nobody is told the answer by a press too many.
+                // One press too many must not reveal the answer.
                 return if framed { self.skip_question() } else { self.frame_answers(true) };
             }
             _ => {}
@@ -110,7 +110,7 @@ impl Session {
         if self.is_watched() { self.story_milestones() } else { self.story() }
     }
 
-    /// Comes to the question that follows in this run, if nothing else of the story is before it.
+    /// Plays on to the next question of this run if it stops at or before `step`. Returns whether it does.
     fn try_next_question(&mut self, step: u32) -> bool {
         let Some(next) = self.next_question() else { return false };
         let question = match next.scenario.is_empty() {
@@ -126,6 +126,7 @@ impl Session {
         true
     }
 
+    /// Draws or removes the frame that highlights the answers in a presentation.
     pub(in crate::session) fn frame_answers(&mut self, framed: bool) {
         if let Some(presenting) = &mut self.view.presenting {
             presenting.framed = framed;

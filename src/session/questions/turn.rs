@@ -1,4 +1,4 @@
-//! The change after which the run ends otherwise.
+//! Turns: the change of a run that gives its question another answer.
 
 use crate::question::{Change, GivenAnswer, Question, QuestionRef, Turn};
 use crate::session::questions::asked::{ActiveQuestion, Phase};
@@ -46,7 +46,7 @@ impl Session {
         let mut judged = asked.question.judge(self.recording(), stop.unwrap_or(self.playback.event), &given);
         judged.is_right = judged.is_right.filter(|_| asked.given_answer.is_some());
         if stop.is_none() {
-            // The question does not come up there, so what the change leads to is the end of what it made.
+            // The question does not come up in the changed run, so its last event counts as the deciding one.
             judged.decides = self.recording().last().max(self.playback.event);
             if judged.decides == 0 {
                 // Another run, of which nothing is recorded yet.

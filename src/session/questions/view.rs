@@ -23,29 +23,29 @@ pub enum AnswerKind {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct QuestionView {
     pub phase: Phase,
-    /// Place of the question among those that ship.
+    /// Algorithm, scenario and index of the question, if it is a shipped one.
     pub place: Option<QuestionRef>,
     pub kind: AnswerKind,
     /// The small line: what has happened.
     pub situation: String,
     pub ask: String,
-    /// On the lane of this process the answers stand.
+    /// Process on whose lane the answers are drawn.
     pub about: Option<ProcessId>,
     /// The event after which the run stops.
     pub stop: u32,
     pub answers: Vec<AnswerView>,
     pub given: Option<GivenAnswer>,
-    /// Answer that is held up in front of others, by its place.
+    /// Index of the answer that was voted for.
     pub vote: Option<u16>,
     /// The cut that the person draws, where one is asked for.
     pub cut: Option<DrawnCut>,
-    /// `None`: there is no answer yet, or the run took another way and nothing is marked.
+    /// `None`: there is no answer yet, or the run went differently and the answer cannot be graded.
     pub is_right: Option<bool>,
     /// The sentence that replaces the question once the run has decided.
     pub consequence: Option<String>,
     /// Reason why the person's answer is wrong.
     pub why_not: Option<String>,
-    /// Events to light, once the run has decided.
+    /// Events to highlight, once the run has decided.
     pub lit: Vec<u32>,
     /// The event up to which the run plays on, once it is answered.
     pub until: Option<u32>,

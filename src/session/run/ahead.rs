@@ -26,7 +26,7 @@ impl Shown {
 }
 
 impl Session {
-    /// Lets the run go on by itself until `find` finds its event in it, which is asked for the first one from some event on.
+    /// Records ahead until `find` returns an event. `find` looks for the first match from a given event on.
     pub(in crate::session) fn search_ahead(
         &mut self,
         from: u32,
@@ -60,7 +60,8 @@ impl Session {
         }
     }
 
-    /// To the newest event; whoever is there already hears whether more will come.
+    /// Seeks to the newest event. If the playhead is there already, or the run ends there, a notice says whether more
+    /// will come.
     pub(in crate::session) fn seek_newest(&mut self) {
         let last = self.recording().last();
         if self.playback.event == last || !self.has_more_events() {
@@ -69,7 +70,7 @@ impl Session {
         self.seek(last);
     }
 
-    /// To this event. Whoever asks for a later one than there is hears why the playhead stops before.
+    /// Seeks to this event. If it is beyond the recording, a notice says why the playhead stops earlier.
     pub(in crate::session) fn seek_or_notify_end(&mut self, event: u32) {
         if event > self.recording().last() {
             self.notify_end();
@@ -81,7 +82,7 @@ impl Session {
         self.playback.playing = !self.playback.playing;
         let is_watched = self.playback.playing && self.is_watched();
         self.playback.play_range = is_watched.then(|| (self.playback.event, self.next_milestone()));
-        // Whoever was told that only heartbeats follow, and plays on, wants to see them.
+        // Playing on after the notice that only heartbeats follow must not stop again.
         self.playback.steady_state_at =
             self.playback.steady_state_at.filter(|position| *position == (self.run.branch, self.playback.event));
     }

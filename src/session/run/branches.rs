@@ -1,5 +1,4 @@
-//! The tree of runs: going from one to another, names and stars, taking forks out, and the way back to what was looked
-//! at before the last act.
+//! The tree of branches: switching, names and stars, removing forks, undo and redo.
 
 use crate::document::MAX_NAME;
 use crate::model::Set;
@@ -26,7 +25,7 @@ pub enum BranchMessage {
     /// Gives it a star, or takes it away.
     Star(usize),
     Remove(usize),
-    /// Before the last act. What it made of the future stays as a fork, if it is one.
+    /// Undoes the last act. If the act made a fork, the fork is kept.
     Undo,
     Redo,
 }
@@ -43,7 +42,7 @@ pub(in crate::session) enum UndoEntry {
     Renamed(usize, String, bool),
     /// A fork that is out of the tree.
     ForkRemoved(Box<RemovedBranch>),
-    /// Fork in the tree, by its place: redoing takes it out.
+    /// Index of a fork that undo has put back; redo removes it again.
     ForkRestored(usize),
 }
 
@@ -51,7 +50,7 @@ pub(in crate::session) enum UndoEntry {
 pub(in crate::session) struct UndoStack {
     undo: Vec<UndoEntry>,
     redo: Vec<UndoEntry>,
-    /// Forks that somebody made and went back on, by their places.
+    /// Indices of the forks that were made and then undone.
     pub undone_forks: Set<usize>,
 }
 
@@ -115,10 +114,10 @@ impl Shown {
         tracks
     }
 
-    /// Puts those that left `row`'s branch under it, each followed by its own.
+    /// Appends the tracks of the forks of `row`'s branch, depth first.
     fn place_tracks(&self, row: usize, chosen: &[usize], tracks: &mut Vec<BranchTrackView>) {
         let parent = tracks[row].branch;
-        // A fork of a fork that is not shown leaves what that one left.
+        // A fork whose parent has no track hangs from its nearest ancestor that has one.
         let ancestor = |branch: usize| {
             let mut at = branch;
             while let Some((next, _)) = self.run.branches.get(at).parent {
@@ -180,7 +179,7 @@ impl Session {
         self.push_undo(UndoEntry::FutureReplaced(before, (self.run.branch, self.playback.event), future));
     }
 
-    /// Goes on with another run, which can be gone back on too: the same one under other settings.
+    /// Replaces the run by the same one under other settings, in a way that can be undone.
     pub(in crate::session) fn replace_run_with_undo(&mut self, next: Shown) {
         let previous = self.replace_run(next);
         self.push_undo(UndoEntry::RunReplaced(Box::new(previous)));
@@ -252,7 +251,7 @@ impl Session {
         UndoEntry::Renamed(index, name, std::mem::replace(&mut branch.starred, starred))
     }
 
-    /// Goes back on something, or forward again, and returns what undoes that.
+    /// Undoes or redoes an entry, and returns its inverse.
     fn apply_undo_entry(&mut self, entry: UndoEntry, is_redo: bool) -> Option<UndoEntry> {
         self.playback.playing = false;
         match entry {
@@ -308,7 +307,7 @@ impl Session {
         self.playback.jumps += 1;
     }
 
-    /// Takes a fork out of the tree. Who looked at it looks at what it had left.
+    /// Removes a fork from the tree. If it was shown, its parent is shown instead.
     fn remove_branch(&mut self, branch: usize) -> Option<RemovedBranch> {
         let (parent, _) = self.run.branches.get(branch).parent?;
         if self.run.branch == branch {
@@ -322,7 +321,7 @@ impl Session {
         Some(removed)
     }
 
-    /// The branches have other places now; one of them perhaps none.
+    /// Updates every stored branch index. `new_index` returns `None` for a removed branch.
     fn renumber_branches(&mut self, new_index: impl Fn(usize) -> Option<usize>) {
         self.run.branch = new_index(self.run.branch).unwrap_or(0);
         self.undo.undone_forks = self.undo.undone_forks.iter().copied().filter_map(&new_index).collect();

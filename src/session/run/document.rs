@@ -14,7 +14,7 @@ impl Shown {
     pub fn document(&self) -> Document {
         let (shown, first) = (self.recording().plan(), self.run.branches.get(0).recording.plan());
         if shown.recorded != first.recorded {
-            // Another execution of the same record stands for itself.
+            // Another execution of the same recorded run becomes a document of its own.
             let view = DocumentView { event: self.playback.event, ..self.view.looks.to_document_view() };
             let document = Document::of_plan(self.run.entry.card.id, &self.run.title, (**shown).clone());
             return Document { view, ..document };
@@ -52,7 +52,7 @@ impl Shown {
             let Some((parent, from)) = self.run.branches.get(branch).parent else { continue };
             let parent = &mut self.run.branches.get_mut(parent).recording;
             if parent.len() < from + RECORDED_AHEAD / 2 {
-                // It went on before it was left, nobody knows how far.
+                // The document does not say how far the parent was recorded beyond the fork.
                 parent.record_to(from + 4 * RECORDED_AHEAD);
             }
             let wanted = fork_length(from + 1, parent.len());
@@ -86,7 +86,7 @@ impl Session {
     }
 }
 
-/// A process in a document.
+/// Name of a process in a document: its letter in lower case.
 pub(in crate::session) fn process_key(process: ProcessId) -> String {
     process.letter().to_ascii_lowercase()
 }

@@ -132,7 +132,7 @@ impl Session {
         next.comparison.ghost = next.other_future();
         let is_first_program = self.recording().plan().program.is_none() && next.recording().plan().program.is_some();
         self.open_run(next);
-        // Only who opens one of the person's own programs says so.
+        // Opening one of the person's saved programs sets this again afterwards.
         self.workspace.writing.saved.open_name = None;
         if is_first_program && self.view.presenting.is_none() {
             // A program is shown beside its run.
@@ -143,7 +143,7 @@ impl Session {
             warnings.iter().map(|warning| warning.to_string().trim_end_matches('.').to_owned()).collect();
         match texts.as_slice() {
             [] => {}
-            // What a record holds is no fault of its opening.
+            // Warnings about the content of a recorded run are not errors of opening it.
             _ if warnings.iter().all(Warning::is_about_record) => self.notify(format!("Opened: {}.", texts.join("; "))),
             _ => self.refuse(format!("Opened, but {}.", texts.join("; "))),
         }

@@ -31,7 +31,7 @@ pub struct Playback {
     pub playing: bool,
     /// The branch and the event at which playing ended because the run only repeats itself.
     pub(in crate::session) steady_state_at: Option<(usize, u32)>,
-    /// While a run that is watched plays to its next mark: the event where it began, and the mark.
+    /// While the calm view plays to its next stop: the first and the last event of that playback.
     pub(in crate::session) play_range: Option<(u32, u32)>,
     /// Counts jumps: a step forward by one is animated, a jump is not.
     pub jumps: u32,

@@ -35,9 +35,9 @@ pub enum SetupMessage {
     Parameter(String, i64),
     /// A rule of the algorithm, switched off (`true`) or on again.
     Variant(String, bool),
-    /// No single link differs from the others.
+    /// Removes the overrides of single links.
     Alike,
-    /// No clock is wrong.
+    /// Removes all clock offsets and drifts.
     PerfectClocks,
 }
 
@@ -48,11 +48,11 @@ pub struct Run {
     pub shipped: Option<BuiltinScenario>,
     pub title: String,
     pub branches: BranchTree,
-    /// The branch that is shown, by its place among them.
+    /// Index of the branch that is shown.
     pub branch: usize,
-    /// Nobody has chosen this run: it stands here until that of a link has come.
+    /// Whether this run is only a placeholder until the run of a link is loaded.
     pub is_placeholder: bool,
-    /// Number of this run among those that were opened, from 0.
+    /// Serial number of this run: how many runs were opened before it.
     pub opened: u32,
     /// Document that replaces this run as soon as its own run has been replayed.
     pub opening: Option<Opening>,
@@ -61,7 +61,7 @@ pub struct Run {
 }
 
 impl Run {
-    /// The branch at this place of the list is shown, or the last one.
+    /// Shows the branch with this index, or the last one if there is none.
     pub fn new(entry: &'static CatalogEntry, branches: BranchTree, branch: usize) -> Run {
         Run {
             entry,

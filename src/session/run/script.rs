@@ -16,7 +16,7 @@ const MAX_SHOWN_ENTRIES: usize = 200;
 /// Most processes for which every link is offered.
 const MAX_PROCESSES_FOR_LINKS: u16 = 9;
 
-/// Change of the script. `cue` is the place of an entry in it.
+/// Change of the fault script. `cue` is the index of an entry in it.
 #[derive(Clone, Debug, PartialEq)]
 pub enum ScriptMessage {
     /// The entry is due right before this event's time.
@@ -56,7 +56,7 @@ pub struct NewEntryForm {
 /// Entry of the script, at one end of a track.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ScriptEntryView {
-    /// Place of the entry in the script.
+    /// Index of the entry in the script.
     pub cue: u32,
     /// "crash B at 120 ms".
     pub sentence: String,
@@ -83,7 +83,7 @@ impl Shown {
         let events = self.entry_events();
         let states = if shown > 0 { self.recording().head().script_status() } else { Vec::new() };
         let view = |index: usize| self.entry_view(index, &states[index], events.get(&(index as u32)).copied());
-        // What the script has in store is part of the future.
+        // Entries that are still waiting would reveal the future.
         let is_hidden = |index: usize| self.questions.is_past_only && states[index] == ScriptEntryStatus::Waiting;
         let mut taken = vec![false; shown];
         let mut tracks = Vec::new();
@@ -157,7 +157,7 @@ impl Shown {
         Some(ScriptEntry { when, act })
     }
 
-    /// Entries are taken in order, so each stands where its time puts it.
+    /// Inserts an entry in order of time, because the script is executed in order.
     fn insert_script_entry(&self, script: &mut Vec<ScriptEntry>, entry: ScriptEntry) {
         let time = |when: When| match when {
             When::At(at) => at,

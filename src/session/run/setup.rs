@@ -49,7 +49,7 @@ fn set_link_override(plan: &mut Plan, (from, to): DirectedLink, network: Option<
     plan.links.retain_mut(|rule| {
         let (there, back) = ((rule.from, rule.to) == (from, to), (rule.to, rule.from) == (from, to));
         if rule.both && (there || back) {
-            // What it says of the way back stays.
+            // Keep the override for the reverse direction.
             (rule.from, rule.to, rule.both) = (to, from, false);
             return true;
         }
@@ -437,7 +437,7 @@ fn distribution_index(delay: &DelayDistribution) -> usize {
     }
 }
 
-/// Another law with about the same numbers.
+/// The distribution with this index, with about the same delays as `delay`.
 fn with_distribution(delay: DelayDistribution, distribution: i64) -> Option<DelayDistribution> {
     let (min, longest) = delay.bounds();
     let extra = match delay {
@@ -460,7 +460,7 @@ fn with_distribution(delay: DelayDistribution, distribution: i64) -> Option<Dela
     })
 }
 
-/// Sets one part of what a link does. `None`: no such number.
+/// Sets one setting of a link. `None`: the value is out of range.
 fn set_network(network: &mut Network, field_id: LinkField, value: i64) -> Option<()> {
     let micros = u64::try_from(value);
     let value_u16 = u16::try_from(value);

@@ -1,4 +1,4 @@
-//! The run as it is given to others.
+//! The run as it is shared with others.
 
 use crate::document::{Density, Document, DocumentBranch, Exercise};
 use crate::model::{Map, Set};
@@ -45,7 +45,7 @@ impl Shown {
 }
 
 impl Session {
-    /// The question that is asked, if its name alone opens what is shown: a name holds nothing that somebody has changed.
+    /// The question that is asked, if its name alone reopens what is shown, which requires an unchanged scenario.
     pub fn named_question(&self) -> Option<QuestionRef> {
         let is_left_out = |branch: usize| self.undo.undone_forks.contains(&branch) && !self.workspace.shares_undone;
         let is_plain = self.run.branch == 0 && (1..self.run.branches.list().len()).all(is_left_out);
@@ -90,7 +90,7 @@ impl Session {
     }
 }
 
-/// Takes these branches out, but for the one that is shown, those with stars, and those from which another one grew that stays.
+/// Removes these branches, except the shown one, starred ones, and ancestors of branches that stay.
 fn without_branches(mut document: Document, undone: &Set<usize>) -> Document {
     let mut stays = vec![false; document.branches.len()];
     for (index, branch) in document.branches.iter().enumerate().rev() {

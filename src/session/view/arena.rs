@@ -1,4 +1,4 @@
-//! Places of processes in the arena: layouts, and processes that the person moved.
+//! Positions of processes in the arena: layouts, and processes that the person moved.
 
 use crate::model::ProcessId;
 use crate::scene::input::arrangement::{ArenaLayout, ArenaOffset};
@@ -105,7 +105,7 @@ impl Session {
             return;
         }
         if self.view.looks.arrangement.layout != ArenaLayout::Free {
-            // What was moved in another layout lies elsewhere in this one.
+            // Offsets from another layout make no sense in this one.
             self.view.looks.arrangement.moved.clear();
             self.set_layout(ArenaLayout::Free);
             self.feedback.notice = None;

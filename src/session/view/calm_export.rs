@@ -1,4 +1,4 @@
-//! The calm view as a picture that leaves the page: its sentence, the run up to now, and the answers of its question.
+//! Export of the calm view as a picture: its sentence, the run up to the playhead, and the answers of its question.
 
 use crate::scene::draw::display_list::{DisplayList, DrawItem, ItemGroup};
 use crate::scene::draw::path::{Rect, pt};
@@ -13,7 +13,7 @@ use crate::session::{Density, ExportOptions, QuestionView};
 
 /// Greatest width of an upright picture in which time runs down, px.
 const MAX_PHONE_WIDTH: u32 = 720;
-/// Least height of the run between the words, px.
+/// Least height of the run between header and footer, px.
 const MIN_RUN_HEIGHT: f32 = 120.0;
 /// Fraction of a step in which its message travels.
 const TRAVEL_FRACTION: f32 = 0.4;
@@ -26,7 +26,7 @@ fn screen_for(figure: &ExportOptions) -> Screen {
     }
 }
 
-/// Size of the smallest words round the picture, px.
+/// Font size of the smallest text around the picture, px.
 fn font_size(figure: &ExportOptions) -> f32 {
     match screen_for(figure) {
         Screen::Room => 22.0,
@@ -56,15 +56,14 @@ impl Shown {
         }
     }
 
-    /// Whether pictures leave the page as the calm view shows them.
+    /// Whether exports show the calm view.
     pub fn exports_calm_view(&self) -> bool {
         self.view.density == Density::Simple && !self.view.exports_tools
     }
 
-    /// Timing of the step after the event `from`, on the page and in films; `progress` goes from 0 to 1. First the message
-    /// travels while the paper rests, then the paper carries the event away.
-    ///
-    /// Returns the moment to draw, in events, and the fraction of its way that the paper has yet to move.
+    /// Timing of the step after the event `from`, on the page and in films; `progress` goes from 0 to 1. First the
+    /// message travels while the diagram stands still, then the diagram scrolls. Returns the moment to draw, in events,
+    /// and the fraction of the scroll that remains.
     pub fn calm_timing(from: f32, progress: f32) -> (f32, f32) {
         let ease = |fraction: f32| fraction * fraction * (3.0 - 2.0 * fraction);
         match progress < TRAVEL_FRACTION {
@@ -105,7 +104,7 @@ impl Shown {
         }
     }
 
-    /// The run between what stands over and under it.
+    /// Draws the run between a header and a footer.
     fn compose_calm_figure(
         &self,
         figure: &ExportOptions,
@@ -118,7 +117,7 @@ impl Shown {
         let mut input = self.scene_input(moment, None, 1.0);
         input.selection = Selection::Nothing;
         let mut run = simple(&input, options, width, run_height);
-        // It begins with the grounds of the page, and a file has its own.
+        // The list begins with the page's background rectangles; an export has its own background.
         let background_count = run.items.iter().take_while(|item| matches!(item, DrawItem::Rect { .. })).count();
         run.items.drain(..background_count);
         let mut list = DisplayList::new(width, height);
@@ -168,7 +167,7 @@ impl Session {
         let top = head.height;
         let (moment, run_height) = (shown.playback.event as f32, (figure.height as f32 - top).max(MIN_RUN_HEIGHT));
         let layout = Layout::of(&shown.scene_input(moment, None, 1.0), &options, width, run_height);
-        // The answers stand beyond now, as on the page, where they fit; else under the run.
+        // The answers go after the playhead, as on the page, if they fit there; else below the run.
         let left = if layout.is_vertical() { 0.0 } else { (layout.playhead() + 1.6 * size).max(width - 26.0 * size) };
         let answers_top = if layout.is_vertical() { layout.playhead() + 2.0 * size } else { 0.0 };
         let boxes = page_frame::answers(&answers, width - left, size);
@@ -180,7 +179,7 @@ impl Session {
             list.place(boxes, at);
         }
         if let Some(watched) = self.watch_view().filter(|watched| figure.words && !watched.introduction.is_empty()) {
-            // At the start the paper carries words.
+            // At the start the empty diagram shows the introduction.
             let text_width = if screen_for(figure) == Screen::Phone { width } else { 0.45 * width };
             list.place(
                 page_frame::paragraphs(&watched.introduction, text_width, 1.1 * size),

@@ -20,7 +20,7 @@ pub struct ChartCache {
     samples: ChartSamples,
 }
 
-/// Row of the charts at the playhead, for who reads instead of looking: what it is, and its value for each process.
+/// Row of the charts at the playhead, as text: its name, and its value for each process.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ChartRow {
     pub name: String,

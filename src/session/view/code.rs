@@ -1,4 +1,4 @@
-//! The pseudocode and the Rust source beside the run, with the lines lit that an event went through.
+//! The pseudocode and the Rust source beside the run, with the lines highlighted that an event executed.
 
 use std::panic::Location;
 
@@ -29,7 +29,8 @@ pub struct SourceView {
 const SEARCH_RADIUS: u32 = 200;
 
 impl Shown {
-    /// The event whose lines are lit: the selected one, the last one of the selected process, or the one at the playhead.
+    /// The event whose lines are highlighted: the selected one, the last one of the selected process, or the one at the
+    /// playhead.
     pub fn event_for_code(&self) -> u32 {
         match self.selection.selection {
             Selection::Event(event) => event.min(self.playback.event),
@@ -45,8 +46,8 @@ impl Shown {
         }
     }
 
-    /// The files of the Rust source that the event that is looked at went through, or, if it names no step, which one the
-    /// nearest does that names one.
+    /// The Rust source files that the focused event executed. If it names no step: the file of the nearest event that
+    /// does.
     pub fn source(&self) -> Vec<SourceView> {
         let mut files: Vec<SourceView> = Vec::new();
         self.for_each_location(self.event_for_code(), |location| {

@@ -21,7 +21,7 @@ pub enum EventFilterMessage {
     /// Words that events must have, or `name=value` for a variable or a field of a record.
     Text(String),
     Process(Option<ProcessId>),
-    /// By its place in [`EventFilter::KINDS`].
+    /// Chooses the kind by its index in [`EventFilter::KINDS`].
     Kind(usize),
     Clear,
     /// Goes to the next event that the filter lets through, or to the one before.
@@ -154,7 +154,7 @@ impl SearchTerm {
         SearchTerm { lowercase, field }
     }
 
-    /// Whether it stands in what a program logged beside the event.
+    /// Whether the term occurs in the fields or the state that were logged with the event.
     fn is_logged(&self, run: &RecordedRun, row: &EventRow) -> bool {
         let event = run.event(row.timer).filter(|_| !row.has(flags::JOINED) && row.at_process().is_some());
         let Some(details) = event.and_then(|event| event.details.as_deref()) else { return false };

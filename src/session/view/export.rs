@@ -60,6 +60,7 @@ pub enum ExportField {
     Sharpness,
     Words,
     Legend,
+    /// Background: filled or transparent.
     Ground,
     From,
     To,
@@ -79,7 +80,7 @@ const FORMATS: [(&str, u32, u32); 5] = [
     ("full screen", 1920, 1080),
     ("page across", 1120, 760),
 ];
-/// Least and greatest width and height, px. Smaller pictures show nothing, larger ones no canvas holds at the sharpest.
+/// Range of width and height, px. Smaller pictures show nothing; larger ones exceed a canvas at the highest sharpness.
 pub const EXPORT_SIZE_RANGE: std::ops::RangeInclusive<u32> = 200..=4000;
 const PACE_RANGE: std::ops::RangeInclusive<u32> = 10..=6000;
 
@@ -114,7 +115,7 @@ impl ExportOptions {
 }
 
 impl Shown {
-    /// The picture that leaves the page, at this moment.
+    /// The exported picture at this moment.
     pub fn figure(&self, figure: &ExportOptions, moment: f32) -> DisplayList {
         self.figure_with(figure, moment, |diagram| diagram)
     }
@@ -261,7 +262,7 @@ impl Shown {
                 figure.clear.into(),
             ),
         ];
-        // The calm picture has words at its marks.
+        // The calm picture labels its marks, so it needs no legend.
         if !self.exports_calm_view() {
             let legend = choice_field(
                 "legend",
@@ -294,7 +295,7 @@ impl Shown {
 }
 
 impl Session {
-    /// Sets a part of the picture. What cannot be is refused, and nothing changes.
+    /// Sets an option of the exported picture. An invalid value is refused, and nothing changes.
     pub(in crate::session) fn set_export_field(&mut self, field_id: ExportField, text: &str) {
         let digits = if field_id == ExportField::Pace { TWO_DECIMALS } else { 0 };
         let Some(mut value) = parse_decimal(text, digits).and_then(|value| u32::try_from(value).ok()) else {

@@ -96,7 +96,7 @@ impl Shown {
         statuses
             .map(|(info, status)| {
                 let (state, sentence, event) = match status {
-                    // The marks may tell the answer.
+                    // The status could reveal the answer.
                     _ if is_asked => (StatusTone::Open, "Answer the question first.".to_owned(), None),
                     PropertyStatus::Holds => (StatusTone::Holds, "Holds up to here.".to_owned(), None),
                     PropertyStatus::Reached => (StatusTone::Reached, "Reached.".to_owned(), None),
@@ -292,8 +292,8 @@ impl Shown {
         }
     }
 
-    /// The contents of a message: in flight they are at hand, otherwise its sending is played again. Of a forged one also
-    /// what it was given to say.
+    /// Fields of a message: read from the world while it is in flight, else found by replaying its sending. A forged
+    /// message also shows its original values.
     fn message_fields(&self, serial: u32) -> Vec<VariableView> {
         let recording = self.recording();
         let Some(row) = recording.message(serial) else { return Vec::new() };

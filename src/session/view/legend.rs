@@ -20,7 +20,7 @@ const MAX_PINNED_EVENTS: usize = 2_500;
 const MAX_KIND_NAMES: usize = 4;
 
 impl Shown {
-    /// The marks that can be seen round the playhead, weightiest first.
+    /// The marks that can be seen round the playhead, most important first.
     pub fn legend(&self) -> Vec<LegendEntry> {
         let mut marks = Set::new();
         let input = self.scene_input(self.playback.event as f32, None, 1.0);
@@ -61,7 +61,7 @@ impl Shown {
             .collect()
     }
 
-    /// The first and the last event that the diagram shows, and with how much of each.
+    /// The first and the last event that the diagram shows, and its level of detail.
     fn visible_range_and_level(&self, input: &SceneInput<'_>) -> (u32, u32, DetailLevel) {
         let Some(extent) = self.last_extent() else {
             return (
@@ -126,7 +126,7 @@ impl Shown {
             let role = world.algorithm().role(&**host.state.as_ref()?);
             (role.style == style).then_some(role.name)
         };
-        // Nobody may play this part now, but somebody did or will, on this screen.
+        // If no process has this role now, its name comes from a visible event at which one has it.
         let elsewhere = |style| {
             let (event, row) = self.recording().rows(from, to).find(|(_, row)| row.role == style)?;
             role_name(self.recording().world_at(event).host(row.at_process()?)?, style)

@@ -21,7 +21,7 @@ pub enum ViewMessage {
     ToggleCharts,
     /// Shows the fault script as tracks under the pictures, or hides it.
     ToggleTracks,
-    /// Hides what the algorithm stands on, or shows it again.
+    /// Hides the layers below the algorithm, or shows them again.
     ToggleLayers,
     /// Counts something else on the diagram's time axis.
     SetAxis(TimeAxis),
@@ -60,13 +60,13 @@ pub struct ViewOptions {
     pub quiet: bool,
     /// Unfolded stretches, by their first event.
     pub unfolded: Set<u32>,
-    /// Places of processes in the arena.
+    /// Positions of processes in the arena.
     pub arrangement: ArenaArrangement,
     /// Do the arrow keys, and clicks into the arena, move the selected process?
     pub moving: bool,
-    /// Time runs down. `None`: as the screen's shape suggests.
+    /// Whether the diagram is vertical, with time running down. `None`: as the screen's shape suggests.
     pub turned: Option<bool>,
-    /// Is what the algorithm stands on hidden?
+    /// Whether the layers below the algorithm are hidden.
     pub folded: bool,
     /// Are charts shown under the diagram?
     pub charts: bool,
@@ -81,7 +81,7 @@ pub struct ViewOptions {
     /// Are past, future and concurrent events told apart even while the pointer is on none?
     pub cone: bool,
     pub theme: Theme,
-    /// Is the screen touched by fingers? Then marks stand farther apart.
+    /// Whether this is a touch screen, on which marks are drawn farther apart.
     pub touched: bool,
 }
 
@@ -123,7 +123,7 @@ impl ViewOptions {
     }
 }
 
-/// Choice, and what chooses each of its options.
+/// Group of options of which one is chosen.
 #[derive(Clone, Debug, PartialEq)]
 pub struct OptionGroupView {
     pub name: &'static str,
@@ -134,7 +134,7 @@ pub struct OptionGroupView {
 pub struct OptionView {
     pub name: String,
     pub chosen: bool,
-    /// Means something only while it is not chosen.
+    /// Message that chooses this option; meaningful only while it is not chosen.
     pub message: SessionMessage,
 }
 
@@ -241,9 +241,9 @@ impl Shown {
 }
 
 impl Session {
-    /// Neither the playhead nor the selection moves.
+    /// Sets the time axis. Neither the playhead nor the selection moves.
     pub(in crate::session) fn set_axis(&mut self, axis: TimeAxis) {
-        // A place on one axis is nowhere on another.
+        // A scroll position on one axis is meaningless on another.
         (self.view.looks.axis, self.diagram.scroll) = (axis, None);
         self.notify(axis.sentence().to_owned());
     }

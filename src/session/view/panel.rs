@@ -28,6 +28,7 @@ pub enum Panel {
     Setup,
     /// Faults that need numbers.
     Interfere,
+    /// The algorithm's card: sources, assumptions, pseudocode.
     Card,
     Keys,
     Share,

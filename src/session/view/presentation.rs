@@ -1,4 +1,4 @@
-//! Showing a run to a room: the pictures alone, drawn for a projector, and a remote control's four keys.
+//! Presentation mode: the pictures alone, drawn for a projector, and a remote control's four keys.
 
 use crate::document::Density;
 use crate::scene::draw::theme::Theme;
@@ -13,9 +13,9 @@ use crate::session::{Panel, Phase};
 /// Messages of a presentation.
 #[derive(Clone, Debug, PartialEq)]
 pub enum PresentMessage {
-    /// Shows the run to a room, or no longer.
+    /// Enters or leaves presentation mode.
     Toggle,
-    /// Hides the presented run from the room, or shows it again.
+    /// Blanks the screen, or shows it again.
     Curtain,
     /// Dims all but what the pointer is on, or nothing any more.
     Spotlight,
@@ -34,13 +34,13 @@ pub enum PresentMessage {
 /// State of a presentation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Presentation {
-    /// The room sees nothing.
+    /// Whether the screen is blanked.
     pub curtain: bool,
     /// All but what the pointer is on is dimmed.
     pub spot: bool,
     /// The QR code is shown.
     pub code: bool,
-    /// The answers of the open question are framed: the next press plays on without one.
+    /// Whether the answers of the open question are highlighted by a frame. The next press skips the question.
     pub framed: bool,
     /// The speaker's notes have a window of their own.
     pub shows_notes: bool,
@@ -60,7 +60,7 @@ impl Presentation {
 /// Text of the band under the pictures.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PresentationCaption {
-    /// At most two lines in the hall.
+    /// At most two lines on a projector.
     pub text: String,
     /// The question that the scenario asks, while it is shown at the moment at which it opens.
     pub headline: bool,
@@ -71,7 +71,7 @@ impl Shown {
     pub fn presenter_key(&self, key: &str) -> Option<SessionMessage> {
         self.view.presenting?;
         if self.view.panel != Panel::None {
-            // There somebody may be typing.
+            // Somebody may be typing in the panel.
             return None;
         }
         match key {
@@ -93,7 +93,7 @@ impl Shown {
             }
             _ => {
                 let (recording, event) = (self.recording(), self.playback.event);
-                // What somebody has written beside the step says more than the program can.
+                // A person's note takes precedence over the generated sentence.
                 let note = self.all_notes().iter().find(|(at, _)| *at == event).map(|(_, text)| text.clone());
                 let text = note
                     .or_else(|| consequence::consequence(&recording.replayed(event)))
@@ -123,7 +123,7 @@ impl Session {
                     counts_votes: votes,
                     previous_view: before,
                 });
-                // Only all tools can show two forks at once.
+                // Only the view *All tools* can show two forks at once.
                 if self.questions.active.is_some() || self.comparison.compare.is_none() {
                     self.view.density = Density::Simple;
                 }
@@ -138,7 +138,7 @@ impl Session {
         if self.stop_opening() {
             return;
         }
-        // Whoever came to search and wants nothing any more is back at once.
+        // Explore first goes back a page; `Panel::Search` closes at once.
         if self.view.panel == Panel::Explore && self.workspace.explore.go_back() {
             return;
         }
@@ -183,7 +183,7 @@ impl Session {
         let Some(presenting) = &mut self.view.presenting else { return };
         presenting.curtain = !presenting.curtain;
         let is_blank = presenting.curtain;
-        // What was on its way to an answer goes on when it can be seen again.
+        // Playback towards a question or an answer resumes when the screen is visible again.
         let is_coming = |phase: Phase| matches!(phase, Phase::Coming | Phase::Running);
         let resumes = self.questions.active.as_ref().is_some_and(|asked| is_coming(asked.phase));
         self.playback.playing = resumes && !is_blank;

@@ -32,7 +32,7 @@ impl Shown {
         let Selection::Message(serial) = self.selection.selection else { return Vec::new() };
         let kind = self.recording().message(serial).map(|row| usize::from(row.kind));
         let kind = kind.and_then(|kind| self.recording().algorithm().kinds().get(kind));
-        // What stands behind the name in brackets is no part of it in the pseudocode; an answer stands where its question does.
+        // The pseudocode lacks a name's suffix in brackets, and may mention a response only under its request's name.
         let Some(name) = kind.and_then(|kind| kind.name.split(' ').next()) else { return Vec::new() };
         let own = self.lines_about(name);
         if own.is_empty() { self.lines_about(name.trim_end_matches("Response")) } else { own }

@@ -12,7 +12,7 @@ use crate::session::shown::Shown;
 use crate::session::view::event_filter::FoundEvents;
 use crate::sim::Plan;
 
-/// Cached timestamps, folds and found events of one branch, with its place, its decisions and its plan.
+/// Cached timestamps, folds and found events of one branch, keyed by its index, its number of decisions and its plan.
 #[derive(Default)]
 pub struct DiagramCache {
     key: RefCell<Option<(usize, usize, Rc<Plan>)>>,
@@ -39,7 +39,7 @@ impl Shown {
         cache
     }
 
-    /// The folded stretches of the step axis, if they are.
+    /// The folded stretches of the step axis, if folding is on.
     pub(in crate::session) fn folds(&self, axis: TimeAxis) -> Option<Rc<FoldedStretches>> {
         if !self.view.looks.quiet || axis != TimeAxis::Step || self.causality.slide.is_some() {
             return None;
@@ -55,7 +55,7 @@ impl Shown {
             .then(|| (self.view.looks.stamp, &self.diagram_cache().timestamps))
     }
 
-    /// The stamps that the algorithm is about.
+    /// Kind of timestamps that a run of this algorithm opens with.
     pub(in crate::session) fn default_stamp_kind(&self) -> TimestampKind {
         TimestampKind::default_for(&**self.recording().algorithm())
     }
@@ -63,7 +63,7 @@ impl Shown {
     /// The stamps that another run shows when it takes the place of this one: its own, or those that the person has chosen.
     pub(in crate::session) fn stamp_kind_for(&self, next: &Shown) -> TimestampKind {
         match next.default_stamp_kind() {
-            // What this run opened with goes with it.
+            // This run's default is not carried over to the next run.
             TimestampKind::None if self.view.looks.stamp == self.default_stamp_kind() => TimestampKind::None,
             TimestampKind::None => self.view.looks.stamp,
             opening => opening,

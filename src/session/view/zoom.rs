@@ -1,4 +1,4 @@
-//! Zoom and place of the diagram: zooming, panning, fitting, following.
+//! Zoom and scroll position of the diagram: zooming, panning, fitting, following.
 
 use std::cell::Cell;
 
@@ -12,7 +12,7 @@ use crate::session::shown::Shown;
 pub enum DiagramMessage {
     /// Zooms in by this number of levels, or out when negative.
     Zoom(i32),
-    /// Zooms by the factor `times`. The place `at` on the time axis stays where it is.
+    /// Zooms by the factor `times`. The position `at` on the time axis stays where it is.
     ZoomAt { times: f32, at: f32 },
     /// Shifts the diagram along its time axis by this distance, px.
     Pan(f32),
@@ -26,7 +26,7 @@ pub enum DiagramMessage {
     Follow,
 }
 
-/// Pixels from one place on the time axis to the next.
+/// Zoom of the diagram, in pixels for each step of the time axis.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub enum Zoom {
     /// Fitted to the picture, as long as marks and arrows can be told apart.
@@ -56,11 +56,11 @@ impl Zoom {
     }
 }
 
-/// Zoom and place of the diagram.
+/// Zoom and scroll position of the diagram.
 #[derive(Clone, Debug, Default)]
 pub struct DiagramState {
     pub zoom: Zoom,
-    /// The place at the edge of the diagram; `None` while it follows the playhead.
+    /// Position on the time axis at the diagram's leading edge; `None` while it follows the playhead.
     pub scroll: Option<f32>,
     /// Last layout of the diagram.
     pub(in crate::session) last_extent: Cell<Option<DiagramExtent>>,
@@ -83,9 +83,9 @@ const ZOOM_LEVELS: [f32; 13] = [MAX_STEP_PX, 170.0, 120.0, 84.0, 60.0, 48.0, 34.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct DiagramExtent {
     pub view: Viewport,
-    /// Number of places that fit.
+    /// Number of steps of the time axis that are visible at once.
     pub places: f32,
-    /// Pixels of a place when the whole run is shown.
+    /// Distance between steps at which the whole run fits, px.
     pub least: f32,
     /// Size of the picture, px, and how much larger than on a laptop it is drawn.
     pub size: (f32, f32),
@@ -98,7 +98,7 @@ impl Shown {
         self.oriented_extent(self.view.looks.turned.unwrap_or(width < height), input, width, height)
     }
 
-    /// Visible part and zoom for time that runs down, or right.
+    /// Visible part and zoom of a diagram of this size and orientation.
     pub fn oriented_extent(&self, is_vertical: bool, input: &SceneInput<'_>, width: f32, height: f32) -> DiagramExtent {
         let axis_px = ((if is_vertical { height } else { width }) - 100.0 * input.scale).max(1.0);
         let end = input.time_scale().end();
@@ -116,7 +116,7 @@ impl Shown {
         let first = match self.diagram.scroll {
             Some(first) => first,
             None => {
-                // While a token flies the ground stays where it will be.
+                // While a step is animated, the diagram is already scrolled to where the step ends.
                 let first = follow(input.time_scale().position_of_event(input.moment.ceil()), end, visible_steps);
                 let fits = end + 2.0 <= visible_steps || per_step < min_step_px || per_step >= 1.5 * min_step_px;
                 if fits { first } else { first + margin_px / per_step - 0.5 }
@@ -131,7 +131,8 @@ impl Shown {
         if self.view.looks.touched { MIN_TOUCH_STEP_PX } else { MIN_STEP_PX }
     }
 
-    /// Distance between steps at the chosen zoom, px. At `fit_step_px` the whole run fits; at `min_step_px` marks can be told apart.
+    /// Distance between steps at the chosen zoom, px. At `fit_step_px` the whole run fits; at `min_step_px` marks can
+    /// be told apart.
     pub(in crate::session) fn zoomed_step_px(&self, fit_step_px: f32, min_step_px: f32) -> f32 {
         let fit_step_px = fit_step_px.clamp(f32::MIN_POSITIVE, MAX_FIT_STEP_PX);
         match self.diagram.zoom {
@@ -163,7 +164,7 @@ impl Shown {
         self.set_last_extent(extent);
     }
 
-    /// The diagram on the screen shows this: what zooming and shifting start from.
+    /// Remembers the layout that is on the screen. Zooming and panning start from it.
     pub fn set_last_extent(&self, extent: DiagramExtent) {
         self.diagram.last_extent.set(Some(extent));
     }
@@ -173,8 +174,8 @@ impl Shown {
         self.diagram.last_extent.get()
     }
 
-    /// To the next stop in this direction. While the diagram follows the playhead it goes on doing so, else the playhead
-    /// stays where it is, or the middle if the playhead is out of sight.
+    /// Zooms in by `by` levels, or out when negative. A diagram that follows the playhead keeps following it. Otherwise
+    /// the playhead keeps its position on the screen, or the middle does if the playhead is out of sight.
     pub(in crate::session) fn zoom_by(&mut self, by: i32) {
         let Some(extent) = self.diagram.last_extent.get() else { return };
         let mut pixels = extent.view.per_step;
@@ -200,7 +201,7 @@ impl Shown {
             .unwrap_or_else(|| self.diagram.last_extent.get().is_some_and(|extent| extent.view.vertical))
     }
 
-    /// Zooms by the factor `factor`. The place `anchor` on the time axis stays where it is.
+    /// Zooms by `factor`. The position `anchor` on the time axis stays where it is.
     pub(in crate::session) fn zoom_at(&mut self, factor: f32, anchor: f32) {
         let Some(extent @ DiagramExtent { view, places: visible_steps, least: fit_step_px, .. }) =
             self.diagram.last_extent.get()
@@ -280,7 +281,7 @@ impl Shown {
     }
 }
 
-/// The next stop that is larger, or smaller.
+/// The next larger or smaller zoom level, in pixels a step.
 fn next_zoom_level(pixels: f32, larger: bool) -> f32 {
     let smallest = ZOOM_LEVELS[ZOOM_LEVELS.len() - 1];
     if larger {

@@ -1,4 +1,4 @@
-//! What came of a change, beside the run as it was.
+//! The outcome of a change to a run, compared with the original run.
 
 use crate::model::{MILLISECOND, ProcessId, RoleStyle, Time};
 use crate::scene::words::{sentence, short, telling};
@@ -15,7 +15,7 @@ pub struct OriginalView {
     pub branch: usize,
     /// How it ended: “as it was: B leads”.
     pub label: String,
-    /// Place of the last mark that both runs share, from 0.
+    /// Index of the last milestone that both runs share.
     pub last_shared_index: usize,
 }
 
@@ -25,7 +25,7 @@ struct Ending {
     leaders: Vec<ProcessId>,
     /// The role of each process, `None` for one that is down.
     roles: Vec<Option<(String, RoleStyle)>>,
-    /// Each property that something good happens, with whether it has, and why not.
+    /// Each liveness property: its name, whether it is reached, and why not.
     liveness: Vec<(String, bool, String)>,
 }
 
@@ -51,7 +51,7 @@ impl Ending {
         (!self.leaders.is_empty()).then(|| leaders_phrase(&self.leaders))
     }
 
-    /// What is different from the end of the run as it was, the weightiest first.
+    /// Sentence about the most important difference from the original run's ending.
     fn describe_difference(&self, was: &Ending) -> Option<String> {
         if self.leaders != was.leaders {
             return Some(match (was.leaders.as_slice(), self.leaders.as_slice()) {
@@ -102,7 +102,7 @@ fn leaders_phrase(leaders: &[ProcessId]) -> String {
 }
 
 impl Shown {
-    /// The run that was changed, by its branch, and the last event that both share.
+    /// The parent branch, and the last event that both share.
     fn fork_point(&self) -> Option<(usize, u32)> {
         self.run.branches.get(self.run.branch).parent
     }

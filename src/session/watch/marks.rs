@@ -1,4 +1,4 @@
-//! Marks of a run that is watched: where *Play* stops, because something has happened that matters.
+//! Milestones of a run that is watched: the important events at which *Play* stops.
 
 use crate::document::Density;
 use crate::explore::{self, Story};
@@ -9,13 +9,13 @@ use crate::session::shown::Shown;
 use crate::sim::{EventKind, EventRow, flags};
 use crate::trace::Branch;
 
-/// Most marks of a story. More could not be told apart.
+/// Most milestones of a story. More could not be told apart.
 const MAX_MILESTONES: usize = 7;
 /// Weight from which on an event decides something: who leads, what breaks.
 const DECISIVE_WEIGHT: u8 = 6;
-/// Weight from which on a process turns to something else.
+/// Weight of a change of role.
 const ROLE_CHANGE_WEIGHT: u8 = 3;
-/// Seconds that a stretch between two marks takes at most.
+/// Longest playback from one milestone to the next, in seconds.
 const MAX_PLAY_SECONDS: f32 = 5.0;
 
 impl Shown {
@@ -54,7 +54,7 @@ impl Shown {
             .unwrap_or_else(|| recording.last())
     }
 
-    /// Marks of the story, ascending: the start, what matters most, and the end.
+    /// Milestones of the story, ascending: the start, the most important events, and the end.
     pub fn story_milestones(&self) -> Vec<u32> {
         let (recording, end) = (self.recording(), self.story_end());
         let requests =
@@ -65,7 +65,7 @@ impl Shown {
         let mut seen_leaders = Set::new();
         for event in events {
             let Some(row) = recording.row(event) else { continue };
-            // Who leads already becomes no leader by another step.
+            // Further steps of the same leader in the same term do not count as a new leader.
             let is_new_leader = row.role != RoleStyle::Leader || seen_leaders.insert((row.process, row.badge));
             ranked.push((weight(row, is_new_leader), event));
         }
@@ -78,7 +78,7 @@ impl Shown {
         milestones
     }
 
-    /// Events a second at which a stretch of this length is played to a mark.
+    /// Speed at which the current playback reaches its milestone in time, in events a second.
     pub(in crate::session) fn pace_to_milestone(&self) -> Option<f32> {
         let (from, to) = self.playback.play_range?;
         Some(to.saturating_sub(from) as f32 / MAX_PLAY_SECONDS)
@@ -91,11 +91,11 @@ impl Session {
         self.view.density == Density::Simple && self.questions.active.is_none() && !self.is_in_lesson()
     }
 
-    /// The event at which *Play* stops next: a mark, or beyond the story whatever matters next.
+    /// The event at which *Play* stops next: a milestone, or beyond the story the next interesting event.
     pub(in crate::session) fn next_milestone(&mut self) -> u32 {
         let event = self.playback.event;
         if self.has_just_changed() {
-            // What came of it is to be seen at once.
+            // After a change, play straight to its outcome.
             return self.story_end().max(event + 1);
         }
         if let Some(milestone) = self.story_milestones().into_iter().find(|milestone| *milestone > event) {
@@ -106,7 +106,7 @@ impl Session {
     }
 }
 
-/// How much an event matters to who watches; 0 if it only goes by.
+/// Importance of an event to a viewer; 0 is never a milestone.
 fn weight(row: &EventRow, is_new_leader: bool) -> u8 {
     let indication = row.mark.unwrap_or(IndicationKind::Note);
     match row.kind {

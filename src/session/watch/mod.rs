@@ -1,4 +1,4 @@
-//! A run that is watched: its sentence, the marks of its story, and what can be done at a mark.
+//! A run that is watched: its sentence, the milestones of its story, and what can be done at each.
 
 pub(in crate::session) mod changed;
 pub(in crate::session) mod marks;

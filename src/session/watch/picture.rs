@@ -14,7 +14,7 @@ impl Session {
         if self.lens.process.is_some() { self.visible() } else { self }
     }
 
-    /// Options for the picture of [`Session::calm_run`], without the ways to buttons. A run that is watched needs
+    /// Options for the picture of [`Session::calm_run`], without the connectors to buttons. A run that is watched needs
     /// [`Shown::add_watch_options`] as well.
     pub fn calm_options(&self, screen: Screen) -> Options {
         let shown = self.calm_run();
@@ -22,7 +22,7 @@ impl Session {
         let Some(question) = shown.question_view() else {
             let notes = shown.notes().into_iter().collect();
             if shown.lens.viewpoint().is_some() {
-                // What a lesson marks has other numbers there.
+                // Under a lens events are renumbered, so a lesson's highlights do not apply.
                 return Options { screen, notes, ..Options::default() };
             }
             let highlighted =
@@ -31,7 +31,7 @@ impl Session {
             return Options { screen, notes, lit: highlighted, cuts, ..Options::default() };
         };
         let is_past = matches!(question.phase, Phase::Running | Phase::Told);
-        // In front of a room the run may go on without an answer.
+        // In a presentation the run may go on without an answer.
         let is_answered = is_past && question.given.is_some();
         let highlighted = if shown.is_away_from(&question) { vec![event] } else { question.lit.clone() };
         Options {
@@ -39,7 +39,7 @@ impl Session {
             notes: question.notes.iter().cloned().collect(),
             question: Some(question.stop),
             about: question.about.filter(|_| !is_past || is_answered),
-            // Nobody is lit where the question does not stand.
+            // No process is highlighted before the question's stop.
             answered: is_answered || event < question.stop,
             choices: question.choices(),
             cuts: question.cut.iter().map(|cut| question_cut(cut, question.phase)).collect(),
@@ -51,14 +51,15 @@ impl Session {
 }
 
 impl Shown {
-    /// Makes the picture one that is watched: beyond now stands what the processes wait for or hold.
+    /// Adds the options of a watched run: the panel after the playhead that shows what each process holds or waits for,
+    /// and the highlights.
     pub fn add_watch_options(&self, options: &mut Options) {
         let heading = explore::idea(self.run.entry.card.id).map_or(String::new(), |idea| idea.heading.to_owned());
         let preview = self.selection.preview.clone().filter(|_| self.touch_view().is_some());
         options.now_panel = Some(NowPanelOptions { heading, preview, ..NowPanelOptions::default() });
         options.lit.insert(self.playback.event);
         if self.is_violated_at(self.playback.event) {
-            // How it came about.
+            // Keep the milestones that led to the violation in view.
             options.kept_in_view.extend(self.story_milestones());
         }
         // A change stays in view until it is known what came of it.
@@ -100,7 +101,7 @@ fn lesson_cut((last, is_consistent): (Vec<u32>, bool)) -> Cut {
     Cut { last, label: label.to_owned(), kind, handles: false }
 }
 
-/// The mark of what an answer stands for. A process has a lane, and the way to its answer begins there.
+/// The mark that an answer stands for. `None` for a process, whose answer is connected to its lane instead.
 fn answer_target(answer: &AnswerView) -> Option<HitTarget> {
     match answer.thing? {
         AnswerTarget::Event(event) => Some(HitTarget::Event(event)),

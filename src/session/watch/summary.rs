@@ -16,7 +16,7 @@ const MAX_SENTENCES: usize = 6;
 #[derive(Clone, Debug, Default)]
 pub struct ViewingHistory {
     items: Vec<SeenItem>,
-    /// The place at which a summary is shown: the opened run, its branch and event.
+    /// Run serial, branch and event at which the summary is shown.
     summary_at: Option<(u32, usize, u32)>,
 }
 
@@ -24,7 +24,7 @@ pub struct ViewingHistory {
 struct SeenItem {
     algorithm: String,
     scenario: String,
-    /// Place of a question in its scenario; `None` for a run.
+    /// Index of a question in its scenario; `None` for a run.
     question: Option<u16>,
     /// What came of it.
     sentence: String,

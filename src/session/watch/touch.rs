@@ -1,4 +1,4 @@
-//! What can be done to a process or a message that is touched while a run is watched.
+//! Menu of what can be done to a process or a message that is touched (selected) in the calm view.
 
 use std::ops::RangeInclusive;
 
@@ -22,7 +22,7 @@ const MAX_REQUESTS: usize = 3;
 const MAX_CRASH_CHOICES: usize = 7;
 const MAX_RULE_CHOICES: usize = 4;
 
-/// Choices for what is touched.
+/// Menu for the selected process, message or link.
 #[derive(Clone, Debug, PartialEq)]
 pub struct TouchView {
     pub name: String,
@@ -38,7 +38,7 @@ pub struct TouchChoice {
     pub name: String,
     pub icon: GlyphKind,
     pub message: SessionMessage,
-    /// Whether the run goes on with it.
+    /// Whether the run plays on after this choice.
     pub plays_on: bool,
     /// Reason why it is impossible now.
     pub refusal: Option<String>,
@@ -52,7 +52,7 @@ pub struct TouchChoice {
 /// Value of a request, which can be typed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RequestValue {
-    /// Place of the kind of request among those on offer.
+    /// Index of the kind of request among those on offer.
     pub offer: u8,
     pub name: String,
     pub range: RangeInclusive<u32>,
@@ -73,7 +73,7 @@ impl TouchChoice {
         TouchChoice { name, icon, message, plays_on: false, refusal: None, effect: None, key: None, value: None }
     }
 
-    /// The run is played on after it.
+    /// Makes the run play on after this choice.
     pub(in crate::session) fn then_play(self) -> TouchChoice {
         TouchChoice { plays_on: true, ..self }
     }
@@ -290,7 +290,8 @@ impl Shown {
         }
     }
 
-    /// Delay after which a message comes later than whatever its receiver does next. A shorter one would change nothing.
+    /// Delay after which a message arrives later than its receiver's next event, µs. A shorter one would change
+    /// nothing.
     fn reordering_delay(&self, row: &MessageRow) -> Option<u64> {
         let recording = self.recording();
         let arrival = recording.row(row.ended)?;

@@ -44,7 +44,7 @@ pub struct WatchView {
     pub summary: Option<SummaryView>,
 }
 
-/// Mark of the story.
+/// Milestone of the story: an important event at which *Play* stops.
 #[derive(Clone, Debug, PartialEq)]
 pub struct MilestoneView {
     pub event: u32,
@@ -55,13 +55,13 @@ pub struct MilestoneView {
     pub is_current: bool,
 }
 
-/// What can be done next.
+/// Suggestion of what to do next.
 #[derive(Clone, Debug, PartialEq)]
 pub struct SuggestionView {
     pub choice: TouchChoice,
     /// What it does to the run: “change this run”.
     pub description: String,
-    /// The lane on which it stands.
+    /// Process on whose lane it is drawn.
     pub process: Option<ProcessId>,
 }
 
@@ -91,7 +91,7 @@ impl Shown {
         }
     }
 
-    /// What stands on now and beyond it, for a screen reader: a line for each of the first processes.
+    /// Role, values and next timer of each of the first processes, as a line for screen readers.
     pub fn processes_in_words(&self) -> Vec<String> {
         let world = self.world();
         let is_known = |process: &ProcessId| self.lens.process.is_none_or(|viewer| viewer == *process);
@@ -131,7 +131,8 @@ impl Shown {
         }
     }
 
-    /// What can be done next: at the end three ways on, before it the next mark and one act; nothing while the run plays. Each frame asks for it.
+    /// What to do next: three suggestions at the end; before it, playing on and one act; none while the run plays.
+    /// Called in every frame.
     pub fn suggestions(&self) -> Vec<SuggestionView> {
         let (event, end) = (self.playback.event, self.story_end());
         if event == 0 || self.playback.playing || self.lens.viewpoint().is_some() {
@@ -219,7 +220,7 @@ impl Shown {
     }
 }
 
-/// Way to the moment from which on a violation was likely.
+/// Suggestion to find the moment from which on a violation was likely.
 fn suggest_too_late() -> SuggestionView {
     let message = TooLateMessage::Ask.into();
     let choice = TouchChoice::new("When was it too late?".to_owned(), GlyphKind::IconSearch, message);
@@ -272,7 +273,7 @@ impl Shown {
     }
 }
 
-/// Sign of an event in the story.
+/// Glyph of a milestone.
 fn milestone_glyph(row: &EventRow) -> GlyphKind {
     match row.kind {
         _ if row.has(flags::VIOLATION) => GlyphKind::Violation,

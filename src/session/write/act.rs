@@ -23,11 +23,11 @@ pub enum WriteMessage {
     ToggleList,
     /// The text as somebody has typed it.
     Type(String),
-    /// Writes what the first mistake asks for.
+    /// Applies the first correction that a mistake suggests.
     ApplyCorrection,
-    /// Opens a program that comes with the page, by its place.
+    /// Opens the example program with this index.
     OpenExample(usize),
-    /// Opens a program of the person's own, by its place.
+    /// Opens the saved program with this index.
     Open(usize),
     Delete(usize),
     /// Goes on with the program that is open.
@@ -36,7 +36,7 @@ pub enum WriteMessage {
     ChangeAlgorithm,
     /// Looks at all events of a line, counted from 1; the same line again ends that.
     SelectLine(u16),
-    /// Back to the step.
+    /// Deselects the line, and shows the lines of the current step again.
     DeselectLine,
     Undo,
     /// Searches for a run that breaks a promise. The text allows faults: “crashes=1”.
@@ -45,13 +45,13 @@ pub enum WriteMessage {
     AllowOvertaking,
     /// Leaves the run that the search has found.
     BackToRun,
-    /// Explains a violated property, by its place.
+    /// Explains the violated property with this index.
     Explain(u8),
     /// Programs that the browser has kept of earlier visits.
     RestoreSaved(String),
 }
 
-/// Text that cannot be read, while the run goes on with the one before it.
+/// Text that does not parse yet. The run keeps the last program that did.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ProgramDraft {
     pub text: String,
@@ -69,13 +69,13 @@ pub struct FoundBug {
     pub original_run: String,
 }
 
-/// What is written, beside the run that it has.
+/// State of the page *Write*, apart from the run.
 #[derive(Clone, Debug, Default)]
 pub struct WritingPanel {
     pub(in crate::session) draft: Option<ProgramDraft>,
     pub(in crate::session) is_choosing: bool,
     pub saved: SavedPrograms,
-    /// Program that was deleted last, with its place.
+    /// Program that was deleted last, with its index.
     pub(in crate::session) deleted: Option<(usize, SavedProgram)>,
     /// Line in which somebody types: all letters of it are one change to undo.
     pub(in crate::session) edited_line: Option<u16>,
@@ -201,7 +201,7 @@ impl Session {
         (writing.saved.open_name, writing.is_choosing) = (Some(program.name), false);
     }
 
-    /// Keeps the person's own program where it stands. Examples that nobody has changed are there anyway.
+    /// Saves the person's own program with its run. Unchanged examples are not saved.
     pub(in crate::session) fn save_program(&mut self) {
         if self.workspace.writing.saved.open_name.is_none() || self.recording().plan().program.is_none() {
             return;

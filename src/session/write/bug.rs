@@ -70,7 +70,7 @@ impl Session {
         format!("{order}, with at most {}", bounds.join(", "))
     }
 
-    /// After news of a search: opens what it has found, if it was begun here.
+    /// After progress of a search that was begun on this page: opens the shortest counterexample once it is over.
     pub(in crate::session) fn open_found_bug(&mut self) {
         let Some(check) = self.bug_search_job().filter(|check| !check.running) else { return };
         let length = |reply: &PropertyReply| match reply {

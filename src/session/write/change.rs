@@ -1,7 +1,7 @@
 //! Change this algorithm: the run of a shipped algorithm goes on as the run of a program that does the same.
 //!
-//! Such a program is a twin: its requests, timers and messages stand in the order of the original, which is how plans,
-//! decisions and faults name them. So all of them mean the same in it.
+//! In such an equivalent program, requests, timers and messages have the same order as in the original. Plans,
+//! decisions and faults name them by index, so they keep their meaning.
 
 use thiserror::Error;
 
@@ -15,7 +15,7 @@ use crate::session::write::examples::equivalent_program;
 use crate::sim::{CURRENT_RULES, Plan};
 use crate::trace::Recording;
 
-/// Setting of a run that the twin of its algorithm does not have. Each reads as the end of a sentence about the program.
+/// Setting of a run that the equivalent program does not have. Each reads as the end of a sentence about the program.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum MissingSetting {
     #[error("it has no parameter “{0}”")]
@@ -31,7 +31,7 @@ fn name_in_program(parameter: &Parameter) -> String {
     parameter.name.replace('-', "_")
 }
 
-/// Run of a shipped algorithm with the program that is its twin, and what of its settings the program does not have.
+/// The run of a shipped algorithm with its equivalent program, and the settings that the program does not have.
 pub fn with_equivalent_program(
     mut document: Document,
     entry: &CatalogEntry,

@@ -9,10 +9,10 @@ pub enum HighlightKind {
     Plain,
     /// Word of the language.
     Keyword,
-    /// Quoted text or a remark.
+    /// String literal or comment.
     StringOrComment,
     Message,
-    /// Word that a process can be, and that has a look of its own.
+    /// Name of a phase of a process that has a style of its own in the pictures.
     Phase,
 }
 
@@ -23,7 +23,7 @@ pub struct ColouredWords {
     pub phases: Set<String>,
 }
 
-/// Words that begin a part or a line. Inside a line they are names, or as plain as in a book.
+/// Keywords that begin a section or a statement. Elsewhere in a line they are not highlighted.
 const KEYWORDS: [&str; 35] = [
     "algorithm",
     "run",

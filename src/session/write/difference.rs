@@ -1,6 +1,6 @@
 //! What has changed between two texts: lines at the beginning and at the end that stayed, with others between them.
 
-/// Places of the lines of one text in another that was made of it. Lines are counted from 1.
+/// Maps line numbers between a text and its edited version. Lines are counted from 1.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct LineShift {
     /// Number of lines that are the same at the beginning.
@@ -20,7 +20,7 @@ impl LineShift {
         LineShift { common_prefix: before, common_suffix: after, old_len: old.len(), new_len: new.len() }
     }
 
-    /// Place of a line of the old text in the new one; `None` if it has changed.
+    /// Number in the new text of a line of the old one; `None` if it has changed.
     pub fn to_new(&self, line: u16) -> Option<u16> {
         let line = usize::from(line);
         if line <= self.common_prefix {
@@ -30,7 +30,7 @@ impl LineShift {
         if from_end < self.common_suffix { u16::try_from(self.new_len - from_end).ok() } else { None }
     }
 
-    /// Place of a line of the new text in the old one; `None` if it has changed.
+    /// Number in the old text of a line of the new one; `None` if it has changed.
     pub fn to_old(&self, line: u16) -> Option<u16> {
         LineShift { old_len: self.new_len, new_len: self.old_len, ..*self }.to_new(line)
     }

@@ -1,4 +1,5 @@
-//! Programs that come with Orrery: those to begin with, in the order of the course, and twins of shipped algorithms.
+//! Programs that come with Orrery: those to begin with, in the order of the course, and equivalents of shipped
+//! algorithms.
 
 /// Program that comes with the page.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -7,7 +8,7 @@ pub struct ExampleProgram {
     pub file: &'static str,
     /// What it is about: a chapter of the course.
     pub chapter: &'static str,
-    /// Id of the algorithm in the catalogue that it is, if there is one.
+    /// Id of the shipped algorithm to which this program is equivalent, if there is one.
     pub equivalent_to: Option<&'static str>,
     pub text: &'static str,
 }
@@ -70,7 +71,7 @@ impl ExampleProgram {
         algorithm_name_in(self.text)
     }
 
-    /// Number of lines that say something.
+    /// Number of lines that are neither empty nor comments.
     pub fn line_count(&self) -> usize {
         self.text.lines().filter(|line| !line.trim().is_empty() && !line.starts_with('#')).count()
     }

@@ -1,4 +1,4 @@
-//! A run goes on when its program changes: what was asked and what was broken means the same in the new text.
+//! Carries a run over to an edited program, so that its requests, timers and faults keep their meaning.
 
 use crate::document::Document;
 use crate::program::{Program, ProgramText};
@@ -7,7 +7,7 @@ use crate::session::shown::Shown;
 use crate::sim::{Action, Plan, ScriptEntry};
 use crate::trace::Decision;
 
-/// Finds by its name in the new program what an action names by its place in the old one.
+/// Maps the indices of requests and timers from the old program to the new one, by name.
 struct IndexMapping<'a> {
     old: &'a Program,
     new: &'a Program,
@@ -44,7 +44,7 @@ pub fn with_program(mut document: Document, old: &Program, new: &Program) -> Doc
     let mapping = IndexMapping { old, new };
     let (old_default, new_default) = (default_plan(old), default_plan(new));
     if document.plan.script == old_default.script {
-        // Nobody has asked for anything else, so the new program is asked for what it offers.
+        // The script is still the old program's default, so the new program's default replaces it.
         if document.title == plan_title(old, &old_default) {
             document.title = plan_title(new, &new_default);
         }

@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 /// Most programs that are kept. The one that was opened longest ago goes first.
 const MAX_PROGRAMS: usize = 60;
-/// Longest text of all of them that is read, in bytes.
+/// Longest stored text of all programs that is read, in bytes.
 const MAX_SAVED_BYTES: usize = 4 << 20;
 
 /// Program with its run and the moment at which it was left, as a link.
@@ -14,7 +14,7 @@ pub struct SavedProgram {
     pub run: String,
 }
 
-/// Kept programs, most recently opened first.
+/// Saved programs, most recently opened first.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct SavedPrograms {
     pub list: Vec<SavedProgram>,
@@ -37,7 +37,8 @@ impl SavedPrograms {
         serde_json::to_string(&self.list).unwrap_or_default()
     }
 
-    /// Keeps the program that is open. One with another name than before is renamed; if that is taken, it gets a number.
+    /// Saves the program that is open. One with another name than before is renamed; if that is taken, it gets a
+    /// number.
     pub fn save(&mut self, name: &str, run: String) {
         let open = self.open_name.take();
         self.list.retain(|saved| Some(&saved.name) != open.as_ref());

@@ -75,7 +75,7 @@ impl Shown {
         let input = SceneInput::at(self.recording(), self.recording().last().min(MAX_THUMBNAIL_EVENTS), &FontTable);
         let options = Options { screen: Screen::Card, whole: true, ..Options::default() };
         let mut picture = simple(&input, &options, width, height);
-        // What would come later has no room here.
+        // Crop the picture at the playhead.
         picture.width = Layout::of(&input, &options, width, height).playhead();
         picture
     }

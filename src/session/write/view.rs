@@ -1,4 +1,4 @@
-//! What the page *Write* says of a program and its run: lit lines with their values, mistakes, numbers at events.
+//! View of the page *Write*: highlighted lines with their values, mistakes, numbers at events.
 
 use std::rc::Rc;
 
@@ -18,7 +18,7 @@ const MAX_NAMED_PROCESSES: usize = 4;
 /// Why a line is marked.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum LineTone {
-    /// What is looked at went through it.
+    /// Executed by the focused events, or selected.
     Highlighted,
     /// Part of a violated property.
     Violated,
@@ -54,7 +54,7 @@ pub enum BugSearch {
     Idle,
     /// Under way, with the number of states so far.
     Running(u64),
-    /// Over without a find. `is_exhaustive`: everything was searched.
+    /// Finished without a counterexample. `is_exhaustive`: everything was searched.
     NotFound { states: u64, is_exhaustive: bool },
     /// It could not go on.
     Failed,
@@ -76,7 +76,7 @@ pub struct WriteView {
     pub coloured_words: ColouredWords,
     /// Marked lines, ascending.
     pub lines: Vec<LineView>,
-    /// Places of all mistakes.
+    /// Source locations of all mistakes.
     pub mistake_locations: Vec<SourceLocation>,
     pub mistake: Option<MistakeView>,
     pub heading: Option<WriteHeading>,
@@ -133,7 +133,7 @@ impl Shown {
     /// Lines that led to a violation, with the numbers of their events, and those of the property.
     fn explaining_lines(&self, program: &Program, evidence: &[u32]) -> Vec<LineView> {
         let property = self.causality.explained.unwrap_or_default();
-        // The first property is that no line fails, and stands in no program.
+        // Property 0 is built in (no line fails) and has no lines in the program.
         let promise = usize::from(property).checked_sub(1);
         let read_variables: Vec<&str> =
             promise.map_or(Vec::new(), |promise| program.variables_of_property(promise).collect());
@@ -170,7 +170,8 @@ impl Shown {
         }))
     }
 
-    /// Processes that are the same and may not be, where a property reads one variable that is a word: “A and B are both held”.
+    /// Names the processes that share a value that they must not, if the property reads one variable whose values are
+    /// words: “A and B are both held”.
     fn shared_value_text(&self, program: &Program, property: u8) -> Option<String> {
         let promise = usize::from(property).checked_sub(1)?;
         let mut read_variables = program.variables_of_property(promise);
@@ -196,7 +197,7 @@ impl Shown {
     /// What somebody can ask of a process now: “Let C enter”.
     pub(in crate::session) fn suggest_request(&self) -> Option<SuggestionView> {
         let plan = self.recording().plan();
-        // Who has not been asked yet is mostly the last one.
+        // Search from the last process, which is the least likely to have had a request.
         let possible = ProcessId::all(plan.processes).collect::<Vec<_>>().into_iter().rev().filter_map(|process| {
             let choice = self.request_choices(process).into_iter().find(|choice| choice.refusal.is_none())?;
             Some((process, choice))
@@ -300,7 +301,8 @@ impl Session {
         })
     }
 
-    /// Promises of the program. That no line fails is told only once one does; from then on nothing is known to hold.
+    /// Properties of the program, each with its index. The built-in one (no line fails) is listed only once violated;
+    /// from then on nothing is known to hold.
     pub fn program_properties(&self) -> Vec<(u8, PropertyView)> {
         let mut all = self.property_views();
         if all.first().is_some_and(|first| first.state == StatusTone::Broken) {

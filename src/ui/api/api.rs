@@ -32,8 +32,8 @@ thread_local! {
 #[derive(Clone, Copy, Debug)]
 pub struct Orrery;
 
-/// Gives the object `orrery`, which `static/boot.js` has put on the window, its calls: a script may hold it since before the program
-/// was there. `on_change` hears that the session is another.
+/// Adds the methods to the object `orrery`, which `static/boot.js` has put on the window: a script may hold that object
+/// since before the program was loaded. `on_change` is called after a script has changed the session.
 pub fn expose(session: SharedSession, canvases: SharedCanvases, on_change: Callback<()>) {
     PAGE.set(Some((session, canvases, on_change)));
     STAYS_CALM.set(browser::query_parameter("view").as_deref() == Some("watch"));
@@ -45,13 +45,14 @@ pub fn expose(session: SharedSession, canvases: SharedCanvases, on_change: Callb
     }
 }
 
-/// A script may take a call out of the object and use it alone. The object itself is never given up.
+/// Binds every method to the object, so that a script can call it detached. Hides wasm-bindgen's `free`: the object is
+/// never dropped.
 fn bind_methods(object: &JsValue) {
     let names = Reflect::own_keys(&js_sys::Object::get_prototype_of(object)).unwrap_or_default();
     for name in names.iter().filter(|name| name.is_string() && *name != "constructor") {
         let call = Reflect::get(object, &name).ok().and_then(|call| call.dyn_into::<js_sys::Function>().ok());
         let bound = call.filter(|_| name != "free").map_or(JsValue::UNDEFINED, |call| call.bind0(object).into());
-        // Without it the call is still there for whoever asks the object.
+        // If this fails, the method can still be called on the object.
         let _ = Reflect::set(object, &name, &bound);
     }
 }
@@ -65,7 +66,7 @@ pub(in crate::ui) fn js_error(text: &str) -> JsValue {
     js_sys::Error::new(text).into()
 }
 
-/// The value that JavaScript would read from the same as JSON: what is missing is `null`, a map an object.
+/// Converts a value as if it went through JSON: `None` becomes `null`, a map an object.
 pub(in crate::ui) fn to_js_value(given: &impl Serialize) -> Result<JsValue, String> {
     given.serialize(&Serializer::json_compatible()).map_err(|error| error.to_string())
 }
@@ -99,7 +100,7 @@ impl Orrery {
             return perform(SessionMessage::Run(RunMessage::Open(text)));
         }
         let field = |name: &str| Reflect::get(&what, &name.into()).ok().filter(|found| !found.is_undefined());
-        // What says its version is a document.
+        // An object with a version or a plan is a document.
         match field("algorithm").and_then(|algorithm| algorithm.as_string()) {
             Some(algorithm) if field("orrery").is_none() && field("plan").is_none() => {
                 let options = CallOptions::new("load", what, &["algorithm", "scenario"]);

@@ -6,7 +6,7 @@ use wasm_bindgen::prelude::*;
 
 use super::api::js_error;
 
-/// The options of one call. What is read here is read before the session is: a getter may call the page in turn.
+/// Options object of one call. Read it before borrowing the session: a getter may call the page in turn.
 pub struct CallOptions {
     method: &'static str,
     object: JsValue,

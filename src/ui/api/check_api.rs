@@ -1,4 +1,4 @@
-//! `orrery.check`: a search as a promise; `orrery.on`: who hears how far it is.
+//! `orrery.check`: a search as a promise; `orrery.on`: listeners for its progress.
 
 use std::cell::RefCell;
 
@@ -58,7 +58,7 @@ impl Orrery {
     }
 }
 
-/// The function that is to hear of this event, if there is such an event.
+/// The listener as a function. Fails if it is none, or if the event is unknown.
 fn validate_listener(call: &str, event: &JsValue, listener: JsValue) -> Result<Function, JsValue> {
     let event = event.as_string().unwrap_or_default();
     if event != "progress" {
@@ -72,7 +72,8 @@ fn call_script(function: &Function, given: &JsValue) {
     let _ = function.call1(&JsValue::UNDEFINED, given);
 }
 
-/// Tells those who wait what has become of the last search. They may call the page in turn, so it is left alone meanwhile.
+/// Reports the last search to listeners and pending promises. They may call the page in turn, so the session is not
+/// borrowed meanwhile.
 pub fn notify(session: &SharedSession) {
     let calls = due_calls(&session.borrow());
     calls.iter().for_each(|(function, given)| call_script(function, given));

@@ -66,7 +66,7 @@ const LARGE_FILE_BYTES: usize = 512 << 10;
 /// Time from a change of the session until the address is written, ms.
 const WRITE_DELAY_MS: u32 = 350;
 
-/// Opens what an address names.
+/// Message that opens what an address names.
 pub fn open_message(run: String) -> SessionMessage {
     match (parse_question(&run), parse_lesson(&run)) {
         _ if run == WRITE_FRAGMENT => WriteMessage::Show.into(),

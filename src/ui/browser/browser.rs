@@ -88,7 +88,7 @@ pub fn store_lessons(text: &str) {
     write_storage(LESSONS_KEY, text);
 }
 
-/// Marks of the laboratories that the browser has kept.
+/// Badges earned in the laboratories, one bit each.
 pub fn stored_lab_badges() -> u16 {
     read_storage(LABS_KEY).and_then(|badges| badges.parse().ok()).unwrap_or(0)
 }
@@ -127,9 +127,9 @@ pub fn store_presenting(on: bool) {
     }
 }
 
-/// Does the page open in the simple view? The address may say so (`?view=watch` or `?view=tools`). A first visit does, and so
-/// does who left it so; but a run that somebody was sent, or kept, is shown with all tools, unless it was this tab that showed
-/// it simply before a reload.
+/// Whether the page opens in the simple view. `?view=watch` or `?view=tools` decides. Otherwise a page without a run
+/// opens in the view used last, on a first visit the simple one; a page with a run opens with all tools, unless this
+/// tab showed the simple view before a reload.
 pub fn opens_in_simple_view(has_run: bool) -> bool {
     match query_parameter("view").as_deref() {
         Some(WATCH_VIEW) => return true,
@@ -183,14 +183,14 @@ pub fn set_code_docked(docked: bool) {
     write_storage(CODE_KEY, if docked { "docked" } else { "folded" });
 }
 
-/// Brings the first lit line of the docked pseudocode into sight, and moves nothing else.
+/// Scrolls the first highlighted line of the docked pseudocode into sight, and moves nothing else.
 pub fn reveal_code() {
     if let Some(viewport) = element("code-room") {
         reveal_highlighted_line(&viewport, 1.0 / 3.0);
     }
 }
 
-/// Scrolls the first lit line of a listing into sight if it is not, to this fraction of the height.
+/// Scrolls the first highlighted line of a listing to this fraction of the height, unless it is in sight.
 pub fn reveal_highlighted_line(viewport: &Element, fraction: f64) {
     if let Ok(Some(lit)) = viewport.query_selector(".is-lit") {
         let (line, view) = (lit.get_bounding_client_rect(), viewport.get_bounding_client_rect());
@@ -359,8 +359,8 @@ pub fn focus(id: &str) -> bool {
     found.is_some_and(|element| element.unchecked_into::<HtmlElement>().focus().is_ok())
 }
 
-/// Sets every choice that names its value to it. A browser stops listening to `selected` on an option that somebody once
-/// chose, so what was refused would go on showing.
+/// Sets every `<select>` to the value in its `data-now`. A browser ignores `selected` on an option that somebody once
+/// chose, so a refused choice would go on showing.
 pub fn sync_selects() {
     let page = document();
     let Some(found) = page.and_then(|page| page.query_selector_all("select[data-now]").ok()) else { return };
@@ -391,7 +391,7 @@ pub fn now_ms() -> f64 {
     performance.map_or(0.0, |performance| performance.unchecked_into::<web_sys::Performance>().now())
 }
 
-/// Calls `handler` with every such event, until the result is dropped. It may prevent what the browser would do.
+/// Calls `handler` with every such event, until the result is dropped. It may prevent the browser's default action.
 pub fn listen(
     target: &web_sys::EventTarget,
     name: &'static str,
@@ -418,7 +418,7 @@ pub fn scroll_to_top() {
     }
 }
 
-/// Calls by its name what the bindings do not have, or do not let fail.
+/// Calls a JavaScript method by name, where the bindings lack it or do not catch its exception.
 pub fn call_method(owner: &JsValue, name: &str, arguments: &[&JsValue]) -> Result<JsValue, JsValue> {
     let method: js_sys::Function = js_sys::Reflect::get(owner, &name.into())?.dyn_into()?;
     js_sys::Reflect::apply(&method, owner, &js_array(arguments))

@@ -6,9 +6,9 @@ use web_sys::{Element, HtmlElement};
 use super::browser;
 use crate::session::{Panel, SessionMessage, Shown, ViewMessage};
 
-/// Number of places that take the focus when they open: the panels over the run, and each part of the page in `INLINE_REGIONS`.
+/// Number of regions that take the focus when they open: one for all panels, and those in `INLINE_REGIONS`.
 const REGION_COUNT: usize = 3;
-/// The part of the page that opens, by its class, and what closes it.
+/// Regions that open inside the page: the class of each, and the message that closes it.
 const INLINE_REGIONS: [(&str, SessionMessage); REGION_COUNT - 1] = [
     ("looks", SessionMessage::View(ViewMessage::ToggleOptions)),
     ("tracks", SessionMessage::View(ViewMessage::ToggleTracks)),
@@ -21,7 +21,7 @@ pub struct FocusTracker {
     /// Element that had the focus before the last message. An element under a panel has lost the focus by the time that
     /// the page is drawn.
     last_focused: Option<HtmlElement>,
-    /// Element that had the focus before each place was opened.
+    /// Element that had the focus before each region was opened.
     return_to: [Option<HtmlElement>; REGION_COUNT],
 }
 
@@ -58,8 +58,8 @@ impl FocusTracker {
     }
 }
 
-/// Answer to Escape in the part that has the focus. A list that hangs from its name closes at once; a part of the page
-/// closes by the message that is returned.
+/// Handles Escape in the region around `target`. `Some(None)`: a drop-down list was closed here. `Some(Some(_))`: the
+/// message that closes the region. `None`: `target` is in no such region.
 pub fn handle_escape(target: &Element) -> Option<Option<SessionMessage>> {
     let within = |class: &str| target.closest(&format!(".{class}")).ok().flatten();
     if let Some(list) = within("lacks").filter(|list| list.has_attribute("open")) {

@@ -10,7 +10,7 @@ pub struct PreferenceChanges {
     sets_theme: bool,
     sets_keys: bool,
     was_presenting: bool,
-    /// The presenter goes on.
+    /// Whether the message moves the presentation forward.
     advances_presentation: bool,
     /// Number of changes to the progress in lessons.
     lesson_changes: u32,

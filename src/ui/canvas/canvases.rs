@@ -50,7 +50,7 @@ pub struct Canvases {
     geometry: Option<DiagramGeometry>,
     /// Whether time ran down in the last picture, and its size.
     last_orientation: Option<(bool, (f32, f32))>,
-    /// Time for which the diagram has been turning, ms.
+    /// Time for which the diagram has been rotating to its other orientation, ms.
     rotation_elapsed_ms: Option<f32>,
 }
 
@@ -76,7 +76,7 @@ impl Canvases {
         (self.colours, self.scale, self.reduces_motion) = (colours, scale, reduces_motion);
     }
 
-    /// The browser has taken the memory of a canvas and given new: what was prepared in the old one is gone.
+    /// Forgets what was painted and cached, after the browser has lost and restored a canvas context.
     pub fn invalidate(&mut self) {
         [&mut self.arena, &mut self.diagram, &mut self.scrubber].into_iter().for_each(Surface::invalidate);
     }
@@ -96,7 +96,7 @@ impl Canvases {
         (events, session.playback.playing || self.motion.is_animating() || self.rotation_elapsed_ms.is_some())
     }
 
-    /// The diagram turns when time runs in another direction than before in a picture of the same size.
+    /// Starts or reverses the rotation if time runs in another direction than before in a picture of the same size.
     fn track_orientation(&mut self, vertical: bool, size: (f32, f32)) {
         let before = self.last_orientation.replace((vertical, size));
         if self.reduces_motion {
@@ -202,14 +202,14 @@ impl Canvases {
         arena::shift_to(&input, process, pt(x, y), width, height)
     }
 
-    /// Position of a point of the diagram along its time axis, in pixels and in places.
+    /// Position of a point of the diagram along its time axis, in pixels and in the units of that axis.
     pub fn axis_position(&self, point: Point) -> (f32, f32) {
         self.geometry.as_ref().map_or((0.0, 0.0), |geometry| {
             (if geometry.view.vertical { point.y } else { point.x }, geometry.step_at(point))
         })
     }
 
-    /// The place among the lanes that is nearest to a point.
+    /// Index, in display order, of the lane that is nearest to a point.
     pub fn lane_at(&self, point: Point) -> u16 {
         self.geometry.as_ref().map_or(0, |geometry| geometry.lane_at(point))
     }

@@ -8,11 +8,12 @@ use crate::paint::colours::Colours;
 use crate::scene::draw::theme::Theme;
 use crate::ui::browser::browser;
 
-/// Questions to the browser whose answers change the colours.
+/// Media queries that change the colours.
 pub const MEDIA_QUERIES: [&str; 2] = ["(forced-colors: active)", "(prefers-contrast: more)"];
 
 /// The colours in force, and what they were made for.
 pub struct CanvasColours {
+    /// The theme, whether colours are forced, and whether more contrast is asked for.
     made_for: (Theme, bool, bool),
     pub colours: Rc<Colours>,
 }
@@ -22,7 +23,8 @@ impl CanvasColours {
         CanvasColours { made_for: (theme, false, false), colours: Rc::new(Colours::of(theme)) }
     }
 
-    /// Asks again. The colours stay the same value while nothing has changed, so that painters keep what they prepared.
+    /// Sets the theme and evaluates the media queries again. The `Rc` stays the same while nothing has changed, so that
+    /// painters keep their caches.
     pub fn set_theme(&mut self, theme: Theme) {
         let [forced, more_contrast] = MEDIA_QUERIES.map(browser::matches_media);
         // The system's colours may be others each time they are forced.

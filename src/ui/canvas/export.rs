@@ -76,7 +76,7 @@ pub fn calm_svg(session: &mut Session, figure: &ExportOptions) -> String {
     with_calm_view(session, |session| svg(session, figure))
 }
 
-/// A promise of the same as a PNG.
+/// A promise of the calm view as a PNG.
 pub fn calm_png(session: &mut Session, figure: &ExportOptions) -> Result<Promise, String> {
     with_calm_view(session, |session| png_of(&session.calm_figure(figure), figure))
 }

@@ -252,7 +252,7 @@ fn blob(parts: &Array) -> Option<Blob> {
     Blob::new_with_blob_sequence_and_options(parts, &options).ok()
 }
 
-/// The encoder has no types of its own in the bindings yet, so it is called by name.
+/// Constructs a JavaScript class by name: the bindings have no types for the encoder.
 fn construct(class: &str, arguments: &[&JsValue]) -> Result<Object, JsValue> {
     let class: Function = Reflect::get(&js_sys::global(), &class.into())?.dyn_into()?;
     Ok(Reflect::construct(&class, &js_array(arguments))?.unchecked_into())

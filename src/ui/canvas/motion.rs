@@ -83,7 +83,8 @@ impl Motion {
     }
 }
 
-/// Does the run play on by itself, to a question or to what decides it? Whoever wants no motion is there at once.
+/// Whether the run plays by itself up to a question, or up to the event that decides it. With reduced motion that is
+/// skipped.
 pub fn is_playing_to_question(session: &Shown) -> bool {
     let comes = |phase: Phase| matches!(phase, Phase::Coming | Phase::Running);
     session.playback.playing && session.question_view().is_some_and(|question| comes(question.phase))

@@ -40,13 +40,13 @@ impl Surface {
         self.canvas.offset_top() as f32
     }
 
-    /// The browser has taken the memory of the canvas and given new: what was prepared in the old one is gone.
+    /// Forgets what was painted and cached, after the browser has lost and restored the canvas context.
     pub fn invalidate(&mut self) {
         self.painter.clear_caches();
         self.painted = None;
     }
 
-    /// To paint costs many times what it costs to compare, so what is there already is left alone.
+    /// Paints the list, unless the canvas shows it already: comparing is many times cheaper than painting.
     pub fn show(&mut self, list: DisplayList, colours: &Rc<Colours>, background: Tone, ratio: f64) {
         let alike =
             |(old_colours, old_ratio): &(Rc<Colours>, f64)| Rc::ptr_eq(old_colours, colours) && *old_ratio == ratio;

@@ -71,7 +71,7 @@ fn action_menu(view: &ChallengeView, act: &Callback<SessionMessage>) -> Html {
         html! { <li key={phrase}><b>{ capital(phrase) }</b><ul>{ for choices }</ul></li> }
     };
     html! {
-        // Another act, another list: it closes when something was chosen.
+        // The key changes with each act, which closes the list.
         <details key={format!("acts-{}", view.acts_done)} class="reason what-if">
             <summary class="wide boxed">{ "Act" }</summary>
             <ul class="what-if-list">

@@ -54,7 +54,7 @@ pub fn page(
     }
 }
 
-/// The top line: where one is, and the ways to elsewhere.
+/// Navigation bar, in which the tab of `here` is the current one.
 pub fn navigation_bar(act: &Callback<SessionMessage>, here: Panel) -> Html {
     let tab = |panel: Panel, name: &'static str| {
         let current = (panel == here).then_some("page");

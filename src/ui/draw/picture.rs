@@ -43,11 +43,11 @@ impl PartialEq for Props {
 pub struct DrawingCanvas {
     scrolled: ScrolledCanvas,
     layout: DrawingLayout,
-    /// Event from which a message is dragged, and where the pointer is.
+    /// Event from which a message is dragged, where the drag began, and where the pointer is.
     drag: Option<(u32, Point, Point)>,
     /// Whether the pointer draws a message: then a finger does not scroll.
     is_drawing_message: Rc<Cell<bool>>,
-    /// Place that is pressed, and counts only if that becomes a click: a finger may want to scroll.
+    /// Target that is pressed. It counts only if the press becomes a click: a finger may want to scroll.
     pressed: Option<PointerTarget>,
     answer_field: NodeRef,
     /// Event and answer with which the field was filled last.
@@ -67,7 +67,7 @@ pub enum CanvasMessage {
     Key(KeyboardEvent),
 }
 
-/// Meaning of a place in the picture.
+/// What the pointer is on in the picture.
 enum PointerTarget {
     Event(u32),
     /// Place in a lane: the process, and how many of its events come before.

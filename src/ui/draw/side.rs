@@ -1,4 +1,4 @@
-//! What stands beside a drawing: the chosen event, timestamps, the worksheet, and the ways out.
+//! Sidebar of a drawing: the chosen event, timestamps, the worksheet, and exports.
 
 use std::rc::Rc;
 

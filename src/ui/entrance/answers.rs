@@ -11,11 +11,11 @@ use crate::ui::browser::browser;
 use crate::ui::layout::header::emit;
 use crate::ui::widgets::icon::{icon, sized_icon};
 
-/// Lengths of an answer, in characters, beyond which its type gets smaller: each answer has the same room.
+/// Lengths of an answer beyond which its font gets smaller: each answer has the same space.
 const LONG_ANSWER_CHARS: usize = 18;
 const VERY_LONG_ANSWER_CHARS: usize = 36;
 
-/// `is_vote`: an answer is only held up, and tells nothing yet.
+/// Buttons of the answers. With `is_vote` a chosen answer is only shown, not graded.
 pub fn answers(question: &QuestionView, is_vote: bool, act: &Callback<SessionMessage>) -> Html {
     let list = question.answers.iter().enumerate().map(|(index, answer)| {
         let id = answer_id(index);

@@ -10,7 +10,7 @@ use crate::session::{
 use crate::ui::layout::header::emit;
 use crate::ui::widgets::icon::{icon, sized_icon};
 
-/// The element that leads on.
+/// Id of the button that leads to the next question.
 pub const NEXT_ID: &str = "next-question";
 
 pub fn footer(session: &Shown, question: Option<&QuestionView>, act: &Callback<SessionMessage>) -> Html {
@@ -52,7 +52,7 @@ pub fn playback_button(
 
 fn transport(session: &Shown, question: Option<&QuestionView>, act: &Callback<SessionMessage>) -> Html {
     let playing = session.playback.playing;
-    // An open question is not passed by waiting.
+    // Playback stops at an open question.
     let is_blocked =
         question.is_some_and(|question| question.phase == Phase::Open && session.playback.event >= question.stop);
     let button = |message, class, label, disabled, glyph| playback_button(act, message, class, label, disabled, glyph);

@@ -36,7 +36,7 @@ pub fn first_question() -> QuestionMessage {
 /// Parts of the page for a run that is watched.
 pub struct WatchParts {
     pub heading: Html,
-    /// What stands in the picture.
+    /// Elements that lie over the picture.
     pub overlay: Html,
     pub footer: Html,
     /// The sentence for screen readers.
@@ -120,7 +120,7 @@ pub fn key_message(session: &Session, key: &str, shift: bool) -> Option<SessionM
     if key == "ArrowRight"
         && question.as_ref().is_some_and(|question| !picture::is_before_question(session.visible(), question))
     {
-        // Who has come back to the question is led to its answers.
+        // At the question itself, Forward moves the focus to the answers.
         browser::focus(&picture::answer_id(0));
         return None;
     }

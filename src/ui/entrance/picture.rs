@@ -1,4 +1,4 @@
-//! Places of the buttons in the picture of a question.
+//! Positions of the buttons in the picture of a question.
 
 use crate::question::{AnswerTarget, GivenAnswer};
 use crate::scene::draw::display_list::HitTarget;
@@ -6,10 +6,10 @@ use crate::scene::draw::path::Rect;
 use crate::scene::simple::{Layout, Line, Way};
 use crate::session::{Phase, QuestionMessage, QuestionView, Shown};
 
-/// The name of the act's element; those of the answers are in [`answer_id`].
+/// Id of the button that changes the run so that its question has another answer.
 pub const TURN_BUTTON_ID: &str = "turn";
 
-/// The element of the answer that is drawn.
+/// Id of the button that gives the drawn cut as the answer.
 pub const CUT_BUTTON_ID: &str = "own-cut";
 
 /// The handle of the cut at a process, as an element for the keyboard.
@@ -17,7 +17,7 @@ pub fn handle_id(process: u32) -> String {
     format!("handle-{process}")
 }
 
-/// The element of an answer, by its place from 0.
+/// Id of an answer's element, by its index.
 pub fn answer_id(index: usize) -> String {
     format!("answer-{}", index + 1)
 }
@@ -40,7 +40,7 @@ pub fn answer_message(question: &QuestionView, hit: HitTarget) -> Option<Questio
     Some(QuestionMessage::Answer(GivenAnswer::Choice(number - 1)))
 }
 
-/// Finds the places of the buttons, and adds the lines that lead to them to `connectors`.
+/// Lays out the buttons, and adds the lines that lead to them to `connectors`.
 pub fn button_rects(
     layout: &Layout,
     connectors: &mut Vec<Way>,
@@ -54,13 +54,13 @@ pub fn button_rects(
     let cut_buttons = usize::from(question.cut.is_some());
     let mut buttons = layout.buttons(lane, question.answers.len() + cut_buttons);
     if layout.is_vertical() && question.phase == Phase::Told {
-        // Under them there must be room for the act.
+        // The turn button needs space under them.
         buttons.iter_mut().for_each(|button| button.y -= ANSWERS_LIFT_PX);
     }
     let has_turn = question.turn.is_some() && !question.turned;
     let mut turn_rect = layout.button_beside(question.turns.unwrap_or(lane), &buttons);
     if has_turn && buttons.iter().any(|button| button.intersects(&turn_rect)) {
-        // No place is free for the act: the answers move together.
+        // No space is free for the turn button: the answers move together.
         buttons = layout.buttons(lane, buttons.len() + 1);
         turn_rect = buttons.pop().unwrap_or(turn_rect);
     }

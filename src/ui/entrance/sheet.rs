@@ -100,7 +100,7 @@ impl CalmPicture {
         };
         let mut input = session.scene_input(moment, None, 1.0);
         if watched.is_none() || matches!(input.selection, Selection::Event(_)) {
-            // What is to be looked at, the question or the sentence says.
+            // The question or the sentence says what to look at.
             input.selection = Selection::Nothing;
         }
         let mut options = Options { scroll_lag: lag, ..whole.calm_options(screen) };
@@ -154,13 +154,13 @@ impl CalmPicture {
         let gap = self.link_segments().into_iter().find(|(_, _, ends)| HitTarget::Link(ends.0, ends.1) == target);
         let Some(at) = at.or(gap.map(|(from, to, _)| from.lerp(to, 0.5))) else { return };
         let left = (at.x + 40.0).min(width - 320.0).max(8.0);
-        // As far down the picture as what was touched, so that it has all the height that there is.
+        // Shifted by the same share of its own height, so that the menu stays inside the picture.
         let percent = (100.0 * at.y / height).clamp(4.0, 96.0);
         browser::set_style("touched", &[("top", format!("{percent}%")), ("translate", format!("0 -{percent}%"))]);
         browser::set_style("touched", &[("left", format!("{left}px"))]);
     }
 
-    /// Places of the handles of a cut.
+    /// Boxes of the handles of a cut.
     fn handle_rects(&self) -> ElementRects {
         let top = self.surface.top();
         let handle = |hit: &Hit| match (hit.id, &hit.shape) {
@@ -181,7 +181,7 @@ impl CalmPicture {
         self.playhead_px
     }
 
-    /// Parts of the line of now between the discs of two neighbours, with their ends.
+    /// Segments of the playhead line between the discs of neighbouring processes, with those two processes.
     fn link_segments(&self) -> Vec<(Point, Point, (u16, u16))> {
         let on_playhead = |hit: &Hit| match (hit.id, &hit.shape) {
             (HitTarget::Process(process), HitShape::Circle(at, _))
@@ -197,7 +197,7 @@ impl CalmPicture {
         discs.windows(2).map(|pair| (pair[0].1, pair[1].1, (pair[0].0, pair[1].0))).collect()
     }
 
-    /// The link between the two processes at whose gap on the line of now this point is.
+    /// The link whose segment of the playhead line is at this point.
     pub fn link_at(&self, x: f32, y: f32) -> Option<HitTarget> {
         let point = pt(x, y);
         let near = |(from, to, _): &(Point, Point, (u16, u16))| {

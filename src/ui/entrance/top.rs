@@ -1,4 +1,4 @@
-//! The top line of the simple view: the places of the page, the search, and the way to all tools.
+//! Top bar of the simple view: navigation, search, and the button for all tools.
 
 use yew::prelude::*;
 

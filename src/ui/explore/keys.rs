@@ -27,7 +27,7 @@ pub fn focus_search() -> bool {
     search_field().is_some_and(|field| field.focus().is_ok())
 }
 
-/// Puts the focus into the search.
+/// Focuses the search and selects its text.
 pub fn select_search_text() {
     if let Some(field) = search_field() {
         // Fails only for what cannot have the focus.
@@ -36,7 +36,7 @@ pub fn select_search_text() {
     }
 }
 
-/// Elements that the arrow keys reach, each with its place on the page.
+/// Elements that the arrow keys reach, each with its box.
 fn focusable_items() -> Vec<(HtmlElement, web_sys::DomRect)> {
     let Some(found) = browser::document().and_then(|page| page.query_selector_all(ITEM_SELECTOR).ok()) else {
         return Vec::new();

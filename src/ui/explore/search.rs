@@ -89,7 +89,7 @@ fn row(answer: FoundView, shared: &SharedSession, act: &Callback<SessionMessage>
     }
 }
 
-/// Does what opens a thing, one act after the other.
+/// Sends the messages that open a search result, in order.
 pub fn open_result(shared: &SharedSession, act: &Callback<SessionMessage>, thing: SearchTarget) {
     let messages = shared.borrow().messages_to_open(thing);
     for message in messages {

@@ -30,8 +30,8 @@ impl HandleDrag {
         Some(HandleDrag { target, last_message: None })
     }
 
-    /// Message for a drag to this place of the time axis, and to the lane at this place among the lanes; `None` if
-    /// nothing changes.
+    /// Message for a drag to this position on the time axis and to the lane with this display index; `None` if nothing
+    /// changes.
     pub fn drag_to(&mut self, session: &Shown, (position, lane): (f32, u16)) -> Option<SessionMessage> {
         let message = match self.target {
             DragTarget::Handle(process) => {

@@ -1,4 +1,4 @@
-//! Fingers and the mouse on the diagram: dragging its ground shifts it, two fingers zoom it.
+//! Fingers and the mouse on the diagram: dragging its background pans it, two fingers zoom it.
 
 use web_sys::{Element, WheelEvent};
 
@@ -7,7 +7,7 @@ use crate::session::{DiagramMessage, SessionMessage};
 
 /// Distance from which a press is a drag, px.
 const DRAG_THRESHOLD: f32 = 4.0;
-/// One notch of a wheel, or what a pad sends at a time, zooms no more than this many halvings or doublings.
+/// Greatest zoom from one wheel event, in halvings or doublings.
 const MAX_DOUBLINGS: f32 = 0.5;
 /// Pixels that a wheel turns for a doubling.
 const WHEEL_PX_PER_DOUBLING: f32 = 120.0;
@@ -20,7 +20,7 @@ pub struct Gesture {
     fingers: Vec<(i32, Point)>,
     /// Start of the first finger, while it has not moved from there.
     press_point: Option<Point>,
-    /// Did it begin on the ground, where dragging means shifting?
+    /// Whether it began on the background, where dragging pans.
     on_background: bool,
 }
 
@@ -40,7 +40,8 @@ impl Gesture {
         self.fingers.len() > 1 || (self.on_background && !self.fingers.is_empty())
     }
 
-    /// `axis_position`: how far a point is along the time axis, and the place that is there.
+    /// Pan and zoom for the move of a finger. `axis_position` gives a point's position along the time axis, in pixels
+    /// and in the units of that axis.
     pub fn move_finger(
         &mut self,
         finger: i32,
@@ -76,7 +77,7 @@ impl Gesture {
         }
     }
 
-    /// Returns whether it was a click on the ground.
+    /// Returns whether it was a click on the background.
     pub fn release(&mut self, finger: i32) -> bool {
         let known = self.fingers.iter().any(|(id, _)| *id == finger);
         self.fingers.retain(|(id, _)| *id != finger);
@@ -88,7 +89,8 @@ impl Gesture {
     }
 }
 
-/// Message for a turn of the wheel over `canvas`. `axis_position` gives the place on the time axis at a point of the canvas.
+/// Message for a turn of the wheel over `canvas`. `axis_position` gives the position on the time axis at a point of the
+/// canvas.
 pub fn wheel_message(
     event: &WheelEvent,
     canvas: Option<&Element>,

@@ -47,7 +47,7 @@ pub fn add_listeners(link: &Scope<App>, session: &SharedSession) -> Vec<Listener
         let screen = link.clone();
         listeners
             .push(listen(&document, "fullscreenchange", move |_| screen.send_message(AppMessage::FullScreenChanged)));
-        // This event does not bubble, but whoever stands above hears it on its way down.
+        // This event does not bubble, so it is caught in the capture phase.
         let restored = link.clone();
         listeners.push(listen_in_phase(EventListenerPhase::Capture, &document, "contextrestored", move |_| {
             restored.send_message(AppMessage::RepaintAll);

@@ -133,7 +133,7 @@ impl App {
         self.show_mark_tooltip(mark.filter(|_| !is_answer && !has_choices), event);
     }
 
-    /// The cut that answers a question passes a lane where that is pressed.
+    /// Message that moves the cut of a question's answer to the pressed point of a lane.
     fn move_cut_message(&self, x: f32, y: f32) -> Option<SessionMessage> {
         let session = self.session.borrow();
         session.question_view()?.cut?;

@@ -1,4 +1,4 @@
-//! Pulling time in the calm view: the paper, or the line of now over it, follows the pointer step by step.
+//! Dragging through time in the calm view: the diagram, or the playhead over it, follows the pointer step by step.
 
 use web_sys::{PointerEvent, WheelEvent};
 use yew::prelude::*;
@@ -9,19 +9,19 @@ use crate::ui::browser::browser;
 
 /// Distance of the pointer that is one step, px.
 const DRAG_PX_PER_STEP: f32 = 56.0;
-/// Breadth on both sides of the line of now in which it is taken hold of, px.
+/// Distance from the playhead within which a press grabs it, px.
 const PLAYHEAD_GRAB_PX: f32 = 28.0;
 /// Distance of a wheel or a touchpad that is one step, px: one notch.
 const WHEEL_PX_PER_STEP: f64 = 80.0;
 
-/// Pull that is under way.
+/// Drag along the time axis that is under way.
 #[derive(Clone, Copy)]
 pub struct TimeDrag {
-    /// Place of the pointer along time when it began, px.
+    /// Position of the pointer along time when the drag began, px.
     start_px: f32,
     /// The event that was shown then.
     start_event: u32,
-    /// Whether the line of now is pulled, and not the paper.
+    /// Whether the playhead is dragged, and not the diagram.
     holds_playhead: bool,
     /// Whether it has gone a step: then it is no press.
     pub has_moved: bool,
@@ -43,7 +43,7 @@ impl App {
         });
     }
 
-    /// The pointer moves: is it pulling?
+    /// Follows a move of the pointer. Returns whether a drag has gone at least one step.
     pub(in crate::ui) fn continue_time_drag(&mut self, ctx: &Context<Self>, event: &PointerEvent) -> bool {
         let Some(mut drag) = self.time_drag.filter(|_| event.buttons() & 1 != 0) else { return false };
         let along = self
@@ -54,7 +54,7 @@ impl App {
         let steps = along.map_or(0.0, |along| (along - drag.start_px) / DRAG_PX_PER_STEP).round() as i64;
         drag.has_moved |= steps != 0;
         self.time_drag = Some(drag);
-        // The paper goes back in time when it is pulled on.
+        // Dragging the diagram forward goes back in time.
         let wanted = i64::from(drag.start_event) + if drag.holds_playhead { steps } else { -steps };
         let wanted = u32::try_from(wanted.max(0)).unwrap_or(u32::MAX);
         let seek = {

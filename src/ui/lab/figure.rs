@@ -14,7 +14,7 @@ use crate::ui::layout::header::emit;
 #[derive(Default)]
 pub struct Drag {
     figure: NodeRef,
-    /// The move of what is held, where the pointer took it, and the number that was sent last.
+    /// The move of the grip that is held, the pointer's x when it was pressed, and the number that was sent last.
     held_grip: Cell<Option<(Move, i32, usize)>>,
 }
 

@@ -117,7 +117,7 @@ fn understood_badge(words: &LabTexts, is_understood: bool) -> Html {
     html! { if is_understood { <span class="l-yes">{ words.get("understood") }</span> } }
 }
 
-/// Cards that stop at the first question.
+/// Cards of all laboratories, each with its first figure.
 fn card_list(words: &LabTexts, act: &Callback<SessionMessage>) -> Html {
     let badges = browser::stored_lab_badges();
     let card = |id: &str, picture: Html, open: LabMessage, is_understood: bool| {

@@ -45,7 +45,7 @@ pub fn track_labels(session: &Shown, act: &Callback<SessionMessage>) -> Html {
         let gap = if row == 0 { "100%".to_owned() } else { percent(fork.events) };
         html! {
             <li>
-                // A gap as wide as the track is long: no style may say so.
+                // A spacer as wide as the track: the security policy forbids a style attribute.
                 <svg width={gap} height="1" aria-hidden="true"></svg>
                 <button type="button" class="fork-name" aria-pressed={fork.current.to_string()} title={description(fork)} data-fork={track.branch.to_string()}
                     onpointerdown={Callback::from(capture_pointer)} onpointerup={compare_on_drop(act, track.branch)}
@@ -69,7 +69,7 @@ pub fn track_labels(session: &Shown, act: &Callback<SessionMessage>) -> Html {
 fn capture_pointer(event: PointerEvent) {
     let pressed = event.target_dyn_into::<web_sys::Element>();
     if let Some(name) = pressed.and_then(|pressed| pressed.closest("[data-fork]").ok().flatten()) {
-        // Without it the pointer is let go on the other name, which is not this one's business.
+        // If this fails, the release goes to the other name, and nothing is compared.
         let _ = name.set_pointer_capture(event.pointer_id());
     }
 }

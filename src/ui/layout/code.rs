@@ -62,7 +62,7 @@ pub fn pane(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     }
 }
 
-/// The pseudocode of every layer that is shown, with the executed lines lit.
+/// The pseudocode of every layer that is shown, with the executed lines highlighted.
 pub fn listing(session: &Shown) -> Html {
     layer_listings(session.pseudocode())
 }

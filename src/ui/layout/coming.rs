@@ -1,4 +1,4 @@
-//! What stands on the page until the run of a link is here, and where a file of it could not be had.
+//! Placeholder page while the run of a link loads, or after one of its files failed to load.
 
 use yew::prelude::*;
 
@@ -6,7 +6,7 @@ use super::header::emit;
 use crate::session::{LoadingView, QuestionMessage, SessionMessage, Shown};
 use crate::ui::entrance;
 
-/// The title, as the run will have it, over white paper.
+/// The title that the run will have, over an empty picture.
 pub fn loading_page(session: &Shown, view: &LoadingView, has_top_bar: bool, act: &Callback<SessionMessage>) -> Html {
     let LoadingView { category: line, title, has_failed, has_run } = view;
     html! {

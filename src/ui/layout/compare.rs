@@ -57,7 +57,7 @@ pub fn sidebar(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     }
 }
 
-/// Classes of the stage, which tell how the pictures share its room.
+/// Classes of the area with the pictures, which tell how they share its space.
 pub fn stage_class(session: &Shown) -> Classes {
     let comparing = session.comparison.compare.is_some();
     let charted = !comparing && session.view.looks.charts;

@@ -43,7 +43,7 @@ impl Embed {
         classes!("is-embedded", self.class)
     }
 
-    /// Does the row of controls have a place for this? A panel would cover all of a small frame.
+    /// Whether an embedded page accepts this message. A panel would cover all of a small frame.
     pub fn allows(self, message: &SessionMessage) -> bool {
         !matches!(
             message,

@@ -80,7 +80,7 @@ pub fn header(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     }
 }
 
-/// Goes to the next theme.
+/// Button that switches to the next theme.
 pub fn theme_button(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     let (glyph, name) = match session.view.looks.theme {
         Theme::Light => (GlyphKind::IconSun, "Light theme; switch to dark"),
@@ -114,6 +114,7 @@ pub fn properties_row(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     }
 }
 
+/// Click handler that sends this message.
 pub fn emit(act: &Callback<SessionMessage>, message: impl Into<SessionMessage>) -> Callback<MouseEvent> {
     let (act, message) = (act.clone(), message.into());
     Callback::from(move |_: MouseEvent| act.emit(message.clone()))

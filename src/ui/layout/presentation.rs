@@ -91,7 +91,7 @@ pub fn follow_pointer(pointer: &NodeRef, event: &PointerEvent) {
     TRAIL_HEAD.set(((next + 1) % (2 * TRAIL_DOTS), x, y));
     if let Some(dot) = part(2 + next % TRAIL_DOTS) {
         move_here(&dot);
-        // A fading under another name begins anew.
+        // Switching to an animation with another name restarts the fade.
         dot.set_class_name(if next < TRAIL_DOTS { "trail is-odd" } else { "trail is-even" });
     }
 }

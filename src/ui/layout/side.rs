@@ -20,7 +20,7 @@ use crate::ui::widgets::process_list::{self, ProcessList};
 
 pub fn sidebar(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     html! {
-        // Of another run nothing is scrolled or unfolded yet.
+        // The key resets scrolling and open sections when another run is opened.
         <aside key={session.run.opened} class="side" aria-label="Details">
             if session.view.looks.shown { { options::view_options(session, act) } }
             if session.comparison.compare.is_some() {
@@ -157,7 +157,7 @@ fn process_picker(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     }
 }
 
-/// The verbs with a key at hand; the finer ones are folded away.
+/// Buttons of the quick actions. Those without a key are folded away.
 fn action_buttons(session: &Shown, actions: &[QuickActionView], act: &Callback<SessionMessage>) -> Html {
     if actions.is_empty() {
         return html! {};

@@ -16,7 +16,7 @@ use crate::ui::browser::browser;
 use crate::ui::panels::fault_picker::FaultPicker;
 use crate::ui::widgets::icon::icon;
 
-/// A place on the axis, in thousandths of its length.
+/// Position of an event on the axis, in thousandths of its length.
 fn position_permille(event: u32, last: u32) -> u32 {
     (u64::from(event) * 1000 / u64::from(last.max(1))) as u32
 }
@@ -142,7 +142,7 @@ fn new_entry_form(session: &Shown, act: &Callback<SessionMessage>) -> Html {
         let composed = NewEntryForm { act: act as usize, moment, process, count, ms: u64::from(ms) };
         add.emit(SessionMessage::Script(ScriptMessage::Compose(composed)));
     });
-    // Only their names are shown; the place among them chooses one.
+    // Only the names are shown; an action is chosen by its index.
     let groups: Vec<_> = acts
         .into_iter()
         .map(|(group, acts)| (group, acts.into_iter().map(|(name, _)| name).collect::<Vec<_>>()))

@@ -1,4 +1,4 @@
-//! The open beat above the pictures: one sentence, and what to do.
+//! The open beat (one step of a lesson) above the pictures: one sentence, and what to do.
 
 use yew::prelude::*;
 
@@ -12,7 +12,7 @@ use crate::ui::browser::browser;
 use crate::ui::layout::header::emit;
 use crate::ui::widgets::icon::icon;
 
-/// The element that leads on.
+/// Id of the button that leads to the next beat.
 const NEXT_ID: &str = "lesson-next";
 
 /// Phase of the beat when the page was drawn last.
@@ -20,7 +20,7 @@ const NEXT_ID: &str = "lesson-next";
 pub struct LessonFocus(Option<Phase>);
 
 impl LessonFocus {
-    /// After the page was drawn anew. An act that is done has no button any more: the keyboard goes on at the way to the next
+    /// Call after rendering. When a finished exercise has lost its buttons, the focus moves to the button for the next
     /// beat.
     pub fn follow(&mut self, whole: &Session) {
         let phase = whole.beat_view().map(|beat| beat.phase);

@@ -11,7 +11,7 @@ use crate::ui::challenge;
 use crate::ui::layout::header::emit;
 use crate::ui::widgets::icon::icon;
 
-/// The way from the lessons to the challenges and back, and to the laboratories.
+/// Tabs for lessons, challenges and laboratories.
 pub fn tabs(session: &Session, act: &Callback<SessionMessage>) -> Html {
     sheets::adopt_styles(challenge::STYLES);
     let tab = |name: &'static str, is_listed: bool| {

@@ -1,4 +1,4 @@
-//! Submitted solutions, marked anew: one with its answers, or a whole class as a table.
+//! Submitted solutions, graded anew: one with its answers, or a whole class as a table.
 
 use web_sys::HtmlTextAreaElement;
 use yew::html::Scope;

@@ -1,4 +1,5 @@
-//! The form in which a person prepares a run for others: a title, words beside steps, and questions that the run marks.
+//! The form in which a person prepares a run for others: a title, notes beside steps, and questions that the run
+//! grades.
 
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
@@ -12,7 +13,7 @@ use crate::ui::browser::browser;
 use crate::ui::layout::header::{emit, text_button};
 use crate::ui::widgets::icon::icon;
 
-/// The words that this run can tell, for fields in which one of them is typed.
+/// Id of the `<datalist>` with the words that processes report in this run.
 const SUGGESTIONS_ID: &str = "said-here";
 
 pub fn panel(session: &Shown, act: &Callback<SessionMessage>) -> Html {
@@ -135,8 +136,7 @@ fn answer_form(
     }
 }
 
-/// Line of text. It is taken when the field is left, or with Enter.
-/// `suggestions`: what may stand there.
+/// Labelled text input. Its value is taken when the field is left, or with Enter.
 fn text_field(label: &str, value: &str, onchange: Callback<Event>, suggestions: Option<&[String]>) -> Html {
     let example = suggestions.and_then(|suggestions| suggestions.first()).map(|word| format!("for example: {word}"));
     html! {

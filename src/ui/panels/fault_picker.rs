@@ -35,7 +35,7 @@ impl Component for FaultPicker {
         let oninput = ctx.link().callback(|event: InputEvent| browser::field_text(&event));
         let query = self.query.to_lowercase();
         let words: Vec<&str> = query.split_whitespace().collect();
-        // Its place among all of them is its value.
+        // An option's value is its index across all groups.
         let mut index = 0;
         let mut found: Vec<(&str, Vec<(usize, &String)>)> = Vec::new();
         for (group, names) in groups {

@@ -33,7 +33,7 @@ fn send_on_click(act: &Callback<SessionMessage>, message: HistoryMessage) -> Cal
     emit(act, SessionMessage::History(message))
 }
 
-/// The way to the laboratory, for a history that it can show.
+/// Button that opens the history in the laboratory, if that can show it.
 fn laboratory_button(judged: &JudgedHistory, act: &Callback<SessionMessage>) -> Option<Html> {
     let link = lab::read::import(&judged.history, judged.model)?.link();
     Some(
@@ -93,7 +93,7 @@ fn initial_value_field(current: Option<String>, act: &Callback<SessionMessage>) 
     }
 }
 
-/// A file's text, unless it is too long to be read at all.
+/// Handler of a file input: reads the chosen history, unless it is too large.
 fn on_file_chosen(act: Callback<SessionMessage>) -> Callback<Event> {
     Callback::from(move |event: Event| {
         let input = event.target_dyn_into::<HtmlInputElement>();
@@ -235,17 +235,17 @@ fn save_svg_callback(shared: &SharedSession, colours: &Rc<Colours>) -> Callback<
     })
 }
 
-/// The bars, on a canvas as large as its room, which shows the part that was scrolled to.
+/// The operations as bars, on a canvas of the viewport's size, which shows the part that was scrolled to.
 struct HistoryCanvas {
     scrolled: ScrolledCanvas,
     time_scale: Option<HistoryScale>,
     zoom_factor: f32,
     drag: Option<Drag>,
-    /// Place of the chosen operation when it was last scrolled into sight.
+    /// Position in time and client of the chosen operation when it was last scrolled into sight.
     scrolled_to: Option<(f32, u32)>,
 }
 
-/// Drag under way: the operation, or `None` for the ground; its last position; and whether it has moved.
+/// Drag under way, of an operation or (`None`) of the background.
 struct Drag {
     operation: Option<u32>,
     last_position: (f32, f32),

@@ -50,7 +50,7 @@ impl App {
             // The browser writes it into the field that has the focus now.
             return None;
         }
-        // Who types faster than the search opens means its field.
+        // Letters typed before the search has opened go to its field.
         let open_search = SessionMessage::Panel(PanelMessage::Show(Panel::Search));
         if letter && (session.view.panel == Panel::Search || self.waiting_for_tools.contains(&open_search)) {
             return Some(ExploreMessage::Type(key).into());

@@ -133,7 +133,7 @@ fn card(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     }
 }
 
-/// Way to the same algorithm as a program that can be changed, where there is one.
+/// Button that opens the same algorithm as an editable program, where there is one.
 fn edit_program_button(algorithm: &str, act: &Callback<SessionMessage>) -> Html {
     if equivalent_program(algorithm).is_none() {
         return html! {};
@@ -143,7 +143,7 @@ fn edit_program_button(algorithm: &str, act: &Callback<SessionMessage>) -> Html 
     }
 }
 
-/// A word of the field, which opens into what it means.
+/// One assumption of the algorithm: a technical term that opens into its meaning.
 fn assumption_term(name: &'static str, word: &'static str, meaning: &'static str) -> Html {
     html! { <div><dt>{ name }</dt><dd><details><summary>{ word }</summary><p>{ meaning }</p></details></dd></div> }
 }

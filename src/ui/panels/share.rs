@@ -21,7 +21,7 @@ const LINK_CHARS_PER_LINE: usize = 60;
 
 /// Usual size of a frame in another page, px.
 const IFRAME_SIZE: (u32, u32) = (800, 500);
-/// The same with a sentence over the picture.
+/// Size of a frame with the calm view, which has a sentence over the picture, px.
 const CALM_IFRAME_SIZE: (u32, u32) = (960, 620);
 
 pub fn panel(session: &Session, link: &Scope<App>) -> Html {
@@ -74,7 +74,7 @@ fn link_description(session: &Session) -> &'static str {
     }
 }
 
-/// A text to take along, and the button that does it.
+/// Read-only field with a text, and the button that copies it.
 fn copy_field(link: &Scope<App>, label: &'static str, button: &'static str, text: &str, is_long: bool) -> Html {
     let copied = text.to_owned();
     // A short link leaves the room to what comes after it.
@@ -166,12 +166,12 @@ fn question_fragment(session: &Shown) -> Option<String> {
     Some(address::question_fragment(&session.question_view()?.place?))
 }
 
-/// The address of this page, without what was asked of it alone.
+/// The address of this page, without query and fragment.
 pub fn base_url() -> String {
     browser::address().split('?').next().unwrap_or_default().to_owned()
 }
 
-/// The run inside another page. Only the calm view has a place for questions there.
+/// HTML that embeds the run in another page. There only the calm view has space for questions.
 fn iframe_html(session: &Session) -> String {
     let (view, fragment, (width, height)) = match is_simple(session) || session.question_view().is_some() {
         true => ("&view=watch", run_fragment(session), CALM_IFRAME_SIZE),
@@ -182,7 +182,7 @@ fn iframe_html(session: &Session) -> String {
     format!(r#"<iframe src="{source}" width="{width}" height="{height}" style="border: 0" title="{title}"></iframe>"#)
 }
 
-/// Takes a run from somebody.
+/// Fields that open a run from a file or from pasted text.
 fn open_fields(link: &Scope<App>) -> Html {
     let opened = link.callback(|event: Event| {
         let input = event.target_dyn_into::<HtmlInputElement>();

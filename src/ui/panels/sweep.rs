@@ -126,7 +126,7 @@ fn histogram(what: &str, distribution: Option<Distribution>, format_value: fn(u6
     let summary =
         format!("least {}, quartiles {lower}, {median}, {upper}, most {}", format_value(min), format_value(max));
     let max_count = bins.iter().copied().max().unwrap_or(1);
-    // Fewer bins than a third of the width's are not drawn as walls.
+    // A bar is at most an eighth of the width, however few bins there are.
     let step = HISTOGRAM_WIDTH / (bins.len() as u32).max(8);
     let bar = |(index, count): (usize, &u32)| {
         let bar_height = (u64::from(*count) * u64::from(HISTOGRAM_HEIGHT)).div_ceil(u64::from(max_count)) as u32;

@@ -1,4 +1,4 @@
-//! A drawing as a step of a lecture: alone on the wall, with its timestamps or with their blanks.
+//! A drawing as a step of a lecture: alone on the screen, with its timestamps or with their blanks.
 
 use yew::prelude::*;
 

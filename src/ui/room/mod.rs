@@ -14,7 +14,7 @@ use crate::ui::layout::header::{button, emit};
 use crate::ui::panels::share;
 use crate::ui::widgets::icon::icon;
 
-/// Most modules a side of a code that the last row can read in the place of the answers.
+/// Greatest side of a QR code, in modules, that the last row can still scan when it only replaces the answers.
 const MAX_SMALL_QR_MODULES: u16 = 49;
 
 /// Overlay of the picture in front of a room. `whole`: the run that the link carries, of which the room sees only what
@@ -41,7 +41,7 @@ pub fn calm_overlay(whole: &Session, act: &Callback<SessionMessage>) -> Html {
     }
 }
 
-/// What a lesson asks for besides questions. At a desk it stands in a strip, which the wall does not have.
+/// Heading for a lesson's exercise that is no question, while presenting: the lesson's strip is hidden then.
 pub fn exercise_parts(whole: &Session) -> Option<WatchParts> {
     whole.view.presenting?;
     let beat = whole.beat_view().filter(|beat| !beat.is_elsewhere && whole.question_view().is_none())?;
@@ -53,7 +53,7 @@ pub fn exercise_parts(whole: &Session) -> Option<WatchParts> {
     Some(WatchParts { heading, overlay: html! {}, footer: html! {}, announcement: spoken })
 }
 
-/// The code alone, over the pictures of all tools, which have their own buttons.
+/// The QR code alone, over the workbench, which has its own buttons.
 pub fn workbench_overlay(whole: &Session) -> Html {
     if whole.view.presenting.is_some_and(|presenting| presenting.code) {
         qr_figure(whole)
@@ -72,7 +72,7 @@ pub fn page_classes(whole: &Shown) -> Classes {
     )
 }
 
-/// The code. A coarse one stands in the place of the answers, and nothing else moves; any other fills the wall.
+/// The QR code. A coarse one replaces the answers, and nothing else moves; any other fills the screen.
 fn qr_figure(session: &Session) -> Html {
     let is_drawing = session.lecture_drawing_link().is_some();
     let has_question = session.question_view().is_some() && !is_drawing;

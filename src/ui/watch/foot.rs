@@ -12,7 +12,7 @@ use crate::ui::layout::header::emit;
 use crate::ui::widgets::icon::{icon, sized_icon};
 use crate::ui::widgets::menu;
 
-/// Speeds on offer, by their places in [`SPEEDS`](crate::session::SPEEDS), with their names.
+/// Speeds on offer, by their indices in [`SPEEDS`](crate::session::SPEEDS), with their names.
 const WATCHED_SPEEDS: [(usize, &str); 4] = [(1, "½×"), (2, "1×"), (3, "2×"), (4, "4×")];
 
 pub fn footer(session: &Shown, view: &WatchView, act: &Callback<SessionMessage>) -> Html {
@@ -67,7 +67,7 @@ fn speed_button(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     }
 }
 
-/// The marks of the story on a line. Those ahead have no words.
+/// The marks of the story on a line. Those ahead of the playhead have no label.
 pub fn story_timeline(view: &WatchView, act: &Callback<SessionMessage>) -> Html {
     let original = view.original.as_ref();
     let mark = |(index, mark): (usize, &MilestoneView)| {
@@ -80,7 +80,7 @@ pub fn story_timeline(view: &WatchView, act: &Callback<SessionMessage>) -> Html 
                     if mark.is_past && !mark.is_current && mark.event > 0 { { sized_icon(mark.glyph, 16, "") } } else { <i></i> }
                 </button>
                 <span aria-hidden="true">{ mark.label.clone() }</span>
-                // What was not taken leaves the line at the last mark that both runs share.
+                // The button back to the original run is at the last mark that both runs share.
                 if let Some(original) = original.filter(|original| original.last_shared_index == index) {
                     <button type="button" class="as-it-was" title="Show the run as it was"
                         onclick={emit(act, BranchMessage::Switch(original.branch))}>{ original.label.clone() }</button>

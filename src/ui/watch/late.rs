@@ -12,13 +12,13 @@ use crate::ui::widgets::icon::icon;
 
 const SLIDER_ID: &str = "late-step";
 
-/// The strip. It is a component because it takes the focus and keeps the mark.
+/// The strip. It is a component because after rendering it takes the focus and stores the earned badge.
 pub struct TooLateStrip;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub view: TooLateView,
-    /// Whether it is presented. The button that begins a presentation vanishes with the focus.
+    /// Whether the run is presented. When this changes the slider takes the focus, because the pressed button is gone.
     pub is_room: bool,
     pub act: Callback<SessionMessage>,
 }
@@ -92,7 +92,8 @@ fn focus_slider() {
     wasm_bindgen_futures::spawn_local(async { _ = browser::focus(SLIDER_ID) });
 }
 
-/// Message for a key. The two of a presenter's remote control are enough to guess and to go on.
+/// Message for a key. Page Up and Page Down, the keys of a presenter's remote control, are enough to guess and to go
+/// on.
 fn key_message(view: &TooLateView, event: &KeyboardEvent, is_room: bool) -> Option<SessionMessage> {
     let choice = |index: usize| view.choices.get(index).map(|(_, message)| message.clone());
     match event.key().as_str() {

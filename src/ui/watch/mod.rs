@@ -57,7 +57,8 @@ fn heading(session: &Shown, view: &WatchView, act: &Callback<SessionMessage>) ->
     }
 }
 
-/// What stands in the picture: the idea at the start, the ways on, and the choices for what is touched.
+/// Elements over the picture: the introduction at the start, buttons that continue the run, and the choices for what is
+/// touched.
 fn overlay(session: &Session, view: &WatchView, act: &Callback<SessionMessage>) -> Html {
     let continuation = |(index, continuation): (usize, &SuggestionView)| {
         let class = classes!("way", (index == 0 && view.suggestions.len() > 1).then_some("primary"));
@@ -101,7 +102,7 @@ fn overlay(session: &Session, view: &WatchView, act: &Callback<SessionMessage>) 
     }
 }
 
-/// What is to be remembered, on the paper.
+/// Summary of what was learnt, over the picture.
 fn summary(session: &Shown, summary: &SummaryView, act: &Callback<SessionMessage>) -> Html {
     let next_run = session.suggest_next_run();
     html! {
@@ -128,7 +129,7 @@ fn summary(session: &Shown, summary: &SummaryView, act: &Callback<SessionMessage
     }
 }
 
-/// The pseudocode beside the run, with the lines of this step lit.
+/// The pseudocode beside the run, with the lines of this step highlighted.
 pub fn pseudocode_pane(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     let who = session.recording().row(session.event_for_code()).and_then(|row| row.at_process());
     let title = who.map_or("What each process does".to_owned(), |process| format!("What {process} just did"));
@@ -146,7 +147,7 @@ pub fn pseudocode_pane(session: &Shown, act: &Callback<SessionMessage>) -> Html 
     }
 }
 
-/// Does what is chosen, puts the choices away, and lets the run go on to what comes of it.
+/// Click handler that sends the choice's message, closes the menu, and plays on if the choice changes the run.
 fn on_choose(act: &Callback<SessionMessage>, choice: &TouchChoice) -> Callback<MouseEvent> {
     let (act, choice) = (act.clone(), choice.clone());
     Callback::from(move |_: MouseEvent| {

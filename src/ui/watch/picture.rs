@@ -1,4 +1,4 @@
-//! Picture of a run that is watched, and the places of the buttons in it.
+//! Picture of a run that is watched, and the positions of the buttons in it.
 
 use crate::model::ProcessId;
 use crate::scene::draw::path::Rect;
@@ -6,22 +6,22 @@ use crate::scene::simple::{Layout, Options, Screen};
 use crate::session::Shown;
 use crate::ui::browser::browser;
 
-/// The choices for what is touched.
+/// Id of the menu with the choices for what is touched.
 pub const TOUCH_MENU_ID: &str = "touched";
 
-/// Width that the buttons right of now need, px.
+/// Width of the buttons to the right of the playhead, px.
 const BUTTONS_WIDTH: f32 = 296.0;
 /// Media query for windows without room for buttons in the picture. `static/entrance.css` has the same.
 const SMALL_WINDOW_QUERY: &str = "(max-width: 900px)";
-/// Height of the buttons under now on a phone, px.
+/// Height of the buttons under the playhead on a phone, px.
 const PHONE_BUTTONS_HEIGHT: f32 = 84.0;
 
-/// The element of a way on, by its place from 0.
+/// Id of a button that continues the run, by its index.
 pub fn continue_button_id(index: usize) -> String {
     format!("way-{}", index + 1)
 }
 
-/// Makes the picture one that is watched, with room for its buttons.
+/// Sets the picture options for a watched run, with space for its buttons.
 pub fn set_picture_options(session: &Shown, options: &mut Options) {
     session.add_watch_options(options);
     let button_space = match options.screen {
@@ -33,7 +33,7 @@ pub fn set_picture_options(session: &Shown, options: &mut Options) {
     options.now_panel.iter_mut().for_each(|now| now.buttons_width = button_space);
 }
 
-/// Places of the ways on.
+/// Boxes of the buttons that continue the run, by element id.
 pub fn button_rects(session: &Shown, layout: &Layout, (width, height): (f32, f32)) -> Vec<(String, Rect)> {
     let continuations = session.suggestions();
     if continuations.is_empty() {
@@ -48,7 +48,7 @@ pub fn button_rects(session: &Shown, layout: &Layout, (width, height): (f32, f32
     }
     let lane = continuations.iter().find_map(|way| way.process).unwrap_or(ProcessId(0));
     let buttons = layout.buttons(lane, continuations.len());
-    // Several of them say in a line more what they do.
+    // Where there are several, each has a second line that explains it.
     let extra_height = if continuations.len() > 1 { 14.0 } else { 0.0 };
     let taller = |button: Rect| Rect::centred(button.centre(), button.w, button.h + extra_height);
     buttons.into_iter().enumerate().map(|(n, button)| (continue_button_id(n), taller(button))).collect()

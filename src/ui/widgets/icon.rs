@@ -22,7 +22,7 @@ pub fn coloured_icon(kind: GlyphKind, hue: Hue) -> Html {
 }
 
 pub fn sized_icon(kind: GlyphKind, size: u32, class: &'static str) -> Html {
-    // Every act draws some fifty of them, and they never change.
+    // Every render needs some fifty icons, and they never change.
     ICON_CACHE
         .with_borrow_mut(|drawn| drawn.get_or_insert_with((kind, size, class), || draw(kind, size, class)).clone())
 }
@@ -60,7 +60,7 @@ fn hue_class(hue: Hue) -> &'static str {
     }
 }
 
-/// Marks take the colour of the text round them; what is hollow shows the ground.
+/// CSS colour of an ink. Icons take the colour of the text round them; what is hollow shows the background.
 fn ink_colour(ink: GlyphInk) -> &'static str {
     match ink {
         GlyphInk::Current => "currentColor",
@@ -124,7 +124,7 @@ fn tone_colour(tone: Tone) -> String {
     format!("var({})", tone.property())
 }
 
-/// A hatch is so small here that lines of its own drawing stand for it.
+/// A path as SVG. A hatch is drawn as single lines, not as a pattern, because these pictures are small.
 fn draw_shape(path: &Path, fill: Option<Fill>, stroke: Option<&Stroke>) -> Html {
     let dash = stroke
         .and_then(|stroke| stroke.dash.pattern())

@@ -1,19 +1,19 @@
-//! A part of the page that is made again only when what it tells of may have changed.
+//! A part of the page that is rendered again only when its text may have changed.
 
 use yew::prelude::*;
 
 use crate::session::{SPEEDS, SessionMessage, Shown};
 use crate::ui::app::SharedSession;
 
-/// Greatest speed at which the words beside the pictures can be read, events a second.
+/// Greatest speed at which the text beside the pictures can be read, events a second.
 const MAX_LEGIBLE_SPEED: f32 = 50.0;
-/// Time between two updates of the words at a higher speed, ms.
+/// Time between two updates of the text at a higher speed, ms.
 const TEXT_UPDATE_MS: f64 = 120.0;
 
 /// Function that draws a part of the page.
 pub type DrawFn = fn(&Shown, &Callback<SessionMessage>) -> Html;
 
-/// A component, so that zooming and shifting the diagram do not compare all words with themselves.
+/// A component, so that zooming and panning the diagram do not diff unchanged text.
 pub struct Memo;
 
 #[derive(Properties)]
@@ -21,7 +21,7 @@ pub struct Props {
     session: SharedSession,
     act: Callback<SessionMessage>,
     draw: DrawFn,
-    /// Counter that goes up whenever the words may have changed.
+    /// Counter that goes up whenever the text may have changed.
     text_version: u32,
 }
 
@@ -51,12 +51,12 @@ pub fn memo(session: &SharedSession, act: &Callback<SessionMessage>, text_versio
     html! { <Memo session={session.clone()} act={act.clone()} {draw} {text_version} /> }
 }
 
-/// Does an act only change how much of the run the diagram shows, and which part of it? No word stands on that.
+/// Whether a message only zooms or pans the diagram. No text depends on that.
 pub fn is_diagram_only(message: &SessionMessage) -> bool {
     matches!(message, SessionMessage::Diagram(_))
 }
 
-/// Whether the words may skip this frame. `elapsed_ms`: time since their last update, ms.
+/// Whether the text may skip this frame. `elapsed_ms`: time since its last update.
 pub fn is_too_fast_to_read(session: &Shown, elapsed_ms: f64) -> bool {
     session.playback.playing && SPEEDS[session.view.speed] > MAX_LEGIBLE_SPEED && elapsed_ms < TEXT_UPDATE_MS
 }

@@ -30,7 +30,7 @@ pub struct BackgroundJobs {
     files: PendingFiles,
 }
 
-/// The sweep and the search that are under way.
+/// Jobs that only exist once the tools have loaded: the sweep, the search, and storing the person's work.
 #[derive(Default)]
 pub struct ToolJobs {
     sweep_runner: Option<SweepRunner>,

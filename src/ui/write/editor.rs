@@ -1,4 +1,5 @@
-//! Editor of a program: a text field without a fill, with layers of the same measures behind it: yellow lines, values, colours, waves.
+//! Editor of a program: a transparent text area over layers of the same size, which show highlighted lines, values,
+//! syntax colours and wavy underlines.
 
 use gloo_timers::callback::Timeout;
 use wasm_bindgen::JsCast;
@@ -130,7 +131,8 @@ impl Component for Editor {
 }
 
 impl Editor {
-    /// A line behind the text field: its number, which leads to its events, its words in colour, and what it left.
+    /// A line behind the text area: its number, which leads to its events, its coloured text, and the value that it
+    /// computed.
     fn draw_line(
         &self,
         ctx: &Context<Self>,
@@ -230,7 +232,7 @@ impl Editor {
     }
 }
 
-/// First letters of a text, as many as a browser counts.
+/// The first `units` UTF-16 code units of a text; the browser counts selections in these.
 fn utf16_prefix(text: &str, units: u32) -> &str {
     let mut left = units as usize;
     let end = text.char_indices().find(|(_, letter)| {

@@ -22,7 +22,7 @@ const BUTTON_WIDTH: f32 = 184.0;
 const BUTTON_HEIGHT: f32 = 36.0;
 const BUTTON_LANE_GAP: f32 = 18.0;
 
-/// The page *Write*. In front of a room, and in another page, there is only room for the run.
+/// The page *Write*. `None` in a presentation and in an embedded page, which only have space for the run.
 pub fn visible_write_view(session: &Session) -> Option<WriteView> {
     session.write_view().filter(|_| session.view.presenting.is_none() && !browser::is_embedded())
 }
@@ -123,7 +123,7 @@ fn bug_search(view: &WriteView, is_fifo: bool, act: &Callback<SessionMessage>) -
     }
 }
 
-/// Makes the picture one that is watched. Events of a line, or those that explain a violation, have numbers.
+/// Sets the picture options for a watched run. Events of a line, or those that explain a violation, get numbers.
 pub fn set_picture_options(session: &Shown, options: &mut Options) {
     watch::set_picture_options(session, options);
     if session.recording().plan().program.is_some() {
@@ -131,7 +131,7 @@ pub fn set_picture_options(session: &Shown, options: &mut Options) {
             // The button stands over its lane, and the values have all the room on it.
             now.buttons_width = 0.0;
         }
-        // Beside a program the paper is short: it shrinks to hold the story.
+        // Beside a program the picture is narrow: it is compressed to keep the story's events in sight.
         options.kept_in_view.extend(session.story_milestones());
         let events = session.numbered_events();
         options.lit.extend(events.iter().copied());
@@ -139,7 +139,7 @@ pub fn set_picture_options(session: &Shown, options: &mut Options) {
     }
 }
 
-/// Places of the buttons in the picture.
+/// Boxes of the buttons in the picture, by element id.
 pub fn button_rects(session: &Shown, layout: &Layout, size: (f32, f32)) -> Vec<(String, Rect)> {
     let mut rects = watch::button_rects(session, layout, size);
     if session.recording().plan().program.is_some() && !layout.is_vertical() {

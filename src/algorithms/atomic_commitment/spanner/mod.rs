@@ -29,7 +29,7 @@ pub const X: ProcessId = A;
 /// Shard with y.
 pub const Y: ProcessId = B;
 
-/// State of a process: it plays one part for good.
+/// State of a process, which is a shard or a client for the whole run.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Spanner {
     Shard(Shard),
@@ -42,8 +42,9 @@ pub struct Client {
     /// Number of its last transaction.
     last_number: u32,
     open_request: Option<Request>,
-    /// The time at which it reads, and what it has read there.
+    /// Timestamp of its last read, in microseconds.
     read_timestamp: u64,
+    /// Value that each shard has returned for that read.
     read_values: Map<ProcessId, u32>,
 }
 
@@ -61,7 +62,9 @@ pub struct Options {
     /// ε: a clock is wrong by this much at most, in microseconds.
     #[option(ms)]
     epsilon: u64,
+    /// Variant: no commit wait.
     no_wait: bool,
+    /// Variant: timestamps come from the earliest possible time, not the latest.
     earliest: bool,
     no_promise: bool,
     answer_at_once: bool,
@@ -69,7 +72,7 @@ pub struct Options {
 
 type Ctx<'a> = Context<'a, Spanner>;
 
-/// Earliest and latest time that it can be now, in microseconds.
+/// TrueTime: the earliest and the latest time that it can be now, in microseconds.
 fn now_interval(ctx: &Ctx<'_>) -> (u64, u64) {
     let (now, epsilon) = (ctx.now().0, ctx.options().epsilon);
     (now.saturating_sub(epsilon), now + epsilon)

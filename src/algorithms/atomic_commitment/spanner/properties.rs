@@ -6,11 +6,11 @@ use crate::sim::prelude::*;
 /// Timestamps of transactions that have ended, in microseconds.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Ghost {
-    /// The greatest of a write, and of a read.
+    /// Greatest timestamp of a write, and of a read.
     max_timestamps: (u64, u64),
-    /// Of each transaction under way, the greatest of those that had ended when it began.
+    /// For each client with a transaction under way: `max_timestamps` when it began.
     max_at_begin: Map<ProcessId, (u64, u64)>,
-    /// The first that got a smaller one, with both.
+    /// First transaction with too small a timestamp: its client, its timestamp, and that of one that had ended before.
     inversion: Option<(ProcessId, u64, u64)>,
 }
 

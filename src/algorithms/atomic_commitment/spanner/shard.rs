@@ -1,4 +1,4 @@
-//! A shard's part: it has one variable, and lets one transaction after the other write it.
+//! A shard: it holds one variable, and lets one transaction at a time write it.
 
 use super::{Ctx, Message, Timer, TransactionId, Versions, Y, now_interval};
 use crate::sim::prelude::*;
@@ -12,10 +12,11 @@ pub struct Shard {
     /// The transaction that has the lock, and those that wait for it.
     pub(super) lock: Option<PendingWrite>,
     pub(super) queue: Vec<PendingWrite>,
-    /// Reads that wait until nothing can be written any more at their time.
+    /// Reads (client, number, timestamp) that wait until nothing can be written at their timestamp any more.
     pub(super) waiting_reads: Vec<(ProcessId, u32, u64)>,
-    /// For observers: the latest time at which something was read, and a version that came later with an earlier time.
+    /// For the properties only: the greatest timestamp of an answered read.
     pub(super) max_read_timestamp: Unhashed<u64>,
+    /// For the properties only: timestamp of a write that an answered read should have seen.
     pub(super) missed_write: Unhashed<Option<u64>>,
 }
 
@@ -31,7 +32,7 @@ pub struct PendingWrite {
     pub(super) timestamp: u64,
 }
 
-/// Part of a shard in a transaction.
+/// Role of a shard in a transaction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum ShardRole {
     Alone,

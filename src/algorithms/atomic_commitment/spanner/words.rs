@@ -3,7 +3,7 @@
 use super::*;
 use crate::algorithms::words::names;
 
-/// Sentence for a step; none where general words do.
+/// Sentence for a step; `None` where the generic sentence is enough.
 pub fn tell(step: &StepView<'_, Spanner>) -> Option<String> {
     let from = step.sender().unwrap_or(step.me);
     match step.after {

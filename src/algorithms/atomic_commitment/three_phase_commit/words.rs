@@ -3,7 +3,7 @@
 use super::*;
 use crate::algorithms::words::{all_others_have, timer_duration};
 
-/// Sentence for a step; none where general words do.
+/// Sentence for a step; `None` where the generic sentence is enough.
 pub fn tell(step: &StepView<'_, ThreePhaseCommit>) -> Option<String> {
     let (me, after) = (step.me, step.after);
     let before = step.before.unwrap_or(after);

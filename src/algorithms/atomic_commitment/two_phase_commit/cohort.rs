@@ -1,4 +1,4 @@
-//! A participant's half of the listing.
+//! A participant's half of the pseudocode.
 
 use super::{COORDINATOR, Indication, Log, Message, Outcome, Phase, Timer, Transaction, TwoPhaseCommit};
 use crate::sim::prelude::*;
@@ -134,7 +134,7 @@ impl Cohort {
         self.log.records.keys().next_back().copied().unwrap_or(0)
     }
 
-    /// Doubt about an older transaction counts for more than the latest outcome.
+    /// Phase to display: `Prepared` while any transaction is in doubt, else that of the latest one.
     fn shown_phase(&self) -> Phase {
         if self.in_doubt().next().is_some() { Phase::Prepared } else { self.log.phase(self.latest_transaction()) }
     }

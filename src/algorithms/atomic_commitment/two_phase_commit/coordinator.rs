@@ -1,4 +1,4 @@
-//! The coordinator's half of the listing.
+//! The coordinator's half of the pseudocode.
 
 use super::{Indication, Log, Message, Outcome, Phase, Timer, Transaction, TwoPhaseCommit};
 use crate::sim::prelude::*;
@@ -55,7 +55,7 @@ impl Coordinator {
         }
     }
 
-    /// Had it a yes from everybody whom it has just told its decision?
+    /// Whether every participant voted yes. Valid only right after the decision, before any acknowledgement.
     pub(super) fn has_every_yes(&self, transaction: Transaction) -> bool {
         self.voted_no.is_empty()
             && self.unacked.get(&transaction).is_some_and(|told| told.len() == self.voted_yes.len())

@@ -30,7 +30,7 @@ use crate::sim::prelude::*;
 /// The process that coordinates every transaction; all others are participants.
 pub const COORDINATOR: ProcessId = ProcessId(0);
 
-/// State of a process: it plays one part for good.
+/// State of a process, which is the coordinator or a participant for the whole run.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum TwoPhaseCommit {
     Coordinator(Coordinator),
@@ -56,7 +56,7 @@ pub enum Phase {
 /// Transactions are numbered from 1.
 pub type Transaction = u32;
 
-/// What is on stable storage. The coordinator logs how each transaction ended, a participant how it stands to it.
+/// Stable storage: the outcome of each transaction at the coordinator, its phase at a participant.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Log {
     /// The coordinator's: the number of the latest transaction, so that none is given out twice.
@@ -139,7 +139,7 @@ impl Algorithm for TwoPhaseCommit {
 
     const CARD: Card = card::CARD;
     const HINTS: Hints = Hints {
-        random_reaches_state: false, // Nothing is drawn.
+        random_reaches_state: false, // Uses no random numbers.
         ..Hints::DEFAULT
     };
 
@@ -244,7 +244,7 @@ impl Log {
         }
     }
 
-    /// One cell for each transaction: the pages of the log.
+    /// One cell for each transaction, for display.
     fn cells(&self) -> Vec<LogCell> {
         let cell = |(&t, phase): (&Transaction, &Phase)| LogCell {
             text: format!("{t}{}", phase.symbol()),

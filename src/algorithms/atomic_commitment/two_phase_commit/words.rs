@@ -3,7 +3,7 @@
 use super::*;
 use crate::algorithms::words::{all_others_have, names, timer_duration};
 
-/// Sentence for a step; none where general words do.
+/// Sentence for a step; `None` where the generic sentence is enough.
 pub fn tell(step: &StepView<'_, TwoPhaseCommit>) -> Option<String> {
     match step.after {
         _ if step.ignore_reason().is_some() => tell_ignored(step),

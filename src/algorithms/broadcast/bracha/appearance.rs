@@ -69,7 +69,8 @@ fn ready_quorum(processes: u16) -> u16 {
 }
 
 impl Bracha {
-    /// The message that the pictures count for: what it is ready for, else what it was told, else what the others say.
+    /// Content whose ECHOs and READYs are displayed: the one delivered, else sent in a READY, else echoed, else heard
+    /// from others.
     fn shown_content(&self) -> Option<Content> {
         let heard = || self.echoes.values().chain(self.readies.values()).next().copied();
         self.delivered.or(self.sent_ready).or(self.sent_echo).or_else(heard)

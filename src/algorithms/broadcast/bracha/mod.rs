@@ -23,7 +23,7 @@ pub const SENDER: ProcessId = ProcessId(0);
 /// Content of the message that is broadcast.
 pub type Content = u32;
 
-/// State of a process, with the variables of the listing.
+/// State of a process, with the variables of the pseudocode.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Variables)]
 pub struct Bracha {
     #[variable(skip)]
@@ -80,7 +80,7 @@ impl Algorithm for Bracha {
 
     const CARD: Card = card::CARD;
     const HINTS: Hints = Hints {
-        random_reaches_state: false, // Nothing is drawn.
+        random_reaches_state: false, // Uses no random numbers.
         ..Hints::DEFAULT
     };
     const FORGERIES: &'static [&'static str] = &["the next number"];
@@ -154,7 +154,7 @@ fn echo_quorum(processes: u16, options: &Options) -> u16 {
     if options.half_echo { processes.div_ceil(2) } else { (processes + max_faulty(processes)) / 2 + 1 }
 }
 
-/// Number of processes that say this.
+/// Number of processes that have sent `m`.
 fn count_senders(said: &Map<ProcessId, Content>, m: Content) -> u16 {
     said.values().filter(|other| **other == m).count() as u16
 }

@@ -3,7 +3,7 @@
 
 use super::*;
 
-/// Sentence for a step; none where general words do.
+/// Sentence for a step; `None` where the generic sentence is enough.
 pub fn tell(step: &StepView<'_, Bracha>) -> Option<String> {
     let (me, after) = (step.me, step.after);
     if let Some(reason) = step.ignore_reason() {

@@ -8,6 +8,7 @@ use crate::sim::prelude::*;
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Stamped {
     pub stamp: PerProcess,
+    /// Content of the message.
     pub number: u32,
 }
 
@@ -38,13 +39,14 @@ pub struct Request(#[argument("m", 0..=999, default = 1)] pub u32);
 #[indication("deliver", Deliver, "delivers {number} ({broadcast_name(*key)})")]
 pub struct Indication {
     pub key: BroadcastId,
+    /// Content of the message.
     pub number: u32,
 }
 
 const RELIABLE_KINDS: &[MessageKind] = <reliable::Message<Stamped> as sim::Message>::KINDS;
 
 impl sim::Message for Message {
-    // A message is the algorithm's own; that it is passed on is the affair of the broadcast below.
+    // DATA is shown as this algorithm's message; relays and heartbeats belong to the layers below.
     const KINDS: &'static [MessageKind] = &[
         RELIABLE_KINDS[0],
         RELIABLE_KINDS[1].deeper(1),

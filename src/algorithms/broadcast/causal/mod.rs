@@ -84,7 +84,7 @@ impl Algorithm for Causal {
     const CARD: Card = card::CARD;
     const USES: &'static [&'static Card] = &[&reliable::CARD, &heartbeat::CARD];
     const HINTS: Hints = Hints {
-        random_reaches_state: false, // Nothing is drawn.
+        random_reaches_state: false, // Uses no random numbers.
         ..Hints::DEFAULT
     };
 
@@ -192,7 +192,7 @@ impl Causal {
         options.no_check || next && (!options.causal || past())
     }
 
-    /// The first message that this one of `j` has to wait for.
+    /// First undelivered message that must precede this message of `j`.
     fn first_missing(&self, j: ProcessId, message: &Stamped) -> Option<BroadcastId> {
         let before = |k: ProcessId| message.stamp[k.index()] - u32::from(k == j);
         let is_behind = |k: &ProcessId| self.v[k.index()] < before(*k);

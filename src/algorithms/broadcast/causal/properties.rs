@@ -13,7 +13,7 @@ pub struct Ghost {
     delivered: Map<ProcessId, RangeSet>,
     /// Violation of a sender's order: a process, the message that it delivered, and the one that was due before.
     fifo_violation: Option<(ProcessId, BroadcastId, BroadcastId)>,
-    /// The same, out of causal order.
+    /// Violation of causal order, in the same form.
     causal_violation: Option<(ProcessId, BroadcastId, BroadcastId)>,
 }
 

@@ -3,7 +3,7 @@
 use super::*;
 use crate::algorithms::broadcast::words::message_names;
 
-/// Sentence for a step; none where general words do.
+/// Sentence for a step; `None` where the generic sentence is enough.
 pub fn tell(step: &StepView<'_, Causal>) -> Option<String> {
     let (me, after, before) = (step.me, step.after, step.before?);
     match &step.cause {

@@ -23,7 +23,7 @@ use crate::sim::prelude::*;
 /// A number, and the process that proposed it.
 pub type Stamp = (u32, ProcessId);
 
-/// State of a process, with the variables of the listing.
+/// State of a process, with the variables of the pseudocode.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Variables)]
 pub struct Isis {
     #[variable(skip)]
@@ -71,7 +71,7 @@ impl Algorithm for Isis {
 
     const CARD: Card = card::CARD;
     const HINTS: Hints = Hints {
-        random_reaches_state: false, // Nothing is drawn.
+        random_reaches_state: false, // Uses no random numbers.
         ..Hints::DEFAULT
     };
 

@@ -3,7 +3,7 @@
 use super::*;
 use crate::algorithms::broadcast::words::message_names;
 
-/// Sentence for a step; none where general words do.
+/// Sentence for a step; `None` where the generic sentence is enough.
 pub fn tell(step: &StepView<'_, Isis>) -> Option<String> {
     let (me, after, before) = (step.me, step.after, step.before?);
     let (old, own) = (before.clock, after.clock);
@@ -52,13 +52,13 @@ pub fn tell(step: &StepView<'_, Isis>) -> Option<String> {
     })
 }
 
-/// Name of the message that stands before all others that wait.
+/// Name of the first message in the queue.
 fn queue_head_name(state: &Isis) -> Option<String> {
     let (key, _) = state.queue.iter().min_by_key(|(key, queued)| (queued.stamp, **key))?;
     Some(broadcast_name(*key))
 }
 
-/// A process hears which number is final.
+/// Sentence for a process that learns the final number of a message.
 fn tell_final(step: &StepView<'_, Isis>, before: &Isis, key: BroadcastId, stamp: Stamp) -> Option<String> {
     let (me, after, m, k) = (step.me, step.after, broadcast_name(key), stamp.0);
     let waiting = after.queue.values().map(|queued| queued.stamp).min();

@@ -55,6 +55,7 @@ pub struct Broadcast<P>(pub P);
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Deliver<P>(pub Data<P>);
 
+/// Argument of a broadcast request: the number to broadcast.
 pub const NUMBER: RequestArgument = RequestArgument { name: "m", min: 0, max: 999, default: 1 };
 
 /// The name of a message in words: "A2" is the second broadcast of A.

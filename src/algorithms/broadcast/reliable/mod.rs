@@ -83,7 +83,7 @@ impl<P: Payload> Algorithm for Reliable<P> {
     const CARD: Card = CARD;
     const USES: &'static [&'static Card] = &[&heartbeat::CARD];
     const HINTS: Hints = Hints {
-        random_reaches_state: false, // Nothing is drawn.
+        random_reaches_state: false, // Uses no random numbers.
         ..Hints::DEFAULT
     };
 

@@ -31,12 +31,14 @@ impl Deliveries {
         }
     }
 
+    /// Violation of “no duplication”, if any.
     pub fn duplication(&self) -> Option<Violation> {
         let (process, key) = self.first_duplicate?;
         let sentence = format!("{process} delivered {} twice", broadcast_name(key));
         Some(Violation { process: Some(process), variable: "delivered", sentence })
     }
 
+    /// Violation of “no creation”, if any.
     pub fn creation(&self) -> Option<Violation> {
         let (process, key) = self.first_invented?;
         let sentence = format!("{process} delivered {}, which {} has not broadcast so", broadcast_name(key), key.0);
@@ -87,7 +89,7 @@ pub fn all<P: super::Payload>() -> &'static [Property<Reliable<P>>] {
 
 type Global<'a, P> = GlobalState<'a, Reliable<P>>;
 
-/// Is there a message that meets the condition and that a correct process has not delivered?
+/// Progress towards every correct process having delivered each message for which `is_required` holds.
 fn delivery_progress<P: super::Payload>(
     view: &Global<'_, P>,
     is_required: fn(&Set<ProcessId>, BroadcastId, &Set<ProcessId>) -> bool,

@@ -3,7 +3,7 @@
 use super::*;
 use crate::algorithms::words::names;
 
-/// Sentence for a step; none where general words do.
+/// Sentence for a step; `None` where the generic sentence is enough.
 pub fn tell<P: Payload>(step: &StepView<'_, Reliable<P>>) -> Option<String> {
     let me = step.me;
     Some(match &step.cause {
@@ -60,7 +60,7 @@ fn tell_arrival<P: Payload>(step: &StepView<'_, Reliable<P>>, from: ProcessId, k
     })
 }
 
-/// What the failure detector has found out.
+/// Sentence for a change in whom the failure detector suspects.
 fn tell_detection<P: Payload>(step: &StepView<'_, Reliable<P>>) -> Option<String> {
     let (me, after, before) = (step.me, step.after, step.before?);
     let suspected: Vec<&ProcessId> = after.crashed.iter().filter(|p| !before.crashed.contains(*p)).collect();

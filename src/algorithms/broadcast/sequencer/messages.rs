@@ -9,7 +9,7 @@ pub enum Message {
     /// To the sequencer: give it a number, and broadcast it.
     #[message("SUBMIT", "SUB", Ask)]
     Submit(#[field(each = data_fields)] Data<u32>),
-    /// The message with its number.
+    /// The message with its sequence number, `place`.
     #[message("SEQUENCED", "SEQ", Payload)]
     Sequenced {
         #[field(name = "number")]
@@ -20,7 +20,7 @@ pub enum Message {
     /// The message without a number, from its sender to everybody.
     #[message("DATA", "DATA", Payload)]
     Data(#[field(each = data_fields)] Data<u32>),
-    /// The number of a message that its sender has broadcast.
+    /// The sequence number, `place`, of a message that its sender has broadcast.
     #[message("ORDER", "ORD", Control)]
     Order {
         #[field(name = "number")]

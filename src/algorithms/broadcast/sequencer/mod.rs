@@ -25,7 +25,7 @@ use crate::sim::prelude::*;
 /// The process that numbers all messages.
 const SEQUENCER: ProcessId = ProcessId(0);
 
-/// State of a process, with the variables of the listing.
+/// State of a process, with the variables of the pseudocode.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Variables)]
 pub struct TotalOrder {
     #[variable(skip)]
@@ -73,7 +73,7 @@ impl Algorithm for TotalOrder {
 
     const CARD: Card = card::CARD;
     const HINTS: Hints = Hints {
-        random_reaches_state: false, // Nothing is drawn.
+        random_reaches_state: false, // Uses no random numbers.
         ..Hints::DEFAULT
     };
 

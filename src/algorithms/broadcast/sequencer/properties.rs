@@ -4,12 +4,12 @@ use super::{Indication, SEQUENCER, TotalOrder};
 use crate::algorithms::broadcast::reliable::{BroadcastId, Deliveries, broadcast_name};
 use crate::sim::prelude::*;
 
-/// What the observer remembers: the longest sequence that anybody has delivered, and the first who left it.
+/// What the observer remembers: the longest sequence that anybody has delivered, and the first divergence from it.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Ghost {
     deliveries: Deliveries,
     sequence: Vec<BroadcastId>,
-    /// Divergence: a process, the message that it delivered, and the one that another process has at that place.
+    /// A process, the message that it delivered, and the one that another process has at that index.
     divergence: Option<(ProcessId, BroadcastId, BroadcastId)>,
 }
 
@@ -36,6 +36,7 @@ impl Ghost {
         &self.deliveries
     }
 
+    /// Violation of total order, if any.
     pub fn total_order(&self) -> Option<Violation> {
         let (process, key, other) = self.divergence?;
         let sentence =

@@ -3,7 +3,7 @@
 use super::*;
 use crate::algorithms::broadcast::words::message_names;
 
-/// Sentence for a step; none where general words do.
+/// Sentence for a step; `None` where the generic sentence is enough.
 pub fn tell(step: &StepView<'_, TotalOrder>) -> Option<String> {
     let (me, after, before) = (step.me, step.after, step.before?);
     let new = after.delivered.get(before.delivered.len()..)?;
@@ -56,7 +56,7 @@ pub fn tell(step: &StepView<'_, TotalOrder>) -> Option<String> {
     })
 }
 
-/// The sequencer gives a message its number.
+/// Sentence for the sequencer giving a message its number.
 fn tell_numbering(step: &StepView<'_, TotalOrder>, before: &TotalOrder, key: BroadcastId) -> String {
     let (me, m, k) = (step.me, broadcast_name(key), step.after.last_number);
     let is_known = before.delivered.contains(&key) || before.order.values().any(|known| *known == key);
@@ -68,7 +68,7 @@ fn tell_numbering(step: &StepView<'_, TotalOrder>, before: &TotalOrder, key: Bro
     }
 }
 
-/// A process has both a message and its number.
+/// Sentence for a process that has both a message and its number.
 fn tell_ordered(step: &StepView<'_, TotalOrder>, before: &TotalOrder, key: BroadcastId, k: u32) -> String {
     let (me, after, m) = (step.me, step.after, broadcast_name(key));
     let next = before.next;

@@ -94,7 +94,7 @@ impl Algorithm for Uniform {
     const CARD: Card = card::CARD;
     const USES: &'static [&'static Card] = &[&reliable::CARD, &heartbeat::CARD];
     const HINTS: Hints = Hints {
-        random_reaches_state: false, // Nothing is drawn.
+        random_reaches_state: false, // Uses no random numbers.
         ..Hints::DEFAULT
     };
 
@@ -239,8 +239,8 @@ impl Uniform {
         self.pending.keys().copied().filter(|key| !self.delivered.contains(key))
     }
 
-    /// Delivers this message if enough others have it. That is asked where it can have come about: when somebody has passed it on,
-    /// and when somebody has crashed.
+    /// Delivers this message if enough others have it. Called whenever that can change: after a relay, and after a
+    /// crash.
     fn try_deliver(&mut self, key: BroadcastId, ctx: &mut Ctx<'_>) {
         let Some(&number) = self.pending.get(&key) else { return };
         if !self.delivered.contains(&key) && self.enough(key, ctx) {
@@ -263,7 +263,7 @@ impl Uniform {
     }
 }
 
-/// Below, nobody relays: this algorithm does so itself.
+/// Options of the broadcast below, without relaying: this algorithm relays by itself.
 fn best_effort_options(settings: &PlanSettings<'_>) -> reliable::Options {
     use crate::sim::prelude::Options;
     let mut options: reliable::Options = Options::from_settings(&settings.below(&reliable::CARD));

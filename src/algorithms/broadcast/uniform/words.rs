@@ -3,7 +3,7 @@
 use super::*;
 use crate::algorithms::words::names;
 
-/// Sentence for a step; none where general words do.
+/// Sentence for a step; `None` where the generic sentence is enough.
 pub fn tell(step: &StepView<'_, Uniform>) -> Option<String> {
     let (me, after, before) = (step.me, step.after, step.before?);
     let (count, need) = (step.processes, step.processes / 2 + 1);
@@ -40,7 +40,7 @@ pub fn tell(step: &StepView<'_, Uniform>) -> Option<String> {
     })
 }
 
-/// Another process shows that it has a message.
+/// Sentence for a copy of a message, which shows that `from` has it.
 fn tell_arrival(step: &StepView<'_, Uniform>, before: &Uniform, from: ProcessId, key: BroadcastId) -> String {
     let (me, after, count, m) = (step.me, step.after, step.processes, broadcast_name(key));
     let need = count / 2 + 1;
@@ -75,7 +75,7 @@ fn tell_arrival(step: &StepView<'_, Uniform>, before: &Uniform, from: ProcessId,
     }
 }
 
-/// What the failure detector has found out.
+/// Sentence for a new suspicion of the failure detector.
 fn tell_detection(step: &StepView<'_, Uniform>, before: &Uniform) -> Option<String> {
     let (me, after) = (step.me, step.after);
     let suspected: Vec<&ProcessId> = after.crashed.iter().filter(|p| !before.crashed.contains(*p)).collect();

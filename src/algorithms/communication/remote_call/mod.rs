@@ -101,7 +101,7 @@ impl Algorithm for RemoteCall {
 
     const CARD: Card = card::CARD;
     const HINTS: Hints = Hints {
-        random_reaches_state: false, // Nothing is drawn.
+        random_reaches_state: false, // Uses no random numbers.
         ..Hints::DEFAULT
     };
 
@@ -169,7 +169,7 @@ impl Algorithm for RemoteCall {
 }
 
 impl RemoteCall {
-    /// State of a server.
+    /// At the server.
     fn upon_call(&mut self, client: ProcessId, number: u32, amount: u32, ctx: &mut Context<'_, Self>) {
         let last = self.stable.answered.get(&client).copied().unwrap_or_default();
         if number == last.number && !ctx.options().no_memory {
@@ -190,7 +190,7 @@ impl RemoteCall {
         ctx.send(client, Message::Result { number, total });
     }
 
-    /// Client.
+    /// At a client.
     fn upon_result(&mut self, number: u32, total: u32, ctx: &mut Context<'_, Self>) {
         if self.waiting.remove(&number).is_none() {
             return ctx.ignore("it has this answer already");

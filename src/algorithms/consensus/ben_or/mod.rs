@@ -19,7 +19,7 @@ pub use scenarios::scenarios;
 
 use crate::sim::prelude::*;
 
-/// State of a process, with the variables of the listing.
+/// State of a process, with the variables of the pseudocode.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Variables)]
 pub struct BenOr {
     /// k: the number of the round, from 1.
@@ -45,7 +45,7 @@ pub struct BenOr {
 
 #[derive(Clone, Copy, Debug, Options)]
 pub struct Options {
-    /// f: how many crashes it bears, less than half of all.
+    /// f: number of crashes that it tolerates, less than half of all processes.
     #[option(with = max_failures)]
     failures: usize,
     /// Number of processes, from the first on, that begin with 1. The others begin with 0.

@@ -8,8 +8,9 @@ use crate::sim::prelude::*;
 pub struct Ghost {
     /// The value that was first proposed in each round.
     proposed: Map<u32, u32>,
+    /// First process that proposed a second value in a round, with that round.
     proposal_conflict: Option<(ProcessId, u32)>,
-    /// The first decision, and the first that is another one.
+    /// The first decision, and the first that differs from it.
     first_decision: Option<(ProcessId, u32)>,
     differing_decision: Option<(ProcessId, u32)>,
 }

@@ -2,7 +2,7 @@
 
 use super::*;
 
-/// Sentence for a step; none where general words do.
+/// Sentence for a step; `None` where the generic sentence is enough.
 pub fn tell(step: &StepView<'_, BenOr>) -> Option<String> {
     let (me, after, count) = (step.me, step.after, step.processes);
     let StepCause::Message { from, message } = &step.cause else {

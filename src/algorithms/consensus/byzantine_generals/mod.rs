@@ -31,16 +31,16 @@ pub enum Order {
     Retreat,
 }
 
-/// State of a general, with the variables of the listing.
+/// State of a general, with the variables of the pseudocode.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Variables)]
 pub struct General {
     #[variable(skip)]
     me: ProcessId,
     #[variable(skip)]
     general_count: u16,
-    /// The round that goes on; 0 before the first.
+    /// Current round; 0 before the first.
     round: u8,
-    /// `val[π]`: what each path said, as far as it said anything.
+    /// `val[π]`: the order received along each path.
     #[variable(name = "val", with = appearance::orders_value)]
     orders: Map<Path, Order>,
     decision: Option<Order>,
@@ -198,8 +198,8 @@ impl General {
         ctx.indicate(Decide(decision));
     }
 
-    /// What this path said, all things considered: a leaf as it was heard, else the majority of what this process heard
-    /// itself and of what the others say they heard. Silence and a tie are "retreat".
+    /// Resolved order of a path: at a leaf the order received, else the majority of that order and of what the others
+    /// relayed. Silence and a tie count as "retreat".
     fn resolve(&self, path: &Path, rounds: usize, no_default: bool) -> Option<Order> {
         if path.len() >= rounds {
             return self.received_order(path, no_default);

@@ -3,7 +3,7 @@
 
 use super::*;
 
-/// Sentence for a step; none where general words do.
+/// Sentence for a step; `None` where the generic sentence is enough.
 pub fn tell(step: &StepView<'_, General>) -> Option<String> {
     let (me, after) = (step.me, step.after);
     Some(match &step.cause {

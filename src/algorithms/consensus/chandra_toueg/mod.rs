@@ -21,7 +21,7 @@ use crate::sim::prelude::*;
 /// Value that processes agree on. Each begins with one of its own: A with 1, B with 2 …
 pub type Proposal = u32;
 
-/// State of a process, with the variables of the listing.
+/// State of a process, with the variables of the pseudocode.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Variables)]
 pub struct ChandraToueg {
     #[variable(name = "r")]
@@ -47,9 +47,9 @@ pub struct Estimate {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Label)]
 pub enum Phase {
-    /// As the coordinator, for what a majority holds.
+    /// As the coordinator, it waits for the estimates of a majority.
     Collecting,
-    /// For the coordinator's proposal.
+    /// It waits for the coordinator's proposal.
     Waiting,
     /// It has taken the proposal, and waits for the decision.
     Agreed,
@@ -96,6 +96,7 @@ pub struct Options {
     #[option(ms)]
     patience: u64,
     own_estimate: bool,
+    /// Variant: half of the processes count as a quorum.
     half: bool,
     no_suspicion: bool,
 }
@@ -113,7 +114,7 @@ impl Algorithm for ChandraToueg {
 
     const CARD: Card = card::CARD;
     const HINTS: Hints = Hints {
-        random_reaches_state: false, // Nothing is drawn.
+        random_reaches_state: false, // Uses no random numbers.
         ..Hints::DEFAULT
     };
 
@@ -211,7 +212,7 @@ impl ChandraToueg {
         }
         ctx.step("propose");
         if !ctx.options().own_estimate {
-            // Of several that are as new, that of the first process.
+            // Among equal timestamps, the first process wins.
             let newest = self.estimates.values().rev().max_by_key(|estimate| estimate.ts);
             self.x = newest.map_or(self.x, |estimate| estimate.x);
         }

@@ -3,7 +3,7 @@
 use super::*;
 use crate::algorithms::words::timer_duration;
 
-/// Sentence for a step; none where general words do.
+/// Sentence for a step; `None` where the generic sentence is enough.
 pub fn tell(step: &StepView<'_, ChandraToueg>) -> Option<String> {
     let (me, after) = (step.me, step.after);
     let next = ProcessId(((after.round - 1) % u32::from(step.processes)) as u16);

@@ -87,7 +87,7 @@ impl Ghost {
         }
     }
 
-    /// Checks a write against the one order of its key: no other write may have taken its place there.
+    /// Checks a write against the order of writes to its key: no other write may have been executed at the same index.
     fn observe_execution(&mut self, process: ProcessId, state: &EPaxos, instance: Instance, command: Command) {
         let before: Set<Instance> = state.executed.iter().copied().take_while(|other| *other != instance).collect();
         if let Some(earlier) = self.history(instance).earlier_conflicts.iter().find(|earlier| !before.contains(earlier))

@@ -6,7 +6,7 @@ use crate::algorithms::words::timer_duration;
 
 type Told<'a> = StepView<'a, EPaxos>;
 
-/// Sentence for a step; none where general words do.
+/// Sentence for a step; `None` where the generic sentence is enough.
 pub fn tell(step: &Told<'_>) -> Option<String> {
     let (me, after) = (step.me, step.after);
     Some(match &step.cause {

@@ -15,7 +15,7 @@ pub use scenarios::scenarios;
 
 use crate::sim::prelude::*;
 
-/// State of a process, with the variables of the listing.
+/// State of a process, with the variables of the pseudocode.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Variables)]
 pub struct FloodSet {
     /// The round that has begun last; 0 before the first.
@@ -23,7 +23,7 @@ pub struct FloodSet {
     /// W: all values that it has heard of.
     #[variable(name = "W")]
     values: Set<u32>,
-    /// How many they were when the round began.
+    /// Size of `values` when the round began.
     #[variable(skip)]
     previous_count: u32,
     decided: Option<u32>,
@@ -48,7 +48,7 @@ pub struct Decision(u32);
 
 #[derive(Clone, Copy, Debug, Options)]
 pub struct Options {
-    /// f: how many crashes it bears.
+    /// f: number of crashes that it tolerates.
     failures: u32,
     #[option(ms)]
     round: u64,

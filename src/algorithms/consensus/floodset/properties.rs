@@ -3,7 +3,7 @@
 use super::{FloodSet, initial_value};
 use crate::sim::prelude::*;
 
-/// The first decision, and the first that is another one.
+/// The first decision, and the first that differs from it.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Ghost {
     first_decision: Option<(ProcessId, u32)>,

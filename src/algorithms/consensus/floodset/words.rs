@@ -2,7 +2,7 @@
 
 use super::*;
 
-/// Sentence for a step; none where general words do.
+/// Sentence for a step; `None` where the generic sentence is enough.
 pub fn tell(step: &StepView<'_, FloodSet>) -> Option<String> {
     let (me, after) = (step.me, step.after);
     let listed = |values: Vec<String>| values.join(", ");

@@ -53,10 +53,11 @@ pub struct HotStuff {
     /// At a leader: the latest view that each replica has asked it to begin.
     #[variable(name = "new views", with = appearance::new_views_value)]
     new_views: Map<ProcessId, u32>,
+    /// Its role in the current view.
     part: ReplicaRole,
 }
 
-/// Part that a replica plays in its view.
+/// Role of a replica in its view.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Label)]
 enum ReplicaRole {
     #[default]

@@ -43,7 +43,8 @@ impl HotStuff {
         }
     }
 
-    /// Help for a replica that waits alone: the others rest when nothing is pending, so no further block would reach it.
+    /// Adopts the pending command of a replica that has timed out, and sends it CATCH-UP if it is behind. The others
+    /// are idle when nothing is pending, so no further block would reach it.
     pub(super) fn help_catch_up(
         &mut self,
         replica: ProcessId,

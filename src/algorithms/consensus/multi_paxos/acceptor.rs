@@ -1,4 +1,5 @@
-//! The part of every process: it promises, accepts, and learns what is chosen.
+//! Acceptor and learner, which every process is: it promises, accepts, and learns what is chosen. A place is an index
+//! of the log.
 
 use super::{Command, Ctx, Leading, Message, MultiPaxos, Slot, Slots, Timer};
 use crate::algorithms::consensus::paxos::Ballot;
@@ -17,7 +18,7 @@ impl MultiPaxos {
         accepted
     }
 
-    /// Gives up to lead, and takes this process for the leader.
+    /// Stops leading, and follows `leader`, if one is known.
     pub(super) fn follow(&mut self, leader: Option<ProcessId>, ctx: &mut Ctx<'_>) {
         if matches!(self.leading, Leading::Yes { .. }) {
             ctx.cancel_timer(Timer::HeartbeatDue);
@@ -31,7 +32,7 @@ impl MultiPaxos {
         self.leader = leader;
     }
 
-    /// Whether a ballot is lower than the one that it has promised. Then it says so.
+    /// Sends NACK if the ballot is lower than the promised one. Returns whether it did.
     fn nack_if_stale(&self, from: ProcessId, ballot: Ballot, ctx: &mut Ctx<'_>) -> bool {
         let higher = self.stable.promised.filter(|promised| *promised > ballot);
         if let Some(promised) = higher {
@@ -94,8 +95,8 @@ impl MultiPaxos {
         }
     }
 
-    /// What it has accepted in the leader's own ballot is chosen up to that place. What it has from an earlier ballot may have been
-    /// replaced.
+    /// Commits up to `committed`, but only what it has accepted in the leader's ballot: entries of earlier ballots may
+    /// have been replaced.
     fn learn(&mut self, ballot: Ballot, committed: u32, ctx: &mut Ctx<'_>) {
         let is_of_ballot = |slot: &Slot| slot.ballot == ballot || ctx.options().commit_by_index;
         let known =

@@ -1,4 +1,4 @@
-//! The leader's part: it takes over what may be chosen, and asks for votes on new commands.
+//! The leader: it takes over what may be chosen, and asks for votes on new commands. A place is an index of the log.
 
 use super::{Command, Ctx, Leading, Message, MultiPaxos, Slots, Timer};
 use crate::algorithms::consensus::paxos::Ballot;
@@ -45,7 +45,7 @@ impl MultiPaxos {
         self.lead(ballot, &adopted, ctx);
     }
 
-    /// Asks for votes on everything that may be chosen, and fills the gaps in between with nothing.
+    /// Proposes again everything that may be chosen, and fills the gaps with no-ops.
     fn lead(&mut self, ballot: Ballot, adopted: &Slots, ctx: &mut Ctx<'_>) {
         ctx.step("lead");
         self.leader = Some(ctx.me());

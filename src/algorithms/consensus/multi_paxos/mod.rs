@@ -23,7 +23,7 @@ use crate::algorithms::consensus::paxos::Ballot;
 use crate::algorithms::replication::client::{Answer, BUSY, Client, Command, CommandLog, Request};
 use crate::sim::prelude::*;
 
-/// What was accepted for a place of the log: in which ballot, and which command. A place without a command is filled with nothing.
+/// What was accepted for a place (an index) of the log: in which ballot, and which command. `None` is a no-op.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Slot {
     pub ballot: Ballot,
@@ -181,7 +181,7 @@ impl MultiPaxos {
         }
     }
 
-    /// Takes everything up to this place for chosen, and executes it.
+    /// Marks everything up to this place as chosen, and executes it.
     fn commit(&mut self, until: u32, ctx: &mut Ctx<'_>) {
         while self.committed < until {
             let Some(slot) = self.stable.log.get(&(self.committed + 1)).copied() else { return };

@@ -4,13 +4,13 @@ use super::{Command, Indication, MultiPaxos};
 use crate::algorithms::replication::client::AtomicityMonitor;
 use crate::sim::prelude::*;
 
-/// What the observer remembers of clients, and of what was taken for chosen.
+/// What the observer remembers of clients, and of what processes consider chosen.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Ghost {
     clients: AtomicityMonitor,
-    /// The command that somebody took for chosen first, by place.
+    /// The command that was first considered chosen, by place.
     chosen: Map<u32, Option<Command>>,
-    /// The first who took another one.
+    /// First process that considered another command chosen, with the place.
     conflict: Option<(ProcessId, u32)>,
 }
 

@@ -4,7 +4,7 @@ use super::*;
 use crate::algorithms::replication::words::command_text;
 use crate::algorithms::words::{possessives, timer_duration};
 
-/// Sentence for a step; none where general words do.
+/// Sentence for a step; `None` where the generic sentence is enough.
 pub fn tell(step: &StepView<'_, MultiPaxos>) -> Option<String> {
     let (me, after, count) = (step.me, step.after, step.processes);
     let before = step.before.unwrap_or(after);
@@ -105,7 +105,7 @@ pub fn tell(step: &StepView<'_, MultiPaxos>) -> Option<String> {
     })
 }
 
-/// The leader hears that a process has accepted this place.
+/// Sentence for a leader that hears that a process has accepted this place.
 fn tell_vote(step: &StepView<'_, MultiPaxos>, from: ProcessId, place: u32) -> Option<String> {
     let (me, after, count) = (step.me, step.after, step.processes);
     let Leading::Yes { votes, .. } = &step.before?.leading else { return None };
@@ -128,7 +128,7 @@ fn tell_vote(step: &StepView<'_, MultiPaxos>, from: ProcessId, place: u32) -> Op
     })
 }
 
-/// A process hears from its leader what is chosen.
+/// Sentence for a process that hears from its leader what is chosen.
 fn tell_commit(step: &StepView<'_, MultiPaxos>, from: ProcessId, before: &MultiPaxos) -> Option<String> {
     let (me, after) = (step.me, step.after);
     let place = after.committed;

@@ -19,7 +19,7 @@ const RECOVERY_BALLOT: Ballot = Ballot { round: 1, proposer: COORDINATOR };
 /// Acceptors by the value for which they voted in the fast ballot.
 pub(super) type Tally = Map<u32, Set<ProcessId>>;
 
-/// What a process knows of the fast ballot. A crash takes all of it; its own vote is stored like any other.
+/// What a process knows of the fast ballot. All of it is lost in a crash; its own vote is stored like any other.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct FastState {
     /// Acceptor: whether ANY has come.

@@ -45,7 +45,7 @@ pub fn tell(step: &StepView<'_, Paxos>) -> Option<String> {
     })
 }
 
-/// What the votes of the fast ballot leave to whoever begins a classic one.
+/// Sentence for picking the value of a classic ballot from the votes of the fast one.
 fn tell_pick(step: &StepView<'_, Paxos>, fast_quorum: u16) -> Option<String> {
     let (me, attempt) = (step.me, step.after.attempt.as_ref()?);
     let (value, heard) = (attempt.value?, attempt.promises.len());

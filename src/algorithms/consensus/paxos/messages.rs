@@ -56,7 +56,7 @@ fn vote_fields(vote: &Vote) -> [(&'static str, Value); 2] {
     [("b", vote.ballot.to_value()), ("v", vote.value.to_value())]
 }
 
-/// PROMISE and NACK need no other word.
+/// No word for the verdict: the names PROMISE and NACK say it already.
 fn no_verdict_word(_: u16, _: ReplyVerdict) -> &'static str {
     ""
 }

@@ -81,7 +81,7 @@ pub struct Stable {
 struct Attempt {
     ballot: Ballot,
     promises: Map<ProcessId, Option<Vote>>,
-    /// What a quorum of promises left to propose.
+    /// Value picked once a quorum has promised.
     value: Option<u32>,
 }
 
@@ -196,7 +196,8 @@ impl Algorithm for Paxos {
         ghost.observe(process, indication);
     }
 
-    /// Not who may propose: ballots are compared by their proposers too. Nor the coordinator of Fast Paxos.
+    /// Proposers are not interchangeable, because ballots are ordered by proposer too. Nor is the coordinator of Fast
+    /// Paxos.
     fn is_interchangeable(options: &Options, process: ProcessId, asked: bool) -> bool {
         !(asked || options.is_fast() && process == COORDINATOR)
     }
@@ -251,7 +252,7 @@ impl Paxos {
         self.accept(vote, ctx);
     }
 
-    /// Upon word of a ballot: gives up a lower one of its own.
+    /// Notes a ballot that it has heard of, and gives up a lower one of its own.
     fn note_ballot(&mut self, ballot: Ballot, ctx: &mut Context<'_, Self>) {
         self.stable.round = self.stable.round.max(ballot.round);
         if self.attempt.as_ref().is_none_or(|attempt| attempt.ballot >= ballot) {
@@ -345,7 +346,7 @@ impl Paxos {
     }
 }
 
-/// From this round on, overtaken proposers wait no longer than before.
+/// Round from which the backoff of an overtaken proposer stops growing.
 const MAX_BACKOFF_ROUND: u32 = 16;
 
 /// Sets the time after which a proposer tries a higher ballot.

@@ -95,7 +95,7 @@ fn validity(view: &Global<'_>) -> Option<Violation> {
     Some(Violation { process: Some(process), variable: "chosen", sentence })
 }
 
-/// Whether anybody has learned it or not.
+/// A value counts as chosen whether or not anybody has learned it.
 fn one_value_is_chosen(view: &Global<'_>) -> Option<Violation> {
     let (ghost, quorums) = (view.ghost(), Quorums::for_properties(view.options(), view.count()));
     let fast = ghost.accepted_fast.iter().filter(|(_, by)| Some(by.len() as u16) >= quorums.fast_votes);

@@ -9,7 +9,7 @@
 use super::{Options, Paxos};
 use crate::sim::prelude::*;
 
-/// Numbers of acceptors that are enough.
+/// Sizes of the quorums, in acceptors.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct Quorums {
     /// Phase 1: promises that let a proposer pick a value.

@@ -3,7 +3,7 @@
 use super::*;
 use crate::algorithms::words::{join_with_and, possessives};
 
-/// Sentence for a step; none where general words do.
+/// Sentence for a step; `None` where the generic sentence is enough.
 pub fn tell(step: &StepView<'_, Paxos>) -> Option<String> {
     let (me, after, count) = (step.me, step.after, step.processes);
     let before = step.before.unwrap_or(after);
@@ -56,7 +56,7 @@ pub fn tell(step: &StepView<'_, Paxos>) -> Option<String> {
         _ if step.ran_line("count") => {
             let promises = &after.attempt.as_ref()?.promises;
             let (have, Quorums { promises: enough, votes, .. }) = (promises.len(), *after.quorums);
-            // The votes are no reason for more promises than it takes to meet them.
+            // This reason holds only if the quorum of promises is the smallest that meets every quorum of votes.
             if is_flexible && enough + votes == count + 1 {
                 return Some(format!(
                     "{me} has {have} of {count} promises and needs {enough}, because any {votes} may have chosen a value."
@@ -108,7 +108,7 @@ pub fn tell(step: &StepView<'_, Paxos>) -> Option<String> {
     })
 }
 
-/// What the promises leave to a proposer that has enough of them.
+/// Sentence for a proposer that has enough promises and picks its value.
 fn tell_pick(step: &StepView<'_, Paxos>, attempt: &Attempt) -> Option<String> {
     let (me, count) = (step.me, step.processes);
     let (value, have) = (attempt.value?, attempt.promises.len());

@@ -87,7 +87,7 @@ impl Appearance for Pbft {
 }
 
 impl Replica {
-    /// Phase of the first request that is not executed yet, with those who say the same of it; else the last request.
+    /// Phase of the first unexecuted request, with the replicas whose votes match it; else the last executed request.
     fn held(&self, options: &Options) -> Holdings {
         let done = self.last_executed();
         if self.is_changing_view {
@@ -101,7 +101,7 @@ impl Replica {
             return last.map_or(Holdings::default(), |last| Holdings { settled: true, ..last });
         };
         let (quorum, all) = (options.quorum() as u16, options.replicas);
-        // The primary's own word is its PRE-PREPARE.
+        // The primary sends no PREPARE: its PRE-PREPARE counts as one.
         let (phase, votes, enough) = match slot.is_prepared {
             false => ("pre-prepared", &self.prepares, (quorum - 1, all - 1)),
             true => ("prepared", &self.commits, (quorum, all)),

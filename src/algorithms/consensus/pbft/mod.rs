@@ -28,10 +28,10 @@ pub use view_change::requests_of_new_view;
 use crate::algorithms::replication::client::{Answer, BUSY, Client, Command, CommandLog, Request};
 use crate::sim::prelude::*;
 
-/// A request, or nothing: a number that a new view leaves empty.
+/// Request of a sequence number; `None` is the null request with which a new view fills a gap.
 pub type SlotRequest = Option<Command>;
 
-/// State of a process: it plays one part for good.
+/// State of a process, which is a replica or a client for the whole run.
 #[allow(clippy::large_enum_variant, reason = "nearly all processes are replicas")]
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Pbft {
@@ -61,7 +61,7 @@ pub struct Replica {
     log: CommandLog,
     /// Requests that it has heard of and not executed.
     pending: Vec<Command>,
-    /// h: up to here enough replicas have the same state.
+    /// h: sequence number of the last stable checkpoint.
     stable_checkpoint: u32,
     checkpoints: Map<u32, Map<ProcessId, u64>>,
     /// View changes, by new view and sender.
@@ -92,6 +92,7 @@ pub struct Options {
     replicas: u16,
     #[option(ms)]
     timeout: u64,
+    /// K: number of requests between checkpoints.
     checkpoint: u32,
     small_quorum: bool,
     execute_prepared: bool,
@@ -224,7 +225,7 @@ impl Algorithm for Pbft {
 
 const HAS_CRASHED: &str = "it has crashed, and takes no part any more";
 
-/// All processes that are not clients.
+/// Number of processes that are not clients.
 fn replica_count(settings: &PlanSettings<'_>) -> u16 {
     let clients = u16::try_from(settings.number("clients")).unwrap_or(1);
     settings.processes().saturating_sub(clients).max(1)

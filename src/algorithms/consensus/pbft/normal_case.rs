@@ -44,7 +44,7 @@ impl Replica {
         }
     }
 
-    /// Notes a request that must be executed some day, and watches whether the primary sees to that.
+    /// Notes a request as pending, and starts the timer that watches the primary.
     pub(super) fn add_pending(&mut self, command: Command, ctx: &mut Ctx<'_>) {
         if self.pending.contains(&command) || self.log.find(&command).is_some() {
             return;
@@ -55,7 +55,7 @@ impl Replica {
         }
     }
 
-    /// The primary's: the next number for a request that has none.
+    /// At the primary: assigns the next sequence number to a request that has none.
     pub(super) fn assign_number(&mut self, command: Command, ctx: &mut Ctx<'_>) {
         let view = self.view;
         let has_number = self.slots.values().any(|slot| slot.view == view && slot.request == Some(command));
@@ -69,7 +69,7 @@ impl Replica {
         ctx.send_all(ctx.options().all_replicas(), &Message::PrePrepare { view, number, request: Some(command) });
     }
 
-    /// Takes a request for that of this number in the current view.
+    /// Records the request of this sequence number in the current view.
     pub(super) fn accept(&mut self, number: u32, request: SlotRequest) {
         let certificate = self.slots.get(&number).and_then(|slot| slot.certificate);
         let slot = Slot { view: self.view, request, is_prepared: false, is_committed: false, certificate };
@@ -106,7 +106,7 @@ impl Replica {
         self.prepare(number, request, ctx);
     }
 
-    /// A backup's: tells the others what the primary has said.
+    /// At a backup: sends PREPARE for the primary's PRE-PREPARE.
     pub(super) fn prepare(&mut self, number: u32, request: SlotRequest, ctx: &mut Ctx<'_>) {
         ctx.step("prepare");
         let view = self.view;
@@ -133,14 +133,14 @@ impl Replica {
         self.advance_slot(number, ctx);
     }
 
-    /// Whether enough say the same of a number to go on with it.
+    /// Moves a slot on to prepared, and to committed, if it has enough matching votes.
     fn advance_slot(&mut self, number: u32, ctx: &mut Ctx<'_>) {
         let (view, options) = (self.view, ctx.options());
         let Some(slot) = self.slots.get_mut(&number).filter(|slot| slot.view == view) else { return };
         let count_matching = |votes: &Map<(u32, u32), Map<ProcessId, SlotRequest>>| {
             votes.get(&(view, number)).into_iter().flat_map(Map::values).filter(|other| **other == slot.request).count()
         };
-        // The primary's own word is its PRE-PREPARE.
+        // The primary sends no PREPARE: its PRE-PREPARE counts as one.
         let enough = if options.small_quorum { options.max_faulty() } else { options.quorum() - 1 };
         if !slot.is_prepared && count_matching(&self.prepares) >= enough {
             ctx.step("prepared");
@@ -215,7 +215,7 @@ impl Replica {
         self.ask_for_missing(ctx);
     }
 
-    /// Takes this checkpoint for stable.
+    /// Makes this checkpoint the stable one, and discards the protocol state up to it.
     pub(super) fn make_stable(&mut self, number: u32) {
         if number <= self.stable_checkpoint {
             return;

@@ -4,7 +4,7 @@
 use super::*;
 use crate::algorithms::words::timer_duration;
 
-/// Sentence for a step; none where general words do.
+/// Sentence for a step; `None` where the generic sentence is enough.
 pub fn tell(step: &StepView<'_, Pbft>) -> Option<String> {
     let from = step.sender().unwrap_or(step.me);
     match (step.after, step.before?) {
@@ -100,7 +100,7 @@ fn tell_replica(step: &StepView<'_, Pbft>, from: ProcessId, before: &Replica, af
     })
 }
 
-/// What a replica does about the number of a request.
+/// Sentence for a message of the agreement on a sequence number, of a checkpoint, or of catching up.
 fn tell_message(
     step: &StepView<'_, Pbft>,
     from: ProcessId,
@@ -143,7 +143,7 @@ fn tell_message(
                 format!("{from} has heard the same too: {me} knows already that enough have.")
             }
             Some(_) => {
-                // The primary’s own word is its PRE-PREPARE.
+                // The primary sends no PREPARE: its PRE-PREPARE counts as one.
                 let have = count_matching(&after.prepares, (*view, *number), request) + 1;
                 format!("{from} has heard the same for number {number}: {me} knows this of {}.", replicas_text(have))
             }

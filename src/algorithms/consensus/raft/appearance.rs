@@ -157,7 +157,7 @@ impl Variables for Stable {
     }
 }
 
-/// A log in words: all of it, or of a long one the newest entries. Nobody reads more, and every step writes it anew.
+/// The log for the inspector. A long one is cut to its newest entries, because this is rebuilt at every step.
 fn log_value(log: &Log, compacted: u32) -> Value {
     const MAX_SHOWN: u32 = 100;
     let hidden = log.last_index().saturating_sub(MAX_SHOWN).max(compacted);

@@ -49,7 +49,7 @@ impl Command {
         }
     }
 
-    /// Words for a narrow cell.
+    /// Text for a narrow cell.
     pub fn short_text(self) -> String {
         match self {
             Command::Members { old: Group::NONE, new } => format!("n={}", new.size()),
@@ -76,12 +76,13 @@ impl Raft {
         self.has_write_between(x, *self.forgotten_up_to, index)
     }
 
+    /// Whether an entry strictly between these two indices writes the value `x`.
     pub(super) fn has_write_between(&self, x: u32, after: u32, before: u32) -> bool {
         let is_write = |entry: LogEntry| matches!(Command::of(entry), Command::Write(y) | Command::Repeat(y) if x == y);
         (after.saturating_add(1)..before).any(|index| self.log.get(index).is_some_and(is_write))
     }
 
-    /// Notes for the checks when this entry, which is being applied, does again what was done.
+    /// Notes for the properties if applying this entry makes a write take effect a second time.
     pub(super) fn note_repetition(&mut self, index: u32, entry: LogEntry) {
         if let Command::Repeat(x) = Command::of(entry)
             && !self.is_duplicate(x, index)

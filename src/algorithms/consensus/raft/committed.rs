@@ -57,7 +57,8 @@ impl Committed {
     }
 }
 
-/// How many of these entries were committed in terms before this one. `terms`: since which index in which term.
+/// Number of the first `entries` entries that were committed before `term`. `terms` holds each term with the first
+/// index committed in it.
 pub(super) fn committed_before(term: u32, entries: u32, terms: &[(u32, u32)]) -> u32 {
     let later = terms.iter().rev().take_while(|&&(committed_in, _)| committed_in >= term).last();
     later.map_or(entries, |&(_, first)| first - 1)

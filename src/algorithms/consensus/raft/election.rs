@@ -17,7 +17,7 @@ impl Raft {
             last_applied,
             ..Raft::default()
         };
-        // What is on the disk counts again.
+        // The properties must look at the restored log.
         *raft.last_change = StateChange::Written;
         raft.restore_state(ctx);
         raft.set_election_deadline(ctx);
@@ -30,7 +30,7 @@ impl Raft {
             ctx.step("loyal");
             return self.set_election_deadline(ctx);
         }
-        // It may still be needed until that is committed.
+        // A removed server may still be needed until its removal is committed.
         let is_settled = self.members.index <= self.commit_index;
         if !self.has_fixed_members() && !self.members.contains(ctx.me()) && is_settled {
             ctx.step("outside");
@@ -169,7 +169,7 @@ impl Raft {
         }
     }
 
-    /// Notes an answer. Have enough said yes?
+    /// Counts an answer. Returns whether it is a yes and a quorum has said yes.
     fn count_vote(&mut self, from: ProcessId, granted: bool, ctx: &mut Context<'_, Self>) -> bool {
         if granted {
             ctx.step("count");
@@ -234,7 +234,7 @@ impl Raft {
         self.refused.clear();
     }
 
-    /// Takes this server for the leader, with pre-vote for as long as no election can be due anywhere.
+    /// Sets the known leader. With pre-vote it is forgotten after the shortest election timeout of silence.
     fn set_leader(&mut self, leader: Option<ProcessId>, ctx: &mut Context<'_, Self>) {
         self.leader = leader;
         if leader.is_some() {

@@ -21,7 +21,8 @@ pub struct Lease {
 }
 
 impl Raft {
-    /// Upon word from a leader, and upon recovery, since it may have heard from one before.
+    /// With leases: votes for nobody for the shortest election timeout. Called upon word from a leader, and upon
+    /// recovery, since it may have heard from one before.
     pub(super) fn grant_lease(&mut self, ctx: &mut Context<'_, Self>) {
         if ctx.options().lease {
             self.lease.withholds_vote = !ctx.options().disloyal;
@@ -38,7 +39,7 @@ impl Raft {
         self.lease.withholds_vote
     }
 
-    /// Whether it must not even take notice of this request for a vote.
+    /// Whether the message asks for a vote while a lease is in force, so that even its term is ignored.
     pub(super) fn is_barred_by_lease(&self, message: &Message, ctx: &Context<'_, Self>) -> bool {
         let has_lease =
             if ctx.options().lease_in_rounds { self.lease.confirmed_round.is_some() } else { self.holds_lease(ctx) };
@@ -79,7 +80,7 @@ impl Raft {
             let rounds = u64::from(self.reads.round - confirmed) + 1;
             return rounds * ctx.options().heartbeat <= ctx.options().election_timeout;
         }
-        // A read counts as a round too, without a beginning of its own: then the one before it is early enough.
+        // A read counts as a round too, but has no start time: that of the round before is a safe lower bound.
         let began =
             self.lease.round_starts.iter().filter(|(round, _)| **round <= confirmed).map(|(_, began)| *began).max();
         began.is_some_and(|began| gives_lease(began, ctx))

@@ -11,9 +11,9 @@ pub struct Group(pub(super) u16);
 /// Membership according to the last entry about it, committed or not.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Members {
-    /// The place of that entry; 0 at the start.
+    /// Log index of that entry; 0 at the start.
     pub index: u32,
-    /// While servers join or leave: those of before. Otherwise empty.
+    /// The old group during joint consensus; otherwise empty.
     pub old: Group,
     pub new: Group,
 }
@@ -49,7 +49,7 @@ impl FromIterator<ProcessId> for Group {
     }
 }
 
-/// Up to which entry at least `quorum` servers have the log, if each has it up to one of these.
+/// Greatest index that at least `quorum` logs reach, given the last index of each.
 pub(super) fn quorum_index(quorum: usize, ends: impl Iterator<Item = u32> + Clone) -> Option<u32> {
     let holders = |end: u32| ends.clone().filter(|other| *other >= end).count();
     ends.clone().filter(|end| holders(*end) >= quorum).max()
@@ -65,7 +65,8 @@ impl Members {
         self.groups().any(|group| group.contains(server))
     }
 
-    /// The last entry that a majority of each group holds. `match_index`: up to which entry a server has the log.
+    /// Greatest index that a majority of each group holds. `match_index` gives the index up to which a server has the
+    /// log.
     pub fn majority_index(&self, match_index: impl Fn(ProcessId) -> u32) -> u32 {
         let of_group =
             |group: Group| quorum_index(usize::from(group.majority()), group.servers().map(&match_index)).unwrap_or(0);
@@ -84,7 +85,7 @@ impl Members {
 }
 
 impl Raft {
-    /// Whether these servers may decide.
+    /// Whether the servers that agree are a quorum.
     pub(super) fn is_quorum(&self, agrees: impl Fn(ProcessId) -> bool, ctx: &Context<'_, Self>) -> bool {
         if self.has_fixed_members() {
             return ctx.all().filter(|server| agrees(*server)).count() >= ctx.options().quorum(ctx.count());
@@ -96,7 +97,7 @@ impl Raft {
         *self.members == Members::default()
     }
 
-    /// Reads in the log who decides.
+    /// Sets `members` from the last membership entry of the log.
     pub(super) fn reload_members(&mut self, ctx: &Context<'_, Self>) {
         if ctx.options().members == 0 {
             return;

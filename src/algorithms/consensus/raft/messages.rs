@@ -31,7 +31,7 @@ pub enum Message {
         term: u32,
         success: bool,
         index: u32,
-        /// As in what it answers.
+        /// The round of the message that it answers.
         round: Added<u32>,
     },
     /// Would you vote for me in `next_term`? The sender is not in that term yet.

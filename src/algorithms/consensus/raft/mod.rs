@@ -65,13 +65,13 @@ pub struct Raft {
     lease: Added<Lease>,
     /// With check-quorum: who has answered since this leader last looked.
     heard_from: Added<Set<ProcessId>>,
-    // What is used only where the plan asks for it.
-    /// Everything up to here is in its snapshot, and no more in its log.
+    // For optional features.
+    /// Index of the last entry that its snapshot covers.
     snapshot_index: Added<u32>,
     members: Added<Members>,
     /// Clients may repeat their writes.
     has_sessions: Added<bool>,
-    /// Up to here it has forgotten which writes were whose.
+    /// Index up to which it has forgotten which client made which write.
     forgotten_up_to: Added<u32>,
     /// For the checks: a write that took effect twice.
     executed_twice: Added<Option<u32>>,
@@ -161,7 +161,8 @@ impl Algorithm for Raft {
                 if term < self.current_term =>
             {
                 ctx.step("stale");
-                // Who asks may lead this term by the time that the answer comes, and must not take it for one to its own rounds.
+                // Round 0: the sender may lead this term by the time the answer arrives, and must not count it for a
+                // round of its own.
                 self.send_appended(from, false, index, Added(0), ctx);
             }
             Message::InstallSnapshot { snapshot, round, .. } => self.upon_snapshot(from, snapshot, round, ctx),

@@ -8,20 +8,22 @@ use super::committed::{Committed, committed_before};
 use super::{Command, Group, Indication, Raft, StateChange};
 use crate::sim::prelude::*;
 
-/// What an omniscient observer remembers. All that a copy would have to allocate is shared, for every commit makes one.
+/// What an omniscient observer remembers. Collections are shared, because every commit clones the ghost.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Ghost {
     leaders: Rc<Leaders>,
+    /// First term with two leaders, and both of them.
     rival_leaders: Option<(u32, ProcessId, ProcessId)>,
     /// Each process's last vote: term and candidate.
     votes: Rc<Map<ProcessId, (u32, ProcessId)>>,
+    /// First process that voted twice in a term, the term, and both candidates.
     second_vote: Option<(ProcessId, u32, ProcessId, ProcessId)>,
     /// What was applied at each index by the first process to do so, and who applied something else.
     applied: Log,
     contradiction: Option<(ProcessId, u32, LogEntry, LogEntry)>,
     /// In which term each entry was applied first: (term, the first index), in order.
     applied_terms: Rc<Vec<(u32, u32)>>,
-    /// Each leader's own log as it must still begin: its term, length and digest.
+    /// Prefix that each leader's log must keep: its term, length and digest.
     leader_logs: Rc<Map<ProcessId, (u32, u32, u64)>>,
     committed: Unhashed<Committed>,
     reads: Added<Reads>,
@@ -33,11 +35,12 @@ struct Reads {
     /// Of each read without an answer, by leader, term and round: how many entries had been applied somewhere when it was
     /// asked for.
     open: Map<(ProcessId, u32, u32), u32>,
-    /// The first answer that was older: by whom, of which entry, and how many there were.
+    /// First stale answer: the leader, the index that it read at, and the index that had been applied when it was
+    /// asked.
     stale: Option<(ProcessId, u32, u32)>,
 }
 
-/// Leader of each term. In blocks, so that of a long run's many terms a copy shares all but those that changed.
+/// Leader of each term, in blocks, so that a clone shares all blocks that have not changed.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 struct Leaders {
     blocks: Map<u32, Rc<Map<u32, ProcessId>>>,
@@ -225,7 +228,8 @@ fn log_matching(view: &GlobalState<'_, Raft>) -> Option<Violation> {
     })
 }
 
-/// Committed is what a majority has stored in its own term, known or not, and what a server took for committed.
+/// An entry counts as committed if a majority has stored it in its own term, known or not, or if a server has applied
+/// it.
 fn leader_completeness(view: &GlobalState<'_, Raft>) -> Option<Violation> {
     changed_server(view)?;
     let Ghost { applied, applied_terms: applied_in, committed, .. } = view.ghost();
@@ -333,7 +337,7 @@ fn applied_everywhere(view: &GlobalState<'_, Raft>) -> LivenessProgress {
     }
 }
 
-/// The votes for both leaders of a term: who is in both counts has voted twice.
+/// The votes for both leaders of a term: a server that is in both counts has voted twice.
 fn election_evidence(view: &GlobalState<'_, Raft>) -> Evidence {
     let Some((term, first, second)) = view.ghost().rival_leaders else { return Evidence::default() };
     let voted_for = |leader| view.process(leader).map_or(Vec::new(), |raft| raft.votes.iter().copied().collect());

@@ -28,7 +28,7 @@ impl Raft {
         self.replicate(ctx);
     }
 
-    /// Upon a write or the heartbeat: sends every other server what it lacks, if only nothing.
+    /// Upon a write or the heartbeat: sends every other server the entries that it lacks, possibly none.
     pub(super) fn replicate(&mut self, ctx: &mut Context<'_, Self>) {
         ctx.step("replicate");
         self.begin_round(ctx);

@@ -3,7 +3,7 @@
 use super::*;
 use crate::algorithms::words::{names, possessives};
 
-/// Sentence for a step; none where general words do.
+/// Sentence for a step; `None` where the generic sentence is enough.
 pub fn tell(step: &StepView<'_, Raft>) -> Option<String> {
     let me = step.me;
     if let Some(reason) = step.ignore_reason() {
@@ -235,7 +235,7 @@ fn tell_ignored(step: &StepView<'_, Raft>, reason: &str) -> Option<String> {
     })
 }
 
-/// What the entry at this place writes.
+/// Text for the entry at this index.
 fn entry_text(server: &Raft, index: u32) -> String {
     match server.log.get(index).map(Command::of) {
         Some(Command::Members { .. }) => "the change".to_owned(),

@@ -20,7 +20,7 @@ impl Appearance for TwoGenerals {
         super::words::tell(step)
     }
 
-    /// The ladder of knowledge: each message that arrives is one more “knows that”.
+    /// One cell for each message received: each adds one level of “knows that”.
     fn holdings(&self, _: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
         let cells = self.got.iter().map(|number| HeldCell::new("", number)).collect();
         let words = self.decision.map_or("", |decision| match decision {

@@ -18,14 +18,15 @@ pub use scenarios::scenarios;
 use crate::sim;
 use crate::sim::prelude::*;
 
-/// State of a general, with the variables of the listing.
+/// State of a general, with the variables of the pseudocode.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Variables)]
 pub struct TwoGenerals {
-    /// A, who proposes, and to whom the even messages go.
+    /// Whether this is A, who proposes, and to whom the even messages go.
     #[variable(skip)]
     is_proposer: bool,
     /// When to attack, in ms, once it is known.
     plan: Option<u32>,
+    /// Numbers of the messages received.
     got: Set<u32>,
     /// The number of its last message while that is unanswered.
     unanswered: Option<u32>,
@@ -66,6 +67,7 @@ pub enum Indication {
 
 #[derive(Clone, Copy, Debug, Options)]
 pub struct Options {
+    /// k: number of messages in the handshake.
     length: u32,
     #[option(ms)]
     deadline: u64,

@@ -2,7 +2,7 @@
 
 use super::*;
 
-/// Sentence for a step; none where general words do.
+/// Sentence for a step; `None` where the generic sentence is enough.
 pub fn tell(step: &StepView<'_, TwoGenerals>) -> Option<String> {
     let (me, after) = (step.me, step.after);
     match step.ignore_reason() {

@@ -7,7 +7,7 @@ use crate::sim::prelude::*;
 /// State that one replica hands to another.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct ReplicaState {
-    /// The latest view in which the sender was normal: the log is a beginning of the log of that view's primary.
+    /// The latest view in which the sender was normal: the log is a prefix of the log of that view's primary.
     pub(super) last_normal: u32,
     pub(super) log: CommandLog,
     pub(super) commit: u32,
@@ -19,7 +19,7 @@ impl ReplicaState {
     }
 }
 
-/// Messages of the paper. `op` is a place in the log, from 1, and `commit` the last place known to be committed.
+/// Messages of the paper. `op` is an index of the log, from 1, and `commit` the last index known to be committed.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Message)]
 pub enum Message {
     #[message("REQUEST", "REQ", Ask)]

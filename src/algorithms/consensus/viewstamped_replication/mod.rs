@@ -29,7 +29,7 @@ use crate::algorithms::replication::client::{BUSY, Client, Command, CommandLog, 
 use crate::sim::prelude::*;
 use replica::Status;
 
-/// State of a process: it plays one part for good.
+/// State of a process, which is a replica or a client for the whole run.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum ViewstampedReplication {
     /// One of the processes that keep the log.

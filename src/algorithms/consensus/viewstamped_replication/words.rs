@@ -5,7 +5,7 @@ use crate::algorithms::{replication::words::command_text, words::timer_duration}
 
 type Told<'a> = StepView<'a, ViewstampedReplication>;
 
-/// Sentence for a step; none where general words do.
+/// Sentence for a step; `None` where the generic sentence is enough.
 pub fn tell(step: &Told<'_>) -> Option<String> {
     let me = step.me;
     if matches!(step.cause, StepCause::Start) {

@@ -43,7 +43,7 @@ impl Appearance for Zab {
         let cells = self.stable.history.iter().zip(1..).map(cell).collect();
         let mut summary = ProcessSummary { cells, first: 1, ..ProcessSummary::default() };
         let progress = match &self.phase {
-            // Its own are among them.
+            // The count includes its own.
             Phase::Discovering { epoch: None, epochs, .. } => {
                 Some(("epochs", epochs.keys().copied().collect::<Vec<_>>(), processes / 2 + 1))
             }

@@ -4,7 +4,7 @@ use super::{Ctx, Message, Phase, Stable, Timer, Transaction, Zab};
 use crate::sim::prelude::*;
 
 impl Zab {
-    /// Gives up its leader, or to lead.
+    /// Stops following or leading, and waits for a leader.
     pub(super) fn start_looking(&mut self, ctx: &mut Ctx<'_>) {
         if matches!(self.phase, Phase::Leading { .. }) {
             ctx.cancel_timer(Timer::HeartbeatDue);
@@ -26,7 +26,7 @@ impl Zab {
         // Of two that want to lead at once, the first by name does.
         let gives_way = match self.phase {
             Phase::Discovering { epoch: None, .. } => from < ctx.me(),
-            // Whom it follows may have begun anew.
+            // The process that it follows may have started over.
             Phase::Following { leader, synced: false } => from <= leader,
             _ => false,
         };
@@ -107,7 +107,7 @@ impl Zab {
         self.submit_if_new(ctx);
     }
 
-    /// A command that was asked for while there was no leader.
+    /// Submits the client's command unless it is in the history: it may have been requested while there was no leader.
     fn submit_if_new(&mut self, ctx: &mut Ctx<'_>) {
         let command = self.client.command(ctx.me());
         if command.is_some_and(|command| !self.stable.history.iter().any(|known| known.command == command)) {

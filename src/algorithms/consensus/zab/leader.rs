@@ -139,7 +139,7 @@ impl Zab {
         }
     }
 
-    /// Looks again when every follower that lost its leader would have given up too.
+    /// Schedules the next check of its majority, after the longest time that a follower waits for a leader.
     fn set_majority_timer(&self, ctx: &mut Ctx<'_>) {
         if ctx.options().gives_up {
             ctx.set_timer(Timer::MajorityDue, ctx.options().timeout + ctx.options().spread);

@@ -31,6 +31,7 @@ pub enum Message {
     AckLeader { epoch: u32, length: u32 },
     #[message("PROPOSE", "PROP", Payload)]
     Propose {
+        /// Index of the transaction in the history, from 1.
         place: u32,
         #[field(with = transaction_value)]
         transaction: Transaction,

@@ -23,7 +23,7 @@ pub use scenarios::scenarios;
 use crate::algorithms::replication::client::{Answer, BUSY, Client, Command, CommandLog, Request};
 use crate::sim::prelude::*;
 
-/// A change: which leader has ordered it, as its how manyth, and what it is.
+/// A command with its zxid: the epoch of the leader that ordered it, and its number within that epoch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Transaction {
     pub epoch: u32,
@@ -221,7 +221,7 @@ impl Zab {
         }
     }
 
-    /// Delivers the history up to this place, and executes it.
+    /// Delivers the history up to this index, and executes it.
     fn deliver(&mut self, until: u32, ctx: &mut Ctx<'_>) {
         while self.delivered < until.min(self.history_len()) {
             ctx.step("deliver");

@@ -8,9 +8,9 @@ use crate::sim::prelude::*;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Ghost {
     clients: AtomicityMonitor,
-    /// First transaction that was delivered at each place.
+    /// First transaction that was delivered at each index.
     delivered: Vec<Transaction>,
-    /// The first who delivered something else.
+    /// First process that delivered another transaction, with the index.
     conflict: Option<(ProcessId, u32)>,
 }
 

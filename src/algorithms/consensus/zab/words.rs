@@ -4,7 +4,7 @@ use super::*;
 use crate::algorithms::replication::words::command_text;
 use crate::algorithms::words::timer_duration;
 
-/// Sentence for a step; none where general words do.
+/// Sentence for a step; `None` where the generic sentence is enough.
 pub fn tell(step: &StepView<'_, Zab>) -> Option<String> {
     let (me, after) = (step.me, step.after);
     let before = step.before.unwrap_or(after);
@@ -60,11 +60,11 @@ pub fn tell(step: &StepView<'_, Zab>) -> Option<String> {
     })
 }
 
-/// What a process does that leads, or wants to.
+/// Sentence for a message at a process that leads, or wants to.
 fn tell_leader(step: &StepView<'_, Zab>, from: ProcessId, before: &Zab, message: &Message) -> Option<String> {
     let (me, after, count) = (step.me, step.after, step.processes);
     let epoch = after.stable.accepted_epoch.0.max(after.stable.current_epoch);
-    // How many have stored the history up to this place, with the leader itself.
+    // Number of processes that have stored the history up to this index, the leader included.
     let count_copies = |index: u32| match &after.phase {
         Phase::Leading { acked, .. } => acked.values().flatten().filter(|length| **length >= index).count() + 1,
         _ => 0,
@@ -134,7 +134,7 @@ fn has_acked(leader: &Zab, follower: ProcessId, length: u32) -> bool {
     acked.get(&follower).copied().flatten().is_some_and(|known| known >= length)
 }
 
-/// What a process does that follows a leader.
+/// Sentence for a message at a follower.
 fn tell_follower(step: &StepView<'_, Zab>, from: ProcessId, before: &Zab, message: &Message) -> Option<String> {
     let (me, after) = (step.me, step.after);
     Some(match message {

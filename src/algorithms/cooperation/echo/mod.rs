@@ -26,7 +26,7 @@ pub struct Echo {
     waves: Map<ProcessId, Wave>,
 }
 
-/// Part of a process in a wave, with the variables of the listing.
+/// Part of a process in a wave, with the variables of the pseudocode.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Wave {
     /// Neighbour from which the wave came first. The initiator has no parent.

@@ -3,7 +3,7 @@
 use super::*;
 use crate::algorithms::words::neighbour_names;
 
-/// Sentence for a step; none where general words do.
+/// Sentence for a step; `None` where the generic sentence is enough.
 pub fn tell(step: &StepView<'_, Echo>) -> Option<String> {
     let (me, after) = (step.me, step.after);
     let told: Vec<ProcessId> = step.sent().map(|(to, _)| to).collect();

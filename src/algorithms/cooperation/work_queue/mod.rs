@@ -37,7 +37,7 @@ pub const STORAGE: ProcessId = ProcessId(1);
 /// Tasks are numbered from 1.
 pub type TaskId = u32;
 
-/// State of a process: it plays one part for good.
+/// State of a process, which is the supervisor, the storage or a worker for the whole run.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum WorkQueue {
     Supervisor(Supervisor),
@@ -45,7 +45,7 @@ pub enum WorkQueue {
     Worker(Worker),
 }
 
-/// A task as it was handed out, with the fencing token of this time.
+/// A task as it was handed out, with the fencing token of that lease.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub struct Lease {
     pub task: TaskId,
@@ -150,7 +150,7 @@ impl Algorithm for WorkQueue {
 
     const CARD: Card = card::CARD;
     const HINTS: Hints = Hints {
-        random_reaches_state: false, // Nothing is drawn.
+        random_reaches_state: false, // Uses no random numbers.
         ..Hints::DEFAULT
     };
     const CORRECTIONS_SINCE_2: &'static [&'static str] =

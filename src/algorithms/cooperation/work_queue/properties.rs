@@ -6,13 +6,13 @@ use crate::sim::prelude::*;
 /// What the observer remembers of every task.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Ghost {
-    /// Whose result was noted.
+    /// Worker and token of the result that the supervisor has noted for each task.
     results: Map<TaskId, (ProcessId, u32)>,
     /// The first task whose result was replaced.
     replaced_result: Option<(TaskId, ProcessId, ProcessId)>,
     /// The greatest token with which an output was stored.
     max_tokens: Map<TaskId, u32>,
-    /// The first output that took the place of a newer one, and the token of that.
+    /// First output that replaced a newer one, with the token of the newer one.
     stale_output: Option<(Lease, u32)>,
     paid: Set<TaskId>,
     /// The first task that was paid for twice.

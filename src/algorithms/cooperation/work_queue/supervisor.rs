@@ -8,7 +8,7 @@ use crate::sim::prelude::*;
 pub struct Supervisor {
     /// On stable storage as well.
     pub(super) tasks: Map<TaskId, Task>,
-    /// The workers that wait for a task, the first one first.
+    /// The workers that wait for a task, in the order in which they asked.
     pub(super) idle: Vec<ProcessId>,
 }
 

@@ -102,7 +102,7 @@ impl Worker {
         self.enter_state(self.state, ctx);
     }
 
-    /// Sends what this state is about, and again until there is an answer.
+    /// Enters a state, sends its message, and sets the timer that resends it.
     fn enter_state(&mut self, state: WorkerState, ctx: &mut Ctx<'_>) {
         self.state = state;
         match state {

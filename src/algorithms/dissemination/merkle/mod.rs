@@ -19,7 +19,7 @@ pub use tree::{Hashes, root};
 
 use crate::sim::prelude::*;
 
-/// Version of an entry: of two, the greater number counts, and of two alike the later process.
+/// Version of an entry: the greater number wins, and on a tie the greater process.
 pub type Version = (u32, ProcessId);
 
 /// Entries by their keys. Only the versions are kept: to compare copies, the values do not matter.

@@ -50,7 +50,7 @@ pub fn all() -> &'static [Property<Merkle>] {
 
 type Global<'a> = GlobalState<'a, Merkle>;
 
-/// Each replica has compared itself with all others.
+/// Time until each replica has compared itself with all others, in microseconds.
 fn convergence_bound(view: &Global<'_>, delay: u64) -> u64 {
     let options = view.options();
     u64::from(view.count()) * options.period + 2 * u64::from(options.depth + 4) * delay

@@ -3,7 +3,7 @@
 use super::{KEYS, Store};
 use crate::sim::prelude::*;
 
-/// Number of the root. Below node n stand 2n and 2n + 1.
+/// Number of the root. The children of node n are 2n and 2n + 1.
 pub const ROOT: u32 = 1;
 
 /// Hashes of all nodes of a tree, in the order of their numbers, the root first.
@@ -48,7 +48,8 @@ pub fn range_of(key: u32, depth: u32) -> u32 {
     key * (1 << depth) / KEYS
 }
 
-/// Root hash over these leaves; the left part has the greatest power of two of them below their number. `None` without leaves.
+/// Root hash over these leaves; `None` without leaves. The left subtree takes the greatest power of two that is less
+/// than their count.
 pub fn root<H: Clone>(leaves: &[H], join: &impl Fn(&H, &H) -> H) -> Option<H> {
     match leaves {
         [] => None,

@@ -2,7 +2,7 @@
 
 use super::*;
 
-/// Sentence for a step; none where general words do.
+/// Sentence for a step; `None` where the generic sentence is enough.
 pub fn tell(step: &StepView<'_, Merkle>) -> Option<String> {
     let (me, after, before) = (step.me, step.after, step.before?);
     // Takes over an older entry: versions do not count here.
@@ -48,7 +48,7 @@ pub fn tell(step: &StepView<'_, Merkle>) -> Option<String> {
     })
 }
 
-/// A process compares hashes of another one with its own.
+/// Sentence for a process that compares the hashes of another one with its own.
 fn tell_comparison(step: &StepView<'_, Merkle>, from: ProcessId, nodes: &[(u32, u64)]) -> String {
     let (me, hashes) = (step.me, &step.after.hashes);
     let differ = nodes.iter().filter(|(node, hash)| hashes.at(*node) != *hash).map(|(node, _)| *node);
@@ -77,7 +77,7 @@ fn first_leaf(hashes: &Hashes) -> u32 {
     (0..u32::BITS).map(|level| 1 << level).find(|node| hashes.is_leaf(*node)).unwrap_or(tree::ROOT)
 }
 
-/// “keys 8 to 15”: what stands below a node of the tree
+/// The keys under a node of the tree: “keys 8 to 15”.
 fn keys_text(node: u32) -> String {
     let width = KEYS >> node.ilog2();
     let first = (node - (1 << node.ilog2())) * width;

@@ -15,7 +15,8 @@ impl Appearance for Plumtree {
         super::words::tell(step)
     }
 
-    /// The network from whoever broadcast last. A link is a branch as long as one end sends whole messages over it.
+    /// The network, rooted at the process that has broadcast most. A link is a branch as long as it is eager at one
+    /// end.
     fn shape(view: &GlobalState<'_, Self>) -> Option<Shape> {
         let sent = view.live().filter(|(_, state)| state.sent > 0).max_by_key(|(_, state)| state.sent);
         let is_eager = |from, to| view.process(from).is_some_and(|state: &Self| state.eager.contains(&to));

@@ -32,11 +32,11 @@ pub enum Message {
     },
 }
 
-/// This message should have come by now.
+/// Timeout for a message that was announced and has not arrived.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Timer(pub BroadcastId);
 
-/// There is one timer for each message, so they cannot be listed. No group has more processes than this.
+/// Upper bound on the number of processes, for packing a message's identifier into a timer key.
 const MAX_PROCESSES: u32 = 64;
 
 impl sim::Timer for Timer {

@@ -21,19 +21,20 @@ use crate::algorithms::broadcast::reliable::{BroadcastId, Data, Deliveries, broa
 use crate::algorithms::broadcast::sequencer::{Indication, Request};
 use crate::sim::prelude::*;
 
-/// State of a process, with the variables of the listing.
+/// State of a process, with the variables of the pseudocode.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Variables)]
 pub struct Plumtree {
     /// Neighbours that get each message at once.
     eager: Set<ProcessId>,
     /// Neighbours that are only told of it.
     lazy: Set<ProcessId>,
-    /// What it has, and over how many links that came.
+    /// Payload and hop count of each message received.
     #[variable(with = appearance::received_value)]
     received: Map<BroadcastId, (u32, u32)>,
-    /// What it has only heard of, from whom, and over how many links they got it.
+    /// Messages that were only announced: by whom, and with which hop count.
     #[variable(with = appearance::missing_value)]
     missing: Map<BroadcastId, Vec<(ProcessId, u32)>>,
+    /// Number of its own broadcasts.
     sent: u32,
     /// Outside of the assumptions: it has crashed and come back.
     #[variable(skip)]
@@ -153,7 +154,7 @@ impl Plumtree {
         self.shorten_path(from, round, &announced, ctx);
     }
 
-    /// Delivers a message and passes it on: whole to some neighbours, and word of it to the others.
+    /// Delivers a message and passes it on: GOSSIP to eager neighbours, IHAVE to lazy ones.
     fn deliver(&mut self, data: &Data<u32>, round: u32, from: Option<ProcessId>, ctx: &mut Ctx<'_>) {
         self.received.insert(data.key, (data.payload, round));
         ctx.indicate(Indication::Deliver(data.clone()));
@@ -166,7 +167,7 @@ impl Plumtree {
         }
     }
 
-    /// Takes a lazy link into the tree in place of the one over which the message came, if that way is much shorter.
+    /// Takes a lazy link into the tree in place of the one over which the message came, if that path is much shorter.
     fn shorten_path(&mut self, from: ProcessId, round: u32, announced: &[(ProcessId, u32)], ctx: &mut Ctx<'_>) {
         let threshold = ctx.options().threshold;
         let shorter = announced.iter().find(|(_, other)| threshold > 0 && round >= other + threshold);

@@ -50,7 +50,7 @@ pub(super) fn pull_verdict(items: &[Item]) -> Option<ReplyVerdict> {
     items.is_empty().then_some(ReplyVerdict::Same)
 }
 
-/// Otherwise the names say it: FRESH and STALE.
+/// Only an empty PULL-RESP needs a word for its verdict: the names FRESH and STALE say theirs.
 pub(super) fn verdict_word(_: u16, verdict: ReplyVerdict) -> &'static str {
     if verdict == ReplyVerdict::Same { verdict.word() } else { "" }
 }

@@ -52,14 +52,14 @@ struct RumorState {
     this_round: Added<RoundFlags>,
 }
 
-/// What the round that goes on has shown of a rumour.
+/// What has happened to a rumour in the current round.
 #[derive(Clone, Copy, Default, PartialEq, Eq, Hash)]
 struct RoundFlags {
     /// The process has heard it in this round.
     heard: bool,
-    /// Pull: who asked needed it …
+    /// Pull: some process that asked needed it.
     needed: bool,
-    /// … or had it already.
+    /// Pull: some process that asked had it already.
     unneeded: bool,
 }
 
@@ -335,7 +335,7 @@ impl RumorMongering {
         self.deliver_news(&fresh, ctx);
     }
 
-    /// News: keeps it, hands it up, spreads it.
+    /// Stores and indicates items that are new, and begins to spread them.
     fn deliver_news(&mut self, fresh: &[Item], ctx: &mut Ctx<'_>) {
         for &item in fresh {
             assert!(self.is_news(item), "{item} is delivered once");
@@ -384,7 +384,7 @@ impl RumorMongering {
             || options.pulls && (self.quiet_rounds < options.max_quiet_rounds || self.known.values().any(asked))
     }
 
-    /// Arms the round timer for this process's next beat, if there is anything to do then.
+    /// Arms the timer for this process's next round, if there is anything to do then.
     fn arm_round_timer(&mut self, ctx: &mut Ctx<'_>) {
         if self.is_timer_armed || !self.is_active(ctx.options()) {
             return;
@@ -408,7 +408,7 @@ impl RumorMongering {
         if !self.fixed_partners.is_empty() {
             return self.fixed_partners.clone(); // Variant: those of the first round.
         }
-        // The first steps of a shuffle of all others, in which only the few exchanged places are written down.
+        // A partial Fisher–Yates shuffle of all others, which records only the swapped indices.
         let (me, others) = (ctx.me().0, ctx.count() - 1);
         let mut exchanged: Map<u16, u16> = Map::new();
         let mut chosen = Vec::new();

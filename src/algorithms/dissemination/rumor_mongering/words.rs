@@ -3,7 +3,7 @@
 use super::*;
 use crate::algorithms::words::{join_with_and, names};
 
-/// Sentence for a step; none where general words do.
+/// Sentence for a step; `None` where the generic sentence is enough.
 pub fn tell(step: &StepView<'_, RumorMongering>) -> Option<String> {
     let me = step.me;
     Some(match &step.cause {
@@ -38,7 +38,7 @@ fn dropped_items(step: &StepView<'_, RumorMongering>) -> Vec<Item> {
     dropped.collect()
 }
 
-/// A round begins: the process judges the last one, tells others and asks them.
+/// Sentence for the start of a round: the process evaluates the last one, pushes and pulls.
 fn tell_round(step: &StepView<'_, RumorMongering>) -> Option<String> {
     let (me, before) = (step.me, step.before?);
     let (told, asks) = (step.ran_line("push"), step.ran_line("pull"));

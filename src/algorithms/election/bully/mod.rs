@@ -16,7 +16,7 @@ pub use scenarios::scenarios;
 
 use crate::sim::prelude::*;
 
-/// State of a process, with the variables of the listing.
+/// State of a process, with the variables of the card's pseudocode.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Variables)]
 pub struct Bully {
     #[variable(skip)]
@@ -25,7 +25,7 @@ pub struct Bully {
     state: State,
     /// ⊥ while an election is going on.
     leader: Option<ProcessId>,
-    /// For the properties alone: the process is back after a crash.
+    /// Whether the process has recovered from a crash. Only the properties read it.
     #[variable(skip)]
     recovered: bool,
 }
@@ -81,9 +81,13 @@ pub struct Options {
     answer_timeout: u64,
     #[option(ms)]
     coordinator_timeout: u64,
+    /// Variant: a candidate asks the higher processes, and leads without waiting for their answers.
     no_wait: bool,
+    /// Variant: a higher process answers ELECTION without starting an election itself.
     no_takeover: bool,
+    /// Variant: whoever has an answer waits for the new leader, however long it takes.
     no_second_try: bool,
+    /// Variant: a process that recovers waits until it hears of a leader.
     no_recovery_election: bool,
 }
 
@@ -98,7 +102,7 @@ impl Algorithm for Bully {
 
     const CARD: Card = card::CARD;
     const HINTS: Hints = Hints {
-        random_reaches_state: false, // Nothing is drawn.
+        random_reaches_state: false, // Uses no random numbers.
         ..Hints::DEFAULT
     };
 

@@ -24,7 +24,7 @@ use crate::sim::prelude::*;
 /// The identifiers of the textbook's figure, in the direction of the messages from the process that starts.
 const TEXTBOOK_IDS: [u32; 8] = [17, 24, 1, 28, 15, 9, 4, 3];
 
-/// State of a process, with the variables of the listing.
+/// State of a process, with the variables of the card's pseudocode.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Variables)]
 pub struct ChangRoberts {
     id: u32,
@@ -64,7 +64,9 @@ pub struct Options {
     /// The identifiers along the ring, by process.
     #[option(with = ids)]
     ids: Vec<u32>,
+    /// Variant: a smaller identifier travels on as well, so each one comes home and its owner takes itself for elected.
     no_swallow: bool,
+    /// Variant: a participant sends its identifier again for every smaller one that arrives.
     forget_participant: bool,
 }
 
@@ -173,13 +175,14 @@ fn ids(settings: &PlanSettings<'_>) -> Vec<u32> {
     ids
 }
 
-/// The identifiers of all processes, in the direction of the messages.
+/// Identifiers of all processes, in the direction of the messages. `placement` is 0 for rising, 1 for falling, 2 for
+/// shuffled, 3 for the textbook's figure.
 fn arrange_ids(placement: i64, processes: u16, seed: u64) -> Vec<u32> {
     let mut ids: Vec<u32> = (1..=u32::from(processes)).collect();
     match placement {
         1 => ids.reverse(),
         2 => {
-            // Fisher and Yates; no process draws these numbers, so the last place of all lends its name.
+            // Fisher–Yates shuffle. It uses the random numbers of a process that cannot exist.
             for index in (1..ids.len()).rev() {
                 let other = process_random_below(seed, ProcessId(u16::MAX), index as u32, index as u64 + 1);
                 ids.swap(index, other as usize);

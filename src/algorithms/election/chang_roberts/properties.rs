@@ -72,9 +72,8 @@ fn the_greatest_leads(view: &Global<'_>) -> Option<Violation> {
     })
 }
 
-/// Only the process that just moved can have sent one more. A process counts anew from each ELECTED, and whom that
-/// has not reached yet still counts for the election before; as every process sends at most as many as when all start
-/// at once, the sum obeys the bound all the same.
+/// Checks the sum of `sent`. A process resets its count at ELECTED, so the sum may mix two elections. The bound holds
+/// all the same: no process sends more than it does when all start at once.
 fn few_messages(view: &Global<'_>) -> Option<Violation> {
     let (id, _) = view.touched()?;
     let count = u32::from(view.count());

@@ -2,7 +2,7 @@
 
 use super::*;
 
-/// Sentence for a step; none where general words do.
+/// Sentence that describes a step; `None` where the generic description is enough.
 pub fn tell(step: &StepView<'_, ChangRoberts>) -> Option<String> {
     let (me, id, before) = (step.me, step.after.id, step.before?);
     let next = ProcessId((me.0 + 1) % step.processes);

@@ -34,7 +34,7 @@ pub struct Heartbeat {
     suspected: Map<ProcessId, u32>,
     /// Number of suspicions that were taken back.
     mistakes: u32,
-    /// When it took back the last of them, on its own clock.
+    /// When it last took back a suspicion, by its own clock.
     last_restored_at: Unhashed<Option<Time>>,
     /// Outside the model: the process is back after a crash.
     recovered: bool,
@@ -77,10 +77,14 @@ pub struct Options {
     timeout: u64,
     #[option(ms)]
     period: u64,
+    /// ◇P: by how much a mistake makes the timeout longer, in microseconds.
     #[option(ms)]
     step: u64,
+    /// Variant: the timeout stays as it is, and the same mistake is made again and again.
     fixed_timeout: bool,
+    /// Variant: who is suspected once stays suspected, as in P.
     no_restore: bool,
+    /// Variant: any ACK counts as a sign of life, also a copy of an old one.
     any_answer: bool,
 }
 

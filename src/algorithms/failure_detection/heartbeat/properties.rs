@@ -45,7 +45,7 @@ fn strong_accuracy(view: &Global<'_>) -> Option<Violation> {
     Some(Violation { process: Some(id), variable: "suspected", sentence })
 }
 
-/// ◇P may be wrong at first: is it now, or until when was it?
+/// Why strong accuracy is not promised under ◇P: names a current false suspicion, or the time when the last one ended.
 fn accuracy_exemption(view: &Global<'_>) -> Option<String> {
     if !view.options().adaptive {
         return None;
@@ -91,9 +91,9 @@ fn false_suspicion<'a>(view: &'a Global<'_>) -> impl Fn((ProcessId, &Heartbeat))
     }
 }
 
-/// While a timeout does not fit, delays up to `delay` allow another mistake at any time, so there is no telling when the
-/// last one comes. But no mistake lasts longer than a few periods, and each makes a timeout longer, so there cannot be
-/// more of them than fit in between.
+/// Time within which false suspicions must end. A timeout that is too short allows another mistake at any time, so the
+/// bound is `MAX_DELAY` while all processes are adapting: no mistake lasts more than a few periods, and there are no
+/// more mistakes than it takes to make the timeout long enough.
 fn accuracy_bound(view: &Global<'_>, delay: u64) -> u64 {
     let options = view.options();
     let safe_timeout = if options.push { options.period + delay } else { 2 * delay };

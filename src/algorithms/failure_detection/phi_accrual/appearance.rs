@@ -15,7 +15,7 @@ impl Appearance for PhiAccrual {
         super::words::tell(step)
     }
 
-    /// One cell for each process that is late: the more marks, the less likely it is up.
+    /// One cell for each process whose heartbeat is late, with a question mark for each level of φ reached.
     fn summary(&self, _: u16) -> ProcessSummary {
         let late = self.others.iter().filter(|(_, watched)| watched.level > 0);
         let cell = |(process, watched): (&ProcessId, &Watched)| LogCell {

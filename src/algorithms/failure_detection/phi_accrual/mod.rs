@@ -74,7 +74,9 @@ pub struct Options {
     /// Least standard deviation, in microseconds.
     #[option(ms)]
     deviation: u64,
+    /// Variant: every pause is kept as an interval, however long.
     include_outage: bool,
+    /// Variant: only the mean of the intervals counts, not their deviation.
     mean_only: bool,
 }
 
@@ -191,7 +193,7 @@ impl Watched {
     }
 }
 
-/// There is one timer for each process, so they cannot be listed.
+/// Not derived, because there is one timer for each process.
 impl sim::Timer for Timer {
     fn key(self) -> u32 {
         match self {

@@ -3,7 +3,7 @@
 use super::*;
 use crate::algorithms::words::timer_duration;
 
-/// Sentence for a step; none where general words do.
+/// Sentence that describes a step; `None` where the generic description is enough.
 pub fn tell(step: &StepView<'_, PhiAccrual>) -> Option<String> {
     let (me, after) = (step.me, step.after);
     Some(match step.cause {

@@ -21,7 +21,7 @@ impl Appearance for Swim {
         super::words::tell(step)
     }
 
-    /// Only the members of whom there is something to tell.
+    /// Shows only members that are suspected, have failed, or have refuted a suspicion.
     fn holdings(&self, own: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
         Some(Holdings::from_summary(&self.summary(own.processes)))
     }

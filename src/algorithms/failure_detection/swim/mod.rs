@@ -30,7 +30,7 @@ pub struct Swim {
     /// The ping of this period.
     probe: Option<Probe>,
     seq: u32,
-    /// The latest news of each member, and how often it has been sent.
+    /// Updates to piggyback: the latest about each member, and how often it has been sent.
     gossip_buffer: Map<ProcessId, (Update, u32)>,
     /// Whether it has heard that the others have removed it.
     removed: bool,
@@ -62,16 +62,20 @@ pub struct Options {
     period: u64,
     #[option(ms)]
     timeout: u64,
+    /// k: how many members are asked to ping in one's place.
     helpers: u16,
-    /// In periods.
+    /// How long a member is suspected before it is removed, in periods.
     suspicion: u64,
+    /// λ: each update is piggybacked λ · ⌈log₂(N + 1)⌉ times.
     lambda: u32,
     #[option(name = "targets", equals = 1)]
     at_random: bool,
     /// Whether the links bring every answer within a period.
     #[option(with = is_timely)]
     is_timely: bool,
+    /// Variant: a silent member is removed at once.
     no_suspicion: bool,
+    /// Variant: a member refutes a suspicion without raising its incarnation number.
     same_incarnation: bool,
 }
 
@@ -233,7 +237,7 @@ impl Swim {
 
 /// Membership: sections 4.1 and 4.2 of the paper.
 impl Swim {
-    /// Comes to believe something of a member by itself, of the incarnation that it knows.
+    /// Originates an update: gives a member this status, at the incarnation that is known of it.
     fn declare_status(&mut self, member: ProcessId, status: Status, ctx: &mut Ctx<'_>) {
         let incarnation = self.members.get(&member).map_or(0, |belief| belief.incarnation);
         self.apply_update(Update { member, status, incarnation }, ctx);
@@ -306,8 +310,8 @@ impl Swim {
         }
     }
 
-    /// The news for a message to this member: those that were sent least often. Whoever is suspected or has been removed
-    /// is always told, because nobody else can say that it is alive.
+    /// Updates to piggyback on a message to this member: those sent least often. A member that is suspected or removed
+    /// is always told so, because nobody else can refute it.
     fn updates_for(&mut self, to: ProcessId, ctx: &Ctx<'_>) -> Vec<Update> {
         let max_sends = ctx.options().lambda * (u32::from(ctx.count()) + 1).next_power_of_two().trailing_zeros();
         let adverse_belief = self.members.get(&to).filter(|belief| belief.status != Status::Alive);
@@ -329,7 +333,7 @@ impl Swim {
     }
 }
 
-/// All of them, in an order in which each is equally likely.
+/// The members in a uniformly random order.
 fn shuffled(mut members: Vec<ProcessId>, ctx: &mut Ctx<'_>) -> Vec<ProcessId> {
     for last in (1..members.len()).rev() {
         members.swap(last, ctx.random_below(last as u64 + 1) as usize);

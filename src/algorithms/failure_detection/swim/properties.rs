@@ -48,7 +48,7 @@ fn false_removal(view: &Global<'_>, id: ProcessId, process: &Swim) -> Option<Str
     Some(format!("{id} has removed {member}, which has not crashed"))
 }
 
-/// Suspicions make such mistakes rare, and no more (section 4.2).
+/// Why accuracy is not promised on slow or lossy links: suspicion only makes false removals rare (section 4.2).
 fn accuracy_exemption(view: &Global<'_>) -> Option<String> {
     if view.options().is_timely {
         return None;

@@ -3,7 +3,7 @@
 use super::*;
 use crate::algorithms::words::{names, timer_duration};
 
-/// Sentence for a step; none where general words do.
+/// Sentence that describes a step; `None` where the generic description is enough.
 pub fn tell(step: &StepView<'_, Swim>) -> Option<String> {
     let (me, after, time) = (step.me, step.after, timer_duration(step));
     if let Some(reason) = step.ignore_reason() {
@@ -37,7 +37,7 @@ pub fn tell(step: &StepView<'_, Swim>) -> Option<String> {
     })
 }
 
-/// A round is over in which a member has not answered.
+/// Sentence for the end of a period whose ping was not answered.
 fn tell_unanswered(step: &StepView<'_, Swim>) -> Option<String> {
     let (me, before) = (step.me, step.before?);
     let member = before.probe?.target;
@@ -53,7 +53,7 @@ fn tell_unanswered(step: &StepView<'_, Swim>) -> Option<String> {
     })
 }
 
-/// What a process has learnt of the members; of several, one is told.
+/// Sentence for a change of membership that a message caused; of several, the gravest.
 fn tell_membership_change(step: &StepView<'_, Swim>, from: ProcessId) -> Option<String> {
     let (me, after, was) = (step.me, step.after, step.before?);
     let inc = after.incarnation;

@@ -72,7 +72,8 @@ pub struct Batch {
     transactions: Vec<Transaction>,
 }
 
-/// Place of a node. The first nodes are the master replica, one for each partition; the next are the second replica.
+/// Partition and replica of a node, and the number of each. The first nodes are the master replica, one for each
+/// partition; the next are the second replica.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 struct Placement {
     partition: Partition,
@@ -121,8 +122,11 @@ pub struct Options {
     partitions: u16,
     #[option(ms)]
     epoch: u64,
+    /// Variant: locks are granted in the order in which batches arrive.
     lock_by_arrival: bool,
+    /// Variant: a batch that is three epochs late is taken for empty.
     skip_late_batch: bool,
+    /// Variant: a transaction takes a random fee of 0 to 2, which each node draws itself.
     random_fee: bool,
 }
 

@@ -22,6 +22,7 @@ pub struct Transaction {
     /// Partition whose sequencer took it.
     pub(super) home: Partition,
     pub(super) number: u32,
+    /// Partition of the second account: the one after `home`.
     pub(super) next: Partition,
     pub(super) request: Request,
 }

@@ -6,7 +6,7 @@ use crate::algorithms::words::{join_with_and, names};
 
 type Told<'a> = StepView<'a, Calvin>;
 
-/// Sentence for a step; none where general words do.
+/// Sentence that describes a step; `None` where the generic description is enough.
 pub fn tell(step: &Told<'_>) -> Option<String> {
     let (me, after) = (step.me, step.after);
     if step.ran_line("recover") && !after.placement.is_spare() {

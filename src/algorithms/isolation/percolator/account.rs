@@ -1,4 +1,4 @@
-//! The part of a server with one row: three columns, each with a version for each timestamp.
+//! The server of one row: three columns, with versions by timestamp.
 
 use super::{Message, Percolator, Timestamp};
 use crate::sim::prelude::*;
@@ -6,7 +6,7 @@ use crate::sim::prelude::*;
 /// The columns of a row.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Account {
-    /// By the start of the transaction that wrote it.
+    /// Written balances, by the start timestamp of the writer.
     pub(super) data: Map<Timestamp, u32>,
     /// The start of the transaction that has locked the row.
     pub(super) lock: Option<Timestamp>,
@@ -27,7 +27,8 @@ impl Account {
         seen.and_then(|(_, written)| self.data.get(written)).copied().unwrap_or(0)
     }
 
-    /// An earlier transaction that is not visible yet may still get a commit time before this start.
+    /// Answers a read, unless an earlier transaction holds the lock: it may still commit with a timestamp before
+    /// `start`.
     pub(super) fn upon_get(&self, from: ProcessId, start: Timestamp, ctx: &mut Ctx<'_>) {
         if let Some(lock_start) = self.lock.filter(|lock_start| *lock_start <= start) {
             ctx.step("locked");
@@ -50,7 +51,7 @@ impl Account {
     }
 
     pub(super) fn upon_commit(&mut self, from: ProcessId, start: Timestamp, commit: Timestamp, ctx: &mut Ctx<'_>) {
-        // Who finishes the transaction of somebody else may be late.
+        // A client that finishes another's transaction may find it committed already.
         let is_committed = self.commit_timestamp(start).is_some();
         if self.lock != Some(start) && !is_committed {
             ctx.step("too late");

@@ -22,7 +22,7 @@ impl Appearance for Percolator {
         super::words::tell(step)
     }
 
-    /// What is visible; and dashed, what is locked and not visible yet.
+    /// The committed balance, and as a dashed cell the uncommitted one.
     fn holdings(&self, _: &LocalEnv, _: &Options) -> Option<Holdings> {
         Some(match self {
             Self::Oracle(last) => Holdings::result("last:", last),

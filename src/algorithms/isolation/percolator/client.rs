@@ -1,4 +1,4 @@
-//! A client's part: it reads both accounts, locks them, and makes its writes visible. It also clears away what others have left.
+//! A client: it reads both accounts, locks them, and commits its writes. It also resolves locks that others have left.
 
 use super::{Indication, Message, ORACLE, PRIMARY, Percolator, Request, SECONDARY, Timer, Timestamp};
 use crate::sim::prelude::*;
@@ -13,7 +13,7 @@ pub struct Client {
     pub(super) start: Timestamp,
     /// Balances read so far, by account.
     pub(super) balances: Map<ProcessId, u32>,
-    /// Whose lock it has found: the start of that transaction.
+    /// Start timestamp of the transaction whose lock blocks the read.
     pub(super) blocked_by: Option<Timestamp>,
 }
 
@@ -110,7 +110,7 @@ impl Client {
         ctx.send(row, Message::Prewrite { start: self.start, value });
     }
 
-    /// Its owner may be at work, or have crashed.
+    /// Waits before it resolves the lock: the owner may be working, or may have crashed.
     pub(super) fn upon_locked(&mut self, start: Timestamp, lock_start: Timestamp, ctx: &mut Ctx<'_>) {
         if start != self.start || self.phase != Phase::Reading {
             return ctx.ignore(TRANSACTION_ENDED);
@@ -131,14 +131,14 @@ impl Client {
         ctx.send(PRIMARY, Message::Resolve { by: lock_start });
     }
 
-    /// A lock that is no longer in its way is none of its business.
+    /// Forgets the blocking lock and cancels its timer.
     fn stop_waiting(&mut self, ctx: &mut Ctx<'_>) {
         if self.blocked_by.take().is_some() {
             ctx.cancel_timer(Timer::PatienceOver);
         }
     }
 
-    /// Does at the secondary what its owner has not done.
+    /// Rolls the blocking transaction forward or back at the secondary, as the primary has decided.
     pub(super) fn upon_fate(&mut self, lock_start: Timestamp, commit: Option<Timestamp>, ctx: &mut Ctx<'_>) {
         if self.blocked_by != Some(lock_start) {
             return ctx.ignore(TRANSACTION_ENDED);

@@ -40,7 +40,7 @@ const OPENING_BALANCES: [u32; 2] = [10, 2];
 /// A point in the one order that the oracle makes.
 pub type Timestamp = u32;
 
-/// State of a process: it plays one part for good.
+/// State of a process, by its role, which never changes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Percolator {
     Oracle(Timestamp),
@@ -59,20 +59,20 @@ pub enum Message {
     Get { start: Timestamp },
     #[message("VALUE", "VAL", Answer)]
     Value { start: Timestamp, value: u32 },
-    /// There is a lock that may belong to an earlier transaction.
+    /// The row is locked by an earlier transaction, whose start timestamp is `by`.
     #[message("LOCKED", "LOCK", Special)]
     Locked { start: Timestamp, by: Timestamp },
     #[message("PREWRITE", "PRE", Payload)]
     Prewrite { start: Timestamp, value: u32 },
     #[message("COMMIT", "COM", Payload)]
     Commit { start: Timestamp, commit: Timestamp },
-    /// To a PREWRITE or a COMMIT.
+    /// Answer to PREWRITE or COMMIT; `done` says whether it succeeded.
     #[message("REPLY", "REP", Answer, verdict = done)]
     Reply { start: Timestamp, done: bool },
-    /// To the primary: undo this transaction, unless it has committed.
+    /// To the primary: undo the transaction with start timestamp `by`, unless it has committed.
     #[message("RESOLVE", "RES", Control)]
     Resolve { by: Timestamp },
-    /// When it committed; nothing if it was undone.
+    /// Answer to RESOLVE: the commit timestamp of the transaction `by`, or `None` if it was undone.
     #[message("FATE", "FATE", Answer)]
     Fate { by: Timestamp, commit: Option<Timestamp> },
     #[message("UNDO", "UNDO", Control)]
@@ -81,7 +81,7 @@ pub enum Message {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Timer)]
 pub enum Timer {
-    /// A client that has found a lock: its owner has had enough time.
+    /// At a client: the owner of the blocking lock has had enough time.
     #[timer("patience")]
     PatienceOver,
 }
@@ -109,10 +109,14 @@ pub enum Indication {
 
 #[derive(Clone, Copy, Debug, Options)]
 pub struct Options {
+    /// How long a client leaves the lock of another one alone, in microseconds.
     #[option(ms)]
     patience: u64,
+    /// Variant: whoever finds an old lock in the other row undoes it.
     skip_primary: bool,
+    /// Variant: a transaction becomes visible at the other row first.
     secondary_first: bool,
+    /// Variant: a row can be locked whenever nobody else has locked it.
     no_conflict_check: bool,
 }
 
@@ -127,7 +131,7 @@ impl Algorithm for Percolator {
 
     const CARD: Card = card::CARD;
     const HINTS: Hints = Hints {
-        random_reaches_state: false, // Nothing is drawn.
+        random_reaches_state: false, // Uses no random numbers.
         ..Hints::DEFAULT
     };
 

@@ -23,7 +23,7 @@ impl Ghost {
     }
 }
 
-/// Transfers change nothing about the sum.
+/// Sum of both balances, which no transfer changes.
 fn total_balance() -> u32 {
     OPENING_BALANCES.iter().sum()
 }

@@ -29,7 +29,8 @@ impl Appearance for RampFast {
         })
     }
 
-    /// A partition's visible version, and a client's result; dashed, what is only prepared, or not returned yet.
+    /// A partition's versions from the visible one on, or what a client has read. Dashed cells are only prepared, or
+    /// not returned yet.
     fn summary(&self, _: u16) -> ProcessSummary {
         let cell = |version: &Version, settled| LogCell { text: version.to_string(), tint: version.timestamp, settled };
         let cells = match self {

@@ -126,8 +126,11 @@ pub enum Indication {
 #[derive(Clone, Copy, Debug, Options)]
 pub struct Options {
     partitions: u16,
+    /// Variant: a version has only its value and its timestamp.
     no_metadata: bool,
+    /// Variant: a partition shows a version as soon as it has it.
     commit_at_once: bool,
+    /// Variant: a partition discards overwritten versions, and answers with the latest one.
     discard_overwritten: bool,
 }
 
@@ -239,7 +242,7 @@ impl Partition {
         ctx.send(from, Message::Committed { timestamp });
     }
 
-    /// With all rules a version that is asked for is there. Where it is not, the latest committed one stands in.
+    /// Sends the version asked for, or else the latest committed one. A version can be missing only under a variant.
     fn upon_get(&self, from: ProcessId, timestamp: Option<Timestamp>, round: Round, ctx: &mut Context<'_, RampFast>) {
         ctx.step(if timestamp.is_some() { "get-exact" } else { "get-latest" });
         let exact = timestamp.and_then(|timestamp| self.version(timestamp));

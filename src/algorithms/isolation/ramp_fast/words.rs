@@ -5,7 +5,7 @@ use crate::algorithms::words::{join_with_and, names};
 
 type Told<'a> = StepView<'a, RampFast>;
 
-/// Sentence for a step; none where general words do.
+/// Sentence that describes a step; `None` where the generic description is enough.
 pub fn tell(step: &Told<'_>) -> Option<String> {
     let me = step.me;
     match (step.ignore_reason(), step.before?, step.after) {

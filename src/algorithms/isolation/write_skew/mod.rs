@@ -118,9 +118,12 @@ pub enum Indication {
 
 #[derive(Clone, Copy, Debug, Options)]
 pub struct Options {
+    /// Time that a doctor takes between reading and committing, in microseconds.
     #[option(ms)]
     think: u64,
+    /// Variant: a transaction commits if nobody has changed what it writes: snapshot isolation.
     snapshot_isolation: bool,
+    /// Variant: a transaction that was aborted tries to commit again with what it had read.
     keep_snapshot: bool,
 }
 
@@ -135,7 +138,7 @@ impl Algorithm for WriteSkew {
 
     const CARD: Card = card::CARD;
     const HINTS: Hints = Hints {
-        random_reaches_state: false, // Nothing is drawn.
+        random_reaches_state: false, // Uses no random numbers.
         ..Hints::DEFAULT
     };
 

@@ -21,7 +21,7 @@ use crate::sim::prelude::*;
 /// The process that grants the critical section, and never enters it.
 const SERVER: ProcessId = ProcessId(0);
 
-/// State of a process, with the variables of the listing.
+/// State of a process, with the variables of the card's pseudocode.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum CentralServerMutex {
     Server(Server),
@@ -32,7 +32,7 @@ pub enum CentralServerMutex {
 pub struct Server {
     /// Client that has the critical section.
     holder: Option<ProcessId>,
-    /// Whose requests wait, the first one first.
+    /// Clients whose requests wait, the oldest first.
     queue: Vec<ProcessId>,
 }
 
@@ -56,10 +56,14 @@ pub enum Indication {
 
 #[derive(Clone, Copy, Debug, Options)]
 pub struct Options {
+    /// How long the critical section lasts, in microseconds.
     #[option(ms)]
     section: u64,
+    /// Variant: the server grants every request as soon as it arrives.
     grant_at_once: bool,
+    /// Variant: the server forgets a request that it cannot grant at once.
     no_queue: bool,
+    /// Variant: the server grants the newest request in its queue.
     last_first: bool,
 }
 
@@ -74,7 +78,7 @@ impl Algorithm for CentralServerMutex {
 
     const CARD: Card = card::CARD;
     const HINTS: Hints = Hints {
-        random_reaches_state: false, // Nothing is drawn.
+        random_reaches_state: false, // Uses no random numbers.
         clients_see: Some(ClientObject { spec: SequentialSpec::Mutex, initial: None }),
         ..Hints::DEFAULT
     };
@@ -124,7 +128,7 @@ impl Algorithm for CentralServerMutex {
         properties::watch(view)
     }
 
-    /// No name is compared with another, but that of the server.
+    /// Clients that never ask to enter are interchangeable: the only identifier that matters is the server's.
     fn is_interchangeable(_: &Options, process: ProcessId, asked: bool) -> bool {
         process != SERVER && !asked
     }

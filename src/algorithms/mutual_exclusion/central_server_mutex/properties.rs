@@ -4,8 +4,8 @@ use super::{CentralServerMutex, SERVER, State};
 use crate::algorithms::mutual_exclusion::mutex_client::exclusion_violation;
 use crate::sim::prelude::*;
 
-/// What the observer remembers: whose requests have reached the server and wait, in this order, and the first that was passed
-/// over, after who was granted the section instead.
+/// What the observer remembers: the waiting clients in order of arrival, and the first grant out of order, as (client
+/// granted, client passed over).
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Ghost {
     arrived: Vec<ProcessId>,

@@ -19,7 +19,7 @@ pub use scenarios::scenarios;
 use super::mutex_client::{Request, State, Timer, stamps_value};
 use crate::sim::prelude::*;
 
-/// State of a process, with the variables of the listing.
+/// State of a process, with the variables of the card's pseudocode.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Variables)]
 pub struct LamportMutex {
     state: State,
@@ -29,11 +29,11 @@ pub struct LamportMutex {
     /// The request queue: all requests that are not released, the earliest first.
     #[variable(with = stamps_value)]
     queue: Set<LamportTimestamp>,
-    /// From whom no message has come that is later than the own request.
+    /// Processes that have not yet sent a message stamped later than the own request.
     awaiting: Set<ProcessId>,
 }
 
-/// Each with the timestamp of its sending.
+/// Messages, each with the timestamp of its sending.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Message)]
 pub enum Message {
     #[message("REQUEST", "REQ", Ask)]
@@ -54,10 +54,14 @@ pub enum Indication {
 
 #[derive(Clone, Copy, Debug, Options)]
 pub struct Options {
+    /// How long the critical section lasts, in microseconds.
     #[option(ms)]
     section: u64,
+    /// Variant: whoever is first in its own queue enters at once.
     own_queue_only: bool,
+    /// Variant: requests with equal clock values are all first.
     no_tiebreak: bool,
+    /// Variant: requests are put into the queue, and nobody answers them.
     no_ack: bool,
 }
 
@@ -72,7 +76,7 @@ impl Algorithm for LamportMutex {
 
     const CARD: Card = card::CARD;
     const HINTS: Hints = Hints {
-        random_reaches_state: false, // Nothing is drawn.
+        random_reaches_state: false, // Uses no random numbers.
         clients_see: Some(ClientObject { spec: SequentialSpec::Mutex, initial: None }),
         ..Hints::DEFAULT
     };
@@ -117,7 +121,7 @@ impl Algorithm for LamportMutex {
         }
     }
 
-    /// Not who may ask: stamps are compared by their processes too.
+    /// Only processes that never ask to enter are interchangeable: identifiers break ties between stamps.
     fn is_interchangeable(_: &Options, _: ProcessId, asked: bool) -> bool {
         !asked
     }
@@ -181,7 +185,8 @@ impl LamportMutex {
         }
     }
 
-    /// Lamport's clock, upon any message.
+    /// Advances the Lamport clock upon any message, and stops awaiting a sender whose stamp is later than the own
+    /// request.
     fn merge_clock(&mut self, theirs: LamportTimestamp, ctx: &mut Context<'_, Self>) {
         ctx.step("receive");
         self.clock = self.clock.max(theirs.clock) + 1;

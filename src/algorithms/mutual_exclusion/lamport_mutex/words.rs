@@ -3,7 +3,7 @@
 use super::*;
 use crate::algorithms::mutual_exclusion::words::tell_refusal;
 
-/// Sentence for a step; none where general words do.
+/// Sentence that describes a step; `None` where the generic description is enough.
 pub fn tell(step: &StepView<'_, LamportMutex>) -> Option<String> {
     let (me, after) = (step.me, step.after);
     let before = step.before?;

@@ -20,7 +20,7 @@ pub enum ClientState {
     /// It wants the lock.
     Asking,
     Reading(Token),
-    /// It has read this number, and makes a new one of it.
+    /// It has read this number, and is computing the next.
     Working(Token, u32),
     /// It wants this number in the file.
     Writing(Token, u32),
@@ -51,7 +51,7 @@ impl Client {
         self.enter_state(ClientState::Reading(token), ctx);
     }
 
-    /// It asks again when the timer goes off.
+    /// Waits for the retry timer, which asks again.
     pub(super) fn upon_busy(&mut self, ctx: &mut Ctx<'_>) {
         if self.state != ClientState::Asking {
             return ctx.ignore(NOT_ASKING);
@@ -102,7 +102,7 @@ impl Client {
         self.enter_state(self.state, ctx);
     }
 
-    /// Sends what this state is about, and again until there is an answer.
+    /// Enters the state and sends its request, which a timer repeats until it is answered.
     fn enter_state(&mut self, state: ClientState, ctx: &mut Ctx<'_>) {
         self.state = state;
         match state {

@@ -36,7 +36,7 @@ pub const STORAGE: ProcessId = ProcessId(1);
 /// Number of a lease, from 1.
 pub type Token = u32;
 
-/// State of a process: it plays one part for good.
+/// State of a process, by its role, which never changes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum LeaseLock {
     Service(Service),
@@ -77,7 +77,7 @@ pub enum Timer {
     /// A client: the new content is ready.
     #[timer("work")]
     WorkDue,
-    /// A client: the lock was taken, or an answer is missing.
+    /// At a client: time to retry, because the lock was busy or an answer is missing.
     #[timer("answer")]
     AgainDue,
     /// The service: the lease runs out.
@@ -108,19 +108,26 @@ pub enum Indication {
 
 #[derive(Clone, Copy, Debug, Options)]
 pub struct Options {
+    /// How long a client works on the new content, in microseconds.
     #[option(ms)]
     work: u64,
     #[option(ms)]
     lease: u64,
+    /// After how long a client without an answer, or without the lock, asks again, in microseconds.
     #[option(ms)]
     retry: u64,
     /// A client looks at its clock before it writes.
     #[option(equals = 1)]
     check_clock: bool,
+    /// Variant: whoever has the lock keeps it until it gives it back.
     no_lease: bool,
+    /// Variant: after a crash the service lends the lock at once.
     lend_after_restart: bool,
+    /// Variant: after a crash the service counts from 1 again.
     forget_tokens: bool,
+    /// Variant: the storage does not compare tokens.
     no_fencing: bool,
+    /// Variant: the storage notes only the tokens of writes.
     fence_writes_only: bool,
 }
 
@@ -135,7 +142,7 @@ impl Algorithm for LeaseLock {
 
     const CARD: Card = card::CARD;
     const HINTS: Hints = Hints {
-        random_reaches_state: false, // Nothing is drawn.
+        random_reaches_state: false, // Uses no random numbers.
         ..Hints::DEFAULT
     };
 

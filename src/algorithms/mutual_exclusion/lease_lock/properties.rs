@@ -6,7 +6,7 @@ use crate::sim::prelude::*;
 /// What the observer remembers.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Ghost {
-    /// To whom the lock is lent, a crash of the service or not.
+    /// Client that holds the lease, even if the service has forgotten it in a crash.
     holder: Option<ProcessId>,
     /// The first two who had a lease at the same time.
     overlapping_holders: Option<(ProcessId, ProcessId)>,

@@ -26,7 +26,7 @@ type Ctx<'a> = Context<'a, LeaseLock>;
 
 impl Service {
     pub(super) fn upon_acquire(&mut self, from: ProcessId, ctx: &mut Ctx<'_>) {
-        // Who has the lock and asks again has not heard of it.
+        // A holder that asks again has missed its GRANT, and gets a new one.
         if self.lease != Lease::None && self.lease != Lease::HeldBy(from) {
             ctx.step("busy");
             return ctx.send(from, Message::Busy);
@@ -43,7 +43,7 @@ impl Service {
         }
     }
 
-    /// The token says which lease it is, also where it is not known any more whose.
+    /// Ends the lease with this token, even if its holder was forgotten in a crash.
     pub(super) fn upon_release(&mut self, token: Token, ctx: &mut Ctx<'_>) {
         if self.lease == Lease::None || token != self.token {
             return ctx.ignore("that lease is over");

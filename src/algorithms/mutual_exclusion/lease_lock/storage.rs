@@ -21,7 +21,7 @@ type Ctx<'a> = Context<'a, LeaseLock>;
 
 impl Storage {
     pub(super) fn upon_read(&mut self, from: ProcessId, token: Token, ctx: &mut Ctx<'_>) {
-        // Who has written with this token hears of that by another message.
+        // Refusing a late READ whose token has written would make the client repeat a stored update.
         if self.is_fenced_off(token, ctx) && !self.write_tokens.contains(&token) {
             return refuse(from, token, ctx);
         }

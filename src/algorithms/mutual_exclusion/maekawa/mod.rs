@@ -19,7 +19,8 @@ pub use scenarios::scenarios;
 use super::mutex_client::{Request, State, Timer, stamps_value};
 use crate::sim::prelude::*;
 
-/// State of a process, with the variables of the listing: first those of its own request, then those of a member.
+/// State of a process, with the variables of the card's pseudocode: first those of its own request, then those of a
+/// member.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Variables)]
 pub struct Maekawa {
     state: State,
@@ -43,7 +44,7 @@ pub struct Maekawa {
     inquiring: bool,
 }
 
-/// Each names the request that it is about.
+/// Messages, each with the stamp of the request that it is about.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Message)]
 pub enum Message {
     #[message("REQUEST", "REQ", Ask)]
@@ -70,13 +71,17 @@ pub enum Indication {
 
 #[derive(Clone, Copy, Debug, Options)]
 pub struct Options {
+    /// How long the critical section lasts, in microseconds.
     #[option(ms)]
     section: u64,
-    /// As in documents before version 3.
+    /// Whether 13 processes use grid quorums instead of the paper's, as documents before version 3 require.
     #[option(with = thirteen_in_grid)]
     thirteen_in_grid: bool,
+    /// Variant: a member says LOCKED to every request at once.
     lock_for_all: bool,
+    /// Variant: a member waits until its lock is released.
     no_inquire: bool,
+    /// Variant: a request that is displaced from the head of the queue gets no FAILED, as in the paper of 1985.
     no_second_failed: bool,
 }
 
@@ -95,7 +100,7 @@ impl Algorithm for Maekawa {
 
     const CARD: Card = card::CARD;
     const HINTS: Hints = Hints {
-        random_reaches_state: false, // Nothing is drawn.
+        random_reaches_state: false, // Uses no random numbers.
         clients_see: Some(ClientObject { spec: SequentialSpec::Mutex, initial: None }),
         ..Hints::DEFAULT
     };
@@ -199,7 +204,8 @@ impl Maekawa {
         self.try_yield(ctx);
     }
 
-    /// Until it has failed somewhere, the request may still succeed, and the inquiry waits.
+    /// Yields the locks that were inquired after, once some member has answered FAILED. Until then the request may
+    /// still succeed.
     fn try_yield(&mut self, ctx: &mut Context<'_, Self>) {
         let Some(stamp) = self.stamp.filter(|_| !self.failed.is_empty() && !self.inquired.is_empty()) else { return };
         ctx.step("yield");

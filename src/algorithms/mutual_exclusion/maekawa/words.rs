@@ -4,7 +4,7 @@ use super::*;
 use crate::algorithms::mutual_exclusion::words::tell_refusal;
 use crate::algorithms::words::names;
 
-/// Sentence for a step; none where general words do.
+/// Sentence that describes a step; `None` where the generic description is enough.
 pub fn tell(step: &StepView<'_, Maekawa>) -> Option<String> {
     let (me, after, before) = (step.me, step.after, step.before?);
     let from = step.sender().unwrap_or(me);
@@ -76,7 +76,7 @@ pub fn tell(step: &StepView<'_, Maekawa>) -> Option<String> {
     })
 }
 
-/// Whether a process gives its vote to somebody who asks for it.
+/// Sentence for a REQUEST: whether the process gives its vote.
 fn tell_request(step: &StepView<'_, Maekawa>, before: &Maekawa, request: LamportTimestamp) -> Option<String> {
     let (me, from) = (step.me, request.process);
     let Some(held) = before.lock else { return Some(format!("{me}’s vote is free: {me} votes for {from}.")) };

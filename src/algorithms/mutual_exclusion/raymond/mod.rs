@@ -17,7 +17,7 @@ pub use scenarios::scenarios;
 use super::mutex_client::{Request, State, Timer};
 use crate::sim::prelude::*;
 
-/// State of a process, with the variables of the listing.
+/// State of a process, with the variables of the card's pseudocode.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Variables)]
 pub struct Raymond {
     /// USING of the paper is true in the state `Held`.
@@ -55,13 +55,17 @@ pub enum Indication {
 /// Parameters and variants of the card.
 #[derive(Clone, Debug, Options)]
 pub struct Options {
+    /// How long the critical section lasts, in microseconds.
     #[option(ms)]
     section: u64,
     /// Parent of each process in the tree; the root is its own.
     #[option(with = tree::parents)]
     parents: Vec<ProcessId>,
+    /// Variant: a process that sends the token goes on pointing to itself.
     no_reverse: bool,
+    /// Variant: a process sends another REQUEST for each one who joins its queue.
     ask_always: bool,
+    /// Variant: a process that sends the token does not ask for it back for those left in its queue.
     no_request_back: bool,
 }
 
@@ -81,7 +85,7 @@ impl Algorithm for Raymond {
 
     const CARD: Card = card::CARD;
     const HINTS: Hints = Hints {
-        random_reaches_state: false, // Nothing is drawn.
+        random_reaches_state: false, // Uses no random numbers.
         clients_see: Some(ClientObject { spec: SequentialSpec::Mutex, initial: None }),
         ..Hints::DEFAULT
     };

@@ -6,7 +6,7 @@ use crate::sim::prelude::*;
 /// Parent of each process, breadth first from the root. Whoever no link reaches gets the root.
 pub fn parents(settings: &PlanSettings<'_>) -> Vec<ProcessId> {
     let graph = settings.graph();
-    // Only where all are linked does a limit leave nobody out.
+    // The number of children is limited only in a complete graph, where that leaves no process unreached.
     let is_complete = graph.iter().all(|neighbours| neighbours.len() + 1 == graph.len());
     let max_children = if is_complete { settings.number("children") as usize } else { graph.len() };
     let (mut parents, mut reached, mut next) = (vec![ROOT; graph.len()], vec![ROOT], 0);

@@ -21,7 +21,7 @@ pub use scenarios::scenarios;
 use super::mutex_client::{Request, State, Timer};
 use crate::sim::prelude::*;
 
-/// State of a process, with the variables of the listing.
+/// State of a process, with the variables of the card's pseudocode.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Variables)]
 pub struct RicartAgrawala {
     state: State,
@@ -52,12 +52,19 @@ pub enum Indication {
 
 #[derive(Clone, Copy, Debug, Options)]
 pub struct Options {
+    /// How long the critical section lasts, in microseconds.
     #[option(ms)]
     section: u64,
+    /// What A's clock starts at.
     first_clock: u64,
+    /// How much further each process's clock starts than the one before.
     clock_step: u64,
+    /// Variant: whoever wants to enter defers only requests with a greater clock value, and agrees to an equal one.
     no_tiebreak: bool,
+    /// Variant: a request that arrives leaves the clock alone, so a later request may carry a smaller stamp than one
+    /// that was agreed to before.
     no_clock_merge: bool,
+    /// Variant: whoever is inside agrees to every request at once.
     reply_while_held: bool,
 }
 
@@ -72,7 +79,7 @@ impl Algorithm for RicartAgrawala {
 
     const CARD: Card = card::CARD;
     const HINTS: Hints = Hints {
-        random_reaches_state: false, // Nothing is drawn.
+        random_reaches_state: false, // Uses no random numbers.
         clients_see: Some(ClientObject { spec: SequentialSpec::Mutex, initial: None }),
         ..Hints::DEFAULT
     };
@@ -120,7 +127,8 @@ impl Algorithm for RicartAgrawala {
         }
     }
 
-    /// Not who may ask: stamps are compared by their processes too. Nor where clocks begin with different numbers.
+    /// Only processes that never ask to enter are interchangeable, as identifiers break ties between stamps; and only
+    /// if all clocks start equal.
     fn is_interchangeable(options: &Options, _: ProcessId, asked: bool) -> bool {
         !asked && options.clock_step == 0
     }

@@ -4,7 +4,7 @@ use super::*;
 use crate::algorithms::mutual_exclusion::words::tell_refusal;
 use crate::algorithms::words::{names, names_or};
 
-/// Sentence for a step; none where general words do.
+/// Sentence that describes a step; `None` where the generic description is enough.
 pub fn tell(step: &StepView<'_, RicartAgrawala>) -> Option<String> {
     let (me, after) = (step.me, step.after);
     let before = step.before?;

@@ -20,7 +20,7 @@ pub use scenarios::scenarios;
 use super::mutex_client::{Request, State, Timer};
 use crate::sim::prelude::*;
 
-/// State of a process, with the variables of the listing.
+/// State of a process, with the variables of the card's pseudocode.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct SuzukiKasami {
     state: State,
@@ -29,12 +29,12 @@ pub struct SuzukiKasami {
     token: Option<Token>,
 }
 
-/// There is one of it.
+/// The one token, whose holder may enter.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Token {
     /// LN: the number of each process's last request that was served.
     served: PerProcess,
-    /// Q: who gets it next, the first one first.
+    /// Q: the processes that get the token next, in order.
     queue: Vec<ProcessId>,
 }
 
@@ -58,11 +58,16 @@ pub enum Indication {
 
 #[derive(Clone, Copy, Debug, Options)]
 pub struct Options {
+    /// How long the critical section lasts, in microseconds.
     #[option(ms)]
     section: u64,
+    /// Variant: whoever sends the token sends a copy of it, and keeps its own.
     keep_token: bool,
+    /// Variant: an idle holder sends the token even for a request that has been served.
     no_outdated_check: bool,
+    /// Variant: a process that leaves does not record its request as served in LN.
     not_noted: bool,
+    /// Variant: RN takes the number that arrived last instead of the greatest.
     latest_arrived: bool,
 }
 
@@ -80,7 +85,7 @@ impl Algorithm for SuzukiKasami {
 
     const CARD: Card = card::CARD;
     const HINTS: Hints = Hints {
-        random_reaches_state: false, // Nothing is drawn.
+        random_reaches_state: false, // Uses no random numbers.
         clients_see: Some(ClientObject { spec: SequentialSpec::Mutex, initial: None }),
         ..Hints::DEFAULT
     };
@@ -133,7 +138,8 @@ impl Algorithm for SuzukiKasami {
         ghost.observe(process, indication);
     }
 
-    /// Not who may ask: those that wait are queued in order of their names.
+    /// Only processes that never ask to enter, and do not start with the token, are interchangeable: waiting ones are
+    /// queued by identifier.
     fn is_interchangeable(_: &Options, process: ProcessId, asked: bool) -> bool {
         process != FIRST_HOLDER && !asked
     }

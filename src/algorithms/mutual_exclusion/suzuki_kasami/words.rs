@@ -4,7 +4,7 @@ use super::*;
 use crate::algorithms::mutual_exclusion::words::tell_refusal;
 use crate::algorithms::words::{names, names_or};
 
-/// Sentence for a step; none where general words do.
+/// Sentence that describes a step; `None` where the generic description is enough.
 pub fn tell(step: &StepView<'_, SuzukiKasami>) -> Option<String> {
     let (me, before) = (step.me, step.before?);
     let from = step.sender().unwrap_or(me);

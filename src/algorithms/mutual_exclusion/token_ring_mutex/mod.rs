@@ -17,7 +17,7 @@ pub use scenarios::scenarios;
 use super::mutex_client::{Request, State};
 use crate::sim::prelude::*;
 
-/// State of a process, with the variables of the listing.
+/// State of a process, with the variables of the card's pseudocode.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Variables)]
 pub struct TokenRingMutex {
     state: State,
@@ -50,12 +50,17 @@ pub enum Indication {
 
 #[derive(Clone, Copy, Debug, Options)]
 pub struct Options {
+    /// How long the critical section lasts, in microseconds.
     #[option(ms)]
     section: u64,
+    /// With the variant second-token: how long A waits for the token before it makes a new one, in microseconds.
     #[option(ms)]
     patience: u64,
+    /// Variant: whoever enters passes the token on at once.
     pass_while_inside: bool,
+    /// Variant: whoever does not want to enter keeps the token until it does.
     keep_while_idle: bool,
+    /// Variant: if the token stays away for longer than A's patience, A takes it for lost and makes a new one.
     second_token: bool,
 }
 
@@ -73,7 +78,7 @@ impl Algorithm for TokenRingMutex {
 
     const CARD: Card = card::CARD;
     const HINTS: Hints = Hints {
-        random_reaches_state: false, // Nothing is drawn.
+        random_reaches_state: false, // Uses no random numbers.
         clients_see: Some(ClientObject { spec: SequentialSpec::Mutex, initial: None }),
         ..Hints::DEFAULT
     };

@@ -4,7 +4,7 @@ use super::*;
 use crate::algorithms::mutual_exclusion::words::tell_refusal;
 use crate::algorithms::words::timer_duration;
 
-/// Sentence for a step; none where general words do.
+/// Sentence that describes a step; `None` where the generic description is enough.
 pub fn tell(step: &StepView<'_, TokenRingMutex>) -> Option<String> {
     let (me, has_token) = (step.me, step.after.token);
     let next = ProcessId((me.0 + 1) % step.processes);

@@ -20,7 +20,8 @@ impl Appearance for Chord {
         super::words::tell(step)
     }
 
-    /// The nodes and the keys that are looked for. Whoever acted last knows its fingers, and perhaps who has the key.
+    /// The ring with its nodes and the keys being looked up. Fingers and owners are those known to the node that acted
+    /// last.
     fn shape(view: &GlobalState<'_, Self>) -> Option<Shape> {
         let ring = view.options().ring;
         let is_on_ring = |node: &ProcessId| view.process(*node).is_none_or(|state| state.is_member);

@@ -1,4 +1,4 @@
-//! What the nodes of Chord say to one another, wait for, are asked and tell.
+//! Messages, timers, requests and indications of Chord.
 
 use crate::sim::prelude::*;
 
@@ -22,12 +22,13 @@ pub enum Message {
         #[field(skip)]
         purpose: Purpose,
     },
-    /// Who stands before you, and who after you?
+    /// Asks for the receiver's predecessor and successors.
     #[message("NEIGHBOURS?", "NEI?", Control)]
     Neighbours,
+    /// Answer to `Neighbours`.
     #[message("NEIGHBOURS", "NEI", Control)]
     Known { predecessor: Option<ProcessId>, successors: Vec<ProcessId> },
-    /// I think that I stand before you.
+    /// The sender may be the receiver's predecessor.
     #[message("NOTIFY", "NTFY", Control)]
     Notify,
 }

@@ -1,8 +1,8 @@
 //! Chord: nodes on a ring find the owner of a key in few steps, although each knows only a few others.
 //!
-//! Node and key have places on the same ring, and a key belongs to the first node at its place or after it. Each node knows the next
-//! few nodes, and fingers: the owners of the places that are 1, 2, 4, 8 … further on. To find a key, it asks the last node before it
-//! that it knows, and each step at least halves the way that is left.
+//! Nodes and keys have places on the same ring, and a key belongs to the first node at its place or after it. Each node
+//! knows its next few successors, and fingers: the owners of the places 1, 2, 4, 8 … further on. To find a key, it asks
+//! the closest preceding node that it knows; each step at least halves the remaining distance.
 //!
 //! Nodes come and go. So each asks its successor now and then who stands before it, and takes that one for its successor if it is
 //! nearer. These are the rules as corrected by P. Zave: with those of the first paper, the ring can fall apart for good.
@@ -22,7 +22,7 @@ pub use scenarios::scenarios;
 
 use crate::sim::prelude::*;
 
-/// State of a node, with the variables of the listing.
+/// State of a node, with the variables of the card's pseudocode.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Chord {
     is_member: bool,
@@ -59,8 +59,10 @@ pub struct Options {
     period: u64,
     #[option(ms)]
     timeout: u64,
+    /// Variant: the rules of the 2001 paper. A node takes over one successor only, and completes its list later.
     #[option(name = "rules-of-2001")]
     old_rules: bool,
+    /// Variant: a key at exactly a node's place belongs to the next node.
     key_to_next: bool,
 }
 
@@ -262,14 +264,14 @@ impl Chord {
         }
     }
 
-    /// The node that answers precedes this node's place on the ring.
+    /// Enters the ring. The node that answers precedes this node's place.
     fn enter_ring(&mut self, from: ProcessId, owner: ProcessId, successors: Vec<ProcessId>, ctx: &mut Ctx<'_>) {
         ctx.step("enter");
         ctx.cancel_timer(Timer::RetryDue);
         self.is_member = true;
         self.fingers = vec![None; ctx.options().ring.bits() as usize];
         if ctx.options().old_rules {
-            // Whom the others still take for a node may be told that it is its own successor.
+            // A node that rejoins before its crash was noticed may be told that it is its own successor.
             self.successors = vec![if owner == ctx.me() { from } else { owner }];
         } else {
             self.predecessor = Some(from);
@@ -280,7 +282,7 @@ impl Chord {
         self.stabilise(ctx);
     }
 
-    /// Takes over the list of a node, with itself in front.
+    /// Sets the successor list to `first`, followed by its successors `rest`.
     fn take_successors(&mut self, first: ProcessId, rest: &[ProcessId], ctx: &Ctx<'_>) {
         let mut list: Vec<ProcessId> = vec![first];
         list.extend(rest.iter().copied().filter(|node| *node != first));

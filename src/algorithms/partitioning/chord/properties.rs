@@ -103,7 +103,7 @@ fn live_successor(view: &Global<'_>, id: ProcessId) -> ProcessId {
     successors.iter().copied().find(|other| is_member(view, *other)).unwrap_or(id)
 }
 
-/// A node whose next node is not the true one, with that one.
+/// A node whose first successor is wrong, and its true successor.
 fn wrong_successor(view: &Global<'_>) -> Option<(ProcessId, ProcessId)> {
     let ring = view.options().ring;
     members(view).find_map(|(id, node)| {

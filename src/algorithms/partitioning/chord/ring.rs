@@ -1,11 +1,11 @@
-//! The ring of places, and which node stands where.
+//! The identifier ring, and the place of each node on it.
 
 use crate::sim::prelude::*;
 
-/// Most nodes on a ring.
+/// Greatest number of nodes on a ring.
 const MAX_NODES: usize = 12;
 
-/// Parameters for the places of single nodes.
+/// Names of the parameters that set the places of single nodes.
 const PLACE_PARAMETERS: [&str; MAX_NODES] = [
     "place-a", "place-b", "place-c", "place-d", "place-e", "place-f", "place-g", "place-h", "place-i", "place-j",
     "place-k", "place-l",
@@ -22,10 +22,11 @@ impl Ring {
     /// Ring of the journal version of the paper (Stoica et al. 2003), with two nodes more.
     pub const TEXTBOOK: Ring = Ring { bits: 6, places: [1, 8, 14, 21, 32, 38, 42, 48, 51, 56, 26, 60] };
 
-    /// Ring of the first paper (Stoica et al. 2001) with the places 0, 1 and 3, and others that join. It has no more than eight.
+    /// Ring of the first paper (Stoica et al. 2001) with nodes at 0, 1 and 3, and others that join: at most eight in
+    /// all.
     pub const SMALL: Ring = Ring { bits: 3, places: [0, 3, 1, 6, 5, 2, 4, 7, 0, 0, 0, 0] };
 
-    /// Ring of a run: one of the published ones, with the size and the places that are given instead.
+    /// Ring of a run: one of the published ones, with the size and the places that the plan overrides.
     pub fn of(settings: &PlanSettings<'_>) -> Ring {
         let is_small = settings.number("ring") == 1 && u32::from(settings.processes()) <= Self::SMALL.size();
         let mut ring = if is_small { Self::SMALL } else { Self::TEXTBOOK };
@@ -65,12 +66,12 @@ impl Ring {
         self.distance_to_place(from, self.place(to))
     }
 
-    /// Whether the place comes after the first node, and at the second or before it.
+    /// Whether the place is in the clockwise interval (`first`, `last`].
     pub fn is_between(self, first: ProcessId, place: u32, last: ProcessId) -> bool {
         self.distance_to_place(first, place) <= self.distance(first, last)
     }
 
-    /// Whether the node comes after the first and before the place.
+    /// Whether the node is in the clockwise interval (`first`, `place`).
     pub fn is_before(self, first: ProcessId, node: ProcessId, place: u32) -> bool {
         self.distance(first, node) < self.distance_to_place(first, place)
     }

@@ -3,7 +3,7 @@
 use super::*;
 use crate::algorithms::words::timer_duration;
 
-/// Sentence for a step; none where general words do.
+/// Sentence that describes a step; `None` where the generic description is enough.
 pub fn tell(step: &StepView<'_, Chord>) -> Option<String> {
     let (me, after) = (step.me, step.after);
     let to = step.sent().next().map(|(to, _)| to);
@@ -31,7 +31,7 @@ pub fn tell(step: &StepView<'_, Chord>) -> Option<String> {
     })
 }
 
-/// Place that the process asks another one about.
+/// Key of the FIND that the step sends.
 fn sought_key(step: &StepView<'_, Chord>) -> Option<u32> {
     step.sent().find_map(|(_, message)| match message {
         Message::Find { key, .. } => Some(*key),

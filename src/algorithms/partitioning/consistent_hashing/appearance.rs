@@ -64,7 +64,7 @@ impl Variables for ConsistentHashing {
 }
 
 impl ConsistentHashing {
-    /// Places of this node's own tokens.
+    /// Positions of this node's own tokens.
     fn own_tokens_value(&self) -> Value {
         let own = self.ring.tokens().filter(|token| token.node == self.me);
         Value::List(own.map(|token| token.place.to_value()).collect())

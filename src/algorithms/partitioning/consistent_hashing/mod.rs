@@ -69,7 +69,7 @@ pub enum Indication {
     Leave,
 }
 
-/// Keys in a sentence.
+/// A set of keys that is displayed as “keys 60, 75”.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Keys(pub Set<u32>);
 
@@ -77,14 +77,18 @@ pub struct Keys(pub Set<u32>);
 pub struct Options {
     /// Number of nodes on the ring at first.
     on_ring: u16,
+    /// Tokens of a node (virtual nodes).
     tokens: u32,
     #[option(with = seed)]
     seed: u64,
     /// Where the first token of each node stands, if not at its hash.
     #[option(with = first_tokens)]
     first: [Option<u32>; MAX_NODES],
+    /// Variant: the nodes are numbered, and a key belongs to number “hash modulo number of nodes”.
     modulo: bool,
+    /// Variant: a node stores whatever it is sent.
     keep_all: bool,
+    /// Variant: a node that joins tells only the next node on the ring.
     untold: bool,
 }
 
@@ -92,7 +96,7 @@ fn seed(settings: &PlanSettings<'_>) -> u64 {
     settings.seed()
 }
 
-/// Most nodes of a run.
+/// Greatest number of nodes in a run.
 const MAX_NODES: usize = 9;
 
 fn first_tokens(settings: &PlanSettings<'_>) -> [Option<u32>; MAX_NODES] {
@@ -268,7 +272,7 @@ impl ConsistentHashing {
 }
 
 impl Options {
-    /// Places of a node's tokens: hashes of its name and the number of the token, but for a first one that is given.
+    /// Positions of a node's tokens: hashes of its name and the token's number, unless the plan sets the first.
     fn token_positions(&self, node: ProcessId) -> impl Iterator<Item = u32> + use<> {
         let (seed, given) = (self.seed, self.first.get(node.index()).copied().flatten());
         let hash = move |token| process_random_below(seed, node, token, u64::from(RING_SIZE)) as u32;

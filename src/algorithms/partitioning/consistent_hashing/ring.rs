@@ -1,11 +1,11 @@
-//! The ring of keys: places from 0 to 359, clockwise, on which nodes have tokens.
+//! The ring of keys: positions from 0 to 359, clockwise, on which nodes have tokens.
 
 use crate::sim::prelude::*;
 
-/// Number of places: a place is an angle in degrees, from the top of the ring.
+/// Number of positions. A position is an angle in degrees, from the top of the ring.
 pub const RING_SIZE: u32 = 360;
 
-/// Place of a node on the ring. A node has one or several.
+/// Position of a node on the ring. A node has one or several.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub struct Token {
     pub place: u32,
@@ -25,7 +25,8 @@ impl Ring {
         self.0.retain(|token| token.node != node);
     }
 
-    /// Owner of a key: the node of the first token that is at its place or after it, clockwise. None on an empty ring.
+    /// Owner of a key: the node of the first token at the key's position or after it, clockwise. `None` on an empty
+    /// ring.
     pub fn owner(&self, key: u32) -> Option<ProcessId> {
         let next = self.0.iter().find(|token| token.place >= key);
         next.or(self.0.first()).map(|token| token.node)

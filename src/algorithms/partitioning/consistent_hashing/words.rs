@@ -3,7 +3,7 @@
 use super::*;
 use crate::algorithms::words::join_with_and;
 
-/// Sentence for a step; none where general words do.
+/// Sentence that describes a step; `None` where the generic description is enough.
 pub fn tell(step: &StepView<'_, ConsistentHashing>) -> Option<String> {
     let (me, after) = (step.me, step.after);
     let transfers: Vec<(ProcessId, &Set<u32>)> = step
@@ -15,7 +15,7 @@ pub fn tell(step: &StepView<'_, ConsistentHashing>) -> Option<String> {
         .collect();
     let count: usize = transfers.iter().map(|(_, keys)| keys.len()).sum();
     let nodes = after.ring.nodes();
-    // Whether keys go by remainders instead of places.
+    // Whether keys are assigned modulo the number of nodes instead of by the ring.
     let by_remainder = transfers.iter().any(|(to, keys)| keys.iter().any(|key| after.ring.owner(*key) != Some(*to)));
     Some(match &step.cause {
         _ if step.ignore_reason().is_some() => return None,

@@ -80,11 +80,16 @@ pub struct Options {
     read_quorum: u16,
     #[option(with = write_quorum)]
     write_quorum: u16,
+    /// After how long questions without an answer are sent again, in microseconds.
     #[option(ms)]
     resend: u64,
+    /// Variant: a read returns as soon as it has its replies.
     no_write_back: bool,
+    /// Variant: a writer counts on from the tag that its own replica happens to have.
     write_without_query: bool,
+    /// Variant: answers to earlier questions count as well.
     any_reply: bool,
+    /// Variant: a replica keeps its tagged value in memory only, and loses it in a crash.
     volatile_replica: bool,
 }
 
@@ -92,7 +97,7 @@ pub struct Options {
 const WRITER: ProcessId = ProcessId(0);
 
 impl Default for Tag {
-    /// That of the value at the start, which nobody wrote.
+    /// The tag of the initial value, which nobody wrote.
     fn default() -> Tag {
         Tag { number: 0, writer: ProcessId(0) }
     }
@@ -109,7 +114,7 @@ impl Algorithm for Abd {
 
     const CARD: Card = card::CARD;
     const HINTS: Hints = Hints {
-        random_reaches_state: false, // Nothing is drawn.
+        random_reaches_state: false, // Uses no random numbers.
         clients_see: Some(ClientObject { spec: SequentialSpec::Register, initial: Some(0) }),
         ..Hints::DEFAULT
     };
@@ -192,7 +197,8 @@ impl Algorithm for Abd {
         ghost.observe(process, indication);
     }
 
-    /// Not who may write: tags are compared by their writers too, and that of the start bears the first one's name.
+    /// Only processes that never write are interchangeable: identifiers break ties between tags, and the initial tag
+    /// names the first process.
     fn is_interchangeable(options: &Options, process: ProcessId, asked: bool) -> bool {
         process != WRITER && (options.single_writer || !asked)
     }
@@ -217,7 +223,7 @@ impl Abd {
         self.upon_ack(ctx.me(), self.stable.rid, ctx);
     }
 
-    /// Begins a phase: numbers its question and puts it to all others.
+    /// Begins a phase: takes a new `rid` and sends the phase's request to all others.
     fn begin_phase(&mut self, ctx: &mut Context<'_, Self>) {
         self.stable.rid += 1;
         self.store(ctx);
@@ -229,7 +235,7 @@ impl Abd {
         self.send_phase_request(ctx);
     }
 
-    /// Puts the current question to all who have not answered.
+    /// Sends the request of the current phase to all who have not answered.
     fn send_phase_request(&self, ctx: &mut Context<'_, Self>) {
         let rid = self.stable.rid;
         match self.operation.as_ref().map(|operation| &operation.phase) {

@@ -3,7 +3,7 @@
 use super::{Abd, Indication, Request, Tag, TaggedValue};
 use crate::sim::prelude::*;
 
-/// What the observer remembers. Moments are numbers of indications.
+/// What the observer remembers. Its time is the number of indications so far.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Ghost {
     now: u32,
@@ -50,7 +50,7 @@ impl Ghost {
         self.open_operations.remove(&process).unwrap_or_default()
     }
 
-    /// A write that began after the write of this tag had ended, and had ended itself by then.
+    /// Tag of a write that began after the write of `tag` had ended, and ended before `read_start`.
     fn overwriting_tag(&self, tag: Tag, read_start: u32) -> Option<Tag> {
         let ended = match self.writes.get(&tag) {
             Some(&(_, ended)) => ended,

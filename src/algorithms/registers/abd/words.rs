@@ -3,7 +3,7 @@
 use super::*;
 use crate::algorithms::words::names;
 
-/// Sentence for a step; none where general words do.
+/// Sentence that describes a step; `None` where the generic description is enough.
 pub fn tell(step: &StepView<'_, Abd>) -> Option<String> {
     let (me, after, count) = (step.me, step.after, step.processes);
     let from = step.sender().unwrap_or(me);

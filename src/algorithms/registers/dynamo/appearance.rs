@@ -70,7 +70,7 @@ impl Appearance for Dynamo {
     }
 }
 
-/// A version in a box: its value, or a cross for a tombstone.
+/// Text of a version's cell: its value, or a cross for a tombstone.
 fn cell_text(version: &Version) -> String {
     if version.is_tombstone() { "×".to_owned() } else { version.value.to_string() }
 }

@@ -26,7 +26,7 @@ pub use versions::{Dot, Siblings, Version};
 
 use crate::sim::prelude::*;
 
-/// State of a node: a client's way in, and a replica or a stand-in.
+/// State of a node: the entry point of one client, and a replica or a stand-in.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Variables)]
 pub struct Dynamo {
     #[variable(stored)]
@@ -110,14 +110,19 @@ pub struct Options {
     sloppy: bool,
     #[option(ms)]
     timeout: u64,
+    /// How often a stand-in tries to hand off its hints, in microseconds.
     #[option(ms)]
     handoff: u64,
+    /// Variant: a version replaces another one if its vector clock is greater.
     compare_clocks: bool,
+    /// Variant: a write sends the new version alone.
     new_version_alone: bool,
+    /// Variant: a stand-in deletes a hint as soon as it has sent it.
     forget_hint: bool,
     /// How long a tombstone is kept; 0 for ever.
     #[option(ms)]
     grace: u64,
+    /// Variant: a delete removes the value and leaves nothing.
     no_tombstone: bool,
 }
 
@@ -134,7 +139,7 @@ impl Algorithm for Dynamo {
 
     const CARD: Card = card::CARD;
     const HINTS: Hints = Hints {
-        random_reaches_state: false, // Nothing is drawn.
+        random_reaches_state: false, // Uses no random numbers.
         clients_see: Some(ClientObject { spec: SequentialSpec::Register, initial: None }),
         ..Hints::DEFAULT
     };
@@ -351,8 +356,8 @@ impl Dynamo {
         self.upon_answer(ctx.me(), number, self.stable.store.clone(), ctx);
     }
 
-    /// A write brings all siblings along. Alone, the number of the new version would make it look as if its receiver had
-    /// all earlier ones as well.
+    /// The READ or WRITE of a task. A WRITE carries all siblings: the new version's dot alone would suggest that the
+    /// receiver has all earlier versions too.
     fn replica_request(&self, operation: u32, task: &Task, hint: Option<ProcessId>, ctx: &Ctx<'_>) -> Message {
         let versions = match task {
             Task::Get => return Message::Read { operation },

@@ -28,7 +28,7 @@ impl Dynamo {
         self.collect_tombstones(ctx);
     }
 
-    /// The count of its writes stays, so no later version gets a dot that a tombstone elsewhere replaces.
+    /// Drops all tombstones. `write_count` stays, so no later version gets a dot that a tombstone elsewhere replaces.
     fn collect_tombstones(&mut self, ctx: &mut Ctx<'_>) {
         ctx.step("collect");
         let tombstones = self.stable.store.tombstones();

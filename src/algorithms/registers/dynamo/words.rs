@@ -4,7 +4,7 @@ use super::versions::TOMBSTONE;
 use super::*;
 use crate::algorithms::words::{join_with_and, names, timer_duration};
 
-/// Sentence for a step; none where general words do.
+/// Sentence that describes a step; `None` where the generic description is enough.
 pub fn tell(step: &StepView<'_, Dynamo>) -> Option<String> {
     let me = step.me;
     let from = step.sender().unwrap_or(me);

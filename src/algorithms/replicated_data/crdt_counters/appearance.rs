@@ -19,7 +19,7 @@ impl Appearance for CrdtCounters {
         super::words::tell(step)
     }
 
-    /// The entries of a counter as columns; tinted what the last state has raised.
+    /// The replica's value, with the entries of a counter as columns. Those that the last merge raised are tinted.
     fn holdings(&self, own: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
         let value = self.state.crdt.value().to_value();
         Some(Holdings {

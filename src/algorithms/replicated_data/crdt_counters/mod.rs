@@ -28,7 +28,7 @@ use crate::sim::prelude::*;
 pub struct CrdtCounters {
     #[variable(stored)]
     state: State,
-    /// Of whom the last state that arrived told something new.
+    /// Replicas of which the last merged state had updates that were new here.
     #[variable(name = "news of")]
     new_updates_from: Set<ProcessId>,
     #[variable(skip)]
@@ -39,11 +39,12 @@ pub struct CrdtCounters {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct State {
     crdt: Crdt,
-    /// For the observer: of each replica, how many of its updates have gone into the object.
+    /// For the observer: how many of each replica's updates the CRDT reflects.
     update_counts: PerProcess,
 }
 
-/// Payload of the object, with the variables of the listing.
+/// Payload of the CRDT, named as in the card's pseudocode: `p` counts increments and `m` decrements; `x` is the
+/// register's value and `t` its timestamp.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Crdt {
     GCounter { p: PerProcess },
@@ -82,13 +83,19 @@ pub enum Indication {
 
 #[derive(Clone, Copy, Debug, Options)]
 pub struct Options {
+    /// Which CRDT is replicated: 0 for the G-Counter, 1 for the PN-Counter, 2 for the LWW-Register.
     object: u8,
     #[option(ms)]
     period: u64,
+    /// Variant: merge adds the entries instead of taking the greater.
     sum_merge: bool,
+    /// Variant: all replicas count in the first entry.
     one_entry: bool,
+    /// Variant: a decrement takes one off the replica's entry in P.
     one_vector: bool,
+    /// Variant: of two assignments at the same time, each replica keeps the one that it heard of first.
     no_tie_break: bool,
+    /// Variant: a new timestamp is the replica's clock alone, even if that is not above the timestamp that it replaces.
     clock_only: bool,
 }
 
@@ -106,7 +113,7 @@ impl Algorithm for CrdtCounters {
     const CARD: Card = card::CARD;
     const HINTS: Hints = Hints {
         reads_clock: true,           // Timestamps do.
-        random_reaches_state: false, // Nothing is drawn.
+        random_reaches_state: false, // Uses no random numbers.
         ..Hints::DEFAULT
     };
 
@@ -217,14 +224,14 @@ impl CrdtCounters {
         }
     }
 
-    /// An update is written down before anybody hears of it.
+    /// Counts a local update, and stores it before anybody hears of it.
     fn commit_update(&mut self, indication: Indication, ctx: &mut Ctx<'_>) {
         self.state.update_counts[ctx.me().index()] += 1;
         self.new_updates_from.clear();
         ctx.store_and_indicate(self.state.clone(), [indication]);
     }
 
-    /// merge: the least state that is above both.
+    /// Merges a received state into the own: their least upper bound.
     fn upon_state(&mut self, theirs: State, ctx: &mut Ctx<'_>) {
         let (before, options) = (self.state.crdt.value(), ctx.options());
         let has_new_updates =
@@ -257,7 +264,7 @@ impl CrdtCounters {
 }
 
 impl Crdt {
-    /// value: the query. Nothing before the first assignment to a register.
+    /// The value that a query returns; `None` before the first assignment to a register.
     pub fn value(&self) -> Option<i64> {
         let sum = |entries: &PerProcess| entries.iter().copied().map(i64::from).sum::<i64>();
         match self {
@@ -268,7 +275,7 @@ impl Crdt {
     }
 }
 
-/// An empty disk.
+/// Placeholder for stable storage on which nothing has been stored yet.
 impl Default for Crdt {
     fn default() -> Crdt {
         Crdt::GCounter { p: PerProcess::default() }
@@ -296,6 +303,7 @@ impl Replica for CrdtCounters {
         &self.state.update_counts
     }
 
+    /// The value that a query returns, as text.
     fn reads(&self) -> String {
         self.state.crdt.value().to_value().to_phrase()
     }

@@ -23,7 +23,7 @@ impl Ghost {
         }
     }
 
-    /// The first updates of each replica, as many as `counts` counts.
+    /// The first updates of each replica, as many as `counts` says.
     fn updates_up_to<'a>(&'a self, counts: &'a PerProcess) -> impl Iterator<Item = (ProcessId, u32, &'a Update)> {
         let all = self.0.iter().map(|((process, number), update)| (*process, *number, update));
         all.filter(|(process, number, _)| *number <= counts[process.index()])

@@ -35,11 +35,11 @@ pub struct CrdtOrSet {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct State {
     crdt: OrSet,
-    /// For the observer: of each replica, how many of its updates have gone into the object.
+    /// For the observer: how many of each replica's updates the CRDT reflects.
     update_counts: PerProcess,
 }
 
-/// Payload of the object, with the variables of the listing.
+/// Payload of the CRDT, with the variables of the card's pseudocode.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct OrSet {
     /// S: the elements, each with the tag of an add.
@@ -98,8 +98,11 @@ pub struct Elements(u16);
 pub struct Options {
     #[option(ms)]
     period: u64,
+    /// Variant: a remove also takes away all later adds of the element, as in the 2P-Set.
     remove_by_name: bool,
+    /// Variant: merge takes the union of the elements, and ignores removed tags.
     union_only: bool,
+    /// Variant: after a crash the numbers of tags begin again at 1.
     tag_reuse: bool,
 }
 
@@ -116,7 +119,7 @@ impl Algorithm for CrdtOrSet {
 
     const CARD: Card = card::CARD;
     const HINTS: Hints = Hints {
-        random_reaches_state: false, // Nothing is drawn.
+        random_reaches_state: false, // Uses no random numbers.
         ..Hints::DEFAULT
     };
 
@@ -193,7 +196,7 @@ impl CrdtOrSet {
         self.commit_update(Indication::Remove { element }, ctx);
     }
 
-    /// An update is written down before anybody hears of it.
+    /// Counts a local update, and stores it before anybody hears of it.
     fn commit_update(&mut self, indication: Indication, ctx: &mut Ctx<'_>) {
         self.state.update_counts[ctx.me().index()] += 1;
         self.store(Some(indication), ctx);
@@ -247,6 +250,7 @@ impl Replica for CrdtOrSet {
         &self.state.update_counts
     }
 
+    /// The elements of the set, as text.
     fn reads(&self) -> String {
         self.state.crdt.elements().to_value().to_string()
     }

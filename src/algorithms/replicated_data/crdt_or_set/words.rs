@@ -3,7 +3,7 @@
 use super::*;
 use crate::algorithms::words::{join_with_and, timer_duration};
 
-/// Sentence for a step; none where general words do.
+/// Sentence that describes a step; `None` where the generic description is enough.
 pub fn tell(step: &StepView<'_, CrdtOrSet>) -> Option<String> {
     let me = step.me;
     let before = &step.before.unwrap_or(step.after).state.crdt;

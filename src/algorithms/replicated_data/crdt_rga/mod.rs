@@ -74,8 +74,11 @@ pub enum Indication {
 /// Variants of the card.
 #[derive(Clone, Copy, Debug, Options)]
 pub struct Options {
+    /// Variant: a letter goes right after its anchor, so the order of arrival decides.
     no_skip: bool,
+    /// Variant: a deleted letter is taken out of the list.
     no_tombstone: bool,
+    /// Variant: each replica counts only its own letters.
     own_counter: bool,
 }
 
@@ -95,7 +98,7 @@ impl Algorithm for CrdtRga {
 
     const CARD: Card = card::CARD;
     const HINTS: Hints = Hints {
-        random_reaches_state: false, // Nothing is drawn.
+        random_reaches_state: false, // Uses no random numbers.
         ..Hints::DEFAULT
     };
 
@@ -187,8 +190,8 @@ impl CrdtRga {
         }
     }
 
-    /// Puts a letter into the list. A timestamp is greater than that of its anchor, so whoever skips a letter also skips all
-    /// that hangs on it.
+    /// Inserts a letter after its anchor, skipping letters with greater timestamps. A timestamp is greater than that of
+    /// its anchor, so the descendants of a skipped letter are skipped too.
     fn insert_element(&mut self, new: Element, anchor: Option<LamportTimestamp>, ctx: &mut Ctx<'_>) {
         ctx.step("place");
         if !ctx.options().own_counter {

@@ -3,7 +3,7 @@
 use super::appearance::stamp_text;
 use super::*;
 
-/// Sentence for a step; none where general words do.
+/// Sentence that describes a step; `None` where the generic description is enough.
 pub fn tell(step: &StepView<'_, CrdtRga>) -> Option<String> {
     let (me, before) = (step.me, step.before?);
     Some(match (&step.cause, step.ignore_reason()) {
@@ -64,7 +64,7 @@ fn tell_remote_edit(step: &StepView<'_, CrdtRga>, before: &CrdtRga, from: Proces
     }
 }
 
-/// Place that an anchor stands for: “at the start”, or after a letter.
+/// Position that an anchor stands for: “at the start”, or after a letter.
 fn anchor_text(replica: &CrdtRga, anchor: Option<LamportTimestamp>) -> String {
     anchor.map_or("at the start".to_owned(), |id| format!("after {}", letter_name(replica, id)))
 }

@@ -27,7 +27,7 @@ use super::client::{Answer, BUSY, Client, Command, Request, Roles};
 use crate::algorithms::replication::client::impl_service_indication;
 use crate::sim::prelude::*;
 
-/// State of a process: it plays one part for good.
+/// State of a process, by its role, which only a crash changes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Chain {
     Server(Server),
@@ -41,7 +41,7 @@ pub enum Chain {
     Gone,
 }
 
-/// Server at one end of the chain, with the change of the chain that put it there.
+/// Server at one end of the chain; `since` is the number of the change of the chain that put it there.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct End {
     pub server: ProcessId,
@@ -54,7 +54,7 @@ pub enum Message {
     Request(#[field(each = Command::parts)] Command),
     #[message("UPDATE", "UPD", Payload)]
     Update {
-        /// The place of the command in the history, from 1.
+        /// Sequence number of the command in the history, from 1.
         seq: u32,
         #[field(each = Command::parts)]
         command: Command,
@@ -95,14 +95,18 @@ impl_service_indication!(Indication {
 
 #[derive(Clone, Copy, Debug, Options)]
 pub struct Options {
+    /// Which processes are servers, master and clients.
     #[option(with = Roles::of)]
     parts: Roles,
     #[option(ms)]
     period: u64,
     #[option(ms)]
     timeout: u64,
+    /// Variant: any server answers queries, and each client asks a server of its own.
     read_anywhere: bool,
+    /// Variant: a server does not send a new successor the updates that it lacks.
     no_resend: bool,
+    /// Variant: a new tail does not answer the updates in Sent.
     forget_sent: bool,
 }
 
@@ -117,7 +121,7 @@ impl Algorithm for Chain {
 
     const CARD: Card = card::CARD;
     const HINTS: Hints = Hints {
-        random_reaches_state: false, // Nothing is drawn.
+        random_reaches_state: false, // Uses no random numbers.
         clients_see: Some(ClientObject { spec: SequentialSpec::Register, initial: Some(0) }),
         ..Hints::DEFAULT
     };
@@ -222,7 +226,7 @@ impl Algorithm for Chain {
 
 const GONE: &str = "it has crashed, and takes no part any more";
 
-/// Each client has a server of its own, in turn.
+/// Server at which this client reads under the variant `read-anywhere`: clients are assigned round-robin.
 fn nearest_server(ctx: &Context<'_, Chain>) -> ProcessId {
     let roles = ctx.options().parts;
     let index = roles.clients().position(|client| client == ctx.me()).unwrap_or(0);

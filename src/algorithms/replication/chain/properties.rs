@@ -44,7 +44,7 @@ pub fn all() -> &'static [Property<Chain>] {
 
 type Global<'a> = GlobalState<'a, Chain>;
 
-/// The master misses whoever is down, up to four delays mend the chain, and a command goes through all of it.
+/// Time for the master to notice a crash and repair the chain, and for a command to pass through all of it.
 fn operation_bound(view: &Global<'_>, delay: u64) -> u64 {
     let options = view.options();
     options.timeout + options.period + (8 + 2 * u64::from(view.count())) * delay

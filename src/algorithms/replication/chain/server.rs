@@ -74,7 +74,7 @@ impl Server {
         }
     }
 
-    /// The tail's: what is in Sent has reached the end of the chain.
+    /// At the tail: replies to the clients of all unacknowledged updates, and acknowledges them.
     fn reply_to_unacked(&mut self, ctx: &mut Ctx<'_>) {
         for seq in self.acked + 1..=self.history.len() {
             ctx.step("answer");

@@ -25,7 +25,7 @@ use super::client::{Answer, BUSY, Client, Command, Request};
 use crate::algorithms::replication::client::impl_service_indication;
 use crate::sim::prelude::*;
 
-/// State of a process: it plays one part for good.
+/// State of a process, by its role, which never changes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Craq {
     Server(Server),
@@ -71,8 +71,11 @@ impl_service_indication!(Indication {});
 pub struct Options {
     #[option(with = servers)]
     servers: u16,
+    /// Variant: a server answers with the newest version that it has.
     answer_dirty: bool,
+    /// Variant: a server answers with the last version of which it knows that it is clean.
     answer_last_clean: bool,
+    /// Variant: a server keeps only the newest version.
     keep_newest_only: bool,
 }
 
@@ -87,7 +90,7 @@ impl Options {
         ProcessId(self.servers - 1)
     }
 
-    /// Each client reads at a server of its own, in turn.
+    /// Server at which a client reads: clients are assigned round-robin.
     fn nearest_server(&self, client: ProcessId) -> ProcessId {
         ProcessId((client.0 - self.servers) % self.servers)
     }
@@ -106,7 +109,7 @@ impl Algorithm for Craq {
 
     const CARD: Card = card::CARD;
     const HINTS: Hints = Hints {
-        random_reaches_state: false, // Nothing is drawn.
+        random_reaches_state: false, // Uses no random numbers.
         clients_see: Some(ClientObject { spec: SequentialSpec::Register, initial: Some(0) }),
         ..Hints::DEFAULT
     };

@@ -28,6 +28,7 @@ impl Default for Server {
 type Ctx<'a> = Context<'a, Craq>;
 
 impl Server {
+    /// Number of the newest version, clean or dirty.
     pub(super) fn newest(&self) -> u32 {
         self.versions.last().map_or(0, |version| version.number)
     }
@@ -66,7 +67,7 @@ impl Server {
         self.make_clean(version, ctx);
     }
 
-    /// This version is clean, and older ones are not needed any more.
+    /// Makes a version clean, drops the older ones, and tells the predecessor.
     fn make_clean(&mut self, version: u32, ctx: &mut Ctx<'_>) {
         self.clean = version;
         self.versions.retain(|known| known.number >= version);
@@ -90,7 +91,7 @@ impl Server {
         ctx.send(from, Message::Version { version: self.clean, command });
     }
 
-    /// Word of a newer one may have come first, by another way. That one counts as well.
+    /// Answers with the version that the tail names, or with a newer clean one whose ACK has come first.
     pub(super) fn upon_version(&self, version: u32, command: Command, ctx: &mut Ctx<'_>) {
         ctx.step("answer");
         self.answer(version.max(self.clean), command, ctx);

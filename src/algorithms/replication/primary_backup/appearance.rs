@@ -88,7 +88,7 @@ fn view_value(view: &Option<View>) -> Value {
 }
 
 impl Variables for Stable {
-    /// Each part stores something else.
+    /// Each role stores different fields.
     fn variables(&self) -> Vec<Variable> {
         if self.latest_view > 0 {
             return vec![Variable::durable("latest view", self.latest_view)];

@@ -28,7 +28,7 @@ use super::client::{Answer, BUSY, Client, Command, CommandLog, Request, Roles};
 use crate::algorithms::replication::client::impl_service_indication;
 use crate::sim::prelude::*;
 
-/// State of a process: it plays one part for good.
+/// State of a process, by its role, which never changes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum PrimaryBackup {
     Server(Server),
@@ -40,7 +40,7 @@ pub enum PrimaryBackup {
     },
 }
 
-/// Views are numbered from 1.
+/// A primary with its backups. Views are numbered from 1.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct View {
     pub number: u32,
@@ -48,8 +48,8 @@ pub struct View {
     pub backups: Vec<ProcessId>,
 }
 
-/// Stable storage: the view service's record, how far a client has counted, and a server's latest view. The log of
-/// a server does not.
+/// Stable storage: the view service's record, a client's command number, or a server's latest view. A server's log is
+/// not stored.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Stable {
     view: Option<View>,
@@ -97,6 +97,7 @@ impl_service_indication!(Indication {
 
 #[derive(Clone, Copy, Debug, Options)]
 pub struct Options {
+    /// Which processes are servers, view service and clients.
     #[option(with = Roles::of)]
     parts: Roles,
     /// The primary does not wait for its backups.
@@ -109,9 +110,13 @@ pub struct Options {
     /// The servers form the first view themselves.
     #[option(equals = 1)]
     form_views: bool,
+    /// Variant: a server takes every UPDATE, also that of a primary that was replaced.
     no_fencing: bool,
+    /// Variant: the primary answers reads alone, from its own log.
     local_reads: bool,
+    /// Variant: a backup takes over at once, whether it has the whole state or not.
     promote_unsynced: bool,
+    /// Variant: only a silent primary leads to a new view.
     only_primary_watched: bool,
 }
 
@@ -126,7 +131,7 @@ impl Algorithm for PrimaryBackup {
 
     const CARD: Card = card::CARD;
     const HINTS: Hints = Hints {
-        random_reaches_state: false, // Nothing is drawn.
+        random_reaches_state: false, // Uses no random numbers.
         clients_see: Some(ClientObject { spec: SequentialSpec::Register, initial: Some(0) }),
         ..Hints::DEFAULT
     };

@@ -14,9 +14,9 @@ pub struct Server {
     /// The latest view in which it has the whole state; as primary: in which all backups have it too. 0 after a crash.
     pub(super) synced_view: u32,
     pub(super) log: CommandLog,
-    /// The primary's: how much of the log each backup has acknowledged in this view.
+    /// At the primary: how much of the log each backup has acknowledged in this view.
     pub(super) acked: Map<ProcessId, u32>,
-    /// The primary's: places of commands whose clients wait for an answer.
+    /// At the primary: sequence numbers of the commands whose clients wait for an answer.
     unanswered: Set<u32>,
 }
 
@@ -65,7 +65,7 @@ impl Server {
         }
     }
 
-    /// A backup answers nobody.
+    /// Enters a view. A server that becomes a backup forgets the clients that wait for it.
     fn adopt_view(&mut self, view: View, leads: bool, ctx: &mut Ctx<'_>) {
         self.latest_view = view.number;
         ctx.store(Stable { latest_view: self.latest_view, ..Stable::default() });
@@ -134,7 +134,7 @@ impl Server {
         self.commit_replicated(ctx);
     }
 
-    /// Answers what all backups have.
+    /// Acknowledges the view once all backups have answered in it, and replies to the commands that all of them have.
     fn commit_replicated(&mut self, ctx: &mut Ctx<'_>) {
         let (Some(view), Some(replicated)) = (&self.view, self.replicated_len()) else { return };
         if self.synced_view < view.number {
@@ -145,7 +145,7 @@ impl Server {
         self.reply_up_to(replicated, ctx);
     }
 
-    /// Answers the clients that wait for one of the first commands.
+    /// Answers the waiting clients of the commands up to sequence number `until`.
     fn reply_up_to(&mut self, until: u32, ctx: &mut Ctx<'_>) {
         let due: Vec<u32> = self.unanswered.iter().copied().filter(|seq| *seq <= until).collect();
         for seq in due {

@@ -6,7 +6,7 @@ use crate::sim::prelude::*;
 /// The view service's variables.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct ViewService {
-    /// On stable storage, as the next two.
+    /// The current view. It is on stable storage, like `acknowledged` and `complete`.
     pub(super) view: Option<View>,
     /// Whether the primary has acknowledged the view: all its servers have the whole state.
     pub(super) acknowledged: bool,
@@ -28,7 +28,8 @@ impl ViewService {
         Self::upon_recovery(Stable { view, acknowledged, complete, ..Stable::default() }, ctx)
     }
 
-    /// Whoever is in the view is given time to be heard of. Perhaps the view was stored, and nobody was told of it.
+    /// Gives the servers of the stored view a fresh timeout. An unacknowledged view is announced again: the crash may
+    /// have come before it was sent.
     pub(super) fn upon_recovery(stable: Stable, ctx: &mut Ctx<'_>) -> Self {
         let Stable { view, acknowledged, complete, .. } = stable;
         let up: Set<ProcessId> = view.iter().flat_map(View::servers).collect();

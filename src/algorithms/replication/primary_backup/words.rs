@@ -3,7 +3,7 @@
 use super::*;
 use crate::algorithms::words::{names, timer_duration};
 
-/// Sentence for a step; none where general words do.
+/// Sentence that describes a step; `None` where the generic description is enough.
 pub fn tell(step: &StepView<'_, PrimaryBackup>) -> Option<String> {
     let from = step.sender().unwrap_or(step.me);
     match (step.after, step.before) {

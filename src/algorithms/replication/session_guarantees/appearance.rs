@@ -20,7 +20,7 @@ impl Appearance for SessionGuarantees {
         super::words::tell(step)
     }
 
-    /// A server's writes, by the servers that took them first; of a client, those that it knows of.
+    /// One cell for each server: how many of the writes accepted there this server has, or this client knows of.
     fn holdings(&self, _: &LocalEnv, _: &Options) -> Option<Holdings> {
         let known = match self {
             Self::Server(server) => server.has.clone(),

@@ -21,7 +21,7 @@ use crate::sim::prelude::*;
 /// A set of writes as a version vector: for each server, the number of its writes from the first on.
 pub type Writes = VectorClock;
 
-/// State of a process: it plays one part for good.
+/// State of a process, by its role, which never changes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum SessionGuarantees {
     Server(Server),
@@ -30,8 +30,9 @@ pub enum SessionGuarantees {
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Server {
+    /// The writes that this server has.
     has: Writes,
-    /// Operations that ask for more than it has, the first one first.
+    /// Operations that need writes that it does not have yet, the oldest first.
     waiting: Vec<WaitingOperation>,
 }
 
@@ -39,6 +40,7 @@ pub struct Server {
 pub struct WaitingOperation {
     client: ProcessId,
     operation: Operation,
+    /// The writes that the server must have before it may answer.
     needs: Writes,
 }
 
@@ -99,7 +101,7 @@ pub enum Request {
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Indication)]
 pub enum Indication {
-    /// Of a server.
+    /// A server has answered an operation; `has` is its set of writes afterwards.
     #[indication("serve", Note, "answers {client}")]
     Served { client: ProcessId, operation: Operation, has: Writes },
     #[indication("read", Deliver, "has read")]
@@ -112,11 +114,16 @@ pub enum Indication {
 pub struct Options {
     #[option(with = servers)]
     servers: u16,
+    /// After how long a server tells the others what it has, in microseconds.
     #[option(ms)]
     sync: u64,
+    /// Variant: a read does not wait for the client's own writes.
     no_read_your_writes: bool,
+    /// Variant: a read does not wait for what the client has read elsewhere.
     no_monotonic_reads: bool,
+    /// Variant: a write does not wait for what the client has read elsewhere.
     no_writes_follow_reads: bool,
+    /// Variant: a write does not wait for the client's earlier writes.
     no_monotonic_writes: bool,
 }
 
@@ -135,7 +142,7 @@ impl Algorithm for SessionGuarantees {
 
     const CARD: Card = card::CARD;
     const HINTS: Hints = Hints {
-        random_reaches_state: false, // Nothing is drawn.
+        random_reaches_state: false, // Uses no random numbers.
         ..Hints::DEFAULT
     };
 
@@ -253,7 +260,7 @@ impl Client {
     }
 }
 
-/// Whether all these writes are there.
+/// Whether `has` includes all writes of `needs`.
 fn covers(has: &Writes, needs: &Writes) -> bool {
     needs <= has
 }

@@ -19,7 +19,8 @@ impl Appearance for ChandyLamport {
         super::words::tell(step)
     }
 
-    /// The lane changes its tint where the process records: together these places are the cut.
+    /// Number of the latest snapshot. The lane changes its tint where the process records; together these points are
+    /// the cut.
     fn badge(&self) -> Option<Badge> {
         self.latest_snapshot().map(|(number, _)| Badge { letter: 'S', number })
     }

@@ -22,7 +22,7 @@ pub use scenarios::scenarios;
 
 use crate::sim::prelude::*;
 
-/// State of a process, with the variables of the listing.
+/// State of a process, with the variables of the card's pseudocode.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Variables)]
 pub struct ChandyLamport {
     balance: u32,
@@ -32,7 +32,7 @@ pub struct ChandyLamport {
     planned: u32,
     #[variable(skip)]
     incoming: Set<ProcessId>,
-    /// The channel to the next process first, that to the one before last.
+    /// Receivers of its outgoing channels in ring order, beginning with the next process.
     #[variable(skip)]
     outgoing: Vec<ProcessId>,
     /// The parts of all snapshots, by their numbers.
@@ -52,16 +52,23 @@ pub struct Snapshot {
 
 #[derive(Clone, Copy, Debug, Options)]
 pub struct Options {
+    /// What a process has at first.
     money: u32,
+    /// Number of processes that have money at first, from A on.
     #[option(with = holders)]
     holders: u16,
+    /// How many times each process pays by itself.
     payments: u32,
+    /// Shortest time between automatic payments, in microseconds; the longest is twice that.
     #[option(ms)]
     pace: u64,
     #[option(equals = 1)]
     ring: bool,
+    /// Variant: a payment of 1 goes out between recording and sending the markers.
     marker_late: bool,
+    /// Variant: channels are not recorded.
     no_channel_recording: bool,
+    /// Variant: a process records its state only when the last marker has arrived.
     late_recording: bool,
 }
 

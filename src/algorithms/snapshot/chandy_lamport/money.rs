@@ -4,7 +4,7 @@ use crate::sim::prelude::*;
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Message)]
 pub enum Message {
-    /// The number is the payment's name for the observer: which one of its sender.
+    /// `number` counts the payments of the sender. Only the observer reads it.
     #[message("PAYMENT", "PAY", Payload)]
     Payment {
         #[field(last)]

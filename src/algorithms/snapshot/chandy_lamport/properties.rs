@@ -15,7 +15,7 @@ pub struct Ghost {
     last_completed: Option<u32>,
     /// The first payment that was received before the cut and paid after it: snapshot, payer, receiver.
     orphan: Option<(u32, ProcessId, ProcessId)>,
-    /// The first channel that was recorded wrongly, and what was on it.
+    /// The first channel that was recorded wrongly: snapshot, sender, receiver.
     wrong_channel: Option<(u32, ProcessId, ProcessId)>,
 }
 

@@ -20,7 +20,7 @@ pub use scenarios::scenarios;
 
 use crate::sim::prelude::*;
 
-/// State of a process, with the variables of the listing.
+/// State of a process, with the variables of the card's pseudocode.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Variables)]
 pub struct ChandyMisraHaas {
     #[variable(name = "waits for")]
@@ -32,7 +32,7 @@ pub struct ChandyMisraHaas {
     /// The newest probe of each process that it has passed on.
     #[variable(with = appearance::per_process_value)]
     seen: Map<ProcessId, u32>,
-    /// Whether it knows that it is on a circle.
+    /// Whether it knows that it is on a cycle of the wait-for graph.
     deadlocked: bool,
     /// For observers: a probe that it has passed on twice.
     #[variable(skip)]
@@ -76,12 +76,17 @@ pub enum Indication {
 
 #[derive(Clone, Copy, Debug, Options)]
 pub struct Options {
+    /// After how long a process gives away what it has, in microseconds.
     #[option(ms)]
     hold: u64,
+    /// After how long a process that waits sends out a probe, in microseconds; 0: only when its user says so.
     #[option(ms)]
     patience: u64,
+    /// Variant: every probe is passed on, also one that was overtaken by a GRANT.
     no_owes_check: bool,
+    /// Variant: a process passes on only one probe of each initiator, as in the paper, although searches are repeated.
     flag_only: bool,
+    /// Variant: a process passes a probe on as often as it arrives.
     pass_on_again: bool,
 }
 

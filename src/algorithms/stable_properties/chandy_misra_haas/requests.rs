@@ -14,8 +14,8 @@ const fn offer(name: &'static str) -> RequestKind {
     RequestKind { name, argument: None }
 }
 
-/// One offer for each process, because a button says more than a number; so at most ten take part. Scripts name an offer by its
-/// place, so the probe stands where it stood when there were six.
+/// One kind of request for each process, so that each has its own button; at most ten take part. Stored scripts name a
+/// request by its index, so the order must not change.
 impl sim::Request for Request {
     const OFFERS: &'static [RequestKind] = &[
         offer("wait for A"),
@@ -44,7 +44,8 @@ impl sim::Request for Request {
     }
 }
 
-/// Place of the probe among the offers. That of a wait is the number of the process, or after the probe one more.
+/// Index of the probe among the kinds of request. The index of a wait is the number of its process, plus 1 if it comes
+/// after the probe.
 const PROBE_INDEX: u8 = 6;
 
 /// For scripts: offer and argument.

@@ -23,7 +23,7 @@ impl Appearance for DijkstraScholten {
         super::words::tell(step)
     }
 
-    /// Whoever takes part stands under its parent.
+    /// The tree of the engaged processes.
     fn shape(view: &GlobalState<'_, Self>) -> Option<Shape> {
         let engaged = || view.live().filter(|(_, state)| state.engaged);
         let link = |(child, state): (ProcessId, &Self)| {

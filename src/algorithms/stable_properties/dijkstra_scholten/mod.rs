@@ -17,7 +17,7 @@ use crate::sim::prelude::*;
 /// Root of the tree: the process that begins the computation.
 pub const ROOT: ProcessId = A;
 
-/// State of a process, with the variables of the listing.
+/// State of a process, with the variables of the card's pseudocode.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Variables)]
 pub struct DijkstraScholten {
     /// Tasks that it has to do, by their size.
@@ -28,7 +28,7 @@ pub struct DijkstraScholten {
     parent: Option<ProcessId>,
     /// D: messages of its own that have no signal yet.
     deficit: u32,
-    /// The root's: it has announced the end.
+    /// At the root: whether it has announced termination.
     announced: bool,
     /// For observers: how many messages of the computation it has sent and received.
     #[variable(skip)]
@@ -73,11 +73,14 @@ pub enum Indication {
 
 #[derive(Clone, Copy, Debug, Options)]
 pub struct Options {
+    /// How long a task takes, in microseconds.
     #[option(ms)]
     work: u64,
     /// To how many others a process passes on what is left of a task.
     spread: u32,
+    /// Variant: every message gets its signal at once.
     signal_at_once: bool,
+    /// Variant: the root announces the end as soon as it has no work itself.
     ignore_deficit: bool,
 }
 

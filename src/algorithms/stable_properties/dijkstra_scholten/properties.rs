@@ -21,7 +21,7 @@ pub fn all() -> &'static [Property<DijkstraScholten>] {
     }
 }
 
-/// No computation has more tasks.
+/// Greatest number of tasks in a computation.
 const MAX_TASKS: u64 = 30;
 
 type Global<'a> = GlobalState<'a, DijkstraScholten>;

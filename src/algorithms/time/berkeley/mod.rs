@@ -1,8 +1,8 @@
 //! The Berkeley algorithm: nobody knows the time, so the clocks agree on their average.
 //!
-//! The master asks everybody for the time, allows for the way of each answer, and finds out how far every clock is from
-//! its own. Of the clocks that agree well enough with one another it takes the mean, and tells each by how much to
-//! change. It sends a difference, not a time, because a difference does not grow old on its way.
+//! The master asks everybody for the time, allows for the delay of each answer, and estimates how far every clock is
+//! from its own. It takes the mean of the clocks that agree well enough, and tells each by how much to change. It sends
+//! a difference, not a time, because a difference does not go stale in transit.
 
 mod appearance;
 mod card;
@@ -37,7 +37,7 @@ pub struct Berkeley {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Adjustment {
     pub round: u32,
-    /// In microseconds.
+    /// Amount added to the clock, in microseconds.
     pub by: i64,
     /// Reading of the clock after the adjustment.
     clock_after: Time,
@@ -94,8 +94,10 @@ pub enum Indication {
 pub struct Options {
     #[option(ms)]
     period: u64,
+    /// How long the master waits for answers, in microseconds.
     #[option(ms)]
     patience: u64,
+    /// γ, by how much two clocks in the mean may differ, in microseconds.
     #[option(ms)]
     tolerance: u64,
     #[option(ms)]
@@ -103,8 +105,11 @@ pub struct Options {
     /// ρ, in parts per million.
     #[option(name = "drift-bound")]
     drift: u64,
+    /// Variant: the master sends a time instead of a difference.
     send_absolute: bool,
+    /// Variant: all clocks enter the mean, outliers too.
     mean_of_all: bool,
+    /// Variant: the master does not add half the round trip to a reported time.
     no_rtt: bool,
 }
 

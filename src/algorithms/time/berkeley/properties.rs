@@ -31,8 +31,7 @@ pub fn all() -> &'static [Property<Berkeley>] {
 
 type Global<'a> = GlobalState<'a, Berkeley>;
 
-/// The estimates of the round that is just over, and the processes that they are about. Nothing while one of them has
-/// not been adjusted yet.
+/// The master, if its round is over and all clocks that it estimated have been adjusted.
 fn master_after_round<'a>(view: &Global<'a>) -> Option<&'a Berkeley> {
     let master = view.process(MASTER)?;
     let done = |process: &ProcessId| {

@@ -4,7 +4,7 @@ use super::*;
 use crate::algorithms::time::words::{magnitude_text, offset_text};
 use crate::algorithms::words::{names, names_or, timer_duration};
 
-/// Sentence for a step; none where general words do.
+/// Sentence that describes a step; `None` where the generic description is enough.
 pub fn tell(step: &StepView<'_, Berkeley>) -> Option<String> {
     let (me, after, time) = (step.me, step.after, timer_duration(step));
     let from = step.sender().unwrap_or(me);

@@ -1,7 +1,7 @@
-//! Cristian's clock synchronisation: ask a server for the time, and allow for the way of its answer.
+//! Cristian's clock synchronisation: ask a server for the time, and allow for the delay of its answer.
 //!
 //! The answer was right when it left, so a client that waited RTT for it adds half of that. It cannot know how RTT was
-//! shared between the two ways, but no way is shorter than the minimum delay: the reading is wrong by at most
+//! split between the two directions, but neither is shorter than the minimum delay: the reading is wrong by at most
 //! RTT/2 − d_min. A client whose clock is behind sets it forward; one that is ahead lets it run slower until it is
 //! right, so that its time never goes back.
 
@@ -99,8 +99,11 @@ pub struct Options {
     /// ρ, in parts per million.
     #[option(name = "drift-bound")]
     drift: u64,
+    /// Variant: the server's time is used as it came, though it was right when the answer left.
     use_server_time: bool,
+    /// Variant: a clock that is ahead is set back at once.
     step_back: bool,
+    /// Variant: an answer to any request is accepted, and RTT is counted from the last request.
     #[option(name = "accept-old-reply")]
     accept_old: bool,
 }
@@ -123,8 +126,8 @@ impl Algorithm for Cristian {
         process
     }
 
-    /// Its clock ran on, but whatever correction it had begun is forgotten; so is the number of the last request, and
-    /// an answer from before the crash could be taken for a new one, were numbers not taken at random.
+    /// Stops any slewing, and takes a random request number, so that an answer from before the crash is not taken for a
+    /// new one.
     fn on_recover((): (), ctx: &mut Context<'_, Self>) -> Self {
         ctx.slew_clock(0);
         let mut process = Self::on_start(ctx);

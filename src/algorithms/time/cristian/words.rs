@@ -4,7 +4,7 @@ use super::*;
 use crate::algorithms::time::words::magnitude_text;
 use crate::algorithms::words::timer_duration;
 
-/// Sentence for a step; none where general words do.
+/// Sentence that describes a step; `None` where the generic description is enough.
 pub fn tell(step: &StepView<'_, Cristian>) -> Option<String> {
     let (me, after, time) = (step.me, step.after, timer_duration(step));
     Some(match &step.cause {

@@ -19,7 +19,7 @@ use super::clock_client::{ClockEvent, Stamped};
 use super::history::ClockHistory;
 use crate::sim::prelude::*;
 
-/// State of a process, with the variables of the listing.
+/// State of a process, with the variables of the card's pseudocode.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct HybridClock {
     stamp: Stamp,
@@ -37,7 +37,7 @@ pub struct Stamp {
     pub c: u32,
 }
 
-/// A message of the application. The number is its name for the observer; nobody else reads it.
+/// A message of the application. `number` counts the messages of the sender; only the observer reads it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Message)]
 #[message("MESSAGE", "m", Payload)]
 pub struct Message {
@@ -60,8 +60,11 @@ pub struct Options {
     /// ε: by how much two physical clocks differ at most, in microseconds.
     #[option(ms)]
     max_offset: u64,
+    /// Variant: the stamp is what the physical clock shows.
     pt_only: bool,
+    /// Variant: c is not reset when l advances.
     no_reset: bool,
+    /// Variant: a message is accepted however far ahead its time is.
     accept_any: bool,
 }
 

@@ -2,7 +2,7 @@
 
 use super::*;
 
-/// Sentence for a step; none where general words do.
+/// Sentence that describes a step; `None` where the generic description is enough.
 pub fn tell(step: &StepView<'_, HybridClock>) -> Option<String> {
     let (me, after) = (step.me, step.after);
     let (stamp, Stamp { l, c }) = (after.stamp, after.stamp);

@@ -17,7 +17,7 @@ use super::clock_client::{ClockEvent, Stamped};
 use super::history::ClockHistory;
 use crate::sim::prelude::*;
 
-/// State of a process, with the variables of the listing.
+/// State of a process, with the variables of the card's pseudocode.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Variables)]
 pub struct LamportClock {
     /// L: the stamp of the last event.
@@ -32,7 +32,7 @@ pub struct LamportClock {
     others: Set<ProcessId>,
 }
 
-/// A message of the application. The number is its name for the observer; nobody else reads it.
+/// A message of the application. `number` counts the messages of the sender; only the observer reads it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Message)]
 #[message("MESSAGE", "m", Payload)]
 pub struct Message {
@@ -52,10 +52,15 @@ pub struct Stable {
 
 #[derive(Clone, Copy, Debug, Options)]
 pub struct Options {
+    /// How far A's clock moves at each event.
     first_step: u64,
+    /// How much further each process's clock moves than that of the one before.
     step_growth: u64,
+    /// Variant: a receipt ignores the stamp of the message.
     no_max: bool,
+    /// Variant: a receipt sets the clock to the message's stamp, without adding 1.
     no_plus_one: bool,
+    /// Variant: after a crash the clock begins at 0 again.
     volatile_clock: bool,
 }
 

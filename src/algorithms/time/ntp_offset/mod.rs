@@ -27,11 +27,11 @@ const MAX_SAMPLES: usize = 8;
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct NtpOffset {
     is_client: bool,
-    /// The client's: of each server, when the question left that is not answered yet, and the last samples.
+    /// At the client: for each server, when the unanswered request was sent, and the last samples.
     servers: Map<ProcessId, Server>,
-    /// The client's: where its time is by what most servers say, as an offset from its own clock.
+    /// At the client: the offset from its own clock on which a majority of the servers agree.
     offset: Option<Interval>,
-    /// A server's: who waits for an answer, with T1 and T2.
+    /// At a server: the clients that wait for an answer, with T1 and T2.
     waiting: Vec<(ProcessId, Time, Time)>,
 }
 
@@ -46,7 +46,7 @@ pub struct Server {
 pub struct Sample {
     /// θ: how far the server's clock is ahead.
     pub offset: i64,
-    /// δ: how long both ways took together.
+    /// δ: the round-trip delay, without the server's turnaround.
     pub delay: u64,
     /// T1 and T4: when the exchange began and ended, by the client's clock.
     pub t1: Time,
@@ -95,13 +95,16 @@ pub enum Indication {
 pub struct Options {
     #[option(ms)]
     period: u64,
+    /// How long a server takes to answer, in microseconds.
     #[option(ms)]
     turnaround: u64,
     /// By how much two clocks drift apart at most, in parts per million.
     #[option(with = relative_drift_ppm)]
     drift: u64,
+    /// Variant: the offsets of all samples are averaged, instead of taking the one with the smallest delay.
     #[option(name = "average-all-samples")]
     average: bool,
+    /// Variant: the mean of what all servers say is taken.
     no_selection: bool,
 }
 

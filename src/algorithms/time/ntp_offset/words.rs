@@ -4,7 +4,7 @@ use super::*;
 use crate::algorithms::time::words::offset_text;
 use crate::algorithms::words::names_or;
 
-/// Sentence for a step; none where general words do.
+/// Sentence that describes a step; `None` where the generic description is enough.
 pub fn tell(step: &StepView<'_, NtpOffset>) -> Option<String> {
     let me = step.me;
     let replied = step.sent().find_map(|(_, message)| match message {

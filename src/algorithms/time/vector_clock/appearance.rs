@@ -19,7 +19,7 @@ impl Appearance for VectorClocks {
         super::words::tell(step)
     }
 
-    /// One column for each entry; tinted what the last message has raised.
+    /// One column for each entry. Those that the last message raised are tinted.
     fn summary(&self, processes: u16) -> ProcessSummary {
         let count = |(process, &number)| VectorEntry { number, news: self.raised_entries.contains(&process) };
         let vector = ProcessId::all(processes).zip(self.vector.0.0.iter()).map(count).collect();

@@ -19,7 +19,7 @@ use super::clock_client::{ClockEvent, Stamped};
 use super::history::ClockHistory;
 use crate::sim::prelude::*;
 
-/// State of a process, with the variables of the listing.
+/// State of a process, with the variables of the card's pseudocode.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Variables)]
 pub struct VectorClocks {
     /// V: of each process, how many of its events are known here.
@@ -27,7 +27,7 @@ pub struct VectorClocks {
     vector: Vector,
     /// Number of its latest message.
     sent: u32,
-    /// Of whom the message that came last told something new.
+    /// Processes whose entries the last received message raised.
     #[variable(name = "news of")]
     raised_entries: Set<ProcessId>,
     #[variable(skip)]
@@ -38,7 +38,7 @@ pub struct VectorClocks {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Vector(pub VectorClock);
 
-/// A message of the application. The number is its name for the observer; nobody else reads it.
+/// A message of the application. `number` counts the messages of the sender; only the observer reads it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Message)]
 #[message("MESSAGE", "m", Payload)]
 pub struct Message {
@@ -50,8 +50,11 @@ pub struct Message {
 
 #[derive(Clone, Copy, Debug, Options)]
 pub struct Options {
+    /// Variant: a receipt merges the vectors, but does not count as an event.
     merge_only: bool,
+    /// Variant: the sender's vector replaces the receiver's, which forgets its own past.
     overwrite: bool,
+    /// Variant: a receipt is counted in the sender's entry.
     wrong_index: bool,
 }
 
