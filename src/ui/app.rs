@@ -339,13 +339,13 @@ impl Component for App {
         let session = whole.visible();
         let shared = self.session.clone();
         // Events of the visible run have other numbers in the whole run.
-        let act = ctx.link().callback(move |message| AppMessage::Session(shared.borrow().to_whole_run(message)));
+        let dispatch = ctx.link().callback(move |message| AppMessage::Session(shared.borrow().to_whole_run(message)));
         let link = ctx.link();
         let presenting = session.view.presenting.is_some();
         let is_coming = whole.shows_loading();
         let simple = self.is_simple() && !is_coming;
         let tools = tools::loaded();
-        let program = tools.filter(|_| simple).and_then(|tools| (tools.program_editor)(self, &act));
+        let program = tools.filter(|_| simple).and_then(|tools| (tools.program_editor)(self, &dispatch));
         let class = match self.embed {
             Some(embed) => classes!(embed.class(), simple.then_some("is-simple")),
             None => classes!(
@@ -355,7 +355,7 @@ impl Component for App {
                 room::page_classes(&whole)
             ),
         };
-        let watched = tools.filter(|_| simple).and_then(|tools| (tools.watch_parts)(&whole, &act));
+        let watched = tools.filter(|_| simple).and_then(|tools| (tools.watch_parts)(&whole, &dispatch));
         let spoken = match &watched {
             Some(watched) if !session.playback.playing => watched.announcement.clone(),
             Some(_) => String::new(),
@@ -365,7 +365,7 @@ impl Component for App {
         html! {
             <>
             if let Some(tools) = tools {
-                { (tools.top_strip)(self, &act) }
+                { (tools.top_strip)(self, &dispatch) }
             } else if !self.waiting_for_tools.is_empty() {
                 // Something was pressed that needs them.
                 <p class="arriving" role="status">{ "Loading …" }</p>
@@ -375,15 +375,15 @@ impl Component for App {
                 <div key={if is_coming { "coming" } else if simple { "simple" } else { "tools" }} class="under" inert={session.view.panel != Panel::None}>
                     if simple {
                         { program }
-                        { entrance::page(session, (&self.calm_canvas, &self.tooltip), link, &act, watched.as_ref()) }
+                        { entrance::page(session, (&self.calm_canvas, &self.tooltip), link, &dispatch, watched.as_ref()) }
                     } else if let Some(tools) = tools {
-                        { (tools.workbench)(self, ctx, &act) }
+                        { (tools.workbench)(self, ctx, &dispatch) }
                     }
                 </div>
-                if let Some(tools) = tools { { (tools.presenter_overlay)(self, &act) } }
+                if let Some(tools) = tools { { (tools.presenter_overlay)(self, &dispatch) } }
                 <div class="unseen" role="status" aria-live="polite">{ spoken }</div>
-                { header::notice(&whole, &act) }
-                if let Some(tools) = tools { { (tools.overlays)(self, ctx, &act) } }
+                { header::notice(&whole, &dispatch) }
+                if let Some(tools) = tools { { (tools.overlays)(self, ctx, &dispatch) } }
             </div>
             </>
         }

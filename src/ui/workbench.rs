@@ -23,19 +23,19 @@ use crate::session::{ActMessage, PanelMessage, SelectionMessage, SessionMessage,
 const PROGRESS_MS: f64 = 200.0;
 
 /// Strip above the page: an open lesson, or a question among all tools.
-pub fn top_strip(app: &App, act: &Callback<SessionMessage>) -> Html {
+pub fn top_strip(app: &App, dispatch: &Callback<SessionMessage>) -> Html {
     let whole = app.session.borrow();
     if whole.view.presenting.is_some() || app.embed.is_some() {
         return html! {};
     }
-    html! { <>{ learn::lesson_strip(&whole, act) }{ question::strip(&whole, act) }</> }
+    html! { <>{ learn::lesson_strip(&whole, dispatch) }{ question::strip(&whole, dispatch) }</> }
 }
 
 /// Pictures and tools, in the order in which the keyboard comes to them; or what stands there until their run is here.
-pub fn page(app: &App, ctx: &Context<App>, act: &Callback<SessionMessage>) -> Html {
+pub fn page(app: &App, ctx: &Context<App>, dispatch: &Callback<SessionMessage>) -> Html {
     let whole = app.session.borrow();
     if let Some(view) = whole.loading_view() {
-        return coming::loading_page(&whole, &view, app.embed.is_none(), act);
+        return coming::loading_page(&whole, &view, app.embed.is_none(), dispatch);
     }
     let (session, link) = (whole.visible(), ctx.link());
     let pane = |pane: CanvasId, canvas: &NodeRef, class: &'static str, label: String| {
@@ -52,7 +52,7 @@ pub fn page(app: &App, ctx: &Context<App>, act: &Callback<SessionMessage>) -> Ht
             />
         }
     };
-    let memoised = |draw| memo::memo(&app.session, act, app.text_version, draw);
+    let memoised = |draw| memo::memo(&app.session, dispatch, app.text_version, draw);
     let diagram_label = compare::diagram_label(session);
     let presenting = session.view.presenting.is_some();
     // The progress bar may use the whole run, unless a lens or a question hides its length.
@@ -82,29 +82,29 @@ pub fn page(app: &App, ctx: &Context<App>, act: &Callback<SessionMessage>) -> Ht
                 <div class={branches::strip_classes(session)}>
                     <canvas ref={app.scrubber.clone()} class="strip-canvas" aria-hidden="true"></canvas>
                     if !pictures_only {
-                        { dock::scrubber(session, act) }
-                        { dock::minimap(session, act) }
-                        { branches::track_labels(session, act) }
+                        { dock::scrubber(session, dispatch) }
+                        { dock::minimap(session, dispatch) }
+                        { branches::track_labels(session, dispatch) }
                     }
                 </div>
                 if !pictures_only {
-                    { dock::transport(session, act) }
-                    { legend::legend(session, act) }
+                    { dock::transport(session, dispatch) }
+                    { legend::legend(session, dispatch) }
                 }
             </footer>
             if app.embed.is_some() {
-                { embed::controls(session, act, &browser::fragment()) }
+                { embed::controls(session, dispatch, &browser::fragment()) }
             } else if presenting {
-                { presentation::caption_bar(progress_run, act) }
+                { presentation::caption_bar(progress_run, dispatch) }
             } else {
-                { touch_bar::bar(session, act) }
+                { touch_bar::bar(session, dispatch) }
             }
         </>
     }
 }
 
 /// Presenter's controls over the pictures.
-pub fn presenter_overlay(app: &App, act: &Callback<SessionMessage>) -> Html {
+pub fn presenter_overlay(app: &App, dispatch: &Callback<SessionMessage>) -> Html {
     let whole = app.session.borrow();
     let session = whole.visible();
     if session.view.presenting.is_none() {
@@ -112,21 +112,21 @@ pub fn presenter_overlay(app: &App, act: &Callback<SessionMessage>) -> Html {
     }
     html! {
         <>
-            if app.is_simple() { { room::calm_overlay(&whole, act) } } else { { room::workbench_overlay(&whole) } }
-            { presentation::curtain(session, act) }
+            if app.is_simple() { { room::calm_overlay(&whole, dispatch) } } else { { room::workbench_overlay(&whole) } }
+            { presentation::curtain(session, dispatch) }
             { presentation::pointer_overlay(session, &app.pointer_marks) }
         </>
     }
 }
 
 /// Overlays of the page: panels, and the run that is being opened.
-pub fn overlays(app: &App, ctx: &Context<App>, act: &Callback<SessionMessage>) -> Html {
+pub fn overlays(app: &App, ctx: &Context<App>, dispatch: &Callback<SessionMessage>) -> Html {
     let whole = app.session.borrow();
     let (keys, canvas_inputs) = ((app.uses_single_keys, app.shows_all_keys), (&app.session, &app.palette.colours));
     html! {
         <>
-            { progress_notice(&whole, act) }
-            { panels::panel(&whole, ctx.link(), act, keys, app.film.as_ref().map(Film::progress), canvas_inputs) }
+            { progress_notice(&whole, dispatch) }
+            { panels::panel(&whole, ctx.link(), dispatch, keys, app.film.as_ref().map(Film::progress), canvas_inputs) }
         </>
     }
 }

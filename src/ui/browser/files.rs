@@ -14,7 +14,7 @@ pub struct PendingFiles(Vec<String>);
 
 impl PendingFiles {
     /// Asks for what is wanted and not on its way. What could not be had is asked for again when somebody wants it again.
-    pub fn fetch_wanted(&mut self, session: &Session, act: &Callback<SessionMessage>) {
+    pub fn fetch_wanted(&mut self, session: &Session, dispatch: &Callback<SessionMessage>) {
         let questions = session.wanted_questions().into_iter().map(|algorithm| ("questions", algorithm));
         let lessons = session.wanted_lessons().into_iter().map(|lesson| ("lessons", lesson.to_owned()));
         let lectures = session.wants_lectures().then(|| ("lessons", LECTURES.to_owned()));
@@ -29,10 +29,10 @@ impl PendingFiles {
                 continue;
             }
             self.0.push(name.clone());
-            let act = act.clone();
+            let dispatch = dispatch.clone();
             wasm_bindgen_futures::spawn_local(async move {
                 let text = texts::load_text(&name).await;
-                act.emit(match folder {
+                dispatch.emit(match folder {
                     _ if id == LECTURES => LectureMessage::Loaded(text).into(),
                     "lessons" => LessonMessage::Loaded(id, text).into(),
                     _ => QuestionMessage::Loaded(id, text).into(),

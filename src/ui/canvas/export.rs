@@ -265,14 +265,14 @@ pub fn perform(
 
 /// The panel in which pictures are chosen and saved.
 pub fn panel(session: &Shown, link: &Scope<App>, film_progress: Option<f64>) -> Html {
-    let act = link.callback(AppMessage::Session);
+    let dispatch = link.callback(AppMessage::Session);
     let button = |command: fn() -> ExportCommand, name: &'static str, glyph: GlyphKind| {
         let onclick = link.callback(move |_: MouseEvent| AppMessage::Export(command()));
         html! { <button type="button" class="boxed" disabled={film_progress.is_some()} {onclick}>{ icon(glyph) }{ name }</button> }
     };
     html! {
         <div class="output">
-            { fields::fields(&session.figure_fields(), &act) }
+            { fields::fields(&session.figure_fields(), &dispatch) }
             <div class="verbs">
                 { button(|| ExportCommand::Svg, "Save as SVG", GlyphKind::IconSave) }
                 { button(|| ExportCommand::Png, "Save as PNG", GlyphKind::IconPicture) }
@@ -280,7 +280,7 @@ pub fn panel(session: &Shown, link: &Scope<App>, film_progress: Option<f64>) -> 
             </div>
             <p class="hint">{ "An SVG names its fonts and does not carry them: without Inter and JetBrains Mono it is shown in the fonts of the reader. PNG, print and film look everywhere as they do here." }</p>
             <h3>{ "Film" }</h3>
-            { fields::fields(&session.film_fields(), &act) }
+            { fields::fields(&session.film_fields(), &dispatch) }
             <p class="hint">{ format!("It will be {}.{} s long.", session.film_length() / 1000, session.film_length() % 1000 / 100) }</p>
             if let Some(shown) = film_progress {
                 <label class="film"><span>{ "Recording; it is quickest while this page is in front" }</span>
@@ -295,9 +295,9 @@ pub fn panel(session: &Shown, link: &Scope<App>, film_progress: Option<f64>) -> 
 }
 
 /// Button that opens this panel, for other panels.
-pub fn panel_button(act: &Callback<SessionMessage>) -> Html {
+pub fn panel_button(dispatch: &Callback<SessionMessage>) -> Html {
     text_button(
-        act,
+        dispatch,
         SessionMessage::Panel(PanelMessage::Show(Panel::Picture)),
         "boxed",
         html! { <>{ icon(GlyphKind::IconPicture) }{ "Pictures, print, film" }</> },

@@ -13,10 +13,10 @@ use crate::ui::layout::header::emit;
 use crate::ui::watch;
 use crate::ui::widgets::icon::icon;
 
-pub fn footer(session: &Session, view: &ChallengeView, watch: &WatchView, act: &Callback<SessionMessage>) -> Html {
+pub fn footer(session: &Session, view: &ChallengeView, watch: &WatchView, dispatch: &Callback<SessionMessage>) -> Html {
     let button = |key: &'static str, is_next: bool, message: ChallengeMessage| {
         let class = if is_next { "wide primary" } else { "wide boxed" };
-        html! { <button {key} type="button" {class} onclick={emit(act, message)}>{ key }</button> }
+        html! { <button {key} type="button" {class} onclick={emit(dispatch, message)}>{ key }</button> }
     };
     let is_concluded = view.phase == Phase::Told;
     let next = match (is_concluded, view.is_known_impossible) {
@@ -26,7 +26,7 @@ pub fn footer(session: &Session, view: &ChallengeView, watch: &WatchView, act: &
                     { button("Try it yourself", false, ChallengeMessage::Restart) }
                 } else {
                     { button("A shortest solution", false, ChallengeMessage::Solve) }
-                    { share_button(session, act) }
+                    { share_button(session, dispatch) }
                 }
                 { button("Next challenge", true, ChallengeMessage::Next) }
             </>
@@ -42,30 +42,30 @@ pub fn footer(session: &Session, view: &ChallengeView, watch: &WatchView, act: &
         _ => html! {
             <>
                 if watch.can_undo {
-                    <button key="undo" type="button" class="wide" onclick={emit(act, BranchMessage::Undo)}>{ icon(GlyphKind::IconBack) }{ "Undo" }</button>
+                    <button key="undo" type="button" class="wide" onclick={emit(dispatch, BranchMessage::Undo)}>{ icon(GlyphKind::IconBack) }{ "Undo" }</button>
                 }
                 <button key="hint" type="button" class="wide" aria-pressed={view.hint.is_some().to_string()}
-                    onclick={emit(act, ChallengeMessage::Hint)}>{ "Hint" }</button>
+                    onclick={emit(dispatch, ChallengeMessage::Hint)}>{ "Hint" }</button>
                 <button key="give-up" type="button" class="wide" title="It can’t be done, or I don’t see how"
-                    onclick={emit(act, ChallengeMessage::GiveUp)}>{ "Give up" }</button>
-                { action_menu(view, act) }
+                    onclick={emit(dispatch, ChallengeMessage::GiveUp)}>{ "Give up" }</button>
+                { action_menu(view, dispatch) }
             </>
         },
     };
     html! {
         <footer class="foot watch-foot challenge-foot">
             <div class="foot-next">{ next }</div>
-            <div class="foot-time">{ watch::transport(session, act) }{ watch::story_timeline(watch, act) }</div>
+            <div class="foot-time">{ watch::transport(session, dispatch) }{ watch::story_timeline(watch, dispatch) }</div>
         </footer>
     }
 }
 
 /// All acts that are possible now, by name.
-fn action_menu(view: &ChallengeView, act: &Callback<SessionMessage>) -> Html {
+fn action_menu(view: &ChallengeView, dispatch: &Callback<SessionMessage>) -> Html {
     let group = |group: &ActGroup| {
         let phrase = group.verb.phrase();
         let choices = group.acts.iter().map(|(what, action)| {
-            let on_choose = emit(act, ActMessage::Action(action.clone()));
+            let on_choose = emit(dispatch, ActMessage::Action(action.clone()));
             html! { <li><button type="button" aria-label={format!("{phrase}: {what}")} onclick={on_choose}>{ what.clone() }</button></li> }
         });
         html! { <li key={phrase}><b>{ capital(phrase) }</b><ul>{ for choices }</ul></li> }
@@ -83,19 +83,19 @@ fn action_menu(view: &ChallengeView, act: &Callback<SessionMessage>) -> Html {
 }
 
 /// Copies a link that holds what was done.
-fn share_button(session: &Session, act: &Callback<SessionMessage>) -> Html {
+fn share_button(session: &Session, dispatch: &Callback<SessionMessage>) -> Html {
     let Some(link) = session.challenge_link().map(|fragment| format!("{}{fragment}", browser::address())) else {
         return html! {};
     };
-    let act = act.clone();
+    let dispatch = dispatch.clone();
     let copy = Callback::from(move |_: MouseEvent| {
-        let act = act.clone();
+        let dispatch = dispatch.clone();
         browser::copy_to_clipboard(&link, move |done| {
             let notice = match done {
                 true => "Copied: a link that shows what you did.",
                 false => "The browser did not allow copying. The address of this page is the link.",
             };
-            act.emit(PanelMessage::Say(notice.to_owned()).into());
+            dispatch.emit(PanelMessage::Say(notice.to_owned()).into());
         });
     });
     html! { <button key="share" type="button" class="wide boxed" onclick={copy}>{ icon(GlyphKind::IconShare) }{ "Share" }</button> }

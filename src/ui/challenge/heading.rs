@@ -5,8 +5,8 @@ use yew::prelude::*;
 use crate::session::{ChallengeView, Panel, PanelMessage, Phase, SessionMessage, Shown, WatchView};
 use crate::ui::layout::header::emit;
 
-pub fn heading(session: &Shown, view: &ChallengeView, watch: &WatchView, act: &Callback<SessionMessage>) -> Html {
-    let card = emit(act, PanelMessage::Show(Panel::Card));
+pub fn heading(session: &Shown, view: &ChallengeView, watch: &WatchView, dispatch: &Callback<SessionMessage>) -> Html {
+    let card = emit(dispatch, PanelMessage::Show(Panel::Card));
     let line = match (&view.explanation, &view.situation) {
         (Some(_), _) => &view.goal,
         (None, Some(situation)) => situation,

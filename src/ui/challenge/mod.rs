@@ -16,21 +16,21 @@ use crate::session::{ChallengeView, Phase, Session, SessionMessage};
 pub const STYLES: &str = include_str!("../../../static/challenge.css");
 
 /// The parts of the page for a run that is watched: that of a challenge if one is open.
-pub fn watch_parts(session: &Session, act: &Callback<SessionMessage>) -> Option<WatchParts> {
+pub fn watch_parts(session: &Session, dispatch: &Callback<SessionMessage>) -> Option<WatchParts> {
     let Some(view) = session.challenge_view().filter(|_| session.view.presenting.is_none()) else {
-        return room::exercise_parts(session).or_else(|| write::watch_parts(session, act));
+        return room::exercise_parts(session).or_else(|| write::watch_parts(session, dispatch));
     };
     let watch = session.watch_view()?;
     sheets::adopt_styles(STYLES);
     Some(WatchParts {
-        heading: heading::heading(session, &view, &watch, act),
+        heading: heading::heading(session, &view, &watch, dispatch),
         overlay: html! {
             <>
-                if session.view.looks.code { { watch::pseudocode_pane(session, act) } }
-                if let Some(touched) = session.challenge_touch_view() { { watch::touch_menu(&touched, act) } }
+                if session.view.looks.code { { watch::pseudocode_pane(session, dispatch) } }
+                if let Some(touched) = session.challenge_touch_view() { { watch::touch_menu(&touched, dispatch) } }
             </>
         },
-        footer: foot::footer(session, &view, &watch, act),
+        footer: foot::footer(session, &view, &watch, dispatch),
         announcement: announcement(&view, &watch.sentence),
     })
 }

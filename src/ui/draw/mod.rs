@@ -25,7 +25,7 @@ use picture::DrawingCanvas;
 pub fn page(
     session: &Session,
     (shared, colours): (&SharedSession, &Rc<Colours>),
-    act: &Callback<SessionMessage>,
+    dispatch: &Callback<SessionMessage>,
 ) -> Html {
     let panel = &session.workspace.drawing;
     let title = if panel.run.title.is_empty() { "A drawing without a title" } else { &panel.run.title };
@@ -37,25 +37,25 @@ pub fn page(
     html! {
         <div class="veil is-whole">
             <div class="draw" role="dialog" aria-modal="true" aria-label="Draw">
-                { navigation_bar(act, Panel::Draw) }
+                { navigation_bar(dispatch, Panel::Draw) }
                 <div class="draw-head">
                     <p>{ hint }</p>
                     <h2 id="panel-first" tabindex="-1">{ title.to_owned() }</h2>
                 </div>
                 <div class="draw-main">
-                    <DrawingCanvas session={shared.clone()} colours={colours.clone()} act={act.clone()} />
+                    <DrawingCanvas session={shared.clone()} colours={colours.clone()} dispatch={dispatch.clone()} />
                     <p class="unseen" role="status">{ panel.spoken() }</p>
-                    { edit_buttons(panel, act) }
-                    { text_editor(panel, act) }
+                    { edit_buttons(panel, dispatch) }
+                    { text_editor(panel, dispatch) }
                 </div>
-                { side::sidebar(panel, shared, colours, act) }
+                { side::sidebar(panel, shared, colours, dispatch) }
             </div>
         </div>
     }
 }
 
 /// Navigation bar, in which the tab of `here` is the current one.
-pub fn navigation_bar(act: &Callback<SessionMessage>, here: Panel) -> Html {
+pub fn navigation_bar(dispatch: &Callback<SessionMessage>, here: Panel) -> Html {
     let tab = |panel: Panel, name: &'static str| {
         let current = (panel == here).then_some("page");
         let message = if panel == Panel::Draw {
@@ -63,7 +63,7 @@ pub fn navigation_bar(act: &Callback<SessionMessage>, here: Panel) -> Html {
         } else {
             SessionMessage::from(PanelMessage::Show(panel))
         };
-        html! { <button type="button" aria-current={current} onclick={emit(act, message)}>{ name }</button> }
+        html! { <button type="button" aria-current={current} onclick={emit(dispatch, message)}>{ name }</button> }
     };
     html! {
         <header class="explore-top">
@@ -72,56 +72,56 @@ pub fn navigation_bar(act: &Callback<SessionMessage>, here: Panel) -> Html {
                 { tab(Panel::Explore, "Explore") }
                 { tab(Panel::Learn, "Learn") }
                 { tab(Panel::Draw, "Draw") }
-                <button type="button" onclick={emit(act, WriteMessage::Show)}>{ "Write" }</button>
+                <button type="button" onclick={emit(dispatch, WriteMessage::Show)}>{ "Write" }</button>
                 { tab(Panel::Open, "Open") }
             </nav>
-            <button type="button" class="boxed" title="Escape" aria-label="Back to the run" onclick={emit(act, PanelMessage::Show(Panel::None))}>
+            <button type="button" class="boxed" title="Escape" aria-label="Back to the run" onclick={emit(dispatch, PanelMessage::Show(Panel::None))}>
                 { icon(GlyphKind::IconBack) }<span>{ "Back to the run" }</span>
             </button>
         </header>
     }
 }
 
-fn button(act: &Callback<SessionMessage>, message: DrawMessage, name: &'static str, is_possible: bool) -> Html {
-    html! { <button type="button" class="boxed" disabled={!is_possible} onclick={emit(act, message)}>{ name }</button> }
+fn button(dispatch: &Callback<SessionMessage>, message: DrawMessage, name: &'static str, is_possible: bool) -> Html {
+    html! { <button type="button" class="boxed" disabled={!is_possible} onclick={emit(dispatch, message)}>{ name }</button> }
 }
 
 /// Everything that a pointer does in the picture, without dragging.
-fn edit_buttons(panel: &DrawingPanel, act: &Callback<SessionMessage>) -> Html {
+fn edit_buttons(panel: &DrawingPanel, dispatch: &Callback<SessionMessage>) -> Html {
     if panel.blanks != Blanks::None {
-        let back = button(act, DrawMessage::Blanks(Blanks::None), "Show the timestamps, and draw on", true);
+        let back = button(dispatch, DrawMessage::Blanks(Blanks::None), "Show the timestamps, and draw on", true);
         return html! { <div key="fill" class="verbs draw-verbs">{ back }</div> };
     }
     let chosen = panel.chosen().is_some();
     html! {
         <div key="draw" class="verbs draw-verbs">
             if panel.begun.is_some() {
-                { button(act, DrawMessage::Add, "It arrives here", true) }
-                { button(act, DrawMessage::Lose, "It is lost on its way here", true) }
-                { button(act, DrawMessage::Begin, "No message", true) }
+                { button(dispatch, DrawMessage::Add, "It arrives here", true) }
+                { button(dispatch, DrawMessage::Lose, "It is lost on its way here", true) }
+                { button(dispatch, DrawMessage::Begin, "No message", true) }
             } else {
-                { button(act, DrawMessage::Add, "Add an event", true) }
-                { button(act, DrawMessage::Begin, "Send a message", chosen) }
-                { button(act, DrawMessage::Remove, "Remove the event", chosen) }
+                { button(dispatch, DrawMessage::Add, "Add an event", true) }
+                { button(dispatch, DrawMessage::Begin, "Send a message", chosen) }
+                { button(dispatch, DrawMessage::Remove, "Remove the event", chosen) }
             }
-            { button(act, DrawMessage::Do(Edit::AddProcess), "Add a process", true) }
-            { button(act, DrawMessage::Undo, "Undo", panel.can_undo()) }
-            { button(act, DrawMessage::Redo, "Redo", panel.can_redo()) }
-            { button(act, DrawMessage::New, "New drawing", true) }
-            { button(act, DrawMessage::Blanks(Blanks::All), "Let me fill in the timestamps", !panel.run.events.is_empty()) }
-            { text_button(act, DrawMessage::Step.into(), "boxed is-main", html! { "Step through it" }) }
+            { button(dispatch, DrawMessage::Do(Edit::AddProcess), "Add a process", true) }
+            { button(dispatch, DrawMessage::Undo, "Undo", panel.can_undo()) }
+            { button(dispatch, DrawMessage::Redo, "Redo", panel.can_redo()) }
+            { button(dispatch, DrawMessage::New, "New drawing", true) }
+            { button(dispatch, DrawMessage::Blanks(Blanks::All), "Let me fill in the timestamps", !panel.run.events.is_empty()) }
+            { text_button(dispatch, DrawMessage::Step.into(), "boxed is-main", html! { "Step through it" }) }
         </div>
     }
 }
 
 /// The text, which redraws the picture while one writes, with its mistakes.
-fn text_editor(panel: &DrawingPanel, act: &Callback<SessionMessage>) -> Html {
+fn text_editor(panel: &DrawingPanel, dispatch: &Callback<SessionMessage>) -> Html {
     /// Greatest number of mistakes that are listed.
     const MAX_REMARKS: usize = 4;
-    let act = act.clone();
+    let dispatch = dispatch.clone();
     let oninput = Callback::from(move |event: InputEvent| {
         if let Some(area) = event.target_dyn_into::<HtmlTextAreaElement>() {
-            act.emit(DrawMessage::Type(area.value()).into());
+            dispatch.emit(DrawMessage::Type(area.value()).into());
         }
     });
     let remarks = panel.run.remarks.iter().take(MAX_REMARKS);

@@ -61,12 +61,12 @@ fn download_png(list: &DisplayList, colours: &Rc<Colours>) -> Option<()> {
 }
 
 /// Copies the link to the worksheet, and says so.
-pub fn copy_link_callback(shared: &SharedSession, act: &Callback<SessionMessage>) -> Callback<MouseEvent> {
-    let (shared, act) = (shared.clone(), act.clone());
+pub fn copy_link_callback(shared: &SharedSession, dispatch: &Callback<SessionMessage>) -> Callback<MouseEvent> {
+    let (shared, dispatch) = (shared.clone(), dispatch.clone());
     Callback::from(move |_: MouseEvent| {
         let link = shared.borrow().workspace.drawing.worksheet_link();
-        let act = act.clone();
-        let tell = move |said: &str| act.emit(PanelMessage::Say(said.to_owned()).into());
+        let dispatch = dispatch.clone();
+        let tell = move |said: &str| dispatch.emit(PanelMessage::Say(said.to_owned()).into());
         match link {
             Some(link) => browser::copy_to_clipboard(&format!("{}{link}", share::base_url()), move |done| {
                 tell(if done {

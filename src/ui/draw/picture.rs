@@ -30,7 +30,7 @@ const ANSWER_ID: &str = "draw-answer";
 pub struct Props {
     pub session: SharedSession,
     pub colours: Rc<Colours>,
-    pub act: Callback<crate::session::SessionMessage>,
+    pub dispatch: Callback<crate::session::SessionMessage>,
 }
 
 /// Never equal: the session changes behind its shared pointer.
@@ -92,7 +92,7 @@ impl Component for DrawingCanvas {
     }
 
     fn update(&mut self, ctx: &Context<Self>, message: CanvasMessage) -> bool {
-        let send = |message: DrawMessage| ctx.props().act.emit(message.into());
+        let send = |message: DrawMessage| ctx.props().dispatch.emit(message.into());
         match message {
             CanvasMessage::Paint => return true,
             CanvasMessage::Press(event) => {
@@ -268,7 +268,7 @@ impl DrawingCanvas {
 
     /// A click: chooses an event, adds one to a lane, or ends a message.
     fn click_target(&self, ctx: &Context<Self>, target: &PointerTarget) {
-        let send = |message: DrawMessage| ctx.props().act.emit(message.into());
+        let send = |message: DrawMessage| ctx.props().dispatch.emit(message.into());
         let session = ctx.props().session.borrow();
         let panel = &session.workspace.drawing;
         let (begun, is_worksheet) = (panel.begun, panel.blanks != Blanks::None);

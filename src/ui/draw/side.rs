@@ -31,30 +31,30 @@ pub fn sidebar(
     panel: &DrawingPanel,
     shared: &SharedSession,
     colours: &Rc<Colours>,
-    act: &Callback<SessionMessage>,
+    dispatch: &Callback<SessionMessage>,
 ) -> Html {
     let clock = CLOCKS.iter().position(|(clock, _)| *clock == panel.clock).unwrap_or(0);
     let counting = CountingRule::ALL.iter().position(|rule| *rule == panel.counting).unwrap_or(0);
     let blanks = Blanks::ALL.iter().position(|blanks| *blanks == panel.blanks).unwrap_or(0);
-    let cuts = act.clone();
+    let cuts = dispatch.clone();
     let oncuts = Callback::from(move |event: Event| {
         let on = event.target_dyn_into::<HtmlInputElement>().is_some_and(|input| input.checked());
         cuts.emit(DrawMessage::Cuts(on).into());
     });
     html! {
         <aside class="draw-side" aria-label="About this drawing">
-            { chosen_event(panel, act) }
+            { chosen_event(panel, dispatch) }
             <div class="fields">
-                { select_field(act, "Timestamps", &CLOCKS.map(|(_, name)| name), clock, |index| DrawMessage::Stamps(CLOCKS[index].0)) }
+                { select_field(dispatch, "Timestamps", &CLOCKS.map(|(_, name)| name), clock, |index| DrawMessage::Stamps(CLOCKS[index].0)) }
                 if panel.clock.is_some() {
-                    { select_field(act, "Clocks count", &COUNTING_LABELS, counting, |index| DrawMessage::Counting(CountingRule::ALL[index])) }
-                    { select_field(act, "On a worksheet", &BLANKS_LABELS, blanks, |index| DrawMessage::Blanks(Blanks::ALL[index])) }
+                    { select_field(dispatch, "Clocks count", &COUNTING_LABELS, counting, |index| DrawMessage::Counting(CountingRule::ALL[index])) }
+                    { select_field(dispatch, "On a worksheet", &BLANKS_LABELS, blanks, |index| DrawMessage::Blanks(Blanks::ALL[index])) }
                 }
             </div>
             if !panel.run.cuts.is_empty() {
                 <label class="tick"><input type="checkbox" checked={panel.cuts} onchange={oncuts} /><span>{ "Show cuts" }</span></label>
             }
-            if panel.blanks != Blanks::None { { score(panel, act) } }
+            if panel.blanks != Blanks::None { { score(panel, dispatch) } }
             <h3>{ "Save it as" }</h3>
             <div class="verbs">
                 for (form, name) in DrawingForm::ALL {
@@ -67,26 +67,26 @@ pub fn sidebar(
             <h3>{ "Go on with it" }</h3>
             <div class="verbs">
                 if panel.blanks != Blanks::None {
-                    <button type="button" class="boxed" onclick={paper::copy_link_callback(shared, act)}>{ "Copy the link to this worksheet" }</button>
+                    <button type="button" class="boxed" onclick={paper::copy_link_callback(shared, dispatch)}>{ "Copy the link to this worksheet" }</button>
                 }
-                { text_button(act, DrawMessage::Step.into(), "boxed", html! { "Step through it" }) }
-                { text_button(act, DrawMessage::Ask.into(), "boxed", html! { "Ask others about it" }) }
+                { text_button(dispatch, DrawMessage::Step.into(), "boxed", html! { "Step through it" }) }
+                { text_button(dispatch, DrawMessage::Ask.into(), "boxed", html! { "Ask others about it" }) }
             </div>
         </aside>
     }
 }
 
 fn select_field(
-    act: &Callback<SessionMessage>,
+    dispatch: &Callback<SessionMessage>,
     name: &'static str,
     names: &[&'static str],
     selected_index: usize,
     message: fn(usize) -> DrawMessage,
 ) -> Html {
-    let (act, count) = (act.clone(), names.len());
+    let (dispatch, count) = (dispatch.clone(), names.len());
     let onchange = Callback::from(move |event: Event| {
         let index = browser::field_number(&event);
-        index.filter(|index| *index < count).into_iter().for_each(|index| act.emit(message(index).into()));
+        index.filter(|index| *index < count).into_iter().for_each(|index| dispatch.emit(message(index).into()));
     });
     html! {
         <label><span>{ name }</span>
@@ -105,13 +105,13 @@ pub fn answer_label(panel: &DrawingPanel) -> Option<String> {
 }
 
 /// The chosen event: its words, or its timestamp on a worksheet.
-fn chosen_event(panel: &DrawingPanel, act: &Callback<SessionMessage>) -> Html {
+fn chosen_event(panel: &DrawingPanel, dispatch: &Callback<SessionMessage>) -> Html {
     let Some(event) = panel.chosen() else {
         return html! { <p class="hint">{ panel.spoken() }</p> };
     };
     let known = &panel.run.events[event as usize];
     let name = panel.run.label(event);
-    let act = act.clone();
+    let dispatch = dispatch.clone();
     if panel.blanks.has(&panel.run, event) {
         return html! {
             <div class="draw-chosen">
@@ -122,7 +122,7 @@ fn chosen_event(panel: &DrawingPanel, act: &Callback<SessionMessage>) -> Html {
     }
     let onchange = Callback::from(move |change: Event| {
         let words = browser::field_text(&change);
-        act.emit(DrawMessage::Do(Edit::Describe { event, words }).into());
+        dispatch.emit(DrawMessage::Do(Edit::Describe { event, words }).into());
     });
     html! {
         <div class="draw-chosen">
@@ -151,13 +151,13 @@ fn relations(panel: &DrawingPanel, name: &str) -> Html {
     }
 }
 
-fn score(panel: &DrawingPanel, act: &Callback<SessionMessage>) -> Html {
+fn score(panel: &DrawingPanel, dispatch: &Callback<SessionMessage>) -> Html {
     let (right, all) = panel.score();
     html! {
         <div class="draw-score">
             <p role="status">{ format!("{right} of {all} are right.") }</p>
             if !panel.answers.is_empty() {
-                { text_button(act, DrawMessage::Clear.into(), "boxed", html! { "Clear all answers" }) }
+                { text_button(dispatch, DrawMessage::Clear.into(), "boxed", html! { "Clear all answers" }) }
             }
         </div>
     }

@@ -16,7 +16,7 @@ const LONG_ANSWER_CHARS: usize = 18;
 const VERY_LONG_ANSWER_CHARS: usize = 36;
 
 /// Buttons of the answers. With `is_vote` a chosen answer is only shown, not graded.
-pub fn answers(question: &QuestionView, is_vote: bool, act: &Callback<SessionMessage>) -> Html {
+pub fn answers(question: &QuestionView, is_vote: bool, dispatch: &Callback<SessionMessage>) -> Html {
     let list = question.answers.iter().enumerate().map(|(index, answer)| {
         let id = answer_id(index);
         let message = match is_vote {
@@ -24,7 +24,7 @@ pub fn answers(question: &QuestionView, is_vote: bool, act: &Callback<SessionMes
             false => QuestionMessage::Answer(GivenAnswer::Choice(index as u16)),
         };
         let inside = if question.phase == Phase::Open {
-            open_answer(&id, index, answer, emit(act, message))
+            open_answer(&id, index, answer, emit(dispatch, message))
         } else {
             decided_answer(&id, answer)
         };
@@ -34,12 +34,12 @@ pub fn answers(question: &QuestionView, is_vote: bool, act: &Callback<SessionMes
         <>
             if let Some(label) = question.turn.as_ref().filter(|_| !question.turned) {
                 <button key={TURN_BUTTON_ID} type="button" id={TURN_BUTTON_ID} class={classes!("turn", "primary", size_class(label))}
-                    onclick={emit(act, QuestionMessage::Turn)}>
+                    onclick={emit(dispatch, QuestionMessage::Turn)}>
                     { sized_icon(GlyphKind::IconTurn, 18, "") }<span>{ label.clone() }</span>
                     if label.chars().count() <= LONG_ANSWER_CHARS { <small>{ "change it" }</small> }
                 </button>
             }
-            if let Some(cut) = &question.cut { { cut_answer(cut, question, act) } }
+            if let Some(cut) = &question.cut { { cut_answer(cut, question, dispatch) } }
             <ol key="answers" class="answers" aria-label={question.ask.clone()}>{ for list }</ol>
         </>
     }
@@ -55,7 +55,7 @@ fn open_answer(id: &str, index: usize, answer: &AnswerView, onclick: Callback<Mo
 }
 
 /// The cut that is drawn: a handle on each lane for the keyboard, and the answer itself.
-fn cut_answer(cut: &DrawnCut, question: &QuestionView, act: &Callback<SessionMessage>) -> Html {
+fn cut_answer(cut: &DrawnCut, question: &QuestionView, dispatch: &Callback<SessionMessage>) -> Html {
     if question.phase != Phase::Open {
         let (class, label) = match question.is_right {
             Some(true) => ("came", "right"),
@@ -69,11 +69,11 @@ fn cut_answer(cut: &DrawnCut, question: &QuestionView, act: &Callback<SessionMes
     }
     let handle = |index: usize| {
         let process = ProcessId(index as u16);
-        let act = act.clone();
+        let dispatch = dispatch.clone();
         let moved = Callback::from(move |event: InputEvent| {
             let events = browser::field_number(&event);
             if let Some(events) = events {
-                act.emit(QuestionMessage::MoveCut(process, events).into());
+                dispatch.emit(QuestionMessage::MoveCut(process, events).into());
             }
         });
         let after = match cut.lanes[index] {
@@ -90,7 +90,7 @@ fn cut_answer(cut: &DrawnCut, question: &QuestionView, act: &Callback<SessionMes
     html! {
         <>
             { for (0..cut.lanes.len()).map(handle) }
-            <button key={CUT_BUTTON_ID} type="button" id={CUT_BUTTON_ID} class="answer" title="Press a lane to move the cut there" onclick={emit(act, message)}>
+            <button key={CUT_BUTTON_ID} type="button" id={CUT_BUTTON_ID} class="answer" title="Press a lane to move the cut there" onclick={emit(dispatch, message)}>
                 <span class="answer-key" aria-hidden="true"></span><span>{ "Your cut" }</span>
             </button>
         </>

@@ -13,23 +13,23 @@ use crate::ui::widgets::icon::{icon, sized_icon};
 /// Id of the button that leads to the next question.
 pub const NEXT_ID: &str = "next-question";
 
-pub fn footer(session: &Shown, question: Option<&QuestionView>, act: &Callback<SessionMessage>) -> Html {
+pub fn footer(session: &Shown, question: Option<&QuestionView>, dispatch: &Callback<SessionMessage>) -> Html {
     html! {
         <footer class="foot">
             // In the order of the Tab key this follows the answers.
             <div class="foot-next">
                 if let Some(question) = question {
-                    { lens_button(session, question, act) }
+                    { lens_button(session, question, dispatch) }
                     { wrong_answer_reason(question) }
                     if question.phase == Phase::Told && question.has_next {
-                        <button key="next" type="button" id={NEXT_ID} class="wide boxed" onclick={emit(act, QuestionMessage::Next)}>{ "Next question" }</button>
+                        <button key="next" type="button" id={NEXT_ID} class="wide boxed" onclick={emit(dispatch, QuestionMessage::Next)}>{ "Next question" }</button>
                     } else if question.is_last {
-                        <button key="next" type="button" id={NEXT_ID} class="wide boxed" onclick={emit(act, QuestionMessage::ShowSummary)}>{ "What was learnt" }</button>
+                        <button key="next" type="button" id={NEXT_ID} class="wide boxed" onclick={emit(dispatch, QuestionMessage::ShowSummary)}>{ "What was learnt" }</button>
                     }
                 }
             </div>
             <div class="foot-time">
-                { transport(session, question, act) }
+                { transport(session, question, dispatch) }
                 <p class="foot-hint">{ hint(session, question) }</p>
             </div>
         </footer>
@@ -38,7 +38,7 @@ pub fn footer(session: &Shown, question: Option<&QuestionView>, act: &Callback<S
 
 /// Button of the transport, with an icon in place of its label.
 pub fn playback_button(
-    act: &Callback<SessionMessage>,
+    dispatch: &Callback<SessionMessage>,
     message: PlaybackMessage,
     class: &'static str,
     label: &'static str,
@@ -46,16 +46,17 @@ pub fn playback_button(
     glyph: GlyphKind,
 ) -> Html {
     html! {
-        <button type="button" {class} {disabled} aria-label={label} title={label} onclick={emit(act, message)}>{ sized_icon(glyph, 18, "") }</button>
+        <button type="button" {class} {disabled} aria-label={label} title={label} onclick={emit(dispatch, message)}>{ sized_icon(glyph, 18, "") }</button>
     }
 }
 
-fn transport(session: &Shown, question: Option<&QuestionView>, act: &Callback<SessionMessage>) -> Html {
+fn transport(session: &Shown, question: Option<&QuestionView>, dispatch: &Callback<SessionMessage>) -> Html {
     let playing = session.playback.playing;
     // Playback stops at an open question.
     let is_blocked =
         question.is_some_and(|question| question.phase == Phase::Open && session.playback.event >= question.stop);
-    let button = |message, class, label, disabled, glyph| playback_button(act, message, class, label, disabled, glyph);
+    let button =
+        |message, class, label, disabled, glyph| playback_button(dispatch, message, class, label, disabled, glyph);
     let play = if playing { (GlyphKind::IconPause, "Pause") } else { (GlyphKind::IconPlay, "Play") };
     html! {
         <>
@@ -82,16 +83,17 @@ fn hint(session: &Shown, question: Option<&QuestionView>) -> &'static str {
 }
 
 /// Button that limits the picture to what the process in question knows.
-fn lens_button(session: &Shown, question: &QuestionView, act: &Callback<SessionMessage>) -> Html {
+fn lens_button(session: &Shown, question: &QuestionView, dispatch: &Callback<SessionMessage>) -> Html {
     let lens_process = session.lens.process;
     let Some(process) = lens_process.or(question.about.filter(|_| question.phase == Phase::Open)) else {
         return html! {};
     };
-    let (act, message) = (act.clone(), LensMessage::SeeAs(if lens_process.is_some() { None } else { Some(process) }));
+    let (dispatch, message) =
+        (dispatch.clone(), LensMessage::SeeAs(if lens_process.is_some() { None } else { Some(process) }));
     let on_toggle = Callback::from(move |_: MouseEvent| {
-        act.emit(SessionMessage::Lens(message.clone()));
+        dispatch.emit(SessionMessage::Lens(message.clone()));
         // The button says it already.
-        act.emit(SessionMessage::Panel(PanelMessage::Dismiss));
+        dispatch.emit(SessionMessage::Panel(PanelMessage::Dismiss));
     });
     html! {
         <button key="eyes" type="button" class="wide" aria-pressed={lens_process.is_some().to_string()} onclick={on_toggle}>

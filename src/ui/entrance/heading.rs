@@ -6,7 +6,7 @@ use crate::session::{QuestionView, SessionMessage, Shown};
 use crate::ui::tools;
 
 /// Heading of the question; at any other step of its run, the sentence of that step.
-pub fn heading(session: &Shown, question: Option<&QuestionView>, act: &Callback<SessionMessage>) -> Html {
+pub fn heading(session: &Shown, question: Option<&QuestionView>, dispatch: &Callback<SessionMessage>) -> Html {
     let name = session.card().name.to_owned();
     let Some(question) = question else {
         return html! { <div class="ask"><p>{ name }</p><h1>{ session.run.title.clone() }</h1></div> };
@@ -18,7 +18,7 @@ pub fn heading(session: &Shown, question: Option<&QuestionView>, act: &Callback<
     html! {
         <div class="ask">
             <div class="ask-line"><span>{ topic }</span><p>{ line.to_owned() }</p></div>
-            if let Some(tools) = tools::loaded() { { (tools.sentence_heading)(session, sentence, act) } } else { <h1>{ sentence }</h1> }
+            if let Some(tools) = tools::loaded() { { (tools.sentence_heading)(session, sentence, dispatch) } } else { <h1>{ sentence }</h1> }
         </div>
     }
 }

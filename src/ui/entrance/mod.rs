@@ -48,7 +48,7 @@ pub fn page(
     session: &Shown,
     (canvas, tooltip): (&NodeRef, &NodeRef),
     link: &Scope<App>,
-    act: &Callback<SessionMessage>,
+    dispatch: &Callback<SessionMessage>,
     watched: Option<&WatchParts>,
 ) -> Html {
     let question = session.question_view();
@@ -60,19 +60,19 @@ pub fn page(
     html! {
         <>
             <main class="question">
-                { watched.map_or_else(|| heading::heading(session, question, act), |watched| watched.heading.clone()) }
+                { watched.map_or_else(|| heading::heading(session, question, dispatch), |watched| watched.heading.clone()) }
                 <div class={classes!("sheet", waits.then_some("waits"))}>
                     <canvas ref={canvas.clone()} role="img" aria-label={label} aria-describedby={sheet::DESCRIPTION_ID}
                         onpointerdown={link.callback(AppMessage::CalmPress)} onwheel={link.callback(AppMessage::CalmWheel)}
                         onpointermove={link.callback(AppMessage::CalmMove)} onclick={link.callback(AppMessage::CalmClick)} onpointerleave={link.callback(|_| AppMessage::PointerLeave)} />
                     <p id={sheet::DESCRIPTION_ID} class="unseen"></p>
-                    if let Some(question) = question { { answers::answers(question, session.view.is_voting, act) }{ vote::vote_card(question, act) } }
+                    if let Some(question) = question { { answers::answers(question, session.view.is_voting, dispatch) }{ vote::vote_card(question, dispatch) } }
                     if let Some(watched) = watched { { watched.overlay.clone() } }
                     <div class="tooltip" ref={tooltip.clone()} aria-hidden="true"></div>
                 </div>
             </main>
-            { watched.map_or_else(|| foot::footer(session, question, act), |watched| watched.footer.clone()) }
-            { top_bar(session, act) }
+            { watched.map_or_else(|| foot::footer(session, question, dispatch), |watched| watched.footer.clone()) }
+            { top_bar(session, dispatch) }
         </>
     }
 }

@@ -11,48 +11,48 @@ use crate::ui::layout::header::{emit, theme_button};
 use crate::ui::widgets::icon::{icon, sized_icon};
 use crate::ui::widgets::menu;
 
-pub fn top_bar(session: &Shown, act: &Callback<SessionMessage>) -> Html {
-    let search = emit(act, PanelMessage::Show(Panel::Search));
+pub fn top_bar(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
+    let search = emit(dispatch, PanelMessage::Show(Panel::Search));
     html! {
         <header class="top">
-            <button type="button" class="brand" title="To the first question" onclick={emit(act, first_question())}>{ sized_icon(GlyphKind::IconOrrery, 20, "") }{ "Orrery" }</button>
-            <nav class="places" aria-label="Places">{ navigation_buttons(session, act) }</nav>
+            <button type="button" class="brand" title="To the first question" onclick={emit(dispatch, first_question())}>{ sized_icon(GlyphKind::IconOrrery, 20, "") }{ "Orrery" }</button>
+            <nav class="places" aria-label="Places">{ navigation_buttons(session, dispatch) }</nav>
             <button type="button" class="top-search" aria-label="Search" onclick={search}>
                 { icon(GlyphKind::IconSearch) }<span>{ "Search" }</span><kbd class="kbd">{ session.view.keymap.key_label("/") }</kbd>
             </button>
-            <div class="top-end">{ share_and_present(act) }{ theme_button(session, act) }{ all_tools_button(act) }</div>
+            <div class="top-end">{ share_and_present(dispatch) }{ theme_button(session, dispatch) }{ all_tools_button(dispatch) }</div>
             // On a phone the rest is behind one button.
             <details class="top-menu">
                 <summary aria-label="Menu">{ sized_icon(GlyphKind::IconMenu, 18, "") }</summary>
-                <div class="menu-list" onclick={|event: MouseEvent| menu::close_enclosing(&event)}>{ navigation_buttons(session, act) }{ share_and_present(act) }{ theme_button(session, act) }{ all_tools_button(act) }</div>
+                <div class="menu-list" onclick={|event: MouseEvent| menu::close_enclosing(&event)}>{ navigation_buttons(session, dispatch) }{ share_and_present(dispatch) }{ theme_button(session, dispatch) }{ all_tools_button(dispatch) }</div>
             </details>
         </header>
     }
 }
 
-fn navigation_buttons(session: &Shown, act: &Callback<SessionMessage>) -> Html {
+fn navigation_buttons(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
     let writes = session.recording().plan().program.is_some();
     html! {
         <>
-            <button type="button" onclick={emit(act, PanelMessage::Show(Panel::Explore))}>{ "Explore" }</button>
-            <button type="button" onclick={emit(act, PanelMessage::Show(Panel::Learn))}>{ "Learn" }</button>
-            <button type="button" onclick={emit(act, DrawMessage::Show)}>{ "Draw" }</button>
-            <button type="button" aria-current={writes.then_some("page")} onclick={emit(act, WriteMessage::Show)}>{ "Write" }</button>
-            <button type="button" onclick={emit(act, PanelMessage::Show(Panel::Open))}>{ "Open" }</button>
+            <button type="button" onclick={emit(dispatch, PanelMessage::Show(Panel::Explore))}>{ "Explore" }</button>
+            <button type="button" onclick={emit(dispatch, PanelMessage::Show(Panel::Learn))}>{ "Learn" }</button>
+            <button type="button" onclick={emit(dispatch, DrawMessage::Show)}>{ "Draw" }</button>
+            <button type="button" aria-current={writes.then_some("page")} onclick={emit(dispatch, WriteMessage::Show)}>{ "Write" }</button>
+            <button type="button" onclick={emit(dispatch, PanelMessage::Show(Panel::Open))}>{ "Open" }</button>
         </>
     }
 }
 
 /// Buttons that give the run to others.
-fn share_and_present(act: &Callback<SessionMessage>) -> Html {
+fn share_and_present(dispatch: &Callback<SessionMessage>) -> Html {
     html! {
         <>
-            <button type="button" onclick={emit(act, PanelMessage::Show(Panel::Share))}>{ icon(GlyphKind::IconShare) }{ "Share" }</button>
-            <button type="button" onclick={emit(act, PresentMessage::Toggle)}>{ icon(GlyphKind::IconPresent) }{ "Present" }</button>
+            <button type="button" onclick={emit(dispatch, PanelMessage::Show(Panel::Share))}>{ icon(GlyphKind::IconShare) }{ "Share" }</button>
+            <button type="button" onclick={emit(dispatch, PresentMessage::Toggle)}>{ icon(GlyphKind::IconPresent) }{ "Present" }</button>
         </>
     }
 }
 
-fn all_tools_button(act: &Callback<SessionMessage>) -> Html {
-    html! { <button type="button" class="boxed" onclick={emit(act, QuestionMessage::ToggleDensity)}>{ "All tools" }</button> }
+fn all_tools_button(dispatch: &Callback<SessionMessage>) -> Html {
+    html! { <button type="button" class="boxed" onclick={emit(dispatch, QuestionMessage::ToggleDensity)}>{ "All tools" }</button> }
 }

@@ -10,7 +10,7 @@ use crate::ui::layout::header::emit;
 const PATTERN_COUNT: u16 = 4;
 
 /// The vote that was cast; none while somebody still thinks. What happens in the run stays hidden until it was shown.
-pub fn vote_card(question: &QuestionView, act: &Callback<SessionMessage>) -> Option<Html> {
+pub fn vote_card(question: &QuestionView, dispatch: &Callback<SessionMessage>) -> Option<Html> {
     let index = question.vote?;
     let answer = question.answers.get(usize::from(index))?;
     let class = format!("vote is-{}", index % PATTERN_COUNT + 1);
@@ -19,8 +19,8 @@ pub fn vote_card(question: &QuestionView, act: &Callback<SessionMessage>) -> Opt
             <b>{ index + 1 }</b>
             <p role="status">{ answer.text.clone() }</p>
             <div>
-                <button type="button" class="boxed" onclick={emit(act, QuestionMessage::Vote(None))}>{ "Another answer" }</button>
-                <button type="button" class="primary" onclick={emit(act, QuestionMessage::Answer(GivenAnswer::Choice(index)))}>{ "It was shown" }</button>
+                <button type="button" class="boxed" onclick={emit(dispatch, QuestionMessage::Vote(None))}>{ "Another answer" }</button>
+                <button type="button" class="primary" onclick={emit(dispatch, QuestionMessage::Answer(GivenAnswer::Choice(index)))}>{ "It was shown" }</button>
             </div>
         </section>
     })

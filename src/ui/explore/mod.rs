@@ -33,7 +33,7 @@ pub struct Explore {
 #[derive(Properties)]
 pub struct Props {
     pub session: SharedSession,
-    pub act: Callback<SessionMessage>,
+    pub dispatch: Callback<SessionMessage>,
 }
 
 /// The session changes behind its shared pointer, so it never counts as equal.
@@ -48,9 +48,9 @@ impl Component for Explore {
     type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> Self {
-        let Props { session, act } = ctx.props();
+        let Props { session, dispatch } = ctx.props();
         if !session.borrow().workspace.explore.has_texts() {
-            texts::fetch(act.clone());
+            texts::fetch(dispatch.clone());
         }
         Explore { viewport: NodeRef::default(), page: session.borrow().workspace.explore.page }
     }
@@ -80,17 +80,17 @@ impl Component for Explore {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let Props { session: shared, act } = ctx.props();
+        let Props { session: shared, dispatch } = ctx.props();
         let session = shared.borrow();
         let is_searching = !session.workspace.explore.query.trim().is_empty();
         html! {
             <div class="veil is-whole">
                 <div class="explore" role="dialog" aria-modal="true" aria-label="Explore" onkeydown={Callback::from(|event| keys::handle_key(&event))}>
-                    { draw::navigation_bar(act, Panel::Explore) }
-                    { table_of_contents(&session, act) }
-                    { search::field(&session, shared, act) }
+                    { draw::navigation_bar(dispatch, Panel::Explore) }
+                    { table_of_contents(&session, dispatch) }
+                    { search::field(&session, shared, dispatch) }
                     <div class="shelves" ref={self.viewport.clone()} tabindex="-1" inert={is_searching} aria-label="Runs" role="region">
-                        <Shelves session={shared.clone()} act={act.clone()} page={session.workspace.explore.page}
+                        <Shelves session={shared.clone()} dispatch={dispatch.clone()} page={session.workspace.explore.page}
                             questions={session.view.questions.clone()} has_texts={session.workspace.explore.has_texts()} />
                     </div>
                 </div>
@@ -100,11 +100,11 @@ impl Component for Explore {
 }
 
 /// The chapters, and the three lists.
-fn table_of_contents(session: &Session, act: &Callback<SessionMessage>) -> Html {
+fn table_of_contents(session: &Session, dispatch: &Callback<SessionMessage>) -> Html {
     let page = session.workspace.explore.page;
     let row = |number: String, title: &'static str, to: ExplorePage, is_here: bool| {
         html! {
-            <li><button type="button" aria-current={is_here.then_some("true")} onclick={emit(act, ExploreMessage::Show(to))}>
+            <li><button type="button" aria-current={is_here.then_some("true")} onclick={emit(dispatch, ExploreMessage::Show(to))}>
                 <span aria-hidden="true">{ number }</span>{ title }
             </button></li>
         }

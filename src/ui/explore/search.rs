@@ -14,12 +14,12 @@ use crate::ui::widgets::icon::{icon, sized_icon};
 /// The id of the chosen answer's element.
 const CHOSEN_RESULT_ID: &str = "chosen-found";
 
-pub fn field(session: &Session, shared: &SharedSession, act: &Callback<SessionMessage>) -> Html {
+pub fn field(session: &Session, shared: &SharedSession, dispatch: &Callback<SessionMessage>) -> Html {
     let query = session.workspace.explore.query.clone();
     let is_searching = !query.trim().is_empty();
     let groups = if is_searching { session.found_groups() } else { Vec::new() };
-    let input = act.reform(|event: InputEvent| ExploreMessage::Search(browser::field_text(&event)).into());
-    let (on_key, state) = (act.clone(), shared.clone());
+    let input = dispatch.reform(|event: InputEvent| ExploreMessage::Search(browser::field_text(&event)).into());
+    let (on_key, state) = (dispatch.clone(), shared.clone());
     let onkeydown = Callback::from(move |event: KeyboardEvent| {
         let input = browser::field_text(&event);
         let is_searching = !input.trim().is_empty();
@@ -61,7 +61,7 @@ pub fn field(session: &Session, shared: &SharedSession, act: &Callback<SessionMe
                     for group in groups {
                         <div role="group" aria-label={group.title}>
                             <p aria-hidden="true">{ group.title }if group.more > 0 { <small>{ format!("and {} more", group.more) }</small> }</p>
-                            for answer in group.answers { { row(answer, shared, act) } }
+                            for answer in group.answers { { row(answer, shared, dispatch) } }
                         </div>
                     }
                 </div>
@@ -70,7 +70,7 @@ pub fn field(session: &Session, shared: &SharedSession, act: &Callback<SessionMe
     }
 }
 
-fn row(answer: FoundView, shared: &SharedSession, act: &Callback<SessionMessage>) -> Html {
+fn row(answer: FoundView, shared: &SharedSession, dispatch: &Callback<SessionMessage>) -> Html {
     let kind = match answer.thing {
         SearchTarget::Algorithm(_) => GlyphKind::IconOrrery,
         SearchTarget::Scenario(..) => GlyphKind::IconPlay,
@@ -78,8 +78,8 @@ fn row(answer: FoundView, shared: &SharedSession, act: &Callback<SessionMessage>
         SearchTarget::Property(_) => GlyphKind::LampOk,
         SearchTarget::Command(_) => GlyphKind::IconTurn,
     };
-    let (shared, act, thing) = (shared.clone(), act.clone(), answer.thing);
-    let onclick = Callback::from(move |_: MouseEvent| open_result(&shared, &act, thing));
+    let (shared, dispatch, thing) = (shared.clone(), dispatch.clone(), answer.thing);
+    let onclick = Callback::from(move |_: MouseEvent| open_result(&shared, &dispatch, thing));
     let is_command = matches!(thing, SearchTarget::Command(_));
     html! {
         <div role="option" id={answer.chosen.then_some(CHOSEN_RESULT_ID)} aria-selected={answer.chosen.to_string()} {onclick}>
@@ -90,10 +90,10 @@ fn row(answer: FoundView, shared: &SharedSession, act: &Callback<SessionMessage>
 }
 
 /// Sends the messages that open a search result, in order.
-pub fn open_result(shared: &SharedSession, act: &Callback<SessionMessage>, thing: SearchTarget) {
+pub fn open_result(shared: &SharedSession, dispatch: &Callback<SessionMessage>, thing: SearchTarget) {
     let messages = shared.borrow().messages_to_open(thing);
     for message in messages {
-        act.emit(message);
+        dispatch.emit(message);
     }
 }
 

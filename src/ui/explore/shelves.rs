@@ -22,7 +22,7 @@ pub struct Shelves;
 #[derive(Properties)]
 pub struct Props {
     pub session: SharedSession,
-    pub act: Callback<SessionMessage>,
+    pub dispatch: Callback<SessionMessage>,
     pub page: ExplorePage,
     /// Questions arrive one algorithm after the other; each time this is another value.
     pub questions: Rc<Questions>,
@@ -45,23 +45,23 @@ impl Component for Shelves {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let Props { session, act, .. } = ctx.props();
-        page(&session.borrow(), session, act)
+        let Props { session, dispatch, .. } = ctx.props();
+        page(&session.borrow(), session, dispatch)
     }
 }
 
 /// The page of Explore that the session shows.
-fn page(session: &Session, shared: &SharedSession, act: &Callback<SessionMessage>) -> Html {
+fn page(session: &Session, shared: &SharedSession, dispatch: &Callback<SessionMessage>) -> Html {
     match session.workspace.explore.page {
-        ExplorePage::Concepts => concepts(session, act),
-        ExplorePage::Labs => lab::cards(act),
-        ExplorePage::Commands => all_commands(session, shared, act),
-        _ => html! { for shelf in session.shelves() { { draw_shelf(shelf, shared, act) } } },
+        ExplorePage::Concepts => concepts(session, dispatch),
+        ExplorePage::Labs => lab::cards(dispatch),
+        ExplorePage::Commands => all_commands(session, shared, dispatch),
+        _ => html! { for shelf in session.shelves() { { draw_shelf(shelf, shared, dispatch) } } },
     }
 }
 
-fn draw_shelf(shelf: ShelfView, shared: &SharedSession, act: &Callback<SessionMessage>) -> Html {
-    let to = |page| emit(act, ExploreMessage::Show(page));
+fn draw_shelf(shelf: ShelfView, shared: &SharedSession, dispatch: &Callback<SessionMessage>) -> Html {
+    let to = |page| emit(dispatch, ExploreMessage::Show(page));
     html! {
         <section key={shelf.title} aria-label={shelf.title}>
             <div class="shelf-head">
@@ -74,18 +74,19 @@ fn draw_shelf(shelf: ShelfView, shared: &SharedSession, act: &Callback<SessionMe
                     <button type="button" class="all" aria-label={format!("All {runs} runs: {}", shelf.title)} onclick={to(page)}>{ format!("All {runs} runs") }</button>
                 }
             </div>
-            <ul class="runs">for card in shelf.cards { { draw_card(card, shared, act) } }</ul>
+            <ul class="runs">for card in shelf.cards { { draw_card(card, shared, dispatch) } }</ul>
         </section>
     }
 }
 
-fn draw_card(card: CardView, shared: &SharedSession, act: &Callback<SessionMessage>) -> Html {
+fn draw_card(card: CardView, shared: &SharedSession, dispatch: &Callback<SessionMessage>) -> Html {
     let onclick = match card.scenario {
         Some(scenario) => {
-            let (shared, act, thing) = (shared.clone(), act.clone(), SearchTarget::Scenario(card.algorithm, scenario));
-            Callback::from(move |_: MouseEvent| search::open_result(&shared, &act, thing))
+            let (shared, dispatch, thing) =
+                (shared.clone(), dispatch.clone(), SearchTarget::Scenario(card.algorithm, scenario));
+            Callback::from(move |_: MouseEvent| search::open_result(&shared, &dispatch, thing))
         }
-        None => emit(act, RunMessage::Load { algorithm: card.algorithm.to_owned(), scenario: None }),
+        None => emit(dispatch, RunMessage::Load { algorithm: card.algorithm.to_owned(), scenario: None }),
     };
     let key = format!("{}/{}", card.algorithm, card.scenario.unwrap_or_default());
     html! {
@@ -100,7 +101,7 @@ fn draw_card(card: CardView, shared: &SharedSession, act: &Callback<SessionMessa
     }
 }
 
-fn concepts(session: &Session, act: &Callback<SessionMessage>) -> Html {
+fn concepts(session: &Session, dispatch: &Callback<SessionMessage>) -> Html {
     let all = session.workspace.explore.concepts();
     html! {
         <section aria-label="Concepts">
@@ -108,7 +109,7 @@ fn concepts(session: &Session, act: &Callback<SessionMessage>) -> Html {
             if all.is_empty() { <p class="hint" role="status">{ "The texts have not arrived yet. Without a connection, look through the chapters." }</p> }
             <ul class="lines">
                 for concept in all {
-                    <li key={concept.name}><button type="button" class="stop" onclick={emit(act, ExploreMessage::Show(ExplorePage::Concept(concept)))}>
+                    <li key={concept.name}><button type="button" class="stop" onclick={emit(dispatch, ExploreMessage::Show(ExplorePage::Concept(concept)))}>
                         <b>{ concept.name }</b><span>{ concept.meaning }</span>
                     </button></li>
                 }
@@ -117,11 +118,11 @@ fn concepts(session: &Session, act: &Callback<SessionMessage>) -> Html {
     }
 }
 
-fn all_commands(session: &Shown, shared: &SharedSession, act: &Callback<SessionMessage>) -> Html {
+fn all_commands(session: &Shown, shared: &SharedSession, dispatch: &Callback<SessionMessage>) -> Html {
     let row = |(number, command): (u16, crate::session::Command)| {
-        let (shared, act) = (shared.clone(), act.clone());
+        let (shared, dispatch) = (shared.clone(), dispatch.clone());
         let onclick =
-            Callback::from(move |_: MouseEvent| search::open_result(&shared, &act, SearchTarget::Command(number)));
+            Callback::from(move |_: MouseEvent| search::open_result(&shared, &dispatch, SearchTarget::Command(number)));
         html! {
             <li key={command.name}><button type="button" class="stop" {onclick}>
                 <span>{ command.name }</span>{ keys::key_cap(session, &command) }

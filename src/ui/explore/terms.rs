@@ -7,15 +7,15 @@ use crate::explore::Glossary;
 use crate::session::{SessionMessage, Shown};
 
 /// The text as a block of its own.
-pub fn text_with_terms(session: &Shown, act: &Callback<SessionMessage>, text: &str) -> Html {
-    html! { <TextWithTerms text={text.to_owned()} glossary={session.view.glossary} act={act.clone()} /> }
+pub fn text_with_terms(session: &Shown, dispatch: &Callback<SessionMessage>, text: &str) -> Html {
+    html! { <TextWithTerms text={text.to_owned()} glossary={session.view.glossary} dispatch={dispatch.clone()} /> }
 }
 
 #[derive(PartialEq, Properties)]
 struct Props {
     text: String,
     glossary: Glossary,
-    act: Callback<SessionMessage>,
+    dispatch: Callback<SessionMessage>,
 }
 
 struct TextWithTerms;
@@ -26,7 +26,7 @@ impl Component for TextWithTerms {
 
     fn create(ctx: &Context<Self>) -> Self {
         if ctx.props().glossary.concepts().next().is_none() {
-            texts::fetch(ctx.props().act.clone());
+            texts::fetch(ctx.props().dispatch.clone());
         }
         TextWithTerms
     }

@@ -14,7 +14,7 @@ thread_local! {
 }
 
 /// Fetches the texts and hands them to the session. Without them there is still everything but the concepts.
-pub fn fetch(act: Callback<SessionMessage>) {
+pub fn fetch(dispatch: Callback<SessionMessage>) {
     if FETCHING.replace(true) {
         return;
     }
@@ -25,7 +25,7 @@ pub fn fetch(act: Callback<SessionMessage>) {
         if let Some(concepts) = concepts {
             // They are kept as long as the page.
             let glossary = Glossary::new(concepts.leak(), former_titles.unwrap_or_default().leak());
-            act.emit(ExploreMessage::Learn(glossary).into());
+            dispatch.emit(ExploreMessage::Learn(glossary).into());
         }
     });
 }

@@ -92,7 +92,7 @@ impl App {
     /// The loop of frames, which paints whatever pictures the page has.
     pub(in crate::ui) fn start_animation(&mut self, ctx: &Context<Self>) {
         let (canvases, sheet, session) = (self.canvases.clone(), self.calm_picture.clone(), self.session.clone());
-        let act = ctx.link().callback(AppMessage::Session);
+        let dispatch = ctx.link().callback(AppMessage::Session);
         self.animation = Some(AnimationLoop::new(move |elapsed| {
             let session = session.borrow();
             let mut canvases = canvases.borrow_mut();
@@ -103,9 +103,9 @@ impl App {
             drop(session);
             let (events, more) = tools.or(simple).unwrap_or_default();
             if skips_to_question {
-                act.emit(QuestionMessage::Arrive.into());
+                dispatch.emit(QuestionMessage::Arrive.into());
             } else if events > 0 {
-                act.emit(SessionMessage::Playback(PlaybackMessage::Tick(events)));
+                dispatch.emit(SessionMessage::Playback(PlaybackMessage::Tick(events)));
             }
             more
         }));
@@ -162,19 +162,19 @@ impl App {
             );
             return self.perform(ctx, SessionMessage::Panel(PanelMessage::Say(notice)));
         }
-        let act = ctx.link().callback(AppMessage::Session);
+        let dispatch = ctx.link().callback(AppMessage::Session);
         wasm_bindgen_futures::spawn_local(async move {
             let mut texts = Vec::new();
             for file in &files {
                 match browser::read_file_text(file).await {
                     Ok(text) => texts.push((file.name(), text)),
                     Err(why) => {
-                        return act.emit(PanelMessage::Say(format!("Not opened: {}: {why}.", file.name())).into());
+                        return dispatch.emit(PanelMessage::Say(format!("Not opened: {}: {why}.", file.name())).into());
                     }
                 }
             }
             if !texts.is_empty() {
-                act.emit(ReadMessage::Files(texts).into());
+                dispatch.emit(ReadMessage::Files(texts).into());
             }
         });
     }
@@ -188,9 +188,9 @@ impl App {
             );
             return self.perform(ctx, SessionMessage::Panel(PanelMessage::Say(notice)));
         }
-        let act = ctx.link().callback(AppMessage::Session);
+        let dispatch = ctx.link().callback(AppMessage::Session);
         browser::read_file(&file, move |text| {
-            act.emit(text.map_or_else(
+            dispatch.emit(text.map_or_else(
                 |why| SessionMessage::Panel(PanelMessage::Say(format!("Not opened: {why}."))),
                 |text| SessionMessage::Run(RunMessage::Open(text)),
             ));

@@ -18,10 +18,10 @@ pub struct Drag {
     held_grip: Cell<Option<(Move, i32, usize)>>,
 }
 
-fn shapes(figure: &Figure, act: &Callback<SessionMessage>) -> Html {
+fn shapes(figure: &Figure, dispatch: &Callback<SessionMessage>) -> Html {
     let shape = |shape: &Shape| match shape {
         Shape::Path { class, outline, press } => {
-            html! { <path class={*class} d={outline.clone()} onclick={press.map(|lab_move| emit(act, LabMessage::Play(lab_move)))} /> }
+            html! { <path class={*class} d={outline.clone()} onclick={press.map(|lab_move| emit(dispatch, LabMessage::Play(lab_move)))} /> }
         }
         Shape::Text { class, position: at, text } => {
             html! { <text class={*class} x={at.0.to_string()} y={at.1.to_string()} aria-hidden="true">{ text.clone() }</text> }
@@ -35,14 +35,14 @@ fn view_box(figure: &Figure) -> String {
 }
 
 /// The figure on a card.
-pub fn thumbnail(figure: &Figure, act: &Callback<SessionMessage>) -> Html {
-    html! { <svg class="lab-figure" viewBox={view_box(figure)} aria-hidden="true">{ shapes(figure, act) }</svg> }
+pub fn thumbnail(figure: &Figure, dispatch: &Callback<SessionMessage>) -> Html {
+    html! { <svg class="lab-figure" viewBox={view_box(figure)} aria-hidden="true">{ shapes(figure, dispatch) }</svg> }
 }
 
 /// The figure on the page.
-pub fn figure(figure: &Figure, label: String, drag: &Rc<Drag>, act: &Callback<SessionMessage>) -> Html {
+pub fn figure(figure: &Figure, label: String, drag: &Rc<Drag>, dispatch: &Callback<SessionMessage>) -> Html {
     let onpointermove = {
-        let (drag, act, Figure { width, height, drag_step: step, .. }) = (drag.clone(), act.clone(), figure);
+        let (drag, dispatch, Figure { width, height, drag_step: step, .. }) = (drag.clone(), dispatch.clone(), figure);
         let (width, height, step) = (*width, *height, *step);
         Callback::from(move |event: PointerEvent| {
             let (Some((lab_move, start, last)), Some(element)) = (drag.held_grip.get(), drag.figure.cast::<Element>())
@@ -55,7 +55,7 @@ pub fn figure(figure: &Figure, label: String, drag: &Rc<Drag>, act: &Callback<Se
                 lab_move.number.saturating_add_signed(((event.client_x() - start) as f32 / scale / step) as isize);
             if number != last {
                 drag.held_grip.set(Some((lab_move, start, number)));
-                act.emit(LabMessage::Play(lab_move.kind.with(number)).into());
+                dispatch.emit(LabMessage::Play(lab_move.kind.with(number)).into());
             }
         })
     };
@@ -64,16 +64,16 @@ pub fn figure(figure: &Figure, label: String, drag: &Rc<Drag>, act: &Callback<Se
     html! {
         <svg ref={drag.figure.clone()} class="lab-figure" viewBox={view_box(figure)} role="group" aria-label={label}
             {onpointermove} onpointerup={release.clone()} onpointercancel={release}>
-            { shapes(figure, act) }
-            { figure.handles.iter().enumerate().map(|(index, one)| drag_handle(index, one, drag, act)).collect::<Html>() }
+            { shapes(figure, dispatch) }
+            { figure.handles.iter().enumerate().map(|(index, one)| drag_handle(index, one, drag, dispatch)).collect::<Html>() }
         </svg>
     }
 }
 
-fn drag_handle(index: usize, handle: &Handle, drag: &Rc<Drag>, act: &Callback<SessionMessage>) -> Html {
+fn drag_handle(index: usize, handle: &Handle, drag: &Rc<Drag>, dispatch: &Callback<SessionMessage>) -> Html {
     let select = move || SessionMessage::from(LabMessage::Play(MoveKind::Select.with(index)));
     let grip = |(outline, lab_move): &(String, Move)| {
-        let (drag, act, lab_move) = (drag.clone(), act.clone(), *lab_move);
+        let (drag, dispatch, lab_move) = (drag.clone(), dispatch.clone(), *lab_move);
         let onpointerdown = Callback::from(move |event: PointerEvent| {
             // Without the capture nobody would hear of a release outside the figure.
             let is_held = event.button() == 0
@@ -82,13 +82,13 @@ fn drag_handle(index: usize, handle: &Handle, drag: &Rc<Drag>, act: &Callback<Se
                     .cast::<Element>()
                     .is_some_and(|figure| figure.set_pointer_capture(event.pointer_id()).is_ok());
             drag.held_grip.set(is_held.then_some((lab_move, event.client_x(), lab_move.number)));
-            act.emit(select());
+            dispatch.emit(select());
         });
         html! { <path d={outline.clone()} {onpointerdown} /> }
     };
     html! {
         <g key={index} role="button" tabindex="0" aria-label={handle.label.clone()} aria-pressed={handle.is_selected.to_string()}
-            onfocusin={act.reform(move |_: FocusEvent| select())}>
+            onfocusin={dispatch.reform(move |_: FocusEvent| select())}>
             { for handle.grips.iter().map(grip) }
         </g>
     }

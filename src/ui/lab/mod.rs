@@ -25,13 +25,13 @@ thread_local! {
 const NARROW_WINDOW_QUERY: &str = "(max-width: 600px)";
 
 /// Cards of all laboratories.
-pub fn cards(act: &Callback<SessionMessage>) -> Html {
-    html! { <Laboratories session={None::<SharedSession>} act={act.clone()} /> }
+pub fn cards(dispatch: &Callback<SessionMessage>) -> Html {
+    html! { <Laboratories session={None::<SharedSession>} dispatch={dispatch.clone()} /> }
 }
 
 /// The open laboratory, over the whole page.
-pub fn page(session: &SharedSession, act: &Callback<SessionMessage>) -> Html {
-    html! { <div key="lab" class="veil is-whole"><Laboratories session={Some(session.clone())} act={act.clone()} /></div> }
+pub fn page(session: &SharedSession, dispatch: &Callback<SessionMessage>) -> Html {
+    html! { <div key="lab" class="veil is-whole"><Laboratories session={Some(session.clone())} dispatch={dispatch.clone()} /></div> }
 }
 
 struct Laboratories {
@@ -44,7 +44,7 @@ struct Laboratories {
 struct Props {
     /// Without a session it shows the cards.
     session: Option<SharedSession>,
-    act: Callback<SessionMessage>,
+    dispatch: Callback<SessionMessage>,
 }
 
 /// The session changes behind its shared pointer, so it never counts as equal.
@@ -98,14 +98,14 @@ impl Component for Laboratories {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let Props { session, act } = ctx.props();
+        let Props { session, dispatch } = ctx.props();
         match (WORDS.get(), session) {
-            (Some(words), Some(session)) => page::page(&session.borrow(), words, &self.drag, act),
-            (Some(words), None) => card_list(words, act),
+            (Some(words), Some(session)) => page::page(&session.borrow(), words, &self.drag, dispatch),
+            (Some(words), None) => card_list(words, dispatch),
             (None, _) if self.has_failed => html! {
                 <p role="status">
                     { "The laboratories could not be loaded. Try again when you are connected. " }
-                    <button type="button" class="boxed" onclick={emit(act, PanelMessage::Show(Panel::None))}>{ "Back to the run" }</button>
+                    <button type="button" class="boxed" onclick={emit(dispatch, PanelMessage::Show(Panel::None))}>{ "Back to the run" }</button>
                 </p>
             },
             (None, _) => html! { <p>{ "Loading …" }</p> },
@@ -118,12 +118,12 @@ fn understood_badge(words: &LabTexts, is_understood: bool) -> Html {
 }
 
 /// Cards of all laboratories, each with its first figure.
-fn card_list(words: &LabTexts, act: &Callback<SessionMessage>) -> Html {
+fn card_list(words: &LabTexts, dispatch: &Callback<SessionMessage>) -> Html {
     let badges = browser::stored_lab_badges();
     let card = |id: &str, picture: Html, open: LabMessage, is_understood: bool| {
         let text = |index| words.nth(id, index);
         html! {
-            <li><button type="button" id={(id == LabKind::Read.id()).then_some("panel-first")} class="boxed stop" onclick={emit(act, open)}>
+            <li><button type="button" id={(id == LabKind::Read.id()).then_some("panel-first")} class="boxed stop" onclick={emit(dispatch, open)}>
                 { picture }
                 <b>{ text(0) }</b><span>{ text(1) }</span><small>{ text(2) }</small>
                 { understood_badge(words, is_understood) }
@@ -131,7 +131,7 @@ fn card_list(words: &LabTexts, act: &Callback<SessionMessage>) -> Html {
         }
     };
     let pages = LabKind::ALL.map(|kind| {
-        let picture = figure::thumbnail(&Lab::new(kind).screen(words, 0, false).figure, act);
+        let picture = figure::thumbnail(&Lab::new(kind).screen(words, 0, false).figure, dispatch);
         card(kind.id(), picture, LabMessage::Show(kind), kind.is_completed(badges))
     });
     let rising_curve = html! {

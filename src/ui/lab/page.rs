@@ -14,54 +14,55 @@ use crate::ui::draw;
 use crate::ui::layout::header::{emit, theme_button};
 
 /// The open laboratory.
-pub fn page(session: &Session, words: &LabTexts, drag: &Rc<Drag>, act: &Callback<SessionMessage>) -> Html {
+pub fn page(session: &Session, words: &LabTexts, drag: &Rc<Drag>, dispatch: &Callback<SessionMessage>) -> Html {
     let Some(lab) = &session.workspace.labs.open else { return html! {} };
     let badges = browser::stored_lab_badges() | session.workspace.labs.badges;
     let screen = Rc::new(lab.screen(words, badges, browser::matches_media(NARROW_WINDOW_QUERY)));
-    let (title, is_room) = (words.nth(lab.kind.id(), 0), session.view.presenting.is_some());
+    let (title, is_presenting) = (words.nth(lab.kind.id(), 0), session.view.presenting.is_some());
     let onkeydown = {
-        let (screen, act) = (screen.clone(), act.clone());
+        let (screen, dispatch) = (screen.clone(), dispatch.clone());
         Callback::from(move |event: KeyboardEvent| {
-            if let Some(message) = key_message(&screen, &event, is_room) {
+            if let Some(message) = key_message(&screen, &event, is_presenting) {
                 event.prevent_default();
-                act.emit(message);
+                dispatch.emit(message);
             }
         })
     };
     let groups = |groups: &[ButtonGroup]| {
-        groups.iter().enumerate().map(|(index, one)| button_group(index, one, act)).collect::<Html>()
+        groups.iter().enumerate().map(|(index, one)| button_group(index, one, dispatch)).collect::<Html>()
     };
     html! {
-        <div id="panel-first" class={classes!("lab", is_room.then_some("is-room"))} role="dialog" aria-modal="true" aria-label={title} tabindex="-1" {onkeydown}>
-            { draw::navigation_bar(act, Panel::Lab) }
+        <div id="panel-first" class={classes!("lab", is_presenting.then_some("is-room"))} role="dialog" aria-modal="true" aria-label={title} tabindex="-1" {onkeydown}>
+            { draw::navigation_bar(dispatch, Panel::Lab) }
             <div class="lab-head">
                 <p><b>{ title }</b>{ understood_badge(words, lab.kind.is_completed(badges)) }{ " " }{ screen.context_line.clone() }</p>
                 <h1>{ screen.sentence.clone() }</h1>
                 <div>
-                    <button type="button" onclick={copy_link_callback(lab.link(), words, act)}>{ words.get("copy") }</button>
-                    <button type="button" aria-pressed={is_room.to_string()} onclick={emit(act, LabMessage::Present)}>{ words.get("present") }</button>
-                    { theme_button(session, act) }
+                    <button type="button" onclick={copy_link_callback(lab.link(), words, dispatch)}>{ words.get("copy") }</button>
+                    <button type="button" aria-pressed={is_presenting.to_string()} onclick={emit(dispatch, LabMessage::Present)}>{ words.get("present") }</button>
+                    { theme_button(session, dispatch) }
                 </div>
             </div>
             <div class="lab-paper">
-                { figure(&screen.figure, screen.announcement.clone(), drag, act) }
+                { figure(&screen.figure, screen.announcement.clone(), drag, dispatch) }
                 if !screen.operation_order.is_empty() {
                     <ol class="unseen" aria-label={words.get("order")}>for step in &screen.operation_order { <li>{ step.clone() }</li> }</ol>
                 }
                 <div class="lab-under">{ groups(&screen.groups_below) }</div>
             </div>
-            <div class="lab-side">{ screen.slider.as_ref().map(|one| slider(one, act)) }{ groups(&screen.side_groups) }</div>
-            <div class="lab-foot"><p>{ screen.task.clone() }</p>{ buttons(&screen.footer_buttons, act) }</div>
+            <div class="lab-side">{ screen.slider.as_ref().map(|one| slider(one, dispatch)) }{ groups(&screen.side_groups) }</div>
+            <div class="lab-foot"><p>{ screen.task.clone() }</p>{ buttons(&screen.footer_buttons, dispatch) }</div>
             <p class="unseen" role="status">{ format!("{} {} {}", screen.context_line, screen.sentence, screen.announcement) }</p>
         </div>
     }
 }
 
-fn copy_link_callback(link: String, words: &LabTexts, act: &Callback<SessionMessage>) -> Callback<MouseEvent> {
-    let (act, copied, refused) = (act.clone(), words.nth("copy", 1), words.nth("copy", 2));
+fn copy_link_callback(link: String, words: &LabTexts, dispatch: &Callback<SessionMessage>) -> Callback<MouseEvent> {
+    let (dispatch, copied, refused) = (dispatch.clone(), words.nth("copy", 1), words.nth("copy", 2));
     Callback::from(move |_| {
-        let act = act.clone();
-        let tell = move |is_done| act.emit(PanelMessage::Say(if is_done { copied } else { refused }.to_owned()).into());
+        let dispatch = dispatch.clone();
+        let tell =
+            move |is_done| dispatch.emit(PanelMessage::Say(if is_done { copied } else { refused }.to_owned()).into());
         browser::copy_to_clipboard(&(browser::address() + &link), tell);
     })
 }
@@ -77,7 +78,7 @@ fn press_message(press: ButtonAction) -> Option<SessionMessage> {
 }
 
 /// Message for a key. A button keeps Enter, and a slider its arrows.
-fn key_message(screen: &Screen, event: &KeyboardEvent, is_room: bool) -> Option<SessionMessage> {
+fn key_message(screen: &Screen, event: &KeyboardEvent, is_presenting: bool) -> Option<SessionMessage> {
     let (key, tag) = (event.key(), event.target_dyn_into::<Element>()?.tag_name());
     let name = match key.as_str() {
         _ if event.alt_key() => return None,
@@ -89,8 +90,8 @@ fn key_message(screen: &Screen, event: &KeyboardEvent, is_room: bool) -> Option<
             return Some(LabMessage::Search(moves.collect()).into());
         }
         _ if key.len() == 1 => key.to_ascii_lowercase(),
-        "PageUp" if is_room => return press_message(ButtonAction::Undo),
-        "PageDown" if is_room => {
+        "PageUp" if is_presenting => return press_message(ButtonAction::Undo),
+        "PageDown" if is_presenting => {
             return press_message(screen.action_for_key("Enter").or_else(|| screen.action_for_key("ArrowRight"))?);
         }
         "Enter" if tag != "DIV" => return None,
@@ -101,19 +102,19 @@ fn key_message(screen: &Screen, event: &KeyboardEvent, is_room: bool) -> Option<
     press_message(screen.action_for_key(&name)?)
 }
 
-fn button_group(index: usize, group: &ButtonGroup, act: &Callback<SessionMessage>) -> Html {
+fn button_group(index: usize, group: &ButtonGroup, dispatch: &Callback<SessionMessage>) -> Html {
     html! {
         <div key={index} class={format!("lab-group lab-{}", group.class)}>
             if !group.title.is_empty() { <p>{ group.title.clone() }</p> }
-            { buttons(&group.buttons, act) }
+            { buttons(&group.buttons, dispatch) }
         </div>
     }
 }
 
 /// Buttons, keyed by their text: the focus never stays on one that has become another.
-fn buttons(buttons: &[Button], act: &Callback<SessionMessage>) -> Html {
+fn buttons(buttons: &[Button], dispatch: &Callback<SessionMessage>) -> Html {
     let button = |button: &Button| {
-        let onclick = press_message(button.action.clone()).map(|message| emit(act, message));
+        let onclick = press_message(button.action.clone()).map(|message| emit(dispatch, message));
         html! {
             <button key={button.text.clone()} type="button" class={classes!("l-button", button.class)} title={button.key} aria-keyshortcuts={button.key}
                 aria-pressed={button.pressed.map(|is| is.to_string())} aria-disabled={(button.action == ButtonAction::Disabled).then_some("true")} {onclick}>
@@ -126,9 +127,9 @@ fn buttons(buttons: &[Button], act: &Callback<SessionMessage>) -> Html {
     buttons.iter().map(button).collect()
 }
 
-fn slider(slider: &Slider, act: &Callback<SessionMessage>) -> Html {
+fn slider(slider: &Slider, dispatch: &Callback<SessionMessage>) -> Html {
     let at = slider.current_move;
-    let oninput = act.reform(move |event: InputEvent| {
+    let oninput = dispatch.reform(move |event: InputEvent| {
         let number = browser::field_number(&event);
         LabMessage::Play(at.kind.with(number.unwrap_or(at.number))).into()
     });

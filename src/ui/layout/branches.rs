@@ -25,7 +25,7 @@ pub fn strip_classes(session: &Shown) -> Classes {
 }
 
 /// Lies over the tracks of the strip: a click on one goes to its fork, and so does its name.
-pub fn track_labels(session: &Shown, act: &Callback<SessionMessage>) -> Html {
+pub fn track_labels(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
     let forks = session.forks();
     if forks.len() < 2 {
         return html! {};
@@ -36,7 +36,7 @@ pub fn track_labels(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     let track_line = |(row, track): (usize, &BranchTrackView)| {
         let y = (TOP + PITCH * row as f32).to_string();
         let (from, to) = (percent(track.leaves.map_or(0, |(_, from)| from)), percent(forks[track.branch].events));
-        let go = emit(act, BranchMessage::Switch(track.branch));
+        let go = emit(dispatch, BranchMessage::Switch(track.branch));
         html! { <line class="track-way" x1={from} x2={to} y1={y.clone()} y2={y} onclick={go} /> }
     };
     let name = |(row, track): (usize, &BranchTrackView)| {
@@ -48,8 +48,8 @@ pub fn track_labels(session: &Shown, act: &Callback<SessionMessage>) -> Html {
                 // A spacer as wide as the track: the security policy forbids a style attribute.
                 <svg width={gap} height="1" aria-hidden="true"></svg>
                 <button type="button" class="fork-name" aria-pressed={fork.current.to_string()} title={description(fork)} data-fork={track.branch.to_string()}
-                    onpointerdown={Callback::from(capture_pointer)} onpointerup={compare_on_drop(act, track.branch)}
-                    onclick={emit(act, BranchMessage::Switch(track.branch))}>
+                    onpointerdown={Callback::from(capture_pointer)} onpointerup={compare_on_drop(dispatch, track.branch)}
+                    onclick={emit(dispatch, BranchMessage::Switch(track.branch))}>
                     if fork.starred { { coloured_icon(GlyphKind::Star, Hue::Green) } }
                     if fork.violated { { coloured_icon(GlyphKind::Violation, Hue::Red) } }
                     <span>{ fork.name.clone() }</span>
@@ -75,8 +75,8 @@ fn capture_pointer(event: PointerEvent) {
 }
 
 /// A name that is let go over another is compared with that.
-fn compare_on_drop(act: &Callback<SessionMessage>, fork: usize) -> Callback<PointerEvent> {
-    let act = act.clone();
+fn compare_on_drop(dispatch: &Callback<SessionMessage>, fork: usize) -> Callback<PointerEvent> {
+    let dispatch = dispatch.clone();
     Callback::from(move |event: PointerEvent| {
         let page = browser::document();
         let (x, y) = (event.client_x() as f32, event.client_y() as f32);
@@ -84,13 +84,13 @@ fn compare_on_drop(act: &Callback<SessionMessage>, fork: usize) -> Callback<Poin
         let name = under.and_then(|under| under.closest("[data-fork]").ok().flatten());
         let other = name.and_then(|name| name.get_attribute("data-fork")).and_then(|number| number.parse().ok());
         if let Some(other) = other.filter(|other| *other != fork) {
-            act.emit(SessionMessage::Compare(CompareMessage::Pair(fork, other)));
+            dispatch.emit(SessionMessage::Compare(CompareMessage::Pair(fork, other)));
         }
     })
 }
 
 /// Button that opens the list of all forks; it says how many have no track.
-pub fn panel_button(session: &Shown, act: &Callback<SessionMessage>) -> Html {
+pub fn panel_button(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
     let (forks, shown) = (session.run.branches.list().len(), session.fork_tracks().len());
     if forks < 2 {
         return html! {};
@@ -98,7 +98,7 @@ pub fn panel_button(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     let more = (forks > shown).then(|| format!("+{}", forks - shown));
     let label = format!("All {forks} forks: rename, star, remove (Shift N)");
     button(
-        act,
+        dispatch,
         SessionMessage::Panel(PanelMessage::Show(Panel::Forks)),
         "",
         &label,
@@ -112,12 +112,12 @@ fn description(fork: &BranchView) -> String {
 }
 
 /// Every fork, with what can be done with it.
-pub fn panel(session: &Session, act: &Callback<SessionMessage>) -> Html {
+pub fn panel(session: &Session, dispatch: &Callback<SessionMessage>) -> Html {
     let forks = session.forks();
     let to_session = |message| SessionMessage::Branch(message);
     let longest = forks.iter().map(|fork| fork.events).max().unwrap_or(0).max(1);
     let row = |(index, fork): (usize, &BranchView)| {
-        let rename = act.clone();
+        let rename = dispatch.clone();
         let onchange = Callback::from(move |event: Event| {
             if let Some(input) = event.target_dyn_into::<HtmlInputElement>() {
                 rename.emit(SessionMessage::Branch(BranchMessage::Rename(index, input.value())));
@@ -131,19 +131,19 @@ pub fn panel(session: &Session, act: &Callback<SessionMessage>) -> Html {
         };
         html! {
             <li key={index} class={fork.current.then_some("is-current")}>
-                <button type="button" class="boxed" aria-pressed={fork.current.to_string()} onclick={emit(act, BranchMessage::Switch(index))}
+                <button type="button" class="boxed" aria-pressed={fork.current.to_string()} onclick={emit(dispatch, BranchMessage::Switch(index))}
                     aria-label={format!("{go}: {}", fork.name)}>{ go }</button>
                 <input class="field" value={fork.name.clone()} {onchange} aria-label="Name" maxlength="80" />
                 { thumbnail(&session.run.branches.get(index).recording, fork.from.unwrap_or(0), longest) }
                 <small>{ format!("{origin}; {} events", fork.events) }if fork.violated { <>{ " " }{ coloured_icon(GlyphKind::Violation, Hue::Red) }{ " a rule is broken" }</> }</small>
                 <span class="fork-acts">
                     <button type="button" aria-pressed={fork.starred.to_string()} aria-label={format!("{star}: {}", fork.name)} title={star}
-                        onclick={emit(act, to_session(BranchMessage::Star(index)))}>{ icon(GlyphKind::Star) }</button>
+                        onclick={emit(dispatch, to_session(BranchMessage::Star(index)))}>{ icon(GlyphKind::Star) }</button>
                     if !fork.current {
-                        { button(act, Session::compare_with(index), "boxed", &format!("Compare with: {}", fork.name), html! { "Compare" }) }
+                        { button(dispatch, Session::compare_with(index), "boxed", &format!("Compare with: {}", fork.name), html! { "Compare" }) }
                     }
                     if index > 0 {
-                        { button(act, to_session(BranchMessage::Remove(index)), "", &format!("Remove: {}", fork.name), icon(GlyphKind::IconClose)) }
+                        { button(dispatch, to_session(BranchMessage::Remove(index)), "", &format!("Remove: {}", fork.name), icon(GlyphKind::IconClose)) }
                     }
                 </span>
             </li>
@@ -155,9 +155,9 @@ pub fn panel(session: &Session, act: &Callback<SessionMessage>) -> Html {
             <ul>{ for forks.iter().enumerate().map(row) }</ul>
             <div class="verbs">
                 if let Some(name) = session.last_removed_fork() {
-                    { text_button(act, to_session(BranchMessage::Undo), "boxed", html! { format!("Undo: put “{name}” back") }) }
+                    { text_button(dispatch, to_session(BranchMessage::Undo), "boxed", html! { format!("Undo: put “{name}” back") }) }
                 }
-                { text_button(act, SessionMessage::Panel(PanelMessage::Show(Panel::Share)), "boxed", html! { "Share or save them all" }) }
+                { text_button(dispatch, SessionMessage::Panel(PanelMessage::Show(Panel::Share)), "boxed", html! { "Share or save them all" }) }
             </div>
         </div>
     }

@@ -29,7 +29,7 @@ pub fn collapsible(session: &Shown) -> Html {
 }
 
 /// Docked pane with the whole pseudocode, or the source.
-pub fn pane(session: &Shown, act: &Callback<SessionMessage>) -> Html {
+pub fn pane(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
     let event = session.event_for_code();
     let who = session.recording().row(event).and_then(|row| row.at_process());
     let at = who.map_or(format!("step {event}"), |process| format!("{process}, step {event}"));
@@ -40,7 +40,7 @@ pub fn pane(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     };
     let tab = |message: SessionMessage, name: &'static str, shown: bool| {
         // What is shown already would be closed.
-        let onclick = if shown { Callback::noop() } else { emit(act, message) };
+        let onclick = if shown { Callback::noop() } else { emit(dispatch, message) };
         html! { <button type="button" aria-pressed={shown.to_string()} {onclick}>{ name }</button> }
     };
     html! {
@@ -52,7 +52,7 @@ pub fn pane(session: &Shown, act: &Callback<SessionMessage>) -> Html {
                     { tab(SessionMessage::View(ViewMessage::ToggleSource), "Source", source) }
                 </div>
                 <span class="label">{ at }</span>
-                { button(act, close, "", name, icon(GlyphKind::IconClose)) }
+                { button(dispatch, close, "", name, icon(GlyphKind::IconClose)) }
             </div>
             // Whoever has no pointer scrolls it with the arrow keys.
             <div class="code-room" id="code-room" tabindex="0" role="group" aria-label="Lines">

@@ -7,7 +7,12 @@ use crate::session::{LoadingView, QuestionMessage, SessionMessage, Shown};
 use crate::ui::entrance;
 
 /// The title that the run will have, over an empty picture.
-pub fn loading_page(session: &Shown, view: &LoadingView, has_top_bar: bool, act: &Callback<SessionMessage>) -> Html {
+pub fn loading_page(
+    session: &Shown,
+    view: &LoadingView,
+    has_top_bar: bool,
+    dispatch: &Callback<SessionMessage>,
+) -> Html {
     let LoadingView { category: line, title, has_failed, has_run } = view;
     html! {
         <>
@@ -16,16 +21,16 @@ pub fn loading_page(session: &Shown, view: &LoadingView, has_top_bar: bool, act:
                 <div class="sheet is-coming">
                     if *has_failed {
                         <p role="alert">{ "This could not be loaded. Check the connection." }</p>
-                        <button type="button" class="wide boxed" onclick={emit(act, QuestionMessage::RetryLoading)}>{ "Try again" }</button>
+                        <button type="button" class="wide boxed" onclick={emit(dispatch, QuestionMessage::RetryLoading)}>{ "Try again" }</button>
                         if *has_run {
-                            <button type="button" class="wide" onclick={emit(act, QuestionMessage::SkipLoading)}>{ "Show the run without its question" }</button>
+                            <button type="button" class="wide" onclick={emit(dispatch, QuestionMessage::SkipLoading)}>{ "Show the run without its question" }</button>
                         }
                     } else {
                         <p class="is-late" role="status">{ "Loading …" }</p>
                     }
                 </div>
             </main>
-            if has_top_bar { { entrance::top_bar(session, act) } }
+            if has_top_bar { { entrance::top_bar(session, dispatch) } }
         </>
     }
 }

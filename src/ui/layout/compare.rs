@@ -16,37 +16,37 @@ const LEGEND: &str = "Pale: in both, and its process cannot tell them apart (≡
     ≠: in both, but it comes out differently. =: it leads to the same state again. Dotted strip: what they share.";
 
 /// The column at the side while forks are compared.
-pub fn sidebar(session: &Shown, act: &Callback<SessionMessage>) -> Html {
+pub fn sidebar(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
     let Some(view) = session.comparison() else { return html! {} };
     let to_session = |message| SessionMessage::Compare(message);
     html! {
         <section class="compare" aria-label="Two forks compared" tabindex="0">
             <div class="sub">
                 <h2>{ "Two forks compared" }</h2>
-                { button(act, to_session(CompareMessage::Toggle), "", "End the comparison (Escape)", icon(GlyphKind::IconClose)) }
+                { button(dispatch, to_session(CompareMessage::Toggle), "", "End the comparison (Escape)", icon(GlyphKind::IconClose)) }
             </div>
             <p class="hint small-screen">{ "Comparing needs a larger screen; here is what differs, in words." }</p>
             <p class="pair"><b class="side-letter">{ "1" }</b><span>{ view.names[0].clone() }</span><small>{ format!("step {}", view.moments[0]) }</small></p>
-            <p class="pair"><b class="side-letter">{ "2" }</b>{ fork_picker(session, &view, act) }<small>{ format!("step {}", view.moments[1]) }</small></p>
+            <p class="pair"><b class="side-letter">{ "2" }</b>{ fork_picker(session, &view, dispatch) }<small>{ format!("step {}", view.moments[1]) }</small></p>
             <div class="verbs">
-                { text_button(act, to_session(CompareMessage::Swap), "boxed", html! { "Swap" }) }
+                { text_button(dispatch, to_session(CompareMessage::Swap), "boxed", html! { "Swap" }) }
                 <div class="seg" role="group" aria-label="Moments correspond by">
                     for (align, name) in ALIGNMENTS {
-                        <button type="button" aria-pressed={(view.align == align).to_string()} onclick={emit(act, to_session(CompareMessage::Align(align)))}>{ name }</button>
+                        <button type="button" aria-pressed={(view.align == align).to_string()} onclick={emit(dispatch, to_session(CompareMessage::Align(align)))}>{ name }</button>
                     }
                 </div>
             </div>
             <div class="seg" role="group" aria-label="Drawn">
                 for (overlaid, name) in [(false, "one above the other"), (true, "on the same lanes")] {
                     <button type="button" aria-pressed={(view.overlaid == overlaid).to_string()}
-                        onclick={if view.overlaid == overlaid { Callback::noop() } else { emit(act, to_session(CompareMessage::Overlay)) }}>{ name }</button>
+                        onclick={if view.overlaid == overlaid { Callback::noop() } else { emit(dispatch, to_session(CompareMessage::Overlay)) }}>{ name }</button>
                 }
             </div>
             <p>{ view.divergence.clone() }</p>
             if view.cut { <p class="hint">{ format!("Only the first {} events after that are compared.", crate::trace::MAX_COMPARED_EVENTS) }</p> }
             { differences_table(&view) }
-            { distinguishability_list(&view, act) }
-            <button type="button" class="boxed" aria-expanded={view.explained.is_some().to_string()} onclick={emit(act, to_session(CompareMessage::Explain))}>
+            { distinguishability_list(&view, dispatch) }
+            <button type="button" class="boxed" aria-expanded={view.explained.is_some().to_string()} onclick={emit(dispatch, to_session(CompareMessage::Explain))}>
                 { "Why they decide differently" }
             </button>
             if let Some(sentences) = &view.explained {
@@ -78,11 +78,11 @@ pub fn diagram_label(session: &Shown) -> String {
     }
 }
 
-fn fork_picker(session: &Shown, view: &CompareView, act: &Callback<SessionMessage>) -> Html {
-    let act = act.clone();
+fn fork_picker(session: &Shown, view: &CompareView, dispatch: &Callback<SessionMessage>) -> Html {
+    let dispatch = dispatch.clone();
     let onchange = Callback::from(move |event: Event| {
         if let Some(other) = browser::field_number(&event) {
-            act.emit(SessionMessage::Compare(CompareMessage::With(other)));
+            dispatch.emit(SessionMessage::Compare(CompareMessage::With(other)));
         }
     });
     html! {
@@ -114,7 +114,7 @@ fn differences_table(view: &CompareView) -> Html {
 }
 
 /// For each process, whether it could know in which of the two it is.
-fn distinguishability_list(view: &CompareView, act: &Callback<SessionMessage>) -> Html {
+fn distinguishability_list(view: &CompareView, dispatch: &Callback<SessionMessage>) -> Html {
     let tie_lanes = |process| SessionMessage::Compare(CompareMessage::Twin(Some(process)));
     html! {
         <>
@@ -122,7 +122,7 @@ fn distinguishability_list(view: &CompareView, act: &Callback<SessionMessage>) -
             <ul class="twins">
                 for row in view.knowledge().iter() {
                     <li>
-                        <button type="button" class="boxed" aria-pressed={row.chosen.to_string()} onclick={emit(act, tie_lanes(row.process))}
+                        <button type="button" class="boxed" aria-pressed={row.chosen.to_string()} onclick={emit(dispatch, tie_lanes(row.process))}
                             aria-label={format!("Tie the lanes of {}", row.process)}>{ row.process.to_string() }</button>
                         <b class="twin-sign" aria-hidden="true">{ if row.twin { "≡" } else { "≠" } }</b>
                         <span>{ row.sentence.clone() }</span>

@@ -13,11 +13,11 @@ use crate::ui::browser::browser;
 use crate::ui::widgets::icon::{icon, sized_icon};
 
 /// The playhead as an ordinary slider over the strip's line.
-pub fn scrubber(session: &Shown, act: &Callback<SessionMessage>) -> Html {
-    let act = act.clone();
+pub fn scrubber(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
+    let dispatch = dispatch.clone();
     let oninput = Callback::from(move |event: InputEvent| {
         if let Some(event) = browser::field_number(&event) {
-            act.emit(SessionMessage::Playback(PlaybackMessage::Seek(event)));
+            dispatch.emit(SessionMessage::Playback(PlaybackMessage::Seek(event)));
         }
     });
     let (last, span) = (session.recording().last(), span(session.strip_tracks()));
@@ -28,16 +28,16 @@ pub fn scrubber(session: &Shown, act: &Callback<SessionMessage>) -> Html {
 }
 
 /// The part of the run that the diagram shows, as a slider over the minimap.
-pub fn minimap(session: &Shown, act: &Callback<SessionMessage>) -> Html {
+pub fn minimap(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
     let ((from, to), last, span) =
         (session.visible_event_range(), session.recording().last(), span(session.strip_tracks()));
-    let centre = act.clone();
+    let centre = dispatch.clone();
     let oninput = Callback::from(move |event: InputEvent| {
         if let Some(event) = browser::field_number(&event) {
             centre.emit(SessionMessage::Diagram(DiagramMessage::Centre(event)));
         }
     });
-    let scroll = act.clone();
+    let scroll = dispatch.clone();
     // A step of one event would move nothing that could be seen.
     let onkeydown = Callback::from(move |event: KeyboardEvent| {
         let message = match event.key().as_str() {
@@ -58,10 +58,10 @@ pub fn minimap(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     }
 }
 
-pub fn transport(session: &Shown, act: &Callback<SessionMessage>) -> Html {
+pub fn transport(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
     let last = session.recording().last();
     let play = if session.playback.playing { (GlyphKind::IconPause, "Pause") } else { (GlyphKind::IconPlay, "Play") };
-    let choose = act.clone();
+    let choose = dispatch.clone();
     let onchange = Callback::from(move |event: Event| {
         if let Some(speed) = browser::field_number(&event) {
             choose.emit(SessionMessage::Playback(PlaybackMessage::SetSpeed(speed)));
@@ -70,13 +70,13 @@ pub fn transport(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     let now = session.clock_text();
     html! {
         <div class="transport" role="group" aria-label="Time">
-            { button(act, SessionMessage::Playback(PlaybackMessage::Start), "go edge", "Jump to the start (Home)", icon(GlyphKind::IconStart)) }
-            { button(act, SessionMessage::Playback(PlaybackMessage::PreviousInteresting), "go", "Previous interesting event (Shift+Left)", icon(GlyphKind::IconPrevBig)) }
-            { button(act, SessionMessage::Playback(PlaybackMessage::Step(-1)), "go", "Back one event (Left)", icon(GlyphKind::IconPrev)) }
-            { button(act, SessionMessage::Playback(PlaybackMessage::TogglePlay), "go boxed", play.1, sized_icon(play.0, 18, "")) }
-            { button(act, SessionMessage::Playback(PlaybackMessage::Step(1)), "go", "Forward one event (Right)", icon(GlyphKind::IconNext)) }
-            { button(act, SessionMessage::Playback(PlaybackMessage::NextInteresting), "go", "Next interesting event (Shift+Right)", icon(GlyphKind::IconNextBig)) }
-            { button(act, SessionMessage::Playback(PlaybackMessage::Newest), "go edge", "Jump to the newest event (End)", icon(GlyphKind::IconEnd)) }
+            { button(dispatch, SessionMessage::Playback(PlaybackMessage::Start), "go edge", "Jump to the start (Home)", icon(GlyphKind::IconStart)) }
+            { button(dispatch, SessionMessage::Playback(PlaybackMessage::PreviousInteresting), "go", "Previous interesting event (Shift+Left)", icon(GlyphKind::IconPrevBig)) }
+            { button(dispatch, SessionMessage::Playback(PlaybackMessage::Step(-1)), "go", "Back one event (Left)", icon(GlyphKind::IconPrev)) }
+            { button(dispatch, SessionMessage::Playback(PlaybackMessage::TogglePlay), "go boxed", play.1, sized_icon(play.0, 18, "")) }
+            { button(dispatch, SessionMessage::Playback(PlaybackMessage::Step(1)), "go", "Forward one event (Right)", icon(GlyphKind::IconNext)) }
+            { button(dispatch, SessionMessage::Playback(PlaybackMessage::NextInteresting), "go", "Next interesting event (Shift+Right)", icon(GlyphKind::IconNextBig)) }
+            { button(dispatch, SessionMessage::Playback(PlaybackMessage::Newest), "go edge", "Jump to the newest event (End)", icon(GlyphKind::IconEnd)) }
             <span class="count"><b>{ session.playback.event }</b>{ format!(" of {last}") }</span>
             <span class="label clock">{ now }</span>
             <label class="speed"><span class="unseen">{ "Speed" }</span>
@@ -88,17 +88,17 @@ pub fn transport(session: &Shown, act: &Callback<SessionMessage>) -> Html {
             </label>
             <span class="push"></span>
             <span class="zoom">
-                { button(act, SessionMessage::Diagram(DiagramMessage::Zoom(-1)), "", "Zoom out", html! { <span class="sign">{ "−" }</span> }) }
+                { button(dispatch, SessionMessage::Diagram(DiagramMessage::Zoom(-1)), "", "Zoom out", html! { <span class="sign">{ "−" }</span> }) }
                 <span class="label">{ "Zoom" }</span>
-                { button(act, SessionMessage::Diagram(DiagramMessage::Zoom(1)), "", "Zoom in", html! { <span class="sign">{ "+" }</span> }) }
-                { text_button(act, SessionMessage::Diagram(DiagramMessage::Fit), "fit", html! { { if session.diagram.zoom == Zoom::Whole { "Closer" } else { "Fit" } } }) }
+                { button(dispatch, SessionMessage::Diagram(DiagramMessage::Zoom(1)), "", "Zoom in", html! { <span class="sign">{ "+" }</span> }) }
+                { text_button(dispatch, SessionMessage::Diagram(DiagramMessage::Fit), "fit", html! { { if session.diagram.zoom == Zoom::Whole { "Closer" } else { "Fit" } } }) }
                 // It keeps its place, so that nothing moves when the diagram is shifted.
                 <button type="button" disabled={session.diagram.scroll.is_none() && !matches!(session.diagram.zoom, Zoom::At(_))}
-                    onclick={emit(act, DiagramMessage::Follow)}>{ "Follow" }</button>
+                    onclick={emit(dispatch, DiagramMessage::Follow)}>{ "Follow" }</button>
             </span>
-            { text_button(act, SessionMessage::View(ViewMessage::ToggleOptions), "", html! { <>{ icon(GlyphKind::IconEye) }<span>{ "View" }</span></> }) }
-            { branches::panel_button(session, act) }
-            { text_button(act, SessionMessage::Panel(PanelMessage::Show(Panel::Events)), "", html! { <>{ icon(GlyphKind::IconList) }<span>{ "Events" }</span></> }) }
+            { text_button(dispatch, SessionMessage::View(ViewMessage::ToggleOptions), "", html! { <>{ icon(GlyphKind::IconEye) }<span>{ "View" }</span></> }) }
+            { branches::panel_button(session, dispatch) }
+            { text_button(dispatch, SessionMessage::Panel(PanelMessage::Show(Panel::Events)), "", html! { <>{ icon(GlyphKind::IconList) }<span>{ "Events" }</span></> }) }
             // Nothing in a record is left to chance.
             if session.recording().plan().recorded.is_none() {
                 <span class="label seed">{ format!("seed {}", session.recording().plan().seed) }</span>

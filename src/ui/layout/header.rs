@@ -14,23 +14,28 @@ use crate::ui::widgets::icon::{coloured_icon, icon, sized_icon};
 
 /// A button that does one thing.
 pub fn button(
-    act: &Callback<SessionMessage>,
+    dispatch: &Callback<SessionMessage>,
     message: SessionMessage,
     class: &'static str,
     label: &str,
     inside: Html,
 ) -> Html {
-    let onclick = emit(act, message);
+    let onclick = emit(dispatch, message);
     html! { <button type="button" {class} {onclick} aria-label={label.to_owned()} title={label.to_owned()}>{ inside }</button> }
 }
 
 /// A button whose text is its name.
-pub fn text_button(act: &Callback<SessionMessage>, message: SessionMessage, class: &'static str, inside: Html) -> Html {
-    let onclick = emit(act, message);
+pub fn text_button(
+    dispatch: &Callback<SessionMessage>,
+    message: SessionMessage,
+    class: &'static str,
+    inside: Html,
+) -> Html {
+    let onclick = emit(dispatch, message);
     html! { <button type="button" {class} {onclick}>{ inside }</button> }
 }
 
-pub fn header(session: &Shown, act: &Callback<SessionMessage>) -> Html {
+pub fn header(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
     let plan = session.recording().plan();
     let unmet_assumptions = session.unmet_assumptions();
     let variants = session.run.entry.card.variants.iter();
@@ -40,7 +45,7 @@ pub fn header(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     let corrections = session.missing_corrections();
     html! {
         <header class={classes!("head", has_rule_off.then_some("is-broken"))}>
-            <button type="button" class="title" onclick={emit(act, PanelMessage::Show(Panel::Explore))} title="Choose an algorithm or a scenario">
+            <button type="button" class="title" onclick={emit(dispatch, PanelMessage::Show(Panel::Explore))} title="Choose an algorithm or a scenario">
                 { sized_icon(GlyphKind::IconOrrery, 20, "") }
                 <b>{ session.run.title.clone() }</b>
                 <span>{ format!("{}, {} processes", session.card().name, plan.processes) }</span>
@@ -61,52 +66,52 @@ pub fn header(session: &Shown, act: &Callback<SessionMessage>) -> Html {
                     <ul class="plain">
                         <li>{ "This run keeps the rules that it was made with. Corrected since then:" }</li>
                         for correction in corrections { <li>{ correction }</li> }
-                        <li>{ text_button(act, SessionMessage::Run(RunMessage::CurrentRules), "", html! { "Run by the current rules" }) }</li>
+                        <li>{ text_button(dispatch, SessionMessage::Run(RunMessage::CurrentRules), "", html! { "Run by the current rules" }) }</li>
                     </ul>
                 </details>
             }
-            { lens::process_picker(session, act) }
+            { lens::process_picker(session, dispatch) }
             <div class="doors">
-                { text_button(act, SessionMessage::Panel(PanelMessage::Show(Panel::Setup)), "", html! { <>{ icon(GlyphKind::IconTurn) }<span>{ "Set up" }</span></> }) }
-                { text_button(act, SessionMessage::Panel(PanelMessage::Show(Panel::Card)), "", html! { <>{ icon(GlyphKind::IconList) }<span>{ "About" }</span></> }) }
-                { text_button(act, SessionMessage::Panel(PanelMessage::Show(Panel::Share)), "", html! { <>{ icon(GlyphKind::IconShare) }<span>{ "Share" }</span></> }) }
-                { text_button(act, SessionMessage::Present(PresentMessage::Toggle), "", html! { <>{ icon(GlyphKind::IconPresent) }<span>{ "Present" }</span></> }) }
-                { theme_button(session, act) }
-                { button(act, SessionMessage::Panel(PanelMessage::Show(Panel::Search)), "", "Search", icon(GlyphKind::IconSearch)) }
-                { button(act, SessionMessage::Panel(PanelMessage::Show(Panel::Keys)), "", "Keys and help", icon(GlyphKind::IconHelp)) }
-                { text_button(act, SessionMessage::Question(QuestionMessage::ToggleDensity), "simple-door", html! { <>{ icon(GlyphKind::IconPicture) }<span>{ "Simple view" }</span></> }) }
+                { text_button(dispatch, SessionMessage::Panel(PanelMessage::Show(Panel::Setup)), "", html! { <>{ icon(GlyphKind::IconTurn) }<span>{ "Set up" }</span></> }) }
+                { text_button(dispatch, SessionMessage::Panel(PanelMessage::Show(Panel::Card)), "", html! { <>{ icon(GlyphKind::IconList) }<span>{ "About" }</span></> }) }
+                { text_button(dispatch, SessionMessage::Panel(PanelMessage::Show(Panel::Share)), "", html! { <>{ icon(GlyphKind::IconShare) }<span>{ "Share" }</span></> }) }
+                { text_button(dispatch, SessionMessage::Present(PresentMessage::Toggle), "", html! { <>{ icon(GlyphKind::IconPresent) }<span>{ "Present" }</span></> }) }
+                { theme_button(session, dispatch) }
+                { button(dispatch, SessionMessage::Panel(PanelMessage::Show(Panel::Search)), "", "Search", icon(GlyphKind::IconSearch)) }
+                { button(dispatch, SessionMessage::Panel(PanelMessage::Show(Panel::Keys)), "", "Keys and help", icon(GlyphKind::IconHelp)) }
+                { text_button(dispatch, SessionMessage::Question(QuestionMessage::ToggleDensity), "simple-door", html! { <>{ icon(GlyphKind::IconPicture) }<span>{ "Simple view" }</span></> }) }
             </div>
         </header>
     }
 }
 
 /// Button that switches to the next theme.
-pub fn theme_button(session: &Shown, act: &Callback<SessionMessage>) -> Html {
+pub fn theme_button(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
     let (glyph, name) = match session.view.looks.theme {
         Theme::Light => (GlyphKind::IconSun, "Light theme; switch to dark"),
         Theme::Dark => (GlyphKind::IconMoon, "Dark theme; switch to projector"),
         Theme::Projector => (GlyphKind::IconProjector, "Projector theme; switch to light"),
     };
-    button(act, SessionMessage::View(ViewMessage::NextTheme), "", name, icon(glyph))
+    button(dispatch, SessionMessage::View(ViewMessage::NextTheme), "", name, icon(glyph))
 }
 
 /// Row with the status of each property, and the buttons of the checker and of histories.
-pub fn properties_row(session: &Shown, act: &Callback<SessionMessage>) -> Html {
+pub fn properties_row(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
     html! {
         <div key={session.run.opened} class="lamps-row">
             // The row may be wider than the screen; whoever has no pointer scrolls it with the arrow keys.
             <ul class="lamps" aria-label="Properties" tabindex="0">
-                for (index, view) in session.property_views().iter().enumerate() { { property_status(session, index as u8, view, act) } }
+                for (index, view) in session.property_views().iter().enumerate() { { property_status(session, index as u8, view, dispatch) } }
                 if let Some(process) = session.lens.process { { lens::no_verdict_note(process) } }
             </ul>
             if session.lens.process.is_none() {
                 <div class="beyond">
                     // A record is one run, and no rules from which others could follow.
                     if session.recording().algorithm().recorded().is_none() {
-                        { text_button(act, SessionMessage::Panel(PanelMessage::Show(Panel::Check)), "", html! { "Find a bug" }) }
+                        { text_button(dispatch, SessionMessage::Panel(PanelMessage::Show(Panel::Check)), "", html! { "Find a bug" }) }
                     }
                     if session.recording().algorithm().clients_see().is_some() {
-                        { text_button(act, SessionMessage::History(HistoryMessage::Show), "", html! { "Client history" }) }
+                        { text_button(dispatch, SessionMessage::History(HistoryMessage::Show), "", html! { "Client history" }) }
                     }
                 </div>
             }
@@ -115,12 +120,12 @@ pub fn properties_row(session: &Shown, act: &Callback<SessionMessage>) -> Html {
 }
 
 /// Click handler that sends this message.
-pub fn emit(act: &Callback<SessionMessage>, message: impl Into<SessionMessage>) -> Callback<MouseEvent> {
-    let (act, message) = (act.clone(), message.into());
-    Callback::from(move |_: MouseEvent| act.emit(message.clone()))
+pub fn emit(dispatch: &Callback<SessionMessage>, message: impl Into<SessionMessage>) -> Callback<MouseEvent> {
+    let (dispatch, message) = (dispatch.clone(), message.into());
+    Callback::from(move |_: MouseEvent| dispatch.emit(message.clone()))
 }
 
-fn property_status(session: &Shown, index: u8, view: &PropertyView, act: &Callback<SessionMessage>) -> Html {
+fn property_status(session: &Shown, index: u8, view: &PropertyView, dispatch: &Callback<SessionMessage>) -> Html {
     let word = match view.state {
         StatusTone::Holds => "holds",
         StatusTone::Reached => "reached",
@@ -137,12 +142,12 @@ fn property_status(session: &Shown, index: u8, view: &PropertyView, act: &Callba
     let inside = html! { <>{ status_icon(view.state) }<span>{ name }</span><span class="unseen">{ format!(": {word}. {}", view.sentence) }</span></> };
     let open = session.causality.explained == Some(index);
     html! {
-        <li {class}><button type="button" {title} aria-expanded={open.to_string()} onclick={emit(act, CausalityMessage::Explain(index))}>{ inside }</button></li>
+        <li {class}><button type="button" {title} aria-expanded={open.to_string()} onclick={emit(dispatch, CausalityMessage::Explain(index))}>{ inside }</button></li>
     }
 }
 
 /// The line that says what was refused or what changed. The panel of histories says it itself.
-pub fn notice(session: &Session, act: &Callback<SessionMessage>) -> Html {
+pub fn notice(session: &Session, dispatch: &Callback<SessionMessage>) -> Html {
     let Some(notice) = session
         .feedback
         .notice
@@ -156,7 +161,7 @@ pub fn notice(session: &Session, act: &Callback<SessionMessage>) -> Html {
         <div {class} role="alert">
             { icon(if notice.bad { GlyphKind::IconLock } else { GlyphKind::IconTick }) }
             <span>{ notice.text.clone() }</span>
-            { button(act, SessionMessage::Panel(PanelMessage::Dismiss), "", "Dismiss", icon(GlyphKind::IconClose)) }
+            { button(dispatch, SessionMessage::Panel(PanelMessage::Dismiss), "", "Dismiss", icon(GlyphKind::IconClose)) }
         </div>
     }
 }

@@ -25,12 +25,12 @@ fn entry(mark: LegendMark, label: String) -> Html {
 }
 
 /// Legend of the marks on this screen.
-pub fn legend(session: &Shown, act: &Callback<SessionMessage>) -> Html {
+pub fn legend(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
     html! {
         <section class="legend" aria-label="On this screen">
             <div class="sub">
                 <span class="label">{ "On this screen" }</span>
-                { button(act, SessionMessage::Panel(PanelMessage::Show(Panel::Legend)), "", "What every mark means", icon(GlyphKind::IconList)) }
+                { button(dispatch, SessionMessage::Panel(PanelMessage::Show(Panel::Legend)), "", "What every mark means", icon(GlyphKind::IconList)) }
             </div>
             <ul class="key">for seen in session.legend().into_iter().take(MAX_MARKS) { { entry(seen.mark, seen.words) } }</ul>
         </section>

@@ -11,10 +11,10 @@ use crate::ui::widgets::process_list::{self, ProcessList};
 const MAX_BUTTONS: u16 = 9;
 
 /// "See as" in the header.
-pub fn process_picker(session: &Shown, act: &Callback<SessionMessage>) -> Html {
+pub fn process_picker(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
     let count = session.recording().plan().processes;
     if process_list::is_needed(count, MAX_BUTTONS) {
-        let choose = act.reform(|process| SessionMessage::Lens(LensMessage::SeeAs(process)));
+        let choose = dispatch.reform(|process| SessionMessage::Lens(LensMessage::SeeAs(process)));
         return html! { <ProcessList class="lens" name="See as" none="All" run={session.run.opened} {count} chosen={session.lens.process} {choose} /> };
     }
     let view = session.lenses();
@@ -23,7 +23,7 @@ pub fn process_picker(session: &Shown, act: &Callback<SessionMessage>) -> Html {
             <span class="label">{ view.name }</span>
             <div class="seg">
                 for option in view.options.iter() {
-                    <button type="button" aria-pressed={option.chosen.to_string()} onclick={emit(act, option.message.clone())}>{ option.name.clone() }</button>
+                    <button type="button" aria-pressed={option.chosen.to_string()} onclick={emit(dispatch, option.message.clone())}>{ option.name.clone() }</button>
                 }
             </div>
         </div>
@@ -51,7 +51,7 @@ pub fn no_verdict_note(process: ProcessId) -> Html {
 }
 
 /// Notice in place of a panel that tells more than the process knows.
-pub fn hidden_notice(session: &Shown, panel: Panel, act: &Callback<SessionMessage>) -> Option<Html> {
+pub fn hidden_notice(session: &Shown, panel: Panel, dispatch: &Callback<SessionMessage>) -> Option<Html> {
     if !session.is_hidden_by_lens(panel) {
         return None;
     }
@@ -59,14 +59,14 @@ pub fn hidden_notice(session: &Shown, panel: Panel, act: &Callback<SessionMessag
         return Some(html! {
             <>
                 <p>{ "This tells how the run goes on. Answer the question first, or leave it." }</p>
-                <button type="button" class="boxed" onclick={emit(act, QuestionMessage::Leave)}>{ "Leave the question" }</button>
+                <button type="button" class="boxed" onclick={emit(dispatch, QuestionMessage::Leave)}>{ "Leave the question" }</button>
             </>
         });
     };
     Some(html! {
         <>
             <p>{ format!("This tells of the whole run, and you see it as {process} does.") }</p>
-            <button type="button" class="boxed" onclick={emit(act, LensMessage::SeeAs(None))}>{ "See everything" }</button>
+            <button type="button" class="boxed" onclick={emit(dispatch, LensMessage::SeeAs(None))}>{ "See everything" }</button>
         </>
     })
 }

@@ -7,7 +7,7 @@ use crate::session::{OpenMessage, RunMessage, Session, SessionMessage};
 
 /// Progress of the run that is being opened; empty if there is none. Screen readers do not announce the numbers: the
 /// bar tells them on request.
-pub fn progress_notice(session: &Session, act: &Callback<SessionMessage>) -> Html {
+pub fn progress_notice(session: &Session, dispatch: &Callback<SessionMessage>) -> Html {
     let Some(opening) = &session.run.opening else { return html! {} };
     let (done, all) = opening.progress();
     html! {
@@ -15,7 +15,7 @@ pub fn progress_notice(session: &Session, act: &Callback<SessionMessage>) -> Htm
             <span role="status">{ "Opening: the run is made again from its start." }</span>
             <progress aria-label="Events made again" value={done.to_string()} max={all.to_string()} />
             <span aria-hidden="true">{ format!("{done} of {all}") }</span>
-            { text_button(act, SessionMessage::Run(RunMessage::Opening(OpenMessage::Stop)), "boxed", html! { "Stop" }) }
+            { text_button(dispatch, SessionMessage::Run(RunMessage::Opening(OpenMessage::Stop)), "boxed", html! { "Stop" }) }
         </div>
     }
 }

@@ -7,14 +7,14 @@ use crate::scene::draw::glyph::GlyphKind;
 use crate::session::{OptionView, SessionMessage, Shown, ViewMessage};
 use crate::ui::widgets::icon::icon;
 
-pub fn view_options(session: &Shown, act: &Callback<SessionMessage>) -> Html {
+pub fn view_options(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
     let choose = |option: &OptionView| {
-        let onclick = (!option.chosen).then(|| emit(act, option.message.clone()));
+        let onclick = (!option.chosen).then(|| emit(dispatch, option.message.clone()));
         html! { <button type="button" aria-pressed={option.chosen.to_string()} {onclick}>{ option.name.clone() }</button> }
     };
     html! {
         <section class="looks" id="looks" tabindex="-1" aria-label="View options">
-            <div class="sub"><h2>{ "View" }</h2>{ button(act, SessionMessage::View(ViewMessage::ToggleOptions), "", "Close (Shift V)", icon(GlyphKind::IconClose)) }</div>
+            <div class="sub"><h2>{ "View" }</h2>{ button(dispatch, SessionMessage::View(ViewMessage::ToggleOptions), "", "Close (Shift V)", icon(GlyphKind::IconClose)) }</div>
             for view in session.option_groups() {
                 <div class="look" role="group" aria-label={view.name}>
                     <span class="label">{ view.name }</span>

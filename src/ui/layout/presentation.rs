@@ -14,7 +14,7 @@ use crate::ui::browser::browser;
 use crate::ui::widgets::icon::icon;
 
 /// Band under the pictures, with the caption.
-pub fn caption_bar(session: &Shown, act: &Callback<SessionMessage>) -> Html {
+pub fn caption_bar(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
     let caption = session.caption();
     let last = session.recording().last();
     html! {
@@ -22,30 +22,30 @@ pub fn caption_bar(session: &Shown, act: &Callback<SessionMessage>) -> Html {
             <p class={classes!("caption", caption.headline.then_some("is-headline"))}>{ caption.text }</p>
             <span class="band-step">{ format!("{} / {last}", session.playback.event) }</span>
             <div class="band-doors">
-                { button(act, SessionMessage::Playback(PlaybackMessage::Step(-1)), "", "Back one event (←)", icon(GlyphKind::IconPrev)) }
-                { button(act, SessionMessage::Playback(PlaybackMessage::Step(1)), "", "Forward one event (→)", icon(GlyphKind::IconNext)) }
-                { button(act, SessionMessage::Present(PresentMessage::Code), "", "QR code (Y)", icon(GlyphKind::IconShare)) }
-                { button(act, SessionMessage::Present(PresentMessage::Spotlight), "", "Spotlight (Shift I)", icon(GlyphKind::IconSun)) }
-                { button(act, SessionMessage::Present(PresentMessage::Curtain), "", "Curtain (B)", icon(GlyphKind::IconMoon)) }
-                { button(act, SessionMessage::Present(PresentMessage::Toggle), "", "Leave the presentation (Escape)", icon(GlyphKind::IconClose)) }
+                { button(dispatch, SessionMessage::Playback(PlaybackMessage::Step(-1)), "", "Back one event (←)", icon(GlyphKind::IconPrev)) }
+                { button(dispatch, SessionMessage::Playback(PlaybackMessage::Step(1)), "", "Forward one event (→)", icon(GlyphKind::IconNext)) }
+                { button(dispatch, SessionMessage::Present(PresentMessage::Code), "", "QR code (Y)", icon(GlyphKind::IconShare)) }
+                { button(dispatch, SessionMessage::Present(PresentMessage::Spotlight), "", "Spotlight (Shift I)", icon(GlyphKind::IconSun)) }
+                { button(dispatch, SessionMessage::Present(PresentMessage::Curtain), "", "Curtain (B)", icon(GlyphKind::IconMoon)) }
+                { button(dispatch, SessionMessage::Present(PresentMessage::Toggle), "", "Leave the presentation (Escape)", icon(GlyphKind::IconClose)) }
             </div>
             <div class="band-line">
                 <progress max={last.max(1).to_string()} value={session.playback.event.to_string()} aria-hidden="true"></progress>
-                { dock::scrubber(session, act) }
+                { dock::scrubber(session, dispatch) }
             </div>
         </footer>
     }
 }
 
 /// The room sees nothing until the curtain is drawn again.
-pub fn curtain(session: &Shown, act: &Callback<SessionMessage>) -> Html {
+pub fn curtain(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
     if !session.view.presenting.is_some_and(|presenting| presenting.curtain) {
         return html! {};
     }
-    let act = act.clone();
+    let dispatch = dispatch.clone();
     html! {
         <button type="button" class="curtain" aria-label="Curtain; press B to show the run again"
-            onclick={Callback::from(move |_: MouseEvent| act.emit(SessionMessage::Present(PresentMessage::Curtain)))}></button>
+            onclick={Callback::from(move |_: MouseEvent| dispatch.emit(SessionMessage::Present(PresentMessage::Curtain)))}></button>
     }
 }
 

@@ -8,7 +8,7 @@ use crate::scene::draw::theme::Hue;
 use crate::session::{ExplanationView, Panel, PanelMessage, PlaybackMessage, SessionMessage, StatusTone};
 use crate::ui::widgets::icon::{coloured_icon, icon};
 
-pub fn explanation(view: &ExplanationView, act: &Callback<SessionMessage>) -> Html {
+pub fn explanation(view: &ExplanationView, dispatch: &Callback<SessionMessage>) -> Html {
     let property = &view.property;
     let is_violated = property.state == StatusTone::Broken;
     let count = view.events.len();
@@ -17,7 +17,7 @@ pub fn explanation(view: &ExplanationView, act: &Callback<SessionMessage>) -> Ht
         <section class="say explained" id="explained" aria-label="Property">
             <div class="sub">
                 <h2>{ status_icon(property.state) }{ " " }{ property.promise.clone() }</h2>
-                { button(act, SessionMessage::Panel(PanelMessage::Close), "", "Close the property (Escape)", icon(GlyphKind::IconClose)) }
+                { button(dispatch, SessionMessage::Panel(PanelMessage::Close), "", "Close the property (Escape)", icon(GlyphKind::IconClose)) }
             </div>
             <p class={classes!(is_violated.then_some("is-violated"))}>{ property.sentence.clone() }</p>
             if count > 0 {
@@ -27,7 +27,7 @@ pub fn explanation(view: &ExplanationView, act: &Callback<SessionMessage>) -> Ht
                 } }</p>
                 <ol class="explained-steps">
                     for (number, (event, sentence)) in view.events.iter().enumerate() {
-                        <li><button type="button" onclick={emit(act, PlaybackMessage::Seek(*event))}>
+                        <li><button type="button" onclick={emit(dispatch, PlaybackMessage::Seek(*event))}>
                             <b aria-hidden="true">{ number + 1 }</b><span>{ sentence.clone() }</span><small>{ format!("step {event}") }</small>
                         </button></li>
                     }
@@ -35,10 +35,10 @@ pub fn explanation(view: &ExplanationView, act: &Callback<SessionMessage>) -> Ht
             }
             for rule in view.rules.iter() {
                 <p class="hint">{ "Rule that is off: " }{ rule.rule }</p>
-                { text_button(act, rule.restore.clone(), "boxed is-main", html! { "Switch the rule on, and run again" }) }
+                { text_button(dispatch, rule.restore.clone(), "boxed is-main", html! { "Switch the rule on, and run again" }) }
             }
             if is_violated && property.event.is_some() {
-                <p>{ text_button(act, SessionMessage::Panel(PanelMessage::Show(Panel::Why)), "", html! { "All events that it takes" }) }</p>
+                <p>{ text_button(dispatch, SessionMessage::Panel(PanelMessage::Show(Panel::Why)), "", html! { "All events that it takes" }) }</p>
             }
         </section>
     }

@@ -18,23 +18,23 @@ use crate::ui::panels::causality;
 use crate::ui::widgets::icon::{coloured_icon, icon};
 use crate::ui::widgets::process_list::{self, ProcessList};
 
-pub fn sidebar(session: &Shown, act: &Callback<SessionMessage>) -> Html {
+pub fn sidebar(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
     html! {
         // The key resets scrolling and open sections when another run is opened.
         <aside key={session.run.opened} class="side" aria-label="Details">
-            if session.view.looks.shown { { options::view_options(session, act) } }
+            if session.view.looks.shown { { options::view_options(session, dispatch) } }
             if session.comparison.compare.is_some() {
-                { compare::sidebar(session, act) }
+                { compare::sidebar(session, dispatch) }
             } else {
                 if let Some(view) = session.explanation() {
-                    { property::explanation(&view, act) }
+                    { property::explanation(&view, dispatch) }
                 } else if !session.view.looks.shown {
                     { narration(session) }
                 }
                 { charts::values_table(session) }
-                if session.view.looks.code { { code::pane(session, act) } }
-                { inspector(session, act) }
-                { next_up(session, act) }
+                if session.view.looks.code { { code::pane(session, dispatch) } }
+                { inspector(session, dispatch) }
+                { next_up(session, dispatch) }
             }
         </aside>
     }
@@ -70,23 +70,23 @@ fn narration(session: &Shown) -> Html {
     }
 }
 
-fn inspector(session: &Shown, act: &Callback<SessionMessage>) -> Html {
+fn inspector(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
     let view = session.inspector();
     let has_durable = view.variables.iter().any(|variable| variable.durable);
     let open_term = view.process.and_then(|process| session.explained_variable(process));
     let message_lines = session.message_lines();
     html! {
         <section class="inspector" aria-label="Inspector">
-            { process_picker(session, act) }
+            { process_picker(session, dispatch) }
             <div class="sub"><h2>{ view.title.clone() }</h2><span class="label">{ view.step.clone() }</span></div>
             // What can be done stands before what can be read: below the edge nobody would find it.
-            { action_buttons(session, &view.verbs, act) }
+            { action_buttons(session, &view.verbs, dispatch) }
             if !view.changes.is_empty() {
                 <ul class="changed">
                     for change in view.changes.iter() { <li>{ change.clone() }</li> }
                 </ul>
             }
-            { layers_toggle(session, act) }
+            { layers_toggle(session, dispatch) }
             if !session.view.looks.code { { code::collapsible(session) } }
             if let Some(process) = view.process {
                 <table class="state">
@@ -94,16 +94,16 @@ fn inspector(session: &Shown, act: &Callback<SessionMessage>) -> Html {
                     <tbody>
                         for (index, variable) in view.variables.iter().enumerate() {
                             { layer_heading(session, &view.variables[..index], variable) }
-                            { variable_row(variable, Some(act), open_term.as_ref()) }
+                            { variable_row(variable, Some(dispatch), open_term.as_ref()) }
                         }
                     </tbody>
                 </table>
                 if has_durable {
                     <p class="hint">{ icon(GlyphKind::Disk) }{ "on stable storage: survives a crash" }</p>
                 }
-                { links(&view, process, act) }
+                { links(&view, process, dispatch) }
             }
-            { causality::collapsible(session, act) }
+            { causality::collapsible(session, dispatch) }
             if !view.fields.is_empty() {
                 <table class="state">
                     <caption>{ if view.process.is_some() { "Logged with the event" } else { "Contents" } }</caption>
@@ -120,7 +120,7 @@ fn inspector(session: &Shown, act: &Callback<SessionMessage>) -> Html {
 }
 
 /// Button that shows or hides the layers below, if there are any.
-fn layers_toggle(session: &Shown, act: &Callback<SessionMessage>) -> Html {
+fn layers_toggle(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
     let layers = session.layers();
     if layers.len() < 2 {
         return Html::default();
@@ -128,11 +128,11 @@ fn layers_toggle(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     let verb = if session.view.looks.folded { "Show" } else { "Hide" };
     let inside =
         html! { <>{ verb }{ " the layers below " }<kbd class="kbd">{ session.view.keymap.key_label("Z") }</kbd></> };
-    html! { <p class="hint">{ text_button(act, SessionMessage::View(ViewMessage::ToggleLayers), "", inside) }{ " " }{ layers[1..].join(", ") }</p> }
+    html! { <p class="hint">{ text_button(dispatch, SessionMessage::View(ViewMessage::ToggleLayers), "", inside) }{ " " }{ layers[1..].join(", ") }</p> }
 }
 
 /// One button for each process, or a list when there are many.
-fn process_picker(session: &Shown, act: &Callback<SessionMessage>) -> Html {
+fn process_picker(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
     let count = session.recording().plan().processes;
     let chosen = match session.selection.selection {
         Selection::Process(process) => Some(process),
@@ -140,17 +140,17 @@ fn process_picker(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     };
     if process_list::is_needed(count, 10) {
         let select = |process: Option<ProcessId>| process.map_or(Selection::Nothing, Selection::Process);
-        let choose = act.reform(move |process| SessionMessage::Select(SelectionMessage::Select(select(process))));
+        let choose = dispatch.reform(move |process| SessionMessage::Select(SelectionMessage::Select(select(process))));
         return html! { <ProcessList class="pick" name="Process" none="follow the run" run={session.run.opened} {count} {chosen} {choose} /> };
     }
     html! {
         <div class="pick" role="group" aria-label="Process to inspect">
             <span class="label">{ "Process" }</span>
             <div class="seg">
-                <button type="button" aria-pressed={chosen.is_none().to_string()} onclick={emit(act, SelectionMessage::Select(Selection::Nothing))}>{ "follow" }</button>
+                <button type="button" aria-pressed={chosen.is_none().to_string()} onclick={emit(dispatch, SelectionMessage::Select(Selection::Nothing))}>{ "follow" }</button>
                 for process in ProcessId::all(count) {
                     <button type="button" aria-pressed={(chosen == Some(process)).to_string()}
-                        onclick={emit(act, SelectionMessage::Select(Selection::Process(process)))}>{ process.to_string() }</button>
+                        onclick={emit(dispatch, SelectionMessage::Select(Selection::Process(process)))}>{ process.to_string() }</button>
                 }
             </div>
         </div>
@@ -158,19 +158,19 @@ fn process_picker(session: &Shown, act: &Callback<SessionMessage>) -> Html {
 }
 
 /// Buttons of the quick actions. Those without a key are folded away.
-fn action_buttons(session: &Shown, actions: &[QuickActionView], act: &Callback<SessionMessage>) -> Html {
+fn action_buttons(session: &Shown, actions: &[QuickActionView], dispatch: &Callback<SessionMessage>) -> Html {
     if actions.is_empty() {
         return html! {};
     }
     let (with_key, without_key): (Vec<_>, Vec<_>) = actions.iter().partition(|action| !action.key.is_empty());
     html! {
         <div class="verbs" role="group" aria-label="What you can do">
-            for action in with_key { { action_button_with_key(action, session.view.keymap.key_label(action.key), act) } }
+            for action in with_key { { action_button_with_key(action, session.view.keymap.key_label(action.key), dispatch) } }
             if !without_key.is_empty() {
                 <details class="finer">
                     <summary>{ "more" }</summary>
                     <div class="verbs">
-                        for action in without_key { { action_button(action, act) } }
+                        for action in without_key { { action_button(action, dispatch) } }
                     </div>
                 </details>
             }
@@ -178,14 +178,14 @@ fn action_buttons(session: &Shown, actions: &[QuickActionView], act: &Callback<S
     }
 }
 
-pub fn action_button(action: &QuickActionView, act: &Callback<SessionMessage>) -> Html {
-    action_button_with_key(action, String::new(), act)
+pub fn action_button(action: &QuickActionView, dispatch: &Callback<SessionMessage>) -> Html {
+    action_button_with_key(action, String::new(), dispatch)
 }
 
-fn action_button_with_key(action: &QuickActionView, key: String, act: &Callback<SessionMessage>) -> Html {
+fn action_button_with_key(action: &QuickActionView, key: String, dispatch: &Callback<SessionMessage>) -> Html {
     let title = action.refused.clone().map_or_else(|| action.name.clone(), |why| format!("{}: {why}", action.name));
     html! {
-        <button type="button" class="boxed" {title} disabled={action.refused.is_some()} onclick={emit(act, action.message.clone())}>
+        <button type="button" class="boxed" {title} disabled={action.refused.is_some()} onclick={emit(dispatch, action.message.clone())}>
             { action.name.clone() }
             if !key.is_empty() { <kbd class="kbd">{ key }</kbd> }
         </button>
@@ -206,22 +206,22 @@ fn code_lines(lines: &[&str]) -> Html {
 /// A variable. Where its name can be pressed, it explains itself.
 fn variable_row(
     variable: &VariableView,
-    act: Option<&Callback<SessionMessage>>,
+    dispatch: Option<&Callback<SessionMessage>>,
     open_term: Option<&(&'static str, TermView<'_>)>,
 ) -> Html {
     let open_term = open_term.filter(|(name, _)| *name == variable.name).map(|(_, term)| term);
-    let name = match act {
-        Some(act) => html! {
+    let name = match dispatch {
+        Some(dispatch) => html! {
             <button type="button" class="term" aria-expanded={open_term.is_some().to_string()}
-                onclick={emit(act, SelectionMessage::Term(variable.name))}>{ variable.name }</button>
+                onclick={emit(dispatch, SelectionMessage::Term(variable.name))}>{ variable.name }</button>
         },
         None => html! { { variable.name } },
     };
-    let explained = open_term.zip(act).map(|(term, act)| {
+    let explained = open_term.zip(dispatch).map(|(term, dispatch)| {
         html! {
             <tr><td colspan="2"><div class="meaning">
                 if let Some((event, sentence)) = &term.since {
-                    <button type="button" onclick={emit(act, PlaybackMessage::Seek(*event))}>{ format!("Since step {event}: {sentence}") }</button>
+                    <button type="button" onclick={emit(dispatch, PlaybackMessage::Seek(*event))}>{ format!("Since step {event}: {sentence}") }</button>
                 } else {
                     <span>{ "It has had this value from the start." }</span>
                 }
@@ -248,7 +248,7 @@ fn variable_row(
     }
 }
 
-fn links(view: &InspectorView, process: ProcessId, act: &Callback<SessionMessage>) -> Html {
+fn links(view: &InspectorView, process: ProcessId, dispatch: &Callback<SessionMessage>) -> Html {
     if view.links.is_empty() {
         return html! {};
     }
@@ -258,7 +258,7 @@ fn links(view: &InspectorView, process: ProcessId, act: &Callback<SessionMessage
             <ul>
                 for link in view.links.iter() {
                     <li>
-                        <button type="button" onclick={emit(act, SelectionMessage::Select(Selection::Link(process, link.other)))}>
+                        <button type="button" onclick={emit(dispatch, SelectionMessage::Select(Selection::Link(process, link.other)))}>
                             { format!("{process}–{}", link.other) }
                         </button>
                         <span class="label">{ match (link.cut_to, link.cut_from) {
@@ -270,12 +270,12 @@ fn links(view: &InspectorView, process: ProcessId, act: &Callback<SessionMessage
                     </li>
                 }
             </ul>
-            { text_button(act, SessionMessage::Act(ActMessage::Quick(QuickAction::HealAll)), "boxed", html! { "Heal every link" }) }
+            { text_button(dispatch, SessionMessage::Act(ActMessage::Quick(QuickAction::HealAll)), "boxed", html! { "Heal every link" }) }
         </details>
     }
 }
 
-fn next_up(session: &Shown, act: &Callback<SessionMessage>) -> Html {
+fn next_up(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
     let rows = session.choices();
     let possible = rows.iter().filter(|row| row.possible).count();
     let more =
@@ -295,17 +295,17 @@ fn next_up(session: &Shown, act: &Callback<SessionMessage>) -> Html {
                 </p>
             }
             <ol>
-                for (index, choice) in rows.iter().enumerate() { { choice_row(index, choice, session, act) } }
+                for (index, choice) in rows.iter().enumerate() { { choice_row(index, choice, session, dispatch) } }
             </ol>
         </section>
     }
 }
 
-fn choice_row(index: usize, row: &NextUpRow, session: &Shown, act: &Callback<SessionMessage>) -> Html {
+fn choice_row(index: usize, row: &NextUpRow, session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
     let selected = row.message.is_some()
         && session.selection.selection == row.message.map_or(Selection::Nothing, Selection::Message);
     if !row.possible {
-        let select = row.message.map(|serial| emit(act, SelectionMessage::Select(Selection::Message(serial))));
+        let select = row.message.map(|serial| emit(dispatch, SelectionMessage::Select(Selection::Message(serial))));
         return html! {
             <li class={classes!("no", selected.then_some("is-selected"))}>
                 <span></span>{ icon(GlyphKind::IconLock) }
@@ -317,10 +317,10 @@ fn choice_row(index: usize, row: &NextUpRow, session: &Shown, act: &Callback<Ses
     }
     let first = index == 0;
     let fault_button = |key: &'static str, name: &'static str, glyph: GlyphKind, fault: QuickAction, serial: u32| {
-        let act = act.clone();
+        let dispatch = dispatch.clone();
         let onclick = Callback::from(move |_: MouseEvent| {
-            act.emit(SessionMessage::Select(SelectionMessage::Select(Selection::Message(serial))));
-            act.emit(SessionMessage::Act(ActMessage::Quick(fault)));
+            dispatch.emit(SessionMessage::Select(SelectionMessage::Select(Selection::Message(serial))));
+            dispatch.emit(SessionMessage::Act(ActMessage::Quick(fault)));
         });
         html! { <button type="button" class="verb" title={format!("{name} ({key})")} aria-label={name} {onclick}>{ icon(glyph) }</button> }
     };
@@ -328,7 +328,7 @@ fn choice_row(index: usize, row: &NextUpRow, session: &Shown, act: &Callback<Ses
         <li class={classes!(first.then_some("first"), selected.then_some("is-selected"))}>
             <kbd class="kbd">{ if index < 9 { (index + 1).to_string() } else { String::new() } }</kbd>
             { row_icon(row.kind) }
-            <button type="button" class="what" onclick={emit(act, ActMessage::Action(row.action.clone()))}>{ row.text.clone() }</button>
+            <button type="button" class="what" onclick={emit(dispatch, ActMessage::Action(row.action.clone()))}>{ row.text.clone() }</button>
             if let Some(serial) = row.message {
                 <span class="row-verbs">
                     { fault_button("X", "Drop", GlyphKind::IconDrop, QuickAction::Kill, serial) }
@@ -336,7 +336,7 @@ fn choice_row(index: usize, row: &NextUpRow, session: &Shown, act: &Callback<Ses
                     { fault_button("L", "Delay", GlyphKind::IconDelay, QuickAction::Slow, serial) }
                     { fault_button("U", "Duplicate", GlyphKind::IconDuplicate, QuickAction::Double, serial) }
                     <button type="button" class="verb" title="Inspect" aria-label="Inspect"
-                        onclick={emit(act, SelectionMessage::Select(Selection::Message(serial)))}>{ icon(GlyphKind::IconEye) }</button>
+                        onclick={emit(dispatch, SelectionMessage::Select(Selection::Message(serial)))}>{ icon(GlyphKind::IconEye) }</button>
                 </span>
             }
             <small>{ row.note.clone() }</small>

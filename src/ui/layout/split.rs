@@ -7,13 +7,13 @@ use crate::scene::draw::glyph::GlyphKind;
 use crate::session::{SessionMessage, Shown, SplitMessage};
 use crate::ui::widgets::icon::icon;
 
-pub fn split_controls(session: &Shown, act: &Callback<SessionMessage>) -> Html {
+pub fn split_controls(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
     if session.view.presenting.is_some() || session.comparison.compare.is_some() {
         return html! {};
     }
     let Some(view) = session.split() else {
         return html! {
-            <button type="button" class="split-door" onclick={emit(act, SessionMessage::Split(SplitMessage::Toggle))}
+            <button type="button" class="split-door" onclick={emit(dispatch, SessionMessage::Split(SplitMessage::Toggle))}
                 title="Split the network: tick processes, or draw a line between them">
                 { icon(GlyphKind::IconKnife) }{ "Split" }
             </button>
@@ -25,15 +25,15 @@ pub fn split_controls(session: &Shown, act: &Callback<SessionMessage>) -> Html {
                 <legend>{ "One side: tick processes, or draw a line" }</legend>
                 for (process, ticked) in view.ticks.iter() {
                     <label><input type="checkbox" checked={*ticked} onchange={
-                        let (act, process) = (act.clone(), *process);
-                        Callback::from(move |_: Event| act.emit(SessionMessage::Split(SplitMessage::Tick(process))))
+                        let (dispatch, process) = (dispatch.clone(), *process);
+                        Callback::from(move |_: Event| dispatch.emit(SessionMessage::Split(SplitMessage::Tick(process))))
                     } />{ process.to_string() }</label>
                 }
             </fieldset>
-            <button type="button" class="boxed is-main" disabled={view.name.is_none()} onclick={emit(act, SessionMessage::Split(SplitMessage::Apply))}>
+            <button type="button" class="boxed is-main" disabled={view.name.is_none()} onclick={emit(dispatch, SessionMessage::Split(SplitMessage::Apply))}>
                 { icon(GlyphKind::IconKnife) }<span>{ view.name.clone().unwrap_or_else(|| "Split the network".to_owned()) }</span>
             </button>
-            { button(act, SessionMessage::Split(SplitMessage::Toggle), "", "Do not split the network", icon(GlyphKind::IconClose)) }
+            { button(dispatch, SessionMessage::Split(SplitMessage::Toggle), "", "Do not split the network", icon(GlyphKind::IconClose)) }
         </section>
     }
 }

@@ -11,7 +11,7 @@ use crate::ui::widgets::icon::icon;
 /// Greatest number of buttons that fit on a phone.
 const MAX_BUTTONS: usize = 4;
 
-pub fn bar(session: &Shown, act: &Callback<SessionMessage>) -> Html {
+pub fn bar(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
     if !matches!(session.selection.selection, Selection::Message(_) | Selection::Process(_) | Selection::Link(..)) {
         return html! {};
     }
@@ -23,10 +23,10 @@ pub fn bar(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     html! {
         <section class="touch" aria-label="What was tapped">
             <p>{ title }</p>
-            { button(act, SessionMessage::Select(SelectionMessage::Select(Selection::Nothing)), "", "Nothing selected", icon(GlyphKind::IconClose)) }
+            { button(dispatch, SessionMessage::Select(SelectionMessage::Select(Selection::Nothing)), "", "Nothing selected", icon(GlyphKind::IconClose)) }
             <div class="touch-verbs">
                 for action in view.verbs.iter().filter(|action| action.refused.is_none()).take(MAX_BUTTONS) {
-                    <button type="button" class="boxed" onclick={emit(act, action.message.clone())}>{ action.name.clone() }</button>
+                    <button type="button" class="boxed" onclick={emit(dispatch, action.message.clone())}>{ action.name.clone() }</button>
                 }
             </div>
         </section>

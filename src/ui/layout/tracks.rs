@@ -21,7 +21,7 @@ fn position_permille(event: u32, last: u32) -> u32 {
     (u64::from(event) * 1000 / u64::from(last.max(1))) as u32
 }
 
-pub fn tracks(session: &Shown, act: &Callback<SessionMessage>) -> Html {
+pub fn tracks(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
     if !session.view.looks.tracks {
         return html! {};
     }
@@ -31,8 +31,8 @@ pub fn tracks(session: &Shown, act: &Callback<SessionMessage>) -> Html {
             <div class="tracks-head">
                 <b>{ "Fault script" }</b>
                 <small>{ "Drag an end, or move it with the arrow keys. A change of the past makes a fork." }</small>
-                { text_button(act, SessionMessage::Script(ScriptMessage::Keep), "", html! { "Add my changes to the script" }) }
-                <button type="button" aria-label="Hide the fault script" title="Hide the fault script (f)" onclick={emit(act, ViewMessage::ToggleTracks)}>
+                { text_button(dispatch, SessionMessage::Script(ScriptMessage::Keep), "", html! { "Add my changes to the script" }) }
+                <button type="button" aria-label="Hide the fault script" title="Hide the fault script (f)" onclick={emit(dispatch, ViewMessage::ToggleTracks)}>
                     { icon(GlyphKind::IconClose) }
                 </button>
             </div>
@@ -40,17 +40,17 @@ pub fn tracks(session: &Shown, act: &Callback<SessionMessage>) -> Html {
                 <p class="hint">{ "The script of this run is empty." }</p>
             }
             <ul>
-                for track in tracks.iter() { { row(session, act, track) } }
+                for track in tracks.iter() { { row(session, dispatch, track) } }
             </ul>
             if more > 0 {
                 <p class="hint">{ format!("{more} more entries are not shown.") }</p>
             }
-            { new_entry_form(session, act) }
+            { new_entry_form(session, dispatch) }
         </section>
     }
 }
 
-fn row(session: &Shown, act: &Callback<SessionMessage>, track: &FaultTrackView) -> Html {
+fn row(session: &Shown, dispatch: &Callback<SessionMessage>, track: &FaultTrackView) -> Html {
     let last = session.recording().last();
     let from = track.start.event.map(|event| position_permille(event, last));
     let to = track
@@ -77,22 +77,22 @@ fn row(session: &Shown, act: &Callback<SessionMessage>, track: &FaultTrackView) 
                     }
                     <line x1={position_permille(session.playback.event, last).to_string()} y1="0" x2={position_permille(session.playback.event, last).to_string()} y2="20" class="track-now" />
                 </svg>
-                { slider(act, &track.start, last) }
-                if let Some(end) = &track.end { { slider(act, end, last) } }
+                { slider(dispatch, &track.start, last) }
+                if let Some(end) = &track.end { { slider(dispatch, end, last) } }
             </div>
-            { remove_button(act, &track.start) }
-            if let Some(end) = &track.end { { remove_button(act, end) } }
+            { remove_button(dispatch, &track.start) }
+            if let Some(end) = &track.end { { remove_button(dispatch, end) } }
         </li>
     }
 }
 
 /// An end with a time can be moved; one that waits for something cannot.
-fn slider(act: &Callback<SessionMessage>, entry: &ScriptEntryView, last: u32) -> Html {
+fn slider(dispatch: &Callback<SessionMessage>, entry: &ScriptEntryView, last: u32) -> Html {
     let (Some(_), Some(event)) = (entry.at, entry.event) else { return html! {} };
-    let (act, entry_index) = (act.clone(), entry.cue);
+    let (dispatch, entry_index) = (dispatch.clone(), entry.cue);
     let onchange = Callback::from(move |event: Event| {
         if let Some(event) = browser::field_number(&event) {
-            act.emit(SessionMessage::Script(ScriptMessage::Move { cue: entry_index, event }));
+            dispatch.emit(SessionMessage::Script(ScriptMessage::Move { cue: entry_index, event }));
         }
     });
     html! {
@@ -101,11 +101,11 @@ fn slider(act: &Callback<SessionMessage>, entry: &ScriptEntryView, last: u32) ->
     }
 }
 
-fn remove_button(act: &Callback<SessionMessage>, entry: &ScriptEntryView) -> Html {
+fn remove_button(dispatch: &Callback<SessionMessage>, entry: &ScriptEntryView) -> Html {
     let label = format!("Remove: {}", entry.sentence);
     html! {
         <button type="button" class="verb" aria-label={label.clone()} title={label}
-            onclick={emit(act, ScriptMessage::Remove { cue: entry.cue })}>{ icon(GlyphKind::IconClose) }</button>
+            onclick={emit(dispatch, ScriptMessage::Remove { cue: entry.cue })}>{ icon(GlyphKind::IconClose) }</button>
     }
 }
 
@@ -124,10 +124,10 @@ fn field_value(id: &str) -> String {
     }
 }
 
-fn new_entry_form(session: &Shown, act: &Callback<SessionMessage>) -> Html {
+fn new_entry_form(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
     let acts = session.script_acts();
     let moments = session.script_moments();
-    let add = act.clone();
+    let add = dispatch.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
         let number = |id: &str| field_value(id).trim().parse::<u32>().ok();
         let (Some(act), Some(count), Some(ms)) =

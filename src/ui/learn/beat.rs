@@ -32,7 +32,7 @@ impl LessonFocus {
 }
 
 /// `whole`: the session itself, of which the pictures may show a part. Nothing without an open lesson.
-pub fn lesson_strip(whole: &Session, act: &Callback<SessionMessage>) -> Html {
+pub fn lesson_strip(whole: &Session, dispatch: &Callback<SessionMessage>) -> Html {
     let Some(beat) = whole.beat_view() else { return html! {} };
     // The simple view asks a question in its picture.
     let is_asked_below = whole.view.density == Density::Simple && beat.exercise == ExerciseView::Answer;
@@ -42,15 +42,15 @@ pub fn lesson_strip(whole: &Session, act: &Callback<SessionMessage>) -> Html {
             if beat.is_elsewhere {
                 <div class="lesson-task">
                     <p>{ "This is another run than the lesson's." }</p>
-                    <p><button type="button" class="boxed" onclick={emit(act, LessonMessage::Again)}>{ "Back to the lesson" }</button></p>
+                    <p><button type="button" class="boxed" onclick={emit(dispatch, LessonMessage::Again)}>{ "Back to the lesson" }</button></p>
                 </div>
             } else if !is_asked_below {
                 <div class="lesson-task">
                     { beat_heading(&beat) }
-                    <div class="lesson-work">{ exercise(whole, &beat, act) }</div>
+                    <div class="lesson-work">{ exercise(whole, &beat, dispatch) }</div>
                 </div>
             }
-            { footer(&beat, act) }
+            { footer(&beat, dispatch) }
         </section>
     }
 }
@@ -70,17 +70,17 @@ fn beat_heading(beat: &BeatView) -> Html {
     }
 }
 
-fn exercise(whole: &Session, beat: &BeatView, act: &Callback<SessionMessage>) -> Html {
+fn exercise(whole: &Session, beat: &BeatView, dispatch: &Callback<SessionMessage>) -> Html {
     match &beat.exercise {
-        ExerciseView::Answer => answers(whole, act),
-        ExerciseView::Act { groups, faults } => action_exercise(groups, *faults, act),
-        ExerciseView::Cut { rows, sum } => cut_exercise(rows, sum.as_ref(), beat.phase == Phase::Open, act),
-        ExerciseView::Fill(blanks) => blanks_exercise(blanks, beat.phase == Phase::Open, act),
+        ExerciseView::Answer => answers(whole, dispatch),
+        ExerciseView::Act { groups, faults } => action_exercise(groups, *faults, dispatch),
+        ExerciseView::Cut { rows, sum } => cut_exercise(rows, sum.as_ref(), beat.phase == Phase::Open, dispatch),
+        ExerciseView::Fill(blanks) => blanks_exercise(blanks, beat.phase == Phase::Open, dispatch),
     }
 }
 
 /// The answers of the question that is asked, as buttons.
-pub fn answers(whole: &Session, act: &Callback<SessionMessage>) -> Html {
+pub fn answers(whole: &Session, dispatch: &Callback<SessionMessage>) -> Html {
     let Some(question) = whole.visible().question_view() else { return html! {} };
     let answer = |(index, answer): (u16, &crate::session::AnswerView)| {
         let note = match (answer.chosen, answer.happened) {
@@ -92,7 +92,7 @@ pub fn answers(whole: &Session, act: &Callback<SessionMessage>) -> Html {
         let message = QuestionMessage::Answer(GivenAnswer::Choice(index));
         html! {
             <li>
-                <button type="button" class="boxed" disabled={question.phase != Phase::Open} onclick={emit(act, message)}>
+                <button type="button" class="boxed" disabled={question.phase != Phase::Open} onclick={emit(dispatch, message)}>
                     <span class="kbd" aria-hidden="true">{ index + 1 }</span>{ answer.text.clone() }
                     if !note.is_empty() { <small>{ note }</small> }
                 </button>
@@ -107,11 +107,11 @@ pub fn answers(whole: &Session, act: &Callback<SessionMessage>) -> Html {
     }
 }
 
-fn action_exercise(groups: &[ActGroup], faults: Option<(usize, u16)>, act: &Callback<SessionMessage>) -> Html {
+fn action_exercise(groups: &[ActGroup], faults: Option<(usize, u16)>, dispatch: &Callback<SessionMessage>) -> Html {
     let group = |group: &ActGroup| {
         let word = group.verb.word();
         let button = |what: &str, message: ActMessage| {
-            html! { <button type="button" class="boxed" aria-label={format!("{word} {what}")} onclick={emit(act, message)}>{ what.to_owned() }</button> }
+            html! { <button type="button" class="boxed" aria-label={format!("{word} {what}")} onclick={emit(dispatch, message)}>{ what.to_owned() }</button> }
         };
         let buttons = group.acts.iter().map(|(what, action)| button(what, ActMessage::Action(action.clone())));
         html! { <div role="group" aria-label={word}><span>{ word }</span>{ for buttons }</div> }
@@ -128,11 +128,11 @@ fn cut_exercise(
     rows: &[CutRow],
     sum: Option<&(String, i64, i64)>,
     is_open: bool,
-    act: &Callback<SessionMessage>,
+    dispatch: &Callback<SessionMessage>,
 ) -> Html {
     let row = |row: &CutRow| {
         let CutRow { process, inside, of, .. } = *row;
-        let to = |inside: u32| emit(act, LessonMessage::Cut(process, inside));
+        let to = |inside: u32| emit(dispatch, LessonMessage::Cut(process, inside));
         let earlier = format!("{process}: cut one event earlier");
         let later = format!("{process}: cut one event later");
         html! {
@@ -162,19 +162,19 @@ fn cut_exercise(
                     }
                 </tbody>
             </table>
-            if is_open { { check_button(act, "Check this cut") } }
+            if is_open { { check_button(dispatch, "Check this cut") } }
         </>
     }
 }
 
-fn blanks_exercise(blanks: &[BlankView], is_open: bool, act: &Callback<SessionMessage>) -> Html {
+fn blanks_exercise(blanks: &[BlankView], is_open: bool, dispatch: &Callback<SessionMessage>) -> Html {
     let blank = |(index, blank): (u16, &BlankView)| {
-        let write = act.clone();
+        let write = dispatch.clone();
         let oninput = Callback::from(move |event: InputEvent| {
             let text = browser::field_text(&event);
             write.emit(LessonMessage::Fill(index, text).into());
         });
-        let enter = act.clone();
+        let enter = dispatch.clone();
         let onkeydown = Callback::from(move |event: KeyboardEvent| {
             if event.key() == "Enter" {
                 enter.emit(LessonMessage::Check.into());
@@ -199,16 +199,16 @@ fn blanks_exercise(blanks: &[BlankView], is_open: bool, act: &Callback<SessionMe
     html! {
         <>
             <ol class="lesson-blanks">{ for (0..).zip(blanks).map(blank) }</ol>
-            if is_open { { check_button(act, "Check") } }
+            if is_open { { check_button(dispatch, "Check") } }
         </>
     }
 }
 
-fn check_button(act: &Callback<SessionMessage>, label: &'static str) -> Html {
-    html! { <p><button type="button" class="boxed lesson-check" onclick={emit(act, LessonMessage::Check)}>{ label }</button></p> }
+fn check_button(dispatch: &Callback<SessionMessage>, label: &'static str) -> Html {
+    html! { <p><button type="button" class="boxed lesson-check" onclick={emit(dispatch, LessonMessage::Check)}>{ label }</button></p> }
 }
 
-fn footer(beat: &BeatView, act: &Callback<SessionMessage>) -> Html {
+fn footer(beat: &BeatView, dispatch: &Callback<SessionMessage>) -> Html {
     let (number, count) = (beat.place + 1, beat.done.len());
     let next = match (number == count, matches!(beat.phase, Phase::Running | Phase::Told)) {
         (true, _) => "End the lesson",
@@ -224,12 +224,12 @@ fn footer(beat: &BeatView, act: &Callback<SessionMessage>) -> Html {
             <span>{ format!("{number} of {count}") }</span>
             <span class="lesson-ways">
                 if let Some(hint) = &beat.hint {
-                    <button type="button" aria-expanded={hint.is_some().to_string()} onclick={emit(act, LessonMessage::Hint)}>{ "Hint" }</button>
+                    <button type="button" aria-expanded={hint.is_some().to_string()} onclick={emit(dispatch, LessonMessage::Hint)}>{ "Hint" }</button>
                 }
-                <button type="button" onclick={emit(act, LessonMessage::Again)}>{ "Again" }</button>
-                <button type="button" disabled={beat.place == 0} onclick={emit(act, LessonMessage::Previous)}>{ "Back" }</button>
-                <button type="button" onclick={emit(act, LessonMessage::Leave)}>{ "Leave" }</button>
-                <button type="button" id={NEXT_ID} class="boxed" onclick={emit(act, LessonMessage::Next)}>{ next }</button>
+                <button type="button" onclick={emit(dispatch, LessonMessage::Again)}>{ "Again" }</button>
+                <button type="button" disabled={beat.place == 0} onclick={emit(dispatch, LessonMessage::Previous)}>{ "Back" }</button>
+                <button type="button" onclick={emit(dispatch, LessonMessage::Leave)}>{ "Leave" }</button>
+                <button type="button" id={NEXT_ID} class="boxed" onclick={emit(dispatch, LessonMessage::Next)}>{ next }</button>
             </span>
         </footer>
     }

@@ -12,19 +12,19 @@ use crate::ui::layout::header::emit;
 use crate::ui::widgets::icon::icon;
 
 /// Tabs for lessons, challenges and laboratories.
-pub fn tabs(session: &Session, act: &Callback<SessionMessage>) -> Html {
+pub fn tabs(session: &Session, dispatch: &Callback<SessionMessage>) -> Html {
     sheets::adopt_styles(challenge::STYLES);
     let tab = |name: &'static str, is_listed: bool| {
         let is_here = session.workspace.challenges.is_listed == is_listed;
         html! {
-            <button type="button" aria-pressed={is_here.to_string()} onclick={emit(act, ChallengeMessage::ShowList(is_listed))}>{ name }</button>
+            <button type="button" aria-pressed={is_here.to_string()} onclick={emit(dispatch, ChallengeMessage::ShowList(is_listed))}>{ name }</button>
         }
     };
     let onclick = {
-        let act = act.clone();
+        let dispatch = dispatch.clone();
         move |_| {
-            act.emit(PanelMessage::Show(Panel::Explore).into());
-            act.emit(ExploreMessage::Show(ExplorePage::Labs).into());
+            dispatch.emit(PanelMessage::Show(Panel::Explore).into());
+            dispatch.emit(ExploreMessage::Show(ExplorePage::Labs).into());
         }
     };
     html! {
@@ -34,7 +34,7 @@ pub fn tabs(session: &Session, act: &Callback<SessionMessage>) -> Html {
     }
 }
 
-pub fn challenges(session: &Session, act: &Callback<SessionMessage>) -> Html {
+pub fn challenges(session: &Session, dispatch: &Callback<SessionMessage>) -> Html {
     let rows = session.challenge_list();
     if rows.is_empty() {
         let is_loading = !session.wanted_lessons().is_empty();
@@ -45,7 +45,7 @@ pub fn challenges(session: &Session, act: &Callback<SessionMessage>) -> Html {
         let label = row.is_solved.then_some("solved");
         html! {
             <li key={index}>
-                <button type="button" onclick={emit(act, ChallengeMessage::Open(index))}>
+                <button type="button" onclick={emit(dispatch, ChallengeMessage::Open(index))}>
                     <i aria-hidden="true">if row.is_solved { { icon(GlyphKind::IconTick) } } else { { index + 1 } }</i>
                     <span><b>{ row.goal.clone() }</b><small>{ format!("{} · {}", row.algorithm, challenge::act_count_text(row.max_acts)) }</small></span>
                     if let Some(label) = label { <em>{ label }</em> }

@@ -13,7 +13,7 @@ use crate::ui::layout::header::emit;
 use crate::ui::panels::share;
 use crate::ui::widgets::icon::icon;
 
-pub fn submissions(view: &ClassView, act: &Callback<SessionMessage>) -> Html {
+pub fn submissions(view: &ClassView, dispatch: &Callback<SessionMessage>) -> Html {
     let table = view.csv.clone();
     let save = Callback::from(move |_: MouseEvent| _ = browser::download("handed-in.csv", "text/csv", &table));
     html! {
@@ -33,7 +33,7 @@ pub fn submissions(view: &ClassView, act: &Callback<SessionMessage>) -> Html {
                 all => class_list(all),
             } }
             <p class="lesson-doors">
-                <button type="button" class="boxed" onclick={emit(act, LessonMessage::PutAway)}>{ "All lessons" }</button>
+                <button type="button" class="boxed" onclick={emit(dispatch, LessonMessage::PutAway)}>{ "All lessons" }</button>
                 <button type="button" class="boxed" onclick={save}>{ icon(GlyphKind::IconSave) }{ "Save as a table" }</button>
             </p>
         </div>
@@ -41,14 +41,14 @@ pub fn submissions(view: &ClassView, act: &Callback<SessionMessage>) -> Html {
 }
 
 /// Takes links from a teacher, as many as there are.
-pub fn paste_form(act: &Callback<SessionMessage>) -> Html {
-    let act = act.clone();
+pub fn paste_form(dispatch: &Callback<SessionMessage>) -> Html {
+    let dispatch = dispatch.clone();
     let field = NodeRef::default();
     let pasted = field.clone();
     // Not when the field is left: a teacher goes to the next mail and comes back.
     let on_grade = Callback::from(move |_: MouseEvent| {
         let text = pasted.cast::<HtmlTextAreaElement>().map(|area| area.value()).unwrap_or_default();
-        act.emit(LessonMessage::Receive(text).into());
+        dispatch.emit(LessonMessage::Receive(text).into());
     });
     html! {
         <details class="receive">
@@ -65,10 +65,10 @@ pub fn lesson_summary(
     session: &Session,
     view: &LessonEndView,
     link: &Scope<App>,
-    act: &Callback<SessionMessage>,
+    dispatch: &Callback<SessionMessage>,
 ) -> Html {
     let address = session.submission_link(&view.lesson).map(|fragment| format!("{}{fragment}", share::base_url()));
-    let write = act.clone();
+    let write = dispatch.clone();
     let on_name = Callback::from(move |event: InputEvent| {
         let name = browser::field_text(&event);
         write.emit(LessonMessage::SetLearnerName(name).into());
@@ -78,7 +78,7 @@ pub fn lesson_summary(
         let open = LessonMessage::OpenAt(view.lesson.clone(), index);
         html! {
             <li key={index}><span>{ beat.ask.clone() }<small>{ beat.situation.clone() }</small></span><b>{ beat.mark.label() }</b>
-                <button type="button" class="boxed" aria-label={format!("Again: {}", beat.ask)} onclick={emit(act, open)}>{ "Again" }</button></li>
+                <button type="button" class="boxed" aria-label={format!("Again: {}", beat.ask)} onclick={emit(dispatch, open)}>{ "Again" }</button></li>
         }
     };
     html! {
@@ -94,9 +94,9 @@ pub fn lesson_summary(
             }
             <p class="lesson-doors">
                 if let Some((id, title)) = &view.next {
-                    <button type="button" class="boxed" onclick={emit(act, LessonMessage::Open(id.clone()))}>{ format!("Next lesson: {title}") }</button>
+                    <button type="button" class="boxed" onclick={emit(dispatch, LessonMessage::Open(id.clone()))}>{ format!("Next lesson: {title}") }</button>
                 }
-                <button type="button" class="boxed" onclick={emit(act, LessonMessage::PutAway)}>{ "All lessons" }</button>
+                <button type="button" class="boxed" onclick={emit(dispatch, LessonMessage::PutAway)}>{ "All lessons" }</button>
             </p>
             if view.report.right < view.report.beats.len() {
                 <h4>{ "Worth another look" }</h4>

@@ -14,7 +14,7 @@ use crate::ui::layout::header::emit;
 use crate::ui::panels::share;
 use crate::ui::widgets::icon::icon;
 
-pub fn lectures(session: &Session, act: &Callback<SessionMessage>) -> Html {
+pub fn lectures(session: &Session, dispatch: &Callback<SessionMessage>) -> Html {
     let (own, shipped) = session.lecture_list();
     let resume_label = session.interrupted_lecture().map(|(title, at)| format!("Go on with “{title}”, step {at}"));
     html! {
@@ -23,19 +23,19 @@ pub fn lectures(session: &Session, act: &Callback<SessionMessage>) -> Html {
             <p class="hint">{ "Page Down goes from one thing to the next. N shows your notes in a window that the room does not see." }</p>
             <p class="lesson-doors">
                 if let Some(resume_label) = resume_label {
-                    <button type="button" class="boxed" onclick={emit(act, LectureMessage::Resume)}>{ resume_label }</button>
+                    <button type="button" class="boxed" onclick={emit(dispatch, LectureMessage::Resume)}>{ resume_label }</button>
                 }
-                <button type="button" class="boxed" onclick={emit(act, LectureMessage::New)}>{ "Begin one of your own with what is shown now" }</button>
+                <button type="button" class="boxed" onclick={emit(dispatch, LectureMessage::New)}>{ "Begin one of your own with what is shown now" }</button>
                 if session.has_deleted_lecture() {
-                    <button type="button" class="boxed" onclick={emit(act, LectureMessage::UndoDelete)}>{ "Undo: put the deleted one back" }</button>
+                    <button type="button" class="boxed" onclick={emit(dispatch, LectureMessage::UndoDelete)}>{ "Undo: put the deleted one back" }</button>
                 }
             </p>
-            <ul>{ for own.iter().chain(&shipped).map(|lecture| row(lecture, act)) }</ul>
+            <ul>{ for own.iter().chain(&shipped).map(|lecture| row(lecture, dispatch)) }</ul>
         </section>
     }
 }
 
-fn row(lecture: &LectureRow, act: &Callback<SessionMessage>) -> Html {
+fn row(lecture: &LectureRow, dispatch: &Callback<SessionMessage>) -> Html {
     let key = match &lecture.id {
         LectureId::Own(index) => format!("own-{index}"),
         LectureId::Shipped(index) => format!("shipped-{index}"),
@@ -48,15 +48,15 @@ fn row(lecture: &LectureRow, act: &Callback<SessionMessage>) -> Html {
         <li {key}>
             <div><b>{ lecture.title.clone() }</b><span>{ lecture.question.clone() }</span><small>{ facts }</small></div>
             <p class="lesson-doors">
-                <button type="button" class="boxed" aria-label={format!("Present: {}", lecture.title)} onclick={emit(act, give)}>{ "Present" }</button>
-                <button type="button" class="boxed" aria-label={format!("Steps and notes: {}", lecture.title)} onclick={emit(act, look)}>{ "Steps and notes" }</button>
+                <button type="button" class="boxed" aria-label={format!("Present: {}", lecture.title)} onclick={emit(dispatch, give)}>{ "Present" }</button>
+                <button type="button" class="boxed" aria-label={format!("Steps and notes: {}", lecture.title)} onclick={emit(dispatch, look)}>{ "Steps and notes" }</button>
             </p>
         </li>
     }
 }
 
 /// The steps of a lecture with the speaker's notes. Those of the person's own can be written and moved.
-pub fn lecture_details(view: &LectureView, link: &Scope<App>, act: &Callback<SessionMessage>) -> Html {
+pub fn lecture_details(view: &LectureView, link: &Scope<App>, dispatch: &Callback<SessionMessage>) -> Html {
     let lecture = &view.lecture;
     let own_index = match view.id {
         LectureId::Own(index) => Some(index),
@@ -65,7 +65,7 @@ pub fn lecture_details(view: &LectureView, link: &Scope<App>, act: &Callback<Ses
     let field = |label: &'static str, text: &str, field: LectureField| match own_index {
         Some(_) => html! {
             <label><span class="label">{ label }</span>
-                <input class="field" type="text" value={text.to_owned()} onchange={on_field_change(act, field)} /></label>
+                <input class="field" type="text" value={text.to_owned()} onchange={on_field_change(dispatch, field)} /></label>
         },
         None if text.is_empty() => html! {},
         None => html! { <p><small>{ label }</small>{ text.to_owned() }</p> },
@@ -76,24 +76,24 @@ pub fn lecture_details(view: &LectureView, link: &Scope<App>, act: &Callback<Ses
     html! {
         <section class="lecture">
             <p class="lesson-doors">
-                <button type="button" class="boxed" onclick={emit(act, LectureMessage::Select(None))}>{ icon(GlyphKind::IconBack) }{ "All lessons and lectures" }</button>
-                <button type="button" class="boxed" onclick={emit(act, LectureMessage::Present(view.id.clone()))}>{ "Present" }</button>
+                <button type="button" class="boxed" onclick={emit(dispatch, LectureMessage::Select(None))}>{ icon(GlyphKind::IconBack) }{ "All lessons and lectures" }</button>
+                <button type="button" class="boxed" onclick={emit(dispatch, LectureMessage::Present(view.id.clone()))}>{ "Present" }</button>
                 if let Some(fragment) = &view.link { { copy_link_button(link, format!("{}{fragment}", share::base_url())) } }
                 <button type="button" class="boxed" onclick={save}>{ icon(GlyphKind::IconSave) }{ "Save as a file" }</button>
                 if let Some(index) = own_index {
-                    <button type="button" class="boxed" onclick={emit(act, LectureMessage::Delete(index))}>{ "Delete" }</button>
+                    <button type="button" class="boxed" onclick={emit(dispatch, LectureMessage::Delete(index))}>{ "Delete" }</button>
                 } else {
-                    <button type="button" class="boxed" onclick={emit(act, LectureMessage::Copy(view.id.clone()))}>{ "Change it: make it yours" }</button>
+                    <button type="button" class="boxed" onclick={emit(dispatch, LectureMessage::Copy(view.id.clone()))}>{ "Change it: make it yours" }</button>
                 }
             </p>
             if own_index.is_none() { <h3>{ lecture.title.clone() }</h3> } else { { field("Title", &lecture.title, LectureField::Title) } }
             { field("Say aloud first: ", &lecture.ask, LectureField::Question) }
-            <ol>{ for (0..).zip(&lecture.steps).map(|(index, step)| self::step(view, index, step, own_index.is_some(), act)) }</ol>
+            <ol>{ for (0..).zip(&lecture.steps).map(|(index, step)| self::step(view, index, step, own_index.is_some(), dispatch)) }</ol>
             { field("To remember: ", &lecture.remember, LectureField::Takeaway) }
             if own_index.is_some() {
                 <p class="lesson-doors">
-                    <button type="button" class="boxed" onclick={emit(act, LectureMessage::Add)}>{ "Add what is shown now" }</button>
-                    <button type="button" class="boxed" onclick={emit(act, LectureMessage::AddDrawing)}>{ "Add your drawing" }</button>
+                    <button type="button" class="boxed" onclick={emit(dispatch, LectureMessage::Add)}>{ "Add what is shown now" }</button>
+                    <button type="button" class="boxed" onclick={emit(dispatch, LectureMessage::AddDrawing)}>{ "Add your drawing" }</button>
                 </p>
                 <p class="hint">{ "Open a question, a run or a part of a lesson, and press F4 there or come back here. A drawing is added as it stands in Draw." }</p>
             }
@@ -101,7 +101,7 @@ pub fn lecture_details(view: &LectureView, link: &Scope<App>, act: &Callback<Ses
     }
 }
 
-fn step(view: &LectureView, index: u16, step: &LectureStep, is_own: bool, act: &Callback<SessionMessage>) -> Html {
+fn step(view: &LectureView, index: u16, step: &LectureStep, is_own: bool, dispatch: &Callback<SessionMessage>) -> Html {
     let title = view.titles.get(usize::from(index)).cloned().unwrap_or_default();
     let (last, number) = (view.lecture.steps.len() as u16 - 1, index + 1);
     let kind = match &step.show {
@@ -123,14 +123,14 @@ fn step(view: &LectureView, index: u16, step: &LectureStep, is_own: bool, act: &
         };
     }
     let write = |field: LectureField| {
-        let act = act.clone();
+        let dispatch = dispatch.clone();
         Callback::from(move |event: Event| {
             let text = browser::field_text(&event);
-            act.emit(LectureMessage::SetField(field, text).into());
+            dispatch.emit(LectureMessage::SetField(field, text).into());
         })
     };
     let icon_button = |message: LectureMessage, label: String, sign: GlyphKind, disabled: bool| {
-        html! { <button type="button" class="boxed" {disabled} aria-label={label.clone()} title={label} onclick={emit(act, message)}>{ icon(sign) }</button> }
+        html! { <button type="button" class="boxed" {disabled} aria-label={label.clone()} title={label} onclick={emit(dispatch, message)}>{ icon(sign) }</button> }
     };
     html! {
         <li key={index}>
@@ -142,12 +142,12 @@ fn step(view: &LectureView, index: u16, step: &LectureStep, is_own: bool, act: &
             </span>
             if matches!(step.show, LectureItem::Run(_)) {
                 <label><span class="label">{ "Ask before it plays" }</span>
-                    <input class="field" type="text" value={step.ask.clone()} onchange={on_field_change(act, LectureField::StepQuestion(index))} /></label>
+                    <input class="field" type="text" value={step.ask.clone()} onchange={on_field_change(dispatch, LectureField::StepQuestion(index))} /></label>
             }
             <label><span class="label">{ "Your note, which the room does not see" }</span>
                 <textarea class="field" rows="2" value={step.note.clone()} onchange={write(LectureField::Note(index))} /></label>
             <label class="lecture-minutes"><span class="label">{ "Minutes" }</span>
-                <input class="field" type="number" min="0" max="600" value={step.minutes.to_string()} onchange={on_field_change(act, LectureField::Minutes(index))} /></label>
+                <input class="field" type="number" min="0" max="600" value={step.minutes.to_string()} onchange={on_field_change(dispatch, LectureField::Minutes(index))} /></label>
         </li>
     }
 }
@@ -156,11 +156,11 @@ fn count_with_noun(number: usize, thing: &str) -> String {
     format!("{number} {thing}{}", if number == 1 { "" } else { "s" })
 }
 
-fn on_field_change(act: &Callback<SessionMessage>, field: LectureField) -> Callback<Event> {
-    let act = act.clone();
+fn on_field_change(dispatch: &Callback<SessionMessage>, field: LectureField) -> Callback<Event> {
+    let dispatch = dispatch.clone();
     Callback::from(move |event: Event| {
         let text = browser::field_text(&event);
-        act.emit(LectureMessage::SetField(field, text).into());
+        dispatch.emit(LectureMessage::SetField(field, text).into());
     })
 }
 

@@ -15,20 +15,20 @@ use super::app::App;
 use crate::session::{Session, SessionMessage};
 
 /// Panel of Learn: a submitted solution if there is one, else the lessons or the challenges.
-pub fn panel(session: &Session, link: &Scope<App>, act: &Callback<SessionMessage>) -> Html {
+pub fn panel(session: &Session, link: &Scope<App>, dispatch: &Callback<SessionMessage>) -> Html {
     match (session.class_view(), session.lecture_view(), session.lesson_end()) {
-        (Some(view), ..) => handed::submissions(&view, act),
-        (None, Some(view), _) => lectures::lecture_details(&view, link, act),
-        (None, None, Some(view)) => handed::lesson_summary(session, &view, link, act),
+        (Some(view), ..) => handed::submissions(&view, dispatch),
+        (None, Some(view), _) => lectures::lecture_details(&view, link, dispatch),
+        (None, None, Some(view)) => handed::lesson_summary(session, &view, link, dispatch),
         (None, None, None) if session.workspace.challenges.is_listed => {
-            html! { <>{ challenges::tabs(session, act) }{ challenges::challenges(session, act) }</> }
+            html! { <>{ challenges::tabs(session, dispatch) }{ challenges::challenges(session, dispatch) }</> }
         }
         (None, None, None) => html! {
             <>
-                { challenges::tabs(session, act) }
-                { list::lessons(session, link, act) }
-                { handed::paste_form(act) }
-                { lectures::lectures(session, act) }
+                { challenges::tabs(session, dispatch) }
+                { list::lessons(session, link, dispatch) }
+                { handed::paste_form(dispatch) }
+                { lectures::lectures(session, dispatch) }
             </>
         },
     }

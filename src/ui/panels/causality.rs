@@ -6,12 +6,12 @@ use crate::session::{CausalityMessage, Panel, PanelMessage, PlaybackMessage, Ses
 use crate::ui::layout::header::{emit, text_button};
 
 /// Folded in the inspector: stamps, causes and effects of the event that is looked at, the pair, the cut.
-pub fn collapsible(session: &Shown, act: &Callback<SessionMessage>) -> Html {
+pub fn collapsible(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
     let open = session.causality.pinned.is_some()
         || session.causality.cut.is_some()
         || session.causality.slide.is_some()
         || session.view.looks.causality;
-    let unfolded = act.clone();
+    let unfolded = dispatch.clone();
     let ontoggle = Callback::from(move |event: Event| {
         if let Some(details) = event.target_dyn_into::<web_sys::Element>() {
             unfolded.emit(SessionMessage::Causality(CausalityMessage::Show(details.has_attribute("open"))));
@@ -20,18 +20,19 @@ pub fn collapsible(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     html! {
         <details class="links causality" {open} {ontoggle}>
             <summary>{ "Causality" }</summary>
-            if open { { contents(session, act) } }
+            if open { { contents(session, dispatch) } }
         </details>
     }
 }
 
-fn contents(session: &Shown, act: &Callback<SessionMessage>) -> Html {
+fn contents(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
     let (view, cone) = (&session.causality(), session.view.looks.cone);
-    let button =
-        |name: &'static str, message| text_button(act, SessionMessage::Causality(message), "boxed", html! { name });
+    let button = |name: &'static str, message| {
+        text_button(dispatch, SessionMessage::Causality(message), "boxed", html! { name })
+    };
     let button_with_key = |name: String, key: &'static str, message| {
         text_button(
-            act,
+            dispatch,
             SessionMessage::Causality(message),
             "boxed",
             html! { <>{ name }<kbd class="kbd">{ key }</kbd></> },
@@ -48,17 +49,17 @@ fn contents(session: &Shown, act: &Callback<SessionMessage>) -> Html {
             <table class="state"><tbody>
                 for (name, stamp) in view.stamps.iter() { <tr><th scope="row">{ *name }</th><td>{ stamp.clone() }</td></tr> }
             </tbody></table>
-            { event_list("Caused by", &view.causes, act) }
-            { event_list("May influence", &view.effects, act) }
+            { event_list("Caused by", &view.causes, dispatch) }
+            { event_list("May influence", &view.effects, dispatch) }
             if let Some(pair) = &view.pair {
                 <p><b>{ pair.sign }</b>{ " " }{ pair.sentence.clone() }</p>
-                { event_list("A shortest causal path", &pair.path, act) }
+                { event_list("A shortest causal path", &pair.path, dispatch) }
             }
             if let Some(cut) = &view.cut {
                 <p><b>{ format!("Cut {}", cut.frontier) }</b></p>
                 <p>{ cut.sentence.clone() }</p>
-                { event_list("The message", &cut.torn, act) }
-                { event_list("In the channels", &cut.channels, act) }
+                { event_list("The message", &cut.torn, dispatch) }
+                { event_list("In the channels", &cut.channels, dispatch) }
             }
             if let Some(slide) = &view.slide { <p>{ slide.clone() }</p> }
             <div class="verbs" role="group" aria-label="Ask about causality">
@@ -79,14 +80,14 @@ fn contents(session: &Shown, act: &Callback<SessionMessage>) -> Html {
                 { button_with_key("Slide earlier".to_owned(), "(", CausalityMessage::Slide(-1)) }
                 { button_with_key("Slide later".to_owned(), ")", CausalityMessage::Slide(1)) }
                 if view.slide.is_some() { { button("Put it back", CausalityMessage::NoSlide) } }
-                { text_button(act, SessionMessage::Panel(PanelMessage::Show(Panel::States)), "boxed", html! { "Global states" }) }
+                { text_button(dispatch, SessionMessage::Panel(PanelMessage::Show(Panel::States)), "boxed", html! { "Global states" }) }
                 }
             </div>
         </>
     }
 }
 
-fn event_list(name: &str, steps: &[(u32, String)], act: &Callback<SessionMessage>) -> Html {
+fn event_list(name: &str, steps: &[(u32, String)], dispatch: &Callback<SessionMessage>) -> Html {
     if steps.is_empty() {
         return html! {};
     }
@@ -95,7 +96,7 @@ fn event_list(name: &str, steps: &[(u32, String)], act: &Callback<SessionMessage
             <span class="label">{ name.to_owned() }</span>
             <ul class="changed">
                 for (event, sentence) in steps.iter() {
-                    <li><button type="button" onclick={emit(act, PlaybackMessage::Seek(*event))}>{ format!("{event}. {sentence}") }</button></li>
+                    <li><button type="button" onclick={emit(dispatch, PlaybackMessage::Seek(*event))}>{ format!("{event}. {sentence}") }</button></li>
                 }
             </ul>
         </>
@@ -103,7 +104,7 @@ fn event_list(name: &str, steps: &[(u32, String)], act: &Callback<SessionMessage
 }
 
 /// For each violated property the events that brought it about.
-pub fn violation_causes(session: &Shown, act: &Callback<SessionMessage>) -> Html {
+pub fn violation_causes(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
     let all = session.violation_causes();
     html! {
         <>
@@ -111,7 +112,7 @@ pub fn violation_causes(session: &Shown, act: &Callback<SessionMessage>) -> Html
             for why in all.iter() {
                 <h3>{ why.property.clone() }</h3>
                 <p>{ why.sentence.clone() }</p>
-                { event_list("How it came about", &why.events, act) }
+                { event_list("How it came about", &why.events, dispatch) }
             }
         </>
     }

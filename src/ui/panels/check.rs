@@ -13,19 +13,19 @@ use crate::ui::browser::browser;
 use crate::ui::layout::header::text_button;
 use crate::ui::widgets::icon::coloured_icon;
 
-fn on_text_change(act: &Callback<SessionMessage>, message: fn(String) -> CheckMessage) -> Callback<Event> {
-    let act = act.clone();
+fn on_text_change(dispatch: &Callback<SessionMessage>, message: fn(String) -> CheckMessage) -> Callback<Event> {
+    let dispatch = dispatch.clone();
     Callback::from(move |event: Event| {
         let text = browser::field_text(&event);
-        act.emit(SessionMessage::Check(message(text)));
+        dispatch.emit(SessionMessage::Check(message(text)));
     })
 }
 
-fn on_select(act: &Callback<SessionMessage>, message: impl Fn(&str) -> CheckMessage + 'static) -> Callback<Event> {
-    let act = act.clone();
+fn on_select(dispatch: &Callback<SessionMessage>, message: impl Fn(&str) -> CheckMessage + 'static) -> Callback<Event> {
+    let dispatch = dispatch.clone();
     Callback::from(move |event: Event| {
         let value = browser::field_text(&event);
-        act.emit(SessionMessage::Check(message(&value)));
+        dispatch.emit(SessionMessage::Check(message(&value)));
     })
 }
 
@@ -50,7 +50,7 @@ fn field_error(id: &'static str, why: Option<String>) -> Html {
     html! { if let Some(why) = why { <p class="wrong" {id}>{ why }</p> } }
 }
 
-pub fn panel(session: &Session, act: &Callback<SessionMessage>) -> Html {
+pub fn panel(session: &Session, dispatch: &Callback<SessionMessage>) -> Html {
     let checks = &session.workspace.checks;
     let running = checks.last.as_ref().is_some_and(|check| check.running);
     let is_other_run = checks
@@ -86,9 +86,9 @@ pub fn panel(session: &Session, act: &Callback<SessionMessage>) -> Html {
         <div class="search sweep">
             <p class="hint">{ "Tries every order in which messages, timers, requests and faults can come, and looks for a shortest run that violates a property. Your changes up to there are kept." }</p>
             <div class="search-ask">
-                { select_field("Property", &property, Some("panel-field"), on_select(act, |value| CheckMessage::Property(value.parse().ok())), properties) }
-                { select_field("Where", here, None, on_select(act, |value| CheckMessage::Here(value == "here")), from) }
-                { select_field("Order of events", pace, None, on_select(act, |value| CheckMessage::Pace(match value {
+                { select_field("Property", &property, Some("panel-field"), on_select(dispatch, |value| CheckMessage::Property(value.parse().ok())), properties) }
+                { select_field("Where", here, None, on_select(dispatch, |value| CheckMessage::Here(value == "here")), from) }
+                { select_field("Order of events", pace, None, on_select(dispatch, |value| CheckMessage::Pace(match value {
                     "free" => Some(SchedulingMode::Free),
                     "clock" => Some(SchedulingMode::Clock),
                     _ => None,
@@ -97,11 +97,11 @@ pub fn panel(session: &Session, act: &Callback<SessionMessage>) -> Html {
                     <input class="field" value={checks.budget.clone()} placeholder="as much as the script asks for and breaks"
                         title={format!("For example crashes=1,timers=2. There are {}; a number or the word any. What is not named does not happen.", budget_words())}
                         aria-invalid={invalid(&budget_error)} aria-describedby={invalid(&budget_error).map(|_| "wrong-budget")}
-                        onchange={on_text_change(act, CheckMessage::Budget)} />
+                        onchange={on_text_change(dispatch, CheckMessage::Budget)} />
                 </label>
                 if checks.symmetry || symmetry.is_ok() {
                     { select_field("Processes that are treated alike", if checks.symmetry { "once" } else { "each" }, None,
-                        on_select(act, |value| CheckMessage::Symmetry(value == "once")), vec![
+                        on_select(dispatch, |value| CheckMessage::Symmetry(value == "once")), vec![
                             ("each".to_owned(), "every state counts".to_owned()),
                             ("once".to_owned(), format!("states that differ only by renaming {} count once",
                                 symmetry.map_or("processes".to_owned(), |symmetry| symmetry.names().join(", ")))),
@@ -110,16 +110,16 @@ pub fn panel(session: &Session, act: &Callback<SessionMessage>) -> Html {
                 <label>{ "States at most, for each property" }
                     <input class="field" type="number" min="1000" max="5000000" value={checks.states.clone()}
                         aria-invalid={invalid(&states_error)} aria-describedby={invalid(&states_error).map(|_| "wrong-states")}
-                        onchange={on_text_change(act, CheckMessage::States)} />
+                        onchange={on_text_change(dispatch, CheckMessage::States)} />
                 </label>
                 if running {
-                    { text_button(act, SessionMessage::Check(CheckMessage::Cancel), "boxed", html! { "Stop" }) }
-                    if is_other_run { { text_button(act, SessionMessage::Check(CheckMessage::Start), "boxed", html! { "Search this run instead" }) } }
-                } else { { text_button(act, SessionMessage::Check(CheckMessage::Start), "boxed", html! { "Search" }) } }
+                    { text_button(dispatch, SessionMessage::Check(CheckMessage::Cancel), "boxed", html! { "Stop" }) }
+                    if is_other_run { { text_button(dispatch, SessionMessage::Check(CheckMessage::Start), "boxed", html! { "Search this run instead" }) } }
+                } else { { text_button(dispatch, SessionMessage::Check(CheckMessage::Start), "boxed", html! { "Search" }) } }
             </div>
             { field_error("wrong-budget", budget_error) }
             { field_error("wrong-states", states_error) }
-            if let Some(check) = &checks.last { { results(session, check, act) } }
+            if let Some(check) = &checks.last { { results(session, check, dispatch) } }
         </div>
     }
 }
@@ -140,7 +140,7 @@ fn is_other_algorithm(session: &Shown, check: &CheckJob) -> bool {
     check.algorithm != session.run.entry.card.id
 }
 
-fn results(session: &Shown, check: &CheckJob, act: &Callback<SessionMessage>) -> Html {
+fn results(session: &Shown, check: &CheckJob, dispatch: &Callback<SessionMessage>) -> Html {
     let CheckProgress { round, rounds, states, transitions, depth, waiting, bytes, millis, free, budget, .. } =
         &check.news;
     let state = match (check.running, check.failed, check.news.over) {
@@ -174,7 +174,7 @@ fn results(session: &Shown, check: &CheckJob, act: &Callback<SessionMessage>) ->
                 </p>
             }
             for (goal, (name, reply)) in check.names.iter().zip(&check.news.answers).enumerate() {
-                { property_result(session, check, goal, name, reply, act) }
+                { property_result(session, check, goal, name, reply, dispatch) }
             }
         </>
     }
@@ -186,7 +186,7 @@ fn property_result(
     goal: usize,
     name: &str,
     reply: &PropertyReply,
-    act: &Callback<SessionMessage>,
+    dispatch: &Callback<SessionMessage>,
 ) -> Html {
     let at_most = |budget: &str| if budget.is_empty() { String::new() } else { format!(" with at most {budget}") };
     let order = |free: bool| if free { "in any order" } else { "by the clock" };
@@ -260,9 +260,9 @@ fn property_result(
             }
             if found {
                 <p class="search-acts">
-                    { text_button(act, SessionMessage::Check(CheckMessage::Open(goal)), "boxed", html! { { open } }) }
+                    { text_button(dispatch, SessionMessage::Check(CheckMessage::Open(goal)), "boxed", html! { { open } }) }
                     if check.breaks {
-                        { text_button(act, SessionMessage::Check(CheckMessage::Restore(goal)), "boxed", html! { "Restore the rule and replay it" }) }
+                        { text_button(dispatch, SessionMessage::Check(CheckMessage::Restore(goal)), "boxed", html! { "Restore the rule and replay it" }) }
                     }
                 </p>
                 <ol class="search-steps">

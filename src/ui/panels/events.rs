@@ -10,7 +10,7 @@ use crate::ui::layout::header::{button, emit, text_button};
 /// Events shown in the list at a time.
 const MAX_ROWS: u32 = 80;
 
-pub fn panel(session: &Session, act: &Callback<SessionMessage>) -> Html {
+pub fn panel(session: &Session, dispatch: &Callback<SessionMessage>) -> Html {
     let (visible, filter) = (session.visible(), &session.workspace.events);
     let (now, last) = (visible.playback.event, visible.recording().last());
     let list = visible.event_list(filter, MAX_ROWS);
@@ -30,22 +30,22 @@ pub fn panel(session: &Session, act: &Callback<SessionMessage>) -> Html {
     };
     html! {
         <>
-            { search_field(filter, act) }
+            { search_field(filter, dispatch) }
             <div class="event-filters">
-                { process_filter(visible, filter, act) }
-                { kind_filter(filter, act) }
+                { process_filter(visible, filter, dispatch) }
+                { kind_filter(filter, dispatch) }
             </div>
             <p class="hint" role="status">{ hint }</p>
             <div class="event-moves">
-                { button(act, move_message(false), "boxed", earlier, html! { earlier }) }
-                { button(act, move_message(true), "boxed", later, html! { later }) }
-                if list.found.is_some() { { text_button(act, EventFilterMessage::Clear.into(), "boxed", html! { "Show all" }) } }
+                { button(dispatch, move_message(false), "boxed", earlier, html! { earlier }) }
+                { button(dispatch, move_message(true), "boxed", later, html! { later }) }
+                if list.found.is_some() { { text_button(dispatch, EventFilterMessage::Clear.into(), "boxed", html! { "Show all" }) } }
             </div>
             <ol class="events">
                 for (index, (number, sentence, interesting)) in list.rows.into_iter().enumerate() {
                     <li key={index}>
                         <button type="button" class={classes!(interesting.then_some("is-interesting"), (number > now).then_some("is-future"))}
-                            aria-current={(number == now).then_some("step")} onclick={emit(act, PlaybackMessage::Seek(number))}>
+                            aria-current={(number == now).then_some("step")} onclick={emit(dispatch, PlaybackMessage::Seek(number))}>
                             <span class="number">{ number }</span><span>{ sentence }</span>
                         </button>
                     </li>
@@ -55,12 +55,12 @@ pub fn panel(session: &Session, act: &Callback<SessionMessage>) -> Html {
     }
 }
 
-fn search_field(filter: &EventFilter, act: &Callback<SessionMessage>) -> Html {
-    let typed = act.reform(|event: InputEvent| {
+fn search_field(filter: &EventFilter, dispatch: &Callback<SessionMessage>) -> Html {
+    let typed = dispatch.reform(|event: InputEvent| {
         let text = browser::field_text(&event);
         EventFilterMessage::Text(text).into()
     });
-    let on_key = act.clone();
+    let on_key = dispatch.clone();
     let onkeydown = Callback::from(move |event: KeyboardEvent| {
         if event.key() == "Enter" {
             event.prevent_default();
@@ -75,8 +75,8 @@ fn search_field(filter: &EventFilter, act: &Callback<SessionMessage>) -> Html {
     }
 }
 
-fn process_filter(session: &Shown, filter: &EventFilter, act: &Callback<SessionMessage>) -> Html {
-    let onchange = act.reform(|event: Event| {
+fn process_filter(session: &Shown, filter: &EventFilter, dispatch: &Callback<SessionMessage>) -> Html {
+    let onchange = dispatch.reform(|event: Event| {
         let chosen = browser::field_number(&event);
         EventFilterMessage::Process(chosen.map(ProcessId)).into()
     });
@@ -93,8 +93,8 @@ fn process_filter(session: &Shown, filter: &EventFilter, act: &Callback<SessionM
     }
 }
 
-fn kind_filter(filter: &EventFilter, act: &Callback<SessionMessage>) -> Html {
-    let onchange = act.reform(|event: Event| {
+fn kind_filter(filter: &EventFilter, dispatch: &Callback<SessionMessage>) -> Html {
+    let onchange = dispatch.reform(|event: Event| {
         let chosen = browser::field_number(&event);
         EventFilterMessage::Kind(chosen.unwrap_or(0)).into()
     });

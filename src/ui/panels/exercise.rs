@@ -16,9 +16,9 @@ use crate::ui::widgets::icon::icon;
 /// Id of the `<datalist>` with the words that processes report in this run.
 const SUGGESTIONS_ID: &str = "said-here";
 
-pub fn panel(session: &Shown, act: &Callback<SessionMessage>) -> Html {
+pub fn panel(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
     let step = session.playback.event;
-    let write = |message: fn(String) -> ExerciseMessage| on_text_change(act, message);
+    let write = |message: fn(String) -> ExerciseMessage| on_text_change(dispatch, message);
     let density = session.exercise().density;
     let densities = [
         (None, "the simple view if something is asked"),
@@ -26,11 +26,11 @@ pub fn panel(session: &Shown, act: &Callback<SessionMessage>) -> Html {
         (Some(Density::Tools), "all tools"),
     ];
     let on_select = {
-        let act = act.clone();
+        let dispatch = dispatch.clone();
         Callback::from(move |event: Event| {
             let index = event.target_dyn_into::<HtmlSelectElement>().map_or(0, |select| select.selected_index());
             let density = usize::try_from(index).ok().and_then(|index| densities.get(index)).and_then(|(one, _)| *one);
-            act.emit(ExerciseMessage::Density(density).into());
+            dispatch.emit(ExerciseMessage::Density(density).into());
         })
     };
     html! {
@@ -42,17 +42,17 @@ pub fn panel(session: &Shown, act: &Callback<SessionMessage>) -> Html {
                     for (one, name) in densities { <option selected={one == density}>{ name }</option> }
                 </select>
             </label>
-            { questions(session, act) }
+            { questions(session, dispatch) }
             if let Some(draft) = session.draft_view() {
-                { question_form(session, &draft, act) }
+                { question_form(session, &draft, dispatch) }
             } else {
-                { text_button(act, ExerciseMessage::Begin.into(), "boxed", html! { format!("Ask something after step {step}") }) }
+                { text_button(dispatch, ExerciseMessage::Begin.into(), "boxed", html! { format!("Ask something after step {step}") }) }
             }
         </div>
     }
 }
 
-fn questions(session: &Shown, act: &Callback<SessionMessage>) -> Html {
+fn questions(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
     let all = session.own_questions();
     if all.is_empty() {
         return html! {};
@@ -65,7 +65,7 @@ fn questions(session: &Shown, act: &Callback<SessionMessage>) -> Html {
                         Some(stop) => format!("After step {stop}: {ask}"),
                         None => format!("{ask} (In the run as it is now, this does not come up.)"),
                     } }</span>
-                    <button type="button" aria-label={format!("Remove: {ask}")} title="Remove" onclick={emit(act, ExerciseMessage::Remove(index))}>
+                    <button type="button" aria-label={format!("Remove: {ask}")} title="Remove" onclick={emit(dispatch, ExerciseMessage::Remove(index))}>
                         { icon(GlyphKind::IconClose) }
                     </button>
                 </li>
@@ -74,23 +74,23 @@ fn questions(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     }
 }
 
-fn question_form(session: &Shown, draft: &DraftView, act: &Callback<SessionMessage>) -> Html {
-    let write = |field: DraftField| on_text_change(act, move |text| ExerciseMessage::Write(field, text));
+fn question_form(session: &Shown, draft: &DraftView, dispatch: &Callback<SessionMessage>) -> Html {
+    let write = |field: DraftField| on_text_change(dispatch, move |text| ExerciseMessage::Write(field, text));
     html! {
         <fieldset>
             <legend>{ format!("A question after step {}", draft.draft.stop) }</legend>
             { text_field("What has happened", &draft.draft.situation, write(DraftField::Situation), None) }
             { text_field("The question", &draft.draft.ask, write(DraftField::Ask), None) }
             <datalist id={SUGGESTIONS_ID}>for word in draft.words.iter() { <option value={word.clone()} /> }</datalist>
-            for (index, answer) in (0..).zip(&draft.answers) { { answer_form(session, draft, index, answer, act) } }
+            for (index, answer) in (0..).zip(&draft.answers) { { answer_form(session, draft, index, answer, dispatch) } }
             if draft.answers.len() < MAX_DRAFT_ANSWERS {
-                { text_button(act, ExerciseMessage::AddAnswer.into(), "boxed", html! { "Add an answer" }) }
+                { text_button(dispatch, ExerciseMessage::AddAnswer.into(), "boxed", html! { "Add an answer" }) }
             }
             { text_field("What to say afterwards (may be empty)", &draft.draft.consequence, write(DraftField::Consequence), None) }
             if let Some(missing) = &draft.missing { <p class="hint" role="status">{ missing.clone() }</p> }
             <div class="verbs">
-                <button type="button" class="boxed" onclick={emit(act, ExerciseMessage::Keep)}>{ "Keep it and try it" }</button>
-                { text_button(act, ExerciseMessage::Drop.into(), "", html! { "Give it up" }) }
+                <button type="button" class="boxed" onclick={emit(dispatch, ExerciseMessage::Keep)}>{ "Keep it and try it" }</button>
+                { text_button(dispatch, ExerciseMessage::Drop.into(), "", html! { "Give it up" }) }
             </div>
         </fieldset>
     }
@@ -101,15 +101,15 @@ fn answer_form(
     draft: &DraftView,
     answer_index: u8,
     answer: &AnswerDraftView,
-    act: &Callback<SessionMessage>,
+    dispatch: &Callback<SessionMessage>,
 ) -> Html {
     let number = answer_index + 1;
-    let write = |field: DraftField| on_text_change(act, move |text| ExerciseMessage::Write(field, text));
+    let write = |field: DraftField| on_text_change(dispatch, move |text| ExerciseMessage::Write(field, text));
     let on_select = {
-        let act = act.clone();
+        let dispatch = dispatch.clone();
         Callback::from(move |event: Event| {
             let value = browser::field_text(&event);
-            act.emit(ExerciseMessage::Write(DraftField::Claim(answer_index), value).into());
+            dispatch.emit(ExerciseMessage::Write(DraftField::Claim(answer_index), value).into());
         })
     };
     html! {
@@ -129,7 +129,7 @@ fn answer_form(
             }
             <p class="mark">{ if answer.is_right && !answer.draft.text.is_empty() { html! { <>{ icon(GlyphKind::IconTick) }{ "Right in this run" }</> } } else { html! {} } }</p>
             if draft.answers.len() > 2 {
-                <button type="button" aria-label={format!("Remove answer {number}")} title="Remove" onclick={emit(act, ExerciseMessage::RemoveAnswer(answer_index))}>{ icon(GlyphKind::IconClose) }</button>
+                <button type="button" aria-label={format!("Remove answer {number}")} title="Remove" onclick={emit(dispatch, ExerciseMessage::RemoveAnswer(answer_index))}>{ icon(GlyphKind::IconClose) }</button>
             }
             if let Some(example) = session.claim_example(&answer.draft.claim, draft.draft.stop) { <p class="hint">{ example }</p> }
         </div>
@@ -147,12 +147,12 @@ fn text_field(label: &str, value: &str, onchange: Callback<Event>, suggestions: 
 }
 
 fn on_text_change(
-    act: &Callback<SessionMessage>,
+    dispatch: &Callback<SessionMessage>,
     message: impl Fn(String) -> ExerciseMessage + 'static,
 ) -> Callback<Event> {
-    let act = act.clone();
+    let dispatch = dispatch.clone();
     Callback::from(move |event: Event| {
         let text = browser::field_text(&event);
-        act.emit(message(text).into());
+        dispatch.emit(message(text).into());
     })
 }

@@ -29,46 +29,50 @@ const DRAG_THRESHOLD: f32 = 4.0;
 /// Factor of one step of the zoom.
 const ZOOM_STEP: f32 = 1.5;
 
-fn send_on_click(act: &Callback<SessionMessage>, message: HistoryMessage) -> Callback<MouseEvent> {
-    emit(act, SessionMessage::History(message))
+fn send_on_click(dispatch: &Callback<SessionMessage>, message: HistoryMessage) -> Callback<MouseEvent> {
+    emit(dispatch, SessionMessage::History(message))
 }
 
 /// Button that opens the history in the laboratory, if that can show it.
-fn laboratory_button(judged: &JudgedHistory, act: &Callback<SessionMessage>) -> Option<Html> {
+fn laboratory_button(judged: &JudgedHistory, dispatch: &Callback<SessionMessage>) -> Option<Html> {
     let link = lab::read::import(&judged.history, judged.model)?.link();
     Some(
-        html! { <p><button type="button" class="boxed" onclick={emit(act, LabMessage::Open(link))}>{ "What may a read return?" }</button></p> },
+        html! { <p><button type="button" class="boxed" onclick={emit(dispatch, LabMessage::Open(link))}>{ "What may a read return?" }</button></p> },
     )
 }
 
-fn message_button(act: &Callback<SessionMessage>, message: HistoryMessage, name: &str) -> Html {
-    text_button(act, SessionMessage::History(message), "boxed", html! { name.to_owned() })
+fn message_button(dispatch: &Callback<SessionMessage>, message: HistoryMessage, name: &str) -> Html {
+    text_button(dispatch, SessionMessage::History(message), "boxed", html! { name.to_owned() })
 }
 
 /// Click handler for a button that cannot be pressed again afterwards: it moves the focus to the element `next`.
-fn send_and_focus(act: &Callback<SessionMessage>, message: HistoryMessage, next: &'static str) -> Callback<MouseEvent> {
-    let act = send_on_click(act, message);
+fn send_and_focus(
+    dispatch: &Callback<SessionMessage>,
+    message: HistoryMessage,
+    next: &'static str,
+) -> Callback<MouseEvent> {
+    let dispatch = send_on_click(dispatch, message);
     Callback::from(move |event: MouseEvent| {
         browser::focus(next);
-        act.emit(event);
+        dispatch.emit(event);
     })
 }
 
-fn vanishing_button(act: &Callback<SessionMessage>, message: HistoryMessage, name: &str) -> Html {
-    html! { <button type="button" class="boxed" onclick={send_and_focus(act, message, "panel-field")}>{ name.to_owned() }</button> }
+fn vanishing_button(dispatch: &Callback<SessionMessage>, message: HistoryMessage, name: &str) -> Html {
+    html! { <button type="button" class="boxed" onclick={send_and_focus(dispatch, message, "panel-field")}>{ name.to_owned() }</button> }
 }
 
 fn select_field(
-    act: &Callback<SessionMessage>,
+    dispatch: &Callback<SessionMessage>,
     (name, id): (&'static str, Option<&'static str>),
     names: impl Iterator<Item = &'static str>,
     selected_index: usize,
     message: fn(usize) -> HistoryMessage,
 ) -> Html {
-    let act = act.clone();
+    let dispatch = dispatch.clone();
     let onchange = Callback::from(move |event: Event| {
         let index = browser::field_number(&event);
-        index.into_iter().for_each(|index| act.emit(SessionMessage::History(message(index))));
+        index.into_iter().for_each(|index| dispatch.emit(SessionMessage::History(message(index))));
     });
     html! {
         <label>{ name }
@@ -80,11 +84,11 @@ fn select_field(
 }
 
 /// The field for what the object of a file holds at first, if that can be chosen.
-fn initial_value_field(current: Option<String>, act: &Callback<SessionMessage>) -> Html {
-    let act = act.clone();
+fn initial_value_field(current: Option<String>, dispatch: &Callback<SessionMessage>) -> Html {
+    let dispatch = dispatch.clone();
     let onchange = Callback::from(move |event: Event| {
         let text = browser::field_text(&event);
-        act.emit(SessionMessage::History(HistoryMessage::Initial(text)));
+        dispatch.emit(SessionMessage::History(HistoryMessage::Initial(text)));
     });
     html! {
         if let Some(current) = current {
@@ -94,16 +98,16 @@ fn initial_value_field(current: Option<String>, act: &Callback<SessionMessage>) 
 }
 
 /// Handler of a file input: reads the chosen history, unless it is too large.
-fn on_file_chosen(act: Callback<SessionMessage>) -> Callback<Event> {
+fn on_file_chosen(dispatch: Callback<SessionMessage>) -> Callback<Event> {
     Callback::from(move |event: Event| {
         let input = event.target_dyn_into::<HtmlInputElement>();
         let Some(file) = input.and_then(|input| input.files()).and_then(|files| files.get(0)) else { return };
-        let (act, name) = (act.clone(), file.name());
+        let (dispatch, name) = (dispatch.clone(), file.name());
         if file.size() > MAX_HISTORY_BYTES as f64 {
-            return act.emit(SessionMessage::Panel(PanelMessage::Say(too_long(&name))));
+            return dispatch.emit(SessionMessage::Panel(PanelMessage::Say(too_long(&name))));
         }
         browser::read_file(&file, move |text| {
-            act.emit(match text {
+            dispatch.emit(match text {
                 Ok(text) => SessionMessage::History(HistoryMessage::Read { name, text }),
                 Err(why) => SessionMessage::Panel(PanelMessage::Say(format!("Not opened: {why}."))),
             });
@@ -114,17 +118,18 @@ fn on_file_chosen(act: Callback<SessionMessage>) -> Callback<Event> {
 pub fn panel(
     session: &Session,
     (shared, colours): (&SharedSession, &Rc<Colours>),
-    act: &Callback<SessionMessage>,
+    dispatch: &Callback<SessionMessage>,
 ) -> Html {
     let history = session.workspace.histories.judged();
     let (model, consistency) =
         history.map_or((0, session.workspace.histories.consistency), JudgedHistory::chosen_indices);
     let pasted = {
-        let act = act.clone();
+        let dispatch = dispatch.clone();
         Callback::from(move |event: Event| {
             let text = browser::field_text(&event);
             if !text.trim().is_empty() {
-                act.emit(SessionMessage::History(HistoryMessage::Read { name: "What was pasted".to_owned(), text }));
+                dispatch
+                    .emit(SessionMessage::History(HistoryMessage::Read { name: "What was pasted".to_owned(), text }));
             }
         })
     };
@@ -132,16 +137,16 @@ pub fn panel(
     html! {
         <div class="history">
             <div class="history-ask">
-                { select_field(act, ("Consistency", Some("panel-field")), consistencies(), consistency, HistoryMessage::Consistency) }
+                { select_field(dispatch, ("Consistency", Some("panel-field")), consistencies(), consistency, HistoryMessage::Consistency) }
                 if file.is_some() {
-                    { select_field(act, ("Object", None), models(), model, HistoryMessage::Model) }
-                    { initial_value_field(history.and_then(JudgedHistory::initial), act) }
-                    { vanishing_button(act, HistoryMessage::Run, "Back to this run") }
+                    { select_field(dispatch, ("Object", None), models(), model, HistoryMessage::Model) }
+                    { initial_value_field(history.and_then(JudgedHistory::initial), dispatch) }
+                    { vanishing_button(dispatch, HistoryMessage::Run, "Back to this run") }
                 }
                 <details class="finer">
                     <summary>{ "Open a history" }</summary>
                     <label class="file"><span class="label">{ "A file: Jepsen's log or EDN, Porcupine's format, or JSON" }</span>
-                        <input type="file" onchange={on_file_chosen(act.clone())} />
+                        <input type="file" onchange={on_file_chosen(dispatch.clone())} />
                     </label>
                     <label><span class="label">{ "Or its text, read when you leave the field" }</span>
                         <textarea class="field mono" rows="3" spellcheck="false" onchange={pasted} />
@@ -153,12 +158,12 @@ pub fn panel(
                 <h3>{ file.unwrap_or(&session.run.title).to_owned() }</h3>
                 <p class="hint">{ history.summary() }</p>
                 { status(history.verdict(), "status") }
-                if history.may_take_longer() { { vanishing_button(act, HistoryMessage::Longer, "Search ten times as long") } }
-                { laboratory_button(history, act) }
-                <HistoryCanvas movable={history.points.is_some()} session={shared.clone()} colours={colours.clone()} act={act.clone()} />
-                { chosen_operation(history, act) }
+                if history.may_take_longer() { { vanishing_button(dispatch, HistoryMessage::Longer, "Search ten times as long") } }
+                { laboratory_button(history, dispatch) }
+                <HistoryCanvas movable={history.points.is_some()} session={shared.clone()} colours={colours.clone()} dispatch={dispatch.clone()} />
+                { chosen_operation(history, dispatch) }
                 <div class="history-orders">
-                    for order in history.orders() { { order_list(history, order, act) } }
+                    for order in history.orders() { { order_list(history, order, dispatch) } }
                 </div>
                 <button type="button" class="boxed" onclick={save_svg_callback(shared, colours)}>{ "Save as SVG" }</button>
             } else {
@@ -180,23 +185,23 @@ fn status((status, text): (JudgementStatus, String), role: &'static str) -> Html
 }
 
 /// Chosen operation, with its buttons and the verdict on the points.
-fn chosen_operation(history: &JudgedHistory, act: &Callback<SessionMessage>) -> Html {
+fn chosen_operation(history: &JudgedHistory, dispatch: &Callback<SessionMessage>) -> Html {
     let movable = history.points.is_some();
     html! {
         <div class="history-chosen">
             if let Some(sentence) = history.describe_chosen() { <p aria-live="polite"><strong>{ sentence }</strong></p> }
             <div class="verbs">
-                { message_button(act, HistoryMessage::Next(false), "Previous operation") }
-                { message_button(act, HistoryMessage::Next(true), "Next operation") }
+                { message_button(dispatch, HistoryMessage::Next(false), "Previous operation") }
+                { message_button(dispatch, HistoryMessage::Next(true), "Next operation") }
                 if movable {
-                    { message_button(act, HistoryMessage::Pass(false), "Earlier") }
-                    { message_button(act, HistoryMessage::Pass(true), "Later") }
-                    if history.is_open() { { message_button(act, HistoryMessage::Toggle, "Takes effect, or not") } }
-                    <button type="button" class="boxed" disabled={!history.has_moved()} onclick={send_and_focus(act, HistoryMessage::PutBack, "history-room")}>
+                    { message_button(dispatch, HistoryMessage::Pass(false), "Earlier") }
+                    { message_button(dispatch, HistoryMessage::Pass(true), "Later") }
+                    if history.is_open() { { message_button(dispatch, HistoryMessage::Toggle, "Takes effect, or not") } }
+                    <button type="button" class="boxed" disabled={!history.has_moved()} onclick={send_and_focus(dispatch, HistoryMessage::PutBack, "history-room")}>
                         { if history.refusal().is_none() { "Back to the order that was found" } else { "Put the points back" } }
                     </button>
                 }
-                if history.is_run() { { message_button(act, HistoryMessage::Jump, "Go to its call in the run") } }
+                if history.is_run() { { message_button(dispatch, HistoryMessage::Jump, "Go to its call in the run") } }
             </div>
             if let Some(judged) = history.points_verdict() { { status(judged, "status") } }
         </div>
@@ -206,7 +211,7 @@ fn chosen_operation(history: &JudgedHistory, act: &Callback<SessionMessage>) -> 
 fn order_list(
     history: &JudgedHistory,
     OrderView { title, rows, more }: OrderView,
-    act: &Callback<SessionMessage>,
+    dispatch: &Callback<SessionMessage>,
 ) -> Html {
     html! {
         <section>
@@ -214,7 +219,7 @@ fn order_list(
             <ol class="history-order">
                 for (number, sentence) in rows {
                     <li><button type="button" aria-current={(history.chosen == Some(number)).then_some("true")}
-                        onclick={send_on_click(act, HistoryMessage::Choose(number))}>{ sentence }</button></li>
+                        onclick={send_on_click(dispatch, HistoryMessage::Choose(number))}>{ sentence }</button></li>
                 }
             </ol>
             if more > 0 { <p class="hint">{ format!("And {more} more.") }</p> }
@@ -258,7 +263,7 @@ struct Props {
     movable: bool,
     session: SharedSession,
     colours: Rc<Colours>,
-    act: Callback<SessionMessage>,
+    dispatch: Callback<SessionMessage>,
 }
 
 /// Never equal: the session changes behind its shared pointer.
@@ -292,7 +297,7 @@ impl Component for HistoryCanvas {
     }
 
     fn update(&mut self, ctx: &Context<Self>, message: CanvasMessage) -> bool {
-        let send = |message| ctx.props().act.emit(SessionMessage::History(message));
+        let send = |message| ctx.props().dispatch.emit(SessionMessage::History(message));
         match message {
             CanvasMessage::Paint => {}
             CanvasMessage::Zoom(zoom_factor) => {

@@ -85,7 +85,7 @@ pub fn key_cap(session: &Shown, command: &Command) -> Html {
 
 /// All commands with their keys; those first that can do something now.
 pub fn panel(session: &Session, link: &Scope<App>, single_keys: bool, all_shown: bool) -> Html {
-    let act = link.callback(AppMessage::Session);
+    let dispatch = link.callback(AppMessage::Session);
     let all = commands();
     let onchange = link.callback(move |_: Event| AppMessage::SetSingleKeys(!single_keys));
     let onfilter = link.callback(move |_: Event| AppMessage::ShowAllKeys(!all_shown));
@@ -104,7 +104,7 @@ pub fn panel(session: &Session, link: &Scope<App>, single_keys: bool, all_shown:
                     <span>{ "Single letters act as commands (switch off for speech input)" }</span>
                 </label>
                 if session.view.keymap.has_own() {
-                    <button type="button" class="boxed" onclick={emit(&act, KeymapMessage::ResetAll)}>{ "Give every command its usual key again" }</button>
+                    <button type="button" class="boxed" onclick={emit(&dispatch, KeymapMessage::ResetAll)}>{ "Give every command its usual key again" }</button>
                 }
                 if let Some(notice) = &session.feedback.notice { <p class="hint" role="status">{ notice.text.clone() }</p> }
             </div>
@@ -112,7 +112,7 @@ pub fn panel(session: &Session, link: &Scope<App>, single_keys: bool, all_shown:
                 <section>
                     <h3>{ group }</h3>
                     <ul>
-                        for command in all.iter().filter(|command| command.group == group).filter(shown) { { row(session, &act, command) } }
+                        for command in all.iter().filter(|command| command.group == group).filter(shown) { { row(session, &dispatch, command) } }
                         if group == "Faults and requests" {
                             <li><span>{ "Let the n-th event under “Next up” happen" }</span><kbd class="kbd">{ "1–9" }</kbd></li>
                         }
@@ -123,7 +123,7 @@ pub fn panel(session: &Session, link: &Scope<App>, single_keys: bool, all_shown:
     }
 }
 
-fn row(session: &Shown, act: &Callback<SessionMessage>, command: &Command) -> Html {
+fn row(session: &Shown, dispatch: &Callback<SessionMessage>, command: &Command) -> Html {
     let name = command.name;
     let awaits = session.view.keymap.awaits == Some(name);
     let has_custom_key = session.view.keymap.is_own(command);
@@ -133,16 +133,16 @@ fn row(session: &Shown, act: &Callback<SessionMessage>, command: &Command) -> Ht
         <li key={name}>
             <span>{ name }</span>
             if awaits {
-                <button type="button" class="boxed" aria-live="polite" onclick={emit(act, toggle_capture)}>{ "Press a key …" }</button>
+                <button type="button" class="boxed" aria-live="polite" onclick={emit(dispatch, toggle_capture)}>{ "Press a key …" }</button>
             } else {
                 { key_cap(session, command) }
                 if has_custom_key {
                     <button type="button" aria-label={format!("The usual key again for: {name}")} title="The usual key again"
-                        onclick={emit(act, KeymapMessage::Reset(name))}>{ icon(GlyphKind::IconTurn) }</button>
+                        onclick={emit(dispatch, KeymapMessage::Reset(name))}>{ icon(GlyphKind::IconTurn) }</button>
                 }
                 if !fixed {
                     <button type="button" aria-label={format!("Change the key of: {name}")} title="Another key"
-                        onclick={emit(act, toggle_capture)}>{ "Change" }</button>
+                        onclick={emit(dispatch, toggle_capture)}>{ "Change" }</button>
                 }
             }
         </li>

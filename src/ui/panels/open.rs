@@ -10,14 +10,14 @@ use crate::ui::app::{App, AppMessage};
 use crate::ui::browser::browser;
 use crate::ui::layout::header::text_button;
 
-pub fn panel(session: &Session, link: &Scope<App>, act: &Callback<SessionMessage>) -> Html {
+pub fn panel(session: &Session, link: &Scope<App>, dispatch: &Callback<SessionMessage>) -> Html {
     let panel = &session.workspace.reading;
     let chosen = link.callback(|event: Event| {
         let files = event.target_dyn_into::<HtmlInputElement>().and_then(|input| input.files());
         let files = files.map(|files| (0..files.length()).filter_map(|index| files.get(index)).collect());
         AppMessage::OpenFiles(files.unwrap_or_default())
     });
-    let paste = act.clone();
+    let paste = dispatch.clone();
     let pasted = Callback::from(move |event: Event| {
         let text = browser::field_text(&event);
         paste.emit(ReadMessage::Files(vec![(PASTED.to_owned(), text)]).into());
@@ -39,10 +39,10 @@ pub fn panel(session: &Session, link: &Scope<App>, act: &Callback<SessionMessage
                         Ok(lines) => html! { <ul class="plain">for line in lines.iter() { <li>{ line.clone() }</li> }</ul> },
                         Err(why) => html! { <p role="alert">{ why.clone() }</p> },
                     } }
-                    if panel.has_fields() { { field_mapping(session, act) } }
+                    if panel.has_fields() { { field_mapping(session, dispatch) } }
                     <div class="verbs">
-                        if preview.is_ok() { { text_button(act, ReadMessage::Open.into(), "boxed is-main", html! { "Open this run" }) } }
-                        { text_button(act, ReadMessage::Clear.into(), "boxed", html! { "Choose something else" }) }
+                        if preview.is_ok() { { text_button(dispatch, ReadMessage::Open.into(), "boxed is-main", html! { "Open this run" }) } }
+                        { text_button(dispatch, ReadMessage::Clear.into(), "boxed", html! { "Choose something else" }) }
                     </div>
                 </section>
             }
@@ -51,13 +51,13 @@ pub fn panel(session: &Session, link: &Scope<App>, act: &Callback<SessionMessage
 }
 
 /// Which field of the lines means what.
-fn field_mapping(session: &Session, act: &Callback<SessionMessage>) -> Html {
+fn field_mapping(session: &Session, dispatch: &Callback<SessionMessage>) -> Html {
     let panel = &session.workspace.reading;
     let field = |index: usize, meaning: &'static str| {
-        let (act, current) = (act.clone(), panel.names.get(index).to_owned());
+        let (dispatch, current) = (dispatch.clone(), panel.names.get(index).to_owned());
         let onchange = Callback::from(move |event: Event| {
             if let Some(select) = event.target_dyn_into::<HtmlSelectElement>() {
-                act.emit(ReadMessage::Field(index, select.value()).into());
+                dispatch.emit(ReadMessage::Field(index, select.value()).into());
             }
         });
         let missing = !panel.fields.contains(&current);

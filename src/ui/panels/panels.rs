@@ -20,45 +20,47 @@ use crate::ui::{draw, explore, lab, learn};
 pub fn panel(
     session: &Session,
     link: &Scope<App>,
-    act: &Callback<SessionMessage>,
+    dispatch: &Callback<SessionMessage>,
     (single_keys, all_keys): (bool, bool),
     film: Option<f64>,
     canvas_inputs: (&SharedSession, &Rc<Colours>),
 ) -> Html {
     let visible = session.visible();
     let recorded = visible.recording().algorithm().recorded();
-    let hidden_notice = lens::hidden_notice(visible, session.view.panel, act);
+    let hidden_notice = lens::hidden_notice(visible, session.view.panel, dispatch);
     let (name, inside) = match session.view.panel {
         Panel::None => return html! {},
         Panel::Explore | Panel::Search => {
-            return html! { <explore::Explore session={canvas_inputs.0.clone()} act={act.clone()} /> };
+            return html! { <explore::Explore session={canvas_inputs.0.clone()} dispatch={dispatch.clone()} /> };
         }
-        Panel::Draw => return draw::page(session, canvas_inputs, act),
-        Panel::Lab => return lab::page(canvas_inputs.0, act),
-        Panel::Open => ("Open a run", open::panel(session, link, act)),
+        Panel::Draw => return draw::page(session, canvas_inputs, dispatch),
+        Panel::Lab => return lab::page(canvas_inputs.0, dispatch),
+        Panel::Open => ("Open a run", open::panel(session, link, dispatch)),
         Panel::Card | Panel::Setup if recorded.is_some() => {
-            ("About this run", recorded.map_or(html! {}, |run| record::panel(session, run, act)))
+            ("About this run", recorded.map_or(html! {}, |run| record::panel(session, run, dispatch)))
         }
-        Panel::Forks => ("Forks", hidden_notice.unwrap_or_else(|| branches::panel(session, act))),
-        Panel::Setup => ("Set up this run", setup::panel(visible, act)),
-        Panel::Interfere => ("More faults", fault_forms(visible, act)),
-        Panel::Card => ("About this algorithm", card(visible, act)),
+        Panel::Forks => ("Forks", hidden_notice.unwrap_or_else(|| branches::panel(session, dispatch))),
+        Panel::Setup => ("Set up this run", setup::panel(visible, dispatch)),
+        Panel::Interfere => ("More faults", fault_forms(visible, dispatch)),
+        Panel::Card => ("About this algorithm", card(visible, dispatch)),
         Panel::Keys => ("Keys", keys::panel(session, link, single_keys, all_keys)),
-        Panel::Exercise => ("A question of your own", exercise::panel(session, act)),
+        Panel::Exercise => ("A question of your own", exercise::panel(session, dispatch)),
         Panel::Share => ("Share or save this run", share::panel(session, link)),
         Panel::Picture => ("Pictures, print, film", export::panel(visible, link, film)),
         Panel::Legend => ("What every mark means", legend::panel(visible)),
-        Panel::Events => ("Events", events::panel(session, act)),
-        Panel::States => ("Global states", hidden_notice.unwrap_or_else(|| states::panel(session, act))),
+        Panel::Events => ("Events", events::panel(session, dispatch)),
+        Panel::States => ("Global states", hidden_notice.unwrap_or_else(|| states::panel(session, dispatch))),
         Panel::Why => {
-            ("Why it is violated", hidden_notice.unwrap_or_else(|| causality::violation_causes(session, act)))
+            ("Why it is violated", hidden_notice.unwrap_or_else(|| causality::violation_causes(session, dispatch)))
         }
-        Panel::Check => ("Find a bug (model checking)", hidden_notice.unwrap_or_else(|| check::panel(session, act))),
+        Panel::Check => {
+            ("Find a bug (model checking)", hidden_notice.unwrap_or_else(|| check::panel(session, dispatch)))
+        }
         Panel::History => {
-            ("Client history", hidden_notice.unwrap_or_else(|| history::panel(session, canvas_inputs, act)))
+            ("Client history", hidden_notice.unwrap_or_else(|| history::panel(session, canvas_inputs, dispatch)))
         }
-        Panel::Learn => ("Learn", learn::panel(session, link, act)),
-        Panel::Sweep => ("Many seeds", hidden_notice.unwrap_or_else(|| sweep::panel(session, act))),
+        Panel::Learn => ("Learn", learn::panel(session, link, dispatch)),
+        Panel::Sweep => ("Many seeds", hidden_notice.unwrap_or_else(|| sweep::panel(session, dispatch))),
     };
     let wide = matches!(
         session.view.panel,
@@ -77,13 +79,13 @@ pub fn panel(
     // Nothing in it takes the keyboard, so that it can be scrolled only if it does so itself.
     let needs_focus = session.view.panel == Panel::Legend;
     html! {
-        <div class="veil" onclick={emit(act, PanelMessage::Close)}>
+        <div class="veil" onclick={emit(dispatch, PanelMessage::Close)}>
             // Another panel begins at its top.
             <div key={session.view.panel as usize} class={classes!("panel", wide.then_some("is-wide"))} role="dialog" aria-modal="true" aria-label={name}
                 onclick={Callback::from(|event: MouseEvent| event.stop_propagation())}>
                 <div class="panel-head">
                     <h2>{ name }</h2>
-                    <button type="button" id="panel-first" aria-label="Close" title="Close (Escape)" onclick={emit(act, PanelMessage::Close)}>
+                    <button type="button" id="panel-first" aria-label="Close" title="Close (Escape)" onclick={emit(dispatch, PanelMessage::Close)}>
                         { icon(GlyphKind::IconClose) }
                     </button>
                 </div>
@@ -93,7 +95,7 @@ pub fn panel(
     }
 }
 
-fn card(session: &Shown, act: &Callback<SessionMessage>) -> Html {
+fn card(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
     let card = session.card();
     let list =
         |items: &[&str]| html! { <ul class="plain">for item in items.iter() { <li>{ item.to_string() }</li> }</ul> };
@@ -101,17 +103,17 @@ fn card(session: &Shown, act: &Callback<SessionMessage>) -> Html {
         <div class="card">
             <div class="card-main">
                 <h3 class="card-name">{ card.name.to_owned() }</h3>
-                <div class="card-purpose">{ explore::text_with_terms(session, act, card.purpose) }</div>
+                <div class="card-purpose">{ explore::text_with_terms(session, dispatch, card.purpose) }</div>
                 <dl class="facts">
                     { assumption_term("timing", card.timing.label(), card.timing.meaning()) }
                     { assumption_term("failures", card.failures.label(), card.failures.meaning()) }
                     { assumption_term("links", card.links.label(), card.links.meaning()) }
                 </dl>
-                { explore::text_with_terms(session, act, card.assumes) }
+                { explore::text_with_terms(session, dispatch, card.assumes) }
                 { setup::unmet_assumptions(session) }
                 <h4>{ "Pseudocode, after the paper" }</h4>
                 { code::listing(session) }
-                { edit_program_button(card.id, act) }
+                { edit_program_button(card.id, dispatch) }
             </div>
             <div class="card-side">
                 <h4>{ "Costs" }</h4>
@@ -123,7 +125,7 @@ fn card(session: &Shown, act: &Callback<SessionMessage>) -> Html {
                     for (role, does) in card.roles.iter() { <tr><th scope="row">{ role.to_string() }</th><td class="words">{ does.to_string() }</td></tr> }
                 </tbody></table>
                 <h4>{ "Rules: untick one to break it" }</h4>
-                { setup::rule_switches(session, act) }
+                { setup::rule_switches(session, dispatch) }
                 <h4>{ "What is simplified" }</h4>
                 { list(card.simplified) }
                 <h4>{ "Sources" }</h4>
@@ -134,12 +136,12 @@ fn card(session: &Shown, act: &Callback<SessionMessage>) -> Html {
 }
 
 /// Button that opens the same algorithm as an editable program, where there is one.
-fn edit_program_button(algorithm: &str, act: &Callback<SessionMessage>) -> Html {
+fn edit_program_button(algorithm: &str, dispatch: &Callback<SessionMessage>) -> Html {
     if equivalent_program(algorithm).is_none() {
         return html! {};
     }
     html! {
-        <p><button type="button" class="boxed" onclick={emit(act, WriteMessage::ChangeAlgorithm)}>{ "Change this algorithm" }</button></p>
+        <p><button type="button" class="boxed" onclick={emit(dispatch, WriteMessage::ChangeAlgorithm)}>{ "Change this algorithm" }</button></p>
     }
 }
 
@@ -149,12 +151,12 @@ fn assumption_term(name: &'static str, word: &'static str, meaning: &'static str
 }
 
 /// Panel of the fault forms, for faults that need numbers.
-fn fault_forms(session: &Shown, act: &Callback<SessionMessage>) -> Html {
+fn fault_forms(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
     html! {
         <div class="interfere">
-            { fields::fields(&[session.target_field()], act) }
+            { fields::fields(&[session.target_field()], dispatch) }
             <div class="folds">
-                for group in session.fault_form_groups().iter() { { fields::group(group, act, true, html! {}) } }
+                for group in session.fault_form_groups().iter() { { fields::group(group, dispatch, true, html! {}) } }
             </div>
         </div>
     }

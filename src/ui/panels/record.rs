@@ -9,7 +9,7 @@ use crate::ui::layout::header::text_button;
 /// Remarks that are listed.
 const MAX_REMARKS: usize = 100;
 
-pub fn panel(session: &Shown, run: &RecordedRun, act: &Callback<SessionMessage>) -> Html {
+pub fn panel(session: &Shown, run: &RecordedRun, dispatch: &Callback<SessionMessage>) -> Html {
     let (processes, events, messages) = (run.processes.len(), run.events.len(), run.messages.len());
     html! {
         <div class="open-run">
@@ -23,8 +23,8 @@ pub fn panel(session: &Shown, run: &RecordedRun, act: &Callback<SessionMessage>)
                 if run.remarks.len() > MAX_REMARKS { <p class="hint">{ format!("and {} more", run.remarks.len() - MAX_REMARKS) }</p> }
             }
             <div class="verbs">
-                { text_button(act, DrawMessage::FromRun.into(), "boxed", html! { "Draw it, up to this step" }) }
-                { text_button(act, ReadMessage::Show.into(), "boxed", html! { "Open another run" }) }
+                { text_button(dispatch, DrawMessage::FromRun.into(), "boxed", html! { "Draw it, up to this step" }) }
+                { text_button(dispatch, ReadMessage::Show.into(), "boxed", html! { "Open another run" }) }
             </div>
         </div>
     }

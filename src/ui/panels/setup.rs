@@ -11,7 +11,7 @@ use crate::ui::browser::browser;
 use crate::ui::layout::header::{emit, text_button};
 use crate::ui::widgets::fields;
 
-pub fn panel(session: &Shown, act: &Callback<SessionMessage>) -> Html {
+pub fn panel(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
     let (card, plan) = (session.card(), session.recording().plan());
     let range = card.processes;
     html! {
@@ -19,27 +19,27 @@ pub fn panel(session: &Shown, act: &Callback<SessionMessage>) -> Html {
             { unmet_assumptions(session) }
             <p class="hint">{ "Each change starts the run again. The script of a shipped scenario stays; what no longer fits is skipped." }</p>
             <div class="fields">
-                { number_field(act, "Processes", &format!("{} to {}", range.min, range.max), i64::from(plan.processes), (i64::from(range.min), i64::from(range.max)),
+                { number_field(dispatch, "Processes", &format!("{} to {}", range.min, range.max), i64::from(plan.processes), (i64::from(range.min), i64::from(range.max)),
                     |value| u16::try_from(value).ok().map(SetupMessage::Processes)) }
-                { number_field(act, "Seed", "the same seed gives the same run", i64::try_from(plan.seed).unwrap_or(0), (0, i64::MAX),
+                { number_field(dispatch, "Seed", "the same seed gives the same run", i64::try_from(plan.seed).unwrap_or(0), (0, i64::MAX),
                     |value| u64::try_from(value).ok().map(SetupMessage::Seed)) }
-                { fields::field(&session.preset_field(), act) }
+                { fields::field(&session.preset_field(), dispatch) }
                 for parameter in card.parameters.iter() {
-                    { number_field(act, parameter.name, parameter.meaning, session.parameter(parameter.name), (parameter.min, parameter.max), {
+                    { number_field(dispatch, parameter.name, parameter.meaning, session.parameter(parameter.name), (parameter.min, parameter.max), {
                         let name = parameter.name.to_owned();
                         move |value| Some(SetupMessage::Parameter(name.clone(), value))
                     }) }
                 }
             </div>
-            <p>{ text_button(act, SessionMessage::Panel(PanelMessage::Show(Panel::Sweep)), "boxed", html! { "Many seeds at once" }) }</p>
+            <p>{ text_button(dispatch, SessionMessage::Panel(PanelMessage::Show(Panel::Sweep)), "boxed", html! { "Many seeds at once" }) }</p>
             for group in session.setup_groups().iter() {
-                { fields::group(group, act, false, if group.name == "Clocks" && !plan.clocks.is_empty() {
-                    text_button(act, SessionMessage::Run(RunMessage::Configure(SetupMessage::PerfectClocks)), "boxed", html! { "Make every clock perfect" })
+                { fields::group(group, dispatch, false, if group.name == "Clocks" && !plan.clocks.is_empty() {
+                    text_button(dispatch, SessionMessage::Run(RunMessage::Configure(SetupMessage::PerfectClocks)), "boxed", html! { "Make every clock perfect" })
                 } else { html! {} }) }
             }
-            { links(session, act) }
+            { links(session, dispatch) }
             <h3>{ "Rules: untick one to break it" }</h3>
-            { rule_switches(session, act) }
+            { rule_switches(session, dispatch) }
         </div>
     }
 }
@@ -59,7 +59,7 @@ pub fn unmet_assumptions(session: &Shown) -> Html {
 }
 
 /// Links that are unlike the others: a table to choose one from, and what it does.
-fn links(session: &Shown, act: &Callback<SessionMessage>) -> Html {
+fn links(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
     html! {
         <details class="fold">
             <summary><b>{ "Single links" }</b><span>{ session.links_state() }</span></summary>
@@ -71,21 +71,21 @@ fn links(session: &Shown, act: &Callback<SessionMessage>) -> Html {
                         for row in rows.iter() {
                             <tr>
                                 <th scope="row">{ row[0].link.0.to_string() }</th>
-                                for cell in row.iter() { <td>{ link_cell(cell, act) }</td> }
+                                for cell in row.iter() { <td>{ link_cell(cell, dispatch) }</td> }
                             </tr>
                         }
                     </tbody>
                 </table>
             }
-            { fields::fields(&session.single_link_fields(), act) }
+            { fields::fields(&session.single_link_fields(), dispatch) }
             if !session.recording().plan().links.is_empty() {
-                { text_button(act, SessionMessage::Run(RunMessage::Configure(SetupMessage::Alike)), "boxed", html! { "Make all links alike" }) }
+                { text_button(dispatch, SessionMessage::Run(RunMessage::Configure(SetupMessage::Alike)), "boxed", html! { "Make all links alike" }) }
             }
         </details>
     }
 }
 
-fn link_cell(cell: &LinkCellView, act: &Callback<SessionMessage>) -> Html {
+fn link_cell(cell: &LinkCellView, dispatch: &Callback<SessionMessage>) -> Html {
     let LinkCellView { link: (from, to), sign, meaning, selected } = *cell;
     if from == to {
         return html! {};
@@ -93,24 +93,24 @@ fn link_cell(cell: &LinkCellView, act: &Callback<SessionMessage>) -> Html {
     let name = format!("{from} to {to}: {meaning}");
     html! {
         <button type="button" title={name.clone()} aria-label={name} aria-pressed={selected.to_string()}
-            onclick={emit(act, SelectionMessage::Select(Selection::Link(from, to)))}>{ sign }</button>
+            onclick={emit(dispatch, SelectionMessage::Select(Selection::Link(from, to)))}>{ sign }</button>
     }
 }
 
 fn number_field(
-    act: &Callback<SessionMessage>,
+    dispatch: &Callback<SessionMessage>,
     name: &str,
     meaning: &str,
     value: i64,
     (min, max): (i64, i64),
     setting: impl Fn(i64) -> Option<SetupMessage> + 'static,
 ) -> Html {
-    let (act, named) = (act.clone(), name.to_owned());
+    let (dispatch, named) = (dispatch.clone(), name.to_owned());
     let onchange = Callback::from(move |event: Event| {
         let typed = browser::field_text(&event);
         match typed.trim().parse().ok().and_then(&setting) {
-            Some(setting) => act.emit(SessionMessage::Run(RunMessage::Configure(setting))),
-            None => act.emit(SessionMessage::Panel(PanelMessage::Say(format!("{named} needs a whole number.")))),
+            Some(setting) => dispatch.emit(SessionMessage::Run(RunMessage::Configure(setting))),
+            None => dispatch.emit(SessionMessage::Panel(PanelMessage::Say(format!("{named} needs a whole number.")))),
         }
     });
     html! {
@@ -122,15 +122,15 @@ fn number_field(
 }
 
 /// The rules as switches: on is as the paper has it.
-pub fn rule_switches(session: &Shown, act: &Callback<SessionMessage>) -> Html {
+pub fn rule_switches(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
     html! {
         <ul class="rules">
             for variant in session.run.entry.card.variants.iter() {
                 <li>
                     <label class="check">
                         <input type="checkbox" checked={!session.has_variant(variant.id)} onchange={
-                            let (act, message) = (act.clone(), session.toggle_variant(variant.id));
-                            Callback::from(move |_: Event| act.emit(message.clone()))
+                            let (dispatch, message) = (dispatch.clone(), session.toggle_variant(variant.id));
+                            Callback::from(move |_: Event| dispatch.emit(message.clone()))
                         } />
                         <span>{ variant.rule }<small>{ format!("Without it: {} Violated then: {}.", variant.instead, variant.breaks) }</small>
                             if let Some(why) = session.idle_variant(variant.id) {

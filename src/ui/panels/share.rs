@@ -27,7 +27,7 @@ const CALM_IFRAME_SIZE: (u32, u32) = (960, 620);
 pub fn panel(session: &Session, link: &Scope<App>) -> Html {
     let fragment = session.fragment_to_share();
     let address = share_url(session);
-    let act = link.callback(AppMessage::Session);
+    let dispatch = link.callback(AppMessage::Session);
     let undone = session.undone_fork_count();
     let on_share_undone = link.callback(|event: Event| {
         let on = event.target_dyn_into::<HtmlInputElement>().is_some_and(|input| input.checked());
@@ -51,11 +51,11 @@ pub fn panel(session: &Session, link: &Scope<App>) -> Html {
                     { copy_field(link, "HTML for that page", "Copy the HTML", &iframe_html(session), false) }
                 </details>
             }
-            { text_button(&act, PanelMessage::Show(Panel::Exercise).into(), "boxed", html! { "Write a question for others" }) }
+            { text_button(&dispatch, PanelMessage::Show(Panel::Exercise).into(), "boxed", html! { "Write a question for others" }) }
             <button type="button" class="boxed" onclick={link.callback(|_: MouseEvent| AppMessage::Save)}>
                 { icon(GlyphKind::IconSave) }{ "Save as a file" }
             </button>
-            { export::panel_button(&act) }
+            { export::panel_button(&dispatch) }
             <hr/>
             { open_fields(link) }
         </div>

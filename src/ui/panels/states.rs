@@ -15,14 +15,14 @@ use crate::ui::browser::browser;
 const MIN_HIT_RADIUS: f32 = 12.0;
 
 /// The lattice, and what can be said of it.
-pub fn panel(session: &Shown, act: &Callback<SessionMessage>) -> Html {
+pub fn panel(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
     let view = session.states();
     let picture = lattice(&session.recording().causal_order(), &view.lattice, &view.path, &view.broken);
     html! {
         <>
             for sentence in view.sentences.iter() { <p>{ sentence.clone() }</p> }
             <p class="hint">{ "Each circle is a global state, each level one event more. The bold way is this run's. Choose one to cut the run there." }</p>
-            <LatticePicture {view} picture={Rc::new(picture)} theme={browser::theme()} act={act.clone()} />
+            <LatticePicture {view} picture={Rc::new(picture)} theme={browser::theme()} dispatch={dispatch.clone()} />
         </>
     }
 }
@@ -32,7 +32,7 @@ struct Props {
     view: Rc<StatesView>,
     picture: Rc<DisplayList>,
     theme: Theme,
-    act: Callback<SessionMessage>,
+    dispatch: Callback<SessionMessage>,
 }
 
 impl PartialEq for Props {
@@ -87,7 +87,7 @@ impl Component for LatticePicture {
         match message {
             StatesMessage::PointAt(index) => std::mem::replace(&mut self.current_node, index) != index,
             StatesMessage::Choose(index) => {
-                ctx.props().act.emit(SessionMessage::Causality(CausalityMessage::State(index as u32)));
+                ctx.props().dispatch.emit(SessionMessage::Causality(CausalityMessage::State(index as u32)));
                 false
             }
             StatesMessage::Key(event) => {

@@ -11,18 +11,18 @@ use crate::ui::browser::browser;
 use crate::ui::layout::header::{emit, text_button};
 use crate::ui::widgets::icon::coloured_icon;
 
-fn send_on_click(act: &Callback<SessionMessage>, message: SweepMessage) -> Callback<MouseEvent> {
-    emit(act, SessionMessage::Sweep(message))
+fn send_on_click(dispatch: &Callback<SessionMessage>, message: SweepMessage) -> Callback<MouseEvent> {
+    emit(dispatch, SessionMessage::Sweep(message))
 }
 
-pub fn panel(session: &Session, act: &Callback<SessionMessage>) -> Html {
+pub fn panel(session: &Session, dispatch: &Callback<SessionMessage>) -> Html {
     let sweeps = &session.workspace.sweeps;
     let seeds = {
-        let act = act.clone();
+        let dispatch = dispatch.clone();
         Callback::from(move |event: Event| {
             let typed = browser::field_text(&event);
             // What is no number is refused as none.
-            act.emit(SessionMessage::Sweep(SweepMessage::Seeds(typed.trim().parse().unwrap_or(0))));
+            dispatch.emit(SessionMessage::Sweep(SweepMessage::Seeds(typed.trim().parse().unwrap_or(0))));
         })
     };
     let running = sweeps.last.as_ref().is_some_and(|sweep| sweep.running);
@@ -34,15 +34,15 @@ pub fn panel(session: &Session, act: &Callback<SessionMessage>) -> Html {
                 <label>{ "Seeds" }
                     <input id="panel-field" class="field" type="number" min="1" max={MOST_SEEDS.to_string()} value={sweeps.seeds.to_string()} onchange={seeds} />
                 </label>
-                if running { { text_button(act, SessionMessage::Sweep(SweepMessage::Cancel), "boxed", html! { "Stop" }) } }
-                else { { text_button(act, SessionMessage::Sweep(SweepMessage::Start), "boxed", html! { "Run" }) } }
+                if running { { text_button(dispatch, SessionMessage::Sweep(SweepMessage::Cancel), "boxed", html! { "Stop" }) } }
+                else { { text_button(dispatch, SessionMessage::Sweep(SweepMessage::Start), "boxed", html! { "Run" }) } }
             </div>
-            if let Some(sweep) = &sweeps.last { { results(sweep, act) } }
+            if let Some(sweep) = &sweeps.last { { results(sweep, dispatch) } }
         </div>
     }
 }
 
-fn results(sweep: &SweepJob, act: &Callback<SessionMessage>) -> Html {
+fn results(sweep: &SweepJob, dispatch: &Callback<SessionMessage>) -> Html {
     let SweepJob { wanted, tally, .. } = sweep;
     let state = match (sweep.running, tally.runs == *wanted) {
         (true, _) => "running",
@@ -69,7 +69,7 @@ fn results(sweep: &SweepJob, act: &Callback<SessionMessage>) -> Html {
                         { histogram(&format!("Time until “{info}”"), reached.distribution(), format_time) }
                     }
                 </div>
-                { table(sweep, act) }
+                { table(sweep, dispatch) }
             }
         </>
     }
@@ -149,13 +149,13 @@ fn histogram(what: &str, distribution: Option<Distribution>, format_value: fn(u6
     }
 }
 
-fn table(sweep: &SweepJob, act: &Callback<SessionMessage>) -> Html {
+fn table(sweep: &SweepJob, dispatch: &Callback<SessionMessage>) -> Html {
     let head = |name: &'static str, order: SweepSorting| {
         let sorted = sweep.order == order;
         let direction = if order == SweepSorting::Seed { "ascending" } else { "descending" };
         html! {
             <th scope="col" aria-sort={sorted.then_some(direction)}>
-                <button type="button" onclick={send_on_click(act, SweepMessage::Sort(order))}>{ name }{ if sorted { " ▾" } else { "" } }</button>
+                <button type="button" onclick={send_on_click(dispatch, SweepMessage::Sort(order))}>{ name }{ if sorted { " ▾" } else { "" } }</button>
             </th>
         }
     };
@@ -171,20 +171,20 @@ fn table(sweep: &SweepJob, act: &Callback<SessionMessage>) -> Html {
                     { head("Decision", SweepSorting::Decision) }
                     { head("Events", SweepSorting::Events) }
                 </tr></thead>
-                <tbody>for outcome in rows { { row(outcome, act) } }</tbody>
+                <tbody>for outcome in rows { { row(outcome, dispatch) } }</tbody>
             </table>
             if more > 0 {
-                { text_button(act, SessionMessage::Sweep(SweepMessage::MoreRows), "boxed", html! { format!("Show more of {more}") }) }
+                { text_button(dispatch, SessionMessage::Sweep(SweepMessage::MoreRows), "boxed", html! { format!("Show more of {more}") }) }
             }
         </>
     }
 }
 
-fn row(outcome: &RunOutcome, act: &Callback<SessionMessage>) -> Html {
+fn row(outcome: &RunOutcome, dispatch: &Callback<SessionMessage>) -> Html {
     html! {
         <tr key={outcome.seed}>
             <td><button type="button" class="boxed" aria-label={format!("Open the run with seed {}", outcome.seed)}
-                onclick={send_on_click(act, SweepMessage::Open(outcome.seed))}>{ outcome.seed }</button></td>
+                onclick={send_on_click(dispatch, SweepMessage::Open(outcome.seed))}>{ outcome.seed }</button></td>
             <td>{ status(outcome.standing()) }</td>
             <td>{ outcome.messages }</td>
             <td>{ outcome.decided.map_or("–".to_owned(), |moment| format_time(moment.at.0)) }</td>

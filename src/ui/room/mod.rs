@@ -19,7 +19,7 @@ const MAX_SMALL_QR_MODULES: u16 = 49;
 
 /// Overlay of the picture in front of a room. `whole`: the run that the link carries, of which the room sees only what
 /// has happened.
-pub fn calm_overlay(whole: &Session, act: &Callback<SessionMessage>) -> Html {
+pub fn calm_overlay(whole: &Session, dispatch: &Callback<SessionMessage>) -> Html {
     let Some(presenting) = whole.view.presenting else { return html! {} };
     let lecture = whole.lecture_progress();
     let (number, count) = lecture.unwrap_or_else(|| whole.question_progress());
@@ -32,9 +32,9 @@ pub fn calm_overlay(whole: &Session, act: &Callback<SessionMessage>) -> Html {
             { drawing::drawing(whole) }
             if presenting.code { { qr_figure(whole) } }
             { slide }
-            if let Some(view) = whole.votes_view() { { vote_counter(&view, act) } }
+            if let Some(view) = whole.votes_view() { { vote_counter(&view, dispatch) } }
             <div class="room-foot">
-                { presenter_buttons(act) }
+                { presenter_buttons(dispatch) }
                 if count > 0 { <progress max={count.to_string()} value={number.to_string()} aria-label={format!("{what} {number} of {count}")}></progress> }
             </div>
         </>
@@ -96,12 +96,12 @@ fn qr_figure(session: &Session) -> Html {
 }
 
 /// Hands for each answer, which the speaker counts, in the last vote and in the one before.
-fn vote_counter(view: &VotesView, act: &Callback<SessionMessage>) -> Html {
+fn vote_counter(view: &VotesView, dispatch: &Callback<SessionMessage>) -> Html {
     let answer = |(index, (text, votes)): (u16, &(String, Vec<u16>))| {
         let last = votes.last().copied().unwrap_or(0);
         let count = |by: i16, sign: &'static str, word: &'static str| {
             let label = format!("{word} for “{text}”");
-            html! { <button type="button" class="boxed" aria-label={label} onclick={emit(act, LectureMessage::AddVotes(index, by))}>{ sign }</button> }
+            html! { <button type="button" class="boxed" aria-label={label} onclick={emit(dispatch, LectureMessage::AddVotes(index, by))}>{ sign }</button> }
         };
         let bars = votes.iter().map(|hands| {
             html! { <progress max={view.max_total.to_string()} value={hands.to_string()} aria-hidden="true"></progress> }
@@ -119,15 +119,15 @@ fn vote_counter(view: &VotesView, act: &Callback<SessionMessage>) -> Html {
     html! {
         <section class="room-votes" aria-label="Votes of the room">
             <ol>{ for (0..).zip(&view.answers).map(answer) }</ol>
-            <button type="button" class="boxed" onclick={emit(act, LectureMessage::VoteAgain)}>{ "Neighbours have talked: vote again" }</button>
+            <button type="button" class="boxed" onclick={emit(dispatch, LectureMessage::VoteAgain)}>{ "Neighbours have talked: vote again" }</button>
         </section>
     }
 }
 
 /// Buttons of the presenter. They appear when the pointer comes near.
-fn presenter_buttons(act: &Callback<SessionMessage>) -> Html {
+fn presenter_buttons(dispatch: &Callback<SessionMessage>) -> Html {
     let control = |message: PresentMessage, title: &'static str, glyph: GlyphKind| {
-        button(act, SessionMessage::Present(message), "", title, icon(glyph))
+        button(dispatch, SessionMessage::Present(message), "", title, icon(glyph))
     };
     html! {
         <div class="band-doors">

@@ -15,26 +15,27 @@ use crate::ui::widgets::menu;
 /// Speeds on offer, by their indices in [`SPEEDS`](crate::session::SPEEDS), with their names.
 const WATCHED_SPEEDS: [(usize, &str); 4] = [(1, "½×"), (2, "1×"), (3, "2×"), (4, "4×")];
 
-pub fn footer(session: &Shown, view: &WatchView, act: &Callback<SessionMessage>) -> Html {
+pub fn footer(session: &Shown, view: &WatchView, dispatch: &Callback<SessionMessage>) -> Html {
     html! {
         <footer class="foot watch-foot">
             <div class="foot-next">
                 if view.can_undo {
-                    <button key="undo" type="button" class="wide" onclick={emit(act, BranchMessage::Undo)}>{ icon(GlyphKind::IconBack) }{ "Undo" }</button>
+                    <button key="undo" type="button" class="wide" onclick={emit(dispatch, BranchMessage::Undo)}>{ icon(GlyphKind::IconBack) }{ "Undo" }</button>
                 }
                 if session.pseudocode().iter().any(|(_, lines)| !lines.is_empty()) {
                     <button key="code" type="button" class="wide only-wide" aria-pressed={session.view.looks.code.to_string()}
-                        onclick={emit(act, ViewMessage::ToggleCode)}>{ "Pseudocode" }</button>
+                        onclick={emit(dispatch, ViewMessage::ToggleCode)}>{ "Pseudocode" }</button>
                 }
-                { what_if_menu(session, act) }
+                { what_if_menu(session, dispatch) }
             </div>
-            <div class="foot-time">{ transport(session, act) }{ story_timeline(view, act) }</div>
+            <div class="foot-time">{ transport(session, dispatch) }{ story_timeline(view, dispatch) }</div>
         </footer>
     }
 }
 
-pub fn transport(session: &Shown, act: &Callback<SessionMessage>) -> Html {
-    let button = |message, class, label, disabled, glyph| playback_button(act, message, class, label, disabled, glyph);
+pub fn transport(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
+    let button =
+        |message, class, label, disabled, glyph| playback_button(dispatch, message, class, label, disabled, glyph);
     let at_start = session.playback.event == 0;
     let (play_glyph, label) = match session.playback.playing {
         true => (GlyphKind::IconPause, "Pause"),
@@ -43,7 +44,7 @@ pub fn transport(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     html! {
         <>
             if session.playback.playing {
-                { speed_button(session, act) }
+                { speed_button(session, dispatch) }
             } else {
                 { button(PlaybackMessage::Start, "go only-wide", "To the start", at_start, GlyphKind::IconStart) }
             }
@@ -55,7 +56,7 @@ pub fn transport(session: &Shown, act: &Callback<SessionMessage>) -> Html {
 }
 
 /// Speed while the run plays. Each press takes the next one.
-fn speed_button(session: &Shown, act: &Callback<SessionMessage>) -> Html {
+fn speed_button(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
     let index = session.view.speed;
     let (name, next) = match WATCHED_SPEEDS.iter().position(|(speed, _)| *speed == index) {
         Some(at) => (WATCHED_SPEEDS[at].1, WATCHED_SPEEDS[(at + 1) % WATCHED_SPEEDS.len()].0),
@@ -63,12 +64,12 @@ fn speed_button(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     };
     let label = format!("Speed: {name}. Press for the next one");
     html! {
-        <button type="button" class="go only-wide" aria-label={label.clone()} title={label} onclick={emit(act, PlaybackMessage::SetSpeed(next))}>{ name }</button>
+        <button type="button" class="go only-wide" aria-label={label.clone()} title={label} onclick={emit(dispatch, PlaybackMessage::SetSpeed(next))}>{ name }</button>
     }
 }
 
 /// The marks of the story on a line. Those ahead of the playhead have no label.
-pub fn story_timeline(view: &WatchView, act: &Callback<SessionMessage>) -> Html {
+pub fn story_timeline(view: &WatchView, dispatch: &Callback<SessionMessage>) -> Html {
     let original = view.original.as_ref();
     let mark = |(index, mark): (usize, &MilestoneView)| {
         let class = classes!("mark", mark.is_past.then_some("past"), mark.is_current.then_some("here"));
@@ -76,14 +77,14 @@ pub fn story_timeline(view: &WatchView, act: &Callback<SessionMessage>) -> Html 
         html! {
             <li key={mark.event} {class}>
                 <button type="button" aria-label={label.clone()} title={label} aria-current={mark.is_current.then_some("step")}
-                    onclick={emit(act, PlaybackMessage::Seek(mark.event))}>
+                    onclick={emit(dispatch, PlaybackMessage::Seek(mark.event))}>
                     if mark.is_past && !mark.is_current && mark.event > 0 { { sized_icon(mark.glyph, 16, "") } } else { <i></i> }
                 </button>
                 <span aria-hidden="true">{ mark.label.clone() }</span>
                 // The button back to the original run is at the last mark that both runs share.
                 if let Some(original) = original.filter(|original| original.last_shared_index == index) {
                     <button type="button" class="as-it-was" title="Show the run as it was"
-                        onclick={emit(act, BranchMessage::Switch(original.branch))}>{ original.label.clone() }</button>
+                        onclick={emit(dispatch, BranchMessage::Switch(original.branch))}>{ original.label.clone() }</button>
                 }
             </li>
         }
@@ -96,14 +97,14 @@ pub fn story_timeline(view: &WatchView, act: &Callback<SessionMessage>) -> Html 
 }
 
 /// Menu of the changes that concern the whole run.
-fn what_if_menu(session: &Shown, act: &Callback<SessionMessage>) -> Html {
+fn what_if_menu(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
     let list = |(name, choices): (&'static str, Vec<TouchChoice>)| {
         html! {
             <li key={name}>
                 <b>{ name }</b>
                 <ul>
                     for choice in choices.iter() {
-                        <li><button type="button" disabled={choice.refusal.is_some()} title={choice.refusal.clone()} onclick={on_choose(act, choice)}>{ sized_icon(choice.icon, 16, "") }<span>{ choice.name.clone() }</span></button></li>
+                        <li><button type="button" disabled={choice.refusal.is_some()} title={choice.refusal.clone()} onclick={on_choose(dispatch, choice)}>{ sized_icon(choice.icon, 16, "") }<span>{ choice.name.clone() }</span></button></li>
                     }
                 </ul>
             </li>

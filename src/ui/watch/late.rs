@@ -19,8 +19,8 @@ pub struct TooLateStrip;
 pub struct Props {
     pub view: TooLateView,
     /// Whether the run is presented. When this changes the slider takes the focus, because the pressed button is gone.
-    pub is_room: bool,
-    pub act: Callback<SessionMessage>,
+    pub is_presenting: bool,
+    pub dispatch: Callback<SessionMessage>,
 }
 
 impl Component for TooLateStrip {
@@ -32,7 +32,7 @@ impl Component for TooLateStrip {
     }
 
     fn changed(&mut self, ctx: &Context<Self>, before: &Props) -> bool {
-        if ctx.props().is_room != before.is_room {
+        if ctx.props().is_presenting != before.is_presenting {
             focus_slider();
         }
         true
@@ -48,25 +48,25 @@ impl Component for TooLateStrip {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let Props { view, is_room, act } = ctx.props();
+        let Props { view, is_presenting, dispatch } = ctx.props();
         let onkeydown = {
-            let (view, is_room, act) = (view.clone(), *is_room, act.clone());
+            let (view, is_presenting, dispatch) = (view.clone(), *is_presenting, dispatch.clone());
             Callback::from(move |event: KeyboardEvent| {
-                if let Some(message) = key_message(&view, &event, is_room) {
+                if let Some(message) = key_message(&view, &event, is_presenting) {
                     event.prevent_default();
-                    act.emit(message);
+                    dispatch.emit(message);
                 }
             })
         };
         let (now, (first, last)) = (view.playhead, view.event_range);
-        let oninput = act.reform(move |event: InputEvent| {
+        let oninput = dispatch.reform(move |event: InputEvent| {
             let step = browser::field_number(&event);
             PlaybackMessage::Seek(step.unwrap_or(now)).into()
         });
         let choice = |(index, (name, message)): (usize, &(String, SessionMessage))| {
             html! {
                 <button key={name.clone()} type="button" class={if index == 0 { "primary" } else { "boxed" }}
-                    aria-keyshortcuts={(index + 1).to_string()} onclick={emit(act, message.clone())}>{ name.clone() }</button>
+                    aria-keyshortcuts={(index + 1).to_string()} onclick={emit(dispatch, message.clone())}>{ name.clone() }</button>
             }
         };
         html! {
@@ -80,7 +80,7 @@ impl Component for TooLateStrip {
                 <div class="late-words">
                     <p role="status"><b>{ "When was it too late?" }if view.is_solved { { " Understood." } }</b>{ view.sentence.clone() }</p>
                     <div>{ for view.choices.iter().enumerate().map(choice) }</div>
-                    <button type="button" aria-label="Close" onclick={emit(act, TooLateMessage::Close)}>{ icon(GlyphKind::IconClose) }</button>
+                    <button type="button" aria-label="Close" onclick={emit(dispatch, TooLateMessage::Close)}>{ icon(GlyphKind::IconClose) }</button>
                 </div>
             </section>
         }
@@ -94,13 +94,13 @@ fn focus_slider() {
 
 /// Message for a key. Page Up and Page Down, the keys of a presenter's remote control, are enough to guess and to go
 /// on.
-fn key_message(view: &TooLateView, event: &KeyboardEvent, is_room: bool) -> Option<SessionMessage> {
+fn key_message(view: &TooLateView, event: &KeyboardEvent, is_presenting: bool) -> Option<SessionMessage> {
     let choice = |index: usize| view.choices.get(index).map(|(_, message)| message.clone());
     match event.key().as_str() {
         _ if event.alt_key() || event.ctrl_key() || event.meta_key() => None,
         "Enter" => event.target_dyn_into::<HtmlInputElement>().and_then(|_| choice(0)),
-        "PageDown" if is_room => choice(0),
-        "PageUp" if is_room => Some(PlaybackMessage::Step(-1).into()),
+        "PageDown" if is_presenting => choice(0),
+        "PageUp" if is_presenting => Some(PlaybackMessage::Step(-1).into()),
         _ if !browser::uses_single_keys() => None,
         "/" => Some(LabMessage::Search(view.choices.clone()).into()),
         digit => choice(digit.parse::<usize>().ok()?.checked_sub(1)?),

@@ -14,10 +14,10 @@ thread_local! {
     static GLOSSARY_REQUESTED: Cell<bool> = const { Cell::new(false) };
 }
 
-pub fn sentence_heading(session: &Shown, text: String, act: &Callback<SessionMessage>) -> Html {
+pub fn sentence_heading(session: &Shown, text: String, dispatch: &Callback<SessionMessage>) -> Html {
     let glossary = session.view.glossary;
     if !GLOSSARY_REQUESTED.replace(true) && glossary.concepts().next().is_none() {
-        fetch_glossary(act.clone());
+        fetch_glossary(dispatch.clone());
     }
     let piece = |(words, concept): Piece<'_>| match concept.filter(|_| session.view.presenting.is_none()) {
         Some(concept) => html! {

@@ -9,8 +9,8 @@ use crate::session::{RequestValue, SelectionMessage, SessionMessage, TouchView};
 use crate::ui::layout::header::emit;
 use crate::ui::widgets::icon::{icon, sized_icon};
 
-pub fn touch_menu(touched: &TouchView, act: &Callback<SessionMessage>) -> Html {
-    let close = emit(act, SelectionMessage::Select(Default::default()));
+pub fn touch_menu(touched: &TouchView, dispatch: &Callback<SessionMessage>) -> Html {
+    let close = emit(dispatch, SelectionMessage::Select(Default::default()));
     html! {
         <div key="touched" id={picture::TOUCH_MENU_ID} class="touched" role="group" aria-label={format!("{}: what to do", touched.name)}>
             <p><b>{ touched.name.clone() }</b><span>{ touched.description.clone() }</span>
@@ -20,14 +20,14 @@ pub fn touch_menu(touched: &TouchView, act: &Callback<SessionMessage>) -> Html {
                 <ul>
                     for choice in group.iter() {
                         <li>
-                            <button type="button" disabled={choice.refusal.is_some()} title={choice.refusal.clone()} onclick={on_choose(act, choice)}
-                                onpointerenter={send_on_event(act, choice.preview())} onpointerleave={send_on_event(act, SelectionMessage::Preview(None))}
-                                onfocus={send_on_event(act, choice.preview())} onblur={send_on_event(act, SelectionMessage::Preview(None))}>
+                            <button type="button" disabled={choice.refusal.is_some()} title={choice.refusal.clone()} onclick={on_choose(dispatch, choice)}
+                                onpointerenter={send_on_event(dispatch, choice.preview())} onpointerleave={send_on_event(dispatch, SelectionMessage::Preview(None))}
+                                onfocus={send_on_event(dispatch, choice.preview())} onblur={send_on_event(dispatch, SelectionMessage::Preview(None))}>
                                 { sized_icon(choice.icon, 18, "") }
                                 <span>{ choice.name.clone() }if let Some(effect) = choice.refusal.as_ref().or(choice.effect.as_ref()) { <small>{ effect.clone() }</small> }</span>
                                 if let Some(key) = &choice.key { <kbd class="kbd">{ key.clone() }</kbd> }
                             </button>
-                            if let Some(value) = &choice.value { { value_field(value, act) } }
+                            if let Some(value) = &choice.value { { value_field(value, dispatch) } }
                         </li>
                     }
                 </ul>
@@ -36,14 +36,14 @@ pub fn touch_menu(touched: &TouchView, act: &Callback<SessionMessage>) -> Html {
     }
 }
 
-fn send_on_event<Event: 'static>(act: &Callback<SessionMessage>, message: SelectionMessage) -> Callback<Event> {
-    act.reform(move |_| message.clone().into())
+fn send_on_event<Event: 'static>(dispatch: &Callback<SessionMessage>, message: SelectionMessage) -> Callback<Event> {
+    dispatch.reform(move |_| message.clone().into())
 }
 
 /// Field for the value of a request. The button beside it says what will be asked.
-fn value_field(value: &RequestValue, act: &Callback<SessionMessage>) -> Html {
+fn value_field(value: &RequestValue, dispatch: &Callback<SessionMessage>) -> Html {
     let offer = value.offer;
-    let typed = act.filter_reform(move |event: InputEvent| {
+    let typed = dispatch.filter_reform(move |event: InputEvent| {
         let typed = event.target_dyn_into::<HtmlInputElement>()?.value().parse().ok()?;
         Some(SelectionMessage::RequestValue(offer, typed).into())
     });

@@ -9,16 +9,16 @@ use crate::ui::layout::header::emit;
 use crate::ui::layout::side::action_button;
 
 /// A group that folds, with `inside` under its fields.
-pub fn group(view: &GroupView, act: &Callback<SessionMessage>, open: bool, inside: Html) -> Html {
+pub fn group(view: &GroupView, dispatch: &Callback<SessionMessage>, open: bool, inside: Html) -> Html {
     html! {
         <details class="fold" {open}>
             <summary><b>{ view.name }</b><span>{ view.state.clone() }</span></summary>
             if !view.hint.is_empty() { <p class="hint">{ view.hint }</p> }
-            { fields(&view.fields, act) }
+            { fields(&view.fields, dispatch) }
             { inside }
             if !view.acts.is_empty() {
                 <div class="verbs">
-                    for action in view.acts.iter() { { action_button(action, act) } }
+                    for action in view.acts.iter() { { action_button(action, dispatch) } }
                 </div>
                 if let Some(why) = view.acts.iter().find_map(|action| action.refused.clone()) { <p class="hint">{ why }</p> }
             }
@@ -26,20 +26,20 @@ pub fn group(view: &GroupView, act: &Callback<SessionMessage>, open: bool, insid
     }
 }
 
-pub fn fields(views: &[FieldView], act: &Callback<SessionMessage>) -> Html {
+pub fn fields(views: &[FieldView], dispatch: &Callback<SessionMessage>) -> Html {
     html! {
         <div class="fields">
-            for view in views.iter() { { field(view, act) } }
+            for view in views.iter() { { field(view, dispatch) } }
         </div>
     }
 }
 
-pub fn field(view: &FieldView, act: &Callback<SessionMessage>) -> Html {
-    let (act_on, id) = (act.clone(), view.id());
+pub fn field(view: &FieldView, dispatch: &Callback<SessionMessage>) -> Html {
+    let (own_dispatch, id) = (dispatch.clone(), view.id());
     let control = match &view.control {
         FieldControl::Number { value, fraction } => {
             let onchange = Callback::from(move |event: Event| {
-                act_on.emit(SessionMessage::Field(id, browser::field_text(&event)));
+                own_dispatch.emit(SessionMessage::Field(id, browser::field_text(&event)));
             });
             let step = if *fraction { "any" } else { "1" };
             html! { <input class="field" type="number" {step} value={value.clone()} {onchange} /> }
@@ -47,7 +47,7 @@ pub fn field(view: &FieldView, act: &Callback<SessionMessage>) -> Html {
         FieldControl::Choice { options, chosen } => {
             let onchange = Callback::from(move |event: Event| {
                 if let Some(select) = event.target_dyn_into::<HtmlSelectElement>() {
-                    act_on.emit(SessionMessage::Field(id, select.value()));
+                    own_dispatch.emit(SessionMessage::Field(id, select.value()));
                 }
             });
             html! {
@@ -68,7 +68,7 @@ pub fn field(view: &FieldView, act: &Callback<SessionMessage>) -> Html {
                     <span>{ view.name.clone() }</span>
                     <div class="seg">
                         for (process, on) in processes.iter() {
-                            <button type="button" aria-pressed={on.to_string()} onclick={emit(act, message(*process))}>{ process.to_string() }</button>
+                            <button type="button" aria-pressed={on.to_string()} onclick={emit(dispatch, message(*process))}>{ process.to_string() }</button>
                         }
                     </div>
                     <small>{ view.meaning }</small>

@@ -19,7 +19,7 @@ pub struct Memo;
 #[derive(Properties)]
 pub struct Props {
     session: SharedSession,
-    act: Callback<SessionMessage>,
+    dispatch: Callback<SessionMessage>,
     draw: DrawFn,
     /// Counter that goes up whenever the text may have changed.
     text_version: u32,
@@ -41,14 +41,14 @@ impl Component for Memo {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let Props { session, act, draw, .. } = ctx.props();
-        draw(session.borrow().visible(), act)
+        let Props { session, dispatch, draw, .. } = ctx.props();
+        draw(session.borrow().visible(), dispatch)
     }
 }
 
 /// Part of the page that `draw` makes of the session. It is drawn again only when `text_version` has changed.
-pub fn memo(session: &SharedSession, act: &Callback<SessionMessage>, text_version: u32, draw: DrawFn) -> Html {
-    html! { <Memo session={session.clone()} act={act.clone()} {draw} {text_version} /> }
+pub fn memo(session: &SharedSession, dispatch: &Callback<SessionMessage>, text_version: u32, draw: DrawFn) -> Html {
+    html! { <Memo session={session.clone()} dispatch={dispatch.clone()} {draw} {text_version} /> }
 }
 
 /// Whether a message only zooms or pans the diagram. No text depends on that.

@@ -41,7 +41,7 @@ pub struct CheckRunner {
 struct Search {
     check_number: u32,
     task: String,
-    act: Callback<SessionMessage>,
+    dispatch: Callback<SessionMessage>,
     worker: RefCell<Option<WebWorker>>,
     in_page: RefCell<(Option<RunningCheck>, Option<Timeout>)>,
     /// Time of the last report, when the page itself does the search.
@@ -49,12 +49,12 @@ struct Search {
 }
 
 impl CheckRunner {
-    pub fn start(check: &CheckJob, act: Callback<SessionMessage>) -> CheckRunner {
+    pub fn start(check: &CheckJob, dispatch: Callback<SessionMessage>) -> CheckRunner {
         let (number, task) = (check.number, check.task.to_text());
         let search = Rc::new(Search {
             check_number: number,
             task,
-            act,
+            dispatch,
             worker: RefCell::default(),
             in_page: RefCell::default(),
             reported_at: Cell::default(),
@@ -91,7 +91,7 @@ impl Search {
         let progress: Option<CheckProgress> = answer.and_then(|text| serde_json::from_str(&text).ok());
         let Some(progress) = progress else { return self.work_in_page() };
         let is_over = progress.over;
-        self.act.emit(SessionMessage::Check(CheckMessage::News(self.check_number, progress)));
+        self.dispatch.emit(SessionMessage::Check(CheckMessage::News(self.check_number, progress)));
         if !is_over {
             self.request_work();
         }
@@ -106,7 +106,7 @@ impl Search {
                     search.in_page.borrow_mut().0 = Some(running);
                     search.run_slice();
                 }
-                Err(_) => search.act.emit(SessionMessage::Check(CheckMessage::Failed(search.check_number))),
+                Err(_) => search.dispatch.emit(SessionMessage::Check(CheckMessage::Failed(search.check_number))),
             }
         });
     }
@@ -122,7 +122,7 @@ impl Search {
             }
         }
         self.reported_at.set(browser::now_ms());
-        self.act.emit(SessionMessage::Check(CheckMessage::News(self.check_number, progress)));
+        self.dispatch.emit(SessionMessage::Check(CheckMessage::News(self.check_number, progress)));
     }
 
     fn defer(self: &Rc<Self>, work: impl FnOnce(Rc<Search>) + 'static) {

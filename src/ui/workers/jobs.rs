@@ -48,20 +48,21 @@ const SLICE_MS: f64 = 30.0;
 
 impl BackgroundJobs {
     /// Starts what the session wants, and stops what it does not want any more.
-    pub fn sync(&mut self, session: &SharedSession, act: Callback<SessionMessage>) {
+    pub fn sync(&mut self, session: &SharedSession, dispatch: Callback<SessionMessage>) {
         if let Some(tools) = tools::loaded() {
-            (tools.sync_jobs)(&mut self.tool_jobs, session, &act);
+            (tools.sync_jobs)(&mut self.tool_jobs, session, &dispatch);
         }
         let state = session.borrow();
         let notice = state.feedback.notice.as_ref().filter(|notice| !notice.bad).map(|notice| &notice.text);
         if self.notice.as_ref().map(|(text, _)| text) != notice {
-            let act = act.clone();
-            let timer = move || Timeout::new(NOTICE_MS, move || act.emit(SessionMessage::Panel(PanelMessage::Dismiss)));
+            let dispatch = dispatch.clone();
+            let timer =
+                move || Timeout::new(NOTICE_MS, move || dispatch.emit(SessionMessage::Panel(PanelMessage::Dismiss)));
             self.notice = notice.map(|text| (text.clone(), timer()));
         }
-        self.files.fetch_wanted(&state, &act);
+        self.files.fetch_wanted(&state, &dispatch);
         if state.run.opening.is_some() {
-            self.slice_timer = Some(self.next_slice(session.clone(), act.clone()));
+            self.slice_timer = Some(self.next_slice(session.clone(), dispatch.clone()));
         } else {
             self.slice_timer = None;
             self.spent_ms.set(0.0);
@@ -70,7 +71,7 @@ impl BackgroundJobs {
 
     /// Timer for the next slice of the run that is being opened. The last message of a slice goes through the page,
     /// which shows the progress and plans the next slice.
-    fn next_slice(&self, session: SharedSession, act: Callback<SessionMessage>) -> Timeout {
+    fn next_slice(&self, session: SharedSession, dispatch: Callback<SessionMessage>) -> Timeout {
         let spent_ms = self.spent_ms.clone();
         Timeout::new(0, move || {
             let (before, began) = (spent_ms.get(), browser::now_ms());
@@ -80,24 +81,24 @@ impl BackgroundJobs {
                 worked_ms = browser::now_ms() - began;
             }
             spent_ms.set(before + worked_ms);
-            act.emit(SessionMessage::Run(RunMessage::Opening(OpenMessage::Go(spent_ms.get() as u32))));
+            dispatch.emit(SessionMessage::Run(RunMessage::Opening(OpenMessage::Go(spent_ms.get() as u32))));
         })
     }
 }
 
 /// Loads whatever a lecture may need, and says whether the room's network matters from now on.
-fn prefetch_for_lecture(act: Callback<SessionMessage>) {
+fn prefetch_for_lecture(dispatch: Callback<SessionMessage>) {
     wasm_bindgen_futures::spawn_local(async move {
         let notice = match texts::prefetch_all().await {
             true => "Ready without network.",
             false => "Not all has been loaded: keep the network until you have tried your lecture.",
         };
-        act.emit(PanelMessage::Say(notice.to_owned()).into());
+        dispatch.emit(PanelMessage::Say(notice.to_owned()).into());
     });
 }
 
 /// Starts the sweep and the search that the session wants, and stops what it does not want any more.
-pub fn sync_tool_jobs(jobs: &mut ToolJobs, session: &SharedSession, act: &Callback<SessionMessage>) {
+pub fn sync_tool_jobs(jobs: &mut ToolJobs, session: &SharedSession, dispatch: &Callback<SessionMessage>) {
     check_api::notify(session);
     let state = session.borrow();
     let (programs, lectures) = (&state.workspace.writing.saved, &state.workspace.lectures);
@@ -110,14 +111,14 @@ pub fn sync_tool_jobs(jobs: &mut ToolJobs, session: &SharedSession, act: &Callba
     notes::sync_window(&state);
     let is_presenting = state.view.presenting.is_some();
     if !std::mem::replace(&mut jobs.is_presenting, is_presenting) && is_presenting {
-        prefetch_for_lecture(act.clone());
+        prefetch_for_lecture(dispatch.clone());
     }
     let search = state.workspace.checks.last.as_ref().filter(|check| check.running);
     if jobs.check_runner.as_ref().map(|check_runner| check_runner.check_number) != search.map(|check| check.number) {
-        jobs.check_runner = search.map(|check| CheckRunner::start(check, act.clone()));
+        jobs.check_runner = search.map(|check| CheckRunner::start(check, dispatch.clone()));
     }
     let sweep = state.workspace.sweeps.last.as_ref().filter(|sweep| sweep.running);
     if jobs.sweep_runner.as_ref().map(|sweep_runner| sweep_runner.sweep_number) != sweep.map(|sweep| sweep.number) {
-        jobs.sweep_runner = sweep.map(|sweep| SweepRunner::start(sweep, session.clone(), act.clone()));
+        jobs.sweep_runner = sweep.map(|sweep| SweepRunner::start(sweep, session.clone(), dispatch.clone()));
     }
 }

@@ -58,7 +58,7 @@ struct Pool {
     next_seed: Cell<u32>,
     worker_count: Cell<u32>,
     session: SharedSession,
-    act: Callback<SessionMessage>,
+    dispatch: Callback<SessionMessage>,
     members: RefCell<Vec<PoolWorker>>,
     in_page: RefCell<WorkInPage>,
 }
@@ -79,7 +79,7 @@ struct WorkInPage {
 }
 
 impl SweepRunner {
-    pub fn start(sweep: &SweepJob, session: SharedSession, act: Callback<SessionMessage>) -> SweepRunner {
+    pub fn start(sweep: &SweepJob, session: SharedSession, dispatch: Callback<SessionMessage>) -> SweepRunner {
         let (number, job, last_seed) = (sweep.number, sweep.job.clone(), sweep.wanted);
         let (next_seed, workers, members, in_page) =
             (Cell::new(1), Cell::new(0), RefCell::default(), RefCell::default());
@@ -90,7 +90,7 @@ impl SweepRunner {
             next_seed,
             worker_count: workers,
             session,
-            act,
+            dispatch,
             members,
             in_page,
         });
@@ -114,7 +114,7 @@ impl SweepRunner {
 
 impl Pool {
     fn send(&self, message: SweepMessage) {
-        self.act.emit(SessionMessage::Sweep(message));
+        self.dispatch.emit(SessionMessage::Sweep(message));
     }
 
     /// A worker that has been told what to run.

@@ -23,7 +23,7 @@ const INDENT: &str = "    ";
 #[derive(Properties)]
 pub struct Props {
     pub view: WriteView,
-    pub act: Callback<SessionMessage>,
+    pub dispatch: Callback<SessionMessage>,
 }
 
 /// The callback is a new one each time that does the same.
@@ -87,7 +87,7 @@ impl Component for Editor {
             }
             Message::Read => {
                 if self.read_timer.take().is_some() {
-                    ctx.props().act.emit(WriteMessage::Type(self.text.clone()).into());
+                    ctx.props().dispatch.emit(WriteMessage::Type(self.text.clone()).into());
                 }
                 false
             }
@@ -140,7 +140,7 @@ impl Editor {
         line_view: Option<&LineView>,
         shift: &LineShift,
     ) -> Html {
-        let (view, act) = (&ctx.props().view, &ctx.props().act);
+        let (view, dispatch) = (&ctx.props().view, &ctx.props().dispatch);
         let mistake = view.mistake_locations.iter().find(|location| shift.to_old(line) == Some(location.line));
         let class = match (mistake, line_view.map(|line_view| line_view.tone)) {
             (Some(_), _) => "is-wrong",
@@ -176,7 +176,7 @@ impl Editor {
         html! {
             <li {class}>
                 <button type="button" tabindex="-1" aria-label={format!("Events of line {line}")} title="The events that went through this line"
-                    onclick={emit(act, WriteMessage::SelectLine(line))}>{ line.to_string() }</button>
+                    onclick={emit(dispatch, WriteMessage::SelectLine(line))}>{ line.to_string() }</button>
                 <code aria-hidden="true">{ for view.coloured_words.pieces(text).into_iter().map(piece) }{ underline }</code>
                 { value }
             </li>
@@ -195,7 +195,7 @@ impl Editor {
         let text = area.value();
         let before = utf16_prefix(&text, from);
         let line = before.rsplit('\n').next().unwrap_or_default();
-        let send = |message: WriteMessage| ctx.props().act.emit(message.into());
+        let send = |message: WriteMessage| ctx.props().dispatch.emit(message.into());
         match event.key().as_str() {
             "Escape" => {
                 // Fails for no element that is on the page.

@@ -28,29 +28,34 @@ pub fn visible_write_view(session: &Session) -> Option<WriteView> {
 }
 
 /// The parts of the page for a run that is watched, whether it has a program beside it or not.
-pub fn watch_parts(session: &Session, act: &Callback<SessionMessage>) -> Option<WatchParts> {
-    let watched = watch::watch_parts(session, act)?;
+pub fn watch_parts(session: &Session, dispatch: &Callback<SessionMessage>) -> Option<WatchParts> {
+    let watched = watch::watch_parts(session, dispatch)?;
     let Some(view) = visible_write_view(session) else { return Some(watched) };
     let heading = match &view.heading {
-        Some(write_heading) => heading(session, write_heading, &watched.announcement, act),
+        Some(write_heading) => heading(session, write_heading, &watched.announcement, dispatch),
         None => watched.heading,
     };
     if view.is_choosing {
         return Some(WatchParts {
             heading,
-            overlay: start::program_list(session, act),
-            footer: start::footer(session, act),
+            overlay: start::program_list(session, dispatch),
+            footer: start::footer(session, dispatch),
             announcement: String::new(),
         });
     }
     let spoken =
         view.heading.as_ref().and_then(|write_heading| write_heading.sentence.clone()).unwrap_or(watched.announcement);
-    let foot = html! { <>{ properties_row(session, &view, act) }{ watched.footer }</> };
+    let foot = html! { <>{ properties_row(session, &view, dispatch) }{ watched.footer }</> };
     Some(WatchParts { heading, overlay: watched.overlay, footer: foot, announcement: spoken })
 }
 
-fn heading(session: &Shown, write_heading: &WriteHeading, step_sentence: &str, act: &Callback<SessionMessage>) -> Html {
-    let card = emit(act, PanelMessage::Show(Panel::Card));
+fn heading(
+    session: &Shown,
+    write_heading: &WriteHeading,
+    step_sentence: &str,
+    dispatch: &Callback<SessionMessage>,
+) -> Html {
+    let card = emit(dispatch, PanelMessage::Show(Panel::Card));
     html! {
         <div class="ask">
             <p>
@@ -63,7 +68,7 @@ fn heading(session: &Shown, write_heading: &WriteHeading, step_sentence: &str, a
 }
 
 /// What the program promises, and the search for a run that breaks it.
-fn properties_row(session: &Session, view: &WriteView, act: &Callback<SessionMessage>) -> Html {
+fn properties_row(session: &Session, view: &WriteView, dispatch: &Callback<SessionMessage>) -> Html {
     let promise = |(index, view): (u8, crate::session::PropertyView)| {
         let word = match view.state {
             StatusTone::Holds | StatusTone::Reached => "holds",
@@ -76,7 +81,7 @@ fn properties_row(session: &Session, view: &WriteView, act: &Callback<SessionMes
         html! {
             <li key={index} class={is_broken.then_some("is-broken")} title={format!("{} {}", view.promise, view.sentence)}>
                 if is_broken {
-                    <button type="button" onclick={emit(act, WriteMessage::Explain(index))}>{ inside }</button>
+                    <button type="button" onclick={emit(dispatch, WriteMessage::Explain(index))}>{ inside }</button>
                 } else {
                     { inside }
                 }
@@ -86,14 +91,14 @@ fn properties_row(session: &Session, view: &WriteView, act: &Callback<SessionMes
     html! {
         <div class="promises">
             <ul aria-label="Properties">{ for session.program_properties().into_iter().map(promise) }</ul>
-            { bug_search(view, session.recording().plan().network.fifo, act) }
+            { bug_search(view, session.recording().plan().network.fifo, dispatch) }
         </div>
     }
 }
 
-fn bug_search(view: &WriteView, is_fifo: bool, act: &Callback<SessionMessage>) -> Html {
+fn bug_search(view: &WriteView, is_fifo: bool, dispatch: &Callback<SessionMessage>) -> Html {
     let button = |message: SessionMessage, name: &'static str| {
-        html! { <button type="button" class="boxed" disabled={view.mistake.is_some()} onclick={emit(act, message)}>{ name }</button> }
+        html! { <button type="button" class="boxed" disabled={view.mistake.is_some()} onclick={emit(dispatch, message)}>{ name }</button> }
     };
     let find = |faults: &str, name| button(WriteMessage::FindBug(faults.to_owned()).into(), name);
     html! {

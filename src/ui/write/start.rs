@@ -14,13 +14,13 @@ use crate::ui::widgets::icon::{icon, inline_svg};
 /// Size of the small run, px. The row stretches it to its own width.
 const PREVIEW_SIZE: (f32, f32) = (725.0, 112.0);
 
-pub fn program_list(session: &Session, act: &Callback<SessionMessage>) -> Html {
+pub fn program_list(session: &Session, dispatch: &Callback<SessionMessage>) -> Html {
     let (open_name, stored) = (session.card().name, &session.workspace.writing.saved);
     let example = |(index, example): (usize, &ExampleProgram)| {
         let is_open = stored.open_name.is_none() && example.name() == open_name;
         html! {
             <li key={index} class={is_open.then_some("is-open")}>
-                <button type="button" aria-current={is_open.then_some("true")} onclick={emit(act, WriteMessage::OpenExample(index))}>
+                <button type="button" aria-current={is_open.then_some("true")} onclick={emit(dispatch, WriteMessage::OpenExample(index))}>
                     <b>{ example.name() }</b><span>{ example.chapter }</span><span>{ format!("{} lines", example.line_count()) }</span>
                 </button>
                 if is_open { { inline_svg(&session.run_thumbnail(PREVIEW_SIZE.0, PREVIEW_SIZE.1)) } }
@@ -31,8 +31,8 @@ pub fn program_list(session: &Session, act: &Callback<SessionMessage>) -> Html {
         let name = program.name.clone();
         html! {
             <li key={format!("own {name}")}>
-                <button type="button" onclick={emit(act, WriteMessage::Open(index))}><b>{ name.clone() }</b><span>{ "yours" }</span></button>
-                <button type="button" class="delete" aria-label={format!("Delete {name}")} title="Delete" onclick={emit(act, WriteMessage::Delete(index))}>{ icon(GlyphKind::IconClose) }</button>
+                <button type="button" onclick={emit(dispatch, WriteMessage::Open(index))}><b>{ name.clone() }</b><span>{ "yours" }</span></button>
+                <button type="button" class="delete" aria-label={format!("Delete {name}")} title="Delete" onclick={emit(dispatch, WriteMessage::Delete(index))}>{ icon(GlyphKind::IconClose) }</button>
             </li>
         }
     };
@@ -48,11 +48,11 @@ pub fn program_list(session: &Session, act: &Callback<SessionMessage>) -> Html {
     }
 }
 
-pub fn footer(session: &Session, act: &Callback<SessionMessage>) -> Html {
+pub fn footer(session: &Session, dispatch: &Callback<SessionMessage>) -> Html {
     let begin = {
-        let act = act.clone();
+        let dispatch = dispatch.clone();
         Callback::from(move |_: MouseEvent| {
-            act.emit(WriteMessage::CloseList.into());
+            dispatch.emit(WriteMessage::CloseList.into());
             browser::focus(PROGRAM_ID);
         })
     };
@@ -62,7 +62,7 @@ pub fn footer(session: &Session, act: &Callback<SessionMessage>) -> Html {
                 <button type="button" class="wide primary" onclick={begin}>{ format!("Begin with {}", session.card().name) }</button>
             </div>
             <div class="foot-time">
-                <button type="button" class="wide" onclick={emit(act, PanelMessage::Show(Panel::Open))}>{ "Open a file" }</button>
+                <button type="button" class="wide" onclick={emit(dispatch, PanelMessage::Show(Panel::Open))}>{ "Open a file" }</button>
             </div>
         </footer>
     }
