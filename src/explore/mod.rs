@@ -12,3 +12,6 @@ pub use course::{Chapter, chapters};
 pub use search::{CommandNames, Finder, SearchHit, SearchTarget};
 pub use stories::{Idea, Story, idea, load_stories, story};
 pub use terms::Piece;
+
+#[doc(hidden)]
+pub use crate::former::items::explore::*;

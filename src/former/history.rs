@@ -1,5 +1,6 @@
 //! Deprecated names of `history`.
 
+pub use crate::history::parse_value as value;
 pub use crate::history::{
     ClientView as View, ConsistencyModel as Consistency, HistoryBuilder as Builder, HistoryFormat as Format,
     HistoryLimits as Limits, HistoryReport as Report, HistoryVerdict as Verdict, Inconsistency as Refusal,

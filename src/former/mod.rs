@@ -2,11 +2,13 @@
 //! it.
 //!
 //! * `contract.rs`: the first contract of an algorithm, and `methods.rs` its methods on the algorithms that it once described.
+//! * `renamed/`: deprecated names of methods; `items.rs`: those of items in modules inside a layer.
 //! * All other files are deprecated names, one file for each layer, which re-exports it from its `mod.rs`. Enum variants,
 //!   fields and the methods of traits have no second name in Rust, so they keep their first.
 
 mod contract;
 mod methods;
+mod renamed;
 
 pub mod algorithms;
 pub mod catalog;
@@ -18,6 +20,7 @@ pub mod density;
 pub mod document;
 pub mod faults;
 pub mod history;
+pub mod items;
 pub mod lesson;
 pub mod links;
 pub mod model;

@@ -11,6 +11,11 @@ use crate::recorded::{
     RunBuilder, Span,
 };
 
+pub use crate::recorded::{
+    MAX_DRAWING_BYTES as MAX_TEXT, MAX_RECORD_BYTES as MAX_FILES, StampEntries as Numbers, StampGrade as Mark,
+    apply_edit as edited, parse_stamp as numbers,
+};
+
 impl Language {
     /// Language of a text, by its first line that is no comment.
     #[deprecated(note = "`RecordedForm::of` also finds a diagram among other text")]

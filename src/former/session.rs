@@ -8,6 +8,10 @@ use crate::scene::input::time_scale::{TimeAxis, TimeScale};
 use crate::session::{FieldView, GroupView, JudgedHistory, PropertyView, Session, Shown, View, Workspace};
 
 pub use crate::session::FORM_ACTIONS as DEEDS;
+pub use crate::session::{
+    MAX_DRAFT_ANSWERS as MOST_DRAFTED, MAX_HISTORY_BYTES as LONGEST, MAX_STEP_PX as LARGEST,
+    SubmissionView as HandedView,
+};
 
 /// Lets `session.workspace.panel` mean `session.view.panel`, and likewise every other field of the view.
 #[doc(hidden)]

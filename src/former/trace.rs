@@ -8,6 +8,7 @@ use crate::model::ProcessId;
 use crate::sim::{DynAlgorithm, ScriptEntry, UnmetAssumption};
 use crate::trace::{BranchTree, Decision, KnownRun, Recording, ReorderRange};
 
+pub use crate::trace::MAX_COMPARED_EVENTS as MOST_COMPARED;
 pub use crate::trace::{
     Alignment as Align, BranchTree as Branches, ChunkedVec as Chunks, ComparedSide as Side,
     DifferenceCause as Explanation, EventMatch as Pairing, KnownRun as Known, LastHeard as Heard,

@@ -35,3 +35,6 @@ pub use naming::{indication_names, indication_names_in};
 pub use questions::Questions;
 pub use things::AnswerTarget;
 pub use turn::{Act, Change, Turn};
+
+#[doc(hidden)]
+pub use crate::former::items::question::*;

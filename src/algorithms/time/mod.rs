@@ -2,7 +2,7 @@
 
 pub mod berkeley;
 pub mod cristian;
-mod history;
+pub(crate) mod history;
 pub mod hlc;
 pub mod lamport_clock;
 pub mod ntp_offset;

@@ -10,6 +10,9 @@ use crate::scene::draw::text::{Font, FontWeight, PRESENTING_SCALE, fit};
 use crate::scene::draw::theme::{Hue, Tone};
 use crate::scene::input::scene_input::{SceneInput, tint_of};
 
+#[doc(hidden)]
+pub use crate::former::items::arena_details::*;
+
 /// Contents of the details of a process.
 pub struct DetailRows<'a> {
     /// Summary of its state.

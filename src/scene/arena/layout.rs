@@ -8,6 +8,9 @@ use crate::scene::draw::path::{Point, pt};
 use crate::scene::draw::text::PRESENTING_SCALE;
 use crate::scene::input::arrangement::{ArenaArrangement, ArenaLayout, ArenaOffset};
 
+#[doc(hidden)]
+pub use crate::former::items::arena_layout::*;
+
 /// Greatest number of processes that are drawn with their summaries by default.
 pub const MAX_DETAILED_PROCESSES: u16 = 9;
 /// The most that are drawn as cards, where the person asks for a layout that has room for them.

@@ -3,6 +3,9 @@
 use crate::model::ProcessId;
 use crate::scene::draw::path::{Point, pt};
 
+#[doc(hidden)]
+pub use crate::former::items::arena_layouts::*;
+
 /// The radius of the timer around a disc of a card.
 pub const TIMER_RADIUS: f32 = 36.0;
 

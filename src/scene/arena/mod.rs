@@ -17,3 +17,6 @@ pub mod split;
 pub use drawing::{arena, arena_geometry, shift_to};
 pub use layout::MAX_DETAILED_PROCESSES;
 pub use process::erased;
+
+#[doc(hidden)]
+pub use crate::former::items::scene_arena::*;

@@ -12,6 +12,9 @@ use crate::scene::input::scene_input::SceneInput;
 use crate::sim::{PendingEvent, World};
 use crate::trace::{Recording, Viewpoint};
 
+#[doc(hidden)]
+pub use crate::former::items::charts_samples::*;
+
 /// Pixels from one moment that is read to the next.
 const SAMPLE_PITCH_PX: f32 = 4.0;
 /// Distance between samples, in events, from which only worlds that need no replay are read.

@@ -16,6 +16,9 @@ use crate::scene::symbols::mark::FUTURE_OPACITY;
 use crate::sim::DeliveryStatus;
 use crate::trace::NEVER;
 
+#[doc(hidden)]
+pub use crate::former::items::diagram_abandoned::*;
+
 /// Opacity of an abandoned future.
 const OPACITY: f32 = 0.42;
 

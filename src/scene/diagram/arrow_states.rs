@@ -10,6 +10,9 @@ use crate::scene::symbols::arrow::ArrowState;
 use crate::sim::{DeliveryStatus, EventKind, PendingEvent, flags};
 use crate::trace::{MessageRow, NEVER};
 
+#[doc(hidden)]
+pub use crate::former::items::diagram_arrow_states::*;
+
 /// Greatest number of visible messages among which overtaking is marked.
 const MAX_MESSAGES_FOR_OVERTAKING: usize = 400;
 

@@ -8,6 +8,9 @@ use crate::scene::draw::theme::{Hue, Tone};
 use crate::scene::input::geometry::{DiagramGeometry, Viewport};
 use crate::scene::input::scene_input::SceneInput;
 
+#[doc(hidden)]
+pub use crate::former::items::diagram_explained::*;
+
 /// Opacity of everything that is not part of the explanation.
 const DIMMED_OPACITY: f32 = 0.3;
 

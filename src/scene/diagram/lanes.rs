@@ -16,6 +16,9 @@ use crate::sim::{EventKind, ProcessStatus, World};
 
 pub use super::lane_names::{draw_names, skew};
 
+#[doc(hidden)]
+pub use crate::former::items::diagram_lanes::*;
+
 /// Distance below which one line covers another, px.
 const MIN_LINE_GAP: f32 = 0.7;
 /// Distance between the crowns along a leader's lane, in steps.

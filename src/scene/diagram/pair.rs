@@ -13,6 +13,9 @@ use crate::scene::input::causal_overlay::PairOverlay;
 use crate::scene::input::geometry::DiagramGeometry;
 use crate::scene::input::scene_input::SceneInput;
 
+#[doc(hidden)]
+pub use crate::former::items::diagram_pair::*;
+
 /// Draws the causal path under the marks, as a broad highlight with a dark line where it follows a lane.
 pub fn draw_path(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInput<'_>, pair: &PairOverlay) {
     let s = geometry.glyph_scale();

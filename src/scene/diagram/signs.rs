@@ -12,6 +12,9 @@ use crate::scene::input::geometry::DiagramGeometry;
 use crate::scene::input::scene_input::{SceneInput, Selection};
 use crate::sim::{EventKind, EventRow, flags};
 
+#[doc(hidden)]
+pub use crate::former::items::diagram_signs::*;
+
 /// Least width of a step at which writes to disk and important changes have signs, px.
 pub const MIN_STEP_PX_FOR_NOTES: f32 = 16.0;
 /// Least width of a step at which all signs are shown, px.

@@ -9,6 +9,9 @@ use crate::scene::input::geometry::DiagramGeometry;
 use crate::scene::input::scene_input::SceneInput;
 use crate::sim::{EventKind, World};
 
+#[doc(hidden)]
+pub use crate::former::items::diagram_spans::*;
+
 /// Greatest number of a process's events that are searched for its last recovery.
 const MAX_LOOKBACK: usize = 64;
 

@@ -14,6 +14,9 @@ use crate::scene::words::sentence;
 use crate::scene::words::short::short_duration;
 use crate::trace::MessageRow;
 
+#[doc(hidden)]
+pub use crate::former::items::diagram_timeline::*;
+
 /// Greatest number of ticks on one lane; more would merge into a grey line.
 const MAX_TICKS: u64 = 300;
 

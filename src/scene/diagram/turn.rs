@@ -4,6 +4,9 @@ use crate::scene::draw::display_list::{DisplayList, DrawItem, Glyph, Hit, HitSha
 use crate::scene::draw::path::{Path, Point, Rect, pt};
 use crate::scene::input::geometry::DiagramGeometry;
 
+#[doc(hidden)]
+pub use crate::former::items::diagram_turn::*;
+
 /// A diagram and its geometry.
 pub type DrawnDiagram<'a> = (&'a DisplayList, &'a DiagramGeometry);
 

@@ -11,6 +11,9 @@ use crate::scene::symbols::arrow::{ArrowFamily, ArrowSpec, ArrowState, arrow};
 use crate::scene::symbols::badge;
 use crate::scene::symbols::mark::seam;
 
+#[doc(hidden)]
+pub use crate::former::items::overview_legend::*;
+
 /// A mark that can be seen, and what it says in this run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LegendEntry {

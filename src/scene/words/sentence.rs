@@ -13,6 +13,9 @@ use crate::sim::{
 };
 use crate::trace::{MessageRow, Recording, ReplayedEvent};
 
+#[doc(hidden)]
+pub use crate::former::items::words_sentence::*;
+
 /// Event as a sentence with its subject, from the row alone: cheap enough for long lists.
 pub fn event(recording: &Recording, number: u32) -> String {
     let Some(row) = recording.row(number) else { return String::new() };

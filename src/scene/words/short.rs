@@ -3,6 +3,9 @@
 use crate::model::Time;
 use crate::scene::input::scene_input::SceneInput;
 
+#[doc(hidden)]
+pub use crate::former::items::words_short::*;
+
 /// Speed of a slow or a hurried process: "½×".
 pub fn speed(percent: u32) -> String {
     match percent {

@@ -21,6 +21,9 @@ pub use scenarios::scenarios;
 use crate::algorithms::failure_detection::heartbeat::{self, Heartbeat};
 use crate::sim::prelude::*;
 
+#[doc(hidden)]
+pub use crate::former::items::reliable::*;
+
 /// State of a process.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Reliable<P: Payload = u32> {

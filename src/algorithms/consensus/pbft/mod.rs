@@ -28,6 +28,9 @@ pub use view_change::requests_of_new_view;
 use crate::algorithms::replication::client::{Answer, BUSY, Client, Command, CommandLog, Request};
 use crate::sim::prelude::*;
 
+#[doc(hidden)]
+pub use crate::former::items::pbft::*;
+
 /// Request of a sequence number; `None` is the null request with which a new view fills a gap.
 pub type SlotRequest = Option<Command>;
 

@@ -19,6 +19,9 @@ pub use scenarios::scenarios;
 use super::state_based::{Replica, RoundRobin, Timer, merge_entries};
 use crate::sim::prelude::*;
 
+#[doc(hidden)]
+pub use crate::former::items::crdt_or_set::*;
+
 /// State of a replica.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Variables)]
 pub struct CrdtOrSet {

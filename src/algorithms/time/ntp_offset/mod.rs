@@ -18,6 +18,9 @@ pub use select::{Interval, majority_interval};
 use super::signed_duration;
 use crate::sim::prelude::*;
 
+#[doc(hidden)]
+pub use crate::former::items::ntp_offset::*;
+
 pub const CLIENT: ProcessId = ProcessId(0);
 
 /// Number of samples that are kept of each server.

@@ -1,0 +1,67 @@
+//! Deprecated names of methods of records, documents, questions and lessons.
+
+use std::time::Duration;
+
+use crate::document::{DocumentError, DocumentReplay};
+use crate::history::{History, LinearizationPoints};
+use crate::lesson::{Beat, Blanks, Grade, Lesson, LessonWork, Progress, Task, Work};
+use crate::model::Time;
+use crate::question::{AnswerTarget, Change, Condition, ConditionResult, Question, Questions};
+use crate::recorded::{ClockRule, RecordedRun, StampGrade};
+use crate::trace::Recording;
+
+impl DocumentReplay {
+    renamed!(go => advance(self: &mut Self, events: u32, spent: Duration) -> Result<bool, DocumentError>);
+}
+
+impl LinearizationPoints {
+    renamed!(pass => move_past_neighbour(self: &mut Self, history: &History, operation: u32, later: bool) -> bool);
+}
+
+impl Blanks {
+    renamed!(right => solutions(self: &Self, run: &Recording) -> Option<Vec<String>>);
+    renamed!(mark => grade(self: &Self, run: &Recording, filled: &[String]) -> Vec<bool>);
+}
+
+impl LessonWork {
+    renamed!(mark => grade(self: &Self, lesson: &Lesson, questions: &Questions) -> Vec<Grade>);
+}
+
+impl Beat {
+    renamed!(mark => grade(self: &Self, work: &Work, questions: &Questions) -> Grade);
+}
+
+impl Progress {
+    renamed!(of => work_in(self: &Self, lesson: &str) -> &[Option<Work>]);
+    renamed!(note => record_work(self: &mut Self, lesson: &str, beat: usize, work: Work));
+}
+
+impl Task {
+    renamed!(last => horizon(self: &Self, start: u32) -> u32);
+}
+
+impl Condition {
+    renamed!(shown_in => evaluate(self: &Self, run: &Recording, stop: u32, last: u32) -> Option<ConditionResult>);
+}
+
+impl Questions {
+    renamed!(of => of_scenario<'a>(self: &'a Self, algorithm: &str, scenario: &'a str) -> impl Iterator<Item = &'a Question> + 'a);
+}
+
+impl Question {
+    renamed!(things_in => answer_targets(self: &Self, run: &Recording, stop: u32) -> Vec<Option<AnswerTarget>>);
+}
+
+impl Change {
+    renamed!(made_in => apply_to(self: &Self, run: &Recording) -> Option<Recording>);
+}
+
+impl RecordedRun {
+    renamed!(at => event_time(self: &Self, event: u32) -> Time);
+    renamed!(logged => logged_fields(self: &Self, event: u32) -> Vec<(String, String)>);
+}
+
+impl ClockRule {
+    renamed!(written => format_stamp(self: Self, stamp: &[u64], processes: usize) -> String);
+    renamed!(mark => grade(self: Self, run: &RecordedRun, event: u32, answer: &str, answers: impl Fn(u32) -> Option<String>) -> StampGrade);
+}
