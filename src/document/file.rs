@@ -7,7 +7,7 @@ use super::document::{Document, DocumentBranch, DocumentView, OpenedDocument};
 use super::error::{DUPLICATE_FIELD, DocumentError, json_error};
 use super::exercise::Exercise;
 use super::limits::VERSION;
-use super::named;
+use super::shorthand;
 use crate::recorded::{MAX_RECORD_BYTES, Recorded};
 use crate::sim::Plan;
 
@@ -134,9 +134,9 @@ fn parse_file(text: &str) -> Result<(Document, Exercise), DocumentError> {
     }
     let file: File = match serde_json::from_str(text) {
         Ok(file) => file,
-        Err(error) => match named::expand_shorthand(text)? {
+        Err(error) => match shorthand::expand_shorthand(text)? {
             // Lines and columns of the rewritten text would mislead.
-            Some(text) => serde_json::from_str(&text).map_err(|error| named::unlocated_error(&error))?,
+            Some(text) => serde_json::from_str(&text).map_err(|error| shorthand::unlocated_error(&error))?,
             None => return Err(json_error("file", &error)),
         },
     };

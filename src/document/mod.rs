@@ -16,7 +16,7 @@ mod error;
 mod exercise;
 mod file;
 mod former;
-mod named;
+mod shorthand;
 mod program;
 mod replay;
 mod link;
@@ -32,8 +32,8 @@ pub use limits::{
     MAX_TITLE, VERSION,
 };
 pub use link::{MAX_INFLATED, MAX_LINK, fingerprint, refers_to};
-pub use named::{enable_shorthand, read_script};
 pub use replay::{DocumentReplay, ReplayedDocument};
+pub use shorthand::{enable_shorthand, read_script};
 
 use std::sync::Arc;
 

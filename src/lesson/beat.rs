@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::fill::Blanks;
+use super::blanks::Blanks;
 use super::setup::Setup;
 use super::task::Task;
 use crate::question::{Note, Question, QuestionRef};

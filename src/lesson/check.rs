@@ -3,7 +3,7 @@
 use super::beat::{Beat, Exercise, Lesson};
 use super::challenge::Challenge;
 use super::error::{InvalidLesson, LessonError};
-use super::mark::MAX_DECISIONS;
+use super::grading::MAX_DECISIONS;
 use super::setup::Setup;
 use super::task::{Goal, Task};
 use crate::question;

@@ -11,34 +11,34 @@ mod beat;
 mod challenge;
 mod check;
 mod error;
-mod fill;
-mod handed;
+mod blanks;
+mod submission;
 mod lecture;
 mod lessons;
-mod mark;
+mod grading;
 mod packed;
 mod progress;
 mod report;
 mod setup;
-mod tally;
+mod cut_totals;
 mod task;
 
 #[doc(hidden)]
 pub use crate::former::lesson::*;
 pub use beat::{Beat, Exercise, Lesson};
+pub use blanks::{Blank, BlankSource, Blanks};
 pub use challenge::{
     Attempt, CHALLENGES_FILE_ID, Challenge, Impossibility, goals_of, read_challenges, shipped_challenges, shipped_goals,
 };
+pub use cut_totals::{CutTotals, Tally};
 pub use error::{InvalidLesson, LessonError};
-pub use fill::{Blank, BlankSource, Blanks};
-pub use handed::{LessonWork, MAX_LEARNER_NAME_CHARS, Submission, clean_name, submission_links};
+pub use grading::{Grade, Work};
 pub use lecture::{Lecture, LectureError, LectureItem, LectureStep, RunExcerpt, parse_lesson_step};
 pub use lessons::{LESSON_IDS, LESSON_TITLES, Lessons};
-pub use mark::{Grade, Work};
 pub use packed::PackedError;
 pub(crate) use packed::{pack, unpack};
 pub use progress::Progress;
 pub use report::{GradedBeat, SubmissionReport, grade_all, reports_csv};
 pub use setup::{Setup, StartedRun};
-pub use tally::{CutTotals, Tally};
+pub use submission::{LessonWork, MAX_LEARNER_NAME_CHARS, Submission, clean_name, submission_links};
 pub use task::{ActionKind, Goal, Task, TaskStatus};

@@ -1,6 +1,6 @@
 //! Progress of a person in every lesson, as the browser keeps it.
 
-use super::mark::Work;
+use super::grading::Work;
 use crate::model::Map;
 
 /// Greatest length of the stored progress, in bytes.

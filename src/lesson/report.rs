@@ -3,9 +3,9 @@
 use serde::Serialize;
 
 use super::beat::{Beat, Exercise, Lesson};
-use super::handed::{Submission, submission_links};
+use super::grading::{Grade, Work};
 use super::lessons::Lessons;
-use super::mark::{Grade, Work};
+use super::submission::{Submission, submission_links};
 use super::task::ActionKind;
 use crate::question::{GivenAnswer, Question, Questions};
 

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::tally::Tally;
+use super::cut_totals::Tally;
 use crate::causality::process_of;
 use crate::faults::Fault;
 use crate::question::{Condition, ConditionResult, Cut, Event};

@@ -1,8 +1,8 @@
 //! Indexing, slicing and operators of collections.
 
 use super::datum::Datum;
+use super::keywords::Operator;
 use super::mistake::Problem;
-use super::phrases::Operator;
 use crate::model::Map;
 
 /// Offset of an element in a list of this length; a negative index counts from the end.

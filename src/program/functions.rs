@@ -3,11 +3,11 @@
 use std::cmp::Ordering;
 
 use super::datum::Datum;
-use super::expressions::with_location;
+use super::evaluate::with_location;
 use super::interpreter::{EvalResult, Interpreter, runtime_error};
+use super::keywords::Builtin;
 use super::limits::{MAX_CALL_DEPTH, MAX_VALUE_SIZE};
 use super::mistake::{Problem, SourceLocation};
-use super::phrases::Builtin;
 use super::syntax::Expr;
 
 impl<'p> Interpreter<'p, '_> {

@@ -2,10 +2,10 @@
 
 use super::collections::mutate_at;
 use super::datum::Datum;
-use super::expressions::with_location;
+use super::evaluate::with_location;
 use super::interpreter::{EvalResult, Interpreter, runtime_error};
+use super::keywords::{MutatingMethod, ReadMethod};
 use super::mistake::{Problem, SourceLocation};
-use super::phrases::{MutatingMethod, ReadMethod};
 use super::syntax::{Expr, Target};
 
 impl<'p> Interpreter<'p, '_> {

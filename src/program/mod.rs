@@ -3,46 +3,46 @@
 //! [`parse_program`] turns a text into a [`Program`], or says all that is wrong with it. An [`Interpreter`] runs one
 //! event of one process and collects its effects. `docs/language.md` describes the language.
 //!
-//! Read in this order: what a program consists of (`syntax.rs`), how a text becomes one (`lexer.rs`, `parts.rs`, `names.rs`),
+//! Read in this order: what a program consists of (`syntax.rs`), how a text becomes one (`lexer.rs`, `parse_sections.rs`, `resolve.rs`),
 //! its values (`datum.rs`), and how it runs (`interpreter.rs`).
 //!
 //! **Invariant:** no text makes the parser or the interpreter panic, and both end within the limits of `limits.rs`.
 //!
 //! **Invariant:** a program runs in the same way on every machine: whole numbers and ordered collections only.
 
-mod atoms;
+mod parse_atoms;
 mod collections;
 mod cursor;
 mod datum;
-mod expressions;
-mod form;
+mod evaluate;
+mod detect;
 mod functions;
 mod interpreter;
 mod lexer;
 mod limits;
-mod lines;
-mod lookup;
+mod parse_statements;
+mod resolve_bodies;
 mod methods;
 mod mistake;
-mod names;
-mod parts;
-mod phrases;
-mod places;
+mod resolve;
+mod parse_sections;
+mod keywords;
+mod line_numbers;
 mod scope;
-mod statements;
+mod execute;
 mod suggestion;
 mod syntax;
-mod values;
+mod parse_expressions;
 
 #[cfg(test)]
 mod tests;
 
 pub use datum::Datum;
-pub use form::is_program;
+pub use detect::is_program;
 pub use interpreter::{Environment, EvalResult, Interpreter, LineTrace, ProgramEffect, TaggedValues};
+pub use keywords::ClientsObject;
 pub use limits::MAX_SOURCE_BYTES;
 pub use mistake::{Mistake, Problem, SourceLocation};
-pub use phrases::ClientsObject;
 pub use suggestion::nearest_name;
 pub use syntax::{
     Handler, MessageHandler, ParameterDeclaration, Program, PropertyDeclaration, RequestHandler, TemporalOperator,
@@ -84,7 +84,7 @@ impl ProgramText {
 /// Parses a program in the current version of the language and resolves its names. The error lists the mistakes in
 /// source order, twenty at most.
 pub fn parse_program(text: &str) -> Result<Program, Vec<Mistake>> {
-    let mut program = parts::parse(text)?;
-    names::resolve_names(&mut program)?;
+    let mut program = parse_sections::parse(text)?;
+    resolve::resolve_names(&mut program)?;
     Ok(program)
 }

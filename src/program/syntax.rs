@@ -1,11 +1,11 @@
 //! Syntax tree of a program, from the whole down to expressions.
 //!
-//! The parser builds it with names as they are written. `names.rs` then resolves each name and fills in its index or
+//! The parser builds it with names as they are written. `resolve.rs` then resolves each name and fills in its index or
 //! slot.
 
 use super::datum::Datum;
+use super::keywords::{Builtin, BuiltinName, ClientsObject, Comparison, Look, MutatingMethod, Operator, ReadMethod};
 use super::mistake::{Mistake, SourceLocation};
-use super::phrases::{Builtin, BuiltinName, ClientsObject, Comparison, Look, MutatingMethod, Operator, ReadMethod};
 use crate::model::{FailureModel, LinkGuarantee, Synchrony};
 
 /// Program whose names are all known.

@@ -5,7 +5,7 @@ use std::panic::Location;
 use std::rc::Rc;
 
 use super::facts::{ProgramWithFacts, line_label};
-use super::kept::intern_bounded;
+use super::interning::intern_bounded;
 use super::process::{ObserverState, ProcessState, ProcessSurroundings, env_at_start};
 use super::settings::parameter_values;
 use super::words::{InternedNames, ProgramIndication};

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use self_cell::self_cell;
 
-use super::kept::intern_bounded;
+use super::interning::intern_bounded;
 use super::settings::CARD;
 use crate::history::SequentialSpec;
 use crate::model::{

@@ -6,9 +6,9 @@
 //! **Invariant:** what a program does wrong while it runs ends its process and violates the first property. It never panics.
 
 mod algorithm;
-mod beside;
+mod holdings;
 mod facts;
-mod kept;
+mod interning;
 mod planned;
 mod process;
 mod properties;

@@ -1,6 +1,6 @@
 //! Plans for programs.
 
-use super::kept::intern_bounded;
+use super::interning::intern_bounded;
 use super::process::ProcessSurroundings;
 use crate::faults::When;
 use crate::model::{Card, FailureModel, MILLISECOND, Map, ProcessId, ProcessRange, Time};

@@ -1,6 +1,6 @@
 //! Roles, variables, summaries and sentences for a program's processes, using the program's own names.
 
-use super::kept::intern_bounded;
+use super::interning::intern_bounded;
 use super::process::ProcessState;
 use crate::model::{IndicationKind, ProcessSummary, Role, RoleStyle, Value, Variable};
 use crate::program::{Datum, Program, TaggedValues};

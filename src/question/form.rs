@@ -2,10 +2,10 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::answer::OfferedValue;
 use super::condition::Condition;
 use super::error::InvalidQuestion;
 use super::event::Event;
-use super::given::OfferedValue;
 use super::measure::AnswerRule;
 use super::turn::Turn;
 use crate::model::ProcessId;

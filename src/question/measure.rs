@@ -2,9 +2,9 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::answer::GivenAnswer;
 use super::cut::Cut;
 use super::event::{Event, Pattern, contains_phrase, indications_at};
-use super::given::GivenAnswer;
 use super::judge::{ConditionResult, Judge, variable_value};
 use super::turn::Change;
 use crate::causality::ProcessEvent;

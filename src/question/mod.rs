@@ -6,34 +6,34 @@
 //! `docs/teaching-formats.md` describes the JSON of a [`Question`]. `shipped/<algorithm>.json` is a list of them; the published
 //! page has these files as `questions/<algorithm>.json`, and fetches them after its first picture.
 
-mod marking;
+mod grading;
 mod condition;
 mod cut;
 mod error;
 mod event;
 mod form;
-mod given;
+mod answer;
 mod judge;
 mod measure;
 mod naming;
 mod outside;
 mod questions;
-mod things;
+mod targets;
 mod turn;
 
+pub use answer::{GivenAnswer, GradedAnswer, OfferedValue};
 pub use condition::{Condition, ExpectedStatus, PropertyCondition};
 pub use cut::Cut;
 pub use error::{InvalidQuestion, QuestionError};
 pub use event::{Event, Pattern};
 pub use form::{Answer, MAX_ANSWERS, Note, Question, QuestionRef};
 pub(crate) use form::{check_count, check_text};
-pub use given::{GivenAnswer, GradedAnswer, OfferedValue};
+pub use grading::notes_in;
 pub use judge::ConditionResult;
-pub use marking::notes_in;
 pub use measure::{AnswerRule, Measure, Variable, VariableCondition};
 pub use naming::{indication_names, indication_names_in};
 pub use questions::Questions;
-pub use things::AnswerTarget;
+pub use targets::AnswerTarget;
 pub use turn::{Act, Change, Turn};
 
 #[doc(hidden)]

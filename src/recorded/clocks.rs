@@ -5,7 +5,7 @@
 
 use std::collections::BTreeMap;
 
-use super::arrange::RunBuilder;
+use super::builder::RunBuilder;
 use super::run::{MAX_PROCESSES, RecordedMessage, StatedClock};
 use crate::model::ProcessId;
 

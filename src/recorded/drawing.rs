@@ -1,7 +1,7 @@
 //! Fallback for text whose format was not recognised: it may be a typed drawing, a sequence diagram without a header,
 //! or neither.
 
-use super::arrange::RecordedError;
+use super::builder::RecordedError;
 use super::run::RecordedRun;
 use super::sequence::{Dialect, count_unread_lines, other_diagram_kind};
 use super::text::{MAX_DRAWING_BYTES, read_text};

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::arrange::RunBuilder;
+use super::builder::RunBuilder;
 use super::run::{RecordedEvent, RecordedMessage, RecordedRun, Span};
 use super::text::read_text;
 use super::write_text::write_text;

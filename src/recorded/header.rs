@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::arrange::RunBuilder;
+use super::builder::RunBuilder;
 use super::members::JsonObject;
 use super::run::{Note, RecordedCut, RecordedRun, Span};
 use super::source::value_text;

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::arrange::{RecordedError, RunBuilder};
+use super::builder::{RecordedError, RunBuilder};
 use super::fressian::TRUNCATED_ENTRY;
 use super::run::{EventDetails, RecordedEvent, RecordedMessage, RecordedRun};
 use super::source::{Source, one_line};

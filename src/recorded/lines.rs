@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use serde_json::Value;
 
-use super::arrange::{RecordedError, RunBuilder};
+use super::builder::{RecordedError, RunBuilder};
 use super::clocks::infer_messages;
 use super::fields::{FieldNames, field_names, sampled_prefix};
 use super::header::HeaderAnnotations;

@@ -9,7 +9,7 @@ use std::ops::Range;
 
 use regex_lite::Regex;
 
-use super::arrange::{RecordedError, RunBuilder};
+use super::builder::{RecordedError, RunBuilder};
 use super::clocks::infer_messages;
 use super::members::JsonObject;
 use super::run::{EventDetails, RecordedEvent, RecordedRun, StatedClock};

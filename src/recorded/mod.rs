@@ -7,9 +7,9 @@
 //! never hidden.
 
 mod source;
-mod arrange;
+mod builder;
 mod clocks;
-mod code;
+mod embedded_source;
 mod consoles;
 mod drawing;
 mod edit;
@@ -45,7 +45,7 @@ use crate::model::{NotText, decode_text, strip_bom};
 
 #[doc(hidden)]
 pub use crate::former::recorded::*;
-pub use arrange::{RecordedError, RunBuilder};
+pub use builder::{RecordedError, RunBuilder};
 pub use drawing::UNKNOWN_FORMAT_ERROR;
 pub use edit::{Edit, apply_edit};
 pub use fields::{FieldNames, field_names};
@@ -230,7 +230,7 @@ fn read_form(
             sequence::read_sequence(first.text, 1, Dialect::Web)
         }
         RecordedForm::WebSequence => sequence::read_first_diagram(first.text),
-        RecordedForm::Tikz => match code::extract_source(first.text) {
+        RecordedForm::Tikz => match embedded_source::extract_source(first.text) {
             Some(text) => read_text(&text),
             None => {
                 Err(RecordedError::Form("only TikZ that Orrery wrote, and nobody has changed, can be read".to_owned()))

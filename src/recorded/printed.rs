@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
 
-use super::arrange::{RecordedError, RunBuilder};
+use super::builder::{RecordedError, RunBuilder};
 use super::fields::sampled_prefix;
 use super::members::JsonObject;
 use super::objects::JsonObjects;

@@ -6,7 +6,7 @@ use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use serde_json::Value;
 
-use super::arrange::RecordedError;
+use super::builder::RecordedError;
 use super::consoles::parse_console_span;
 use super::javascript::printed_objects;
 use super::source::{Source, one_line, value_text};

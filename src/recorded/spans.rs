@@ -6,7 +6,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::arrange::{RecordedError, RunBuilder};
+use super::builder::{RecordedError, RunBuilder};
 use super::run::{EventDetails, MAX_PROCESSES, RecordedEvent, RecordedMessage, RecordedRun};
 use super::source::Source;
 use super::span_forms::{Fields, RequestSpan, SpanId, SpanKind, parse_spans};

@@ -6,7 +6,7 @@ use serde::de::Error as _;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use serde_json::Value;
 
-use super::arrange::RecordedError;
+use super::builder::RecordedError;
 use super::fields::FieldNames;
 use super::lines::read_lines;
 use super::run::RecordedRun;

@@ -5,7 +5,7 @@
 
 use std::collections::BTreeMap;
 
-use super::arrange::{RecordedError, RunBuilder};
+use super::builder::{RecordedError, RunBuilder};
 use super::run::{MAX_LABEL_CHARS, Note, RecordedCut, RecordedEvent, RecordedMessage, RecordedRun, Remark, Span};
 use super::scan::{Arrow, Scanner, unescaped, without_comment};
 use crate::model::{Map, ProcessId, is_control_or_bidi};

@@ -4,7 +4,7 @@
 //! waits until the other end of its message is next. Where all wait, because messages cross or overtake each other, the earliest
 //! sending becomes a note, and its arrow stands at the receipt. Spans and cuts are notes where they begin and end.
 
-use super::code;
+use super::embedded_source;
 use super::run::RecordedRun;
 use super::sequence::Language;
 use super::write_text::write_text;
@@ -35,7 +35,7 @@ pub fn write_sequence(run: &RecordedRun, language: Language) -> String {
         out.lines.push("@enduml".to_owned());
     }
     let text = out.lines.join("\n") + "\n";
-    code::embed_source(text, if mermaid { "%%" } else { "'" }, &write_text(run))
+    embedded_source::embed_source(text, if mermaid { "%%" } else { "'" }, &write_text(run))
 }
 
 struct DiagramWriter<'a> {

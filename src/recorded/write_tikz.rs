@@ -1,6 +1,6 @@
 //! Writing a recorded run as a picture in TikZ.
 
-use super::code;
+use super::embedded_source;
 use super::run::{RecordedRun, Span};
 use super::write_text::write_text;
 use crate::model::ProcessId;
@@ -31,7 +31,7 @@ pub fn write_tikz(run: &RecordedRun, stamps: &[String]) -> String {
         if picture.chars().all(is_portable_char) { "" } else { ", and LuaLaTeX with a font that has all letters" };
     let begin = "\\begin{tikzpicture}[>=stealth, event/.style={circle, fill, inner sep=1.5pt}]";
     let text = format!("% Needs \\usepackage{{tikz}}{engine}\n{begin}\n{picture}\n\\end{{tikzpicture}}\n");
-    code::embed_source(text, "%", &write_text(run))
+    embedded_source::embed_source(text, "%", &write_text(run))
 }
 
 struct TikzWriter<'a> {

@@ -11,11 +11,11 @@ use super::browser::address::Address;
 use super::browser::focus::FocusTracker;
 use super::browser::preferences::PreferenceChanges;
 use super::browser::{address, browser, crash_page, texts};
+use super::calm::{self, CalmPicture, QuestionFocus};
 use super::canvas::animation::AnimationLoop;
 use super::canvas::canvases::Canvases;
 use super::canvas::colours::CanvasColours;
 use super::canvas::film::Film;
-use super::entrance::{self, CalmPicture, QuestionFocus};
 use super::input::drag_handle::HandleDrag;
 use super::input::drag_process::ProcessDrag;
 use super::input::gesture::Gesture;
@@ -27,7 +27,7 @@ use super::layout::header;
 pub use super::message::AppMessage;
 use super::widgets::{memo, tooltip};
 use super::workers::jobs::BackgroundJobs;
-use super::{learn, room, tools};
+use super::{audience, learn, tools};
 use crate::question::QuestionRef;
 use crate::scene::draw::path::Point;
 use crate::scene::draw::theme::Theme;
@@ -144,8 +144,8 @@ impl Component for App {
         if !run.is_empty() {
             session.run.is_placeholder = true;
             session.update(address::open_message(run));
-        } else if entrance::is_simple(&session) {
-            session.update(entrance::first_question());
+        } else if calm::is_simple(&session) {
+            session.update(calm::first_question());
         }
         let address = Address::new(&session);
         (session.view.looks.code, session.view.looks.theme) = (browser::is_code_docked(), browser::theme());
@@ -352,14 +352,14 @@ impl Component for App {
                 presenting.then_some("is-presenting"),
                 (simple || is_coming).then_some("is-simple"),
                 program.is_some().then_some("is-writing"),
-                room::page_classes(&whole)
+                audience::page_classes(&whole)
             ),
         };
         let watched = tools.filter(|_| simple).and_then(|tools| (tools.watch_parts)(&whole, &dispatch));
         let spoken = match &watched {
             Some(watched) if !session.playback.playing => watched.announcement.clone(),
             Some(_) => String::new(),
-            None if simple => entrance::announcement(&whole),
+            None if simple => calm::announcement(&whole),
             None => whole.feedback.spoken.clone(),
         };
         html! {
@@ -375,7 +375,7 @@ impl Component for App {
                 <div key={if is_coming { "coming" } else if simple { "simple" } else { "tools" }} class="under" inert={session.view.panel != Panel::None}>
                     if simple {
                         { program }
-                        { entrance::page(session, (&self.calm_canvas, &self.tooltip), link, &dispatch, watched.as_ref()) }
+                        { calm::page(session, (&self.calm_canvas, &self.tooltip), link, &dispatch, watched.as_ref()) }
                     } else if let Some(tools) = tools {
                         { (tools.workbench)(self, ctx, &dispatch) }
                     }
@@ -393,7 +393,7 @@ impl Component for App {
 impl App {
     /// Whether the simple view is shown. An embedded page shows it only if its address asks for it.
     pub(super) fn is_simple(&self) -> bool {
-        self.embed.is_none_or(|embed| embed.is_calm) && entrance::is_simple(&self.session.borrow())
+        self.embed.is_none_or(|embed| embed.is_calm) && calm::is_simple(&self.session.borrow())
     }
 
     /// Hands a message to the session, and plans what follows.
@@ -418,7 +418,7 @@ impl App {
         let preferences = PreferenceChanges::before(&message, &self.session.borrow());
         // Beside a question there is no place for the pseudocode.
         let wants_code = matches!(message, SessionMessage::View(ViewMessage::ToggleCode));
-        let needs_tools = entrance::needs_workbench(&message) || wants_code && !self.session.borrow().is_watched();
+        let needs_tools = calm::needs_workbench(&message) || wants_code && !self.session.borrow().is_watched();
         if self.is_simple() && needs_tools {
             self.session.borrow_mut().update(QuestionMessage::SetDensity(Density::Tools));
         }

@@ -3,6 +3,7 @@
 use yew::prelude::*;
 
 use super::app::{App, AppMessage};
+use super::audience;
 use super::browser::browser;
 use super::canvas::canvases::CanvasId;
 use super::canvas::export::{self, ExportCommand};
@@ -13,7 +14,6 @@ use super::layout::{branches, coming, compare, dock, embed, header, legend, pres
 use super::layout::{side, split, touch_bar, tracks};
 use super::learn;
 use super::panels::panels;
-use super::room;
 use super::widgets::memo;
 use crate::scene::draw::hit::HitTarget;
 use crate::scene::input::scene_input::Selection;
@@ -112,7 +112,7 @@ pub fn presenter_overlay(app: &App, dispatch: &Callback<SessionMessage>) -> Html
     }
     html! {
         <>
-            if app.is_simple() { { room::calm_overlay(&whole, dispatch) } } else { { room::workbench_overlay(&whole) } }
+            if app.is_simple() { { audience::calm_overlay(&whole, dispatch) } } else { { audience::workbench_overlay(&whole) } }
             { presentation::curtain(session, dispatch) }
             { presentation::pointer_overlay(session, &app.pointer_marks) }
         </>

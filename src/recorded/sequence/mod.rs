@@ -11,8 +11,8 @@ mod reader;
 mod statements;
 mod words;
 
-use super::arrange::RecordedError;
-use super::code;
+use super::builder::RecordedError;
+use super::embedded_source;
 use super::run::{RecordedRun, Remark};
 use super::text::read_text;
 pub use found::{find_diagrams, other_diagram_kind};
@@ -63,7 +63,7 @@ pub fn read_first_diagram(text: &str) -> Result<RecordedRun, RecordedError> {
 
 /// Reads a diagram whose first line has this number.
 pub fn read_sequence(text: &str, first_line: u32, dialect: Dialect) -> Result<RecordedRun, RecordedError> {
-    if let Some(source) = code::extract_source(text) {
+    if let Some(source) = embedded_source::extract_source(text) {
         return read_text(&source);
     }
     let script = parse_script(text, first_line, dialect);

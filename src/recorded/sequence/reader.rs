@@ -9,7 +9,7 @@ use super::messages::{Call, PendingMessage};
 use super::statements::{Script, Statement, strip_keyword};
 use super::words::plain_text;
 use crate::model::ProcessId;
-use crate::recorded::arrange::{RecordedError, RunBuilder};
+use crate::recorded::builder::{RecordedError, RunBuilder};
 use crate::recorded::run::{Note, RecordedRun};
 
 /// Text of several lines that is being read.

@@ -1,8 +1,8 @@
 //! Cuts through a simple picture: a line from lane to lane, with a handle on each.
 
+use super::labels::Labels;
 use super::layout::Layout;
 use super::options::{Cut, CutKind, Options};
-use super::words::Labels;
 use crate::model::ProcessId;
 use crate::scene::draw::display_list::{Anchor, Dash, DisplayList, Fill, HitShape, HitTarget, Stroke, Text};
 use crate::scene::draw::path::{Path, Point, pt};

@@ -1,9 +1,9 @@
 //! Events of a simple picture: their marks, their halos, and what is said of them.
 
+use super::labels::{LabelRank, Labels, ranked_label};
 use super::layout::Layout;
 use super::messages::IDLE_OPACITY;
 use super::options::Options;
-use super::words::{LabelRank, Labels, ranked_label};
 use crate::scene::diagram::event::glyph_of;
 use crate::scene::draw::display_list::{Dash, DisplayList, Glyph, HitShape, HitTarget, Stroke};
 use crate::scene::draw::glyph::GlyphKind;

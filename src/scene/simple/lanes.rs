@@ -1,8 +1,8 @@
 //! Lanes of a simple picture with their conditions, and the seams of a split network.
 
+use super::labels::{Labels, draw_lane_name};
 use super::layout::Layout;
 use super::options::Options;
-use super::words::{Labels, draw_lane_name};
 use crate::model::{ProcessId, RoleStyle};
 use crate::scene::diagram::lanes::worlds_at_changes;
 use crate::scene::diagram::spans::link_state_changes;

@@ -1,7 +1,7 @@
 //! Layout of a simple picture: lanes, events, the playhead, and the buttons beyond it.
 
-use super::beyond::NowPanel;
 use super::columns::Column;
+use super::now_panel::NowPanel;
 use super::options::{Options, Screen};
 use super::paper;
 use crate::model::ProcessId;

@@ -1,11 +1,11 @@
 //! Messages of a simple picture. What is under way leads on to its receiver in dots: what will become of it is not known yet.
 
-use super::beyond::ProcessGrid;
 use super::fan::{Departure, fan_out};
+use super::labels::{LabelRank, Labels};
 use super::layout::Layout;
+use super::now_panel::ProcessGrid;
 use super::options::{CutKind, Options};
 use super::thicken;
-use super::words::{LabelRank, Labels};
 use crate::model::{Map, Set};
 use crate::scene::diagram::arrow_states::seam_progress;
 use crate::scene::diagram::event::glyph_of;

@@ -14,11 +14,11 @@ mod fit;
 
 mod paper;
 
-mod beyond;
+mod now_panel;
 
 mod layout;
 
-mod words;
+mod labels;
 
 mod lanes;
 
@@ -28,15 +28,15 @@ mod messages;
 
 mod events;
 
-mod ways;
+mod connectors;
 
 mod cuts;
 
-mod now;
+mod discs;
 
-mod held;
+mod holdings;
 
-mod beside;
+mod panel_rows;
 
 mod violated;
 
@@ -48,7 +48,7 @@ mod ring;
 
 mod tree;
 
-mod field;
+mod process_grid;
 
 mod preview;
 
@@ -67,8 +67,8 @@ use crate::scene::draw::path::{Path, PathSegment, Point, Rect, pt};
 use crate::scene::draw::theme::Tone;
 use crate::scene::input::scene_input::SceneInput;
 use crate::scene::input::timestamps::own_timestamp;
-use beyond::NowPanel;
-use words::Labels;
+use labels::Labels;
+use now_panel::NowPanel;
 
 /// Draws the run up to the playhead at this size, in pixels.
 pub fn simple(input: &SceneInput<'_>, options: &Options, width: f32, height: f32) -> DisplayList {
@@ -91,22 +91,22 @@ pub fn simple(input: &SceneInput<'_>, options: &Options, width: f32, height: f32
     if !is_blank {
         lanes::draw(&mut list, input, &layout, &mut labels);
     }
-    ways::draw_answered_line(&mut list, input, options, &layout, &mut labels);
+    connectors::draw_answered_line(&mut list, input, options, &layout, &mut labels);
     messages::draw(&mut list, input, options, &layout, &mut labels);
     list.items.push(DrawItem::Pop);
     list.clip_hits(first_hit, &plot);
-    ways::draw(&mut list, options, &layout);
+    connectors::draw(&mut list, options, &layout);
     if !options.whole {
-        ways::draw_playhead(&mut list, &layout, &mut labels);
+        connectors::draw_playhead(&mut list, &layout, &mut labels);
     }
     events::draw(&mut list, input, options, &layout, &mut labels);
     if let Some(now) = &options.now_panel {
         (now.renderer.draw)(&mut list, input, now, &layout, &mut labels);
     } else if !layout.is_thumbnail() {
-        now::draw(&mut list, input, &layout, options.about.filter(|_| !options.answered), &mut labels);
+        discs::draw(&mut list, input, &layout, options.about.filter(|_| !options.answered), &mut labels);
     }
     cuts::draw(&mut list, input, options, &layout, &mut labels);
-    ways::draw_choices(&mut list, input, options, &layout, &mut labels);
+    connectors::draw_choices(&mut list, input, options, &layout, &mut labels);
     labels.draw(&mut list);
     list
 }
@@ -124,18 +124,18 @@ fn draw_now_panel(
     }
     let violation = violated::new_violation(input);
     violation.iter().for_each(|violation| violated::draw_conflict_line(list, layout, violation));
-    now::draw(list, input, layout, None, labels);
+    discs::draw(list, input, layout, None, labels);
     match (&layout.now_panel, &violation) {
-        (NowPanel::Rows, None) => beside::draw(list, input, now, layout),
+        (NowPanel::Rows, None) => panel_rows::draw(list, input, now, layout),
         (NowPanel::Rows, Some(violation)) => violated::draw(list, input, now, layout, violation),
         (NowPanel::Shape(shape), violation) => {
             match violation {
-                None => beside::draw_heading(list, input, now, layout, (false, true)),
+                None => panel_rows::draw_heading(list, input, now, layout, (false, true)),
                 Some(violation) => violated::draw_as_heading(list, input, now, layout, violation),
             }
             shape::draw(list, input, layout, shape);
         }
-        (NowPanel::Grid(grid), _) => field::draw(list, input, layout, grid),
+        (NowPanel::Grid(grid), _) => process_grid::draw(list, input, layout, grid),
     }
     if let Some(fault) = &now.preview {
         preview::draw(list, input, layout, fault);
@@ -153,7 +153,7 @@ fn timestamp_text(input: &SceneInput<'_>, event: u32) -> Option<String> {
 
 /// An event in the fewest words: “asks for votes”, “crashes”.
 pub fn event_text(input: &SceneInput<'_>, event: u32) -> String {
-    input.recording.row(event).map_or(String::new(), |row| words::describe_event(input, event, row))
+    input.recording.row(event).map_or(String::new(), |row| labels::describe_event(input, event, row))
 }
 
 /// The hairline over the sheet.

@@ -1,7 +1,7 @@
 //! Options of a simple picture: everything that it shows besides the run itself.
 
+use super::labels::Labels;
 use super::layout::Layout;
-use super::words::Labels;
 use crate::faults::Fault;
 use crate::model::{Map, ProcessId, Set};
 use crate::scene::draw::display_list::{DisplayList, HitTarget};

@@ -1,9 +1,9 @@
 //! Ring or tree of an algorithm, right of the playhead: the discs of the processes, and the messages between them.
 
 use super::curve::Curve;
+use super::discs::{DiscPlacement, draw_process};
 use super::layout::Layout;
 use super::messages::progress;
-use super::now::{DiscPlacement, draw_process};
 use super::{ring, tree};
 use crate::model::ProcessId;
 use crate::scene::draw::display_list::{DisplayList, HitShape, HitTarget, Stroke, Text};

@@ -1,11 +1,11 @@
 //! The event that violates a property. The panel right of the playhead shows the values that the property read, with
 //! the conflicting ones highlighted, and a red line on the playhead joins the conflicting processes.
 
-use super::beside::{draw_heading_text, heading_anchor, held_area};
-use super::held::draw_held;
+use super::holdings::draw_held;
+use super::labels::split_in_two;
 use super::layout::Layout;
 use super::options::NowPanelOptions;
-use super::words::split_in_two;
+use super::panel_rows::{draw_heading_text, heading_anchor, held_area};
 use crate::model::ProcessId;
 use crate::scene::draw::display_list::{DisplayList, DrawItem, Fill, Glyph, Stroke, Text};
 use crate::scene::draw::glyph::GlyphKind;

@@ -2,6 +2,6 @@
 
 pub(in crate::session) mod acts;
 pub(in crate::session) mod follow;
-pub(in crate::session) mod handed;
+pub(in crate::session) mod submission;
 pub(in crate::session) mod learning;
 pub(in crate::session) mod view;

@@ -2,7 +2,7 @@
 
 use super::browser;
 use crate::session::{PresentMessage, Session, SessionMessage, ViewMessage};
-use crate::ui::entrance;
+use crate::ui::calm;
 use crate::ui::layout::presentation;
 
 /// Preferences before a message, to find out afterwards which of them it changed.
@@ -28,7 +28,7 @@ impl PreferenceChanges {
             was_presenting: session.view.presenting.is_some(),
             advances_presentation: matches!(message, SessionMessage::Present(PresentMessage::On)),
             lesson_changes: session.workspace.learning.noted,
-            was_simple: entrance::is_simple(session),
+            was_simple: calm::is_simple(session),
         }
     }
 
@@ -45,11 +45,7 @@ impl PreferenceChanges {
             browser::store_lessons(&session.workspace.learning.progress.write());
         }
         // Nor is the view that a presentation shows.
-        if entrance::is_simple(session) != self.was_simple
-            && !presenting
-            && !self.was_presenting
-            && !session.is_writing()
-        {
+        if calm::is_simple(session) != self.was_simple && !presenting && !self.was_presenting && !session.is_writing() {
             browser::store_view(!self.was_simple);
         }
         if presenting != self.was_presenting {

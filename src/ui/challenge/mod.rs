@@ -8,8 +8,8 @@ pub use heading::act_count_text;
 use yew::prelude::*;
 
 use super::browser::sheets;
-use super::entrance::WatchParts;
-use super::{room, watch, write};
+use super::calm::WatchParts;
+use super::{audience, watch, write};
 use crate::session::{ChallengeView, Phase, Session, SessionMessage};
 
 /// The styles of challenges and of their list.
@@ -18,7 +18,7 @@ pub const STYLES: &str = include_str!("../../../static/challenge.css");
 /// The parts of the page for a run that is watched: that of a challenge if one is open.
 pub fn watch_parts(session: &Session, dispatch: &Callback<SessionMessage>) -> Option<WatchParts> {
     let Some(view) = session.challenge_view().filter(|_| session.view.presenting.is_none()) else {
-        return room::exercise_parts(session).or_else(|| write::watch_parts(session, dispatch));
+        return audience::exercise_parts(session).or_else(|| write::watch_parts(session, dispatch));
     };
     let watch = session.watch_view()?;
     sheets::adopt_styles(STYLES);

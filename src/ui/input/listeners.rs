@@ -11,11 +11,11 @@ use crate::session::{PanelMessage, PlaybackMessage, QuestionMessage, ReadMessage
 use crate::ui::app::{App, AppMessage, SharedSession};
 use crate::ui::browser::browser;
 use crate::ui::browser::browser::{listen, listen_in_phase};
+use crate::ui::calm::CalmPicture;
 use crate::ui::canvas::animation::AnimationLoop;
 use crate::ui::canvas::canvases::Canvases;
 use crate::ui::canvas::motion::is_playing_to_question;
 use crate::ui::canvas::{colours, export};
-use crate::ui::entrance::CalmPicture;
 use crate::ui::tools;
 
 /// Listener to events of the browser, until it is dropped.

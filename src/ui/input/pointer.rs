@@ -15,8 +15,8 @@ use crate::session::{
 };
 use crate::ui::app::{App, AppMessage};
 use crate::ui::browser::browser;
+use crate::ui::calm;
 use crate::ui::canvas::canvases::CanvasId;
-use crate::ui::entrance;
 use crate::ui::layout::presentation;
 use crate::ui::widgets::tooltip;
 
@@ -117,7 +117,7 @@ impl App {
         let link_hit = || self.calm_picture.borrow().as_ref().and_then(|sheet| sheet.link_at(x, y));
         let hit = mark.as_ref().map(|(id, _)| *id);
         let hit = hit.filter(|id| !id.is_ground()).or_else(link_hit).or(hit);
-        let answer = hit.and_then(|id| entrance::click_message(&self.session.borrow(), id));
+        let answer = hit.and_then(|id| calm::click_message(&self.session.borrow(), id));
         let answer = answer.or_else(|| self.move_cut_message(x, y));
         let has_choices = matches!(hit, Some(HitTarget::Message(_))) && self.session.borrow().is_watched();
         if let Some(before) =

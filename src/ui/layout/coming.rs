@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use super::header::emit;
 use crate::session::{LoadingView, QuestionMessage, SessionMessage, Shown};
-use crate::ui::entrance;
+use crate::ui::calm;
 
 /// The title that the run will have, over an empty picture.
 pub fn loading_page(
@@ -30,7 +30,7 @@ pub fn loading_page(
                     }
                 </div>
             </main>
-            if has_top_bar { { entrance::top_bar(session, dispatch) } }
+            if has_top_bar { { calm::top_bar(session, dispatch) } }
         </>
     }
 }

@@ -2,7 +2,7 @@
 
 mod beat;
 mod challenges;
-mod handed;
+mod submission;
 mod lectures;
 mod list;
 
@@ -17,9 +17,9 @@ use crate::session::{Session, SessionMessage};
 /// Panel of Learn: a submitted solution if there is one, else the lessons or the challenges.
 pub fn panel(session: &Session, link: &Scope<App>, dispatch: &Callback<SessionMessage>) -> Html {
     match (session.class_view(), session.lecture_view(), session.lesson_end()) {
-        (Some(view), ..) => handed::submissions(&view, dispatch),
+        (Some(view), ..) => submission::submissions(&view, dispatch),
         (None, Some(view), _) => lectures::lecture_details(&view, link, dispatch),
-        (None, None, Some(view)) => handed::lesson_summary(session, &view, link, dispatch),
+        (None, None, Some(view)) => submission::lesson_summary(session, &view, link, dispatch),
         (None, None, None) if session.workspace.challenges.is_listed => {
             html! { <>{ challenges::tabs(session, dispatch) }{ challenges::challenges(session, dispatch) }</> }
         }
@@ -27,7 +27,7 @@ pub fn panel(session: &Session, link: &Scope<App>, dispatch: &Callback<SessionMe
             <>
                 { challenges::tabs(session, dispatch) }
                 { list::lessons(session, link, dispatch) }
-                { handed::paste_form(dispatch) }
+                { submission::paste_form(dispatch) }
                 { lectures::lectures(session, dispatch) }
             </>
         },

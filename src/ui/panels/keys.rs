@@ -13,7 +13,7 @@ use crate::ui::app::{App, AppMessage};
 use crate::ui::browser::{browser, focus};
 use crate::ui::layout::header::emit;
 use crate::ui::widgets::icon::icon;
-use crate::ui::{entrance, explore};
+use crate::ui::{calm, explore};
 
 impl App {
     /// Message that a key sends here and now, unless the key is not meant for the page.
@@ -69,7 +69,7 @@ impl App {
             return session.key(&key, event.shift_key()).filter(|message| matches!(message, SessionMessage::Panel(_)));
         }
         match self.is_simple() {
-            true => entrance::key_message(&session, &key, event.shift_key()),
+            true => calm::key_message(&session, &key, event.shift_key()),
             false => session.key(&key, event.shift_key()),
         }
     }

@@ -11,8 +11,8 @@ use crate::scene::draw::glyph::GlyphKind;
 use crate::session::{ExerciseMessage, Panel, PanelMessage, RunMessage, Session, Shown};
 use crate::ui::app::{App, AppMessage};
 use crate::ui::browser::{address, browser};
+use crate::ui::calm::is_simple;
 use crate::ui::canvas::export;
-use crate::ui::entrance::is_simple;
 use crate::ui::layout::header::text_button;
 use crate::ui::widgets::icon::icon;
 

@@ -7,7 +7,7 @@ use crate::scene::draw::glyph::GlyphKind;
 use crate::session::{
     BranchMessage, MilestoneView, PlaybackMessage, SessionMessage, Shown, TouchChoice, ViewMessage, WatchView,
 };
-use crate::ui::entrance::playback_button;
+use crate::ui::calm::playback_button;
 use crate::ui::layout::header::emit;
 use crate::ui::widgets::icon::{icon, sized_icon};
 use crate::ui::widgets::menu;

@@ -18,7 +18,7 @@ use crate::session::{
     LabMessage, Panel, PanelMessage, PlaybackMessage, SelectionMessage, Session, SessionMessage, Shown, SuggestionView,
     SummaryView, TouchChoice, ViewMessage, WatchView, WriteMessage, equivalent_program,
 };
-use crate::ui::entrance::WatchParts;
+use crate::ui::calm::WatchParts;
 use crate::ui::layout::code::listing;
 use crate::ui::layout::header::emit;
 use crate::ui::widgets::icon::{icon, sized_icon};

@@ -12,10 +12,10 @@ use super::sweep_runner::SweepRunner;
 use crate::session::{OpenMessage, PanelMessage, RunMessage, SessionMessage};
 use crate::ui::api::check_api;
 use crate::ui::app::SharedSession;
+use crate::ui::audience::notes;
 use crate::ui::browser::browser;
 use crate::ui::browser::files::PendingFiles;
 use crate::ui::browser::texts;
-use crate::ui::room::notes;
 use crate::ui::tools;
 
 /// Jobs that are under way. Dropping one stops it.

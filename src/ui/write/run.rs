@@ -11,7 +11,7 @@ use crate::session::{
     WriteMessage, WriteView,
 };
 use crate::ui::browser::browser;
-use crate::ui::entrance::WatchParts;
+use crate::ui::calm::WatchParts;
 use crate::ui::layout::header::emit;
 use crate::ui::layout::property::status_icon;
 use crate::ui::panels::check::format_thousands;

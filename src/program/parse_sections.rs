@@ -2,11 +2,11 @@
 
 use super::cursor::{Cursor, ParseResult, fail};
 use super::datum::Datum;
+use super::keywords::{ASSUMPTIONS, Assumption, CLIENT_OBJECTS, ROLE_STYLES, foreign_word_hint, join_names, look_up};
 use super::lexer::{self, Token, TokenLine};
 use super::limits::{MAX_DECLARATIONS, MAX_MISTAKES};
-use super::lines::{BlockParser, start_location};
 use super::mistake::{Mistake, Problem, SourceLocation, sort_and_dedup};
-use super::phrases::{ASSUMPTIONS, Assumption, CLIENT_OBJECTS, ROLE_STYLES, foreign_word_hint, join_names, look_up};
+use super::parse_statements::{BlockParser, start_location};
 use super::suggestion::nearest_name;
 use super::syntax::{
     Expr, ExprKind, Function, Handler, Local, MessageHandler, Name, ParameterDeclaration, Program, PropertyDeclaration,

@@ -17,10 +17,10 @@ use crate::ui::canvas::motion::Motion;
 use crate::ui::canvas::surface::Surface;
 use crate::ui::tools;
 
-/// Media query for windows in which time runs down. `static/entrance.css` has the same.
+/// Media query for windows in which time runs down. `static/calm.css` has the same.
 const NARROW_WINDOW_QUERY: &str = "(max-width: 720px)";
 
-/// Media query for windows in which the answers stand above the picture. `static/entrance.css` has the same.
+/// Media query for windows in which the answers stand above the picture. `static/calm.css` has the same.
 const LOW_WINDOW_QUERY: &str = "(max-width: 720px) and (max-height: 460px)";
 
 /// The size of a handle's element, in pixels.

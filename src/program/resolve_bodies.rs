@@ -2,8 +2,8 @@
 
 use super::cursor::{ParseResult, fail};
 use super::datum::Datum;
+use super::keywords::{BUILTINS, Builtin, Comparison, foreign_word_hint};
 use super::mistake::{Problem, SourceLocation};
-use super::phrases::{BUILTINS, Builtin, Comparison, foreign_word_hint};
 use super::scope::{Region, Scope, index_of};
 use super::suggestion::nearest_name;
 use super::syntax::{Comprehension, Expr, ExprKind, Name, Statement, StatementKind, Storage, Target};

@@ -56,7 +56,7 @@ pub fn page(
     let label = format!("{} up to now", session.card().name);
     // Before its event a question waits.
     let waits = question.is_some_and(|question| question.phase == Phase::Open && session.is_away_from(question));
-    // The keyboard comes to the answers first, and to the top line last; `static/entrance.css` puts that above all.
+    // The keyboard comes to the answers first, and to the top line last; `static/calm.css` puts that above all.
     html! {
         <>
             <main class="question">

@@ -2,9 +2,9 @@
 
 use super::cursor::{Cursor, ParseResult, fail};
 use super::datum::Datum;
+use super::keywords::{BUILTINS, METHODS, Method, foreign_word_hint, look_up};
 use super::lexer::Token;
 use super::mistake::Problem;
-use super::phrases::{BUILTINS, METHODS, Method, foreign_word_hint, look_up};
 use super::syntax::{CollectionForm, Comprehension, ComprehensionLoop, Expr, ExprKind, Local, Name, Storage, Target};
 use crate::model::ProcessId;
 

@@ -1,8 +1,8 @@
 //! Grading an answer: the run goes on until it shows what is right.
 
+use super::answer::{GivenAnswer, GradedAnswer, OfferedValue};
 use super::event::{Event, Pattern, indications_at};
 use super::form::{Note, Question};
-use super::given::{GivenAnswer, GradedAnswer, OfferedValue};
 use super::judge::{ConditionResult, Judge};
 use super::measure::AnswerRule;
 use crate::trace::Recording;

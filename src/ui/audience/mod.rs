@@ -9,7 +9,7 @@ use yew::prelude::*;
 use crate::paint::qr::full_screen_qr_code;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::{LectureMessage, PresentMessage, Session, SessionMessage, Shown, VotesView};
-use crate::ui::entrance::WatchParts;
+use crate::ui::calm::WatchParts;
 use crate::ui::layout::header::{button, emit};
 use crate::ui::panels::share;
 use crate::ui::widgets::icon::icon;

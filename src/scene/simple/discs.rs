@@ -1,7 +1,7 @@
 //! Process discs on the playhead, each at the end of its lane.
 
+use super::labels::Labels;
 use super::layout::Layout;
-use super::words::Labels;
 use crate::model::{ProcessId, RoleStyle};
 use crate::scene::draw::display_list::{Dash, DisplayList, Fill, Glyph, HitShape, HitTarget, Stroke, Text};
 use crate::scene::draw::glyph::GlyphKind;

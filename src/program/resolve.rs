@@ -1,8 +1,8 @@
 //! Name resolution of a whole program: every name has one meaning, and effects occur only where they are allowed.
 
+use super::keywords::{BUILTINS, BuiltinName, look_up};
 use super::limits::MAX_MISTAKES;
 use super::mistake::{Mistake, Problem, SourceLocation, sort_and_dedup};
-use super::phrases::{BUILTINS, BuiltinName, look_up};
 use super::scope::{Declarations, Needs, Region, Scope};
 use super::syntax::{Expr, ExprKind, Handler, Name, Program, Statement, StatementKind, Storage};
 

@@ -3,8 +3,8 @@
 use super::collections::{combine_collections, get_item, slice_list};
 use super::datum::Datum;
 use super::interpreter::{EvalResult, Interpreter, runtime_error};
+use super::keywords::{BuiltinName, Comparison, Operator};
 use super::mistake::{Problem, SourceLocation};
-use super::phrases::{BuiltinName, Comparison, Operator};
 use super::syntax::{CollectionForm, Comprehension, Expr, ExprKind, Name, Storage};
 use crate::model::{Map, ProcessId};
 

@@ -2,10 +2,10 @@
 
 use super::cursor::{Cursor, ParseResult, fail};
 use super::datum::Datum;
+use super::keywords::{COMPARISONS, Comparison, OPERATORS, foreign_word_hint, look_up};
 use super::lexer::Token;
 use super::limits::MAX_POSTFIX_CHAIN;
 use super::mistake::Problem;
-use super::phrases::{COMPARISONS, Comparison, OPERATORS, foreign_word_hint, look_up};
 use super::syntax::{Expr, ExprKind};
 
 impl Cursor<'_, '_> {

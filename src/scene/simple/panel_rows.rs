@@ -1,12 +1,12 @@
 //! The now panel, right of the playhead: what each process still waits for, and what it holds.
 //!
 //! A timer is a line that shortens, on one scale for all, so that the shortest is seen at once. What a process holds is drawn
-//! in `held.rs`.
+//! in `holdings.rs`.
 
-use super::held::{HeldArea, draw_held};
+use super::holdings::{HeldArea, draw_held};
+use super::labels::split_in_two;
 use super::layout::Layout;
 use super::options::NowPanelOptions;
-use super::words::split_in_two;
 use crate::model::ProcessId;
 use crate::scene::draw::display_list::{DisplayList, Glyph, Stroke, Text};
 use crate::scene::draw::glyph::GlyphKind;

@@ -1,8 +1,8 @@
 //! Grid of all processes right of the playhead, and above it how many are in each state.
 
-use super::beyond::ProcessGrid;
+use super::discs::{draw_name, role_style};
 use super::layout::Layout;
-use super::now::{draw_name, role_style};
+use super::now_panel::ProcessGrid;
 use crate::model::{ProcessId, Role, RoleStyle};
 use crate::scene::draw::display_list::{DisplayList, Fill, Hatch, HitShape, HitTarget, Stroke, Text};
 use crate::scene::draw::path::{Point, pt};

@@ -2,7 +2,7 @@
 //! in a violation.
 
 use super::algorithm::ProgramAlgorithm;
-use super::kept::intern_bounded;
+use super::interning::intern_bounded;
 use super::process::{ProcessState, initial_values};
 use crate::model::ProcessId;
 use crate::program::Datum;

@@ -1,10 +1,10 @@
 //! The playhead, the connectors from it to the answer buttons, and the marks of what may be chosen in the picture
 //! itself.
 
+use super::labels::Labels;
 use super::layout::Layout;
 use super::options::{Line, Options};
 use super::s_curve;
-use super::words::Labels;
 use crate::scene::draw::display_list::{Dash, DisplayList, Fill, HitShape, HitTarget, Stroke, Text};
 use crate::scene::draw::path::{Path, Point, Rect, pt};
 use crate::scene::draw::text::{Font, FontWeight};

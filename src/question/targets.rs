@@ -1,7 +1,7 @@
 //! Marks of the picture that stand for answers on offer.
 
+use super::answer::OfferedValue;
 use super::form::Question;
-use super::given::OfferedValue;
 use super::judge::Judge;
 use crate::model::ProcessId;
 use crate::trace::Recording;

@@ -6,7 +6,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::beat::Lesson;
-use super::mark::{Grade, Work};
+use super::grading::{Grade, Work};
 use super::packed::{PackedError, pack, unpack};
 use crate::question::Questions;
 

@@ -1,11 +1,11 @@
 //! Parser of statements and their indented blocks.
 
-use super::atoms::{is_keyword, to_target};
 use super::cursor::{Cursor, ParseResult, fail};
+use super::keywords::{COMPOUND_ASSIGNMENTS, foreign_word_hint, look_up};
 use super::lexer::{Token, TokenLine};
 use super::limits::{MAX_BLOCK_DEPTH, MAX_MISTAKES};
 use super::mistake::{Mistake, Problem, SourceLocation};
-use super::phrases::{COMPOUND_ASSIGNMENTS, foreign_word_hint, look_up};
+use super::parse_atoms::{is_keyword, to_target};
 use super::syntax::{Expr, ExprKind, Statement, StatementKind, Target};
 
 /// Keywords that begin a top-level section, unless the line assigns to a variable of that name.
