@@ -17,7 +17,7 @@ const BEST_COMPRESSION: u8 = 10;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Error)]
 pub enum PackedError {
     #[error("the link is longer than {MAX_LINK_CHARS} characters, which none of Orrery's is")]
-    TooLong,
+    Long,
     #[error("the link is damaged; ask for it again")]
     Damaged,
 }
@@ -38,7 +38,7 @@ pub fn unpack<T: DeserializeOwned>(prefix: &str, text: &str) -> Result<T, Packed
 /// Reads what stands behind the prefix.
 pub fn unpack_body<T: DeserializeOwned>(body: &str) -> Result<T, PackedError> {
     if body.len() > MAX_LINK_CHARS {
-        return Err(PackedError::TooLong);
+        return Err(PackedError::Long);
     }
     let bytes = URL_SAFE_NO_PAD.decode(body).map_err(|_| PackedError::Damaged)?;
     let text = decompress_to_vec_with_limit(&bytes, MAX_INFLATED_BYTES).map_err(|_| PackedError::Damaged)?;
