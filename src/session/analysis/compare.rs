@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use crate::document::Density;
-use crate::model::{IndicationKind, ProcessId};
+use crate::model::ProcessId;
 use crate::scene::diagram::compare::{ComparedMoments, FOLD, compare, overlay};
 use crate::scene::draw::display_list::{DisplayList, HitTarget};
 use crate::scene::draw::text::FontTable;
@@ -12,10 +12,10 @@ use crate::scene::input::scene_input::{AbandonedFuture, SceneInput, Selection};
 use crate::scene::input::time_scale::{TimeAxis, TimeScale};
 use crate::scene::words::sentence::{self, with_full_stop};
 use crate::session::DiagramExtent;
+use crate::session::analysis::divergence::{RUN_NAMES, explain_divergence};
 use crate::session::message::SessionMessage;
 use crate::session::session::Session;
 use crate::session::shown::Shown;
-use crate::sim::EventRow;
 use crate::trace::{Alignment, ComparedSide, EventMatch, RunComparison};
 
 /// Beginning of the notice after a fork, unless it is known what comes of it.
@@ -23,8 +23,6 @@ const PAST_CHANGED_NOTICE: &str = "You changed the past.";
 
 /// Most rows in the table of differences.
 const MAX_ROWS: usize = 60;
-/// Names of the two runs. Letters would look like processes.
-const RUN_NAMES: [&str; 2] = ["run 1", "run 2"];
 /// Number of events that can be compared anew in each frame without a noticeable delay.
 const MAX_COMPARED_PER_FRAME: u32 = 2_000;
 
@@ -295,7 +293,7 @@ impl Shown {
             differences,
             more,
             twins: knowledge,
-            explained: setup.explained.then(|| explanation(comparison, recordings)),
+            explained: setup.explained.then(|| explain_divergence(comparison, recordings)),
             cut: recordings.iter().any(|recording| recording.last() > last_compared),
         })
     }
@@ -547,56 +545,4 @@ impl ComparisonCache {
             comparison,
         }
     }
-}
-
-/// Whether an event is a decision, for the question why the runs differ.
-fn is_decision(row: &EventRow) -> bool {
-    matches!(
-        row.mark,
-        Some(IndicationKind::Decide | IndicationKind::Abort | IndicationKind::Elected | IndicationKind::Enter)
-    )
-}
-
-/// From the divergence to the first decision that differs, in sentences.
-fn explanation(comparison: &RunComparison, recordings: [&crate::trace::Recording; 2]) -> Vec<String> {
-    let is_significant = |row: &EventRow| row.mark.is_some_and(|mark| mark != IndicationKind::Note);
-    let decision = comparison.first_different(recordings, is_decision);
-    let decision = decision.or_else(|| comparison.first_different(recordings, is_significant));
-    let base = comparison.base;
-    let mut sentences = vec![format!("Both are one run up to step {base}.")];
-    for side in [0, 1] {
-        let first = sentence::event(recordings[side], base + 1);
-        if !first.is_empty() {
-            sentences.push(format!("In {}, step {}: {}", RUN_NAMES[side], base + 1, with_full_stop(first)));
-        }
-    }
-    let Some((side, target)) = decision else {
-        sentences.push("No decision differs, as far as both are recorded.".to_owned());
-        return sentences;
-    };
-    let (own, other) = (RUN_NAMES[side], RUN_NAMES[1 - side]);
-    let event =
-        |event: u32| format!("in {own}, step {event}: {}", with_full_stop(sentence::event(recordings[side], event)));
-    if let Some(why) = comparison.explain(recordings, side, target) {
-        let mut last_listed = base + 1;
-        let path =
-            std::iter::once(why.root.event).chain(why.hops.iter().flat_map(|hop| [hop.sent.event, hop.received.event]));
-        for step in path {
-            if step > last_listed && step != target {
-                sentences.push(format!("Then {}", event(step)));
-                last_listed = step;
-            }
-        }
-    }
-    sentences.push(format!("So {}", event(target)));
-    sentences.push(match comparison.pairing(side, target).other() {
-        Some(there) => {
-            format!(
-                "In {other} it comes out differently, at step {there}: {}",
-                with_full_stop(sentence::event(recordings[1 - side], there))
-            )
-        }
-        None => format!("In {other} this does not happen, as far as it is recorded."),
-    });
-    sentences
 }

@@ -8,6 +8,7 @@ pub(in crate::session) mod explanation;
 #[cfg(test)]
 mod compare_tests;
 pub(in crate::session) mod cut;
+mod divergence;
 pub(in crate::session) mod history;
 pub(in crate::session) mod slide;
 pub(in crate::session) mod sweep;
