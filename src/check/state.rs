@@ -12,16 +12,17 @@ use crate::sim::World;
 pub struct SearchState {
     pub world: World,
     pub budget: Budget,
-    pub(super) processes: Vec<u64>,
+    pub(super) process_digests: Vec<u64>,
     pub(super) messages: Vec<NamedMessage>,
-    pub(super) surroundings: u64,
+    /// Fingerprint of what belongs to no process and no message, such as the observers.
+    pub(super) surroundings_digest: u64,
 }
 
 /// Message in flight, with its name in the search. Messages stand in the order of sending.
 #[derive(Clone, Copy)]
 pub(super) struct NamedMessage {
     pub fingerprint: u64,
-    /// Name by content. Where links keep order, the place on the link is part of it.
+    /// Name by content. Where links keep order, the number of messages ahead on the link is part of it.
     pub name: u64,
     pub serial: u32,
     pub id: MessageId,

@@ -2,7 +2,7 @@
 
 use std::io::{self, Write};
 
-use crate::model::shown;
+use crate::model::escape_controls;
 
 /// Outcome of a command that succeeded.
 pub enum ExitOutcome {
@@ -13,7 +13,7 @@ pub enum ExitOutcome {
     Undecided,
 }
 
-/// A sentence on standard error. If nobody listens there, there is nobody to tell.
-pub fn say(sentence: &str) {
-    let _unheard = writeln!(io::stderr(), "{}", shown(sentence));
+/// Prints a line on standard error, with hidden characters escaped. A failure to write is ignored.
+pub fn print_stderr(sentence: &str) {
+    let _ignored = writeln!(io::stderr(), "{}", escape_controls(sentence));
 }

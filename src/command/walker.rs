@@ -36,22 +36,25 @@ impl RunWalker {
     }
 
     /// The event at which the walk stands.
-    pub fn here(&mut self) -> WalkedEvent<'_> {
+    pub fn current_event(&mut self) -> WalkedEvent<'_> {
         let RunWalker { recording, step, scan, event, .. } = self;
-        let stamps =
-            scan.next(&step.row, |process| recording.clock(*event, process).0, |serial| recording.carries(serial));
+        let stamps = scan.next(
+            &step.row,
+            |process| recording.clock(*event, process).0,
+            |serial| recording.sent_message_info(serial),
+        );
         WalkedEvent { event: *event, row: &step.row, step, recording, stamps }
     }
 
     /// One event further, unless nothing can happen or it would be later than `until`.
-    pub fn next(&mut self, until: Time) -> bool {
+    pub fn advance(&mut self, until: Time) -> bool {
         let next = self.event + 1;
         if !self.recording.record_to(next + 1) || self.recording.row(next).is_none_or(|row| row.at > until) {
             return false;
         }
         let decisions = self.recording.decisions();
         let decision = decisions.binary_search_by_key(&self.event, |decision| decision.after).ok();
-        let done = match decision.map(|place| &decisions[place].action) {
+        let done = match decision.map(|index| &decisions[index].action) {
             Some(action) => self.world.apply(action, Cause::User, &mut self.step).is_ok(),
             None => self.world.advance(&mut self.step),
         };
@@ -62,7 +65,7 @@ impl RunWalker {
 
     /// Whether the run ends here because its program has worked for too long.
     pub fn is_exhausted(&self) -> bool {
-        self.recording.is_exhausted()
+        self.recording.is_out_of_fuel()
     }
 
     pub fn world(&self) -> &World {
@@ -81,7 +84,7 @@ impl WalkedEvent<'_> {
     }
 
     /// Physical clock of the event's process, in microseconds.
-    pub fn physical(&self) -> Option<u64> {
+    pub fn physical_clock_us(&self) -> Option<u64> {
         let process = self.stamps.and(self.row.at_process())?;
         Some(self.recording.clock(self.event, process).0)
     }

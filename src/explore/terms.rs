@@ -6,22 +6,23 @@ use super::concepts::{Concept, Glossary};
 pub type Piece<'a> = (&'a str, Option<Concept>);
 
 impl Glossary {
-    /// The text in pieces. A concept is found by its name, in the singular or the plural, and only where it stands first.
+    /// Splits a text into plain pieces and names of concepts. A concept is found in the singular or the plural, at its
+    /// first occurrence only.
     pub fn terms<'a>(&self, text: &'a str) -> Vec<Piece<'a>> {
-        // Places stay the same: only ASCII letters change.
+        // Byte offsets stay the same: only ASCII letters change.
         let plain = text.to_ascii_lowercase();
         let mut found: Vec<(usize, usize, Concept)> = Vec::new();
         let mut concepts: Vec<Concept> = self.concepts().collect();
-        // “Perfect failure detector” is more than “failure detector”.
+        // Longest first, so that “perfect failure detector” wins over “failure detector”.
         concepts.sort_by_key(|concept| std::cmp::Reverse(concept.name.len()));
         for concept in concepts {
-            // “Safety and liveness” explains each of both, “Concurrent events” also “They are concurrent”.
+            // “Safety and liveness” matches either word, and “Concurrent events” also “They are concurrent”.
             let names = concept.name.to_ascii_lowercase();
             let names = names.split(" and ").map(|name| name.strip_suffix(" events").unwrap_or(name));
             // “Happened-before” is a noun; in a sentence one event happened before another.
             let named: Vec<_> = names
                 .flat_map(|name| [name.to_owned(), name.replace('-', " ")])
-                .flat_map(|name| places(&plain, &name))
+                .flat_map(|name| occurrences(&plain, &name))
                 .collect();
             let free = |(from, to): &(usize, usize)| !found.iter().any(|(start, end, _)| from < end && start < to);
             if let Some((from, to)) = named.into_iter().find(free) {
@@ -41,15 +42,15 @@ impl Glossary {
 }
 
 /// Where a name stands as whole words, with the ending of a plural.
-fn places(text: &str, name: &str) -> Vec<(usize, usize)> {
+fn occurrences(text: &str, name: &str) -> Vec<(usize, usize)> {
     let is_inside = |letter: Option<char>| letter.is_some_and(|letter| letter.is_alphanumeric() || letter == '-');
-    let place = |(from, _): (usize, &str)| {
+    let whole_word_range = |(from, _): (usize, &str)| {
         let to = from + name.len();
         let to = if text[to..].starts_with('s') { to + 1 } else { to };
         let is_whole = !is_inside(text[..from].chars().next_back()) && !is_inside(text[to..].chars().next());
         is_whole.then_some((from, to))
     };
-    text.match_indices(name).filter_map(place).collect()
+    text.match_indices(name).filter_map(whole_word_range).collect()
 }
 
 #[cfg(test)]

@@ -8,6 +8,7 @@ use crate::model::ProcessId;
 use crate::sim::{DynAlgorithm, ScriptEntry, UnmetAssumption};
 use crate::trace::{BranchTree, Decision, KnownRun, Recording, ReorderRange};
 
+pub use crate::trace::MAX_COMPARED_EVENTS as MOST_COMPARED;
 pub use crate::trace::{
     Alignment as Align, BranchTree as Branches, ChunkedVec as Chunks, ComparedSide as Side,
     DifferenceCause as Explanation, EventMatch as Pairing, KnownRun as Known, LastHeard as Heard,
@@ -73,6 +74,6 @@ impl BranchTree {
         decisions: Vec<Decision>,
         script: Option<Vec<ScriptEntry>>,
     ) {
-        self.replace_branches(name, parent, from, decisions, script);
+        self.add_from_document(name, parent, from, decisions, script);
     }
 }

@@ -13,7 +13,7 @@ use crate::model::Map;
 pub const MAX_OPERATIONS: usize = 100_000;
 pub const MAX_CLIENTS: usize = 10_000;
 
-/// Outcome of an operation. There are three, never two.
+/// Outcome of an operation: it took effect, it did not, or that is unknown.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum OperationOutcome {
     /// Took effect, with its answer if the file gives one.
@@ -26,17 +26,17 @@ pub enum OperationOutcome {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Operation {
-    /// The place of its client in [`History::clients`].
+    /// Index of its client in [`History::clients`].
     pub client: u32,
     pub function: OperationKind,
     /// The object that it acts on, where there are several.
     pub key: Option<Datum>,
     pub argument: Datum,
     pub outcome: OperationOutcome,
-    /// The places of call and answer in the order of all events. Those of an interval that is open have no answer.
+    /// Indices of call and answer in the order of all events. An open operation has no answer.
     pub call: u32,
     pub answer: Option<u32>,
-    /// Times of call and answer, in the unit of the file; places if the file has no times.
+    /// Times of call and answer, in the unit of the file; indices of events if the file has no times.
     pub called_at: i64,
     pub answered_at: Option<i64>,
     /// Lines of call and answer in the file.
@@ -79,7 +79,7 @@ pub struct History {
 pub struct HistoryBuilder {
     history: History,
     clients: Map<String, u32>,
-    /// The open operation of each client, and whether it is known that nobody will ever know its end.
+    /// Open operation of each client, and whether it has been given up with an unknown outcome.
     open: Vec<Option<(u32, bool)>>,
 }
 
@@ -97,32 +97,32 @@ impl HistoryBuilder {
         at: Option<i64>,
         line: u32,
     ) -> Result<(), HistoryError> {
-        let place = match self.clients.get(client) {
-            Some(place) => *place,
+        let index = match self.clients.get(client) {
+            Some(index) => *index,
             None => {
                 if self.open.len() >= MAX_CLIENTS {
                     return Err(HistoryError::ManyClients { line, limit: MAX_CLIENTS });
                 }
                 self.open.push(None);
                 self.history.clients.push(client.to_owned());
-                let place = self.open.len() as u32 - 1;
-                self.clients.insert(client.to_owned(), place);
-                place
+                let index = self.open.len() as u32 - 1;
+                self.clients.insert(client.to_owned(), index);
+                index
             }
         };
         let operations = &mut self.history.operations;
-        if let Some((open, _)) = self.open[place as usize] {
+        if let Some((open, _)) = self.open[index as usize] {
             let open = operations[open as usize].line;
             return Err(HistoryError::Overlap { line, client: client.to_owned(), open });
         }
         if operations.len() >= MAX_OPERATIONS {
             return Err(HistoryError::ManyOperations { line, limit: MAX_OPERATIONS });
         }
-        self.open[place as usize] = Some((operations.len() as u32, false));
+        self.open[index as usize] = Some((operations.len() as u32, false));
         let call = self.history.events;
         self.history.events += 1;
         operations.push(Operation {
-            client: place,
+            client: index,
             function,
             key,
             argument,
@@ -139,10 +139,10 @@ impl HistoryBuilder {
 
     /// The operation that this client has open.
     pub fn pending(&self, client: &str, line: u32) -> Result<&Operation, HistoryError> {
-        let open = self.clients.get(client).and_then(|place| self.open[*place as usize]);
+        let open = self.clients.get(client).and_then(|index| self.open[*index as usize]);
         let unmatched = || HistoryError::Unmatched { line, client: client.to_owned() };
-        let open = open.filter(|(_, over)| !over);
-        open.map(|(place, _)| &self.history.operations[place as usize]).ok_or_else(unmatched)
+        let open = open.filter(|(_, given_up)| !given_up);
+        open.map(|(index, _)| &self.history.operations[index as usize]).ok_or_else(unmatched)
     }
 
     /// The client's open operation ends. One that ends as [`OperationOutcome::Open`] stays open, and its client calls no more.
@@ -153,13 +153,13 @@ impl HistoryBuilder {
         at: Option<i64>,
         line: u32,
     ) -> Result<(), HistoryError> {
-        let client_place = self.pending(client, line)?.client as usize;
-        let Some((place, _)) = self.open[client_place].take() else { return Ok(()) };
+        let client_index = self.pending(client, line)?.client as usize;
+        let Some((index, _)) = self.open[client_index].take() else { return Ok(()) };
         if outcome == OperationOutcome::Open {
-            self.open[client_place] = Some((place, true));
+            self.open[client_index] = Some((index, true));
             return Ok(());
         }
-        let operation = &mut self.history.operations[place as usize];
+        let operation = &mut self.history.operations[index as usize];
         operation.outcome = outcome;
         operation.answer = Some(self.history.events);
         operation.answered_at = Some(at.unwrap_or(self.history.events.into()));

@@ -1,60 +1,61 @@
 //! Programs: algorithms that people write as a text.
 //!
-//! [`read()`] turns a text into a [`Program`], or says all that is wrong with it. An [`Interpreter`] runs one event of one
-//! process and notes what the process asks for. `docs/language.md` describes the language.
+//! [`parse_program`] turns a text into a [`Program`], or says all that is wrong with it. An [`Interpreter`] runs one
+//! event of one process and collects its effects. `docs/language.md` describes the language.
 //!
-//! Read in this order: what a program consists of (`syntax.rs`), how a text becomes one (`lexer.rs`, `parts.rs`, `names.rs`),
+//! Read in this order: what a program consists of (`syntax.rs`), how a text becomes one (`lexer.rs`, `parse_sections.rs`, `resolve.rs`),
 //! its values (`datum.rs`), and how it runs (`interpreter.rs`).
 //!
-//! **Invariant:** no text makes the reader or the interpreter panic, and both end within the limits of `limits.rs`.
+//! **Invariant:** no text makes the parser or the interpreter panic, and both end within the limits of `limits.rs`.
 //!
 //! **Invariant:** a program runs in the same way on every machine: whole numbers and ordered collections only.
 
-mod atoms;
+mod parse_atoms;
 mod collections;
 mod cursor;
 mod datum;
-mod expressions;
-mod form;
+mod evaluate;
+mod detect;
 mod functions;
 mod interpreter;
 mod lexer;
 mod limits;
-mod lines;
-mod lookup;
+mod parse_statements;
+mod resolve_bodies;
 mod methods;
 mod mistake;
-mod names;
-mod parts;
-mod phrases;
-mod places;
+mod resolve;
+mod parse_sections;
+mod keywords;
+mod line_numbers;
 mod scope;
-mod statements;
+mod execute;
 mod suggestion;
 mod syntax;
-mod values;
+mod parse_expressions;
 
 #[cfg(test)]
 mod tests;
 
 pub use datum::Datum;
-pub use form::is_program;
-pub use interpreter::{Interpreter, Note, Outcome, Passage, ProgramEffect, Surroundings};
-pub use limits::MAX_TEXT;
-pub use mistake::{Mistake, Place, Problem};
-pub use phrases::ClientsObject;
-pub use suggestion::nearest;
+pub use detect::is_program;
+pub use interpreter::{Environment, EvalResult, Interpreter, LineTrace, ProgramEffect, TaggedValues};
+pub use keywords::ClientsObject;
+pub use limits::MAX_SOURCE_BYTES;
+pub use mistake::{Mistake, Problem, SourceLocation};
+pub use suggestion::nearest_name;
 pub use syntax::{
-    Handler, MessageHandler, ParameterDeclaration, Program, Promise, PromiseKind, RequestHandler, VariableDeclaration,
+    Handler, MessageHandler, ParameterDeclaration, Program, PropertyDeclaration, RequestHandler, TemporalOperator,
+    VariableDeclaration,
 };
 
 use serde::{Deserialize, Serialize};
 
 /// Id of every algorithm that follows a program.
-pub const ALGORITHM: &str = "program";
+pub const ALGORITHM_ID: &str = "program";
 
 /// Version of the language. A later version knows more forms; what an earlier one knows means the same in it.
-pub const LANGUAGE: u8 = 1;
+pub const LANGUAGE_VERSION: u8 = 1;
 
 /// Text of a program with the version of the language that it was written in, as a document keeps it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -65,24 +66,25 @@ pub struct ProgramText {
 }
 
 impl ProgramText {
-    /// Text in the language of today.
+    /// Text in the current version of the language.
     pub fn new(text: impl Into<String>) -> ProgramText {
-        ProgramText { language: LANGUAGE, text: text.into() }
+        ProgramText { language: LANGUAGE_VERSION, text: text.into() }
     }
 
-    /// Reads the program. The error lists the mistakes in the order of their places, twenty at most.
-    pub fn read(&self) -> Result<Program, Vec<Mistake>> {
-        if !(1..=LANGUAGE).contains(&self.language) {
-            let problem = Problem::Language { given: self.language };
-            return Err(vec![Mistake { place: Place::default(), problem }]);
+    /// Parses the program and resolves its names. The error lists the mistakes in source order, twenty at most.
+    pub fn parse(&self) -> Result<Program, Vec<Mistake>> {
+        if !(1..=LANGUAGE_VERSION).contains(&self.language) {
+            let problem = Problem::UnsupportedVersion { given: self.language };
+            return Err(vec![Mistake { place: SourceLocation::default(), problem }]);
         }
-        read(&self.text)
+        parse_program(&self.text)
     }
 }
 
-/// Reads a program in the language of today. The error lists the mistakes in the order of their places, twenty at most.
-pub fn read(text: &str) -> Result<Program, Vec<Mistake>> {
-    let mut program = parts::parse(text)?;
-    names::look_up(&mut program)?;
+/// Parses a program in the current version of the language and resolves its names. The error lists the mistakes in
+/// source order, twenty at most.
+pub fn parse_program(text: &str) -> Result<Program, Vec<Mistake>> {
+    let mut program = parse_sections::parse(text)?;
+    resolve::resolve_names(&mut program)?;
     Ok(program)
 }

@@ -6,18 +6,18 @@
 //! **Invariant:** what a program does wrong while it runs ends its process and violates the first property. It never panics.
 
 mod algorithm;
-mod beside;
+mod holdings;
 mod facts;
-mod kept;
+mod interning;
 mod planned;
 mod process;
 mod properties;
 mod settings;
 mod words;
 
-pub use algorithm::{algorithm, passages};
+pub use algorithm::{algorithm, trace_lines};
 pub use planned::{algorithm_of, program_of, validate_plan};
-pub use settings::{CARD, first_plan, title, validate};
+pub use settings::{CARD, default_plan, plan_title, validate};
 
 #[cfg(doc)]
 use crate::program::Program;

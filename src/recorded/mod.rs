@@ -3,12 +3,13 @@
 //! Each form is read into the same [`RecordedRun`]: events of processes in an order that respects causality, and the messages between
 //! them. `sim` runs it like any other. [`read`] recognises a form by its content. `docs/recorded-runs.md` describes all of them.
 //!
-//! **Invariant:** what is read is bounded first. What does not fit together becomes a remark at its place, and is never hidden.
+//! **Invariant:** input is checked against size limits first. An inconsistency becomes a remark on its line, and is
+//! never hidden.
 
 mod source;
-mod arrange;
+mod builder;
 mod clocks;
-mod code;
+mod embedded_source;
 mod consoles;
 mod drawing;
 mod edit;
@@ -39,14 +40,14 @@ mod zipkin;
 
 use std::cell::OnceCell;
 
-use crate::history::uncoloured;
-use crate::model::{NotText, decoded, unmarked};
+use crate::history::strip_ansi;
+use crate::model::{NotText, decode_text, strip_bom};
 
 #[doc(hidden)]
 pub use crate::former::recorded::*;
-pub use arrange::{RecordedError, RunBuilder};
-pub use drawing::READABLE;
-pub use edit::{Edit, edited};
+pub use builder::{RecordedError, RunBuilder};
+pub use drawing::UNKNOWN_FORMAT_ERROR;
+pub use edit::{Edit, apply_edit};
 pub use fields::{FieldNames, field_names};
 pub use lines::read_lines;
 pub use run::{
@@ -55,10 +56,10 @@ pub use run::{
 };
 use sequence::Dialect;
 pub use sequence::Language;
-pub use source::{MAX_FILES, Source};
-pub use stamps::{ClockRule, CountingRule, LogicalClock, Mark, Numbers, numbers};
+pub use source::{MAX_RECORD_BYTES, Source};
+pub use stamps::{ClockRule, CountingRule, LogicalClock, StampEntries, StampGrade, parse_stamp};
 pub use stored::Recorded;
-pub use text::{MAX_TEXT, read_text};
+pub use text::{MAX_DRAWING_BYTES, read_text};
 pub use write_lines::write_lines;
 pub use write_sequence::write_sequence;
 pub use write_text::{write_short_text, write_text};
@@ -69,11 +70,11 @@ pub fn file_text(bytes: Vec<u8>) -> Result<String, NotText> {
     if let Some(journal) = fressian::journal_text(&bytes) {
         return Ok(journal);
     }
-    // What a console printed may still say its colours.
-    decoded(bytes).map(|text| if text.contains("\u{1b}[") { uncoloured(&text).into_owned() } else { text })
+    // Console output may contain ANSI colour codes.
+    decode_text(bytes).map(|text| if text.contains("\u{1b}[") { strip_ansi(&text).into_owned() } else { text })
 }
 
-/// Form of a record.
+/// File format of a recorded run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RecordedForm {
     /// Spans of requests in JSON, as OpenTelemetry and Jaeger write them.
@@ -82,7 +83,7 @@ pub enum RecordedForm {
     Journal,
     /// Sequence diagram, alone or among other text.
     Sequence(Language),
-    /// Sequence diagram in the language of a site for them, which no line names.
+    /// Sequence diagram in the language of websequencediagrams.com or sequencediagram.org, which has no header line.
     WebSequence,
     /// Picture in TikZ that Orrery wrote.
     Tikz,
@@ -95,10 +96,10 @@ pub enum RecordedForm {
 }
 
 impl RecordedForm {
-    /// Form of a text, by its content.
+    /// Detects the format of a text by its content.
     pub fn of(text: &str) -> RecordedForm {
         let is_json = text.trim_start().starts_with(['{', '[']);
-        if let Some(first) = sequence::diagrams(text).first() {
+        if let Some(first) = sequence::find_diagrams(text).first() {
             let is_plantuml = first.dialect == Dialect::PlantUml;
             return match first.dialect {
                 Dialect::Web => RecordedForm::WebSequence,
@@ -106,25 +107,25 @@ impl RecordedForm {
             };
         }
         match () {
-            () if span_forms::is_spans(text) => RecordedForm::Spans,
+            () if span_forms::contains_spans(text) => RecordedForm::Spans,
             () if journal::is_journal(text) => RecordedForm::Journal,
             () if text.contains("\\begin{tikzpicture}") => RecordedForm::Tikz,
-            () if lines::is_lines(text) => RecordedForm::Lines,
-            () if logs::is_log(text) => RecordedForm::Log,
+            () if lines::is_json_lines(text) => RecordedForm::Lines,
+            () if logs::is_vector_clock_log(text) => RecordedForm::Log,
             () if !is_json && drawing::is_web_sequence(text) => RecordedForm::WebSequence,
             () => RecordedForm::Text,
         }
     }
 
-    /// Form of a text whose fields somebody has named.
+    /// Detects the format of a text, given the names of its JSON fields.
     pub fn named(text: &str, names: &FieldNames) -> RecordedForm {
-        RecordedForm::of(text).with_names(text, names)
+        RecordedForm::of(text).refine_by_fields(text, names)
     }
 
-    /// This form of a text, or JSON lines where it is none and has fields of these names.
-    pub(crate) fn with_names(self, text: &str, names: &FieldNames) -> RecordedForm {
+    /// Turns the fallback `Text` into `Lines` if the text has JSON objects with these field names.
+    pub(crate) fn refine_by_fields(self, text: &str, names: &FieldNames) -> RecordedForm {
         match self {
-            RecordedForm::Text if lines::has_fields(text, names) => RecordedForm::Lines,
+            RecordedForm::Text if lines::has_event_fields(text, names) => RecordedForm::Lines,
             form => form,
         }
     }
@@ -163,7 +164,7 @@ impl<'a> RecordInput<'a> {
 
     /// File without a byte order mark and without blanks at its ends.
     pub fn trimmed(name: &'a str, text: &'a str) -> RecordInput<'a> {
-        RecordInput::new(Source { name, text: unmarked(text).trim() })
+        RecordInput::new(Source { name, text: strip_bom(text).trim() })
     }
 
     /// Form of the text, recognised at the first call.
@@ -188,19 +189,19 @@ pub(crate) fn read_inputs(
     names: Option<&FieldNames>,
 ) -> Result<Vec<RecordedRun>, RecordedError> {
     let size: usize = inputs.iter().map(|input| input.source.text.len()).sum();
-    if size > MAX_FILES {
-        let text = format!("{} MB are more than the limit of {} MB: choose a part", size >> 20, MAX_FILES >> 20);
+    if size > MAX_RECORD_BYTES {
+        let text = format!("{} MB are more than the limit of {} MB: choose a part", size >> 20, MAX_RECORD_BYTES >> 20);
         return Err(RecordedError::Form(text));
     }
     let first = inputs.first().ok_or(RecordedError::Empty)?;
     let names = &names.cloned().unwrap_or_else(|| field_names(first.source.text, usize::MAX).0);
     let forms: Vec<RecordedForm> =
-        inputs.iter().map(|input| input.form().with_names(input.source.text, names)).collect();
+        inputs.iter().map(|input| input.form().refine_by_fields(input.source.text, names)).collect();
     // Other files may lie beside those of a run.
     let form = forms.iter().copied().find(|form| *form != RecordedForm::Text).unwrap_or(RecordedForm::Text);
     let (mut kept, mut others) = (Vec::new(), Vec::new());
-    for (RecordInput { source, .. }, other) in inputs.iter().zip(&forms) {
-        let is_part = *other == form && (form.may_be_in_several_files() || kept.is_empty());
+    for (RecordInput { source, .. }, input_form) in inputs.iter().zip(&forms) {
+        let is_part = *input_form == form && (form.may_be_in_several_files() || kept.is_empty());
         if is_part { kept.push(*source) } else { others.push(source.name) }
     }
     let mut runs = read_form(&kept, form, names, forms[0] != form)?;
@@ -211,25 +212,25 @@ pub(crate) fn read_inputs(
     Ok(runs)
 }
 
-/// Reads files of one form. `is_unnamed`: the names of the fields are those of another file.
+/// Reads files of one format. `guess_names`: `names` come from a file of another format, so they are guessed anew.
 fn read_form(
     sources: &[Source<'_>],
     form: RecordedForm,
     names: &FieldNames,
-    is_unnamed: bool,
+    guess_names: bool,
 ) -> Result<Vec<RecordedRun>, RecordedError> {
     let Some(first) = sources.first() else { return Err(RecordedError::Empty) };
-    let own = is_unnamed.then(|| field_names(first.text, usize::MAX).0);
-    let names = own.as_ref().unwrap_or(names);
-    let one = match form {
+    let guessed_names = guess_names.then(|| field_names(first.text, usize::MAX).0);
+    let names = guessed_names.as_ref().unwrap_or(names);
+    let run = match form {
         RecordedForm::Spans => spans::read_spans(sources),
         RecordedForm::Journal => journal::read_journal(sources),
-        RecordedForm::Sequence(_) => sequence::read_diagrams(first.text),
-        RecordedForm::WebSequence if sequence::diagrams(first.text).is_empty() => {
+        RecordedForm::Sequence(_) => sequence::read_first_diagram(first.text),
+        RecordedForm::WebSequence if sequence::find_diagrams(first.text).is_empty() => {
             sequence::read_sequence(first.text, 1, Dialect::Web)
         }
-        RecordedForm::WebSequence => sequence::read_diagrams(first.text),
-        RecordedForm::Tikz => match code::unpacked(first.text) {
+        RecordedForm::WebSequence => sequence::read_first_diagram(first.text),
+        RecordedForm::Tikz => match embedded_source::extract_source(first.text) {
             Some(text) => read_text(&text),
             None => {
                 Err(RecordedError::Form("only TikZ that Orrery wrote, and nobody has changed, can be read".to_owned()))
@@ -239,5 +240,5 @@ fn read_form(
         RecordedForm::Lines => read_lines(sources, names),
         RecordedForm::Text => drawing::read_drawing(first.text),
     }?;
-    if one.events.is_empty() { Err(RecordedError::Empty) } else { Ok(vec![one]) }
+    if run.events.is_empty() { Err(RecordedError::Empty) } else { Ok(vec![run]) }
 }

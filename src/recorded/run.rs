@@ -9,8 +9,8 @@ use crate::model::{ProcessId, Time};
 pub const MAX_EVENTS: usize = 1_000_000;
 /// Greatest number of processes.
 pub const MAX_PROCESSES: usize = 500;
-/// Greatest length of a text that is shown, in characters: a name, the words of an event.
-pub const MAX_WORDS: usize = 2_000;
+/// Greatest length of a name or of the description of an event, in characters.
+pub const MAX_LABEL_CHARS: usize = 2_000;
 
 /// Recorded run. Events stand in the order in which the run steps through them.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -33,7 +33,7 @@ pub struct RecordedRun {
     /// Events of each process, in order.
     pub(super) lanes: Vec<Vec<u32>>,
     /// Virtual time of each event.
-    pub(super) at: Vec<Time>,
+    pub(super) virtual_times: Vec<Time>,
 }
 
 /// Process by its name, with words for what it is.
@@ -47,15 +47,16 @@ pub struct RecordedProcess {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct RecordedEvent {
     pub process: ProcessId,
-    /// Name, such as `a1`, by which it alone goes; empty for none.
+    /// Unique name, such as `a1`; empty for none.
     pub name: Box<str>,
-    /// What happened, in words; may be empty.
+    /// Description of what happened; may be empty.
     pub words: Box<str>,
     /// Time in microseconds, on the clock of the process.
     pub time: Option<i64>,
-    /// Places left free before it.
+    /// Number of empty columns before the event.
     pub gap: u32,
-    /// Place from left to right, from 1: behind the event before it and behind every sending that it receives.
+    /// Column in the drawing, from 1: to the right of the previous event and of the sending of every message that it
+    /// receives.
     pub place: u32,
     /// Line in the source, from 1; 0 where there is none.
     pub line: u32,
@@ -103,10 +104,11 @@ pub struct RecordedMessage {
     pub line: u32,
 }
 
-/// Span of a lane: crashed, in the critical section.
+/// Labelled interval of a lane, such as "crashed" or "in the critical section".
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Span {
     pub process: ProcessId,
+    /// Label of the span.
     pub words: String,
     /// Number of events of the process before its beginning, and before its end; `None`: it lasts to the end.
     pub from: u32,
@@ -121,29 +123,29 @@ impl Span {
         ["down", "crashed"].contains(&self.words.as_str())
     }
 
-    /// Whether both concern one process at some time.
+    /// Whether the two spans are on the same lane and overlap or touch.
     pub fn overlaps(&self, other: &Span) -> bool {
-        let begins_within = |one: &Span, other: &Span| one.to.is_none_or(|to| to >= other.from);
-        self.process == other.process && begins_within(self, other) && begins_within(other, self)
+        let reaches_start_of = |one: &Span, other: &Span| one.to.is_none_or(|to| to >= other.from);
+        self.process == other.process && reaches_start_of(self, other) && reaches_start_of(other, self)
     }
 }
 
-/// Text at events; without events it belongs to the whole.
+/// Text attached to some events, or to the whole run if there are none.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Note {
     pub events: Vec<u32>,
     pub text: String,
 }
 
-/// Cut after these events.
+/// Named cut through the run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RecordedCut {
     pub name: String,
-    /// Number of events of each process inside.
+    /// Number of events of each process before the cut.
     pub inside: Vec<u32>,
 }
 
-/// Remark on a place of the source: a mistake, a contradiction, something that was left out.
+/// Diagnostic for a line of the source: a mistake, a contradiction, something that was left out.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Remark {
     /// From 1; 0 where it concerns no line.
@@ -176,8 +178,8 @@ impl RecordedRun {
     }
 
     /// Virtual time of an event.
-    pub fn at(&self, event: u32) -> Time {
-        self.at.get(event as usize).copied().unwrap_or_default()
+    pub fn event_time(&self, event: u32) -> Time {
+        self.virtual_times.get(event as usize).copied().unwrap_or_default()
     }
 
     /// Virtual time of a moment on the clocks of the processes; `None` where not all events have times.
@@ -190,14 +192,14 @@ impl RecordedRun {
         self.processes.get(process.index()).map_or("?", |process| &process.name)
     }
 
-    /// Name of an event: its own, or its place in the lane, such as `A.3`.
+    /// Name of an event: its own, or its process and its number in the lane, such as `A.3`.
     pub fn label(&self, event: u32) -> String {
-        let Some(known) = self.event(event) else { return String::new() };
-        if !known.name.is_empty() {
-            return known.name.to_string();
+        let Some(recorded) = self.event(event) else { return String::new() };
+        if !recorded.name.is_empty() {
+            return recorded.name.to_string();
         }
-        let lane = self.lane(known.process);
-        format!("{}.{}", self.name_of(known.process), lane.partition_point(|other| *other <= event))
+        let lane = self.lane(recorded.process);
+        format!("{}.{}", self.name_of(recorded.process), lane.partition_point(|other| *other <= event))
     }
 
     /// Number of steps in which the run happens: an event takes one for each message that it receives, and a crash and a recovery
@@ -207,7 +209,7 @@ impl RecordedRun {
             let sent = event
                 .receives
                 .iter()
-                .filter(|message| self.message(**message).is_some_and(|known| known.sent.is_some()));
+                .filter(|message| self.message(**message).is_some_and(|recorded| recorded.sent.is_some()));
             sent.count().max(1) as u32
         };
         let ends = self.spans.iter().filter(|span| span.is_down()).map(|span| 1 + u32::from(span.to.is_some()));
@@ -215,7 +217,7 @@ impl RecordedRun {
     }
 
     /// What a program has logged beside an event: its own timestamp, and fields without a meaning here.
-    pub fn logged(&self, event: u32) -> Vec<(String, String)> {
+    pub fn logged_fields(&self, event: u32) -> Vec<(String, String)> {
         let details = self.event(event).and_then(|event| event.details.as_deref());
         let Some(EventDetails { clock, fields, .. }) = details else { return Vec::new() };
         let clock = clock.as_ref().map(|clock| match clock {

@@ -1,13 +1,13 @@
 //! Composition: an algorithm that uses another one.
 //!
-//! The algorithm above holds the state of the one below as a field and lends it a context of its own. The one below is
-//! an ordinary [`Algorithm`], which can also be run alone, and knows nothing of this. What it sends and what it sets
-//! timers for is wrapped into a message and a timer of the algorithm above; what it stores becomes a part of the stored
-//! record; what it indicates is returned by [`Context::call`].
+//! The upper algorithm holds the state of the lower one as a field and calls it with a context of its own. The lower
+//! one is an ordinary [`Algorithm`], which can also run alone. Its messages and timers are wrapped into those of the
+//! upper algorithm, its stable state becomes a part of the upper one's, and its indications are returned by
+//! [`Context::call`].
 //!
-//! Steps, effects, ignored events, variables and kinds of message carry their **layer**: 0 is the algorithm itself, 1
-//! and further what it uses, from the top down. The layer of an event is the uppermost one that had a part in it. Where
-//! layers are folded, pictures and inspector show layer 0 alone.
+//! Pseudocode steps, effects, ignored events, variables and kinds of message carry their **layer**: 0 is the algorithm
+//! itself, 1 and higher are those that it uses, from the top down. The layer of an event is the uppermost one that took
+//! part in it. When the user collapses the layers, pictures and inspector show only layer 0.
 
 use std::rc::Rc;
 
@@ -15,12 +15,12 @@ use super::context::Context;
 use super::contract::{Algorithm, Indication, Message as _, PlanSettings, Timer as _};
 use super::dyn_value::DynValue;
 use super::effects::{Effect, HandlerEffects};
-use super::erased::typed;
+use super::erased::downcast;
 use crate::model::{Card, IndicationKind};
 
 /// Algorithm that uses the algorithm `L`, and holds its state as a field.
 pub trait Uses<L: Algorithm>: Algorithm {
-    /// Layer of `L`: its place in [`Algorithm::USES`], counted from 1.
+    /// Layer of `L`: its index in [`Algorithm::USES`], counted from 1.
     const DEPTH: u8 = 1;
 
     /// Wraps a message of `L` into a message of this algorithm.
@@ -29,6 +29,7 @@ pub trait Uses<L: Algorithm>: Algorithm {
     /// Wraps a timer of `L` into a timer of this algorithm.
     fn wrap_timer(below: L::Timer) -> Self::Timer;
 
+    /// Part of this algorithm's options that belongs to `L`.
     fn options_below(own: &Self::Options) -> &L::Options;
 
     /// Part of the stored record that belongs to `L`; `None` if `L` stores nothing.
@@ -45,53 +46,55 @@ impl<A: Algorithm> Context<'_, A> {
     where
         A: Uses<L>,
     {
-        let from = self.effects.checkpoint();
+        let checkpoint = self.effects.checkpoint();
         let returned = call(&mut Context::new(self.env, self.effects, A::options_below(self.options)));
-        (returned, wrap_effects::<A, L>(self.effects, from))
+        (returned, wrap_effects::<A, L>(self.effects, checkpoint))
     }
 }
 
 impl PlanSettings<'_> {
-    /// Settings for the algorithm that this one uses. Parameters that the uppermost card lists too have its default.
+    /// Settings for the lower algorithm that has this card. A parameter that the top algorithm's card also lists takes
+    /// its default from there.
     pub fn below(&self, card: &'static Card) -> PlanSettings<'_> {
-        PlanSettings { plan: self.plan, card, above: self.above.or(Some(self.card)) }
+        PlanSettings { plan: self.plan, card, top_card: self.top_card.or(Some(self.card)) }
     }
 }
 
-/// Extent of a handler's effects before it calls the algorithm below.
+/// State of `HandlerEffects` before a call to the lower algorithm, to tell which entries that call added.
 struct Checkpoint {
-    effects: usize,
-    steps: usize,
+    effect_count: usize,
+    step_count: usize,
     ignored: Option<super::effects::IgnoredEvent>,
 }
 
 impl HandlerEffects {
     fn checkpoint(&mut self) -> Checkpoint {
-        Checkpoint { effects: self.list.len(), steps: self.steps.len(), ignored: self.ignored.take() }
+        Checkpoint { effect_count: self.list.len(), step_count: self.steps.len(), ignored: self.ignored.take() }
     }
 
-    /// Moves everything asked for since `from` this many layers down. Only `wrap` knows the types.
-    fn move_to_layer(&mut self, from: Checkpoint, depth: u8, wrap: &mut dyn FnMut(&mut Effect)) {
-        for entry in &mut self.list[from.effects..] {
+    /// Adds `depth` to the layer of everything recorded since `checkpoint`, and applies `wrap` to each new effect.
+    /// `wrap` is a callback so that this function need not be generic.
+    fn nest_effects_since(&mut self, checkpoint: Checkpoint, depth: u8, wrap: &mut dyn FnMut(&mut Effect)) {
+        for entry in &mut self.list[checkpoint.effect_count..] {
             entry.layer += depth;
             wrap(&mut entry.effect);
         }
-        for step in &mut self.steps[from.steps..] {
+        for step in &mut self.steps[checkpoint.step_count..] {
             step.layer += depth;
         }
         match &mut self.ignored {
             Some(ignored) => ignored.layer += depth,
-            none => *none = from.ignored,
+            none => *none = checkpoint.ignored,
         }
     }
 }
 
-/// Turns the effects of `L` since `from` into effects of `A`. Returns the indications of `L`.
-fn wrap_effects<A: Uses<L>, L: Algorithm>(effects: &mut HandlerEffects, from: Checkpoint) -> Vec<L::Indication> {
+/// Turns the effects of `L` since `checkpoint` into effects of `A`. Returns the indications of `L`.
+fn wrap_effects<A: Uses<L>, L: Algorithm>(effects: &mut HandlerEffects, checkpoint: Checkpoint) -> Vec<L::Indication> {
     let mut indications = Vec::new();
-    effects.move_to_layer(from, A::DEPTH, &mut |effect| match effect {
+    effects.nest_effects_since(checkpoint, A::DEPTH, &mut |effect| match effect {
         Effect::Send { message, kind, sign, .. } => {
-            let wrapped = A::wrap_message(typed::<L::Message>(&**message).clone());
+            let wrapped = A::wrap_message(downcast::<L::Message>(&**message).clone());
             (*kind, *sign) = (wrapped.kind(), wrapped.sign());
             *message = Rc::new(wrapped);
         }
@@ -105,9 +108,9 @@ fn wrap_effects<A: Uses<L>, L: Algorithm>(effects: &mut HandlerEffects, from: Ch
         }
         Effect::Amend(change) => *effect = wrap_stable_update::<A, L>(change.clone()),
         Effect::Indicate { indication, mark } => {
-            indications.push(typed::<L::Indication>(&**indication).clone());
+            indications.push(downcast::<L::Indication>(&**indication).clone());
             let (indication, mark) = (indication.clone(), *mark);
-            *effect = Effect::Inner { indication, mark, tell: tell::<L::Indication> };
+            *effect = Effect::Inner { indication, mark, tell: describe_indication::<L::Indication> };
         }
         Effect::AdjustClock { .. } | Effect::SlewClock { .. } | Effect::Inner { .. } => {}
     });
@@ -117,9 +120,9 @@ fn wrap_effects<A: Uses<L>, L: Algorithm>(effects: &mut HandlerEffects, from: Ch
 /// Turns a change of the stored record of `L` into a change of the record of `A` around it.
 fn wrap_stable_update<A: Uses<L>, L: Algorithm>(change: StableUpdate) -> Effect {
     Effect::Amend(Rc::new(move |stable| {
-        let mut stable = stable.map(|stable| typed::<A::Stable>(stable).clone()).unwrap_or_default();
+        let mut stable = stable.map(|stable| downcast::<A::Stable>(stable).clone()).unwrap_or_default();
         let below = A::stable_below(&mut stable).expect("what stands below stores, so it has its place");
-        *below = typed::<L::Stable>(&*change(Some(below))).clone();
+        *below = downcast::<L::Stable>(&*change(Some(below))).clone();
         Rc::new(stable)
     }))
 }
@@ -127,8 +130,8 @@ fn wrap_stable_update<A: Uses<L>, L: Algorithm>(change: StableUpdate) -> Effect 
 /// Change of a stored record: from the one that is stored, if any, to the new one.
 pub type StableUpdate = Rc<dyn Fn(Option<&dyn DynValue>) -> Rc<dyn DynValue>>;
 
-/// Name, mark and sentence of an indication, given without its type.
-pub(super) fn tell<I: Indication>(indication: &dyn DynValue) -> (&'static str, IndicationKind, String) {
-    let indication: &I = typed(indication);
+/// Name, kind and sentence of a type-erased indication of type `I`.
+pub(super) fn describe_indication<I: Indication>(indication: &dyn DynValue) -> (&'static str, IndicationKind, String) {
+    let indication: &I = downcast(indication);
     (indication.name(), indication.mark(), indication.sentence())
 }

@@ -1,4 +1,4 @@
-//! What an algorithm is, as data. What its processes do stands in [`DynAlgorithm`].
+//! Static description of an algorithm, as data. Its behaviour is in [`DynAlgorithm`].
 
 use super::contract::{ClientObject, Hints, RequestKind};
 use super::erased::DynAlgorithm;
@@ -17,8 +17,9 @@ pub struct AlgorithmFacts<'a> {
     /// Cards of the algorithms and links that this one uses, from the top down. The pseudocode of layer n is on the n-th,
     /// counted from 1.
     pub uses: Vec<&'static Card>,
-    /// Kinds of message, by the number that a message gives.
+    /// Kinds of message, indexed by a message's `kind`.
     pub kinds: Vec<MessageKind<&'a str>>,
+    /// Kinds of request, indexed by a request's `offer`.
     pub offers: Vec<RequestKind<&'a str>>,
     /// Receiver that the name of each offer mentions; empty where none does.
     pub receivers: Vec<Option<ProcessId>>,
@@ -32,7 +33,7 @@ pub struct AlgorithmFacts<'a> {
     pub hints: Hints,
     /// Names of the numbers that charts show of a process.
     pub charted: Vec<&'a str>,
-    /// Marks of the indications that end a request.
+    /// Kinds of indication that end a request.
     pub ends_request: Vec<IndicationKind>,
     /// Logical clock that the algorithm is about.
     pub clock: Option<ClockKind>,
@@ -40,9 +41,9 @@ pub struct AlgorithmFacts<'a> {
     pub in_ring: bool,
     pub has_leader: bool,
     /// Lesson that a few runs teach, in one sentence; empty if nothing is said.
-    pub learnt: &'a str,
+    pub takeaway: &'a str,
     /// The id of the algorithm to look at next; empty if there is none.
-    pub next: &'a str,
+    pub next_algorithm: &'a str,
     /// Record that the processes follow, if this is no algorithm.
     pub recorded: Option<&'a RecordedRun>,
 }
@@ -65,13 +66,13 @@ impl AlgorithmFacts<'_> {
         clock: None,
         in_ring: false,
         has_leader: false,
-        learnt: "",
-        next: "",
+        takeaway: "",
+        next_algorithm: "",
         recorded: None,
     };
 }
 
-/// The facts by name: [`AlgorithmFacts`] describes them.
+/// Getters for the fields of [`AlgorithmFacts`], which documents them.
 impl dyn DynAlgorithm + '_ {
     pub fn card(&self) -> &CardOf<'_> {
         &self.facts().card
@@ -153,13 +154,13 @@ impl dyn DynAlgorithm + '_ {
         self.facts().has_leader
     }
 
-    pub fn learnt(&self) -> &str {
-        self.facts().learnt
+    pub fn takeaway(&self) -> &str {
+        self.facts().takeaway
     }
 
     /// The id of the algorithm to look at next.
-    pub fn next(&self) -> &str {
-        self.facts().next
+    pub fn next_algorithm(&self) -> &str {
+        self.facts().next_algorithm
     }
 
     pub fn recorded(&self) -> Option<&RecordedRun> {

@@ -32,7 +32,7 @@ fn finish(session: &mut Session) {
 fn the_page_opens_what_was_found_as_a_fork_and_replays_it_with_the_rule_restored() {
     let entry = catalog::find("ricart-agrawala").unwrap();
     let mut session = Session::shipped(entry, entry.scenario("no-tiebreak").unwrap());
-    let safe = session.checkable().iter().position(|(name, ..)| *name == "mutual exclusion").unwrap();
+    let safe = session.checkable_properties().iter().position(|(name, ..)| *name == "mutual exclusion").unwrap();
     session.update(CheckMessage::Property(Some(safe as u8)));
     searched(&mut session);
     let check = session.workspace.checks.last.as_ref().unwrap();
@@ -54,7 +54,7 @@ fn the_page_opens_what_was_found_as_a_fork_and_replays_it_with_the_rule_restored
 fn forks_made_while_a_search_runs_stay_beside_what_it_finds() {
     let entry = catalog::find("ricart-agrawala").unwrap();
     let mut session = Session::shipped(entry, entry.scenario("no-tiebreak").unwrap());
-    let safe = session.checkable().iter().position(|(name, ..)| *name == "mutual exclusion").unwrap();
+    let safe = session.checkable_properties().iter().position(|(name, ..)| *name == "mutual exclusion").unwrap();
     session.update(CheckMessage::Property(Some(safe as u8)));
     session.update(CheckMessage::Start);
     session.update(PlaybackMessage::Seek(1));
@@ -100,7 +100,7 @@ fn the_plan_is_followed_only_where_nothing_else_is_asked_for() {
     let first = |pace: Option<SchedulingMode>, order: SearchOrder| {
         let asked = CheckRequest { pace, order, ..request(vec![goal], None, 1_000) };
         let staged = StagedCheck::new(world.clone(), asked);
-        (staged.question().pace, staged.round().1)
+        (staged.query().pace, staged.round().1)
     };
     assert_eq!(first(None, SearchOrder::Breadth), (SchedulingMode::Clock, 2));
     assert_eq!(first(Some(SchedulingMode::Free), SearchOrder::Breadth), (SchedulingMode::Free, 1));

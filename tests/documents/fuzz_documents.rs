@@ -14,7 +14,7 @@ use orrery::links::{
     TimingModel,
 };
 use orrery::model::{MessageId, ProcessId, Time, digest_of};
-use orrery::question::{Given, Questions};
+use orrery::question::{GivenAnswer, Questions};
 use orrery::session::{QuestionMessage, RunMessage, Session};
 use orrery::sim::{Action, MAX_PENDING, Plan};
 use orrery::trace::Decision;
@@ -219,7 +219,7 @@ fn mutated_questions() {
         session.update(RunMessage::Open(format!("{run}{}", String::from_utf8_lossy(&changed))));
         if session.question_view().is_some() {
             asked += 1;
-            session.update(QuestionMessage::Answer(Given::Choice(dice.below(2) as u16)));
+            session.update(QuestionMessage::Answer(GivenAnswer::Choice(dice.below(2) as u16)));
             session.update(QuestionMessage::Arrive);
             session.update(QuestionMessage::Turn);
         }
@@ -410,7 +410,7 @@ fn whatever_is_valid_survives_and_runs() {
 /// A document may ask for a network that holds messages for an hour while hundreds are sent every millisecond.
 #[test]
 fn a_flood_ends_soon_and_stays_small() {
-    let flood = Network { duplicate: 1_000, ..Network::of(DelayDistribution::Constant { micros: MAX_DELAY }) };
+    let flood = Network { duplicate: 1_000, ..Network::reliable(DelayDistribution::Constant { micros: MAX_DELAY }) };
     let card = catalog::find("rumor-mongering").expect("in the catalogue").card;
     let mut plan = Plan::new(card).processes(200).network(flood);
     for (name, value) in [("mode", 2), ("fan-out", 10), ("period", 1), ("rounds", 1_000), ("k", 100)] {

@@ -96,7 +96,7 @@ fn cuts_on_the_picture() {
     golden("cut_inconsistent_dark.svg", &session, Theme::Dark, WIDE);
     let cut = session.causality().cut.expect("a cut");
     assert!(!cut.consistent && cut.channels.is_empty(), "{cut:?}");
-    let causal = session.causal(None).expect("there is a cut");
+    let causal = session.causal_overlay_for(None).expect("there is a cut");
     let (recording, drawn) = (session.recording(), causal.cut.as_ref().expect("there is a cut"));
     let serials: Vec<u32> = (0..recording.messages())
         .filter(|serial| drawn.tears(&recording.causal_order(), recording.message(*serial).expect("recorded")))
@@ -139,8 +139,9 @@ fn a_handle_stands_between_two_events_of_its_process_on_every_axis() {
                         assert_eq!(kept, nth.clamp(1, events));
                         let time_scale = session.time_scale();
                         let history = session.recording().causal_order();
-                        let place =
-                            |nth| history.nth_of(process, nth).map(|at| time_scale.place(at.event as f32, process));
+                        let place = |nth| {
+                            history.nth_of(process, nth).map(|at| time_scale.position_on_lane(at.event as f32, process))
+                        };
                         let size = (4000.0, 3000.0);
                         let found = handles(&session, size);
                         assert_eq!(found.len(), usize::from(count));
@@ -272,7 +273,7 @@ fn the_global_states_begin_at_the_initial_state() {
     let view = session.states();
     assert!(view.from > 0 && !view.lattice.exceeded && view.lattice.len() <= 600, "{}", view.lattice.len());
     let history = session.recording().causal_order();
-    let [before, end] = [view.from - 1, session.playback.event].map(|event| history.at(event));
+    let [before, end] = [view.from - 1, session.playback.event].map(|event| history.frontier_at(event));
     assert!(history.lattice(&before, &end, 600).exceeded, "one event more would be too many");
 }
 

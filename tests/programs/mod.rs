@@ -12,9 +12,9 @@ mod twins;
 
 use std::rc::Rc;
 
-use orrery::program::{Program, read};
-use orrery::program_run::{algorithm, first_plan, validate};
-use orrery::session::{EXAMPLE_PROGRAMS, ExampleProgram, OTHER_TWINS};
+use orrery::program::{Program, parse_program};
+use orrery::program_run::{algorithm, default_plan, validate};
+use orrery::session::{EXAMPLE_PROGRAMS, ExampleProgram, OTHER_EQUIVALENTS};
 use orrery::sim::{Plan, PropertyStatus, Step, World};
 
 use crate::support::Run;
@@ -22,7 +22,7 @@ use crate::support::Run;
 /// Programs that come with Orrery, by the names of their files.
 fn examples() -> impl Iterator<Item = (&'static str, &'static str)> {
     let name = |program: &ExampleProgram| program.file.rsplit('/').next().unwrap_or_default().trim_end_matches(".orr");
-    EXAMPLE_PROGRAMS.iter().chain(OTHER_TWINS).map(move |program| (name(program), program.text))
+    EXAMPLE_PROGRAMS.iter().chain(OTHER_EQUIVALENTS).map(move |program| (name(program), program.text))
 }
 
 fn example(name: &str) -> &'static str {
@@ -31,8 +31,8 @@ fn example(name: &str) -> &'static str {
 
 /// A program with the plan that it begins with.
 fn program(text: &str) -> (Rc<Program>, Plan) {
-    let program = Rc::new(read(text).unwrap());
-    let plan = first_plan(&program);
+    let program = Rc::new(parse_program(text).unwrap());
+    let plan = default_plan(&program);
     assert_eq!(validate(&program, &plan), Ok(()));
     (program, plan)
 }

@@ -45,7 +45,7 @@ fn listen(session: &Session, said: &mut Said) {
     sentence::changes(&replayed, false).into_iter().for_each(&mut tell);
     session.property_views().into_iter().for_each(|lamp| tell(lamp.sentence));
     session.unmet_assumptions().into_iter().for_each(&mut tell);
-    session.why().into_iter().for_each(|why| tell(why.sentence));
+    session.violation_causes().into_iter().for_each(|why| tell(why.sentence));
     tell(session.causality().sentence);
     if let Some(view) = session.comparison() {
         view.knowledge().iter().for_each(|row| tell(row.sentence.clone()));
@@ -55,7 +55,7 @@ fn listen(session: &Session, said: &mut Said) {
     let mut label = |text: String| _ = said.insert((Form::Label, text));
     let world = session.world();
     for process in ProcessId::all(world.plan().processes.min(12)) {
-        label(sentence::standing(&world, process));
+        label(sentence::status_line(&world, process));
     }
     session
         .inspector()

@@ -56,14 +56,14 @@ fn what_a_process_knows_is_its_causal_past_and_nothing_else() {
                 let counts = history.vector(&past);
                 assert_eq!(known.events.last(), Some(&own), "{name}");
                 let expected = (1..=own).filter(|event| {
-                    history.point(*event).is_some_and(|point| history.nth(point) <= past.of(point.process))
+                    history.point(*event).is_some_and(|point| history.number_in_lane(point) <= past.of(point.process))
                 });
                 let expected: Vec<u32> = [0].into_iter().chain(expected).collect();
                 assert_eq!(known.events, expected, "{name}");
                 events += u64::from(known.recording.last());
                 hidden += u64::from(moment - known.recording.last());
                 for other in ProcessId::all(shipped.plan.processes) {
-                    let heard = known.viewpoint().of(other);
+                    let heard = known.viewpoint().last_heard(other);
                     assert_eq!(heard.map_or(0, |heard| heard.events), counts.of(other), "{name}: of {other}");
                     let Some(heard) = heard else { continue };
                     let at = known.events[heard.event as usize];
@@ -161,13 +161,19 @@ fn everything(session: &mut Session) -> Vec<(String, String)> {
         say("legend", format!("{:?}", shown.legend()));
         say("lamps", format!("{:?}", shown.property_views()));
         say("forks", format!("{:?}", shown.forks()));
-        say("why", format!("{:?}", shown.why()));
+        say("why", format!("{:?}", shown.violation_causes()));
         say("tracks", format!("{:?}", shown.tracks()));
         say("causality", format!("{:?}", shown.causality()));
         say("code", format!("{:?}", shown.pseudocode()));
         say(
             "looks",
-            format!("{:?} {:?} {:?} {:?}", shown.looks(), shown.lenses(), shown.horizon(), shown.last_heard()),
+            format!(
+                "{:?} {:?} {:?} {:?}",
+                shown.option_groups(),
+                shown.lenses(),
+                shown.lens_sentence(),
+                shown.last_heard()
+            ),
         );
         say("clock", shown.clock_text());
         say("watched", format!("{:?}", session.watch_view()));
@@ -226,7 +232,7 @@ fn misdeed(whole: &Recording, dice: &mut Dice) -> Option<(u32, Action, ProcessId
 /// that are in no future, in either run, of anything that is.
 fn unreached(whole: &Recording, fork: &Recording, event: u32, concerned: ProcessId) -> Vec<u32> {
     let mut common = vec![u32::MAX; usize::from(whole.plan().processes)];
-    common[concerned.index()] = whole.causal_order().at(event).of(concerned);
+    common[concerned.index()] = whole.causal_order().frontier_at(event).of(concerned);
     loop {
         let before = common.clone();
         for history in [whole.causal_order(), fork.causal_order()] {
@@ -371,7 +377,7 @@ fn nothing_heard_is_said() {
         session.update(LensMessage::SeeAs(Some(ProcessId(2))));
         session
     };
-    assert_eq!(session.visible().horizon().as_deref(), Some("C has heard nothing yet."));
+    assert_eq!(session.visible().lens_sentence().as_deref(), Some("C has heard nothing yet."));
     let list = picture(session.visible(), "arena", Theme::Light, (900.0, 290.0)).expect("the arena");
     let blank =
         list.items.iter().filter(|item| matches!(item, DrawItem::Text(text) if text.text == "nothing heard")).count();

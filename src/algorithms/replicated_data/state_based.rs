@@ -6,17 +6,20 @@
 
 use crate::sim::prelude::*;
 
+#[doc(hidden)]
+pub use crate::former::items::state_based::*;
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Timer)]
 pub enum Timer {
     #[timer("next state")]
     SendDue,
 }
 
-/// Turn of the replica that is sent the next state.
+/// Chooses the receiver of the next state: each of the other replicas in turn.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Turn(u16);
+pub struct RoundRobin(u16);
 
-impl Turn {
+impl RoundRobin {
     /// Next receiver: the others in the order of a ring, beginning with the one after `me`.
     pub fn next(&mut self, me: ProcessId, replicas: u16) -> ProcessId {
         let step = self.0 + 1;
@@ -27,6 +30,7 @@ impl Turn {
 
 /// Replica of a state-based object.
 pub trait Replica: Algorithm {
+    /// The payload of the CRDT.
     type Object: PartialEq;
 
     fn object(&self) -> &Self::Object;
@@ -34,7 +38,7 @@ pub trait Replica: Algorithm {
     /// Number of each replica's updates that have gone into the object. Only the observer reads it.
     fn updates(&self) -> &PerProcess;
 
-    /// Value of the object, for a sentence.
+    /// The value that a query of the CRDT returns, as text for a sentence.
     fn reads(&self) -> String;
 
     /// Time from one state that a replica sends to the next, in microseconds.
@@ -55,18 +59,18 @@ pub const fn same_updates_same_state<A: Replica>() -> Property<A> {
         "Replicas that have had the same updates are in the same state.",
         strong_convergence::<A>,
     )
-    .in_short("the same changes, the same value")
-    .reading(|view| Evidence::against(view, |a, b| a.updates() == b.updates() && a.object() != b.object()))
+    .with_label("the same changes, the same value")
+    .with_evidence(|view| Evidence::find_conflict(view, |a, b| a.updates() == b.updates() && a.object() != b.object()))
 }
 
-/// Every update is known to all when each replica has sent its state to each of the others once.
+/// Eventual convergence. Every update is known to all once each replica has sent its state to each of the others.
 pub const fn replicas_agree<A: Replica>() -> Property<A> {
     Property::eventually(
         "replicas agree",
         "When no updates are made for a while, all replicas come to the same state.",
         agreement::<A>,
     )
-    .in_short("in the end all have the same")
+    .with_label("in the end all have the same")
     .within(|view, delay| u64::from(view.count()) * A::period(view.options()) + 2 * delay)
 }
 

@@ -1,4 +1,4 @@
-//! The way of a message through the arena: straight, or in an arc around what stands in between.
+//! The path of a message through the arena: straight, or an arc around the processes in between.
 
 use crate::scene::draw::path::{Point, segment_distance};
 
@@ -22,23 +22,23 @@ impl FlightPath {
         let mut blocked = false;
         for at in obstacles.filter(|at| segment_distance(*at, from, to) < 2.0 * radius) {
             let (offset, across) = (at - from, along.perp());
-            let part = ((offset.x * along.x + offset.y * along.y) / length).clamp(0.08, 0.92);
+            let fraction = ((offset.x * along.x + offset.y * along.y) / length).clamp(0.08, 0.92);
             let aside = offset.x * across.x + offset.y * across.y;
             blocked |= aside.abs() < 0.8 * radius;
-            let rise = 4.0 * part * (1.0 - part);
+            let rise = 4.0 * fraction * (1.0 - fraction);
             right = right.max((aside + radius) / rise);
             left = left.max((radius - aside) / rise);
         }
         let lift = match blocked {
             false => 0.0,
-            // Over what stands in a row, since details stand under it.
+            // Prefer to pass above a row of processes, since their details are below it.
             true if right < left - 0.5 => right,
             true => -left,
         };
         FlightPath { from, to, lift: lift.clamp(-0.4 * length, 0.4 * length) }
     }
 
-    /// No higher or lower than a picture of this height has room for.
+    /// Same path, flattened to stay inside a picture of this height.
     pub fn within(self, height: f32) -> FlightPath {
         let (middle, up) = (self.from.lerp(self.to, 0.5).y, (self.to - self.from).unit().perp().y);
         let (top, bottom) = (MARGIN - middle, height - MARGIN - middle);
@@ -59,22 +59,22 @@ impl FlightPath {
 
     /// Same path, `by` px shorter at each end.
     pub fn inset(self, by: f32) -> FlightPath {
-        let part = (by / self.from.distance(self.to).max(1.0)).min(0.45);
-        let (from, to) = (self.at(part), self.at(1.0 - part));
+        let fraction = (by / self.from.distance(self.to).max(1.0)).min(0.45);
+        let (from, to) = (self.at(fraction), self.at(1.0 - fraction));
         // What is left of a parabola is a parabola.
-        let rest = 1.0 - 2.0 * part;
+        let rest = 1.0 - 2.0 * fraction;
         FlightPath { from, to, lift: self.lift * rest * rest }
     }
 
-    /// The point after this part of it.
-    pub fn at(&self, part: f32) -> Point {
+    /// The point at this fraction of the path, from 0 to 1.
+    pub fn at(&self, fraction: f32) -> Point {
         let side = (self.to - self.from).unit().perp() * self.lift;
-        self.from.lerp(self.to, part) + side * (4.0 * part * (1.0 - part))
+        self.from.lerp(self.to, fraction) + side * (4.0 * fraction * (1.0 - fraction))
     }
 
-    /// Direction of the path at this part of the way.
-    pub fn direction(&self, part: f32) -> Point {
-        self.at(part + 0.02) - self.at(part - 0.02)
+    /// Direction of the path at this fraction of it.
+    pub fn direction(&self, fraction: f32) -> Point {
+        self.at(fraction + 0.02) - self.at(fraction - 0.02)
     }
 
     /// Path as a line, with enough points to look round.

@@ -3,12 +3,15 @@
 //! Layouts fill one, painters walk it. Nothing here names a colour: styles refer to tones. Later items lie above
 //! earlier ones, and so do their hits.
 
-use super::glyph::{BOX, GlyphKind, GlyphLayer};
+use super::glyph::{GLYPH_SIZE, GlyphKind, GlyphLayer};
 use super::hit::nearest;
-pub use super::hit::{Hit, HitShape, HitTarget, TARGET, TOUCH_TARGET};
+pub use super::hit::{Hit, HitShape, HitTarget, MIN_HIT_SIZE, MIN_TOUCH_HIT_SIZE};
 use super::path::{Path, PathSegment, Point, Rect, pt};
 use super::text::Font;
 use super::theme::{Hue, Tone};
+
+#[doc(hidden)]
+pub use crate::former::items::draw_display_list::*;
 
 /// Broken lines by what they mean. Lengths are px at stroke 1, dash then gap.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
@@ -178,12 +181,12 @@ pub enum Anchor {
     End,
 }
 
-/// A mark of the sheet.
+/// A placed symbol: the mark of an event, or an icon.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Glyph {
     pub kind: GlyphKind,
     pub centre: Point,
-    /// The side of its box; 16 is natural, 14 of it are live.
+    /// The side of its box, px. At the natural size of 16, the drawing takes 14.
     pub size: f32,
     pub tone: Tone,
     /// Colour behind the glyph: hollow parts are filled with it.
@@ -198,7 +201,7 @@ pub struct Glyph {
 
 impl Glyph {
     pub const fn new(kind: GlyphKind, centre: Point, tone: Tone) -> Glyph {
-        Glyph { kind, centre, size: BOX, tone, ground: Tone::Canvas, flip: false, turn: 0.0, hollow: false }
+        Glyph { kind, centre, size: GLYPH_SIZE, tone, ground: Tone::Canvas, flip: false, turn: 0.0, hollow: false }
     }
 
     pub const fn size(self, size: f32) -> Glyph {
@@ -398,7 +401,7 @@ impl DisplayList {
         self.hits.push(Hit { shape, id, label: label.into() });
     }
 
-    /// Of the hits from this one on, only what is in the area can be pointed at: the rest of them is not seen.
+    /// Clips the hit areas from index `first` on to `area`.
     pub fn clip_hits(&mut self, first: usize, area: &Rect) {
         let clipped = self.hits.split_off(first);
         let within = |hit: Hit| hit.shape.within(area).map(|shape| Hit { shape, ..hit });
@@ -415,7 +418,7 @@ impl DisplayList {
 
     /// Target of a mouse at this point.
     pub fn hit_test(&self, x: f32, y: f32) -> Option<HitTarget> {
-        self.hit_at(pt(x, y), TARGET).map(|hit| hit.id)
+        self.hit_at(pt(x, y), MIN_HIT_SIZE).map(|hit| hit.id)
     }
 
     /// The nearest hit whose target is `target` px across at least (see [`super::hit::nearest`]).
@@ -446,7 +449,7 @@ mod tests {
         assert_eq!(list.hit_test(60.0, 57.0), Some(HitTarget::Message(1)));
         assert_eq!(list.hit_test(98.5, 59.5), Some(HitTarget::Lane(0)), "nothing near but the lane");
         assert_eq!(list.hit_test(98.5, 80.0), None);
-        assert_eq!(list.hit_at(pt(60.0, 70.0), TOUCH_TARGET).map(|hit| hit.id), Some(HitTarget::Message(1)));
+        assert_eq!(list.hit_at(pt(60.0, 70.0), MIN_TOUCH_HIT_SIZE).map(|hit| hit.id), Some(HitTarget::Message(1)));
         assert_eq!(list.label(HitTarget::Event(8)), Some("B receives"));
     }
 

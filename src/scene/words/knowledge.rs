@@ -5,13 +5,16 @@ use crate::model::{ProcessId, Time};
 use crate::sim::World;
 use crate::trace::Viewpoint;
 
+#[doc(hidden)]
+pub use crate::former::items::words_knowledge::*;
+
 /// Opacity of a state that the process of the lens has only heard of.
-pub const HEARSAY: f32 = 0.62;
+pub const HEARSAY_OPACITY: f32 = 0.62;
 
 /// Last news that one process has of another, and its age by the clock of the first.
 pub fn last_heard_sentence(viewpoint: &Viewpoint, other: ProcessId) -> String {
     let process = viewpoint.process;
-    let Some(heard) = viewpoint.of(other) else { return format!("{process} has heard nothing of {other}.") };
+    let Some(heard) = viewpoint.last_heard(other) else { return format!("{process} has heard nothing of {other}.") };
     let count = if heard.events == 1 { "1 event".to_owned() } else { format!("{} events", heard.events) };
     match heard.ago {
         Some(0) => format!("{process} knows of {count} of {other}, just now."),
@@ -22,7 +25,7 @@ pub fn last_heard_sentence(viewpoint: &Viewpoint, other: ProcessId) -> String {
 
 /// "23 ms ago".
 pub fn age(viewpoint: &Viewpoint, other: ProcessId) -> String {
-    match viewpoint.of(other).map(|heard| heard.ago) {
+    match viewpoint.last_heard(other).map(|heard| heard.ago) {
         None => "nothing heard".to_owned(),
         Some(None) => "last heard".to_owned(),
         Some(Some(0)) => "heard just now".to_owned(),
@@ -31,14 +34,14 @@ pub fn age(viewpoint: &Viewpoint, other: ProcessId) -> String {
 }
 
 /// A process as a sentence, as far as it is known.
-pub fn standing(viewpoint: &Viewpoint, world: &World, process: ProcessId) -> String {
-    if viewpoint.is_blank(process) {
+pub fn known_status_line(viewpoint: &Viewpoint, world: &World, process: ProcessId) -> String {
+    if viewpoint.never_heard_of(process) {
         return last_heard_sentence(viewpoint, process);
     }
-    let posture = format!("{process}: {}", sentence::posture(world, process));
+    let status = format!("{process}: {}", sentence::role_and_badge(world, process));
     if process == viewpoint.process {
-        posture
+        status
     } else {
-        format!("{posture}, when last heard of. {}", last_heard_sentence(viewpoint, process))
+        format!("{status}, when last heard of. {}", last_heard_sentence(viewpoint, process))
     }
 }

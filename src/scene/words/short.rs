@@ -3,6 +3,9 @@
 use crate::model::Time;
 use crate::scene::input::scene_input::SceneInput;
 
+#[doc(hidden)]
+pub use crate::former::items::words_short::*;
+
 /// Speed of a slow or a hurried process: "½×".
 pub fn speed(percent: u32) -> String {
     match percent {
@@ -24,6 +27,6 @@ pub(in crate::scene) fn badge_letter(input: &SceneInput<'_>) -> char {
 }
 
 /// Duration in a few characters.
-pub fn rough(micros: u64) -> String {
+pub fn short_duration(micros: u64) -> String {
     if micros < 10_000_000 { Time(micros).to_string() } else { format!("{} s", micros / 1_000_000) }
 }

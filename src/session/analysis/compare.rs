@@ -3,30 +3,28 @@
 use std::rc::Rc;
 
 use crate::document::Density;
-use crate::model::{IndicationKind, ProcessId};
+use crate::model::ProcessId;
 use crate::scene::diagram::compare::{ComparedMoments, FOLD, compare, overlay};
 use crate::scene::draw::display_list::{DisplayList, HitTarget};
 use crate::scene::draw::text::FontTable;
 use crate::scene::input::geometry::{DiagramGeometry, Viewport, follow};
 use crate::scene::input::scene_input::{AbandonedFuture, SceneInput, Selection};
 use crate::scene::input::time_scale::{TimeAxis, TimeScale};
-use crate::scene::words::sentence::{self, full};
+use crate::scene::words::sentence::{self, with_full_stop};
 use crate::session::DiagramExtent;
+use crate::session::analysis::divergence::{RUN_NAMES, explain_divergence};
 use crate::session::message::SessionMessage;
 use crate::session::session::Session;
 use crate::session::shown::Shown;
-use crate::sim::EventRow;
 use crate::trace::{Alignment, ComparedSide, EventMatch, RunComparison};
 
 /// Beginning of the notice after a fork, unless it is known what comes of it.
-const CHANGED: &str = "You changed the past.";
+const PAST_CHANGED_NOTICE: &str = "You changed the past.";
 
 /// Most rows in the table of differences.
-const MOST_ROWS: usize = 60;
-/// Names of the two runs. Letters would look like processes.
-const RUNS: [&str; 2] = ["run 1", "run 2"];
+const MAX_ROWS: usize = 60;
 /// Number of events that can be compared anew in each frame without a noticeable delay.
-const USUAL_COMPARED: u32 = 2_000;
+const MAX_COMPARED_PER_FRAME: u32 = 2_000;
 
 /// Other branches in the picture: the comparison and the abandoned future.
 #[derive(Clone, Copy, Debug, Default)]
@@ -71,12 +69,13 @@ pub enum CompareMessage {
 
 /// Cached comparison of two forks, as far as both are recorded.
 pub(in crate::session) struct ComparisonCache {
-    pair: (usize, usize),
+    branches: (usize, usize),
     lengths: (u32, u32),
     comparison: RunComparison,
-    same: [Rc<Vec<bool>>; 2],
+    /// For each run, whether each event after the fork point has an equal in the other run.
+    is_matched: [Rc<Vec<bool>>; 2],
     /// Events of the second run that have no equal in the first.
-    own: Rc<Vec<u32>>,
+    unmatched_events: Rc<Vec<u32>>,
     columns: [Rc<Vec<u32>>; 2],
 }
 
@@ -107,6 +106,7 @@ pub struct CompareView {
     pub overlaid: bool,
     /// Playheads of the two runs.
     pub moments: [u32; 2],
+    /// Last event that both runs share.
     pub base: u32,
     /// First difference of the two runs, in words.
     pub divergence: String,
@@ -144,11 +144,11 @@ impl Shown {
         let recordings = [self.recording(), &self.run.branches.get(other).recording];
         let pair = (self.run.branch, other);
         let lengths = (recordings[0].len(), recordings[1].len());
-        let known = self.caches.comparison.take().filter(|known| known.pair == pair);
+        let known = self.caches.comparison.take().filter(|known| known.branches == pair);
         // A recording that is shorter than it was is another one.
         let known = known.filter(|known| known.lengths.0 <= lengths.0 && known.lengths.1 <= lengths.1);
         let cached = match known {
-            Some(known) if known.lengths == lengths || self.is_recent(&known, lengths) => known,
+            Some(known) if known.lengths == lengths || self.is_fresh_enough(&known, lengths) => known,
             known => {
                 let comparison = match known.map(Rc::try_unwrap) {
                     Some(Ok(known)) => {
@@ -156,34 +156,37 @@ impl Shown {
                         comparison.extend(recordings);
                         comparison
                     }
-                    _ => RunComparison::new(recordings, self.run.branches.shared(self.run.branch, other)),
+                    _ => RunComparison::new(recordings, self.run.branches.last_shared_event(self.run.branch, other)),
                 };
-                Rc::new(ComparisonCache::of(pair, lengths, comparison))
+                Rc::new(ComparisonCache::new(pair, lengths, comparison))
             }
         };
         self.caches.comparison.replace(Some(cached.clone()));
         cached
     }
 
-    /// While a long run is played, what is new is taken up only now and then.
-    fn is_recent(&self, known: &ComparisonCache, lengths: (u32, u32)) -> bool {
+    /// Whether the cached comparison may be reused. While a long run plays, it is extended only after growing by an
+    /// eighth.
+    fn is_fresh_enough(&self, known: &ComparisonCache, lengths: (u32, u32)) -> bool {
         let events = |lengths: (u32, u32)| lengths.0 + lengths.1;
         let compared = events(known.lengths) - 2 * known.comparison.base;
-        self.playback.playing && compared > USUAL_COMPARED && events(lengths) - events(known.lengths) < compared / 8
+        self.playback.playing
+            && compared > MAX_COMPARED_PER_FRAME
+            && events(lengths) - events(known.lengths) < compared / 8
     }
 
     /// The moment of the other fork that corresponds to the playhead.
     fn linked_event(&self) -> u32 {
         let Some(compare) = self.comparison.compare else { return self.playback.event };
         let recordings = [self.recording(), &self.run.branches.get(compare.other).recording];
-        self.comparison_with(compare.other).comparison.linked(recordings, 0, self.playback.event, compare.align)
+        self.comparison_with(compare.other).comparison.aligned_event(recordings, 0, self.playback.event, compare.align)
     }
 
     /// Abandoned future, as the diagram shows it.
     pub(in crate::session) fn abandoned_future(&self) -> Option<AbandonedFuture<'_>> {
         let branch = self.run.branches.list().get(self.comparison.ghost?)?;
         let cached = self.comparison_with(self.comparison.ghost?);
-        let (base, events) = (cached.comparison.base, cached.own.clone());
+        let (base, events) = (cached.comparison.base, cached.unmatched_events.clone());
         Some(AbandonedFuture { recording: &branch.recording, name: &branch.name, base, events })
     }
 
@@ -193,55 +196,59 @@ impl Shown {
         (moment, hover, scale): (f32, Option<HitTarget>, f32),
         (width, height): (f32, f32),
     ) -> Option<(DisplayList, DiagramGeometry, DiagramExtent)> {
-        let shown = self.comparison.compare?;
-        let other = &self.run.branches.get(shown.other).recording;
-        let cached = self.comparison_with(shown.other);
+        let setup = self.comparison.compare?;
+        let other = &self.run.branches.get(setup.other).recording;
+        let cached = self.comparison_with(setup.other);
         let linked = self.linked_event();
         let base = cached.comparison.base;
         let mut one = self.scene_input(moment, hover.filter(|hit| !matches!(hit, HitTarget::Other(_))), scale);
         (one.causal, one.ghost) = (None, None);
-        let axis = if shown.align == Alignment::Time { TimeAxis::Real } else { TimeAxis::Step };
+        let axis = if setup.align == Alignment::Time { TimeAxis::Real } else { TimeAxis::Step };
         *one.time_scale_mut() = TimeScale::new(one.recording, axis);
         let mut two = SceneInput::at(other, linked, &FontTable);
         *two.time_scale_mut() = one.time_scale().over(other);
         (two.scale, two.folded, two.selection) = (scale, one.folded, Selection::Event(linked));
         two.hover =
             hover.and_then(|hit| if let HitTarget::Other(event) = hit { Some(HitTarget::Event(event)) } else { None });
-        if shown.align == Alignment::Match {
+        if setup.align == Alignment::Match {
             one.time_scale_mut().columns = Some((base, &cached.columns[0]));
             two.time_scale_mut().columns = Some((base, &cached.columns[1]));
         }
-        one.tied = Some((base, cached.same[0].clone()));
-        two.tied = Some((base, cached.same[1].clone()));
-        let start = one.time_scale().own(base as f32);
+        one.tied = Some((base, cached.is_matched[0].clone()));
+        two.tied = Some((base, cached.is_matched[1].clone()));
+        let start = one.time_scale().position_of_event(base as f32);
         let end = one.time_scale().end().max(two.time_scale().end());
-        let room = (width - (88.0 + FOLD) * scale).max(1.0);
-        let least = room / (end - start + 3.0);
-        let per_step = self.pixels(least, self.narrowest() * scale);
+        let available_width = (width - (88.0 + FOLD) * scale).max(1.0);
+        let fit_step_px = available_width / (end - start + 3.0);
+        let per_step = self.zoomed_step_px(fit_step_px, self.min_step_px() * scale);
         let fold = FOLD * scale / per_step;
-        let places = room / per_step + fold;
-        let here = one.time_scale().own(one.moment.ceil()) - start;
-        let first = self.diagram.scroll.unwrap_or_else(|| start - fold + follow(here, end - start, places - fold));
+        let visible_steps = available_width / per_step + fold;
+        let playhead_position = one.time_scale().position_of_event(one.moment.ceil()) - start;
+        let first = self
+            .diagram
+            .scroll
+            .unwrap_or_else(|| start - fold + follow(playhead_position, end - start, visible_steps - fold));
         let view = Viewport { first, per_step, vertical: false };
         let chosen = match hover {
             Some(HitTarget::Event(event)) => Some((0, event)),
             Some(HitTarget::Other(event)) => Some((1, event)),
             _ => Some((0, self.playback.event)),
         };
-        let twin =
-            shown.twin.map(|process| (process, self.knowledge_view(process, &cached.comparison, linked).sentence));
-        let titles = [(self.run.branch, 0), (shown.other, 1)].map(|(branch, side)| {
+        let knowledge =
+            setup.twin.map(|process| (process, self.knowledge_view(process, &cached.comparison, linked).sentence));
+        let titles = [(self.run.branch, 0), (setup.other, 1)].map(|(branch, side)| {
             let branch = self.run.branches.get(branch);
             let first = sentence::event(&branch.recording, base + 1);
             let first = if side == 0 || !first.is_empty() { format!("After step {base}: {first}") } else { first };
             (branch.name.clone(), first)
         });
-        let halves = ComparedMoments { looks: [one, two], titles, comparison: &cached.comparison, twin, chosen };
-        let (list, geometry) = if shown.overlaid {
-            let name = &self.run.branches.get(shown.other).name;
+        let halves =
+            ComparedMoments { looks: [one, two], titles, comparison: &cached.comparison, twin: knowledge, chosen };
+        let (list, geometry) = if setup.overlaid {
+            let name = &self.run.branches.get(setup.other).name;
             overlay(
                 &halves,
-                &AbandonedFuture { recording: other, name, base, events: cached.own.clone() },
+                &AbandonedFuture { recording: other, name, base, events: cached.unmatched_events.clone() },
                 view,
                 width,
                 height,
@@ -249,41 +256,45 @@ impl Shown {
         } else {
             compare(&halves, view, width, height)
         };
-        Some((list, geometry, DiagramExtent { view, places, least, size: (width, height), scale }))
+        Some((
+            list,
+            geometry,
+            DiagramExtent { view, places: visible_steps, least: fit_step_px, size: (width, height), scale },
+        ))
     }
 
     /// Comparison of the two forks at the playhead.
     pub fn comparison(&self) -> Option<CompareView> {
-        let shown = self.comparison.compare?;
-        let other = self.run.branches.get(shown.other);
+        let setup = self.comparison.compare?;
+        let other = self.run.branches.get(setup.other);
         let recordings = [self.recording(), &other.recording];
-        let cached = self.comparison_with(shown.other);
+        let cached = self.comparison_with(setup.other);
         let comparison = &cached.comparison;
         let (base, moments) = (comparison.base, [self.playback.event, self.linked_event()]);
         let first = |side: ComparedSide| sentence::event(recordings[side], base + 1);
         let divergence = if comparison.is_different() {
-            let [one, two] = [0, 1].map(|side| format!("in {}: {}", RUNS[side], full(first(side))));
+            let [one, two] = [0, 1].map(|side| format!("in {}: {}", RUN_NAMES[side], with_full_stop(first(side))));
             format!("Up to step {base} they are one run. Then {one} Then {two}")
         } else {
             "Nothing differs yet: they are one run as far as they are recorded.".to_owned()
         };
         let (differences, more) = self.differences([recordings[0], recordings[1]], moments);
         let all = ProcessId::all(recordings[0].plan().processes);
-        let twins = all.into_iter().map(|process| self.knowledge_view(process, comparison, moments[1])).collect();
-        let compared = base.saturating_add(crate::trace::MOST_COMPARED);
+        let knowledge = all.into_iter().map(|process| self.knowledge_view(process, comparison, moments[1])).collect();
+        let last_compared = base.saturating_add(crate::trace::MAX_COMPARED_EVENTS);
         Some(CompareView {
             names: [self.run.branches.get(self.run.branch).name.clone(), other.name.clone()],
-            other: shown.other,
-            align: shown.align,
-            overlaid: shown.overlaid,
+            other: setup.other,
+            align: setup.align,
+            overlaid: setup.overlaid,
             moments,
             base,
             divergence,
             differences,
             more,
-            twins,
-            explained: shown.explained.then(|| explanation(comparison, recordings)),
-            cut: recordings.iter().any(|recording| recording.last() > compared),
+            twins: knowledge,
+            explained: setup.explained.then(|| explain_divergence(comparison, recordings)),
+            cut: recordings.iter().any(|recording| recording.last() > last_compared),
         })
     }
 
@@ -296,33 +307,34 @@ impl Shown {
                     rows.push(DifferenceView { process, variable, values });
                 }
             };
-            let [one, other] = worlds.each_ref().map(|world| self.variables(world, process));
+            let [one, other] = worlds.each_ref().map(|world| self.visible_variables(world, process));
             row("role".to_owned(), worlds.each_ref().map(|world| sentence::condition(world, process)));
             for variable in &one {
                 let there = other.iter().find(|it| (it.name, it.layer) == (variable.name, variable.layer));
-                let there = there.map_or("–".to_owned(), |it| crate::session::view::inspector::shown(&it.value));
-                row(variable.name.to_owned(), [crate::session::view::inspector::shown(&variable.value), there]);
+                let there =
+                    there.map_or("–".to_owned(), |it| crate::session::view::inspector::abridged_text(&it.value));
+                row(variable.name.to_owned(), [crate::session::view::inspector::abridged_text(&variable.value), there]);
             }
             for variable in &other {
                 if !one.iter().any(|it| (it.name, it.layer) == (variable.name, variable.layer)) {
                     row(
                         variable.name.to_owned(),
-                        ["–".to_owned(), crate::session::view::inspector::shown(&variable.value)],
+                        ["–".to_owned(), crate::session::view::inspector::abridged_text(&variable.value)],
                     );
                 }
             }
         }
-        let more = rows.len().saturating_sub(MOST_ROWS);
-        rows.truncate(MOST_ROWS);
+        let more = rows.len().saturating_sub(MAX_ROWS);
+        rows.truncate(MAX_ROWS);
         (rows, more)
     }
 
     fn knowledge_view(&self, process: ProcessId, comparison: &RunComparison, linked: u32) -> KnowledgeView {
         let other = self.comparison.compare.map_or(self.run.branch, |compare| compare.other);
         let recordings = [self.recording(), &self.run.branches.get(other).recording];
-        let alike = comparison.alike(process, [self.playback.event, linked]);
+        let alike = comparison.local_history_match(process, [self.playback.event, linked]);
         let event = |side: ComparedSide, event: u32| {
-            full(format!("{}, step {event}: {}", RUNS[side], sentence::event(recordings[side], event)))
+            with_full_stop(format!("{}, step {event}: {}", RUN_NAMES[side], sentence::event(recordings[side], event)))
         };
         let sentence = match alike.differs {
             [None, None] => {
@@ -336,11 +348,11 @@ impl Shown {
             [None, Some(two)] => format!("{process} has seen more in {}", event(1, two)),
         };
         let chosen = self.comparison.compare.is_some_and(|compare| compare.twin == Some(process));
-        KnowledgeView { process, twin: alike.is_twin(), sentence, chosen }
+        KnowledgeView { process, twin: alike.is_indistinguishable(), sentence, chosen }
     }
 
     /// Sentence about an event of the compared fork, or of the abandoned future.
-    pub(in crate::session) fn sentence_beside(&self, event: u32) -> String {
+    pub(in crate::session) fn other_run_sentence(&self, event: u32) -> String {
         let other = self.comparison.compare.map(|compare| compare.other).or(self.comparison.ghost);
         let Some(branch) = other.and_then(|other| self.run.branches.list().get(other)) else { return String::new() };
         let text = sentence::event(&branch.recording, event);
@@ -351,7 +363,7 @@ impl Shown {
     }
 
     /// Sentence about the playhead of the other run, for screen readers.
-    pub(in crate::session) fn spoken_beside(&self) -> Option<String> {
+    pub(in crate::session) fn other_run_announcement(&self) -> Option<String> {
         let compare = self.comparison.compare?;
         let linked = self.linked_event();
         let other = &self.run.branches.get(compare.other).recording;
@@ -361,10 +373,10 @@ impl Shown {
 
 impl Session {
     /// Whether `what` can be shown. While forks are compared it cannot, and a notice says so.
-    pub(in crate::session) fn has_room_for(&mut self, what: &str) -> bool {
+    pub(in crate::session) fn check_not_comparing(&mut self, what: &str) -> bool {
         let free = self.comparison.compare.is_none();
         if !free {
-            let key = self.view.keymap.shown("Escape");
+            let key = self.view.keymap.key_label("Escape");
             self.refuse(format!(
                 "Two forks are compared, and there is no room for the {what}. End that first ({key})."
             ));
@@ -388,7 +400,7 @@ impl Session {
             (CompareMessage::With(other), _) => self.begin_comparison(other),
             (CompareMessage::Pair(one, other), _) => {
                 if one != self.run.branch {
-                    self.switch(one);
+                    self.switch_branch(one);
                 }
                 if one == self.run.branch {
                     self.begin_comparison(other);
@@ -404,7 +416,7 @@ impl Session {
             (CompareMessage::Ghost, _) => self.toggle_ghost(),
             (CompareMessage::Other(event), None) => {
                 if let Some(ghost) = self.comparison.ghost {
-                    self.switch(ghost);
+                    self.switch_branch(ghost);
                     self.seek(event);
                 }
             }
@@ -430,7 +442,7 @@ impl Session {
                 let (other, align) = (*other, *align);
                 let here = {
                     let recordings = [self.recording(), &self.run.branches.get(other).recording];
-                    self.comparison_with(other).comparison.linked(recordings, 1, event, align)
+                    self.comparison_with(other).comparison.aligned_event(recordings, 1, event, align)
                 };
                 self.seek(here);
             }
@@ -467,7 +479,7 @@ impl Session {
         }
     }
 
-    /// After every message: the fork beside is another than the one that is looked at, and recorded as far.
+    /// After every message: keeps the compared fork different from the shown one, and records it equally far.
     pub(in crate::session) fn follow_branch_change(&mut self, before: usize) {
         if self.run.branch != before && self.comparison.ghost == Some(self.run.branch) {
             self.comparison.ghost = Some(before).filter(|before| *before < self.run.branches.list().len());
@@ -492,20 +504,21 @@ impl Session {
         SessionMessage::Compare(CompareMessage::With(other))
     }
 
-    pub(in crate::session) fn note_ghost(&mut self, left: usize) {
-        self.comparison.ghost = Some(left);
+    pub(in crate::session) fn show_abandoned_future(&mut self, abandoned: usize) {
+        self.comparison.ghost = Some(abandoned);
         self.notify(format!(
-            "{CHANGED} The old future is still there, dotted (Shift G hides it). Ctrl Z undoes the change."
+            "{PAST_CHANGED_NOTICE} The old future is still there, dotted (Shift G hides it). Ctrl Z undoes the change."
         ));
     }
 
-    /// Says what comes of a change of the past, where both futures are drawn anyway.
-    pub(in crate::session) fn tell_change(&mut self, message: &SessionMessage) {
+    /// Puts the outcome of a change of the past into the notice, if both futures are drawn anyway.
+    pub(in crate::session) fn notify_change_outcome(&mut self, message: &SessionMessage) {
         let is_drawn = self.view.density == Density::Tools && !self.hides_future() && self.lens.process.is_none();
         if is_drawn
             && matches!(message, SessionMessage::Act(_))
             && self.has_just_changed()
-            && let Some(rest) = self.feedback.notice.as_ref().and_then(|notice| notice.text.strip_prefix(CHANGED))
+            && let Some(rest) =
+                self.feedback.notice.as_ref().and_then(|notice| notice.text.strip_prefix(PAST_CHANGED_NOTICE))
             && let Some(outcome) = self.outcome_of_change()
         {
             self.notify(format!("{outcome}{rest}"));
@@ -514,65 +527,22 @@ impl Session {
 }
 
 impl ComparisonCache {
-    fn of(pair: (usize, usize), lengths: (u32, u32), comparison: RunComparison) -> ComparisonCache {
+    fn new(pair: (usize, usize), lengths: (u32, u32), comparison: RunComparison) -> ComparisonCache {
         let pairings = |side: ComparedSide| {
             let same = |event| matches!(comparison.pairing(side, event), EventMatch::Same(_));
             (comparison.base + 1..=comparison.last(side)).map(same).collect::<Vec<bool>>()
         };
         let same = [pairings(0), pairings(1)];
-        let own = (comparison.base + 1..).zip(&same[1]).filter(|(_, same)| !**same).map(|(event, _)| event).collect();
+        let unmatched_events =
+            (comparison.base + 1..).zip(&same[1]).filter(|(_, same)| !**same).map(|(event, _)| event).collect();
         let columns = comparison.columns().map(Rc::new);
-        ComparisonCache { pair, lengths, same: same.map(Rc::new), own: Rc::new(own), columns, comparison }
-    }
-}
-
-/// Whether an event is a decision, for the question why the runs differ.
-fn decides(row: &EventRow) -> bool {
-    matches!(
-        row.mark,
-        Some(IndicationKind::Decide | IndicationKind::Abort | IndicationKind::Elected | IndicationKind::Enter)
-    )
-}
-
-/// From the divergence to the first decision that differs, in sentences.
-fn explanation(comparison: &RunComparison, recordings: [&crate::trace::Recording; 2]) -> Vec<String> {
-    let weighty = |row: &EventRow| row.mark.is_some_and(|mark| mark != IndicationKind::Note);
-    let decision = comparison.first_different(recordings, decides);
-    let decision = decision.or_else(|| comparison.first_different(recordings, weighty));
-    let base = comparison.base;
-    let mut sentences = vec![format!("Both are one run up to step {base}.")];
-    for side in [0, 1] {
-        let first = sentence::event(recordings[side], base + 1);
-        if !first.is_empty() {
-            sentences.push(format!("In {}, step {}: {}", RUNS[side], base + 1, full(first)));
+        ComparisonCache {
+            branches: pair,
+            lengths,
+            is_matched: same.map(Rc::new),
+            unmatched_events: Rc::new(unmatched_events),
+            columns,
+            comparison,
         }
     }
-    let Some((side, target)) = decision else {
-        sentences.push("No decision differs, as far as both are recorded.".to_owned());
-        return sentences;
-    };
-    let (own, other) = (RUNS[side], RUNS[1 - side]);
-    let event = |event: u32| format!("in {own}, step {event}: {}", full(sentence::event(recordings[side], event)));
-    if let Some(why) = comparison.explain(recordings, side, target) {
-        let mut told = base + 1;
-        let way =
-            std::iter::once(why.root.event).chain(why.hops.iter().flat_map(|hop| [hop.sent.event, hop.received.event]));
-        for step in way {
-            if step > told && step != target {
-                sentences.push(format!("Then {}", event(step)));
-                told = step;
-            }
-        }
-    }
-    sentences.push(format!("So {}", event(target)));
-    sentences.push(match comparison.pairing(side, target).other() {
-        Some(there) => {
-            format!(
-                "In {other} it comes out differently, at step {there}: {}",
-                full(sentence::event(recordings[1 - side], there))
-            )
-        }
-        None => format!("In {other} this does not happen, as far as it is recorded."),
-    });
-    sentences
 }

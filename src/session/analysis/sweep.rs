@@ -1,6 +1,6 @@
-//! A sweep as the person sees it: how many seeds, how far it has come, what came out, and the way into one of its runs.
+//! Panel of sweeps: number of seeds, progress, outcomes, and opening one of the runs.
 
-use crate::document::{Document, USUAL_EVENTS};
+use crate::document::{DEFAULT_EVENT_LIMIT, Document};
 use crate::session::response::{Response, SessionChange};
 use crate::session::session::RECORDED_AHEAD;
 use crate::session::shown::Shown;
@@ -9,9 +9,9 @@ use crate::sweep::{FOREVER, FinalStatus, RunOutcome, SweepPlan, SweepSummary};
 
 /// Most seeds of a sweep in the page.
 pub const MOST_SEEDS: u32 = 10_000;
-const USUAL_SEEDS: u32 = 200;
+const DEFAULT_SEEDS: u32 = 200;
 /// Number of rows that the table shows at first, and adds each time more are asked for.
-const ROWS: usize = 100;
+const ROWS_PER_PAGE: usize = 100;
 
 /// Messages to the panel of sweeps.
 #[derive(Clone, Debug, PartialEq)]
@@ -19,13 +19,14 @@ pub enum SweepMessage {
     /// Number of seeds of the next sweep.
     Seeds(u32),
     Start,
-    /// Stops it; what has come is kept.
+    /// Stops the sweep and keeps the outcomes so far.
     Cancel,
     /// Number of workers of the sweep with this number; 0: the page itself runs it in slices.
     Workers {
         number: u32,
         workers: u32,
     },
+    /// Outcomes that have arrived for the sweep with this number.
     Came {
         number: u32,
         outcomes: Vec<RunOutcome>,
@@ -56,12 +57,12 @@ pub enum SweepSorting {
 pub struct SweepPanel {
     pub seeds: u32,
     pub last: Option<SweepJob>,
-    started: u32,
+    jobs_started: u32,
 }
 
 impl Default for SweepPanel {
     fn default() -> Self {
-        SweepPanel { seeds: USUAL_SEEDS, last: None, started: 0 }
+        SweepPanel { seeds: DEFAULT_SEEDS, last: None, jobs_started: 0 }
     }
 }
 
@@ -72,7 +73,8 @@ pub struct SweepJob {
     pub number: u32,
     pub job: SweepPlan,
     pub title: String,
-    shipped: Option<BuiltinScenario>,
+    scenario: Option<BuiltinScenario>,
+    /// Number of seeds to run.
     pub wanted: u32,
     pub running: bool,
     pub workers: Option<u32>,
@@ -81,25 +83,26 @@ pub struct SweepJob {
     /// Summary of the outcomes so far.
     pub tally: SweepSummary,
     pub order: SweepSorting,
-    /// Places in `outcomes`, in the order of the table.
+    /// Indices into `outcomes`, in the order of the table.
     sorted: Vec<u32>,
-    rows: usize,
+    visible_rows: usize,
 }
 
 impl SweepJob {
     /// The rows of the table, and how many more there are.
     pub fn rows(&self) -> (impl Iterator<Item = &RunOutcome>, usize) {
-        let shown = self.sorted.iter().take(self.rows);
-        let outcomes = shown.filter_map(|&place| self.outcomes.get(place as usize));
-        (outcomes, self.sorted.len().saturating_sub(self.rows))
+        let shown = self.sorted.iter().take(self.visible_rows);
+        let outcomes = shown.filter_map(|&index| self.outcomes.get(index as usize));
+        (outcomes, self.sorted.len().saturating_sub(self.visible_rows))
     }
 
     /// The violated properties that the algorithm does not promise under this plan, each with a reason.
-    pub fn not_promised(&self) -> Vec<(String, String)> {
+    pub fn reasons_not_promised(&self) -> Vec<(String, String)> {
         let algorithm = self.job.entry.algorithm(&self.job.plan);
         let counted = algorithm.properties().iter().zip(&self.tally.properties);
         let violated = counted.filter(|(_, counts)| counts[FinalStatus::Violated as usize] > 0);
-        let reasons = violated.map(|(info, _)| (info.name.to_owned(), self.job.plan.not_promised(&*algorithm, info)));
+        let reasons =
+            violated.map(|(info, _)| (info.name.to_owned(), self.job.plan.reasons_not_promised(&*algorithm, info)));
         reasons.flat_map(|(name, reasons)| reasons.into_iter().map(move |why| (name.clone(), why))).collect()
     }
 
@@ -109,22 +112,22 @@ impl SweepJob {
         self.insert_sorted(self.outcomes.len() - 1);
     }
 
-    fn insert_sorted(&mut self, place: usize) {
+    fn insert_sorted(&mut self, index: usize) {
         let (order, outcomes) = (self.order, &self.outcomes);
-        let key = key(order, &outcomes[place]);
-        let at = self.sorted.partition_point(|&other| self::key(order, &outcomes[other as usize]) < key);
-        self.sorted.insert(at, place as u32);
+        let key = sort_key(order, &outcomes[index]);
+        let at = self.sorted.partition_point(|&other| self::sort_key(order, &outcomes[other as usize]) < key);
+        self.sorted.insert(at, index as u32);
     }
 
     fn sort(&mut self, order: SweepSorting) {
         self.order = order;
         self.sorted.clear();
-        (0..self.outcomes.len()).for_each(|place| self.insert_sorted(place));
+        (0..self.outcomes.len()).for_each(|index| self.insert_sorted(index));
     }
 }
 
 /// Sort key of an outcome. The first row of the table has the least key.
-fn key(order: SweepSorting, outcome: &RunOutcome) -> (u64, u64) {
+fn sort_key(order: SweepSorting, outcome: &RunOutcome) -> (u64, u64) {
     let first = match order {
         SweepSorting::Seed => 0,
         SweepSorting::Outcome => u64::MAX - outcome.standing() as u64,
@@ -146,7 +149,9 @@ impl SweepPanel {
             SweepMessage::Start => return self.start(shown),
             SweepMessage::Open(seed) => {
                 let run = self.last.as_ref().and_then(|sweep| sweep.run_of(seed));
-                return run.map_or_else(Response::default, |run| Response::of([SessionChange::Run(Box::new(run))]));
+                return run.map_or_else(Response::default, |run| {
+                    Response::with_changes([SessionChange::OpenRun(Box::new(run))])
+                });
             }
             message => {
                 if let Some(sweep) = &mut self.last {
@@ -159,18 +164,18 @@ impl SweepPanel {
 
     fn start(&mut self, shown: &Shown) -> Response {
         let plan = (**shown.recording().plan()).clone();
-        let events = shown.run.shipped.as_ref().map_or(USUAL_EVENTS, |shipped| shipped.events);
+        let events = shown.run.shipped.as_ref().map_or(DEFAULT_EVENT_LIMIT, |shipped| shipped.events);
         let document = Document::of_plan(shown.run.entry.card.id, &shown.run.title, plan);
         let job = match SweepPlan::new(&document, events, FOREVER) {
             Ok(job) => job,
             Err(error) => return Response::refuse(format!("{error}.")),
         };
-        self.started += 1;
+        self.jobs_started += 1;
         self.last = Some(SweepJob {
-            number: self.started,
+            number: self.jobs_started,
             job,
             title: shown.run.title.clone(),
-            shipped: shown.run.shipped.clone(),
+            scenario: shown.run.shipped.clone(),
             wanted: self.seeds,
             running: true,
             workers: None,
@@ -178,7 +183,7 @@ impl SweepPanel {
             tally: SweepSummary::default(),
             order: SweepSorting::default(),
             sorted: Vec::new(),
-            rows: ROWS,
+            visible_rows: ROWS_PER_PAGE,
         });
         Response::default()
     }
@@ -194,7 +199,7 @@ impl SweepJob {
                 self.running = self.tally.runs < self.wanted;
             }
             SweepMessage::Sort(order) => self.sort(order),
-            SweepMessage::MoreRows => self.rows += ROWS,
+            SweepMessage::MoreRows => self.visible_rows += ROWS_PER_PAGE,
             _ => {}
         }
     }
@@ -207,7 +212,7 @@ impl SweepJob {
         let event = moment.map_or(0, |moment| moment.event);
         let events = outcome.events.min(2_000).max(event + RECORDED_AHEAD);
         let mut run = Shown::with_plan(self.job.entry, self.job.plan.clone().seed(seed), events, event);
-        (run.run.title, run.run.shipped) = (self.title.clone(), self.shipped.clone());
+        (run.run.title, run.run.shipped) = (self.title.clone(), self.scenario.clone());
         Some(run)
     }
 }

@@ -4,7 +4,7 @@ use serde::Serialize;
 
 use crate::causality::TimestampScan;
 use crate::model::{Map, ProcessId};
-use crate::scene::arena::{DETAILED, arena};
+use crate::scene::arena::{MAX_DETAILED_PROCESSES, arena};
 use crate::scene::draw::display_list::{DisplayList, HitShape};
 use crate::scene::draw::hit::reachable;
 use crate::scene::draw::path::Rect;
@@ -16,7 +16,7 @@ use crate::session::shown::Shown;
 use crate::sim::{Action, DeliveryStatus, PropertyStatus};
 
 /// Longest JSON text of an action, in bytes.
-const MAX_ACTION: usize = 100_000;
+const MAX_ACTION_BYTES: usize = 100_000;
 
 #[derive(Clone, Debug, Serialize)]
 pub struct EnabledRecord {
@@ -34,14 +34,14 @@ pub fn enabled(session: &Session) -> Vec<EnabledRecord> {
 
 /// Reads an action from JSON.
 pub fn action(text: &str) -> Result<Action, String> {
-    if text.len() > MAX_ACTION {
-        return Err(format!("an action of {} bytes is longer than the limit of {MAX_ACTION}", text.len()));
+    if text.len() > MAX_ACTION_BYTES {
+        return Err(format!("an action of {} bytes is longer than the limit of {MAX_ACTION_BYTES}", text.len()));
     }
-    serde_json::from_str(text).map_err(|error| format!("this is not an action: {}", json_error_words(&error)))
+    serde_json::from_str(text).map_err(|error| format!("this is not an action: {}", describe_json_error(&error)))
 }
 
 /// JSON error in the words of scripts: names, numbers and objects.
-pub(in crate::session) fn json_error_words(error: &serde_json::Error) -> String {
+pub(in crate::session) fn describe_json_error(error: &serde_json::Error) -> String {
     let text = error.to_string();
     let what = text.rsplit_once(" at line ").map_or(text.as_str(), |(what, _)| what);
     let (wrong, wanted) = what.split_once(", expected ").unwrap_or((what, ""));
@@ -99,7 +99,7 @@ pub fn events(shown: &Shown, from: u32, to: u32) -> Vec<EventRecord> {
     let mut records = Vec::new();
     for (n, row) in recording.rows(0, to) {
         let clock = |process| recording.clock(n, process).0;
-        let hybrid = scan.next(row, clock, |serial| recording.carries(serial)).map(|stamps| stamps.hybrid);
+        let hybrid = scan.next(row, clock, |serial| recording.sent_message_info(serial)).map(|stamps| stamps.hybrid);
         if n < from {
             continue;
         }
@@ -179,7 +179,7 @@ pub fn summary(shown: &Shown) -> SummaryRecord {
     // A property that only the end of the run violates has that status, but is not in the list of violations.
     let violation = |(info, status): (&crate::sim::PropertyInfo<&str>, PropertyStatus)| match status {
         PropertyStatus::Broken { event, .. } => {
-            let not_promised = recording.plan().not_promised(&**recording.algorithm(), info);
+            let not_promised = recording.plan().reasons_not_promised(&**recording.algorithm(), info);
             Some(ViolationRecord { property: info.name.to_owned(), event, not_promised })
         }
         _ => None,
@@ -221,19 +221,19 @@ pub fn forks(shown: &Shown) -> Vec<ForkRecord> {
 /// The views of a run that can be drawn.
 pub const VIEWS: [&str; 2] = ["space-time", "arena"];
 
-/// A size at which this view of the run has room: `None` when there is no such view.
+/// Default size of this view of the run, px. `None` if there is no such view.
 pub fn usual_size(shown: &Shown, view: &str, theme: Theme) -> Option<(f32, f32)> {
     let processes = shown.recording().plan().processes;
     let (lanes, scale) = (f32::from(processes), theme.enlargement());
-    let down = view == "space-time" && shown.view.looks.turned == Some(true);
+    let is_vertical = view == "space-time" && shown.view.looks.turned == Some(true);
     let height = match view {
-        "space-time" if down => 900.0,
+        "space-time" if is_vertical => 900.0,
         "space-time" => (110.0 + 60.0 * (lanes - 1.0)).clamp(290.0, 900.0),
-        "arena" if processes <= DETAILED => 290.0,
+        "arena" if processes <= MAX_DETAILED_PROCESSES => 290.0,
         "arena" => 560.0,
         _ => return None,
     };
-    let width = if down { (130.0 + 62.0 * (lanes - 1.0)).clamp(290.0, 1046.0) } else { 1046.0 };
+    let width = if is_vertical { (130.0 + 62.0 * (lanes - 1.0)).clamp(290.0, 1046.0) } else { 1046.0 };
     Some((width * scale, height * scale))
 }
 
@@ -265,7 +265,7 @@ pub fn picture_on(
 
 #[derive(Clone, Debug, Serialize)]
 pub struct MarkRecord {
-    /// What the pointer is told there.
+    /// Tooltip of the mark.
     pub text: String,
     /// Point at which the pointer is on the mark, px.
     pub x: f32,
@@ -276,6 +276,7 @@ pub struct MarkRecord {
 pub fn marks(shown: &Shown, picture: &DisplayList) -> Vec<MarkRecord> {
     let area = Rect::new(0.0, 0.0, picture.width, picture.height);
     let marks = reachable(&picture.hits, &area).into_iter();
-    let told = marks.map(|(at, hit)| MarkRecord { text: shown.told_of(hit.id, hit.label.clone()), x: at.x, y: at.y });
-    told.filter(|mark| !mark.text.is_empty()).collect()
+    let records =
+        marks.map(|(at, hit)| MarkRecord { text: shown.tooltip_of(hit.id, hit.label.clone()), x: at.x, y: at.y });
+    records.filter(|mark| !mark.text.is_empty()).collect()
 }

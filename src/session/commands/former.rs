@@ -1,7 +1,7 @@
 //! Names that commands had in earlier releases: people still search for them, and browsers have kept keys under them.
 
 /// Today's name of a command, and an earlier one.
-const FORMER: [(&str, &str); 39] = [
+const FORMER_NAMES: [(&str, &str); 39] = [
     ("Search for runs, concepts and commands", "Find a command"),
     ("Send a request", "Hand in a request"),
     ("Split the network: the ticked processes on one side", "Isolate the chosen processes"),
@@ -49,7 +49,7 @@ const FORMER: [(&str, &str); 39] = [
     ("Make the process Byzantine", "Make the process byzantine"),
     ("Let the Byzantine process follow the algorithm again", "Let the byzantine process be honest again"),
     ("Split the network into groups", "Partition the processes into groups"),
-    // Words of the field that stand in no name.
+    // Technical terms that no command name contains.
     ("Split the network: the ticked processes on one side", "Cut the ticked processes off: partition, split brain"),
     ("Show the causal past, the future and concurrent events", "Happened before, causality, light cone"),
     ("Find a bug (model checking)", "Model checker: search for a counterexample, a violated property"),
@@ -58,28 +58,29 @@ const FORMER: [(&str, &str); 39] = [
 
 /// Former names by which a command is found.
 pub fn other_names(name: &str) -> impl Iterator<Item = &'static str> + '_ {
-    FORMER.iter().filter(move |(today, _)| *today == name).map(|(_, former)| *former)
+    FORMER_NAMES.iter().filter(move |(today, _)| *today == name).map(|(_, former)| *former)
 }
 
 /// Present name of a command that may have been renamed.
-pub fn todays_name(name: &str) -> &str {
-    FORMER.iter().find(|(_, former)| *former == name).map_or(name, |(today, _)| *today)
+pub fn current_name(name: &str) -> &str {
+    FORMER_NAMES.iter().find(|(_, former)| *former == name).map_or(name, |(today, _)| *today)
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::explore::Thing;
+    use crate::explore::SearchTarget;
     use crate::session::{ExploreMessage, Session, commands};
 
     #[test]
     fn every_former_name_finds_its_command() {
         let (all, mut session) = (commands(), Session::landing());
-        for (today, former) in FORMER {
+        for (today, former) in FORMER_NAMES {
             assert!(all.iter().any(|command| command.name == today), "there is no command “{today}”");
             session.update(ExploreMessage::Search(former.to_owned()));
             let found = session.found_groups().into_iter().flat_map(|group| group.answers);
-            let first = found.filter(|found| matches!(found.thing, Thing::Command(_))).map(|found| found.title).next();
+            let first =
+                found.filter(|found| matches!(found.thing, SearchTarget::Command(_))).map(|found| found.title).next();
             assert_eq!(first, Some(today), "{former}");
             assert!(!all.iter().any(|command| command.name == former), "“{former}” is a name of today");
         }

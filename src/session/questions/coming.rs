@@ -1,90 +1,95 @@
-//! The run that a link or a card names, while its files are on the way, and after they could not be had.
+//! Loading screen for the run that a link or a card names: while its files are fetched, and after that has failed.
 
 use crate::catalog;
-use crate::lesson::CHALLENGES;
-use crate::question::Next;
+use crate::lesson::CHALLENGES_FILE_ID;
+use crate::question::QuestionRef;
 use crate::session::Panel;
 use crate::session::session::Session;
 
-/// What is to be shown as soon as its files are here.
+/// Loading screen: what will be shown once its files have arrived.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ComingView {
-    /// The algorithm, or that it is a lesson.
-    pub line: String,
+pub struct LoadingView {
+    /// Name of the algorithm, or “Lesson” or “Challenge”.
+    pub category: String,
     pub title: String,
-    /// A file could not be had.
+    /// Whether fetching a file failed.
     pub has_failed: bool,
     /// Whether the run can be seen without its question.
     pub has_run: bool,
 }
 
 impl Session {
-    /// Is there nothing to show but what is on its way?
-    pub fn is_coming(&self) -> bool {
-        let is_awaited = self.workspace.awaited.is_some() || self.workspace.learning.awaited.is_some();
-        (self.run.is_stand_in && (is_awaited || self.run.opening.is_some())) || self.has_failed()
+    /// Whether the loading screen is shown in place of a run, also after a failure.
+    pub fn shows_loading(&self) -> bool {
+        let is_awaited = self.workspace.awaited.is_some() || self.workspace.learning.pending_beat.is_some();
+        (self.run.is_placeholder && (is_awaited || self.run.opening.is_some())) || self.has_load_failed()
     }
 
-    /// Whether a file could not be had for which something waits.
-    pub(in crate::session) fn has_failed(&self) -> bool {
-        self.lacks_question() || self.lacks_lesson()
+    /// Whether fetching a file failed that a pending question or lesson needs.
+    pub(in crate::session) fn has_load_failed(&self) -> bool {
+        self.question_load_failed() || self.lesson_load_failed()
     }
 
-    /// After a file should have come: what the page says of a failure must not lie under a panel.
-    pub(in crate::session) fn uncover_failure(&mut self, had_failed: bool) {
-        if !had_failed && self.has_failed() {
+    /// Closes the panel if loading has just failed, so that the error can be seen.
+    pub(in crate::session) fn reveal_load_failure(&mut self, had_failed: bool) {
+        if !had_failed && self.has_load_failed() {
             self.view.panel = Panel::None;
         }
     }
 
-    pub fn coming(&self) -> Option<ComingView> {
-        if !self.is_coming() {
+    pub fn loading_view(&self) -> Option<LoadingView> {
+        if !self.shows_loading() {
             return None;
         }
         if let Some(next) = &self.workspace.awaited {
             let entry = next.algorithm.as_deref().and_then(catalog::find)?;
             let title = entry.scenario(&next.scenario).map_or(entry.card.name, |shipped| shipped.title);
             let (line, title) = (entry.card.name.to_owned(), title.to_owned());
-            return Some(ComingView { line, title, has_failed: self.lacks_question(), has_run: true });
+            return Some(LoadingView { category: line, title, has_failed: self.question_load_failed(), has_run: true });
         }
-        let Some((id, _)) = &self.workspace.learning.awaited else {
+        let Some((id, _)) = &self.workspace.learning.pending_beat else {
             let (line, title) = (String::new(), "Opening a run".to_owned());
-            return Some(ComingView { line, title, has_failed: false, has_run: false });
+            return Some(LoadingView { category: line, title, has_failed: false, has_run: false });
         };
-        if id == CHALLENGES {
+        if id == CHALLENGES_FILE_ID {
             let (line, title) = ("Challenge".to_owned(), "Opening a challenge".to_owned());
-            return Some(ComingView { line, title, has_failed: self.lacks_lesson(), has_run: false });
+            return Some(LoadingView { category: line, title, has_failed: self.lesson_load_failed(), has_run: false });
         }
-        // Until its file is here, a lesson has only the name of that.
+        // Until a lesson's file is loaded, its id serves as its title.
         let named = || id.replace('-', " ");
         let title = self.workspace.learning.lessons().get(id).map_or_else(named, |lesson| lesson.title.clone());
-        Some(ComingView { line: "Lesson".to_owned(), title, has_failed: self.lacks_lesson(), has_run: false })
+        Some(LoadingView {
+            category: "Lesson".to_owned(),
+            title,
+            has_failed: self.lesson_load_failed(),
+            has_run: false,
+        })
     }
 
     /// The question that is awaited with its run.
-    pub fn awaited_question(&self) -> Option<&Next> {
+    pub fn awaited_question(&self) -> Option<&QuestionRef> {
         self.workspace.awaited.as_ref().filter(|_| !self.awaits_question())
     }
 
-    /// Whether the file could not be had for which a question waits.
-    fn lacks_question(&self) -> bool {
+    /// Whether fetching the file of the pending question failed.
+    fn question_load_failed(&self) -> bool {
         let awaited = self.workspace.awaited.as_ref().and_then(|next| next.algorithm.as_ref());
-        awaited.is_some_and(|algorithm| self.workspace.missing.contains(algorithm))
+        awaited.is_some_and(|algorithm| self.workspace.failed_questions.contains(algorithm))
     }
 
-    /// Asks once more for the files that could not be had.
-    pub(in crate::session) fn try_again(&mut self) {
-        self.workspace.missing.clear();
-        self.workspace.learning.missing.clear();
+    /// Fetches the files again that failed to load.
+    pub(in crate::session) fn retry_loading(&mut self) {
+        self.workspace.failed_questions.clear();
+        self.workspace.learning.failed_files.clear();
     }
 
     /// Gives up what is awaited: the run is shown without its question.
-    pub(in crate::session) fn do_without(&mut self) {
-        self.workspace.learning.awaited = None;
+    pub(in crate::session) fn skip_loading(&mut self) {
+        self.workspace.learning.pending_beat = None;
         let Some(next) = self.workspace.awaited.take() else { return };
         // The run may be here already, and wait for its question alone.
-        let is_here = self.questions.exercise.asks.take().is_some();
-        let entry = next.algorithm.as_deref().and_then(catalog::find).filter(|_| !is_here);
+        let is_run_open = self.questions.exercise.asks.take().is_some();
+        let entry = next.algorithm.as_deref().and_then(catalog::find).filter(|_| !is_run_open);
         if let Some((entry, shipped)) = entry.and_then(|entry| Some((entry, entry.scenario(&next.scenario)?))) {
             self.begin_question(entry, shipped, &next);
         }

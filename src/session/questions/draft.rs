@@ -1,16 +1,20 @@
-//! A question that somebody is writing: where it asks, its answers, and when each is right. The run marks it at once.
+//! A question that somebody is writing: where it asks, its answers, and when each is right. It is graded against the
+//! run at once.
 
 use crate::model::{ProcessId, Set};
-use crate::question::{Answer, Condition, Event, Given, Is, Pattern, Question, State, Variable, sayings, sayings_in};
+use crate::question::{
+    Answer, Condition, Event, ExpectedStatus, GivenAnswer, Pattern, PropertyCondition, Question, Variable,
+    indication_names, indication_names_in,
+};
 use crate::scene::words::telling;
 use crate::session::session::Session;
 use crate::session::shown::Shown;
 use crate::sim::PropertyKind;
 
 /// Most answers that the form takes.
-pub const MOST_DRAFTED: usize = 4;
+pub const MAX_DRAFT_ANSWERS: usize = 4;
 /// Most processes that the form offers, from the first on. A file may speak of all.
-const MOST_PROCESSES: usize = 8;
+const MAX_PROCESSES: usize = 8;
 
 /// Condition under which an answer is right.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -23,30 +27,30 @@ pub enum Claim {
     /// After the next step of the process its variable has this value.
     Variable(ProcessId, String),
     /// State of a property at the end of the run.
-    Property(String, Is),
+    Property(String, ExpectedStatus),
     /// Right whatever the run does: for a question about a concept.
-    Marked,
+    AlwaysRight,
 }
 
 impl Claim {
-    /// Must somebody say what is said, or the value?
+    /// Whether the claim needs an expected word or value.
     pub fn needs_word(&self) -> bool {
         matches!(self, Claim::Says(_) | Claim::Variable(..))
     }
 
     /// Condition in words, as it stands before the word: “B says”.
-    fn words(&self) -> String {
+    fn label(&self) -> String {
         match self {
             Claim::Otherwise => "no other answer is right".to_owned(),
-            Claim::Marked => "I say so: this is the right one".to_owned(),
+            Claim::AlwaysRight => "I say so: this is the right one".to_owned(),
             Claim::Says(process) => format!("{process} says"),
             Claim::Variable(process, name) => format!("{process}'s variable “{name}” has a value after its next step"),
             Claim::Property(name, is) => {
                 let is = match is {
-                    Is::Holds => "holds",
-                    Is::Violated => "is violated",
-                    Is::Reached => "comes about",
-                    Is::Waits => "does not come about",
+                    ExpectedStatus::Holds => "holds",
+                    ExpectedStatus::Violated => "is violated",
+                    ExpectedStatus::Reached => "comes about",
+                    ExpectedStatus::Waits => "does not come about",
                 };
                 format!("“{name}” {is}")
             }
@@ -73,8 +77,8 @@ pub struct QuestionDraft {
     pub answers: Vec<AnswerDraft>,
     /// Text after the run has decided. Empty: the right answer itself.
     pub consequence: String,
-    /// Places of the answers that the run marks as right.
-    pub(in crate::session) right: Vec<u16>,
+    /// Indices of the answers that are right in this run.
+    pub(in crate::session) right_answers: Vec<u16>,
 }
 
 /// Condition on offer.
@@ -88,7 +92,7 @@ pub struct ClaimView {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct AnswerDraftView {
     pub draft: AnswerDraft,
-    /// The place of its condition in the list of [`DraftView::claims`].
+    /// Index of its condition in [`DraftView::claims`].
     pub claim: usize,
     /// The run says that it is right.
     pub is_right: bool,
@@ -113,21 +117,21 @@ impl QuestionDraft {
         self.answers.iter().all(|answer| answer.claim == Claim::Otherwise)
     }
 
-    /// The written question. `right`: the answers that the run marks as right.
-    fn question(&self, shown: &Shown) -> Question {
+    /// The draft as a question about the shown run.
+    fn to_question(&self, shown: &Shown) -> Question {
         let claims: Vec<Option<Condition>> = self.answers.iter().map(AnswerDraft::condition).collect();
         let others: Vec<Condition> = claims.iter().flatten().cloned().collect();
         let otherwise = || Condition::Not(Box::new(Condition::Any(others.clone())));
-        let right = self.right.first().and_then(|place| self.answers.get(usize::from(*place)));
+        let right = self.right_answers.first().and_then(|index| self.answers.get(usize::from(*index)));
         let right = right.map_or_else(String::new, |answer| match answer.claim {
-            Claim::Marked => format!("The answer is “{}”.", answer.text),
+            Claim::AlwaysRight => format!("The answer is “{}”.", answer.text),
             _ => format!("In this run the answer is “{}”.", answer.text),
         });
-        let answer = |((place, draft), claim): ((u16, &AnswerDraft), Option<Condition>)| Answer {
+        let answer = |((index, draft), claim): ((u16, &AnswerDraft), Option<Condition>)| Answer {
             text: draft.text.clone(),
             condition: Some(claim.unwrap_or_else(otherwise)),
             is: None,
-            why: (!self.right.contains(&place)).then(|| right.clone()).filter(|right| !right.is_empty()),
+            why: (!self.right_answers.contains(&index)).then(|| right.clone()).filter(|right| !right.is_empty()),
         };
         let about = self.answers.iter().find_map(|answer| match answer.claim {
             Claim::Says(process) | Claim::Variable(process, _) => Some(process),
@@ -152,13 +156,13 @@ impl QuestionDraft {
 }
 
 impl AnswerDraft {
-    /// `None`: when nothing of the others is so.
+    /// Condition under which the answer is right. `None`: when no other answer is.
     fn condition(&self) -> Option<Condition> {
         let word = self.word.trim().to_owned();
         match &self.claim {
             Claim::Otherwise => None,
-            // All of no conditions hold in every run.
-            Claim::Marked => Some(Condition::All(Vec::new())),
+            // An empty conjunction holds in every run.
+            Claim::AlwaysRight => Some(Condition::All(Vec::new())),
             Claim::Says(process) => {
                 let (process, says) = (Some(*process), Some(word));
                 Some(Condition::Happens(Pattern { process, says, ..Pattern::default() }))
@@ -168,7 +172,7 @@ impl AnswerDraft {
                 Some(Condition::Shows { of, text: word })
             }
             Claim::Property(property, is) => {
-                Some(Condition::State(State { property: property.clone(), is: *is, at: None }))
+                Some(Condition::State(PropertyCondition { property: property.clone(), is: *is, at: None }))
             }
         }
     }
@@ -179,21 +183,21 @@ impl Shown {
     pub(in crate::session) fn new_draft(&self) -> QuestionDraft {
         let stop = self.playback.event;
         let answers = vec![AnswerDraft::default(), AnswerDraft::default()];
-        let situation = if stop == 0 { self.run.title.clone() } else { telling::told(self.recording(), stop) };
+        let situation = if stop == 0 { self.run.title.clone() } else { telling::narrate(self.recording(), stop) };
         let (ask, consequence, right) = Default::default();
-        QuestionDraft { stop, situation, ask, answers, consequence, right }
+        QuestionDraft { stop, situation, ask, answers, consequence, right_answers: right }
     }
 
     /// Conditions that the run can decide about its future.
-    pub(in crate::session) fn claims(&self) -> Vec<Claim> {
+    pub(in crate::session) fn available_claims(&self) -> Vec<Claim> {
         let run = self.recording();
-        let processes = || ProcessId::all(run.plan().processes).take(MOST_PROCESSES);
-        let mut claims = vec![Claim::Otherwise, Claim::Marked];
+        let processes = || ProcessId::all(run.plan().processes).take(MAX_PROCESSES);
+        let mut claims = vec![Claim::Otherwise, Claim::AlwaysRight];
         claims.extend(processes().map(Claim::Says));
         for property in run.algorithm().properties() {
             let ends = match property.kind {
-                PropertyKind::Always => [Is::Holds, Is::Violated],
-                _ => [Is::Reached, Is::Waits],
+                PropertyKind::Always => [ExpectedStatus::Holds, ExpectedStatus::Violated],
+                _ => [ExpectedStatus::Reached, ExpectedStatus::Waits],
             };
             claims.extend(ends.map(|is| Claim::Property(property.name.to_owned(), is)));
         }
@@ -203,7 +207,7 @@ impl Shown {
             let variables = state.map(|state| run.algorithm().variables(&**state)).unwrap_or_default();
             for variable in variables {
                 let claim = Claim::Variable(process, variable.name.to_owned());
-                // What the algorithm stands on may have a variable of the same name; the first is meant.
+                // A lower layer may have a variable of the same name; the first is meant.
                 if !claims.contains(&claim) {
                     claims.push(claim);
                 }
@@ -222,7 +226,7 @@ impl Shown {
         match claim {
             Claim::Says(process) => {
                 let said: Vec<String> =
-                    sayings_in(run, later(*process)).iter().map(|word| format!("“{word}”")).collect();
+                    indication_names_in(run, later(*process)).iter().map(|word| format!("“{word}”")).collect();
                 let said = if said.is_empty() { "nothing".to_owned() } else { said.join(", ") };
                 Some(format!("After step {stop}, {process} says {said} in this run."))
             }
@@ -236,59 +240,59 @@ impl Shown {
         }
     }
 
-    /// The question that is being written, if it can be kept.
-    pub(in crate::session) fn drafted(&self, draft: &QuestionDraft) -> Result<Question, String> {
-        let question = draft.question(self);
+    /// The draft as a question, or the reason why it is incomplete.
+    pub(in crate::session) fn validate_draft(&self, draft: &QuestionDraft) -> Result<Question, String> {
+        let question = draft.to_question(self);
         let unsaid = draft.answers.iter().position(|answer| answer.claim.needs_word() && answer.word.trim().is_empty());
-        if let Some(place) = unsaid {
-            return Err(format!("Answer {}: say what must be said, or the value.", place + 1));
+        if let Some(index) = unsaid {
+            return Err(format!("Answer {}: say what must be said, or the value.", index + 1));
         }
         if draft.ask.trim().is_empty() {
             return Err("Write the question itself.".to_owned());
         }
-        if let Some(place) = draft.answers.iter().position(|answer| answer.text.trim().is_empty()) {
-            return Err(format!("Answer {} has no text yet.", place + 1));
+        if let Some(index) = draft.answers.iter().position(|answer| answer.text.trim().is_empty()) {
+            return Err(format!("Answer {} has no text yet.", index + 1));
         }
         if draft.is_undecided() {
             return Err("Choose under “is right when” which answer is right, or what in the run decides it.".to_owned());
         }
-        if draft.right.is_empty() {
+        if draft.right_answers.is_empty() {
             return Err("As the run goes, none of these answers is right. Change one, or add another.".to_owned());
         }
-        question.check().map_err(|fault| format!("{fault}."))?;
+        question.check().map_err(|error| format!("{error}."))?;
         Ok(question)
     }
 
     /// The question that is being written, as a form shows it.
     pub fn draft_view(&self) -> Option<DraftView> {
         let draft = self.questions.draft.clone()?;
-        let mut claims = self.claims();
+        let mut claims = self.available_claims();
         // What an answer says stays on offer, also where the run cannot tell it any more.
         for answer in &draft.answers {
             if !claims.contains(&answer.claim) {
                 claims.push(answer.claim.clone());
             }
         }
-        let answer = |(place, answer): (u16, &AnswerDraft)| AnswerDraftView {
+        let answer = |(index, answer): (u16, &AnswerDraft)| AnswerDraftView {
             draft: answer.clone(),
             claim: claims.iter().position(|claim| *claim == answer.claim).unwrap_or_default(),
-            is_right: draft.right.contains(&place) && !draft.is_undecided(),
+            is_right: draft.right_answers.contains(&index) && !draft.is_undecided(),
         };
         let answers = (0..).zip(&draft.answers).map(answer).collect();
-        let missing = self.drafted(&draft).err();
-        let said: Set<&str> = sayings(self.recording());
+        let missing = self.validate_draft(&draft).err();
+        let said: Set<&str> = indication_names(self.recording());
         let words = said.iter().map(ToString::to_string).collect();
-        let claims = claims.into_iter().map(|claim| ClaimView { words: claim.words(), claim }).collect();
+        let claims = claims.into_iter().map(|claim| ClaimView { words: claim.label(), claim }).collect();
         Some(DraftView { draft, answers, claims, words, missing })
     }
 }
 
 impl Session {
-    /// Has the run mark the question that is being written.
-    pub(in crate::session) fn mark_draft(&mut self) {
+    /// Finds out which answers of the draft are right in the run.
+    pub(in crate::session) fn grade_draft(&mut self) {
         let Some(mut draft) = self.questions.draft.take() else { return };
-        let question = draft.question(self);
-        draft.right = question.judge(self.recording(), draft.stop, &Given::Choice(0)).right;
+        let question = draft.to_question(self);
+        draft.right_answers = question.judge(self.recording(), draft.stop, &GivenAnswer::Choice(0)).right;
         self.questions.draft = Some(draft);
     }
 }

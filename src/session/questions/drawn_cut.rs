@@ -2,9 +2,9 @@
 
 use crate::causality::Frontier;
 use crate::model::ProcessId;
-use crate::question::{Given, Right};
+use crate::question::{AnswerRule, GivenAnswer};
 use crate::session::lookup::last_in_cut;
-use crate::session::questions::asked::{Asked, Phase};
+use crate::session::questions::asked::{ActiveQuestion, Phase};
 use crate::session::session::Session;
 use crate::session::shown::Shown;
 
@@ -13,7 +13,7 @@ use crate::session::shown::Shown;
 pub struct DrawnCut {
     /// Number of events of each lane inside the cut, the start included.
     pub lanes: Vec<u32>,
-    /// The most that there can be.
+    /// Number of events of each lane up to the question's stop.
     pub most: Vec<u32>,
     /// The last event of each lane before the cut.
     pub last: Vec<u32>,
@@ -21,29 +21,29 @@ pub struct DrawnCut {
     pub is_consistent: Option<bool>,
 }
 
-impl Asked {
+impl ActiveQuestion {
     /// Is a cut to be drawn?
     fn wants_cut(&self) -> bool {
-        matches!(self.question.right, Some(Right::Cut(_)))
+        matches!(self.question.right, Some(AnswerRule::Cut(_)))
     }
 }
 
 impl Shown {
     /// The cut of the question that is asked, if it asks for one. It begins where the run stands.
-    pub(in crate::session) fn drawn_answer(&self, asked: &Asked) -> Option<DrawnCut> {
-        let history = self.recording().causal_order();
-        let all = history.at(asked.stop);
-        let cut = match &asked.given {
+    pub(in crate::session) fn answer_cut(&self, asked: &ActiveQuestion) -> Option<DrawnCut> {
+        let order = self.recording().causal_order();
+        let all = order.frontier_at(asked.stop_event);
+        let cut = match &asked.given_answer {
             // Under a lens there is no whole run to cut.
             _ if !asked.wants_cut() || self.lens.viewpoint().is_some() => return None,
-            Some(Given::Cut(lanes)) => Frontier(lanes.clone()),
-            // Who chose one of those on offer has drawn none.
+            Some(GivenAnswer::Cut(lanes)) => Frontier(lanes.clone()),
+            // An answer that was chosen from the list has no drawn cut.
             Some(_) => return None,
             None => asked.cut.clone().unwrap_or_else(|| all.clone()),
         };
-        let last = |process| last_in_cut(&history, &cut, process);
-        let last = ProcessId::all(history.processes()).map(last).collect();
-        let is_consistent = (asked.phase == Phase::Told).then(|| history.is_consistent(&cut));
+        let last = |process| last_in_cut(&order, &cut, process);
+        let last = ProcessId::all(order.processes()).map(last).collect();
+        let is_consistent = (asked.phase == Phase::Told).then(|| order.is_consistent(&cut));
         Some(DrawnCut { lanes: cut.0, most: all.0, last, is_consistent })
     }
 }
@@ -51,16 +51,17 @@ impl Shown {
 impl Session {
     /// Sets the number of this process's events that lie inside the cut, its start included.
     pub(in crate::session) fn move_cut(&mut self, process: ProcessId, events: u32) {
-        let Some(asked) = self.questions.asked.as_ref().filter(|asked| asked.phase == Phase::Open && asked.wants_cut())
+        let Some(asked) =
+            self.questions.active.as_ref().filter(|asked| asked.phase == Phase::Open && asked.wants_cut())
         else {
             return self.refuse("No question asks for a cut now.".to_owned());
         };
-        let all = self.recording().causal_order().at(asked.stop);
+        let all = self.recording().causal_order().frontier_at(asked.stop_event);
         let mut cut = asked.cut.clone().unwrap_or_else(|| all.clone());
         if let Some(count) = cut.0.get_mut(process.index()) {
             *count = events.clamp(1, all.of(process).max(1));
         }
-        if let Some(asked) = &mut self.questions.asked {
+        if let Some(asked) = &mut self.questions.active {
             asked.cut = Some(cut);
         }
     }

@@ -1,7 +1,7 @@
 //! A question as the page shows it.
 
 use crate::model::ProcessId;
-use crate::question::{Given, Next, Right, Thing};
+use crate::question::{AnswerRule, AnswerTarget, GivenAnswer, QuestionRef};
 use crate::session::questions::asked::Phase;
 use crate::session::questions::drawn_cut::DrawnCut;
 use crate::session::shown::Shown;
@@ -23,29 +23,29 @@ pub enum AnswerKind {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct QuestionView {
     pub phase: Phase,
-    /// Place of the question among those that ship.
-    pub place: Option<Next>,
+    /// Algorithm, scenario and index of the question, if it is a shipped one.
+    pub place: Option<QuestionRef>,
     pub kind: AnswerKind,
     /// The small line: what has happened.
     pub situation: String,
     pub ask: String,
-    /// On the lane of this process the answers stand.
+    /// Process on whose lane the answers are drawn.
     pub about: Option<ProcessId>,
     /// The event after which the run stops.
     pub stop: u32,
     pub answers: Vec<AnswerView>,
-    pub given: Option<Given>,
-    /// Answer that is held up in front of others, by its place.
+    pub given: Option<GivenAnswer>,
+    /// Index of the answer that was voted for.
     pub vote: Option<u16>,
     /// The cut that the person draws, where one is asked for.
     pub cut: Option<DrawnCut>,
-    /// `None`: there is no answer yet, or the run took another way and nothing is marked.
+    /// `None`: there is no answer yet, or the run went differently and the answer cannot be graded.
     pub is_right: Option<bool>,
     /// The sentence that replaces the question once the run has decided.
     pub consequence: Option<String>,
     /// Reason why the person's answer is wrong.
     pub why_not: Option<String>,
-    /// Events to light, once the run has decided.
+    /// Events to highlight, once the run has decided.
     pub lit: Vec<u32>,
     /// The event up to which the run plays on, once it is answered.
     pub until: Option<u32>,
@@ -74,10 +74,10 @@ pub struct AnswerView {
     /// Reason why the answer is wrong, once the run has decided as it was written.
     pub why: Option<String>,
     /// Thing in the picture that the answer stands for.
-    pub thing: Option<Thing>,
+    pub thing: Option<AnswerTarget>,
 }
 
-fn acted_on(action: &Action) -> Option<ProcessId> {
+fn target_process(action: &Action) -> Option<ProcessId> {
     match action {
         Action::Deliver { message } => Some(message.to),
         Action::Fire { process, .. } | Action::Request { process, .. } => Some(*process),
@@ -87,42 +87,43 @@ fn acted_on(action: &Action) -> Option<ProcessId> {
 
 impl Shown {
     /// Number of the question, from 1, and of all: the person's own questions in this run, else those of the scenario.
-    pub fn question_place(&self) -> (usize, usize) {
-        let Some(asked) = &self.questions.asked else { return (0, 0) };
+    pub fn question_progress(&self) -> (usize, usize) {
+        let Some(asked) = &self.questions.active else { return (0, 0) };
         let scenario = &asked.question.scenario;
         let all = match scenario.is_empty() {
             true => self.questions.exercise.questions.len(),
-            false => self.view.questions.of(self.run.entry.card.id, scenario).count(),
+            false => self.view.questions.of_scenario(self.run.entry.card.id, scenario).count(),
         };
         (usize::from(asked.index) + 1, all)
     }
 
     /// The question that is asked in the shown run.
     pub fn question_view(&self) -> Option<QuestionView> {
-        let asked = self.questions.asked.as_ref()?;
+        let asked = self.questions.active.as_ref()?;
         let question = &asked.question;
-        let told = asked.judged.as_ref().filter(|_| asked.phase == Phase::Told);
+        let revealed = asked.judgement.as_ref().filter(|_| asked.phase == Phase::Told);
         let kind = match &question.right {
             None => AnswerKind::Choice,
-            Some(Right::Number(_)) => AnswerKind::Number,
-            Some(Right::Processes(_) | Right::First(_) | Right::Unaware(_)) => AnswerKind::Process,
-            Some(Right::Order(_)) => AnswerKind::Order,
-            Some(Right::Event(_) | Right::Since(_)) => AnswerKind::Event,
-            Some(Right::Message { .. } | Right::Sent(_)) => AnswerKind::Message,
-            Some(Right::Cut(_)) => AnswerKind::Cut,
+            Some(AnswerRule::Number(_)) => AnswerKind::Number,
+            Some(AnswerRule::Processes(_) | AnswerRule::First(_) | AnswerRule::Unaware(_)) => AnswerKind::Process,
+            Some(AnswerRule::Order(_)) => AnswerKind::Order,
+            Some(AnswerRule::Event(_) | AnswerRule::Since(_)) => AnswerKind::Event,
+            Some(AnswerRule::Message { .. } | AnswerRule::Sent(_)) => AnswerKind::Message,
+            Some(AnswerRule::Cut(_)) => AnswerKind::Cut,
         };
-        let as_written = told.is_some_and(|judged| judged.sentence == question.consequence) && asked.turned.is_none();
-        let answers = (0..).zip(&question.answers).map(|(place, answer)| AnswerView {
+        let as_written =
+            revealed.is_some_and(|judged| judged.sentence == question.consequence) && asked.turn_result.is_none();
+        let answers = (0..).zip(&question.answers).map(|(index, answer)| AnswerView {
             text: answer.text.clone(),
-            chosen: asked.given == Some(Given::Choice(place)),
-            happened: told.is_some_and(|judged| judged.right.contains(&place)),
+            chosen: asked.given_answer == Some(GivenAnswer::Choice(index)),
+            happened: revealed.is_some_and(|judged| judged.right.contains(&index)),
             why: answer.why.clone().filter(|_| as_written),
-            thing: asked.things.get(usize::from(place)).copied().flatten(),
+            thing: asked.answer_targets.get(usize::from(index)).copied().flatten(),
         });
         let event = self.playback.event;
         Some(QuestionView {
             phase: asked.phase,
-            place: self.run.shipped.as_ref().filter(|_| !question.scenario.is_empty()).map(|shipped| Next {
+            place: self.run.shipped.as_ref().filter(|_| !question.scenario.is_empty()).map(|shipped| QuestionRef {
                 algorithm: Some(self.run.entry.card.id.to_owned()),
                 scenario: shipped.id.to_owned(),
                 index: asked.index,
@@ -131,22 +132,24 @@ impl Shown {
             situation: question.situation.clone(),
             ask: question.ask.clone(),
             about: question.about,
-            stop: asked.stop,
+            stop: asked.stop_event,
             answers: answers.collect(),
-            given: asked.given.clone(),
+            given: asked.given_answer.clone(),
             vote: asked.vote,
-            cut: self.drawn_answer(asked),
-            is_right: told.and_then(|judged| judged.is_right),
-            consequence: told.map(|judged| asked.turned.clone().unwrap_or_else(|| judged.sentence.clone())),
-            why_not: told.and_then(|judged| judged.why_not.clone()).filter(|_| asked.turned.is_none()),
-            lit: told.map_or_else(Vec::new, |judged| judged.lit.clone()),
-            until: asked.judged.as_ref().map(|judged| judged.decides),
+            cut: self.answer_cut(asked),
+            is_right: revealed.and_then(|judged| judged.is_right),
+            consequence: revealed.map(|judged| asked.turn_result.clone().unwrap_or_else(|| judged.sentence.clone())),
+            why_not: revealed.and_then(|judged| judged.why_not.clone()).filter(|_| asked.turn_result.is_none()),
+            lit: revealed.map_or_else(Vec::new, |judged| judged.lit.clone()),
+            until: asked.judgement.as_ref().map(|judged| judged.decides),
             notes: asked.notes.iter().filter(|(at, _)| *at <= event).cloned().collect(),
-            turn: question.turn.as_ref().map(|turn| turn.label.clone()).filter(|_| told.is_some()),
-            turns: told.and(question.turn.as_ref()).and_then(|turn| acted_on(&turn.change.acts.first()?.action)),
-            turned: asked.turned.is_some(),
+            turn: question.turn.as_ref().map(|turn| turn.label.clone()).filter(|_| revealed.is_some()),
+            turns: revealed
+                .and(question.turn.as_ref())
+                .and_then(|turn| target_process(&turn.change.acts.first()?.action)),
+            turned: asked.turn_result.is_some(),
             has_next: self.next_question().is_some(),
-            is_last: told.is_some() && !question.scenario.is_empty() && self.next_question().is_none(),
+            is_last: revealed.is_some() && !question.scenario.is_empty() && self.next_question().is_none(),
         })
     }
 }

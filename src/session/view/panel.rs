@@ -28,6 +28,7 @@ pub enum Panel {
     Setup,
     /// Faults that need numbers.
     Interfere,
+    /// The algorithm's card: sources, assumptions, pseudocode.
     Card,
     Keys,
     Share,
@@ -65,7 +66,7 @@ impl Session {
                 self.playback.playing = false;
                 self.workspace.explore.open();
             }
-            PanelMessage::Close => self.close(),
+            PanelMessage::Close => self.close_topmost(),
             PanelMessage::Dismiss => self.feedback.notice = None,
             PanelMessage::Say(text) => self.notify(text),
         }

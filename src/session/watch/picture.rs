@@ -1,9 +1,9 @@
 //! Options of the calm picture: for a question, a lesson, and a run that is watched.
 
 use crate::explore;
-use crate::question::Thing;
+use crate::question::AnswerTarget;
 use crate::scene::draw::display_list::HitTarget;
-use crate::scene::simple::{Cut, CutKind, Now, Options, Screen};
+use crate::scene::simple::{Cut, CutKind, NowPanelOptions, Options, Screen};
 use crate::session::session::Session;
 use crate::session::shown::Shown;
 use crate::session::{AnswerView, DrawnCut, Phase, QuestionView};
@@ -14,59 +14,63 @@ impl Session {
         if self.lens.process.is_some() { self.visible() } else { self }
     }
 
-    /// Options for the picture of [`Session::calm_run`], without the ways to buttons. A run that is watched needs
-    /// [`Shown::watch_options`] as well.
+    /// Options for the picture of [`Session::calm_run`], without the connectors to buttons. A run that is watched needs
+    /// [`Shown::add_watch_options`] as well.
     pub fn calm_options(&self, screen: Screen) -> Options {
         let shown = self.calm_run();
         let event = shown.playback.event;
         let Some(question) = shown.question_view() else {
             let notes = shown.notes().into_iter().collect();
             if shown.lens.viewpoint().is_some() {
-                // What a lesson marks has other numbers there.
+                // Under a lens events are renumbered, so a lesson's highlights do not apply.
                 return Options { screen, notes, ..Options::default() };
             }
-            let lit = self.beat_lit().iter().copied().filter(|lit| *lit <= event).collect();
-            let cuts = self.beat_cut().map(cut).into_iter().collect();
-            return Options { screen, notes, lit, cuts, ..Options::default() };
+            let highlighted =
+                self.beat_highlights().iter().copied().filter(|highlighted| *highlighted <= event).collect();
+            let cuts = self.beat_cut().map(lesson_cut).into_iter().collect();
+            return Options { screen, notes, lit: highlighted, cuts, ..Options::default() };
         };
         let is_past = matches!(question.phase, Phase::Running | Phase::Told);
-        // In front of a room the run may go on without an answer.
+        // In a presentation the run may go on without an answer.
         let is_answered = is_past && question.given.is_some();
-        let lit = if shown.is_beside(&question) { vec![event] } else { question.lit.clone() };
+        let highlighted = if shown.is_away_from(&question) { vec![event] } else { question.lit.clone() };
         Options {
             screen,
             notes: question.notes.iter().cloned().collect(),
             question: Some(question.stop),
             about: question.about.filter(|_| !is_past || is_answered),
-            // Nobody is lit where the question does not stand.
+            // No process is highlighted before the question's stop.
             answered: is_answered || event < question.stop,
             choices: question.choices(),
-            cuts: question.cut.iter().map(|cut| drawn(cut, question.phase)).collect(),
-            chosen: question.answers.iter().find(|answer| answer.chosen).and_then(mark),
-            lit: lit.into_iter().filter(|lit| *lit <= event).collect(),
+            cuts: question.cut.iter().map(|cut| question_cut(cut, question.phase)).collect(),
+            chosen: question.answers.iter().find(|answer| answer.chosen).and_then(answer_target),
+            lit: highlighted.into_iter().filter(|highlighted| *highlighted <= event).collect(),
             ..Options::default()
         }
     }
 }
 
 impl Shown {
-    /// Makes the picture one that is watched: beyond now stands what the processes wait for or hold.
-    pub fn watch_options(&self, options: &mut Options) {
+    /// Adds the options of a watched run: the panel after the playhead that shows what each process holds or waits for,
+    /// and the highlights.
+    pub fn add_watch_options(&self, options: &mut Options) {
         let heading = explore::idea(self.run.entry.card.id).map_or(String::new(), |idea| idea.heading.to_owned());
-        let preview = self.selection.preview.clone().filter(|_| self.touched().is_some());
-        options.now = Some(Now { heading, preview, ..Now::default() });
+        let preview = self.selection.preview.clone().filter(|_| self.touch_view().is_some());
+        options.now_panel = Some(NowPanelOptions { heading, preview, ..NowPanelOptions::default() });
         options.lit.insert(self.playback.event);
         if self.is_violated_at(self.playback.event) {
-            // How it came about.
-            options.kept.extend(self.story_marks());
+            // Keep the milestones that led to the violation in view.
+            options.kept_in_view.extend(self.story_milestones());
         }
         // A change stays in view until it is known what came of it.
         let changed = self.run.branches.get(self.run.branch).parent.map(|(_, shared)| shared + 1);
-        options.kept.extend(changed.filter(|changed| (changed + 1..=self.story_end()).contains(&self.playback.event)));
+        options
+            .kept_in_view
+            .extend(changed.filter(|changed| (changed + 1..=self.story_end()).contains(&self.playback.event)));
     }
 
     /// Does somebody look at another step than that of the question or of its answer?
-    pub fn is_beside(&self, question: &QuestionView) -> bool {
+    pub fn is_away_from(&self, question: &QuestionView) -> bool {
         match question.phase {
             _ if self.lens.viewpoint().is_some() => false,
             Phase::Open => self.playback.event < question.stop,
@@ -84,12 +88,12 @@ impl QuestionView {
         if self.phase == Phase::Coming {
             return Vec::new();
         }
-        (1..).zip(&self.answers).filter_map(|(number, answer)| Some((mark(answer)?, number))).collect()
+        (1..).zip(&self.answers).filter_map(|(number, answer)| Some((answer_target(answer)?, number))).collect()
     }
 }
 
 /// The cut that a lesson asks for.
-fn cut((last, is_consistent): (Vec<u32>, bool)) -> Cut {
+fn lesson_cut((last, is_consistent): (Vec<u32>, bool)) -> Cut {
     let (kind, label) = match is_consistent {
         true => (CutKind::Consistent, "your cut"),
         false => (CutKind::Inconsistent, "your cut: inconsistent"),
@@ -97,17 +101,17 @@ fn cut((last, is_consistent): (Vec<u32>, bool)) -> Cut {
     Cut { last, label: label.to_owned(), kind, handles: false }
 }
 
-/// The mark of what an answer stands for. A process has a lane, and the way to its answer begins there.
-fn mark(answer: &AnswerView) -> Option<HitTarget> {
+/// The mark that an answer stands for. `None` for a process, whose answer is connected to its lane instead.
+fn answer_target(answer: &AnswerView) -> Option<HitTarget> {
     match answer.thing? {
-        Thing::Event(event) => Some(HitTarget::Event(event)),
-        Thing::Message(serial) => Some(HitTarget::Message(serial)),
-        Thing::Process(_) => None,
+        AnswerTarget::Event(event) => Some(HitTarget::Event(event)),
+        AnswerTarget::Message(serial) => Some(HitTarget::Message(serial)),
+        AnswerTarget::Process(_) => None,
     }
 }
 
 /// The person's own cut, with its handles as long as it can be moved.
-fn drawn(cut: &DrawnCut, phase: Phase) -> Cut {
+fn question_cut(cut: &DrawnCut, phase: Phase) -> Cut {
     let kind = match cut.is_consistent {
         None => CutKind::Open,
         Some(true) => CutKind::Consistent,

@@ -1,59 +1,59 @@
-//! A run goes on when its program changes: what was asked and what was broken means the same in the new text.
+//! Carries a run over to an edited program, so that its requests, timers and faults keep their meaning.
 
 use crate::document::Document;
 use crate::program::{Program, ProgramText};
-use crate::program_run::{first_plan, title};
+use crate::program_run::{default_plan, plan_title};
 use crate::session::shown::Shown;
 use crate::sim::{Action, Plan, ScriptEntry};
 use crate::trace::Decision;
 
-/// Finds by its name in the new program what an action names by its place in the old one.
-struct Renaming<'a> {
+/// Maps the indices of requests and timers from the old program to the new one, by name.
+struct IndexMapping<'a> {
     old: &'a Program,
     new: &'a Program,
 }
 
-impl Renaming<'_> {
+impl IndexMapping<'_> {
     /// `None` if the new program has no such request or timer.
-    fn action(&self, action: &Action) -> Option<Action> {
+    fn map_action(&self, action: &Action) -> Option<Action> {
         match action {
             &Action::Request { process, offer, argument } => {
                 let name = &self.old.requests.get(usize::from(offer))?.name.name;
-                let place = self.new.requests.iter().position(|request| request.name.name == *name)?;
-                let range = self.new.requests.get(place)?.argument.as_ref();
+                let index = self.new.requests.iter().position(|request| request.name.name == *name)?;
+                let range = self.new.requests.get(index)?.argument.as_ref();
                 let argument = range.map_or(0, |(_, min, max)| argument.clamp(*min, *max));
-                Some(Action::Request { process, offer: u8::try_from(place).ok()?, argument })
+                Some(Action::Request { process, offer: u8::try_from(index).ok()?, argument })
             }
             &Action::Fire { process, timer } => {
                 let name = &self.old.timers.get(usize::try_from(timer).ok()?)?.name.name;
-                let place = self.new.timers.iter().position(|timer| timer.name.name == *name)?;
-                Some(Action::Fire { process, timer: u32::try_from(place).ok()? })
+                let index = self.new.timers.iter().position(|timer| timer.name.name == *name)?;
+                Some(Action::Fire { process, timer: u32::try_from(index).ok()? })
             }
             other => Some(other.clone()),
         }
     }
 
-    fn script(&self, script: &[ScriptEntry]) -> Vec<ScriptEntry> {
-        let entry = |entry: &ScriptEntry| Some(ScriptEntry { when: entry.when, act: self.action(&entry.act)? });
+    fn map_script(&self, script: &[ScriptEntry]) -> Vec<ScriptEntry> {
+        let entry = |entry: &ScriptEntry| Some(ScriptEntry { when: entry.when, act: self.map_action(&entry.act)? });
         script.iter().filter_map(entry).collect()
     }
 }
 
 /// Document of the same run with another program.
 pub fn with_program(mut document: Document, old: &Program, new: &Program) -> Document {
-    let names = Renaming { old, new };
-    let (before, first) = (first_plan(old), first_plan(new));
-    if document.plan.script == before.script {
-        // Nobody has asked for anything else, so the new program is asked for what it offers.
-        if document.title == title(old, &before) {
-            document.title = title(new, &first);
+    let mapping = IndexMapping { old, new };
+    let (old_default, new_default) = (default_plan(old), default_plan(new));
+    if document.plan.script == old_default.script {
+        // The script is still the old program's default, so the new program's default replaces it.
+        if document.title == plan_title(old, &old_default) {
+            document.title = plan_title(new, &new_default);
         }
-        document.plan.script.clone_from(&first.script);
+        document.plan.script.clone_from(&new_default.script);
     } else {
-        document.plan.script = names.script(&document.plan.script);
+        document.plan.script = mapping.map_script(&document.plan.script);
     }
-    if document.plan.processes == before.processes {
-        document.plan.processes = first.processes;
+    if document.plan.processes == old_default.processes {
+        document.plan.processes = new_default.processes;
     }
     let Plan { processes, links, clocks, parameters, .. } = &mut document.plan;
     links.retain(|rule| rule.from.max(rule.to).0 < *processes);
@@ -64,11 +64,12 @@ pub fn with_program(mut document: Document, old: &Program, new: &Program) -> Doc
     });
     document.plan.program = Some(ProgramText::new(new.text.as_str()));
     for branch in &mut document.branches {
-        let decision =
-            |decision: &Decision| Some(Decision { after: decision.after, action: names.action(&decision.action)? });
+        let decision = |decision: &Decision| {
+            Some(Decision { after: decision.after, action: mapping.map_action(&decision.action)? })
+        };
         branch.decisions = branch.decisions.iter().filter_map(decision).collect();
         if let Some(script) = &mut branch.script {
-            *script = names.script(script);
+            *script = mapping.map_script(script);
         }
     }
     document.view.lanes.retain(|lane| *lane < document.plan.processes);
@@ -99,26 +100,32 @@ mod tests {
     use super::*;
     use crate::faults::When;
     use crate::model::{ProcessId, Time};
-    use crate::program::read;
+    use crate::program::parse_program;
 
     const A: ProcessId = ProcessId(0);
 
     #[test]
     fn requests_and_timers_are_found_by_their_names() {
-        let old = read("on request go(x in 5..9):\n    timer t in 5 ms\n\non timer t:\n    pass\n").unwrap();
+        let old = parse_program("on request go(x in 5..9):\n    timer t in 5 ms\n\non timer t:\n    pass\n").unwrap();
         let new = "on request stop:\n    pass\n\non timer s:\n    pass\n\non request go(x in 1..6):\n    timer t in 5 ms\n    timer s in 9 ms\n\non timer t:\n    pass\n";
-        let new = read(new).unwrap();
-        let names = Renaming { old: &old, new: &new };
+        let new = parse_program(new).unwrap();
+        let names = IndexMapping { old: &old, new: &new };
         let asked = Action::Request { process: A, offer: 0, argument: 9 };
-        assert_eq!(names.action(&asked), Some(Action::Request { process: A, offer: 1, argument: 6 }));
-        assert_eq!(names.action(&Action::Fire { process: A, timer: 0 }), Some(Action::Fire { process: A, timer: 1 }));
-        let back = Renaming { old: &new, new: &old };
-        assert_eq!(back.action(&Action::Request { process: A, offer: 0, argument: 0 }), None);
+        assert_eq!(names.map_action(&asked), Some(Action::Request { process: A, offer: 1, argument: 6 }));
+        assert_eq!(
+            names.map_action(&Action::Fire { process: A, timer: 0 }),
+            Some(Action::Fire { process: A, timer: 1 })
+        );
+        let back = IndexMapping { old: &new, new: &old };
+        assert_eq!(back.map_action(&Action::Request { process: A, offer: 0, argument: 0 }), None);
     }
 
     #[test]
     fn only_a_script_of_the_persons_own_is_carried_over() {
-        let (old, new) = (read("on request go:\n    pass\n").unwrap(), read("on request come:\n    pass\n").unwrap());
+        let (old, new) = (
+            parse_program("on request go:\n    pass\n").unwrap(),
+            parse_program("on request come:\n    pass\n").unwrap(),
+        );
         let document = Document::of_program(&old.text).unwrap();
         assert_eq!(document.title, "A and B want to go");
         let renamed = with_program(document.clone(), &old, &new);

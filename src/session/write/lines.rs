@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use crate::model::{ProcessId, Set};
-use crate::program::{Passage, Program};
+use crate::program::{LineTrace, Program};
 use crate::program_run;
 use crate::scene::draw::display_list::DisplayList;
 use crate::scene::draw::text::FontTable;
@@ -14,9 +14,9 @@ use crate::session::cache::Cache;
 use crate::session::shown::Shown;
 
 /// Most events that are searched for those of a line. A run that is watched has fewer.
-const MOST_SEARCHED: u32 = 2_000;
+const MAX_SEARCHED_EVENTS: u32 = 2_000;
 /// Most events in a small picture.
-const MOST_IN_THUMBNAIL: u32 = 24;
+const MAX_THUMBNAIL_EVENTS: u32 = 24;
 
 /// The branch, its length, the playhead and the line for which events were found, and the events.
 pub(in crate::session) type LineCache = Cache<(usize, u32, u32, u16), Vec<u32>>;
@@ -28,33 +28,34 @@ impl Shown {
     }
 
     /// Lines that an event went through, in their order, each with the value that it left.
-    pub fn passages(&self, event: u32) -> Vec<Passage> {
+    pub fn executed_lines(&self, event: u32) -> Vec<LineTrace> {
         let (recording, replayed) = (self.recording(), self.recording().replayed(event));
         let (Some(row), Some(program)) = (recording.row(event), self.program()) else { return Vec::new() };
-        let passages =
-            telling::in_step(recording, row, &replayed, |step| program_run::passages(&program, recording.plan(), step));
+        let passages = telling::with_process_step(recording, row, &replayed, |step| {
+            program_run::trace_lines(&program, recording.plan(), step)
+        });
         let passages = passages.unwrap_or_default();
         if !passages.is_empty() {
             return passages;
         }
         let lines = replayed.step.effects.steps.iter().filter_map(|step| step.label.parse().ok());
-        lines.map(|line| Passage { line, value: String::new(), times: 1 }).collect()
+        lines.map(|line| LineTrace { line, value: String::new(), times: 1 }).collect()
     }
 
     /// Events up to the playhead that went through a line, each with its process.
     pub fn events_of_line(&self, line: u16) -> Vec<(u32, ProcessId)> {
         let label = line.to_string();
         let recording = self.recording();
-        let goes = |event: &u32| {
-            let went = recording.replayed(*event);
-            went.step.effects.steps.iter().any(|step| step.label == label)
+        let runs_line = |event: &u32| {
+            let replayed = recording.replayed(*event);
+            replayed.step.effects.steps.iter().any(|step| step.label == label)
         };
         let process = |event: u32| recording.row(event).map_or(ProcessId(0), |row| row.process);
-        self.recent_events().filter(goes).map(|event| (event, process(event))).collect()
+        self.recent_events().filter(runs_line).map(|event| (event, process(event))).collect()
     }
 
     fn recent_events(&self) -> std::ops::RangeInclusive<u32> {
-        self.playback.event.saturating_sub(MOST_SEARCHED)..=self.playback.event
+        self.playback.event.saturating_sub(MAX_SEARCHED_EVENTS)..=self.playback.event
     }
 
     /// Lines of handlers that no event up to the playhead went through.
@@ -70,11 +71,11 @@ impl Shown {
 
 impl Shown {
     /// The whole run as a small picture without words, as wide and high as this in pixels.
-    pub fn whole_run(&self, width: f32, height: f32) -> DisplayList {
-        let input = SceneInput::at(self.recording(), self.recording().last().min(MOST_IN_THUMBNAIL), &FontTable);
+    pub fn run_thumbnail(&self, width: f32, height: f32) -> DisplayList {
+        let input = SceneInput::at(self.recording(), self.recording().last().min(MAX_THUMBNAIL_EVENTS), &FontTable);
         let options = Options { screen: Screen::Card, whole: true, ..Options::default() };
         let mut picture = simple(&input, &options, width, height);
-        // What would come later has no room here.
+        // Crop the picture at the playhead.
         picture.width = Layout::of(&input, &options, width, height).playhead();
         picture
     }

@@ -8,11 +8,12 @@ use crate::paint::colours::Colours;
 use crate::scene::draw::theme::Theme;
 use crate::ui::browser::browser;
 
-/// Questions to the browser whose answers change the colours.
-pub const QUERIES: [&str; 2] = ["(forced-colors: active)", "(prefers-contrast: more)"];
+/// Media queries that change the colours.
+pub const MEDIA_QUERIES: [&str; 2] = ["(forced-colors: active)", "(prefers-contrast: more)"];
 
 /// The colours in force, and what they were made for.
 pub struct CanvasColours {
+    /// The theme, whether colours are forced, and whether more contrast is asked for.
     made_for: (Theme, bool, bool),
     pub colours: Rc<Colours>,
 }
@@ -22,17 +23,18 @@ impl CanvasColours {
         CanvasColours { made_for: (theme, false, false), colours: Rc::new(Colours::of(theme)) }
     }
 
-    /// Asks again. The colours stay the same value while nothing has changed, so that painters keep what they prepared.
+    /// Sets the theme and evaluates the media queries again. The `Rc` stays the same while nothing has changed, so that
+    /// painters keep their caches.
     pub fn set_theme(&mut self, theme: Theme) {
-        let [forced, more] = QUERIES.map(browser::matches);
+        let [forced, more_contrast] = MEDIA_QUERIES.map(browser::matches_media);
         // The system's colours may be others each time they are forced.
-        if self.made_for == (theme, forced, more) && !forced {
+        if self.made_for == (theme, forced, more_contrast) && !forced {
             return;
         }
-        let colours = match (forced, more) {
+        let colours = match (forced, more_contrast) {
             (true, _) => {
-                let [ink, ground, accent] = ["CanvasText", "Canvas", "Highlight"].map(system);
-                Colours::system(&ink, &ground, &accent)
+                let [ink, background, accent] = ["CanvasText", "Canvas", "Highlight"].map(system_colour);
+                Colours::system(&ink, &background, &accent)
             }
             (_, true) => Colours::stronger(theme),
             _ => Colours::of(theme),
@@ -40,12 +42,12 @@ impl CanvasColours {
         if colours != *self.colours {
             self.colours = Rc::new(colours);
         }
-        self.made_for = (theme, forced, more);
+        self.made_for = (theme, forced, more_contrast);
     }
 }
 
 /// A colour of the system by its keyword, as the browser works it out for an element of this page.
-fn system(keyword: &str) -> String {
+fn system_colour(keyword: &str) -> String {
     let found = || {
         let window = web_sys::window()?;
         let document = window.document()?;

@@ -13,20 +13,20 @@ use crate::ui::layout::header::emit;
 use crate::ui::watch;
 use crate::ui::widgets::icon::icon;
 
-pub fn foot(session: &Session, view: &ChallengeView, watch: &WatchView, act: &Callback<SessionMessage>) -> Html {
+pub fn footer(session: &Session, view: &ChallengeView, watch: &WatchView, dispatch: &Callback<SessionMessage>) -> Html {
     let button = |key: &'static str, is_next: bool, message: ChallengeMessage| {
         let class = if is_next { "wide primary" } else { "wide boxed" };
-        html! { <button {key} type="button" {class} onclick={emit(act, message)}>{ key }</button> }
+        html! { <button {key} type="button" {class} onclick={emit(dispatch, message)}>{ key }</button> }
     };
-    let is_told = view.phase == Phase::Told;
-    let next = match (is_told, view.is_refuted) {
+    let is_concluded = view.phase == Phase::Told;
+    let next = match (is_concluded, view.is_known_impossible) {
         (true, _) => html! {
             <>
-                if view.is_shown {
-                    { button("Try it yourself", false, ChallengeMessage::Again) }
+                if view.is_replayed {
+                    { button("Try it yourself", false, ChallengeMessage::Restart) }
                 } else {
                     { button("A shortest solution", false, ChallengeMessage::Solve) }
-                    { share(session, act) }
+                    { share_button(session, dispatch) }
                 }
                 { button("Next challenge", true, ChallengeMessage::Next) }
             </>
@@ -37,42 +37,42 @@ pub fn foot(session: &Session, view: &ChallengeView, watch: &WatchView, act: &Ca
                 { button("Without this rule", true, ChallengeMessage::WithoutRule) }
             </>
         },
-        _ if view.is_shown => button("Try it yourself", false, ChallengeMessage::Again),
+        _ if view.is_replayed => button("Try it yourself", false, ChallengeMessage::Restart),
         _ if view.phase == Phase::Running => html! {},
         _ => html! {
             <>
                 if watch.can_undo {
-                    <button key="undo" type="button" class="wide" onclick={emit(act, BranchMessage::Undo)}>{ icon(GlyphKind::IconBack) }{ "Undo" }</button>
+                    <button key="undo" type="button" class="wide" onclick={emit(dispatch, BranchMessage::Undo)}>{ icon(GlyphKind::IconBack) }{ "Undo" }</button>
                 }
                 <button key="hint" type="button" class="wide" aria-pressed={view.hint.is_some().to_string()}
-                    onclick={emit(act, ChallengeMessage::Hint)}>{ "Hint" }</button>
+                    onclick={emit(dispatch, ChallengeMessage::Hint)}>{ "Hint" }</button>
                 <button key="give-up" type="button" class="wide" title="It can’t be done, or I don’t see how"
-                    onclick={emit(act, ChallengeMessage::GiveUp)}>{ "Give up" }</button>
-                { acts(view, act) }
+                    onclick={emit(dispatch, ChallengeMessage::GiveUp)}>{ "Give up" }</button>
+                { action_menu(view, dispatch) }
             </>
         },
     };
     html! {
         <footer class="foot watch-foot challenge-foot">
             <div class="foot-next">{ next }</div>
-            <div class="foot-time">{ watch::transport(session, act) }{ watch::story(watch, act) }</div>
+            <div class="foot-time">{ watch::transport(session, dispatch) }{ watch::story_timeline(watch, dispatch) }</div>
         </footer>
     }
 }
 
 /// All acts that are possible now, by name.
-fn acts(view: &ChallengeView, act: &Callback<SessionMessage>) -> Html {
+fn action_menu(view: &ChallengeView, dispatch: &Callback<SessionMessage>) -> Html {
     let group = |group: &ActGroup| {
         let phrase = group.verb.phrase();
         let choices = group.acts.iter().map(|(what, action)| {
-            let done = emit(act, ActMessage::Action(action.clone()));
-            html! { <li><button type="button" aria-label={format!("{phrase}: {what}")} onclick={done}>{ what.clone() }</button></li> }
+            let on_choose = emit(dispatch, ActMessage::Action(action.clone()));
+            html! { <li><button type="button" aria-label={format!("{phrase}: {what}")} onclick={on_choose}>{ what.clone() }</button></li> }
         });
         html! { <li key={phrase}><b>{ capital(phrase) }</b><ul>{ for choices }</ul></li> }
     };
     html! {
-        // Another act, another list: it closes when something was chosen.
-        <details key={format!("acts-{}", view.done)} class="reason what-if">
+        // The key changes with each act, which closes the list.
+        <details key={format!("acts-{}", view.acts_done)} class="reason what-if">
             <summary class="wide boxed">{ "Act" }</summary>
             <ul class="what-if-list">
                 if view.groups.is_empty() { <li><b>{ "Nothing that counts is possible here. Undo, or go to another step." }</b></li> }
@@ -83,19 +83,19 @@ fn acts(view: &ChallengeView, act: &Callback<SessionMessage>) -> Html {
 }
 
 /// Copies a link that holds what was done.
-fn share(session: &Session, act: &Callback<SessionMessage>) -> Html {
+fn share_button(session: &Session, dispatch: &Callback<SessionMessage>) -> Html {
     let Some(link) = session.challenge_link().map(|fragment| format!("{}{fragment}", browser::address())) else {
         return html! {};
     };
-    let act = act.clone();
+    let dispatch = dispatch.clone();
     let copy = Callback::from(move |_: MouseEvent| {
-        let act = act.clone();
-        browser::copy(&link, move |done| {
-            let said = match done {
+        let dispatch = dispatch.clone();
+        browser::copy_to_clipboard(&link, move |done| {
+            let notice = match done {
                 true => "Copied: a link that shows what you did.",
                 false => "The browser did not allow copying. The address of this page is the link.",
             };
-            act.emit(PanelMessage::Say(said.to_owned()).into());
+            dispatch.emit(PanelMessage::Say(notice.to_owned()).into());
         });
     });
     html! { <button key="share" type="button" class="wide boxed" onclick={copy}>{ icon(GlyphKind::IconShare) }{ "Share" }</button> }

@@ -1,4 +1,4 @@
-//! What stands beside a drawing: the chosen event, timestamps, the worksheet, and the ways out.
+//! Sidebar of a drawing: the chosen event, timestamps, the worksheet, and exports.
 
 use std::rc::Rc;
 
@@ -22,43 +22,43 @@ const CLOCKS: [(Option<LogicalClock>, &str); 5] = [
     (Some(LogicalClock::Hybrid), "hybrid"),
 ];
 
-const COUNTING: [&str; 4] =
+const COUNTING_LABELS: [&str; 4] =
     ["every event", "every event, messages too (Fidge 1988)", "all but receipts", "sendings only"];
 
-const BLANKS: [&str; 4] = ["filled in", "all blank", "all but the first of each process", "receipts blank"];
+const BLANKS_LABELS: [&str; 4] = ["filled in", "all blank", "all but the first of each process", "receipts blank"];
 
-pub fn side(
+pub fn sidebar(
     panel: &DrawingPanel,
     shared: &SharedSession,
     colours: &Rc<Colours>,
-    act: &Callback<SessionMessage>,
+    dispatch: &Callback<SessionMessage>,
 ) -> Html {
     let clock = CLOCKS.iter().position(|(clock, _)| *clock == panel.clock).unwrap_or(0);
     let counting = CountingRule::ALL.iter().position(|rule| *rule == panel.counting).unwrap_or(0);
     let blanks = Blanks::ALL.iter().position(|blanks| *blanks == panel.blanks).unwrap_or(0);
-    let cuts = act.clone();
+    let cuts = dispatch.clone();
     let oncuts = Callback::from(move |event: Event| {
         let on = event.target_dyn_into::<HtmlInputElement>().is_some_and(|input| input.checked());
         cuts.emit(DrawMessage::Cuts(on).into());
     });
     html! {
         <aside class="draw-side" aria-label="About this drawing">
-            { chosen(panel, act) }
+            { chosen_event(panel, dispatch) }
             <div class="fields">
-                { choice(act, "Timestamps", &CLOCKS.map(|(_, name)| name), clock, |place| DrawMessage::Stamps(CLOCKS[place].0)) }
+                { select_field(dispatch, "Timestamps", &CLOCKS.map(|(_, name)| name), clock, |index| DrawMessage::Stamps(CLOCKS[index].0)) }
                 if panel.clock.is_some() {
-                    { choice(act, "Clocks count", &COUNTING, counting, |place| DrawMessage::Counting(CountingRule::ALL[place])) }
-                    { choice(act, "On a worksheet", &BLANKS, blanks, |place| DrawMessage::Blanks(Blanks::ALL[place])) }
+                    { select_field(dispatch, "Clocks count", &COUNTING_LABELS, counting, |index| DrawMessage::Counting(CountingRule::ALL[index])) }
+                    { select_field(dispatch, "On a worksheet", &BLANKS_LABELS, blanks, |index| DrawMessage::Blanks(Blanks::ALL[index])) }
                 }
             </div>
             if !panel.run.cuts.is_empty() {
                 <label class="tick"><input type="checkbox" checked={panel.cuts} onchange={oncuts} /><span>{ "Show cuts" }</span></label>
             }
-            if panel.blanks != Blanks::None { { score(panel, act) } }
+            if panel.blanks != Blanks::None { { score(panel, dispatch) } }
             <h3>{ "Save it as" }</h3>
             <div class="verbs">
                 for (form, name) in DrawingForm::ALL {
-                    <button type="button" class="boxed" onclick={paper::save(shared, colours, form)}>{ name }</button>
+                    <button type="button" class="boxed" onclick={paper::save_callback(shared, colours, form)}>{ name }</button>
                 }
                 <button type="button" class="boxed" onclick={Callback::from(|_: MouseEvent| paper::print())}>
                     { if panel.blanks == Blanks::None { "Print, or PDF" } else { "Print with solution, or PDF" } }
@@ -67,32 +67,32 @@ pub fn side(
             <h3>{ "Go on with it" }</h3>
             <div class="verbs">
                 if panel.blanks != Blanks::None {
-                    <button type="button" class="boxed" onclick={paper::copy_link(shared, act)}>{ "Copy the link to this worksheet" }</button>
+                    <button type="button" class="boxed" onclick={paper::copy_link_callback(shared, dispatch)}>{ "Copy the link to this worksheet" }</button>
                 }
-                { text_button(act, DrawMessage::Step.into(), "boxed", html! { "Step through it" }) }
-                { text_button(act, DrawMessage::Ask.into(), "boxed", html! { "Ask others about it" }) }
+                { text_button(dispatch, DrawMessage::Step.into(), "boxed", html! { "Step through it" }) }
+                { text_button(dispatch, DrawMessage::Ask.into(), "boxed", html! { "Ask others about it" }) }
             </div>
         </aside>
     }
 }
 
-fn choice(
-    act: &Callback<SessionMessage>,
+fn select_field(
+    dispatch: &Callback<SessionMessage>,
     name: &'static str,
     names: &[&'static str],
-    now: usize,
+    selected_index: usize,
     message: fn(usize) -> DrawMessage,
 ) -> Html {
-    let (act, count) = (act.clone(), names.len());
+    let (dispatch, count) = (dispatch.clone(), names.len());
     let onchange = Callback::from(move |event: Event| {
-        let place = browser::field_number(&event);
-        place.filter(|place| *place < count).into_iter().for_each(|place| act.emit(message(place).into()));
+        let index = browser::field_number(&event);
+        index.filter(|index| *index < count).into_iter().for_each(|index| dispatch.emit(message(index).into()));
     });
     html! {
         <label><span>{ name }</span>
-            <select data-now={now.to_string()} {onchange}>
-                for (place, name) in names.iter().enumerate() {
-                    <option value={place.to_string()} selected={place == now}>{ *name }</option>
+            <select data-now={selected_index.to_string()} {onchange}>
+                for (index, name) in names.iter().enumerate() {
+                    <option value={index.to_string()} selected={index == selected_index}>{ *name }</option>
                 }
             </select>
         </label>
@@ -100,29 +100,29 @@ fn choice(
 }
 
 /// Name of the chosen box on a worksheet.
-pub fn asked(panel: &DrawingPanel) -> Option<String> {
+pub fn answer_label(panel: &DrawingPanel) -> Option<String> {
     Some(format!("Timestamp of {}, at {}", panel.run.label(panel.chosen()?), panel.run.name_of(panel.place.0)))
 }
 
 /// The chosen event: its words, or its timestamp on a worksheet.
-fn chosen(panel: &DrawingPanel, act: &Callback<SessionMessage>) -> Html {
+fn chosen_event(panel: &DrawingPanel, dispatch: &Callback<SessionMessage>) -> Html {
     let Some(event) = panel.chosen() else {
         return html! { <p class="hint">{ panel.spoken() }</p> };
     };
     let known = &panel.run.events[event as usize];
     let name = panel.run.label(event);
-    let act = act.clone();
+    let dispatch = dispatch.clone();
     if panel.blanks.has(&panel.run, event) {
         return html! {
             <div class="draw-chosen">
-                <p class="label">{ asked(panel) }</p>
+                <p class="label">{ answer_label(panel) }</p>
                 if let Some(verdict) = panel.verdict(event) { <p role="status">{ verdict }</p> }
             </div>
         };
     }
     let onchange = Callback::from(move |change: Event| {
         let words = browser::field_text(&change);
-        act.emit(DrawMessage::Do(Edit::Describe { event, words }).into());
+        dispatch.emit(DrawMessage::Do(Edit::Describe { event, words }).into());
     });
     html! {
         <div class="draw-chosen">
@@ -141,23 +141,23 @@ fn relations(panel: &DrawingPanel, name: &str) -> Html {
         let events = if events.is_empty() { "none".to_owned() } else { events.join(", ") };
         html! { <details><summary>{ question }</summary><p>{ events }</p></details> }
     };
-    let [before, after, beside] = &relations;
+    let [before, after, concurrent] = &relations;
     html! {
         <>
-            { row(format!("Which events are concurrent with {name}?"), beside) }
+            { row(format!("Which events are concurrent with {name}?"), concurrent) }
             { row(format!("Which happened before {name}?"), before) }
             { row(format!("Which did {name} happen before?"), after) }
         </>
     }
 }
 
-fn score(panel: &DrawingPanel, act: &Callback<SessionMessage>) -> Html {
+fn score(panel: &DrawingPanel, dispatch: &Callback<SessionMessage>) -> Html {
     let (right, all) = panel.score();
     html! {
         <div class="draw-score">
             <p role="status">{ format!("{right} of {all} are right.") }</p>
             if !panel.answers.is_empty() {
-                { text_button(act, DrawMessage::Clear.into(), "boxed", html! { "Clear all answers" }) }
+                { text_button(dispatch, DrawMessage::Clear.into(), "boxed", html! { "Clear all answers" }) }
             }
         </div>
     }

@@ -7,28 +7,28 @@ use crate::explore::Glossary;
 use crate::session::{SessionMessage, Shown};
 
 /// The text as a block of its own.
-pub fn explained(session: &Shown, act: &Callback<SessionMessage>, text: &str) -> Html {
-    html! { <Explained text={text.to_owned()} glossary={session.view.glossary} act={act.clone()} /> }
+pub fn text_with_terms(session: &Shown, dispatch: &Callback<SessionMessage>, text: &str) -> Html {
+    html! { <TextWithTerms text={text.to_owned()} glossary={session.view.glossary} dispatch={dispatch.clone()} /> }
 }
 
 #[derive(PartialEq, Properties)]
 struct Props {
     text: String,
     glossary: Glossary,
-    act: Callback<SessionMessage>,
+    dispatch: Callback<SessionMessage>,
 }
 
-struct Explained;
+struct TextWithTerms;
 
-impl Component for Explained {
+impl Component for TextWithTerms {
     type Message = ();
     type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> Self {
         if ctx.props().glossary.concepts().next().is_none() {
-            texts::fetch(ctx.props().act.clone());
+            texts::fetch(ctx.props().dispatch.clone());
         }
-        Explained
+        TextWithTerms
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {

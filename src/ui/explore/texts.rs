@@ -14,18 +14,18 @@ thread_local! {
 }
 
 /// Fetches the texts and hands them to the session. Without them there is still everything but the concepts.
-pub fn fetch(act: Callback<SessionMessage>) {
+pub fn fetch(dispatch: Callback<SessionMessage>) {
     if FETCHING.replace(true) {
         return;
     }
     wasm_bindgen_futures::spawn_local(async move {
-        let concepts = texts::text("explore/concepts.txt").await;
-        let former_titles = texts::text("explore/former-titles.txt").await;
+        let concepts = texts::load_text("explore/concepts.txt").await;
+        let former_titles = texts::load_text("explore/former-titles.txt").await;
         FETCHING.set(false);
         if let Some(concepts) = concepts {
             // They are kept as long as the page.
             let glossary = Glossary::new(concepts.leak(), former_titles.unwrap_or_default().leak());
-            act.emit(ExploreMessage::Learn(glossary).into());
+            dispatch.emit(ExploreMessage::Learn(glossary).into());
         }
     });
 }

@@ -6,113 +6,118 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::figure::{Drag, figure};
-use super::{NARROW, understood};
-use crate::lab::{Button, Group, Press, Screen, Slider, Words};
+use super::{NARROW_WINDOW_QUERY, understood_badge};
+use crate::lab::{Button, ButtonAction, ButtonGroup, LabTexts, Screen, Slider};
 use crate::session::{HistoryMessage, LabMessage, Panel, PanelMessage, Session, SessionMessage};
 use crate::ui::browser::{address, browser};
 use crate::ui::draw;
-use crate::ui::layout::header::{emit, theme};
+use crate::ui::layout::header::{emit, theme_button};
 
 /// The open laboratory.
-pub fn page(session: &Session, words: &Words, drag: &Rc<Drag>, act: &Callback<SessionMessage>) -> Html {
+pub fn page(session: &Session, words: &LabTexts, drag: &Rc<Drag>, dispatch: &Callback<SessionMessage>) -> Html {
     let Some(lab) = &session.workspace.labs.open else { return html! {} };
-    let marks = browser::lab_marks() | session.workspace.labs.marks;
-    let screen = Rc::new(lab.screen(words, marks, browser::matches(NARROW)));
-    let (title, is_room) = (words.nth(lab.kind.id(), 0), session.view.presenting.is_some());
+    let badges = browser::stored_lab_badges() | session.workspace.labs.badges;
+    let screen = Rc::new(lab.screen(words, badges, browser::matches_media(NARROW_WINDOW_QUERY)));
+    let (title, is_presenting) = (words.nth(lab.kind.id(), 0), session.view.presenting.is_some());
     let onkeydown = {
-        let (screen, act) = (screen.clone(), act.clone());
+        let (screen, dispatch) = (screen.clone(), dispatch.clone());
         Callback::from(move |event: KeyboardEvent| {
-            if let Some(message) = key_message(&screen, &event, is_room) {
+            if let Some(message) = key_message(&screen, &event, is_presenting) {
                 event.prevent_default();
-                act.emit(message);
+                dispatch.emit(message);
             }
         })
     };
-    let groups =
-        |groups: &[Group]| groups.iter().enumerate().map(|(place, one)| group(place, one, act)).collect::<Html>();
+    let groups = |groups: &[ButtonGroup]| {
+        groups.iter().enumerate().map(|(index, one)| button_group(index, one, dispatch)).collect::<Html>()
+    };
     html! {
-        <div id="panel-first" class={classes!("lab", is_room.then_some("is-room"))} role="dialog" aria-modal="true" aria-label={title} tabindex="-1" {onkeydown}>
-            { draw::places(act, Panel::Lab) }
+        <div id="panel-first" class={classes!("lab", is_presenting.then_some("is-room"))} role="dialog" aria-modal="true" aria-label={title} tabindex="-1" {onkeydown}>
+            { draw::navigation_bar(dispatch, Panel::Lab) }
             <div class="lab-head">
-                <p><b>{ title }</b>{ understood(words, lab.kind.is_understood(marks)) }{ " " }{ screen.line.clone() }</p>
+                <p><b>{ title }</b>{ understood_badge(words, lab.kind.is_completed(badges)) }{ " " }{ screen.context_line.clone() }</p>
                 <h1>{ screen.sentence.clone() }</h1>
                 <div>
-                    <button type="button" onclick={copy(lab.link(), words, act)}>{ words.get("copy") }</button>
-                    <button type="button" aria-pressed={is_room.to_string()} onclick={emit(act, LabMessage::Present)}>{ words.get("present") }</button>
-                    { theme(session, act) }
+                    <button type="button" onclick={copy_link_callback(lab.link(), words, dispatch)}>{ words.get("copy") }</button>
+                    <button type="button" aria-pressed={is_presenting.to_string()} onclick={emit(dispatch, LabMessage::Present)}>{ words.get("present") }</button>
+                    { theme_button(session, dispatch) }
                 </div>
             </div>
             <div class="lab-paper">
-                { figure(&screen.figure, screen.heard.clone(), drag, act) }
-                if !screen.order.is_empty() {
-                    <ol class="unseen" aria-label={words.get("order")}>for step in &screen.order { <li>{ step.clone() }</li> }</ol>
+                { figure(&screen.figure, screen.announcement.clone(), drag, dispatch) }
+                if !screen.operation_order.is_empty() {
+                    <ol class="unseen" aria-label={words.get("order")}>for step in &screen.operation_order { <li>{ step.clone() }</li> }</ol>
                 }
-                <div class="lab-under">{ groups(&screen.under) }</div>
+                <div class="lab-under">{ groups(&screen.groups_below) }</div>
             </div>
-            <div class="lab-side">{ screen.slider.as_ref().map(|one| slider(one, act)) }{ groups(&screen.side) }</div>
-            <div class="lab-foot"><p>{ screen.task.clone() }</p>{ buttons(&screen.foot, act) }</div>
-            <p class="unseen" role="status">{ format!("{} {} {}", screen.line, screen.sentence, screen.heard) }</p>
+            <div class="lab-side">{ screen.slider.as_ref().map(|one| slider(one, dispatch)) }{ groups(&screen.side_groups) }</div>
+            <div class="lab-foot"><p>{ screen.task.clone() }</p>{ buttons(&screen.footer_buttons, dispatch) }</div>
+            <p class="unseen" role="status">{ format!("{} {} {}", screen.context_line, screen.sentence, screen.announcement) }</p>
         </div>
     }
 }
 
-fn copy(link: String, words: &Words, act: &Callback<SessionMessage>) -> Callback<MouseEvent> {
-    let (act, copied, refused) = (act.clone(), words.nth("copy", 1), words.nth("copy", 2));
+fn copy_link_callback(link: String, words: &LabTexts, dispatch: &Callback<SessionMessage>) -> Callback<MouseEvent> {
+    let (dispatch, copied, refused) = (dispatch.clone(), words.nth("copy", 1), words.nth("copy", 2));
     Callback::from(move |_| {
-        let act = act.clone();
-        let tell = move |is_done| act.emit(PanelMessage::Say(if is_done { copied } else { refused }.to_owned()).into());
-        browser::copy(&(browser::address() + &link), tell);
+        let dispatch = dispatch.clone();
+        let tell =
+            move |is_done| dispatch.emit(PanelMessage::Say(if is_done { copied } else { refused }.to_owned()).into());
+        browser::copy_to_clipboard(&(browser::address() + &link), tell);
     })
 }
 
-fn message(press: Press) -> Option<SessionMessage> {
+fn press_message(press: ButtonAction) -> Option<SessionMessage> {
     Some(match press {
-        Press::Nothing => return None,
-        Press::Move(made) => LabMessage::Play(made).into(),
-        Press::Undo => LabMessage::Undo.into(),
-        Press::Link(link) => address::opened(link),
-        Press::Histories => HistoryMessage::Show.into(),
+        ButtonAction::Disabled => return None,
+        ButtonAction::Move(lab_move) => LabMessage::Play(lab_move).into(),
+        ButtonAction::Undo => LabMessage::Undo.into(),
+        ButtonAction::Link(link) => address::open_message(link),
+        ButtonAction::OpenHistories => HistoryMessage::Show.into(),
     })
 }
 
 /// Message for a key. A button keeps Enter, and a slider its arrows.
-fn key_message(screen: &Screen, event: &KeyboardEvent, is_room: bool) -> Option<SessionMessage> {
+fn key_message(screen: &Screen, event: &KeyboardEvent, is_presenting: bool) -> Option<SessionMessage> {
     let (key, tag) = (event.key(), event.target_dyn_into::<Element>()?.tag_name());
     let name = match key.as_str() {
         _ if event.alt_key() => return None,
         _ if event.ctrl_key() || event.meta_key() => format!("Control+{key}"),
-        _ if key.len() == 1 && !browser::single_keys() => return None,
+        _ if key.len() == 1 && !browser::uses_single_keys() => return None,
         "/" => {
-            let moves = screen.named_presses().into_iter().filter_map(|(name, press)| Some((name, message(press)?)));
+            let moves =
+                screen.searchable_actions().into_iter().filter_map(|(name, press)| Some((name, press_message(press)?)));
             return Some(LabMessage::Search(moves.collect()).into());
         }
         _ if key.len() == 1 => key.to_ascii_lowercase(),
-        "PageUp" if is_room => return message(Press::Undo),
-        "PageDown" if is_room => return message(screen.key("Enter").or_else(|| screen.key("ArrowRight"))?),
+        "PageUp" if is_presenting => return press_message(ButtonAction::Undo),
+        "PageDown" if is_presenting => {
+            return press_message(screen.action_for_key("Enter").or_else(|| screen.action_for_key("ArrowRight"))?);
+        }
         "Enter" if tag != "DIV" => return None,
         _ if tag == "INPUT" => return None,
         _ if event.shift_key() => format!("Shift+{key}"),
         _ => key,
     };
-    message(screen.key(&name)?)
+    press_message(screen.action_for_key(&name)?)
 }
 
-fn group(place: usize, group: &Group, act: &Callback<SessionMessage>) -> Html {
+fn button_group(index: usize, group: &ButtonGroup, dispatch: &Callback<SessionMessage>) -> Html {
     html! {
-        <div key={place} class={format!("lab-group lab-{}", group.class)}>
+        <div key={index} class={format!("lab-group lab-{}", group.class)}>
             if !group.title.is_empty() { <p>{ group.title.clone() }</p> }
-            { buttons(&group.buttons, act) }
+            { buttons(&group.buttons, dispatch) }
         </div>
     }
 }
 
 /// Buttons, keyed by their text: the focus never stays on one that has become another.
-fn buttons(buttons: &[Button], act: &Callback<SessionMessage>) -> Html {
+fn buttons(buttons: &[Button], dispatch: &Callback<SessionMessage>) -> Html {
     let button = |button: &Button| {
-        let onclick = message(button.press.clone()).map(|message| emit(act, message));
+        let onclick = press_message(button.action.clone()).map(|message| emit(dispatch, message));
         html! {
             <button key={button.text.clone()} type="button" class={classes!("l-button", button.class)} title={button.key} aria-keyshortcuts={button.key}
-                aria-pressed={button.pressed.map(|is| is.to_string())} aria-disabled={(button.press == Press::Nothing).then_some("true")} {onclick}>
+                aria-pressed={button.pressed.map(|is| is.to_string())} aria-disabled={(button.action == ButtonAction::Disabled).then_some("true")} {onclick}>
                 <kbd aria-hidden="true">{ button.key.unwrap_or_default() }</kbd>
                 <b>{ button.text.clone() }</b>
                 for (class, note) in &button.notes { <small class={*class}>{ note.clone() }</small> }
@@ -122,11 +127,11 @@ fn buttons(buttons: &[Button], act: &Callback<SessionMessage>) -> Html {
     buttons.iter().map(button).collect()
 }
 
-fn slider(slider: &Slider, act: &Callback<SessionMessage>) -> Html {
-    let at = slider.at;
-    let oninput = act.reform(move |event: InputEvent| {
+fn slider(slider: &Slider, dispatch: &Callback<SessionMessage>) -> Html {
+    let at = slider.current_move;
+    let oninput = dispatch.reform(move |event: InputEvent| {
         let number = browser::field_number(&event);
-        LabMessage::Play(at.verb.with(number.unwrap_or(at.number))).into()
+        LabMessage::Play(at.kind.with(number.unwrap_or(at.number))).into()
     });
     html! { <label>{ slider.label.clone() }<input type="range" max={slider.max.to_string()} step="5" value={at.number.to_string()} {oninput} /></label> }
 }

@@ -10,26 +10,27 @@ use crate::session::{CodeLineView, SessionMessage, Shown, ViewMessage};
 use crate::ui::widgets::icon::icon;
 
 /// The labels that the event that is looked at went through; all of it on demand.
-pub fn fold(session: &Shown) -> Html {
+pub fn collapsible(session: &Shown) -> Html {
     let layers = session.pseudocode();
     // A recorded run has none.
     if layers.iter().all(|(_, lines)| lines.is_empty()) {
         return html! {};
     }
     let lines = layers.iter().flat_map(|(_, lines)| lines);
-    let mut lit: Vec<&str> = lines.filter(|line| line.lit && !line.label.is_empty()).map(|line| line.label).collect();
-    lit.dedup();
+    let mut executed_labels: Vec<&str> =
+        lines.filter(|line| line.lit && !line.label.is_empty()).map(|line| line.label).collect();
+    executed_labels.dedup();
     html! {
         <details class="code-fold">
-            <summary>{ "Pseudocode" }if !lit.is_empty() { { ": " }<b>{ lit.join(", ") }</b> }</summary>
-            { listed(layers) }
+            <summary>{ "Pseudocode" }if !executed_labels.is_empty() { { ": " }<b>{ executed_labels.join(", ") }</b> }</summary>
+            { layer_listings(layers) }
         </details>
     }
 }
 
 /// Docked pane with the whole pseudocode, or the source.
-pub fn pane(session: &Shown, act: &Callback<SessionMessage>) -> Html {
-    let event = session.executed();
+pub fn pane(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
+    let event = session.event_for_code();
     let who = session.recording().row(event).and_then(|row| row.at_process());
     let at = who.map_or(format!("step {event}"), |process| format!("{process}, step {event}"));
     let source = session.view.looks.source;
@@ -39,7 +40,7 @@ pub fn pane(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     };
     let tab = |message: SessionMessage, name: &'static str, shown: bool| {
         // What is shown already would be closed.
-        let onclick = if shown { Callback::noop() } else { emit(act, message) };
+        let onclick = if shown { Callback::noop() } else { emit(dispatch, message) };
         html! { <button type="button" aria-pressed={shown.to_string()} {onclick}>{ name }</button> }
     };
     html! {
@@ -51,22 +52,22 @@ pub fn pane(session: &Shown, act: &Callback<SessionMessage>) -> Html {
                     { tab(SessionMessage::View(ViewMessage::ToggleSource), "Source", source) }
                 </div>
                 <span class="label">{ at }</span>
-                { button(act, close, "", name, icon(GlyphKind::IconClose)) }
+                { button(dispatch, close, "", name, icon(GlyphKind::IconClose)) }
             </div>
             // Whoever has no pointer scrolls it with the arrow keys.
             <div class="code-room" id="code-room" tabindex="0" role="group" aria-label="Lines">
-                if source { <SourceFile files={session.source()} /> } else { { listed(session.pseudocode()) } }
+                if source { <SourceFile files={session.source()} /> } else { { layer_listings(session.pseudocode()) } }
             </div>
         </section>
     }
 }
 
-/// The pseudocode of every layer that is shown, with the executed lines lit.
+/// The pseudocode of every layer that is shown, with the executed lines highlighted.
 pub fn listing(session: &Shown) -> Html {
-    listed(session.pseudocode())
+    layer_listings(session.pseudocode())
 }
 
-fn listed(layers: Vec<(&str, Vec<CodeLineView<'_>>)>) -> Html {
+fn layer_listings(layers: Vec<(&str, Vec<CodeLineView<'_>>)>) -> Html {
     let named = layers.len() > 1;
     html! {
         for (name, lines) in layers {

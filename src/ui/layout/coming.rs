@@ -1,14 +1,19 @@
-//! What stands on the page until the run of a link is here, and where a file of it could not be had.
+//! Placeholder page while the run of a link loads, or after one of its files failed to load.
 
 use yew::prelude::*;
 
 use super::header::emit;
-use crate::session::{ComingView, QuestionMessage, SessionMessage, Shown};
-use crate::ui::entrance;
+use crate::session::{LoadingView, QuestionMessage, SessionMessage, Shown};
+use crate::ui::calm;
 
-/// The title, as the run will have it, over white paper.
-pub fn coming(session: &Shown, view: &ComingView, has_places: bool, act: &Callback<SessionMessage>) -> Html {
-    let ComingView { line, title, has_failed, has_run } = view;
+/// The title that the run will have, over an empty picture.
+pub fn loading_page(
+    session: &Shown,
+    view: &LoadingView,
+    has_top_bar: bool,
+    dispatch: &Callback<SessionMessage>,
+) -> Html {
+    let LoadingView { category: line, title, has_failed, has_run } = view;
     html! {
         <>
             <main class="question">
@@ -16,16 +21,16 @@ pub fn coming(session: &Shown, view: &ComingView, has_places: bool, act: &Callba
                 <div class="sheet is-coming">
                     if *has_failed {
                         <p role="alert">{ "This could not be loaded. Check the connection." }</p>
-                        <button type="button" class="wide boxed" onclick={emit(act, QuestionMessage::TryAgain)}>{ "Try again" }</button>
+                        <button type="button" class="wide boxed" onclick={emit(dispatch, QuestionMessage::RetryLoading)}>{ "Try again" }</button>
                         if *has_run {
-                            <button type="button" class="wide" onclick={emit(act, QuestionMessage::DoWithout)}>{ "Show the run without its question" }</button>
+                            <button type="button" class="wide" onclick={emit(dispatch, QuestionMessage::SkipLoading)}>{ "Show the run without its question" }</button>
                         }
                     } else {
                         <p class="is-late" role="status">{ "Loading …" }</p>
                     }
                 </div>
             </main>
-            if has_places { { entrance::top(session, act) } }
+            if has_top_bar { { calm::top_bar(session, dispatch) } }
         </>
     }
 }

@@ -8,13 +8,13 @@ use crate::session::{LensMessage, Panel, QuestionMessage, SessionMessage, Shown}
 use crate::ui::widgets::process_list::{self, ProcessList};
 
 /// Greatest number of processes that get a button each; more get a list.
-const BUTTONS: u16 = 9;
+const MAX_BUTTONS: u16 = 9;
 
 /// "See as" in the header.
-pub fn choice(session: &Shown, act: &Callback<SessionMessage>) -> Html {
+pub fn process_picker(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
     let count = session.recording().plan().processes;
-    if process_list::is_needed(count, BUTTONS) {
-        let choose = act.reform(|process| SessionMessage::Lens(LensMessage::SeeAs(process)));
+    if process_list::is_needed(count, MAX_BUTTONS) {
+        let choose = dispatch.reform(|process| SessionMessage::Lens(LensMessage::SeeAs(process)));
         return html! { <ProcessList class="lens" name="See as" none="All" run={session.run.opened} {count} chosen={session.lens.process} {choose} /> };
     }
     let view = session.lenses();
@@ -23,7 +23,7 @@ pub fn choice(session: &Shown, act: &Callback<SessionMessage>) -> Html {
             <span class="label">{ view.name }</span>
             <div class="seg">
                 for option in view.options.iter() {
-                    <button type="button" aria-pressed={option.chosen.to_string()} onclick={emit(act, option.message.clone())}>{ option.name.clone() }</button>
+                    <button type="button" aria-pressed={option.chosen.to_string()} onclick={emit(dispatch, option.message.clone())}>{ option.name.clone() }</button>
                 }
             </div>
         </div>
@@ -31,11 +31,11 @@ pub fn choice(session: &Shown, act: &Callback<SessionMessage>) -> Html {
 }
 
 /// In the place of the narration: how far the knowledge of the process reaches, and what was heard of whom.
-pub fn last_heard(session: &Shown, process: ProcessId) -> Html {
+pub fn knowledge_summary(session: &Shown, process: ProcessId) -> Html {
     html! {
         <section class="say is-lens" aria-label="What is known">
             <h2>{ format!("As {process} sees it") }</h2>
-            <p>{ session.horizon() }</p>
+            <p>{ session.lens_sentence() }</p>
             <details class="links" open={session.recording().plan().processes <= 5}>
                 <summary>{ "What was heard of the others" }</summary>
                 <ul class="changed">for (_, sentence) in session.last_heard() { <li>{ sentence }</li> }</ul>
@@ -46,12 +46,12 @@ pub fn last_heard(session: &Shown, process: ProcessId) -> Html {
 }
 
 /// Note in place of the properties, which one process cannot judge.
-pub fn unjudged(process: ProcessId) -> Html {
+pub fn no_verdict_note(process: ProcessId) -> Html {
     html! { <li class="lamp is-open">{ format!("Whether the properties hold, {process} alone cannot judge.") }</li> }
 }
 
 /// Notice in place of a panel that tells more than the process knows.
-pub fn hidden_notice(session: &Shown, panel: Panel, act: &Callback<SessionMessage>) -> Option<Html> {
+pub fn hidden_notice(session: &Shown, panel: Panel, dispatch: &Callback<SessionMessage>) -> Option<Html> {
     if !session.is_hidden_by_lens(panel) {
         return None;
     }
@@ -59,14 +59,14 @@ pub fn hidden_notice(session: &Shown, panel: Panel, act: &Callback<SessionMessag
         return Some(html! {
             <>
                 <p>{ "This tells how the run goes on. Answer the question first, or leave it." }</p>
-                <button type="button" class="boxed" onclick={emit(act, QuestionMessage::Leave)}>{ "Leave the question" }</button>
+                <button type="button" class="boxed" onclick={emit(dispatch, QuestionMessage::Leave)}>{ "Leave the question" }</button>
             </>
         });
     };
     Some(html! {
         <>
             <p>{ format!("This tells of the whole run, and you see it as {process} does.") }</p>
-            <button type="button" class="boxed" onclick={emit(act, LensMessage::SeeAs(None))}>{ "See everything" }</button>
+            <button type="button" class="boxed" onclick={emit(dispatch, LensMessage::SeeAs(None))}>{ "See everything" }</button>
         </>
     })
 }

@@ -6,7 +6,7 @@ use yew::prelude::*;
 use crate::lesson::{LectureItem, LectureStep};
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::{
-    DrawingPanel, LectureField, LectureMessage, LectureName, LectureRow, LectureView, Session, SessionMessage,
+    DrawingPanel, LectureField, LectureId, LectureMessage, LectureRow, LectureView, Session, SessionMessage,
 };
 use crate::ui::app::{App, AppMessage};
 use crate::ui::browser::browser;
@@ -14,57 +14,58 @@ use crate::ui::layout::header::emit;
 use crate::ui::panels::share;
 use crate::ui::widgets::icon::icon;
 
-pub fn lectures(session: &Session, act: &Callback<SessionMessage>) -> Html {
+pub fn lectures(session: &Session, dispatch: &Callback<SessionMessage>) -> Html {
     let (own, shipped) = session.lecture_list();
-    let left = session.left_lecture().map(|(title, at)| format!("Go on with “{title}”, step {at}"));
+    let resume_label = session.interrupted_lecture().map(|(title, at)| format!("Go on with “{title}”, step {at}"));
     html! {
         <section class="lectures" aria-labelledby="lectures-title">
             <h3 id="lectures-title" tabindex="-1">{ "Lectures, to be given to a room" }</h3>
             <p class="hint">{ "Page Down goes from one thing to the next. N shows your notes in a window that the room does not see." }</p>
             <p class="lesson-doors">
-                if let Some(left) = left {
-                    <button type="button" class="boxed" onclick={emit(act, LectureMessage::GoOn)}>{ left }</button>
+                if let Some(resume_label) = resume_label {
+                    <button type="button" class="boxed" onclick={emit(dispatch, LectureMessage::Resume)}>{ resume_label }</button>
                 }
-                <button type="button" class="boxed" onclick={emit(act, LectureMessage::New)}>{ "Begin one of your own with what is shown now" }</button>
+                <button type="button" class="boxed" onclick={emit(dispatch, LectureMessage::New)}>{ "Begin one of your own with what is shown now" }</button>
                 if session.has_deleted_lecture() {
-                    <button type="button" class="boxed" onclick={emit(act, LectureMessage::PutBack)}>{ "Undo: put the deleted one back" }</button>
+                    <button type="button" class="boxed" onclick={emit(dispatch, LectureMessage::UndoDelete)}>{ "Undo: put the deleted one back" }</button>
                 }
             </p>
-            <ul>{ for own.iter().chain(&shipped).map(|lecture| row(lecture, act)) }</ul>
+            <ul>{ for own.iter().chain(&shipped).map(|lecture| row(lecture, dispatch)) }</ul>
         </section>
     }
 }
 
-fn row(lecture: &LectureRow, act: &Callback<SessionMessage>) -> Html {
-    let key = match &lecture.name {
-        LectureName::Own(place) => format!("own-{place}"),
-        LectureName::Shipped(place) => format!("shipped-{place}"),
-        LectureName::Lesson(id) => id.clone(),
+fn row(lecture: &LectureRow, dispatch: &Callback<SessionMessage>) -> Html {
+    let key = match &lecture.id {
+        LectureId::Own(index) => format!("own-{index}"),
+        LectureId::Shipped(index) => format!("shipped-{index}"),
+        LectureId::Lesson(id) => id.clone(),
     };
-    let facts = format!("{} · {}", counted(lecture.steps, "step"), counted(lecture.minutes as usize, "minute"));
-    let (look, give) = (LectureMessage::Look(Some(lecture.name.clone())), LectureMessage::Give(lecture.name.clone()));
+    let facts =
+        format!("{} · {}", count_with_noun(lecture.steps, "step"), count_with_noun(lecture.minutes as usize, "minute"));
+    let (look, give) = (LectureMessage::Select(Some(lecture.id.clone())), LectureMessage::Present(lecture.id.clone()));
     html! {
         <li {key}>
-            <div><b>{ lecture.title.clone() }</b><span>{ lecture.ask.clone() }</span><small>{ facts }</small></div>
+            <div><b>{ lecture.title.clone() }</b><span>{ lecture.question.clone() }</span><small>{ facts }</small></div>
             <p class="lesson-doors">
-                <button type="button" class="boxed" aria-label={format!("Present: {}", lecture.title)} onclick={emit(act, give)}>{ "Present" }</button>
-                <button type="button" class="boxed" aria-label={format!("Steps and notes: {}", lecture.title)} onclick={emit(act, look)}>{ "Steps and notes" }</button>
+                <button type="button" class="boxed" aria-label={format!("Present: {}", lecture.title)} onclick={emit(dispatch, give)}>{ "Present" }</button>
+                <button type="button" class="boxed" aria-label={format!("Steps and notes: {}", lecture.title)} onclick={emit(dispatch, look)}>{ "Steps and notes" }</button>
             </p>
         </li>
     }
 }
 
 /// The steps of a lecture with the speaker's notes. Those of the person's own can be written and moved.
-pub fn steps(view: &LectureView, link: &Scope<App>, act: &Callback<SessionMessage>) -> Html {
+pub fn lecture_details(view: &LectureView, link: &Scope<App>, dispatch: &Callback<SessionMessage>) -> Html {
     let lecture = &view.lecture;
-    let own = match view.name {
-        LectureName::Own(place) => Some(place),
+    let own_index = match view.id {
+        LectureId::Own(index) => Some(index),
         _ => None,
     };
-    let field = |label: &'static str, text: &str, field: LectureField| match own {
+    let field = |label: &'static str, text: &str, field: LectureField| match own_index {
         Some(_) => html! {
             <label><span class="label">{ label }</span>
-                <input class="field" type="text" value={text.to_owned()} onchange={written(act, field)} /></label>
+                <input class="field" type="text" value={text.to_owned()} onchange={on_field_change(dispatch, field)} /></label>
         },
         None if text.is_empty() => html! {},
         None => html! { <p><small>{ label }</small>{ text.to_owned() }</p> },
@@ -75,24 +76,24 @@ pub fn steps(view: &LectureView, link: &Scope<App>, act: &Callback<SessionMessag
     html! {
         <section class="lecture">
             <p class="lesson-doors">
-                <button type="button" class="boxed" onclick={emit(act, LectureMessage::Look(None))}>{ icon(GlyphKind::IconBack) }{ "All lessons and lectures" }</button>
-                <button type="button" class="boxed" onclick={emit(act, LectureMessage::Give(view.name.clone()))}>{ "Present" }</button>
-                if let Some(fragment) = &view.link { { copy(link, format!("{}{fragment}", share::plain_address())) } }
+                <button type="button" class="boxed" onclick={emit(dispatch, LectureMessage::Select(None))}>{ icon(GlyphKind::IconBack) }{ "All lessons and lectures" }</button>
+                <button type="button" class="boxed" onclick={emit(dispatch, LectureMessage::Present(view.id.clone()))}>{ "Present" }</button>
+                if let Some(fragment) = &view.link { { copy_link_button(link, format!("{}{fragment}", share::base_url())) } }
                 <button type="button" class="boxed" onclick={save}>{ icon(GlyphKind::IconSave) }{ "Save as a file" }</button>
-                if let Some(place) = own {
-                    <button type="button" class="boxed" onclick={emit(act, LectureMessage::Delete(place))}>{ "Delete" }</button>
+                if let Some(index) = own_index {
+                    <button type="button" class="boxed" onclick={emit(dispatch, LectureMessage::Delete(index))}>{ "Delete" }</button>
                 } else {
-                    <button type="button" class="boxed" onclick={emit(act, LectureMessage::Copy(view.name.clone()))}>{ "Change it: make it yours" }</button>
+                    <button type="button" class="boxed" onclick={emit(dispatch, LectureMessage::Copy(view.id.clone()))}>{ "Change it: make it yours" }</button>
                 }
             </p>
-            if own.is_none() { <h3>{ lecture.title.clone() }</h3> } else { { field("Title", &lecture.title, LectureField::Title) } }
-            { field("Say aloud first: ", &lecture.ask, LectureField::Ask) }
-            <ol>{ for (0..).zip(&lecture.steps).map(|(place, step)| self::step(view, place, step, own.is_some(), act)) }</ol>
-            { field("To remember: ", &lecture.remember, LectureField::Remember) }
-            if own.is_some() {
+            if own_index.is_none() { <h3>{ lecture.title.clone() }</h3> } else { { field("Title", &lecture.title, LectureField::Title) } }
+            { field("Say aloud first: ", &lecture.ask, LectureField::Question) }
+            <ol>{ for (0..).zip(&lecture.steps).map(|(index, step)| self::step(view, index, step, own_index.is_some(), dispatch)) }</ol>
+            { field("To remember: ", &lecture.remember, LectureField::Takeaway) }
+            if own_index.is_some() {
                 <p class="lesson-doors">
-                    <button type="button" class="boxed" onclick={emit(act, LectureMessage::Add)}>{ "Add what is shown now" }</button>
-                    <button type="button" class="boxed" onclick={emit(act, LectureMessage::AddDrawing)}>{ "Add your drawing" }</button>
+                    <button type="button" class="boxed" onclick={emit(dispatch, LectureMessage::Add)}>{ "Add what is shown now" }</button>
+                    <button type="button" class="boxed" onclick={emit(dispatch, LectureMessage::AddDrawing)}>{ "Add your drawing" }</button>
                 </p>
                 <p class="hint">{ "Open a question, a run or a part of a lesson, and press F4 there or come back here. A drawing is added as it stands in Draw." }</p>
             }
@@ -100,9 +101,9 @@ pub fn steps(view: &LectureView, link: &Scope<App>, act: &Callback<SessionMessag
     }
 }
 
-fn step(view: &LectureView, place: u16, step: &LectureStep, is_own: bool, act: &Callback<SessionMessage>) -> Html {
-    let title = view.titles.get(usize::from(place)).cloned().unwrap_or_default();
-    let (last, number) = (view.lecture.steps.len() as u16 - 1, place + 1);
+fn step(view: &LectureView, index: u16, step: &LectureStep, is_own: bool, dispatch: &Callback<SessionMessage>) -> Html {
+    let title = view.titles.get(usize::from(index)).cloned().unwrap_or_default();
+    let (last, number) = (view.lecture.steps.len() as u16 - 1, index + 1);
     let kind = match &step.show {
         LectureItem::Question(_) => "Question",
         LectureItem::Change(_) => "Change",
@@ -112,9 +113,9 @@ fn step(view: &LectureView, place: u16, step: &LectureStep, is_own: bool, act: &
         LectureItem::Own { .. } => "Your own",
     };
     if !is_own {
-        let minutes = counted(step.minutes.into(), "minute");
+        let minutes = count_with_noun(step.minutes.into(), "minute");
         return html! {
-            <li key={place}>
+            <li key={index}>
                 <b>{ title }</b><small>{ format!("{kind} · {minutes}") }</small>
                 if !step.ask.is_empty() { <p>{ step.ask.clone() }</p> }
                 <p class="lecture-note">{ step.note.clone() }</p>
@@ -122,48 +123,48 @@ fn step(view: &LectureView, place: u16, step: &LectureStep, is_own: bool, act: &
         };
     }
     let write = |field: LectureField| {
-        let act = act.clone();
+        let dispatch = dispatch.clone();
         Callback::from(move |event: Event| {
             let text = browser::field_text(&event);
-            act.emit(LectureMessage::Write(field, text).into());
+            dispatch.emit(LectureMessage::SetField(field, text).into());
         })
     };
     let icon_button = |message: LectureMessage, label: String, sign: GlyphKind, disabled: bool| {
-        html! { <button type="button" class="boxed" {disabled} aria-label={label.clone()} title={label} onclick={emit(act, message)}>{ icon(sign) }</button> }
+        html! { <button type="button" class="boxed" {disabled} aria-label={label.clone()} title={label} onclick={emit(dispatch, message)}>{ icon(sign) }</button> }
     };
     html! {
-        <li key={place}>
+        <li key={index}>
             <b>{ title }</b><small>{ kind }</small>
             <span class="lecture-moves">
-                { icon_button(LectureMessage::Move(place, -1), format!("Move step {number} up"), GlyphKind::IconPrev, place == 0) }
-                { icon_button(LectureMessage::Move(place, 1), format!("Move step {number} down"), GlyphKind::IconNext, place == last) }
-                { icon_button(LectureMessage::Remove(place), format!("Take step {number} out"), GlyphKind::IconClose, last == 0) }
+                { icon_button(LectureMessage::MoveStep(index, -1), format!("Move step {number} up"), GlyphKind::IconPrev, index == 0) }
+                { icon_button(LectureMessage::MoveStep(index, 1), format!("Move step {number} down"), GlyphKind::IconNext, index == last) }
+                { icon_button(LectureMessage::RemoveStep(index), format!("Take step {number} out"), GlyphKind::IconClose, last == 0) }
             </span>
             if matches!(step.show, LectureItem::Run(_)) {
                 <label><span class="label">{ "Ask before it plays" }</span>
-                    <input class="field" type="text" value={step.ask.clone()} onchange={written(act, LectureField::StepAsk(place))} /></label>
+                    <input class="field" type="text" value={step.ask.clone()} onchange={on_field_change(dispatch, LectureField::StepQuestion(index))} /></label>
             }
             <label><span class="label">{ "Your note, which the room does not see" }</span>
-                <textarea class="field" rows="2" value={step.note.clone()} onchange={write(LectureField::Note(place))} /></label>
+                <textarea class="field" rows="2" value={step.note.clone()} onchange={write(LectureField::Note(index))} /></label>
             <label class="lecture-minutes"><span class="label">{ "Minutes" }</span>
-                <input class="field" type="number" min="0" max="600" value={step.minutes.to_string()} onchange={written(act, LectureField::Minutes(place))} /></label>
+                <input class="field" type="number" min="0" max="600" value={step.minutes.to_string()} onchange={on_field_change(dispatch, LectureField::Minutes(index))} /></label>
         </li>
     }
 }
 
-fn counted(number: usize, thing: &str) -> String {
+fn count_with_noun(number: usize, thing: &str) -> String {
     format!("{number} {thing}{}", if number == 1 { "" } else { "s" })
 }
 
-fn written(act: &Callback<SessionMessage>, field: LectureField) -> Callback<Event> {
-    let act = act.clone();
+fn on_field_change(dispatch: &Callback<SessionMessage>, field: LectureField) -> Callback<Event> {
+    let dispatch = dispatch.clone();
     Callback::from(move |event: Event| {
         let text = browser::field_text(&event);
-        act.emit(LectureMessage::Write(field, text).into());
+        dispatch.emit(LectureMessage::SetField(field, text).into());
     })
 }
 
-fn copy(link: &Scope<App>, address: String) -> Html {
+fn copy_link_button(link: &Scope<App>, address: String) -> Html {
     let copy = link.callback(move |_: MouseEvent| AppMessage::Copy(address.clone()));
     html! { <button type="button" class="boxed" title="With your notes" onclick={copy}>{ icon(GlyphKind::IconCopy) }{ "Copy the link" }</button> }
 }

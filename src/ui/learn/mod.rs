@@ -2,11 +2,11 @@
 
 mod beat;
 mod challenges;
-mod handed;
+mod submission;
 mod lectures;
 mod list;
 
-pub use beat::{LessonFocus, answers, strip};
+pub use beat::{LessonFocus, answers, lesson_strip};
 
 use yew::html::Scope;
 use yew::prelude::*;
@@ -15,20 +15,20 @@ use super::app::App;
 use crate::session::{Session, SessionMessage};
 
 /// Panel of Learn: a submitted solution if there is one, else the lessons or the challenges.
-pub fn panel(session: &Session, link: &Scope<App>, act: &Callback<SessionMessage>) -> Html {
+pub fn panel(session: &Session, link: &Scope<App>, dispatch: &Callback<SessionMessage>) -> Html {
     match (session.class_view(), session.lecture_view(), session.lesson_end()) {
-        (Some(view), ..) => handed::handed(&view, act),
-        (None, Some(view), _) => lectures::steps(&view, link, act),
-        (None, None, Some(view)) => handed::end(session, &view, link, act),
+        (Some(view), ..) => submission::submissions(&view, dispatch),
+        (None, Some(view), _) => lectures::lecture_details(&view, link, dispatch),
+        (None, None, Some(view)) => submission::lesson_summary(session, &view, link, dispatch),
         (None, None, None) if session.workspace.challenges.is_listed => {
-            html! { <>{ challenges::tabs(session, act) }{ challenges::challenges(session, act) }</> }
+            html! { <>{ challenges::tabs(session, dispatch) }{ challenges::challenges(session, dispatch) }</> }
         }
         (None, None, None) => html! {
             <>
-                { challenges::tabs(session, act) }
-                { list::lessons(session, link, act) }
-                { handed::receive(act) }
-                { lectures::lectures(session, act) }
+                { challenges::tabs(session, dispatch) }
+                { list::lessons(session, link, dispatch) }
+                { submission::paste_form(dispatch) }
+                { lectures::lectures(session, dispatch) }
             </>
         },
     }

@@ -7,9 +7,9 @@ use crate::session::{DrawMessage, ReadMessage, SessionMessage, Shown};
 use crate::ui::layout::header::text_button;
 
 /// Remarks that are listed.
-const REMARKS: usize = 100;
+const MAX_REMARKS: usize = 100;
 
-pub fn panel(session: &Shown, run: &RecordedRun, act: &Callback<SessionMessage>) -> Html {
+pub fn panel(session: &Shown, run: &RecordedRun, dispatch: &Callback<SessionMessage>) -> Html {
     let (processes, events, messages) = (run.processes.len(), run.events.len(), run.messages.len());
     html! {
         <div class="open-run">
@@ -19,12 +19,12 @@ pub fn panel(session: &Shown, run: &RecordedRun, act: &Callback<SessionMessage>)
                 and whatever depended on it does not happen." }</p>
             if !run.remarks.is_empty() {
                 <h4>{ "What does not fit together, or was left out" }</h4>
-                <ul class="plain">for remark in run.remarks.iter().take(REMARKS) { <li>{ remark.to_string() }</li> }</ul>
-                if run.remarks.len() > REMARKS { <p class="hint">{ format!("and {} more", run.remarks.len() - REMARKS) }</p> }
+                <ul class="plain">for remark in run.remarks.iter().take(MAX_REMARKS) { <li>{ remark.to_string() }</li> }</ul>
+                if run.remarks.len() > MAX_REMARKS { <p class="hint">{ format!("and {} more", run.remarks.len() - MAX_REMARKS) }</p> }
             }
             <div class="verbs">
-                { text_button(act, DrawMessage::FromRun.into(), "boxed", html! { "Draw it, up to this step" }) }
-                { text_button(act, ReadMessage::Show.into(), "boxed", html! { "Open another run" }) }
+                { text_button(dispatch, DrawMessage::FromRun.into(), "boxed", html! { "Draw it, up to this step" }) }
+                { text_button(dispatch, ReadMessage::Show.into(), "boxed", html! { "Open another run" }) }
             </div>
         </div>
     }

@@ -3,36 +3,36 @@
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::lab::LATE_MARK;
+use crate::lab::TOO_LATE_BADGE;
 use crate::scene::draw::glyph::GlyphKind;
-use crate::session::{LabMessage, LateMessage, LateView, PlaybackMessage, SessionMessage};
+use crate::session::{LabMessage, PlaybackMessage, SessionMessage, TooLateMessage, TooLateView};
 use crate::ui::browser::browser;
 use crate::ui::layout::header::emit;
 use crate::ui::widgets::icon::icon;
 
 const SLIDER_ID: &str = "late-step";
 
-/// The strip. It is a component because it takes the focus and keeps the mark.
-pub struct Late;
+/// The strip. It is a component because after rendering it takes the focus and stores the earned badge.
+pub struct TooLateStrip;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    pub view: LateView,
-    /// Whether it is presented. The button that begins a presentation vanishes with the focus.
-    pub is_room: bool,
-    pub act: Callback<SessionMessage>,
+    pub view: TooLateView,
+    /// Whether the run is presented. When this changes the slider takes the focus, because the pressed button is gone.
+    pub is_presenting: bool,
+    pub dispatch: Callback<SessionMessage>,
 }
 
-impl Component for Late {
+impl Component for TooLateStrip {
     type Message = ();
     type Properties = Props;
 
-    fn create(_: &Context<Self>) -> Late {
-        Late
+    fn create(_: &Context<Self>) -> TooLateStrip {
+        TooLateStrip
     }
 
     fn changed(&mut self, ctx: &Context<Self>, before: &Props) -> bool {
-        if ctx.props().is_room != before.is_room {
+        if ctx.props().is_presenting != before.is_presenting {
             focus_slider();
         }
         true
@@ -42,45 +42,45 @@ impl Component for Late {
         if is_first || browser::has_lost_focus() {
             focus_slider();
         }
-        if ctx.props().view.is_understood {
-            browser::keep_lab_marks(browser::lab_marks() | LATE_MARK);
+        if ctx.props().view.is_solved {
+            browser::store_lab_badges(browser::stored_lab_badges() | TOO_LATE_BADGE);
         }
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let Props { view, is_room, act } = ctx.props();
+        let Props { view, is_presenting, dispatch } = ctx.props();
         let onkeydown = {
-            let (view, is_room, act) = (view.clone(), *is_room, act.clone());
+            let (view, is_presenting, dispatch) = (view.clone(), *is_presenting, dispatch.clone());
             Callback::from(move |event: KeyboardEvent| {
-                if let Some(message) = key_message(&view, &event, is_room) {
+                if let Some(message) = key_message(&view, &event, is_presenting) {
                     event.prevent_default();
-                    act.emit(message);
+                    dispatch.emit(message);
                 }
             })
         };
-        let (now, (first, last)) = (view.now, view.span);
-        let oninput = act.reform(move |event: InputEvent| {
+        let (now, (first, last)) = (view.playhead, view.event_range);
+        let oninput = dispatch.reform(move |event: InputEvent| {
             let step = browser::field_number(&event);
             PlaybackMessage::Seek(step.unwrap_or(now)).into()
         });
-        let choice = |(place, (name, message)): (usize, &(String, SessionMessage))| {
+        let choice = |(index, (name, message)): (usize, &(String, SessionMessage))| {
             html! {
-                <button key={name.clone()} type="button" class={if place == 0 { "primary" } else { "boxed" }}
-                    aria-keyshortcuts={(place + 1).to_string()} onclick={emit(act, message.clone())}>{ name.clone() }</button>
+                <button key={name.clone()} type="button" class={if index == 0 { "primary" } else { "boxed" }}
+                    aria-keyshortcuts={(index + 1).to_string()} onclick={emit(dispatch, message.clone())}>{ name.clone() }</button>
             }
         };
         html! {
             <section class="late" aria-label="When was it too late?" {onkeydown}>
                 <div class="late-curve">
-                    <p aria-hidden="true">{ view.reading.clone() }</p>
-                    if !view.shares.is_empty() { { curve(view) } }
-                    <input key="step" id={SLIDER_ID} type="range" aria-label="Step" aria-valuetext={view.reading.clone()}
+                    <p aria-hidden="true">{ view.playhead_caption.clone() }</p>
+                    if !view.violation_percents.is_empty() { { curve(view) } }
+                    <input key="step" id={SLIDER_ID} type="range" aria-label="Step" aria-valuetext={view.playhead_caption.clone()}
                         min={first.to_string()} max={last.to_string()} value={now.to_string()} {oninput} />
                 </div>
                 <div class="late-words">
-                    <p role="status"><b>{ "When was it too late?" }if view.is_understood { { " Understood." } }</b>{ view.sentence.clone() }</p>
+                    <p role="status"><b>{ "When was it too late?" }if view.is_solved { { " Understood." } }</b>{ view.sentence.clone() }</p>
                     <div>{ for view.choices.iter().enumerate().map(choice) }</div>
-                    <button type="button" aria-label="Close" onclick={emit(act, LateMessage::Close)}>{ icon(GlyphKind::IconClose) }</button>
+                    <button type="button" aria-label="Close" onclick={emit(dispatch, TooLateMessage::Close)}>{ icon(GlyphKind::IconClose) }</button>
                 </div>
             </section>
         }
@@ -92,24 +92,26 @@ fn focus_slider() {
     wasm_bindgen_futures::spawn_local(async { _ = browser::focus(SLIDER_ID) });
 }
 
-/// Message for a key. The two of a presenter's remote control are enough to guess and to go on.
-fn key_message(view: &LateView, event: &KeyboardEvent, is_room: bool) -> Option<SessionMessage> {
-    let choice = |place: usize| view.choices.get(place).map(|(_, message)| message.clone());
+/// Message for a key. Page Up and Page Down, the keys of a presenter's remote control, are enough to guess and to go
+/// on.
+fn key_message(view: &TooLateView, event: &KeyboardEvent, is_presenting: bool) -> Option<SessionMessage> {
+    let choice = |index: usize| view.choices.get(index).map(|(_, message)| message.clone());
     match event.key().as_str() {
         _ if event.alt_key() || event.ctrl_key() || event.meta_key() => None,
         "Enter" => event.target_dyn_into::<HtmlInputElement>().and_then(|_| choice(0)),
-        "PageDown" if is_room => choice(0),
-        "PageUp" if is_room => Some(PlaybackMessage::Step(-1).into()),
-        _ if !browser::single_keys() => None,
+        "PageDown" if is_presenting => choice(0),
+        "PageUp" if is_presenting => Some(PlaybackMessage::Step(-1).into()),
+        _ if !browser::uses_single_keys() => None,
         "/" => Some(LabMessage::Search(view.choices.clone()).into()),
         digit => choice(digit.parse::<usize>().ok()?.checked_sub(1)?),
     }
 }
 
 /// The curve with its scale. Its units are steps across and per cent down.
-fn curve(view: &LateView) -> Html {
-    let (first, last) = view.span;
-    let corners: String = view.shares.iter().map(|(event, share)| format!(" {event} {}", 100 - share)).collect();
+fn curve(view: &TooLateView) -> Html {
+    let (first, last) = view.event_range;
+    let corners: String =
+        view.violation_percents.iter().map(|(event, percent)| format!(" {event} {}", 100 - percent)).collect();
     html! {
         <>
             <small aria-hidden="true"><span>{ "all" }</span><span>{ "half" }</span><span>{ "none" }</span></small>
@@ -117,7 +119,7 @@ fn curve(view: &LateView) -> Html {
                 <path class="late-area" d={format!("M{corners}V100H{first}Z")} />
                 <path class="late-half" d={format!("M{first} 50H{last}")} />
                 <path class="late-line" d={format!("M{corners}")} />
-                if let Some(event) = view.event { <path class="late-from" d={format!("M{event} 0V100")} /> }
+                if let Some(event) = view.too_late_event { <path class="late-from" d={format!("M{event} 0V100")} /> }
             </svg>
         </>
     }

@@ -3,31 +3,31 @@
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::{chosen, picture};
+use super::{on_choose, picture};
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::{RequestValue, SelectionMessage, SessionMessage, TouchView};
 use crate::ui::layout::header::emit;
-use crate::ui::widgets::icon::{icon, sized};
+use crate::ui::widgets::icon::{icon, sized_icon};
 
-pub fn choices(touched: &TouchView, act: &Callback<SessionMessage>) -> Html {
-    let close = emit(act, SelectionMessage::Select(Default::default()));
+pub fn touch_menu(touched: &TouchView, dispatch: &Callback<SessionMessage>) -> Html {
+    let close = emit(dispatch, SelectionMessage::Select(Default::default()));
     html! {
-        <div key="touched" id={picture::TOUCHED_ID} class="touched" role="group" aria-label={format!("{}: what to do", touched.name)}>
-            <p><b>{ touched.name.clone() }</b><span>{ touched.about.clone() }</span>
+        <div key="touched" id={picture::TOUCH_MENU_ID} class="touched" role="group" aria-label={format!("{}: what to do", touched.name)}>
+            <p><b>{ touched.name.clone() }</b><span>{ touched.description.clone() }</span>
                 <button type="button" aria-label="Close" onclick={close}>{ icon(GlyphKind::IconClose) }</button>
             </p>
             for group in touched.groups.iter() {
                 <ul>
                     for choice in group.iter() {
                         <li>
-                            <button type="button" disabled={choice.refused.is_some()} title={choice.refused.clone()} onclick={chosen(act, choice)}
-                                onpointerenter={tell(act, choice.preview())} onpointerleave={tell(act, SelectionMessage::Preview(None))}
-                                onfocus={tell(act, choice.preview())} onblur={tell(act, SelectionMessage::Preview(None))}>
-                                { sized(choice.icon, 18, "") }
-                                <span>{ choice.name.clone() }if let Some(effect) = choice.refused.as_ref().or(choice.effect.as_ref()) { <small>{ effect.clone() }</small> }</span>
+                            <button type="button" disabled={choice.refusal.is_some()} title={choice.refusal.clone()} onclick={on_choose(dispatch, choice)}
+                                onpointerenter={send_on_event(dispatch, choice.preview())} onpointerleave={send_on_event(dispatch, SelectionMessage::Preview(None))}
+                                onfocus={send_on_event(dispatch, choice.preview())} onblur={send_on_event(dispatch, SelectionMessage::Preview(None))}>
+                                { sized_icon(choice.icon, 18, "") }
+                                <span>{ choice.name.clone() }if let Some(effect) = choice.refusal.as_ref().or(choice.effect.as_ref()) { <small>{ effect.clone() }</small> }</span>
                                 if let Some(key) = &choice.key { <kbd class="kbd">{ key.clone() }</kbd> }
                             </button>
-                            if let Some(value) = &choice.value { { field(value, act) } }
+                            if let Some(value) = &choice.value { { value_field(value, dispatch) } }
                         </li>
                     }
                 </ul>
@@ -36,19 +36,19 @@ pub fn choices(touched: &TouchView, act: &Callback<SessionMessage>) -> Html {
     }
 }
 
-fn tell<Event: 'static>(act: &Callback<SessionMessage>, message: SelectionMessage) -> Callback<Event> {
-    act.reform(move |_| message.clone().into())
+fn send_on_event<Event: 'static>(dispatch: &Callback<SessionMessage>, message: SelectionMessage) -> Callback<Event> {
+    dispatch.reform(move |_| message.clone().into())
 }
 
 /// Field for the value of a request. The button beside it says what will be asked.
-fn field(value: &RequestValue, act: &Callback<SessionMessage>) -> Html {
+fn value_field(value: &RequestValue, dispatch: &Callback<SessionMessage>) -> Html {
     let offer = value.offer;
-    let typed = act.filter_reform(move |event: InputEvent| {
+    let typed = dispatch.filter_reform(move |event: InputEvent| {
         let typed = event.target_dyn_into::<HtmlInputElement>()?.value().parse().ok()?;
-        Some(SelectionMessage::Value(offer, typed).into())
+        Some(SelectionMessage::RequestValue(offer, typed).into())
     });
     html! {
         <input class="field" type="number" aria-label={value.name.clone()} min={value.range.start().to_string()} max={value.range.end().to_string()}
-            placeholder={value.now.to_string()} oninput={move |event| _ = typed.emit(event)} />
+            placeholder={value.current.to_string()} oninput={move |event| _ = typed.emit(event)} />
     }
 }

@@ -1,34 +1,34 @@
-//! A part of the page that is made again only when what it tells of may have changed.
+//! A part of the page that is rendered again only when its text may have changed.
 
 use yew::prelude::*;
 
 use crate::session::{SPEEDS, SessionMessage, Shown};
 use crate::ui::app::SharedSession;
 
-/// Greatest speed at which the words beside the pictures can be read, events a second.
-const LEGIBLE: f32 = 50.0;
-/// Time between two updates of the words at a higher speed, ms.
-const WORDS_MS: f64 = 120.0;
+/// Greatest speed at which the text beside the pictures can be read, events a second.
+const MAX_LEGIBLE_SPEED: f32 = 50.0;
+/// Time between two updates of the text at a higher speed, ms.
+const TEXT_UPDATE_MS: f64 = 120.0;
 
 /// Function that draws a part of the page.
 pub type DrawFn = fn(&Shown, &Callback<SessionMessage>) -> Html;
 
-/// A component, so that zooming and shifting the diagram do not compare all words with themselves.
+/// A component, so that zooming and panning the diagram do not diff unchanged text.
 pub struct Memo;
 
 #[derive(Properties)]
 pub struct Props {
     session: SharedSession,
-    act: Callback<SessionMessage>,
+    dispatch: Callback<SessionMessage>,
     draw: DrawFn,
-    /// Counter that goes up whenever the words may have changed.
-    words_version: u32,
+    /// Counter that goes up whenever the text may have changed.
+    text_version: u32,
 }
 
 /// The session is the same one always, and the callback a new one each time that does the same.
 impl PartialEq for Props {
     fn eq(&self, other: &Props) -> bool {
-        self.words_version == other.words_version
+        self.text_version == other.text_version
     }
 }
 
@@ -41,22 +41,22 @@ impl Component for Memo {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let Props { session, act, draw, .. } = ctx.props();
-        draw(session.borrow().visible(), act)
+        let Props { session, dispatch, draw, .. } = ctx.props();
+        draw(session.borrow().visible(), dispatch)
     }
 }
 
-/// Part of the page that `draw` makes of the session. It is drawn again only when `words_version` has changed.
-pub fn memo(session: &SharedSession, act: &Callback<SessionMessage>, words_version: u32, draw: DrawFn) -> Html {
-    html! { <Memo session={session.clone()} act={act.clone()} {draw} {words_version} /> }
+/// Part of the page that `draw` makes of the session. It is drawn again only when `text_version` has changed.
+pub fn memo(session: &SharedSession, dispatch: &Callback<SessionMessage>, text_version: u32, draw: DrawFn) -> Html {
+    html! { <Memo session={session.clone()} dispatch={dispatch.clone()} {draw} {text_version} /> }
 }
 
-/// Does an act only change how much of the run the diagram shows, and which part of it? No word stands on that.
+/// Whether a message only zooms or pans the diagram. No text depends on that.
 pub fn is_diagram_only(message: &SessionMessage) -> bool {
     matches!(message, SessionMessage::Diagram(_))
 }
 
-/// Whether the words may skip this frame. `since`: time since their last update, ms.
-pub fn is_too_fast_to_read(session: &Shown, since: f64) -> bool {
-    session.playback.playing && SPEEDS[session.view.speed] > LEGIBLE && since < WORDS_MS
+/// Whether the text may skip this frame. `elapsed_ms`: time since its last update.
+pub fn is_too_fast_to_read(session: &Shown, elapsed_ms: f64) -> bool {
+    session.playback.playing && SPEEDS[session.view.speed] > MAX_LEGIBLE_SPEED && elapsed_ms < TEXT_UPDATE_MS
 }

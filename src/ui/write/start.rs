@@ -5,42 +5,42 @@ use yew::prelude::*;
 use super::editor::PROGRAM_ID;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::{
-    EXAMPLE_PROGRAMS, ExampleProgram, KeptProgram, Panel, PanelMessage, Session, SessionMessage, WriteMessage,
+    EXAMPLE_PROGRAMS, ExampleProgram, Panel, PanelMessage, SavedProgram, Session, SessionMessage, WriteMessage,
 };
 use crate::ui::browser::browser;
 use crate::ui::layout::header::emit;
-use crate::ui::widgets::icon::{icon, picture};
+use crate::ui::widgets::icon::{icon, inline_svg};
 
 /// Size of the small run, px. The row stretches it to its own width.
-const SIZE: (f32, f32) = (725.0, 112.0);
+const PREVIEW_SIZE: (f32, f32) = (725.0, 112.0);
 
-pub fn list(session: &Session, act: &Callback<SessionMessage>) -> Html {
-    let (open, kept) = (session.card().name, &session.workspace.writing.kept);
-    let example = |(place, example): (usize, &ExampleProgram)| {
-        let is_open = kept.open.is_none() && example.name() == open;
+pub fn program_list(session: &Session, dispatch: &Callback<SessionMessage>) -> Html {
+    let (open_name, stored) = (session.card().name, &session.workspace.writing.saved);
+    let example = |(index, example): (usize, &ExampleProgram)| {
+        let is_open = stored.open_name.is_none() && example.name() == open_name;
         html! {
-            <li key={place} class={is_open.then_some("is-open")}>
-                <button type="button" aria-current={is_open.then_some("true")} onclick={emit(act, WriteMessage::Example(place))}>
-                    <b>{ example.name() }</b><span>{ example.chapter }</span><span>{ format!("{} lines", example.lines()) }</span>
+            <li key={index} class={is_open.then_some("is-open")}>
+                <button type="button" aria-current={is_open.then_some("true")} onclick={emit(dispatch, WriteMessage::OpenExample(index))}>
+                    <b>{ example.name() }</b><span>{ example.chapter }</span><span>{ format!("{} lines", example.line_count()) }</span>
                 </button>
-                if is_open { { picture(&session.whole_run(SIZE.0, SIZE.1)) } }
+                if is_open { { inline_svg(&session.run_thumbnail(PREVIEW_SIZE.0, PREVIEW_SIZE.1)) } }
             </li>
         }
     };
-    let own = |(place, program): (usize, &KeptProgram)| {
+    let own_program = |(index, program): (usize, &SavedProgram)| {
         let name = program.name.clone();
         html! {
             <li key={format!("own {name}")}>
-                <button type="button" onclick={emit(act, WriteMessage::Open(place))}><b>{ name.clone() }</b><span>{ "yours" }</span></button>
-                <button type="button" class="delete" aria-label={format!("Delete {name}")} title="Delete" onclick={emit(act, WriteMessage::Delete(place))}>{ icon(GlyphKind::IconClose) }</button>
+                <button type="button" onclick={emit(dispatch, WriteMessage::Open(index))}><b>{ name.clone() }</b><span>{ "yours" }</span></button>
+                <button type="button" class="delete" aria-label={format!("Delete {name}")} title="Delete" onclick={emit(dispatch, WriteMessage::Delete(index))}>{ icon(GlyphKind::IconClose) }</button>
             </li>
         }
     };
     html! {
         <div key="programs" class="programs">
-            if !kept.list.is_empty() {
+            if !stored.list.is_empty() {
                 <h2>{ "Your programs" }</h2>
-                <ul>{ for kept.list.iter().enumerate().map(own) }</ul>
+                <ul>{ for stored.list.iter().enumerate().map(own_program) }</ul>
                 <h2>{ "Examples" }</h2>
             }
             <ul>{ for EXAMPLE_PROGRAMS.iter().enumerate().map(example) }</ul>
@@ -48,11 +48,11 @@ pub fn list(session: &Session, act: &Callback<SessionMessage>) -> Html {
     }
 }
 
-pub fn foot(session: &Session, act: &Callback<SessionMessage>) -> Html {
+pub fn footer(session: &Session, dispatch: &Callback<SessionMessage>) -> Html {
     let begin = {
-        let act = act.clone();
+        let dispatch = dispatch.clone();
         Callback::from(move |_: MouseEvent| {
-            act.emit(WriteMessage::Begin.into());
+            dispatch.emit(WriteMessage::CloseList.into());
             browser::focus(PROGRAM_ID);
         })
     };
@@ -62,7 +62,7 @@ pub fn foot(session: &Session, act: &Callback<SessionMessage>) -> Html {
                 <button type="button" class="wide primary" onclick={begin}>{ format!("Begin with {}", session.card().name) }</button>
             </div>
             <div class="foot-time">
-                <button type="button" class="wide" onclick={emit(act, PanelMessage::Show(Panel::Open))}>{ "Open a file" }</button>
+                <button type="button" class="wide" onclick={emit(dispatch, PanelMessage::Show(Panel::Open))}>{ "Open a file" }</button>
             </div>
         </footer>
     }

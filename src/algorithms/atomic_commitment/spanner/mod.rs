@@ -29,7 +29,7 @@ pub const X: ProcessId = A;
 /// Shard with y.
 pub const Y: ProcessId = B;
 
-/// State of a process: it plays one part for good.
+/// State of a process, which is a shard or a client for the whole run.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Spanner {
     Shard(Shard),
@@ -40,11 +40,12 @@ pub enum Spanner {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Client {
     /// Number of its last transaction.
-    number: u32,
-    open: Option<Request>,
-    /// The time at which it reads, and what it has read there.
-    reads_at: u64,
-    read: Map<ProcessId, u32>,
+    last_number: u32,
+    open_request: Option<Request>,
+    /// Timestamp of its last read, in microseconds.
+    read_timestamp: u64,
+    /// Value that each shard has returned for that read.
+    read_values: Map<ProcessId, u32>,
 }
 
 /// A transaction, by its client and its number there.
@@ -61,7 +62,9 @@ pub struct Options {
     /// ε: a clock is wrong by this much at most, in microseconds.
     #[option(ms)]
     epsilon: u64,
+    /// Variant: no commit wait.
     no_wait: bool,
+    /// Variant: timestamps come from the earliest possible time, not the latest.
     earliest: bool,
     no_promise: bool,
     answer_at_once: bool,
@@ -69,8 +72,8 @@ pub struct Options {
 
 type Ctx<'a> = Context<'a, Spanner>;
 
-/// Earliest and latest time that it can be now, in microseconds.
-fn now(ctx: &Ctx<'_>) -> (u64, u64) {
+/// TrueTime: the earliest and the latest time that it can be now, in microseconds.
+fn now_interval(ctx: &Ctx<'_>) -> (u64, u64) {
     let (now, epsilon) = (ctx.now().0, ctx.options().epsilon);
     (now.saturating_sub(epsilon), now + epsilon)
 }
@@ -113,21 +116,21 @@ impl Algorithm for Spanner {
     fn on_request(&mut self, request: Request, ctx: &mut Ctx<'_>) {
         match (self.refusal(&request), self) {
             (None, Self::Client(client)) => client.begin(request, ctx),
-            (reason, _) => ctx.ignore(reason.unwrap_or(NO_CLIENT)),
+            (reason, _) => ctx.ignore(reason.unwrap_or(NOT_A_CLIENT)),
         }
     }
 
     fn refusal(&self, _: &Request) -> Option<&'static str> {
         match self {
-            Self::Shard(_) => Some(NO_CLIENT),
-            Self::Client(client) => client.open.is_some().then_some("its last transaction has not ended"),
+            Self::Shard(_) => Some(NOT_A_CLIENT),
+            Self::Client(client) => client.open_request.is_some().then_some("its last transaction has not ended"),
         }
     }
 
     fn unmet_assumption(settings: &PlanSettings<'_>) -> Option<&'static str> {
         let epsilon = settings.micros("epsilon");
         settings
-            .clock_error()
+            .max_clock_error()
             .is_none_or(|error| error > epsilon)
             .then_some("assumes that no clock is ever wrong by more than ε; here one is, or will be")
     }
@@ -141,30 +144,30 @@ impl Algorithm for Spanner {
     }
 }
 
-const NO_CLIENT: &str = "only clients have transactions";
+const NOT_A_CLIENT: &str = "only clients have transactions";
 
 impl Client {
     fn begin(&mut self, request: Request, ctx: &mut Ctx<'_>) {
-        self.number += 1;
-        self.open = Some(request);
+        self.last_number += 1;
+        self.open_request = Some(request);
         ctx.indicate(Indication::Begins(request));
-        let number = self.number;
-        let (whom, value, both) = match request {
+        let number = self.last_number;
+        let (shard, value, both) = match request {
             Request::WriteX(value) => (X, value, false),
             Request::WriteY(value) => (Y, value, false),
             Request::WriteBoth(value) => (X, value, true),
             Request::ReadBoth => {
                 ctx.step("read");
-                (self.reads_at, self.read) = (now(ctx).1, Map::new());
-                return ctx.send_all([X, Y], &Message::Read { number, at: self.reads_at });
+                (self.read_timestamp, self.read_values) = (now_interval(ctx).1, Map::new());
+                return ctx.send_all([X, Y], &Message::Read { number, at: self.read_timestamp });
             }
         };
         ctx.step("write");
-        ctx.send(whom, Message::Write { number, value, both });
+        ctx.send(shard, Message::Write { number, value, both });
     }
 
     fn upon_done(&mut self, number: u32, at: u64, ctx: &mut Ctx<'_>) {
-        if number != self.number || self.open.take().is_none() {
+        if number != self.last_number || self.open_request.take().is_none() {
             return ctx.ignore("that transaction is over");
         }
         ctx.step("end");
@@ -172,14 +175,14 @@ impl Client {
     }
 
     fn upon_value(&mut self, from: ProcessId, number: u32, value: u32, ctx: &mut Ctx<'_>) {
-        if number != self.number || self.open != Some(Request::ReadBoth) {
+        if number != self.last_number || self.open_request != Some(Request::ReadBoth) {
             return ctx.ignore("that transaction is over");
         }
         ctx.step("end");
-        self.read.insert(from, value);
-        if let (Some(&x), Some(&y)) = (self.read.get(&X), self.read.get(&Y)) {
-            self.open = None;
-            ctx.indicate(Indication::Read { x, y, at: self.reads_at });
+        self.read_values.insert(from, value);
+        if let (Some(&x), Some(&y)) = (self.read_values.get(&X), self.read_values.get(&Y)) {
+            self.open_request = None;
+            ctx.indicate(Indication::Read { x, y, at: self.read_timestamp });
         }
     }
 }

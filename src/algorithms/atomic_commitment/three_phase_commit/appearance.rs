@@ -3,13 +3,13 @@
 use super::*;
 
 impl Appearance for ThreePhaseCommit {
-    const LEARNT: &'static str = "One more round ends the waiting, but only where no message ever comes too late.";
+    const TAKEAWAY: &'static str = "One more round ends the waiting, but only where no message ever comes too late.";
     const NEXT: &'static str = "paxos";
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Decide, IndicationKind::Abort];
 
     fn role(&self) -> Role {
         let style = match self.state {
-            _ if self.coordinates() && !self.is_decided() => {
+            _ if self.is_coordinator() && !self.is_decided() => {
                 return Role { name: "coordinator", style: RoleStyle::Coordinator };
             }
             Phase::Initial => RoleStyle::Plain,
@@ -22,26 +22,26 @@ impl Appearance for ThreePhaseCommit {
         Role { name, style }
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         super::words::tell(step)
     }
 
-    fn held(&self, own: &Own, _: &Self::Options) -> Option<Held> {
+    fn holdings(&self, own: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
         let held = match self.state {
-            Phase::Initial => Held::default(),
-            Phase::Wait if self.coordinates() => Held::default(),
-            Phase::Wait => Held::state("in doubt"),
-            Phase::Prepared => Held::state("all have said yes"),
-            Phase::Committed => Held::settled("commits"),
-            Phase::Aborted => Held::settled("aborts"),
-            Phase::Recovered => Held::state("has forgotten it"),
+            Phase::Initial => Holdings::default(),
+            Phase::Wait if self.is_coordinator() => Holdings::default(),
+            Phase::Wait => Holdings::state("in doubt"),
+            Phase::Prepared => Holdings::state("all have said yes"),
+            Phase::Committed => Holdings::settled("commits"),
+            Phase::Aborted => Holdings::settled("aborts"),
+            Phase::Recovered => Holdings::state("has forgotten it"),
         };
-        Some(held.counting(HeldCount::of(&self.summary(own.processes))))
+        Some(held.with_count(HeldCount::from_summary(&self.summary(own.processes))))
     }
 
     fn summary(&self, processes: u16) -> ProcessSummary {
         let mut summary = ProcessSummary::default();
-        if !self.coordinates() || self.is_decided() {
+        if !self.is_coordinator() || self.is_decided() {
             return summary;
         }
         summary.notes.push(("state", self.state.label().into()));
@@ -58,7 +58,7 @@ impl Appearance for ThreePhaseCommit {
     fn counts_for(&self, from: ProcessId, message: &Message) -> Option<u8> {
         let awaited = match message {
             Message::Vote { yes } => *yes && self.collects_votes(),
-            Message::Ack => self.coordinates() && !self.is_decided() && !self.collects_votes(),
+            Message::Ack => self.is_coordinator() && !self.is_decided() && !self.collects_votes(),
             _ => false,
         };
         (awaited && !self.answered.contains(&from)).then_some(0)

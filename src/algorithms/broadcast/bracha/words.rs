@@ -3,11 +3,11 @@
 
 use super::*;
 
-/// Sentence for a step; none where general words do.
-pub fn tell(step: &ToldStep<'_, Bracha>) -> Option<String> {
-    let (me, is) = (step.me, step.after);
-    if let Some(reason) = step.ignored() {
-        return ignored(step, reason);
+/// Sentence for a step; `None` where the generic sentence is enough.
+pub fn tell(step: &StepView<'_, Bracha>) -> Option<String> {
+    let (me, after) = (step.me, step.after);
+    if let Some(reason) = step.ignore_reason() {
+        return tell_ignored(step, reason);
     }
     let (from, message) = match &step.cause {
         StepCause::Message { from, message } => (*from, (*message).clone()),
@@ -16,30 +16,30 @@ pub fn tell(step: &ToldStep<'_, Bracha>) -> Option<String> {
         }
         _ => return None,
     };
-    let liars = most_liars(step.processes);
+    let liars = max_faulty(step.processes);
     Some(match message {
-        Message::Send(m) if step.did("deliver") => {
+        Message::Send(m) if step.ran_line("deliver") => {
             format!("{from} says {m}, as enough others do: {me} repeats it, and delivers {m}.")
         }
-        Message::Send(m) if step.did("ready") => {
+        Message::Send(m) if step.ran_line("ready") => {
             format!("{from} says {m}, as enough others do: {me} repeats it, and is ready for {m}.")
         }
         Message::Send(m) => {
             format!("{from} says {m}. It may say something else to others: {me} tells all what it heard.")
         }
         Message::Echo(m) => {
-            let have = count(&is.echoes, m);
+            let have = count_senders(&after.echoes, m);
             match have {
-                _ if step.did("deliver") && !step.did("ready") => {
+                _ if step.ran_line("deliver") && !step.ran_line("ready") => {
                     format!("{have} of {} repeat {m}: here that is enough, and {me} delivers {m}.", step.processes)
                 }
-                _ if step.did("deliver") => {
+                _ if step.ran_line("deliver") => {
                     format!("{have} of {} repeat {m}, and enough are ready: {me} delivers {m}.", step.processes)
                 }
-                _ if step.did("ready") => {
+                _ if step.ran_line("ready") => {
                     format!("{have} of {} repeat {m}: {me} is ready to deliver {m}, and says so.", step.processes)
                 }
-                _ if is.ready.is_some() => {
+                _ if after.sent_ready.is_some() => {
                     format!("{from} repeats {m}: that changes nothing, for {me} is ready already.")
                 }
                 _ if from == SENDER => format!("{from} repeats its own {m}: that makes {have} of {}.", step.processes),
@@ -47,27 +47,27 @@ pub fn tell(step: &ToldStep<'_, Bracha>) -> Option<String> {
             }
         }
         Message::Ready(m) => {
-            let have = count(&is.readies, m);
+            let have = count_senders(&after.readies, m);
             match have {
-                _ if step.did("join") && step.did("deliver") => {
+                _ if step.ran_line("join") && step.ran_line("deliver") => {
                     format!("More are ready for {m} than can lie: {me} joins them, and delivers {m}.")
                 }
-                _ if step.did("join") => {
+                _ if step.ran_line("join") => {
                     format!("{have} are ready for {m}, and no more than {liars} can lie: {me} is ready for {m} too.")
                 }
-                _ if step.did("deliver") => {
+                _ if step.ran_line("deliver") => {
                     format!("{have} of {} are ready for {m}: {me} delivers {m}.", step.processes)
                 }
-                _ if is.delivered.is_some() => format!("{from} is ready for {m}: {me} has delivered already."),
+                _ if after.delivered.is_some() => format!("{from} is ready for {m}: {me} has delivered already."),
                 _ => format!("{from} is ready for {m}: that makes {have}, and {me} needs {}.", 2 * liars + 1),
             }
         }
     })
 }
 
-fn ignored(step: &ToldStep<'_, Bracha>, reason: &str) -> Option<String> {
+fn tell_ignored(step: &StepView<'_, Bracha>, reason: &str) -> Option<String> {
     let me = step.me;
-    Some(match (reason, step.from()) {
+    Some(match (reason, step.sender()) {
         (NOT_SENDER, _) => format!("Only {SENDER} broadcasts here: {me} repeats what {SENDER} says."),
         (SENT_ALREADY, _) => format!("{me} has sent its message already: there is only one."),
         (_, Some(from)) => format!("{from} says this a second time: only the first time counts."),

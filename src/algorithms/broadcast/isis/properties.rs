@@ -1,7 +1,7 @@
 //! What total-order broadcast by agreed numbers promises.
 
 use super::Isis;
-use crate::algorithms::broadcast::reliable::name;
+use crate::algorithms::broadcast::reliable::broadcast_name;
 use crate::sim::prelude::*;
 
 pub fn all() -> &'static [Property<Isis>] {
@@ -13,23 +13,23 @@ pub fn all() -> &'static [Property<Isis>] {
                  one has, also if it crashes afterwards.",
                 |view| view.ghost().total_order(),
             )
-            .in_short("the same order for all"),
+            .with_label("the same order for all"),
             Property::<Isis>::always("no duplication", "No message is delivered twice by a process.", |view| {
                 view.ghost().deliveries().duplication()
             })
-            .in_short("no message is delivered twice"),
+            .with_label("no message is delivered twice"),
             Property::<Isis>::always(
                 "no creation",
                 "What is delivered was broadcast by the process that it names.",
                 |view| view.ghost().deliveries().creation(),
             )
-            .in_short("no message is made up"),
+            .with_label("no message is made up"),
             Property::eventually(
                 "everybody delivers",
                 "What is broadcast everybody delivers, as long as nobody crashes.",
                 everybody_delivers,
             )
-            .in_short("all deliver every message")
+            .with_label("all deliver every message")
             .within(|_, delay| 3 * delay),
         ]
     }
@@ -37,13 +37,13 @@ pub fn all() -> &'static [Property<Isis>] {
 
 fn everybody_delivers(view: &GlobalState<'_, Isis>) -> LivenessProgress {
     let members = || view.live().filter(|(_, process)| !process.recovered);
-    let late = view.ghost().deliveries().all().find_map(|(key, by)| {
+    let reason = view.ghost().deliveries().all().find_map(|(key, by)| {
         let (id, _) = members().find(|(id, _)| !by.contains(id))?;
-        Some(format!("{id} has not delivered {}", name(key)))
+        Some(format!("{id} has not delivered {}", broadcast_name(key)))
     });
-    let Some(late) = late else { return LivenessProgress::Reached };
+    let Some(reason) = reason else { return LivenessProgress::Reached };
     match ProcessId::all(view.count()).find(|&process| !view.is_up(process)) {
-        Some(down) => LivenessProgress::Blocked(format!("{late}, and {down} is crashed")),
-        None => LivenessProgress::NotYet(late),
+        Some(down) => LivenessProgress::Blocked(format!("{reason}, and {down} is crashed")),
+        None => LivenessProgress::NotYet(reason),
     }
 }

@@ -3,7 +3,7 @@
 use super::*;
 
 impl<P: Payload> Appearance for Reliable<P> {
-    const LEARNT: &'static str =
+    const TAKEAWAY: &'static str =
         "If everybody passes a message on, all get it, even when its sender crashes in between.";
     const NEXT: &'static str = "uniform-reliable-broadcast";
 
@@ -11,12 +11,13 @@ impl<P: Payload> Appearance for Reliable<P> {
         Role { name: "peer", style: RoleStyle::Plain }
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         super::words::tell(step)
     }
 
     fn summary(&self, _: u16) -> ProcessSummary {
-        let cell = |key: BroadcastId| LogCell { text: name(key), tint: u32::from(key.0.0) + 1, settled: true };
+        let cell =
+            |key: BroadcastId| LogCell { text: broadcast_name(key), tint: u32::from(key.0.0) + 1, settled: true };
         let mut summary =
             ProcessSummary { cells: self.delivered.iter().map(cell).collect(), ..ProcessSummary::default() };
         if !self.crashed.is_empty() {
@@ -29,8 +30,9 @@ impl<P: Payload> Appearance for Reliable<P> {
 impl<P: Payload> Variables for Reliable<P> {
     fn variables(&self) -> Vec<Variable> {
         let Self { n, delivered, from, crashed, detector, recovered: _ } = self;
-        let list =
-            |keys: &mut dyn Iterator<Item = BroadcastId>| Value::List(keys.map(|key| Value::text(name(key))).collect());
+        let list = |keys: &mut dyn Iterator<Item = BroadcastId>| {
+            Value::List(keys.map(|key| Value::text(broadcast_name(key))).collect())
+        };
         let mut variables =
             vec![Variable::volatile("n", *n), Variable::volatile("delivered", list(&mut delivered.iter()))];
         if let Some(detector) = detector {

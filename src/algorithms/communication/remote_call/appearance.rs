@@ -3,7 +3,7 @@
 use super::*;
 
 impl Appearance for RemoteCall {
-    const LEARNT: &'static str =
+    const TAKEAWAY: &'static str =
         "A lost answer looks like a lost call: a number on each call makes it safe to ask again.";
     const NEXT: &'static str = "two-generals";
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Deliver];
@@ -17,15 +17,15 @@ impl Appearance for RemoteCall {
         Role { name, style }
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         super::words::tell(step)
     }
 
-    fn held(&self, _: &Own, _: &Self::Options) -> Option<Held> {
+    fn holdings(&self, _: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
         Some(match (self.is_server, self.waiting.is_empty()) {
-            (true, _) => Held::result("charged", self.stable.total),
-            (false, false) => Held::state("waits"),
-            (false, true) => Held::default(),
+            (true, _) => Holdings::result("charged", self.stable.total),
+            (false, false) => Holdings::state("waits"),
+            (false, true) => Holdings::default(),
         })
     }
 
@@ -35,7 +35,7 @@ impl Appearance for RemoteCall {
             summary.notes.push(("total", self.stable.total.to_value()));
         }
         if !self.waiting.is_empty() {
-            summary.notes.push(("waits for", waiting(&self.waiting)));
+            summary.notes.push(("waits for", waiting_value(&self.waiting)));
         }
         summary
     }
@@ -43,13 +43,13 @@ impl Appearance for RemoteCall {
 
 impl Variables for RemoteCall {
     fn variables(&self) -> Vec<Variable> {
-        let mut variables = vec![Variable::volatile("waiting", waiting(&self.waiting))];
+        let mut variables = vec![Variable::volatile("waiting", waiting_value(&self.waiting))];
         variables.extend(self.stable.variables());
         variables
     }
 }
 
-fn waiting(waiting: &Map<u32, u32>) -> Value {
+fn waiting_value(waiting: &Map<u32, u32>) -> Value {
     let calls: Vec<String> = waiting.keys().map(|number| format!("call {number}")).collect();
     if calls.is_empty() { Value::Nothing } else { Value::text(calls.join(", ")) }
 }

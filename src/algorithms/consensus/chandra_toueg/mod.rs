@@ -21,7 +21,7 @@ use crate::sim::prelude::*;
 /// Value that processes agree on. Each begins with one of its own: A with 1, B with 2 …
 pub type Proposal = u32;
 
-/// State of a process, with the variables of the listing.
+/// State of a process, with the variables of the pseudocode.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Variables)]
 pub struct ChandraToueg {
     #[variable(name = "r")]
@@ -32,10 +32,10 @@ pub struct ChandraToueg {
     phase: Phase,
     decided: Option<Proposal>,
     /// At the coordinator: what each holds, and since which round.
-    #[variable(with = appearance::estimates)]
+    #[variable(with = appearance::estimates_value)]
     estimates: Map<ProcessId, Estimate>,
     /// At the coordinator: who has taken its proposal, and who has not.
-    #[variable(with = appearance::replies)]
+    #[variable(with = appearance::replies_value)]
     replies: Map<ProcessId, bool>,
 }
 
@@ -47,9 +47,9 @@ pub struct Estimate {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Label)]
 pub enum Phase {
-    /// As the coordinator, for what a majority holds.
+    /// As the coordinator, it waits for the estimates of a majority.
     Collecting,
-    /// For the coordinator's proposal.
+    /// It waits for the coordinator's proposal.
     Waiting,
     /// It has taken the proposal, and waits for the decision.
     Agreed,
@@ -96,6 +96,7 @@ pub struct Options {
     #[option(ms)]
     patience: u64,
     own_estimate: bool,
+    /// Variant: half of the processes count as a quorum.
     half: bool,
     no_suspicion: bool,
 }
@@ -113,7 +114,7 @@ impl Algorithm for ChandraToueg {
 
     const CARD: Card = card::CARD;
     const HINTS: Hints = Hints {
-        random_reaches_state: false, // Nothing is drawn.
+        random_reaches_state: false, // Uses no random numbers.
         ..Hints::DEFAULT
     };
 
@@ -127,7 +128,7 @@ impl Algorithm for ChandraToueg {
             estimates: Map::new(),
             replies: Map::new(),
         };
-        process.begin(1, ctx);
+        process.begin_round(1, ctx);
         process
     }
 
@@ -148,7 +149,7 @@ impl Algorithm for ChandraToueg {
         } else {
             ctx.step("go on");
         }
-        self.begin(self.round + 1, ctx);
+        self.begin_round(self.round + 1, ctx);
     }
 
     fn properties() -> &'static [Property<Self>] {
@@ -165,12 +166,12 @@ fn coordinator(round: u32, ctx: &Ctx<'_>) -> ProcessId {
     ProcessId(((round - 1) % u32::from(ctx.count())) as u16)
 }
 
-fn enough(ctx: &Ctx<'_>) -> usize {
+fn quorum_size(ctx: &Ctx<'_>) -> usize {
     usize::from(if ctx.options().half { ctx.count() / 2 } else { ctx.majority() })
 }
 
 impl ChandraToueg {
-    fn begin(&mut self, round: u32, ctx: &mut Ctx<'_>) {
+    fn begin_round(&mut self, round: u32, ctx: &mut Ctx<'_>) {
         ctx.step("estimate");
         self.round = round;
         self.estimates.clear();
@@ -195,7 +196,7 @@ impl ChandraToueg {
             return ctx.ignore("it needs no more of them");
         }
         if round > self.round {
-            self.begin(round, ctx);
+            self.begin_round(round, ctx);
         }
         // With half of them instead of a majority its own estimate may have been enough.
         if self.phase == Phase::Collecting {
@@ -206,12 +207,12 @@ impl ChandraToueg {
     fn collect(&mut self, from: ProcessId, estimate: Estimate, ctx: &mut Ctx<'_>) {
         ctx.step("collect");
         self.estimates.insert(from, estimate);
-        if self.estimates.len() < enough(ctx) {
+        if self.estimates.len() < quorum_size(ctx) {
             return;
         }
         ctx.step("propose");
         if !ctx.options().own_estimate {
-            // Of several that are as new, that of the first process.
+            // Among equal timestamps, the first process wins.
             let newest = self.estimates.values().rev().max_by_key(|estimate| estimate.ts);
             self.x = newest.map_or(self.x, |estimate| estimate.x);
         }
@@ -226,7 +227,7 @@ impl ChandraToueg {
             return ctx.ignore("it has gone on to a later round");
         }
         if round > self.round {
-            self.begin(round, ctx);
+            self.begin_round(round, ctx);
         }
         ctx.step("take");
         (self.x, self.ts, self.phase) = (v, round, Phase::Agreed);
@@ -239,18 +240,18 @@ impl ChandraToueg {
         }
         // A no can overtake the ESTIMATE of its sender.
         if round > self.round {
-            self.begin(round, ctx);
+            self.begin_round(round, ctx);
         }
         ctx.step("count");
         self.replies.insert(from, taken);
-        if self.replies.len() < enough(ctx) {
+        if self.replies.len() < quorum_size(ctx) {
             return;
         }
         if self.replies.values().all(|taken| *taken) {
             return self.upon_decide(self.x, ctx);
         }
         ctx.step("give up");
-        self.begin(round + 1, ctx);
+        self.begin_round(round + 1, ctx);
     }
 
     /// Relays the decision to all others, in case its sender has crashed halfway.

@@ -1,4 +1,5 @@
-//! The part of every process: it promises, accepts, and learns what is chosen.
+//! Acceptor and learner, which every process is: it promises, accepts, and learns what is chosen. A place is an index
+//! of the log.
 
 use super::{Command, Ctx, Leading, Message, MultiPaxos, Slot, Slots, Timer};
 use crate::algorithms::consensus::paxos::Ballot;
@@ -17,7 +18,7 @@ impl MultiPaxos {
         accepted
     }
 
-    /// Gives up to lead, and takes this process for the leader.
+    /// Stops leading, and follows `leader`, if one is known.
     pub(super) fn follow(&mut self, leader: Option<ProcessId>, ctx: &mut Ctx<'_>) {
         if matches!(self.leading, Leading::Yes { .. }) {
             ctx.cancel_timer(Timer::HeartbeatDue);
@@ -31,8 +32,8 @@ impl MultiPaxos {
         self.leader = leader;
     }
 
-    /// Whether a ballot is lower than the one that it has promised. Then it says so.
-    fn refuses(&self, from: ProcessId, ballot: Ballot, ctx: &mut Ctx<'_>) -> bool {
+    /// Sends NACK if the ballot is lower than the promised one. Returns whether it did.
+    fn nack_if_stale(&self, from: ProcessId, ballot: Ballot, ctx: &mut Ctx<'_>) -> bool {
         let higher = self.stable.promised.filter(|promised| *promised > ballot);
         if let Some(promised) = higher {
             ctx.step("refuse");
@@ -42,7 +43,7 @@ impl MultiPaxos {
     }
 
     pub(super) fn upon_prepare(&mut self, from: ProcessId, ballot: Ballot, first: u32, ctx: &mut Ctx<'_>) {
-        if self.refuses(from, ballot, ctx) {
+        if self.nack_if_stale(from, ballot, ctx) {
             return;
         }
         ctx.step("promise");
@@ -61,7 +62,7 @@ impl MultiPaxos {
         committed: u32,
         ctx: &mut Ctx<'_>,
     ) {
-        if self.refuses(from, ballot, ctx) {
+        if self.nack_if_stale(from, ballot, ctx) {
             return;
         }
         self.stable.promised = Some(ballot);
@@ -78,7 +79,7 @@ impl MultiPaxos {
     }
 
     pub(super) fn upon_commit(&mut self, from: ProcessId, ballot: Ballot, committed: u32, ctx: &mut Ctx<'_>) {
-        if self.refuses(from, ballot, ctx) {
+        if self.nack_if_stale(from, ballot, ctx) {
             return;
         }
         ctx.step("learn");
@@ -94,11 +95,12 @@ impl MultiPaxos {
         }
     }
 
-    /// What it has accepted in the leader's own ballot is chosen up to that place. What it has from an earlier ballot may have been
-    /// replaced.
+    /// Commits up to `committed`, but only what it has accepted in the leader's ballot: entries of earlier ballots may
+    /// have been replaced.
     fn learn(&mut self, ballot: Ballot, committed: u32, ctx: &mut Ctx<'_>) {
-        let is_his = |slot: &Slot| slot.ballot == ballot || ctx.options().commit_by_index;
-        let known = (self.committed + 1..=committed).take_while(|place| self.stable.log.get(place).is_some_and(is_his));
+        let is_of_ballot = |slot: &Slot| slot.ballot == ballot || ctx.options().commit_by_index;
+        let known =
+            (self.committed + 1..=committed).take_while(|place| self.stable.log.get(place).is_some_and(is_of_ballot));
         if let Some(until) = known.last() {
             self.commit(until, ctx);
         }

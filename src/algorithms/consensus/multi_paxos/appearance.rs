@@ -3,7 +3,7 @@
 use super::*;
 
 impl Appearance for MultiPaxos {
-    const LEARNT: &'static str = "A leader asks for promises once: from then on, each command needs only one round.";
+    const TAKEAWAY: &'static str = "A leader asks for promises once: from then on, each command needs only one round.";
     const NEXT: &'static str = "raft";
     const HAS_LEADER: bool = true;
     const CHARTED: &'static [&'static str] = &["committed"];
@@ -18,7 +18,7 @@ impl Appearance for MultiPaxos {
         Role { name, style }
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         super::words::tell(step)
     }
 
@@ -26,8 +26,8 @@ impl Appearance for MultiPaxos {
         self.stable.promised.map(|ballot| Badge { letter: 'B', number: ballot.round })
     }
 
-    fn held(&self, own: &Own, _: &Self::Options) -> Option<Held> {
-        Some(Held::of(&self.summary(own.processes)))
+    fn holdings(&self, own: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
+        Some(Holdings::from_summary(&self.summary(own.processes)))
     }
 
     fn summary(&self, processes: u16) -> ProcessSummary {
@@ -45,7 +45,9 @@ impl Appearance for MultiPaxos {
             ProcessSummary { cells: (1..=last).map(cell).collect(), first: 1, ..ProcessSummary::default() };
         let progress = match &self.leading {
             Leading::Preparing { promises, .. } => Some(("promises", promises.keys().copied().collect::<Vec<_>>())),
-            Leading::Yes { votes, .. } => votes.values().next().map(|by| ("votes", by.iter().copied().collect())),
+            Leading::Yes { votes, .. } => {
+                votes.values().next().map(|voters| ("votes", voters.iter().copied().collect()))
+            }
             Leading::No => None,
         };
         if let Some((label, quorum)) = progress {
@@ -53,7 +55,7 @@ impl Appearance for MultiPaxos {
             summary.pips.push(QuorumProgress { label: label.to_owned(), have, of: processes, enough });
             summary.quorum = quorum;
         }
-        summary.notes.extend(self.client.open.map(|request| ("client wants to", Value::text(request.words()))));
+        summary.notes.extend(self.client.open.map(|request| ("client wants to", Value::text(request.text()))));
         summary
     }
 
@@ -68,7 +70,7 @@ impl Appearance for MultiPaxos {
             }
             (Message::Accepted { ballot, place }, Leading::Yes { ballot: own, votes }) => {
                 let first = votes.iter().next();
-                ballot == own && first.is_some_and(|(open, by)| open == place && !by.contains(&from))
+                ballot == own && first.is_some_and(|(open, voters)| open == place && !voters.contains(&from))
             }
             _ => false,
         };
@@ -80,7 +82,7 @@ impl Variables for Stable {
     fn variables(&self) -> Vec<Variable> {
         vec![
             Variable::durable("promised", self.promised.to_value()),
-            Variable::durable("log", messages::slots(&self.log)),
+            Variable::durable("log", messages::slots_value(&self.log)),
         ]
     }
 }
@@ -92,7 +94,7 @@ impl Variables for MultiPaxos {
             Variable::volatile("committed", self.committed),
             Variable::volatile("executed", self.executed.to_value()),
             Variable::volatile("leader", self.leader),
-            Variable::volatile("operation", self.client.open.map(|request| request.words()).to_value()),
+            Variable::volatile("operation", self.client.open.map(|request| request.text()).to_value()),
         ]);
         variables
     }

@@ -23,7 +23,7 @@ use crate::algorithms::consensus::paxos::Ballot;
 use crate::algorithms::replication::client::{Answer, BUSY, Client, Command, CommandLog, Request};
 use crate::sim::prelude::*;
 
-/// What was accepted for a place of the log: in which ballot, and which command. A place without a command is filled with nothing.
+/// What was accepted for a place (an index) of the log: in which ballot, and which command. `None` is a no-op.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Slot {
     pub ballot: Ballot,
@@ -52,7 +52,7 @@ pub struct Stable {
     promised: Option<Ballot>,
     log: Slots,
     /// Number of its client's latest command.
-    number: u32,
+    client_number: u32,
 }
 
 /// Progress of a process towards leading.
@@ -111,7 +111,7 @@ impl Algorithm for MultiPaxos {
 
     fn on_recover(stable: Stable, ctx: &mut Ctx<'_>) -> Self {
         ctx.step("recover");
-        let client = Client { number: stable.number, open: None };
+        let client = Client { number: stable.client_number, open: None };
         let process = MultiPaxos { stable, client, ..MultiPaxos::default() };
         process.wait_for_leader(ctx);
         process
@@ -136,7 +136,7 @@ impl Algorithm for MultiPaxos {
         match timer {
             Timer::LeaderDue => self.prepare(ctx),
             Timer::HeartbeatDue => {
-                self.ask_again(ctx);
+                self.resend_accepts(ctx);
                 self.send_commit(ctx);
             }
             Timer::ResendDue => self.submit(ctx),
@@ -149,7 +149,7 @@ impl Algorithm for MultiPaxos {
         }
         ctx.step("ask");
         self.client.begin(request);
-        self.stable.number = self.client.number;
+        self.stable.client_number = self.client.number;
         ctx.store(self.stable.clone());
         ctx.indicate(Indication::Begins(request));
         self.submit(ctx);
@@ -181,13 +181,13 @@ impl MultiPaxos {
         }
     }
 
-    /// Takes everything up to this place for chosen, and executes it.
+    /// Marks everything up to this place as chosen, and executes it.
     fn commit(&mut self, until: u32, ctx: &mut Ctx<'_>) {
         while self.committed < until {
             let Some(slot) = self.stable.log.get(&(self.committed + 1)).copied() else { return };
             self.committed += 1;
             let leads = matches!(self.leading, Leading::Yes { .. });
-            ctx.indicate(Indication::Chosen { place: self.committed, command: slot.command, leads: Aside(leads) });
+            ctx.indicate(Indication::Chosen { place: self.committed, command: slot.command, leads: Unhashed(leads) });
             if let Some(command) = slot.command {
                 self.execute(command, ctx);
             }

@@ -1,16 +1,16 @@
 //! What Multi-Paxos promises.
 
 use super::{Command, Indication, MultiPaxos};
-use crate::algorithms::replication::client::Order;
+use crate::algorithms::replication::client::AtomicityMonitor;
 use crate::sim::prelude::*;
 
-/// What the observer remembers of clients, and of what was taken for chosen.
+/// What the observer remembers of clients, and of what processes consider chosen.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Ghost {
-    clients: Order,
-    /// The command that somebody took for chosen first, by place.
+    clients: AtomicityMonitor,
+    /// The command that was first considered chosen, by place.
     chosen: Map<u32, Option<Command>>,
-    /// The first who took another one.
+    /// First process that considered another command chosen, with the place.
     conflict: Option<(ProcessId, u32)>,
 }
 
@@ -41,25 +41,25 @@ const fn safety(
 pub fn all() -> &'static [Property<MultiPaxos>] {
     const {
         &[
-            safety("agreement", "No two processes take different commands for chosen at the same place.", agreement).in_short("one command for each place"),
-            safety("executed once", "No process executes a command twice.", executed_once).in_short("no command is done twice"),
+            safety("agreement", "No two processes take different commands for chosen at the same place.", agreement).with_label("one command for each place"),
+            safety("executed once", "No process executes a command twice.", executed_once).with_label("no command is done twice"),
             safety(
                 "atomicity",
                 "Clients see one variable: each operation has a place in one order, after all that ended before it began.",
                 |view| view.ghost().clients.violation(),
-            ).in_short("as if there were only one copy"),
+            ).with_label("as if there were only one copy"),
             Property::eventually(
                 "every command is executed",
                 "Each client gets an answer, if a majority is up and one leader lasts.",
                 every_command_executed,
-            ).in_short("every client gets an answer")
-            .within(|view, delay| ATTEMPTS * (view.options().timeout + view.options().spread + 6 * delay)),
+            ).with_label("every client gets an answer")
+            .within(|view, delay| MAX_ATTEMPTS * (view.options().timeout + view.options().spread + 6 * delay)),
         ]
     }
 }
 
 /// Number of failed attempts to lead after which liveness counts as violated.
-const ATTEMPTS: u64 = 12;
+const MAX_ATTEMPTS: u64 = 12;
 
 type Global<'a> = GlobalState<'a, MultiPaxos>;
 
@@ -72,7 +72,7 @@ fn agreement(view: &Global<'_>) -> Option<Violation> {
 fn executed_once(view: &Global<'_>) -> Option<Violation> {
     let (id, process) = view.touched()?;
     let executed = &process.executed.0;
-    let (_, twice) = executed.iter().enumerate().find(|(place, command)| executed[..*place].contains(command))?;
+    let (_, twice) = executed.iter().enumerate().find(|(index, command)| executed[..*index].contains(command))?;
     let sentence = format!("{id} has executed {} twice", twice.short());
     Some(Violation { process: Some(id), variable: "executed", sentence })
 }

@@ -3,7 +3,7 @@
 use super::*;
 
 impl Appearance for Paxos {
-    const LEARNT: &'static str = "Once enough have accepted a value, whoever asks later has to ask for the same one.";
+    const TAKEAWAY: &'static str = "Once enough have accepted a value, whoever asks later has to ask for the same one.";
     const NEXT: &'static str = "multi-paxos";
     const CHARTED: &'static [&'static str] = &["promised", "accepted"];
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Learn, IndicationKind::Decide];
@@ -20,7 +20,7 @@ impl Appearance for Paxos {
         Role { name, style }
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         fast_words::tell(step).or_else(|| words::tell(step))
     }
 
@@ -28,22 +28,22 @@ impl Appearance for Paxos {
         self.stable.promised.map(|ballot| Badge { letter: 'B', number: ballot.round })
     }
 
-    fn held(&self, own: &Own, _: &Self::Options) -> Option<Held> {
-        let short = |ballot: Ballot| match ballot {
+    fn holdings(&self, own: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
+        let ballot_label = |ballot: Ballot| match ballot {
             FAST_BALLOT => "fast".to_owned(),
             _ => format!("{}{}", ballot.round, ballot.proposer),
         };
         let Stable { promised, accepted, .. } = self.stable;
         let accepted_in = accepted.map(|vote| vote.ballot);
-        let cells = accepted.map(|vote| HeldCell::new(short(vote.ballot), vote.value));
+        let cells = accepted.map(|vote| HeldCell::new(ballot_label(vote.ballot), vote.value));
         let (words, result) = match (self.chosen, promised) {
             (Some(value), _) => ("chosen:", value.to_string()),
-            (None, Some(ballot)) if accepted_in < Some(ballot) => ("promised", short(ballot)),
+            (None, Some(ballot)) if accepted_in < Some(ballot) => ("promised", ballot_label(ballot)),
             _ => ("", String::new()),
         };
         let settled = self.chosen.is_some();
-        let count = HeldCount::of(&self.summary(own.processes));
-        Some(Held { cells: cells.into_iter().collect(), words: words.to_owned(), result, settled, count })
+        let count = HeldCount::from_summary(&self.summary(own.processes));
+        Some(Holdings { cells: cells.into_iter().collect(), label: words.to_owned(), result, settled, count })
     }
 
     fn summary(&self, processes: u16) -> ProcessSummary {
@@ -105,7 +105,7 @@ impl Paxos {
 }
 
 /// The fast ballot as the inspector shows it; nothing for a process that has not heard of one.
-pub(super) fn fast_ballot(fast: &FastState) -> Vec<(&'static str, Value)> {
+pub(super) fn fast_variables(fast: &FastState) -> Vec<(&'static str, Value)> {
     if *fast == FastState::default() {
         return Vec::new();
     }
@@ -114,7 +114,7 @@ pub(super) fn fast_ballot(fast: &FastState) -> Vec<(&'static str, Value)> {
 }
 
 /// The current ballot as the inspector shows it.
-pub(super) fn under_way(attempt: &Option<Attempt>) -> [(&'static str, Value); 3] {
+pub(super) fn attempt_variables(attempt: &Option<Attempt>) -> [(&'static str, Value); 3] {
     let attempt = attempt.as_ref();
     [
         ("b", attempt.map(|attempt| attempt.ballot).to_value()),
@@ -123,6 +123,6 @@ pub(super) fn under_way(attempt: &Option<Attempt>) -> [(&'static str, Value); 3]
     ]
 }
 
-pub(super) fn by_ballot(votes: &Map<Ballot, Set<ProcessId>>) -> Value {
+pub(super) fn votes_value(votes: &Map<Ballot, Set<ProcessId>>) -> Value {
     Value::List(votes.iter().map(|(ballot, by)| Value::List(vec![ballot.to_value(), by.to_value()])).collect())
 }

@@ -2,33 +2,35 @@
 //! of liars too.
 
 use super::*;
-use crate::algorithms::words::waited;
+use crate::algorithms::words::timer_duration;
 
-/// Sentence for a step; none where general words do.
-pub fn tell(step: &ToldStep<'_, Pbft>) -> Option<String> {
-    let from = step.from().unwrap_or(step.me);
+/// Sentence for a step; `None` where the generic sentence is enough.
+pub fn tell(step: &StepView<'_, Pbft>) -> Option<String> {
+    let from = step.sender().unwrap_or(step.me);
     match (step.after, step.before?) {
-        (Pbft::Client(is), Pbft::Client(_)) => client(step, from, is),
-        (Pbft::Replica(is), Pbft::Replica(was)) => replica(step, from, was, is),
+        (Pbft::Client(after), Pbft::Client(_)) => tell_client(step, from, after),
+        (Pbft::Replica(after), Pbft::Replica(before)) => tell_replica(step, from, before, after),
         _ => None,
     }
 }
 
-fn client(step: &ToldStep<'_, Pbft>, from: ProcessId, is: &RequestingClient) -> Option<String> {
+fn tell_client(step: &StepView<'_, Pbft>, from: ProcessId, after: &RequestingClient) -> Option<String> {
     let me = step.me;
     Some(match &step.cause {
-        _ if step.ignored().is_some() => match step.from() {
+        _ if step.ignore_reason().is_some() => match step.sender() {
             Some(_) => format!("{from}’s answer comes late: {me} has its answer already."),
             None => return None,
         },
         StepCause::Request(request) => {
-            format!("{me} wants to {}: {me} asks {}, the primary.", request.words(), step.sent().next()?.0)
+            format!("{me} wants to {}: {me} asks {}, the primary.", request.text(), step.sent().next()?.0)
         }
-        StepCause::Timer { .. } => format!("Not enough answers after {}: {me} asks all replicas.", waited(step)),
+        StepCause::Timer { .. } => {
+            format!("Not enough answers after {}: {me} asks all replicas.", timer_duration(step))
+        }
         StepCause::Message { message: Message::Reply { answer, .. }, .. } => {
             let value = answer.value;
-            let equal = is.replies.values().filter(|other| *other == answer).count();
-            match step.did("believe") {
+            let equal = after.replies.values().filter(|other| *other == answer).count();
+            match step.ran_line("believe") {
                 true if equal == 1 => {
                     format!("{me} believes the first answer and compares it with no other: {value}.")
                 }
@@ -42,77 +44,81 @@ fn client(step: &ToldStep<'_, Pbft>, from: ProcessId, is: &RequestingClient) -> 
     })
 }
 
-fn replica(step: &ToldStep<'_, Pbft>, from: ProcessId, was: &Replica, is: &Replica) -> Option<String> {
+fn tell_replica(step: &StepView<'_, Pbft>, from: ProcessId, before: &Replica, after: &Replica) -> Option<String> {
     let me = step.me;
-    let request = |request: &Numbered| match request {
+    let request = |request: &SlotRequest| match request {
         Some(command) => format!("{}’s request", command.client),
         None => "nothing".to_owned(),
     };
-    let last = is.executed.last().map(request);
-    let executed = is.executed.len() as u32;
+    let last = after.executed.last().map(request);
+    let executed = after.executed.len() as u32;
     Some(match &step.cause {
         StepCause::Timer { .. } => {
-            format!("{me} could carry out nothing for {}: {me} wants another primary.", waited(step))
+            format!("{me} could carry out nothing for {}: {me} wants another primary.", timer_duration(step))
         }
-        _ if step.did("catch-up") && step.did("execute") => {
+        _ if step.ran_line("catch-up") && step.ran_line("execute") => {
             format!("Enough replicas say the same of number {executed}: {me} carries out {} too.", last?)
         }
-        _ if step.did("new-view") => {
+        _ if step.ran_line("new-view") => {
             format!("Enough replicas want {me} as primary: {me} begins with the requests that enough had heard.")
         }
-        _ if step.did("join-change") => {
+        _ if step.ran_line("join-change") => {
             format!("More want a new primary than can be liars: {me} wants a new one too.")
         }
-        _ if step.did("reject") => {
+        _ if step.ran_line("reject") => {
             format!("{from} does not begin with what the others have told: {me} wants another primary.")
         }
-        _ if step.did("count-changes") => {
+        _ if step.ran_line("count-changes") => {
             let StepCause::Message { message: Message::ViewChange(change), .. } = &step.cause else { return None };
-            let have = is.changes.get(&change.view).map_or(1, Map::len);
-            format!("{from} wants a new primary: {me} knows this of {}.", replicas(have))
+            let have = after.view_changes.get(&change.view).map_or(1, Map::len);
+            format!("{from} wants a new primary: {me} knows this of {}.", replicas_text(have))
         }
-        _ if step.did("enter") => {
+        _ if step.ran_line("enter") => {
             format!("{from} shows that enough replicas want {from} as primary: {me} follows {from}.")
         }
-        StepCause::Message { message: Message::Request(command), .. } if step.did("pre-prepare") => {
-            let (client, number) = (command.client, is.last_number);
+        StepCause::Message { message: Message::Request(command), .. } if step.ran_line("pre-prepare") => {
+            let (client, number) = (command.client, after.last_number);
             format!("{me} is the primary: {me} gives {client}’s request number {number} and tells the others.")
         }
-        _ if step.did("execute") => {
+        _ if step.ran_line("execute") => {
             format!("Enough say the same of number {executed}: {me} carries out {} and answers.", last?)
         }
-        _ if step.did("forward") => {
+        _ if step.ran_line("forward") => {
             format!("{me} is not the primary: {me} sends {from}’s request on and watches the time.")
         }
-        _ if step.did("reply-again") => {
+        _ if step.ran_line("reply-again") => {
             format!("{me} has carried out this request already: {me} answers {from} once more.")
         }
-        _ if step.did("stable") => {
-            format!("Enough replicas have the same state after number {}: {me} forgets the old messages.", is.stable)
+        _ if step.ran_line("stable") => {
+            format!(
+                "Enough replicas have the same state after number {}: {me} forgets the old messages.",
+                after.stable_checkpoint
+            )
         }
-        StepCause::Message { message, .. } => agreed(step, from, was, is, message)?,
+        StepCause::Message { message, .. } => tell_message(step, from, before, after, message)?,
         _ => return None,
     })
 }
 
-/// What a replica does about the number of a request.
-fn agreed(
-    step: &ToldStep<'_, Pbft>,
+/// Sentence for a message of the agreement on a sequence number, of a checkpoint, or of catching up.
+fn tell_message(
+    step: &StepView<'_, Pbft>,
     from: ProcessId,
-    was: &Replica,
-    is: &Replica,
+    before: &Replica,
+    after: &Replica,
     message: &Message,
 ) -> Option<String> {
     let me = step.me;
-    let alike = |said: &Map<(u32, u32), Map<ProcessId, Numbered>>, key: (u32, u32), request: &Numbered| {
-        said.get(&key).map_or(0, |said| said.values().filter(|other| *other == request).count())
-    };
+    let count_matching =
+        |votes: &Map<(u32, u32), Map<ProcessId, SlotRequest>>, key: (u32, u32), request: &SlotRequest| {
+            votes.get(&key).map_or(0, |votes| votes.values().filter(|other| *other == request).count())
+        };
     Some(match message {
-        _ if step.ignored().is_some() => return ignored(me, from, step.ignored()?),
+        _ if step.ignore_reason().is_some() => return tell_ignored(me, from, step.ignore_reason()?),
         Message::PrePrepare { number, .. } | Message::Prepare { number, .. } | Message::Commit { number, .. }
-            if step.did("committed") =>
+            if step.ran_line("committed") =>
         {
-            match is.executed.len() < *number as usize {
+            match after.executed.len() < *number as usize {
                 true => {
                     format!("Enough say the same of number {number}, but an earlier request is missing: {me} waits.")
                 }
@@ -120,7 +126,7 @@ fn agreed(
             }
         }
         Message::PrePrepare { number, .. } | Message::Prepare { number, .. } | Message::Commit { number, .. }
-            if step.did("prepared") =>
+            if step.ran_line("prepared") =>
         {
             format!("Enough have heard the same request for number {number}: {me} says so to all.")
         }
@@ -128,7 +134,7 @@ fn agreed(
             format!("{from} gives {}’s request number {number}: {me} tells the others so.", command.client)
         }
         Message::PrePrepare { number, .. } => format!("{from} leaves number {number} empty: {me} tells the others so."),
-        Message::Prepare { view, number, request } => match was.slots.get(number) {
+        Message::Prepare { view, number, request } => match before.slots.get(number) {
             None => format!("{from} has heard of number {number}, but {me} has heard nothing from the primary yet."),
             Some(slot) if slot.request != *request => {
                 format!("{from} has heard another request for number {number}: that does not count for {me}.")
@@ -137,21 +143,24 @@ fn agreed(
                 format!("{from} has heard the same too: {me} knows already that enough have.")
             }
             Some(_) => {
-                // The primary’s own word is its PRE-PREPARE.
-                let have = alike(&is.prepares, (*view, *number), request) + 1;
-                format!("{from} has heard the same for number {number}: {me} knows this of {}.", replicas(have))
+                // The primary sends no PREPARE: its PRE-PREPARE counts as one.
+                let have = count_matching(&after.prepares, (*view, *number), request) + 1;
+                format!("{from} has heard the same for number {number}: {me} knows this of {}.", replicas_text(have))
             }
         },
-        Message::Commit { view, number, request } => match was.slots.get(number) {
+        Message::Commit { view, number, request } => match before.slots.get(number) {
             Some(slot) if slot.request != *request => {
                 format!("{from} says this of another request for this number: that does not count for {me}.")
             }
-            _ if is.executed.len() >= *number as usize => {
+            _ if after.executed.len() >= *number as usize => {
                 format!("{from} knows too that enough have heard it: {me} has carried out the request already.")
             }
             _ => {
-                let have = alike(&is.commits, (*view, *number), request);
-                format!("{from} knows that enough have heard number {number}: {me} has this from {}.", replicas(have))
+                let have = count_matching(&after.commits, (*view, *number), request);
+                format!(
+                    "{from} knows that enough have heard number {number}: {me} has this from {}.",
+                    replicas_text(have)
+                )
             }
         },
         Message::Request(command) => {
@@ -171,11 +180,11 @@ fn agreed(
     })
 }
 
-fn replicas(count: usize) -> String {
+fn replicas_text(count: usize) -> String {
     if count == 1 { "one replica".to_owned() } else { format!("{count} replicas") }
 }
 
-fn ignored(me: ProcessId, from: ProcessId, reason: &str) -> Option<String> {
+fn tell_ignored(me: ProcessId, from: ProcessId, reason: &str) -> Option<String> {
     Some(match reason {
         "it has a number already, or there is none to give" => {
             format!("This request has a number already, or must wait: {me} gives none.")

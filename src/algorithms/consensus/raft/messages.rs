@@ -31,7 +31,7 @@ pub enum Message {
         term: u32,
         success: bool,
         index: u32,
-        /// As in what it answers.
+        /// The round of the message that it answers.
         round: Added<u32>,
     },
     /// Would you vote for me in `next_term`? The sender is not in that term yet.
@@ -124,7 +124,7 @@ impl sim::Message for Message {
                 ("term", (*term).into()),
                 ("prevLogIndex", (*prev_log_index).into()),
                 ("prevLogTerm", (*prev_log_term).into()),
-                ("entries", Value::List(entries.iter().map(written).collect())),
+                ("entries", Value::List(entries.iter().map(entry_value).collect())),
                 ("leaderCommit", (*leader_commit).into()),
             ],
             Message::Appended { term, success, index, .. } => vec![
@@ -161,8 +161,8 @@ impl sim::Message for Message {
 }
 
 /// An entry as a person reads it.
-pub(super) fn written(entry: &LogEntry) -> Value {
-    Value::text(format!("{} (T{})", Command::of(*entry).words(), entry.term))
+pub(super) fn entry_value(entry: &LogEntry) -> Value {
+    Value::text(format!("{} (T{})", Command::of(*entry).text(), entry.term))
 }
 
 /// Timers of a process.
@@ -217,9 +217,9 @@ pub enum Indication {
         entry: LogEntry,
         leading: bool,
         /// The client that wrote it still waits here: its leader has not lost its office since.
-        answers: Aside<bool>,
+        answers: Unhashed<bool>,
         /// A client's write that was repeated, and had taken effect before.
-        is_done: Aside<bool>,
+        is_done: Unhashed<bool>,
     },
     /// A client asks for `x`.
     Asked {
@@ -262,19 +262,19 @@ impl sim::Indication for Indication {
         match self {
             Indication::Voted { term, candidate } => format!("votes for {candidate} in term {term}"),
             Indication::Elected { term } => format!("leads term {term}"),
-            Indication::Written { index, entry } => format!("takes {} as entry {index}", Command::of(*entry).words()),
-            Indication::Applied { index, entry, leading, is_done: Aside(true), .. } => {
+            Indication::Written { index, entry } => format!("takes {} as entry {index}", Command::of(*entry).text()),
+            Indication::Applied { index, entry, leading, is_done: Unhashed(true), .. } => {
                 let verb = if *leading { "commits" } else { "applies" };
                 format!(
                     "{verb} entry {index}, {}, which changes nothing: it was done before",
-                    Command::of(*entry).words()
+                    Command::of(*entry).text()
                 )
             }
             Indication::Applied { index, entry, leading: true, .. } => {
-                format!("commits entry {index} and applies it: {}", Command::of(*entry).words())
+                format!("commits entry {index} and applies it: {}", Command::of(*entry).text())
             }
             Indication::Applied { index, entry, leading: false, .. } => {
-                format!("applies entry {index}: {}", Command::of(*entry).words())
+                format!("applies entry {index}: {}", Command::of(*entry).text())
             }
             Indication::Asked { .. } => "begins to read x".to_owned(),
             Indication::Told { index: 0, .. } => "has read x=0, which nobody has written yet".to_owned(),
@@ -284,7 +284,7 @@ impl sim::Indication for Indication {
 
     fn answer(&self) -> Option<ClientResponse> {
         match self {
-            Indication::Applied { answers: Aside(true), .. } => Some(ClientResponse::Ends(None)),
+            Indication::Applied { answers: Unhashed(true), .. } => Some(ClientResponse::Ends(None)),
             Indication::Told { value, .. } => Some(ClientResponse::Ends(Some((*value).into()))),
             _ => None,
         }

@@ -5,25 +5,27 @@ use std::rc::Rc;
 
 use super::card::ServerRole;
 use super::committed::{Committed, committed_before};
-use super::{Command, Group, Indication, News, Raft};
+use super::{Command, Group, Indication, Raft, StateChange};
 use crate::sim::prelude::*;
 
-/// What an omniscient observer remembers. All that a copy would have to allocate is shared, for every commit makes one.
+/// What an omniscient observer remembers. Collections are shared, because every commit clones the ghost.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Ghost {
     leaders: Rc<Leaders>,
-    rivals: Option<(u32, ProcessId, ProcessId)>,
+    /// First term with two leaders, and both of them.
+    rival_leaders: Option<(u32, ProcessId, ProcessId)>,
     /// Each process's last vote: term and candidate.
     votes: Rc<Map<ProcessId, (u32, ProcessId)>>,
+    /// First process that voted twice in a term, the term, and both candidates.
     second_vote: Option<(ProcessId, u32, ProcessId, ProcessId)>,
     /// What was applied at each index by the first process to do so, and who applied something else.
     applied: Log,
     contradiction: Option<(ProcessId, u32, LogEntry, LogEntry)>,
     /// In which term each entry was applied first: (term, the first index), in order.
-    applied_in: Rc<Vec<(u32, u32)>>,
-    /// Each leader's own log as it must still begin: its term, length and digest.
-    led: Rc<Map<ProcessId, (u32, u32, u64)>>,
-    committed: Aside<Committed>,
+    applied_terms: Rc<Vec<(u32, u32)>>,
+    /// Prefix that each leader's log must keep: its term, length and digest.
+    leader_logs: Rc<Map<ProcessId, (u32, u32, u64)>>,
+    committed: Unhashed<Committed>,
     reads: Added<Reads>,
 }
 
@@ -33,22 +35,23 @@ struct Reads {
     /// Of each read without an answer, by leader, term and round: how many entries had been applied somewhere when it was
     /// asked for.
     open: Map<(ProcessId, u32, u32), u32>,
-    /// The first answer that was older: by whom, of which entry, and how many there were.
+    /// First stale answer: the leader, the index that it read at, and the index that had been applied when it was
+    /// asked.
     stale: Option<(ProcessId, u32, u32)>,
 }
 
-/// Leader of each term. In blocks, so that of a long run's many terms a copy shares all but those that changed.
+/// Leader of each term, in blocks, so that a clone shares all blocks that have not changed.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 struct Leaders {
     blocks: Map<u32, Rc<Map<u32, ProcessId>>>,
 }
 
 impl Leaders {
-    const BLOCK: u32 = 256;
+    const TERMS_PER_BLOCK: u32 = 256;
 
     /// First leader of this term: `process`, unless there was another.
-    fn first_of(&mut self, term: u32, process: ProcessId) -> ProcessId {
-        let block = self.blocks.get_or_insert_with(term / Self::BLOCK, Rc::default);
+    fn get_or_insert(&mut self, term: u32, process: ProcessId) -> ProcessId {
+        let block = self.blocks.get_or_insert_with(term / Self::TERMS_PER_BLOCK, Rc::default);
         *Rc::make_mut(block).get_or_insert_with(term, || process)
     }
 }
@@ -71,18 +74,18 @@ impl Ghost {
                 }
             }
             Indication::Elected { term } => {
-                let first = Rc::make_mut(&mut self.leaders).first_of(term, process);
+                let first = Rc::make_mut(&mut self.leaders).get_or_insert(term, process);
                 if first != process {
-                    self.rivals.get_or_insert((term, first, process));
+                    self.rival_leaders.get_or_insert((term, first, process));
                 }
-                self.remember(process, state);
+                self.note_leader_log(process, state);
             }
-            Indication::Written { .. } => self.remember(process, state),
+            Indication::Written { .. } => self.note_leader_log(process, state),
             Indication::Applied { index, entry, .. } => match self.applied.get(index) {
                 None => {
                     self.applied.push(entry);
-                    if self.applied_in.last().is_none_or(|&(term, _)| term < state.current_term) {
-                        Rc::make_mut(&mut self.applied_in).push((state.current_term, index));
+                    if self.applied_terms.last().is_none_or(|&(term, _)| term < state.current_term) {
+                        Rc::make_mut(&mut self.applied_terms).push((state.current_term, index));
                     }
                 }
                 Some(first) if first != entry => {
@@ -102,29 +105,30 @@ impl Ghost {
         }
     }
 
-    fn remember(&mut self, leader: ProcessId, state: &Raft) {
+    fn note_leader_log(&mut self, leader: ProcessId, state: &Raft) {
         let length = state.log.last_index();
-        Rc::make_mut(&mut self.led).insert(leader, (state.current_term, length, state.log.prefix(length)));
+        Rc::make_mut(&mut self.leader_logs)
+            .insert(leader, (state.current_term, length, state.log.prefix_digest(length)));
     }
 }
 
 /// Server that has written to stable storage in this event, applied an entry, or begun to lead. Without one, no log has
 /// changed, nor what is committed, nor who leads.
-fn changed<'a>(view: &GlobalState<'a, Raft>) -> Option<(ProcessId, &'a Raft)> {
-    view.touched().filter(|(_, raft)| *raft.news != News::None)
+fn changed_server<'a>(view: &GlobalState<'a, Raft>) -> Option<(ProcessId, &'a Raft)> {
+    view.touched().filter(|(_, raft)| *raft.last_change != StateChange::None)
 }
 
 /// Server that has written to stable storage in this event. No other log can have changed.
-fn written<'a>(view: &GlobalState<'a, Raft>) -> Option<(ProcessId, &'a Raft)> {
-    view.touched().filter(|(_, raft)| *raft.news == News::Written)
+fn server_that_stored<'a>(view: &GlobalState<'a, Raft>) -> Option<(ProcessId, &'a Raft)> {
+    view.touched().filter(|(_, raft)| *raft.last_change == StateChange::Written)
 }
 
 /// Notes which entries a majority holds by now.
 pub(super) fn watch(view: &GlobalState<'_, Raft>) -> Option<Ghost> {
-    let (_, raft) = written(view)?;
-    let end = view.ghost().committed.news(raft, view)?;
+    let (_, raft) = server_that_stored(view)?;
+    let end = view.ghost().committed.new_commit_index(raft, view)?;
     let mut ghost = view.ghost().clone();
-    ghost.committed.note(raft, end);
+    ghost.committed.extend_to(raft, end);
     Some(ghost)
 }
 
@@ -140,82 +144,82 @@ pub(super) fn all() -> &'static [Property<Raft>] {
     const {
         &[
             safety("election safety", "At most one leader is elected in a term.", election_safety)
-                .in_short("only one may lead a term")
-                .reading(two_counts),
+                .with_label("only one may lead a term")
+                .with_evidence(election_evidence),
             safety("leader append-only", "A leader never overwrites or deletes entries of its log.", append_only)
-                .in_short("a leader only adds to its log"),
+                .with_label("a leader only adds to its log"),
             safety(
                 "log matching",
                 "Two logs with the same term at an index are the same in all entries up to it.",
                 log_matching,
             )
-            .in_short("same place and term: same log")
-            .reading(|view| Evidence::against(view, |a, b| a.log.mismatch(&b.log).is_some())),
+            .with_label("same place and term: same log")
+            .with_evidence(|view| Evidence::find_conflict(view, |a, b| a.log.mismatch(&b.log).is_some())),
             safety(
                 "leader completeness",
                 "An entry committed in a term is in the log of every leader of a later term.",
                 leader_completeness,
             )
-            .in_short("leaders have what is committed"),
+            .with_label("leaders have what is committed"),
             safety(
                 "state machine safety",
                 "No two processes apply different entries at the same index.",
                 state_machine_safety,
             )
-            .in_short("all carry out the same entries"),
+            .with_label("all carry out the same entries"),
             safety("votes once a term", "A process votes for one candidate a term, crashes included.", votes_once)
-                .in_short("one vote in each term")
-                .reading(two_votes),
+                .with_label("one vote in each term")
+                .with_evidence(double_vote_evidence),
             Property::eventually(
                 "a leader exists",
                 "Some process leads the newest term, and a majority follows it.",
                 leader_exists,
             )
-            .in_short("in the end somebody leads")
-            .within(|view, delay| TIMEOUTS * (view.options().longest_timeout() + 2 * delay)),
+            .with_label("in the end somebody leads")
+            .within(|view, delay| MAX_TIMEOUTS * (view.options().longest_timeout() + 2 * delay)),
             Property::eventually(
                 "applied everywhere",
                 "Every entry of the newest leader's log is applied at every process that is up.",
                 applied_everywhere,
             )
-            .in_short("in the end all have every entry"),
+            .with_label("in the end all have every entry"),
             safety(
                 "reads are current",
                 "A read returns nothing older than what was applied anywhere when the client asked.",
                 reads_are_current,
             )
-            .in_short("no read gives an old value"),
+            .with_label("no read gives an old value"),
             safety("executed once", "A write takes effect once, however often its client sends it.", executed_once)
-                .in_short("each write is done only once"),
+                .with_label("each write is done only once"),
         ]
     }
 }
 
 /// Number of election timeouts in a row without a leader after which liveness counts as violated. Where timeouts differ, two
 /// in three elections are decided.
-const TIMEOUTS: u64 = 10;
+const MAX_TIMEOUTS: u64 = 10;
 
 fn violation(process: ProcessId, variable: &'static str, sentence: String) -> Violation {
     Violation { process: Some(process), variable, sentence }
 }
 
 fn election_safety(view: &GlobalState<'_, Raft>) -> Option<Violation> {
-    let (term, first, second) = view.ghost().rivals?;
+    let (term, first, second) = view.ghost().rival_leaders?;
     Some(violation(second, "role", format!("{first} and {second} were both elected in term {term}")))
 }
 
 fn append_only(view: &GlobalState<'_, Raft>) -> Option<Violation> {
-    let (id, leader) = written(view)?;
-    if leader.part != ServerRole::Leader {
+    let (id, leader) = server_that_stored(view)?;
+    if leader.role != ServerRole::Leader {
         return None;
     }
-    let &(term, length, prefix) = view.ghost().led.get(&id)?;
-    let changed = leader.current_term == term && leader.log.prefix(length) != prefix;
+    let &(term, length, prefix) = view.ghost().leader_logs.get(&id)?;
+    let changed = leader.current_term == term && leader.log.prefix_digest(length) != prefix;
     changed.then(|| violation(id, "log", format!("{id} changed its own log while it led term {term}")))
 }
 
 fn log_matching(view: &GlobalState<'_, Raft>) -> Option<Violation> {
-    let (id, touched) = written(view)?;
+    let (id, touched) = server_that_stored(view)?;
     view.live().find_map(|(other, raft)| {
         let index = touched.log.mismatch(&raft.log)?;
         let term = raft.log.term_at(index);
@@ -224,18 +228,19 @@ fn log_matching(view: &GlobalState<'_, Raft>) -> Option<Violation> {
     })
 }
 
-/// Committed is what a majority has stored in its own term, known or not, and what a server took for committed.
+/// An entry counts as committed if a majority has stored it in its own term, known or not, or if a server has applied
+/// it.
 fn leader_completeness(view: &GlobalState<'_, Raft>) -> Option<Violation> {
-    changed(view)?;
-    let Ghost { applied, applied_in, committed, .. } = view.ghost();
-    view.live().filter(|(_, raft)| raft.part == ServerRole::Leader).find_map(|(id, leader)| {
+    changed_server(view)?;
+    let Ghost { applied, applied_terms: applied_in, committed, .. } = view.ghost();
+    view.live().filter(|(_, raft)| raft.role == ServerRole::Leader).find_map(|(id, leader)| {
         let lacks = |log: &Log, entries: u32, terms: &[(u32, u32)]| {
             let index = committed_before(leader.current_term, entries, terms);
-            let whole = leader.log.prefix(index) == log.prefix(index);
+            let whole = leader.log.prefix_digest(index) == log.prefix_digest(index);
             (!whole).then(|| (1..=index).find(|&index| leader.log.get(index) != log.get(index)).unwrap_or(index))
         };
         let lost = lacks(applied, applied.last_index(), applied_in)
-            .or_else(|| lacks(&committed.log, committed.last, &committed.terms))?;
+            .or_else(|| lacks(&committed.log, committed.last_index, &committed.term_starts))?;
         let term = leader.current_term;
         let sentence = format!("{id} leads term {term} without entry {lost}, which was committed earlier");
         Some(violation(id, "log", sentence))
@@ -244,7 +249,7 @@ fn leader_completeness(view: &GlobalState<'_, Raft>) -> Option<Violation> {
 
 fn state_machine_safety(view: &GlobalState<'_, Raft>) -> Option<Violation> {
     let (id, index, first, second) = view.ghost().contradiction?;
-    let (before, now) = (Command::of(first).words(), Command::of(second).words());
+    let (before, now) = (Command::of(first).text(), Command::of(second).text());
     let sentence = format!("{id} applies {now} at index {index}, where {before} was applied before");
     Some(violation(id, "lastApplied", sentence))
 }
@@ -256,8 +261,8 @@ fn reads_are_current(view: &GlobalState<'_, Raft>) -> Option<Violation> {
 }
 
 fn executed_once(view: &GlobalState<'_, Raft>) -> Option<Violation> {
-    let (id, raft) = changed(view)?;
-    let x = (*raft.twice)?;
+    let (id, raft) = changed_server(view)?;
+    let x = (*raft.executed_twice)?;
     Some(violation(id, "lastApplied", format!("{id} has written x={x} twice, as its client had asked twice")))
 }
 
@@ -285,7 +290,7 @@ fn no_majority(view: &GlobalState<'_, Raft>) -> Option<LivenessProgress> {
 /// The leader of the newest term that any process knows of; should there be two, that of the longer log.
 fn newest_leader<'a>(view: &GlobalState<'a, Raft>) -> Option<(ProcessId, &'a Raft)> {
     let newest = view.live().map(|(_, raft)| raft.current_term).max()?;
-    let leads = |(_, raft): &(_, &Raft)| raft.part == ServerRole::Leader && raft.current_term == newest;
+    let leads = |(_, raft): &(_, &Raft)| raft.role == ServerRole::Leader && raft.current_term == newest;
     view.live().filter(leads).max_by_key(|(_, raft)| raft.log.last_index())
 }
 
@@ -332,32 +337,32 @@ fn applied_everywhere(view: &GlobalState<'_, Raft>) -> LivenessProgress {
     }
 }
 
-/// The votes for both leaders of a term: who is in both counts has voted twice.
-fn two_counts(view: &GlobalState<'_, Raft>) -> Evidence {
-    let Some((term, first, second)) = view.ghost().rivals else { return Evidence::default() };
+/// The votes for both leaders of a term: a server that is in both counts has voted twice.
+fn election_evidence(view: &GlobalState<'_, Raft>) -> Evidence {
+    let Some((term, first, second)) = view.ghost().rival_leaders else { return Evidence::default() };
     let voted_for = |leader| view.process(leader).map_or(Vec::new(), |raft| raft.votes.iter().copied().collect());
     let (of_first, of_second): (Vec<ProcessId>, Vec<ProcessId>) = (voted_for(first), voted_for(second));
     let twice: Vec<ProcessId> = of_first.into_iter().filter(|voter| of_second.contains(voter)).collect();
     let enough = (view.majority(), view.count());
     let heading = format!("who voted for each in term {term}");
-    Evidence { heading, ..Evidence::between(Some((first, second))) }.read(view, |id, raft| {
+    Evidence { heading, ..Evidence::between(Some((first, second))) }.with_values(view, |id, raft| {
         let knows = raft.voted_for.filter(|_| twice.contains(&id));
         match id == first || id == second {
             true => {
-                let count = HeldCount { lit: twice.clone(), ..HeldCount::new("votes", &raft.votes, enough) };
-                Some(Held::default().counting(count))
+                let count = HeldCount { highlighted: twice.clone(), ..HeldCount::new("votes", &raft.votes, enough) };
+                Some(Holdings::default().with_count(count))
             }
-            false => knows.map(|candidate| Held::state(format!("knows only of its vote for {candidate}"))),
+            false => knows.map(|candidate| Holdings::state(format!("knows only of its vote for {candidate}"))),
         }
     })
 }
 
-fn two_votes(view: &GlobalState<'_, Raft>) -> Evidence {
+fn double_vote_evidence(view: &GlobalState<'_, Raft>) -> Evidence {
     let Some((voter, term, first, second)) = view.ghost().second_vote else { return Evidence::default() };
     let heading = format!("who voted for whom in term {term}");
-    Evidence { heading, ..Evidence::default() }.read(view, |id, raft| match (id == voter, raft.voted_for) {
-        (true, _) => Some(Held::settled(format!("for {first}, and for {second}"))),
-        (false, Some(candidate)) if raft.current_term == term => Some(Held::state(format!("for {candidate}"))),
+    Evidence { heading, ..Evidence::default() }.with_values(view, |id, raft| match (id == voter, raft.voted_for) {
+        (true, _) => Some(Holdings::settled(format!("for {first}, and for {second}"))),
+        (false, Some(candidate)) if raft.current_term == term => Some(Holdings::state(format!("for {candidate}"))),
         _ => None,
     })
 }

@@ -2,14 +2,14 @@
 
 use super::*;
 
-/// Sentence for a step; none where general words do.
-pub fn tell(step: &ToldStep<'_, TwoGenerals>) -> Option<String> {
-    let (me, is) = (step.me, step.after);
-    match step.ignored() {
+/// Sentence for a step; `None` where the generic sentence is enough.
+pub fn tell(step: &StepView<'_, TwoGenerals>) -> Option<String> {
+    let (me, after) = (step.me, step.after);
+    match step.ignore_reason() {
         Some("it has this message already") => {
             return Some(format!("The same message comes again: {me} has it already."));
         }
-        Some("it has decided already") if step.from().is_some() => {
+        Some("it has decided already") if step.sender().is_some() => {
             return Some(format!("The message comes too late: {me} has decided already."));
         }
         Some(_) => return None,
@@ -29,18 +29,18 @@ pub fn tell(step: &ToldStep<'_, TwoGenerals>) -> Option<String> {
         (StepCause::Message { .. }, None) => {
             format!("The last message has arrived: {me} has all that {me} will ever get.")
         }
-        _ if step.did("resend") => {
+        _ if step.ran_line("resend") => {
             format!("No answer yet, so the messenger may be caught: {me} sends another one.")
         }
-        _ if step.did("attack") => match is.plan {
+        _ if step.ran_line("attack") => match after.plan {
             Some(_) => format!("Now {me} must decide. {me} has all the messages that it needs here: {me} attacks."),
             None => format!("Now {me} must decide. {me} has no plan, but attacks anyway."),
         },
-        _ if step.did("hold") => match is.plan {
-            None if is.proposer => format!("Now {me} must decide. {me} has no plan: {me} does not attack."),
+        _ if step.ran_line("hold") => match after.plan {
+            None if after.is_proposer => format!("Now {me} must decide. {me} has no plan: {me} does not attack."),
             None => format!("Now {me} must decide. No message has come: {me} does not attack."),
             // It has a plan, and has sent nothing.
-            Some(_) if is.got.is_empty() && is.unanswered.is_none() => {
+            Some(_) if after.got.is_empty() && after.unanswered.is_none() => {
                 format!("Now {me} must decide. No message can arrive here: {me} does not attack.")
             }
             Some(_) => format!("Now {me} must decide. One message for {me} is missing: {me} does not attack."),

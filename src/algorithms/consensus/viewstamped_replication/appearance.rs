@@ -3,7 +3,7 @@
 use super::*;
 
 impl Appearance for ViewstampedReplication {
-    const LEARNT: &'static str = "The memory of a majority can replace a disk, if whoever has forgotten asks first.";
+    const TAKEAWAY: &'static str = "The memory of a majority can replace a disk, if whoever has forgotten asks first.";
     const NEXT: &'static str = "epaxos";
     const HAS_LEADER: bool = true;
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Deliver];
@@ -22,7 +22,7 @@ impl Appearance for ViewstampedReplication {
         Role { name, style }
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         super::words::tell(step)
     }
 
@@ -31,14 +31,14 @@ impl Appearance for ViewstampedReplication {
         (replica.status != Status::Recovering).then_some(Badge { letter: 'V', number: replica.view })
     }
 
-    fn held(&self, own: &Own, _: &Options) -> Option<Held> {
+    fn holdings(&self, own: &LocalEnv, _: &Options) -> Option<Holdings> {
         let summary = self.summary(own.processes);
         Some(match self {
             Self::Replica(Replica { status: Status::Normal, view, log, .. }) if summary.pips.is_empty() => {
                 let empty = if log.is_empty() { "none, " } else { "" };
-                Held { words: format!("{empty}in view {view}"), ..Held::of(&summary) }
+                Holdings { label: format!("{empty}in view {view}"), ..Holdings::from_summary(&summary) }
             }
-            _ => Held::of(&summary),
+            _ => Holdings::from_summary(&summary),
         })
     }
 
@@ -47,7 +47,7 @@ impl Appearance for ViewstampedReplication {
         let replica = match self {
             Self::Replica(replica) => replica,
             Self::Client { client, .. } => {
-                summary.notes.extend(client.open.map(|what| ("wants to", Value::text(what.words()))));
+                summary.notes.extend(client.open.map(|what| ("wants to", Value::text(what.text()))));
                 return summary;
             }
         };
@@ -71,15 +71,15 @@ impl Appearance for ViewstampedReplication {
     }
 }
 
-pub(super) fn numbers(numbers: &Map<ProcessId, u32>) -> Value {
+pub(super) fn op_numbers_value(numbers: &Map<ProcessId, u32>) -> Value {
     Value::List(numbers.iter().map(|(process, op)| Value::text(format!("{process}: operation {op}"))).collect())
 }
 
-pub(super) fn states(states: &Map<ProcessId, ReplicaState>) -> Value {
-    let words = |(process, state): (&ProcessId, &ReplicaState)| {
+pub(super) fn states_value(states: &Map<ProcessId, ReplicaState>) -> Value {
+    let describe = |(process, state): (&ProcessId, &ReplicaState)| {
         Value::text(format!("{process}: view {}, length {}", state.last_normal, state.log.len()))
     };
-    Value::List(states.iter().map(words).collect())
+    Value::List(states.iter().map(describe).collect())
 }
 
 impl Variables for Stable {
@@ -93,7 +93,7 @@ impl Variables for ViewstampedReplication {
         match self {
             Self::Replica(replica) => replica.variables(),
             Self::Client { client, view } => vec![
-                Variable::volatile("operation", client.open.map(|what| what.words()).to_value()),
+                Variable::volatile("operation", client.open.map(|what| what.text()).to_value()),
                 Variable::durable("number", client.number),
                 Variable::volatile("view", *view),
             ],

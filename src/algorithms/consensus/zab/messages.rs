@@ -18,21 +18,22 @@ pub enum Message {
     AckEpoch {
         epoch: u32,
         current: u32,
-        #[field(with = transactions)]
+        #[field(with = history_value)]
         history: Vec<Transaction>,
     },
     #[message("NEWLEADER", "NEWL", Special)]
     NewLeader {
         epoch: u32,
-        #[field(with = transactions)]
+        #[field(with = history_value)]
         history: Vec<Transaction>,
     },
     #[message("ACK-LD", "ACKL", Answer)]
     AckLeader { epoch: u32, length: u32 },
     #[message("PROPOSE", "PROP", Payload)]
     Propose {
+        /// Index of the transaction in the history, from 1.
         place: u32,
-        #[field(with = change)]
+        #[field(with = transaction_value)]
         transaction: Transaction,
     },
     #[message("ACK", "ACK", Control)]
@@ -63,25 +64,25 @@ pub enum Indication {
     Returns(Answer),
     Written(Answer),
     Leads(u32),
-    Delivered { place: u32, transaction: Transaction, leads: Aside<bool> },
+    Delivered { place: u32, transaction: Transaction, leads: Unhashed<bool> },
 }
 
 impl_service_indication!(Indication {
     Self::Leads(epoch) => ("leader", Elected, format!("leads epoch {epoch}")),
     Self::Delivered { transaction, leads, .. } =>
-        ("deliver", if leads.0 { Decide } else { Learn }, format!("delivers {}", words(transaction))),
+        ("deliver", if leads.0 { Decide } else { Learn }, format!("delivers {}", transaction_text(transaction))),
 });
 
 /// “E=5 (2.1)”: E writes 5, the first change of epoch 2.
-pub(super) fn words(transaction: &Transaction) -> String {
+pub(super) fn transaction_text(transaction: &Transaction) -> String {
     let Transaction { epoch, counter, command } = transaction;
     format!("{} ({epoch}.{counter})", command.short())
 }
 
-fn change(transaction: &Transaction) -> Value {
-    Value::text(words(transaction))
+fn transaction_value(transaction: &Transaction) -> Value {
+    Value::text(transaction_text(transaction))
 }
 
-pub(super) fn transactions(history: &[Transaction]) -> Value {
-    Value::List(history.iter().map(change).collect())
+pub(super) fn history_value(history: &[Transaction]) -> Value {
+    Value::List(history.iter().map(transaction_value).collect())
 }

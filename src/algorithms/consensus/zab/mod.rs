@@ -23,7 +23,7 @@ pub use scenarios::scenarios;
 use crate::algorithms::replication::client::{Answer, BUSY, Client, Command, CommandLog, Request};
 use crate::sim::prelude::*;
 
-/// A change: which leader has ordered it, as its how manyth, and what it is.
+/// A command with its zxid: the epoch of the leader that ordered it, and its number within that epoch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Transaction {
     pub epoch: u32,
@@ -45,12 +45,12 @@ pub struct Zab {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Stable {
     /// The latest epoch that it has agreed to, and whose that is.
-    accepted: (u32, Option<ProcessId>),
+    accepted_epoch: (u32, Option<ProcessId>),
     /// The latest epoch in which it has taken over the leader's history.
-    current: u32,
+    current_epoch: u32,
     history: Vec<Transaction>,
     /// Number of its client's latest command.
-    number: u32,
+    client_number: u32,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -99,7 +99,7 @@ pub struct Options {
 }
 
 fn is_corrected(settings: &PlanSettings<'_>) -> bool {
-    settings.rules() > 2
+    settings.rules_version() > 2
 }
 
 type Ctx<'a> = Context<'a, Zab>;
@@ -172,7 +172,7 @@ impl Algorithm for Zab {
         }
         ctx.step("ask");
         self.client.begin(request);
-        self.stable.number = self.client.number;
+        self.stable.client_number = self.client.number;
         self.store(ctx);
         ctx.indicate(Indication::Begins(request));
         self.submit(ctx);
@@ -193,7 +193,7 @@ impl Algorithm for Zab {
 
 impl Zab {
     fn new(stable: Stable) -> Self {
-        let client = Client { number: stable.number, open: None };
+        let client = Client { number: stable.client_number, open: None };
         Zab { stable, phase: Phase::Looking, delivered: 0, client }
     }
 
@@ -201,7 +201,7 @@ impl Zab {
         ctx.store(self.stable.clone());
     }
 
-    fn length(&self) -> u32 {
+    fn history_len(&self) -> u32 {
         self.stable.history.len() as u32
     }
 
@@ -221,13 +221,13 @@ impl Zab {
         }
     }
 
-    /// Delivers the history up to this place, and executes it.
+    /// Delivers the history up to this index, and executes it.
     fn deliver(&mut self, until: u32, ctx: &mut Ctx<'_>) {
-        while self.delivered < until.min(self.length()) {
+        while self.delivered < until.min(self.history_len()) {
             ctx.step("deliver");
             let transaction = self.stable.history[self.delivered as usize];
             self.delivered += 1;
-            let leads = Aside(matches!(self.phase, Phase::Leading { .. }));
+            let leads = Unhashed(matches!(self.phase, Phase::Leading { .. }));
             ctx.indicate(Indication::Delivered { place: self.delivered, transaction, leads });
             if transaction.command.client != ctx.me() {
                 continue;

@@ -1,16 +1,16 @@
 //! What Zab promises.
 
 use super::{Indication, Transaction, Zab};
-use crate::algorithms::replication::client::Order;
+use crate::algorithms::replication::client::AtomicityMonitor;
 use crate::sim::prelude::*;
 
 /// What the observer remembers of clients, and of what was delivered.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Ghost {
-    clients: Order,
-    /// First transaction that was delivered at each place.
+    clients: AtomicityMonitor,
+    /// First transaction that was delivered at each index.
     delivered: Vec<Transaction>,
-    /// The first who delivered something else.
+    /// First process that delivered another transaction, with the index.
     conflict: Option<(ProcessId, u32)>,
 }
 
@@ -41,29 +41,29 @@ const fn safety(
 pub fn all() -> &'static [Property<Zab>] {
     const {
         &[
-            safety("uniform total order", "All processes deliver the same changes in the same order.", total_order).in_short("the same order for all"),
+            safety("uniform total order", "All processes deliver the same changes in the same order.", total_order).with_label("the same order for all"),
             safety(
                 "primary order",
                 "The changes of a leader are delivered in its order and without a gap, and those of later leaders after them.",
                 primary_order,
-            ).in_short("each change follows the last one"),
+            ).with_label("each change follows the last one"),
             safety(
                 "atomicity",
                 "Clients see one variable: each operation has a place in one order, after all that ended before it began.",
                 |view| view.ghost().clients.violation(),
-            ).in_short("as if there were only one copy"),
+            ).with_label("as if there were only one copy"),
             Property::eventually(
                 "every change is delivered",
                 "Each client gets an answer, if a majority is up and one leader lasts.",
                 every_change_delivered,
-            ).in_short("every client gets an answer")
-            .within(|view, delay| ATTEMPTS * (view.options().timeout + view.options().spread + 8 * delay)),
+            ).with_label("every client gets an answer")
+            .within(|view, delay| MAX_ATTEMPTS * (view.options().timeout + view.options().spread + 8 * delay)),
         ]
     }
 }
 
 /// Number of failed attempts to lead after which liveness counts as violated.
-const ATTEMPTS: u64 = 12;
+const MAX_ATTEMPTS: u64 = 12;
 
 type Global<'a> = GlobalState<'a, Zab>;
 
@@ -79,7 +79,7 @@ fn primary_order(view: &Global<'_>) -> Option<Violation> {
         false => next.epoch > before.epoch && next.counter == 1,
     };
     let wrong = view.ghost().delivered.windows(2).find(|pair| !follows(&pair[0], &pair[1]))?;
-    let (before, next) = (super::messages::words(&wrong[0]), super::messages::words(&wrong[1]));
+    let (before, next) = (super::messages::transaction_text(&wrong[0]), super::messages::transaction_text(&wrong[1]));
     let sentence = format!("{next} is delivered right after {before}");
     Some(Violation { process: None, variable: "history", sentence })
 }

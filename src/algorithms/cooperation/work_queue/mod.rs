@@ -37,7 +37,7 @@ pub const STORAGE: ProcessId = ProcessId(1);
 /// Tasks are numbered from 1.
 pub type TaskId = u32;
 
-/// State of a process: it plays one part for good.
+/// State of a process, which is the supervisor, the storage or a worker for the whole run.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum WorkQueue {
     Supervisor(Supervisor),
@@ -45,7 +45,7 @@ pub enum WorkQueue {
     Worker(Worker),
 }
 
-/// A task as it was handed out, with the fencing token of this time.
+/// A task as it was handed out, with the fencing token of that lease.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub struct Lease {
     pub task: TaskId,
@@ -65,21 +65,21 @@ pub enum Message {
     #[message("PULL", "PULL", Ask)]
     Pull,
     #[message("TASK", "TASK", Special)]
-    Task(#[field(each = Lease::parts)] Lease),
+    Task(#[field(each = Lease::fields)] Lease),
     #[message("EXTEND", "EXT", Control)]
-    Extend(#[field(each = Lease::parts)] Lease),
+    Extend(#[field(each = Lease::fields)] Lease),
     #[message("PUT", "PUT", Payload)]
-    Put(#[field(each = Lease::parts)] Lease),
+    Put(#[field(each = Lease::fields)] Lease),
     #[message("REPLY", "REP", Answer, verdict = stored)]
     Reply {
-        #[field(each = Lease::parts)]
+        #[field(each = Lease::fields)]
         lease: Lease,
         stored: bool,
     },
     #[message("DONE", "DONE", Payload)]
-    Done(#[field(each = Lease::parts)] Lease),
+    Done(#[field(each = Lease::fields)] Lease),
     #[message("ACK", "ACK", Control)]
-    Ack(#[field(each = Lease::parts)] Lease),
+    Ack(#[field(each = Lease::fields)] Lease),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -136,7 +136,7 @@ pub struct Options {
 }
 
 fn pays_before_storing(settings: &PlanSettings<'_>) -> bool {
-    settings.rules() < 3
+    settings.rules_version() < 3
 }
 
 impl Algorithm for WorkQueue {
@@ -150,7 +150,7 @@ impl Algorithm for WorkQueue {
 
     const CARD: Card = card::CARD;
     const HINTS: Hints = Hints {
-        random_reaches_state: false, // Nothing is drawn.
+        random_reaches_state: false, // Uses no random numbers.
         ..Hints::DEFAULT
     };
     const CORRECTIONS_SINCE_2: &'static [&'static str] =
@@ -238,7 +238,7 @@ impl Algorithm for WorkQueue {
 const ONLY_SUPERVISOR: &str = "only the supervisor takes tasks";
 
 impl Lease {
-    fn parts(&self) -> [(&'static str, Value); 2] {
+    fn fields(&self) -> [(&'static str, Value); 2] {
         [("task", self.task.to_value()), ("token", self.token.to_value())]
     }
 }

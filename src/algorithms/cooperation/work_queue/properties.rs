@@ -6,14 +6,14 @@ use crate::sim::prelude::*;
 /// What the observer remembers of every task.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Ghost {
-    /// Whose result was noted.
+    /// Worker and token of the result that the supervisor has noted for each task.
     results: Map<TaskId, (ProcessId, u32)>,
     /// The first task whose result was replaced.
-    replaced: Option<(TaskId, ProcessId, ProcessId)>,
+    replaced_result: Option<(TaskId, ProcessId, ProcessId)>,
     /// The greatest token with which an output was stored.
-    newest: Map<TaskId, u32>,
-    /// The first output that took the place of a newer one, and the token of that.
-    stale: Option<(Lease, u32)>,
+    max_tokens: Map<TaskId, u32>,
+    /// First output that replaced a newer one, with the token of the newer one.
+    stale_output: Option<(Lease, u32)>,
     paid: Set<TaskId>,
     /// The first task that was paid for twice.
     paid_twice: Option<TaskId>,
@@ -28,13 +28,13 @@ impl Ghost {
             Indication::Done { lease: Lease { task, token }, by } => {
                 let before = self.results.insert(task, (by, token));
                 if let Some((other, _)) = before.filter(|before| *before != (by, token)) {
-                    self.replaced.get_or_insert((task, other, by));
+                    self.replaced_result.get_or_insert((task, other, by));
                 }
             }
             Indication::Stored(lease) => {
-                let newest = self.newest.get_or_insert_with(lease.task, || lease.token);
+                let newest = self.max_tokens.get_or_insert_with(lease.task, || lease.token);
                 if lease.token < *newest {
-                    self.stale.get_or_insert((lease, *newest));
+                    self.stale_output.get_or_insert((lease, *newest));
                 }
                 *newest = lease.token.max(*newest);
             }
@@ -55,26 +55,26 @@ pub fn all() -> &'static [Property<WorkQueue>] {
                 "The supervisor notes one result for each task, and replaces it only after its lease has run out.",
                 one_result,
             )
-            .in_short("one result for each task"),
+            .with_label("one result for each task"),
             Property::always(
                 "no stale output",
                 "The output of an earlier lease never replaces that of a later one.",
                 no_stale_output,
             )
-            .in_short("no old result replaces a new one"),
+            .with_label("no old result replaces a new one"),
             Property::always(
                 "one payment",
                 "What cannot be undone takes place at most once for each task.",
                 one_payment,
             )
-            .in_short("each task is paid only once"),
+            .with_label("each task is paid only once"),
             Property::eventually(
                 "every task is done",
                 "Each task is done some day, if the supervisor, the storage and one worker are up.",
                 every_task_is_done,
             )
-            .in_short("every task is done")
-            .within(after_all_leases),
+            .with_label("every task is done")
+            .within(completion_bound),
         ]
     }
 }
@@ -82,7 +82,7 @@ pub fn all() -> &'static [Property<WorkQueue>] {
 type Global<'a> = GlobalState<'a, WorkQueue>;
 
 /// At worst every other worker is down and is lent the task first, and then one worker does all tasks.
-fn after_all_leases(view: &Global<'_>, delay: u64) -> u64 {
+fn completion_bound(view: &Global<'_>, delay: u64) -> u64 {
     let options = view.options();
     let tasks = match view.process(SUPERVISOR) {
         Some(WorkQueue::Supervisor(supervisor)) => supervisor.tasks.len() as u64,
@@ -93,13 +93,13 @@ fn after_all_leases(view: &Global<'_>, delay: u64) -> u64 {
 }
 
 fn one_result(view: &Global<'_>) -> Option<Violation> {
-    let (task, before, after) = view.ghost().replaced?;
+    let (task, before, after) = view.ghost().replaced_result?;
     let sentence = format!("task {task} was done by {before}, and {SUPERVISOR} replaced that result by one of {after}");
     Some(Violation { process: Some(SUPERVISOR), variable: "tasks", sentence })
 }
 
 fn no_stale_output(view: &Global<'_>) -> Option<Violation> {
-    let (Lease { task, token }, newest) = view.ghost().stale?;
+    let (Lease { task, token }, newest) = view.ghost().stale_output?;
     let sentence = format!("the output of task {task} with token {newest} was replaced by one with token {token}");
     Some(Violation { process: Some(STORAGE), variable: "outputs", sentence })
 }

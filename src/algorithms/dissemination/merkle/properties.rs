@@ -30,28 +30,28 @@ pub fn all() -> &'static [Property<Merkle>] {
                 "Two replicas whose trees have the same root have the same entries.",
                 same_root,
             )
-            .in_short("the same hash, the same entries"),
+            .with_label("the same hash, the same entries"),
             Property::always(
                 "nothing newer is lost",
                 "No replica replaces an entry by an older version.",
                 nothing_lost,
             )
-            .in_short("nobody goes back to an old entry"),
+            .with_label("nobody goes back to an old entry"),
             Property::eventually(
                 "the copies agree",
                 "Once nobody writes any more, all replicas become the same.",
-                agree,
+                copies_agree,
             )
-            .in_short("in the end all copies are equal")
-            .within(everybody_met),
+            .with_label("in the end all copies are equal")
+            .within(convergence_bound),
         ]
     }
 }
 
 type Global<'a> = GlobalState<'a, Merkle>;
 
-/// Each replica has compared itself with all others.
-fn everybody_met(view: &Global<'_>, delay: u64) -> u64 {
+/// Time until each replica has compared itself with all others, in microseconds.
+fn convergence_bound(view: &Global<'_>, delay: u64) -> u64 {
     let options = view.options();
     u64::from(view.count()) * options.period + 2 * u64::from(options.depth + 4) * delay
 }
@@ -72,7 +72,7 @@ fn nothing_lost(view: &Global<'_>) -> Option<Violation> {
     Some(Violation { process: Some(id), variable: "store", sentence })
 }
 
-fn agree(view: &Global<'_>) -> LivenessProgress {
+fn copies_agree(view: &Global<'_>) -> LivenessProgress {
     let mut live = view.live();
     let Some((first, replica)) = live.next() else { return LivenessProgress::Reached };
     match live.find(|(_, other)| other.store != replica.store) {

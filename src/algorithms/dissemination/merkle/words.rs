@@ -2,13 +2,13 @@
 
 use super::*;
 
-/// Sentence for a step; none where general words do.
-pub fn tell(step: &ToldStep<'_, Merkle>) -> Option<String> {
-    let (me, is, was) = (step.me, step.after, step.before?);
+/// Sentence for a step; `None` where the generic sentence is enough.
+pub fn tell(step: &StepView<'_, Merkle>) -> Option<String> {
+    let (me, after, before) = (step.me, step.after, step.before?);
     // Takes over an older entry: versions do not count here.
-    let takes_any = is.store.iter().any(|(key, version)| was.store.get(key).is_some_and(|known| known > version));
+    let takes_any = after.store.iter().any(|(key, version)| before.store.get(key).is_some_and(|known| known > version));
     Some(match &step.cause {
-        StepCause::Request(Request::Write(key)) => match is.hashes == was.hashes {
+        StepCause::Request(Request::Write(key)) => match after.hashes == before.hashes {
             true => format!("{me} writes key {key}, but leaves all hashes as they were."),
             false => format!("{me} writes key {key}: the hash of every range with this key changes."),
         },
@@ -16,11 +16,11 @@ pub fn tell(step: &ToldStep<'_, Merkle>) -> Option<String> {
             let to = step.sent().next()?.0;
             format!("{me} asks {to} whether both have the same: {me} sends one hash of all its entries.")
         }
-        StepCause::Message { from, message: Message::Nodes(nodes) } => compared(step, *from, nodes),
+        StepCause::Message { from, message: Message::Nodes(nodes) } => tell_comparison(step, *from, nodes),
         StepCause::Message { from, message: Message::Leaf { range, .. } } => {
-            let keys = keys(first_leaf(&is.hashes) + range);
+            let keys = keys_text(first_leaf(&after.hashes) + range);
             let sends = step.sent().any(|(_, message)| matches!(message, Message::Newer(newer) if !newer.is_empty()));
-            match (step.did("merge"), sends) {
+            match (step.ran_line("merge"), sends) {
                 (true, _) if takes_any => {
                     format!("{me} takes over what {from} has for {keys}, and does not ask which is newer.")
                 }
@@ -33,7 +33,7 @@ pub fn tell(step: &ToldStep<'_, Merkle>) -> Option<String> {
             }
         }
         StepCause::Message { from, message: Message::Newer(_) } => {
-            let changed = is.store.iter().filter(|(key, version)| was.store.get(*key) != Some(*version)).count();
+            let changed = after.store.iter().filter(|(key, version)| before.store.get(*key) != Some(*version)).count();
             let entries = if changed == 1 { "1 entry".to_owned() } else { format!("{changed} entries") };
             match changed {
                 0 => format!("{from} has nothing newer for {me}: {me} keeps its entries."),
@@ -48,23 +48,23 @@ pub fn tell(step: &ToldStep<'_, Merkle>) -> Option<String> {
     })
 }
 
-/// A process compares hashes of another one with its own.
-fn compared(step: &ToldStep<'_, Merkle>, from: ProcessId, nodes: &[(u32, u64)]) -> String {
+/// Sentence for a process that compares the hashes of another one with its own.
+fn tell_comparison(step: &StepView<'_, Merkle>, from: ProcessId, nodes: &[(u32, u64)]) -> String {
     let (me, hashes) = (step.me, &step.after.hashes);
     let differ = nodes.iter().filter(|(node, hash)| hashes.at(*node) != *hash).map(|(node, _)| *node);
-    match (&differ.collect::<Vec<u32>>()[..], step.did("differ")) {
+    match (&differ.collect::<Vec<u32>>()[..], step.ran_line("differ")) {
         ([], _) if nodes.iter().any(|(node, _)| *node == tree::ROOT) => {
             format!("{me} has the same hash as {from}: {me} believes that all entries are the same.")
         }
         ([], _) => format!("{me} finds no difference in what {from} has sent: there is nothing more to compare."),
         ([node], true) => {
-            format!("Only {} are left, and their hash differs: {me} sends its entries for them.", keys(*node))
+            format!("Only {} are left, and their hash differs: {me} sends its entries for them.", keys_text(*node))
         }
         (all, true) => {
             format!("Only {} small ranges are left that differ: {me} sends its entries for each.", all.len())
         }
         ([node], false) => {
-            format!("The hash of {} differs from {from}’s: {me} sends the hashes of the two halves.", keys(*node))
+            format!("The hash of {} differs from {from}’s: {me} sends the hashes of the two halves.", keys_text(*node))
         }
         (all, false) => {
             format!("{from}’s hashes differ in {} places: {me} sends the hashes of both halves of each.", all.len())
@@ -77,8 +77,8 @@ fn first_leaf(hashes: &Hashes) -> u32 {
     (0..u32::BITS).map(|level| 1 << level).find(|node| hashes.is_leaf(*node)).unwrap_or(tree::ROOT)
 }
 
-/// “keys 8 to 15”: what stands below a node of the tree
-fn keys(node: u32) -> String {
+/// The keys under a node of the tree: “keys 8 to 15”.
+fn keys_text(node: u32) -> String {
     let width = KEYS >> node.ilog2();
     let first = (node - (1 << node.ilog2())) * width;
     match width {

@@ -22,9 +22,9 @@ use crate::links::process_random_below;
 use crate::sim::prelude::*;
 
 /// The identifiers of the textbook's figure, in the direction of the messages from the process that starts.
-const FIGURE: [u32; 8] = [17, 24, 1, 28, 15, 9, 4, 3];
+const TEXTBOOK_IDS: [u32; 8] = [17, 24, 1, 28, 15, 9, 4, 3];
 
-/// State of a process, with the variables of the listing.
+/// State of a process, with the variables of the card's pseudocode.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Variables)]
 pub struct ChangRoberts {
     id: u32,
@@ -64,7 +64,9 @@ pub struct Options {
     /// The identifiers along the ring, by process.
     #[option(with = ids)]
     ids: Vec<u32>,
+    /// Variant: a smaller identifier travels on as well, so each one comes home and its owner takes itself for elected.
     no_swallow: bool,
+    /// Variant: a participant sends its identifier again for every smaller one that arrives.
     forget_participant: bool,
 }
 
@@ -104,8 +106,8 @@ impl Algorithm for ChangRoberts {
 
     fn observe(ghost: &mut Ghost, process: ProcessId, _: &Self, indication: &Indication) {
         match *indication {
-            Indication::Leads(id) => ghost.leads(process, id),
-            Indication::Follows(id) => ghost.learns(process, id),
+            Indication::Leads(id) => ghost.record_leader(process, id),
+            Indication::Follows(id) => ghost.record_announcement(process, id),
         }
     }
 }
@@ -129,7 +131,7 @@ impl ChangRoberts {
             ctx.step("win");
             self.leader = Some(id);
             ctx.indicate(Indication::Leads(id));
-            send_on(Message::Elected(id), ctx);
+            send_to_next(Message::Elected(id), ctx);
         } else if !self.participant || forget_participant {
             ctx.step("replace");
             self.take_part(self.id, ctx);
@@ -142,7 +144,7 @@ impl ChangRoberts {
     fn take_part(&mut self, id: u32, ctx: &mut Context<'_, Self>) {
         self.participant = true;
         self.sent += 1;
-        send_on(Message::Election(id), ctx);
+        send_to_next(Message::Election(id), ctx);
     }
 
     fn upon_elected(&mut self, id: u32, ctx: &mut Context<'_, Self>) {
@@ -155,38 +157,39 @@ impl ChangRoberts {
         ctx.step("learn");
         self.leader = Some(id);
         ctx.indicate(Indication::Follows(id));
-        send_on(Message::Elected(id), ctx);
+        send_to_next(Message::Elected(id), ctx);
     }
 }
 
 /// The ring: every process sends to the next one only, the last to the first.
-fn send_on(message: Message, ctx: &mut Context<'_, ChangRoberts>) {
+fn send_to_next(message: Message, ctx: &mut Context<'_, ChangRoberts>) {
     ctx.send(ProcessId((ctx.me().0 + 1) % ctx.count()), message);
 }
 
 fn ids(settings: &PlanSettings<'_>) -> Vec<u32> {
-    let mut ids = placed(settings.number("placement"), settings.processes(), settings.seed());
+    let mut ids = arrange_ids(settings.number("placement"), settings.processes(), settings.seed());
     if settings.variant("duplicate-ids") {
         let half = ids.len() / 2;
-        (half..ids.len()).for_each(|place| ids[place] = ids[place - half]);
+        (half..ids.len()).for_each(|index| ids[index] = ids[index - half]);
     }
     ids
 }
 
-/// The identifiers of all processes, in the direction of the messages.
-fn placed(placement: i64, processes: u16, seed: u64) -> Vec<u32> {
+/// Identifiers of all processes, in the direction of the messages. `placement` is 0 for rising, 1 for falling, 2 for
+/// shuffled, 3 for the textbook's figure.
+fn arrange_ids(placement: i64, processes: u16, seed: u64) -> Vec<u32> {
     let mut ids: Vec<u32> = (1..=u32::from(processes)).collect();
     match placement {
         1 => ids.reverse(),
         2 => {
-            // Fisher and Yates; no process draws these numbers, so the last place of all lends its name.
-            for place in (1..ids.len()).rev() {
-                let other = process_random_below(seed, ProcessId(u16::MAX), place as u32, place as u64 + 1);
-                ids.swap(place, other as usize);
+            // Fisher–Yates shuffle. It uses the random numbers of a process that cannot exist.
+            for index in (1..ids.len()).rev() {
+                let other = process_random_below(seed, ProcessId(u16::MAX), index as u32, index as u64 + 1);
+                ids.swap(index, other as usize);
             }
         }
         // On a larger ring the others come after those of the figure, and are greater.
-        3 => ids.iter_mut().zip(FIGURE.into_iter().chain(29..)).for_each(|(id, figure)| *id = figure),
+        3 => ids.iter_mut().zip(TEXTBOOK_IDS.into_iter().chain(29..)).for_each(|(id, figure)| *id = figure),
         _ => {}
     }
     ids

@@ -12,24 +12,24 @@ pub fn all() -> &'static [Property<Heartbeat>] {
                 "P: nobody is suspected who has not crashed. ◇P: the same from some time on.",
                 strong_accuracy,
             )
-            .in_short("only the crashed are suspected")
+            .with_label("only the crashed are suspected")
             .under(Synchrony::Synchronous, FailureModel::CrashStop)
-            .unless(not_always),
+            .unless(accuracy_exemption),
             Property::eventually(
                 "strong completeness",
                 "Whoever crashes is suspected by every correct process some day, and from then on for ever.",
                 strong_completeness,
             )
-            .in_short("all notice a crash")
+            .with_label("all notice a crash")
             .under(Synchrony::Asynchronous, FailureModel::CrashStop)
-            .within(detection),
+            .within(detection_bound),
             Property::eventually(
                 "eventual strong accuracy",
                 "From some time on no correct process is suspected by any other.",
                 eventual_strong_accuracy,
             )
-            .in_short("who is up is trusted in the end")
-            .within(learning),
+            .with_label("who is up is trusted in the end")
+            .within(accuracy_bound),
         ]
     }
 }
@@ -45,13 +45,13 @@ fn strong_accuracy(view: &Global<'_>) -> Option<Violation> {
     Some(Violation { process: Some(id), variable: "suspected", sentence })
 }
 
-/// ◇P may be wrong at first: is it now, or until when was it?
-fn not_always(view: &Global<'_>) -> Option<String> {
+/// Why strong accuracy is not promised under ◇P: names a current false suspicion, or the time when the last one ended.
+fn accuracy_exemption(view: &Global<'_>) -> Option<String> {
     if !view.options().adaptive {
         return None;
     }
     match (view.live().find_map(false_suspicion(view)), view.ghost().0) {
-        (Some(now), _) => Some(format!("◇P promises it only from some time on, and {now}")),
+        (Some(suspicion), _) => Some(format!("◇P promises it only from some time on, and {suspicion}")),
         (None, Some(last)) => Some(format!("◇P promises it only from some time on: here from {last} on, so far")),
         (None, None) => None,
     }
@@ -59,16 +59,16 @@ fn not_always(view: &Global<'_>) -> Option<String> {
 
 fn strong_completeness(view: &Global<'_>) -> LivenessProgress {
     let crashed = || ProcessId::all(view.count()).filter(|&q| !view.is_up(q));
-    let trusts = |(id, process): (ProcessId, &Heartbeat)| {
+    let missed_crash = |(id, process): (ProcessId, &Heartbeat)| {
         crashed()
             .find(|q| !process.suspected.contains_key(q))
             .map(|q| format!("{id} does not suspect {q}, which is crashed"))
     };
-    view.live().find_map(trusts).map_or(LivenessProgress::Reached, LivenessProgress::NotYet)
+    view.live().find_map(missed_crash).map_or(LivenessProgress::Reached, LivenessProgress::NotYet)
 }
 
 /// How long after a crash the last correct process suspects at the latest, once delays keep to `delay`.
-fn detection(view: &Global<'_>, delay: u64) -> u64 {
+fn detection_bound(view: &Global<'_>, delay: u64) -> u64 {
     let options = view.options();
     let timeout = view.live().map(|(_, process)| process.longest_timeout()).max().unwrap_or(0);
     match (options.push, options.adaptive) {
@@ -91,22 +91,22 @@ fn false_suspicion<'a>(view: &'a Global<'_>) -> impl Fn((ProcessId, &Heartbeat))
     }
 }
 
-/// While a timeout does not fit, delays up to `delay` allow another mistake at any time, so there is no telling when the
-/// last one comes. But no mistake lasts longer than a few periods, and each makes a timeout longer, so there cannot be
-/// more of them than fit in between.
-fn learning(view: &Global<'_>, delay: u64) -> u64 {
+/// Time within which false suspicions must end. A timeout that is too short allows another mistake at any time, so the
+/// bound is `MAX_DELAY` while all processes are adapting: no mistake lasts more than a few periods, and there are no
+/// more mistakes than it takes to make the timeout long enough.
+fn accuracy_bound(view: &Global<'_>, delay: u64) -> u64 {
     let options = view.options();
-    let enough = if options.push { options.period + delay } else { 2 * delay };
-    let allowed = enough.saturating_sub(options.timeout) / options.step + 2;
-    let learns = |process: &Heartbeat| {
+    let safe_timeout = if options.push { options.period + delay } else { 2 * delay };
+    let max_mistakes = safe_timeout.saturating_sub(options.timeout) / options.step + 2;
+    let is_adapting = |process: &Heartbeat| {
         let period = if options.push { options.period } else { process.period };
-        let lasting = |(q, since): (&ProcessId, &u32)| {
+        let is_lasting_mistake = |(q, since): (&ProcessId, &u32)| {
             view.is_up(*q) && u64::from(process.seq - since) > 4 + 2 * delay / period.max(1)
         };
         let mistakes = u64::from(process.mistakes) / u64::from(view.count() - 1);
-        mistakes <= allowed && !process.suspected.iter().any(lasting)
+        mistakes <= max_mistakes && !process.suspected.iter().any(is_lasting_mistake)
     };
-    if view.live().all(|(_, process)| learns(process)) {
+    if view.live().all(|(_, process)| is_adapting(process)) {
         return MAX_DELAY;
     }
     4 * (view.live().map(|(_, process)| process.longest_timeout()).max().unwrap_or(0) + delay)

@@ -33,7 +33,7 @@ pub struct PhiAccrual {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Watched {
     /// When its last heartbeat arrived, by the own clock.
-    last: Option<Time>,
+    last_arrival: Option<Time>,
     window: Window,
     /// Number of levels that φ has reached since then.
     level: u32,
@@ -74,7 +74,9 @@ pub struct Options {
     /// Least standard deviation, in microseconds.
     #[option(ms)]
     deviation: u64,
+    /// Variant: every pause is kept as an interval, however long.
     include_outage: bool,
+    /// Variant: only the mean of the intervals counts, not their deviation.
     mean_only: bool,
 }
 
@@ -142,7 +144,7 @@ impl PhiAccrual {
         let options = ctx.options();
         let Some(watched) = self.others.get_mut(&from) else { return };
         let was_suspected = watched.level == options.levels().len() as u32;
-        if let Some(last) = watched.last {
+        if let Some(last) = watched.last_arrival {
             if was_suspected && !options.include_outage {
                 ctx.step("outage");
             } else {
@@ -150,7 +152,7 @@ impl PhiAccrual {
                 watched.window.push(ctx.now().since(last), options.window);
             }
         }
-        watched.last = Some(ctx.now());
+        watched.last_arrival = Some(ctx.now());
         watched.level = 0;
         if was_suspected {
             ctx.indicate(Indication::Trusts(from));
@@ -191,7 +193,7 @@ impl Watched {
     }
 }
 
-/// There is one timer for each process, so they cannot be listed.
+/// Not derived, because there is one timer for each process.
 impl sim::Timer for Timer {
     fn key(self) -> u32 {
         match self {

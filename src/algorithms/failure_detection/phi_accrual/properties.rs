@@ -11,14 +11,14 @@ pub fn all() -> &'static [Property<PhiAccrual>] {
                 "Whoever crashes is suspected by all who are up, soon after its heartbeats stop.",
                 completeness,
             )
-            .in_short("all notice a crash")
+            .with_label("all notice a crash")
             .within(|view, delay| 4 * (view.options().period + delay) + 9 * view.options().deviation.max(delay)),
             Property::eventually(
                 "eventual accuracy",
                 "Once the links are steady, nobody who is up is suspected.",
                 accuracy,
             )
-            .in_short("who is up is trusted in the end")
+            .with_label("who is up is trusted in the end")
             .within(|view, delay| 10 * (view.options().period + delay)),
         ]
     }
@@ -28,24 +28,24 @@ type Global<'a> = GlobalState<'a, PhiAccrual>;
 
 impl PhiAccrual {
     pub(super) fn suspected<'a>(&'a self, options: &Options) -> impl Iterator<Item = ProcessId> + 'a {
-        let top = options.levels().len() as u32;
-        self.others.iter().filter(move |(_, watched)| watched.level == top).map(|(process, _)| *process)
+        let top_level = options.levels().len() as u32;
+        self.others.iter().filter(move |(_, watched)| watched.level == top_level).map(|(process, _)| *process)
     }
 }
 
 fn completeness(view: &Global<'_>) -> LivenessProgress {
-    let trusts = |(id, process): (ProcessId, &PhiAccrual)| {
+    let missed_crash = |(id, process): (ProcessId, &PhiAccrual)| {
         let mut crashed = ProcessId::all(view.count()).filter(|other| !view.is_up(*other));
         let missed = crashed.find(|other| !process.suspected(view.options()).any(|suspected| suspected == *other))?;
         Some(format!("{id} does not suspect {missed}, which is crashed"))
     };
-    view.live().find_map(trusts).map_or(LivenessProgress::Reached, LivenessProgress::NotYet)
+    view.live().find_map(missed_crash).map_or(LivenessProgress::Reached, LivenessProgress::NotYet)
 }
 
 fn accuracy(view: &Global<'_>) -> LivenessProgress {
-    let wrongs = |(id, process): (ProcessId, &PhiAccrual)| {
+    let false_suspicion = |(id, process): (ProcessId, &PhiAccrual)| {
         let suspect = process.suspected(view.options()).find(|other| view.is_up(*other))?;
         Some(format!("{id} suspects {suspect}, which is up"))
     };
-    view.live().find_map(wrongs).map_or(LivenessProgress::Reached, LivenessProgress::NotYet)
+    view.live().find_map(false_suspicion).map_or(LivenessProgress::Reached, LivenessProgress::NotYet)
 }

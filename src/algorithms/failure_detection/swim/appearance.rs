@@ -3,7 +3,7 @@
 use super::*;
 
 impl Appearance for Swim {
-    const LEARNT: &'static str = "Before a member is removed, others try to reach it too, and it may still object.";
+    const TAKEAWAY: &'static str = "Before a member is removed, others try to reach it too, and it may still object.";
     const NEXT: &'static str = "rumor-mongering";
     const CHARTED: &'static [&'static str] = &["suspected"];
 
@@ -17,13 +17,13 @@ impl Appearance for Swim {
         }
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         super::words::tell(step)
     }
 
-    /// Only the members of whom there is something to tell.
-    fn held(&self, own: &Own, _: &Self::Options) -> Option<Held> {
-        Some(Held::of(&self.summary(own.processes)))
+    /// Shows only members that are suspected, have failed, or have refuted a suspicion.
+    fn holdings(&self, own: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
+        Some(Holdings::from_summary(&self.summary(own.processes)))
     }
 
     fn summary(&self, _: u16) -> ProcessSummary {
@@ -53,7 +53,7 @@ impl Appearance for Swim {
 
 impl Variables for Swim {
     fn variables(&self) -> Vec<Variable> {
-        let of = |status| {
+        let with_status = |status| {
             let members = self.members.iter().filter(move |(_, belief)| belief.status == status);
             Value::processes(members.map(|(member, _)| member))
         };
@@ -64,11 +64,11 @@ impl Variables for Swim {
             Variable::durable("inc", self.incarnation),
             Variable::volatile("target", target),
             Variable::volatile("answered", answered),
-            Variable::volatile("suspected", of(Status::Suspect)),
-            Variable::volatile("failed", of(Status::Failed)),
+            Variable::volatile("suspected", with_status(Status::Suspect)),
+            Variable::volatile("failed", with_status(Status::Failed)),
             Variable::volatile("inc of others", Value::List(incarnations)),
             Variable::volatile("seq", self.seq),
-            Variable::volatile("to ping", Value::processes(&self.round)),
+            Variable::volatile("to ping", Value::processes(&self.to_ping)),
         ]
     }
 }

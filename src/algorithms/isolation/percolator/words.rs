@@ -1,11 +1,11 @@
 //! Steps of Percolator's transactions in words, for somebody who watches a run.
 
 use super::*;
-use crate::algorithms::words::waited;
+use crate::algorithms::words::timer_duration;
 
-/// Sentence for a step; none where general words do.
-pub fn tell(step: &ToldStep<'_, Percolator>) -> Option<String> {
-    let from = step.from().unwrap_or(step.me);
+/// Sentence that describes a step; `None` where the generic description is enough.
+pub fn tell(step: &StepView<'_, Percolator>) -> Option<String> {
+    let from = step.sender().unwrap_or(step.me);
     match (step.after, step.before?) {
         (Percolator::Oracle(last), _) => match step.cause {
             StepCause::Message { .. } => {
@@ -13,55 +13,57 @@ pub fn tell(step: &ToldStep<'_, Percolator>) -> Option<String> {
             }
             _ => Some(format!("{} only gives timestamps: clients begin transactions.", step.me)),
         },
-        (Percolator::Account(is), Percolator::Account(was)) => account(step, from, was, is),
-        (Percolator::Client(is), Percolator::Client(was)) => client(step, from, was, is),
+        (Percolator::Account(is), Percolator::Account(was)) => tell_account(step, from, was, is),
+        (Percolator::Client(is), Percolator::Client(was)) => tell_client(step, from, was, is),
         _ => None,
     }
 }
 
-fn account(step: &ToldStep<'_, Percolator>, from: ProcessId, was: &Account, is: &Account) -> Option<String> {
+fn tell_account(step: &StepView<'_, Percolator>, from: ProcessId, was: &Account, is: &Account) -> Option<String> {
     let me = step.me;
     let StepCause::Message { message, .. } = &step.cause else {
         return Some(format!("{me} has an account: only clients begin transactions."));
     };
-    let now = is.value_at(Timestamp::MAX);
+    let balance = is.value_at(Timestamp::MAX);
     Some(match message {
-        _ if step.did("locked") => {
+        _ if step.ran_line("locked") => {
             format!("{me} is locked by somebody else, who may be about to change it: {from} must wait.")
         }
         Message::Get { start } => {
             format!("{from} began at time {start}, and {me} says what was there then: {}.", was.value_at(*start))
         }
-        Message::Prewrite { value, .. } if step.did("lock") => {
+        Message::Prewrite { value, .. } if step.ran_line("lock") => {
             format!("{me} is locked for {from}, and has the new amount {value}, which nobody sees yet.")
         }
         Message::Prewrite { .. } if was.lock.is_some() => {
             format!("{me} is locked by somebody else: {from} has to begin again.")
         }
         Message::Prewrite { .. } => format!("{me} has changed since {from} began: {from} has to begin again."),
-        Message::Commit { .. } if step.did("too late") => {
+        Message::Commit { .. } if step.ran_line("too late") => {
             format!("{from} comes too late: somebody has undone its transaction.")
         }
         Message::Commit { .. } if was.lock == is.lock => format!("That change is visible at {me} already."),
         Message::Commit { .. } if me == PRIMARY => {
-            format!("{me} shows {now} and is free again: by this the transfer counts.")
+            format!("{me} shows {balance} and is free again: by this the transfer counts.")
         }
-        Message::Commit { .. } => format!("{me} shows {now}, and is free again."),
+        Message::Commit { .. } => format!("{me} shows {balance}, and is free again."),
         Message::Resolve { .. } if was.lock != is.lock => {
             format!("That transfer does not count yet: {me} undoes it, and tells {from}.")
         }
         Message::Resolve { .. } => format!("{me} tells {from} what has become of that transfer."),
-        Message::Undo { .. } if step.ignored().is_some() => format!("{me} has no such lock: there is nothing to undo."),
-        Message::Undo { .. } => format!("{me} gives up the lock, and keeps {now}."),
+        Message::Undo { .. } if step.ignore_reason().is_some() => {
+            format!("{me} has no such lock: there is nothing to undo.")
+        }
+        Message::Undo { .. } => format!("{me} gives up the lock, and keeps {balance}."),
         _ => return None,
     })
 }
 
-fn client(step: &ToldStep<'_, Percolator>, from: ProcessId, was: &Client, is: &Client) -> Option<String> {
+fn tell_client(step: &StepView<'_, Percolator>, from: ProcessId, was: &Client, is: &Client) -> Option<String> {
     let me = step.me;
-    let ended = step.indicated().next();
+    let ended = step.indications().next();
     Some(match (&step.cause, ended) {
-        (StepCause::Request(_), _) if step.ignored().is_some() => {
+        (StepCause::Request(_), _) if step.ignore_reason().is_some() => {
             format!("{me} is at a transaction, and does one at a time.")
         }
         (StepCause::Request(Request::Transfer(amount)), _) => {
@@ -71,24 +73,27 @@ fn client(step: &ToldStep<'_, Percolator>, from: ProcessId, was: &Client, is: &C
             format!("{me} wants to read both accounts, and asks {ORACLE} for the time.")
         }
         (StepCause::Timer { .. }, _) if step.sent().any(|(_, message)| matches!(message, Message::Undo { .. })) => {
-            format!("{me} has waited {} for the lock to go: {me} undoes it, and asks nobody.", waited(step))
+            format!("{me} has waited {} for the lock to go: {me} undoes it, and asks nobody.", timer_duration(step))
         }
         (StepCause::Timer { .. }, _) => {
-            format!("{me} has waited {} for the lock to go: {me} asks {PRIMARY} what became of it.", waited(step))
+            format!(
+                "{me} has waited {} for the lock to go: {me} asks {PRIMARY} what became of it.",
+                timer_duration(step)
+            )
         }
         (_, Some(Indication::Aborted)) => format!("{from} says no: {me} undoes what it has done, and begins again."),
         (_, Some(Indication::Refused)) => format!("There is too little money at {PRIMARY}: {me} changes nothing."),
-        (_, Some(Indication::Read(here, there))) => {
-            format!("{me} has read {here} and {there}, which is {} in all.", here + there)
+        (_, Some(Indication::Read(primary, secondary))) => {
+            format!("{me} has read {primary} and {secondary}, which is {} in all.", primary + secondary)
         }
         (_, Some(Indication::Transferred(_))) => {
             format!("{from} shows the change, so the transfer counts: {me} has the other account follow.")
         }
         (StepCause::Message { message, .. }, None) => match message {
-            Message::Reply { done: true, .. } if step.ignored().is_some() => {
+            Message::Reply { done: true, .. } if step.ignore_reason().is_some() => {
                 format!("{from} shows that transfer too. It had counted before, so {me} did not wait for this.")
             }
-            _ if step.ignored().is_some() => format!("{from}’s answer comes late: {me} no longer waits for it."),
+            _ if step.ignore_reason().is_some() => format!("{from}’s answer comes late: {me} no longer waits for it."),
             Message::Timestamp { ts } if was.phase == Phase::Starting => {
                 format!("{me} begins at time {ts}, and reads both accounts as they were then.")
             }

@@ -3,7 +3,8 @@
 use super::*;
 
 impl Appearance for RampFast {
-    const LEARNT: &'static str = "If each write names its siblings, readers can fetch what they missed, without locks.";
+    const TAKEAWAY: &'static str =
+        "If each write names its siblings, readers can fetch what they missed, without locks.";
     const NEXT: &'static str = "percolator";
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Decide, IndicationKind::Deliver];
 
@@ -15,20 +16,21 @@ impl Appearance for RampFast {
         Role { name, style }
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         super::words::tell(step)
     }
 
-    fn held(&self, _: &Own, _: &Options) -> Option<Held> {
+    fn holdings(&self, _: &LocalEnv, _: &Options) -> Option<Holdings> {
         Some(match self {
-            Self::Client(Client { phase: Phase::Preparing, .. }) => Held::state("prepares"),
-            Self::Client(Client { phase: Phase::Committing, .. }) => Held::state("commits"),
-            Self::Client(client) if client.is_reading() && client.read.is_empty() => Held::state("reads"),
-            _ => Held::of(&self.summary(0)),
+            Self::Client(Client { phase: Phase::Preparing, .. }) => Holdings::state("prepares"),
+            Self::Client(Client { phase: Phase::Committing, .. }) => Holdings::state("commits"),
+            Self::Client(client) if client.is_reading() && client.read.is_empty() => Holdings::state("reads"),
+            _ => Holdings::from_summary(&self.summary(0)),
         })
     }
 
-    /// A partition's visible version, and a client's result; dashed, what is only prepared, or not returned yet.
+    /// A partition's versions from the visible one on, or what a client has read. Dashed cells are only prepared, or
+    /// not returned yet.
     fn summary(&self, _: u16) -> ProcessSummary {
         let cell = |version: &Version, settled| LogCell { text: version.to_string(), tint: version.timestamp, settled };
         let cells = match self {
@@ -53,13 +55,13 @@ impl Variables for RampFast {
 
 impl std::fmt::Display for Version {
     fn fmt(&self, out: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(out, "{}={}", words::item(self.item), self.value)
+        write!(out, "{}={}", words::item_name(self.item), self.value)
     }
 }
 
 impl ToValue for Version {
     fn to_value(&self) -> Value {
         let with = if self.siblings.is_empty() { "" } else { ", with " };
-        Value::text(format!("{self} (timestamp {}{with}{})", self.timestamp, words::items(&self.siblings)))
+        Value::text(format!("{self} (timestamp {}{with}{})", self.timestamp, words::item_names(&self.siblings)))
     }
 }

@@ -40,7 +40,7 @@ pub struct Database {
 pub struct Row {
     on_call: bool,
     /// The commit that wrote it; 0 for none.
-    written: Commit,
+    written_at: Commit,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -118,9 +118,12 @@ pub enum Indication {
 
 #[derive(Clone, Copy, Debug, Options)]
 pub struct Options {
+    /// Time that a doctor takes between reading and committing, in microseconds.
     #[option(ms)]
     think: u64,
+    /// Variant: a transaction commits if nobody has changed what it writes: snapshot isolation.
     snapshot_isolation: bool,
+    /// Variant: a transaction that was aborted tries to commit again with what it had read.
     keep_snapshot: bool,
 }
 
@@ -135,7 +138,7 @@ impl Algorithm for WriteSkew {
 
     const CARD: Card = card::CARD;
     const HINTS: Hints = Hints {
-        random_reaches_state: false, // Nothing is drawn.
+        random_reaches_state: false, // Uses no random numbers.
         ..Hints::DEFAULT
     };
 
@@ -143,7 +146,7 @@ impl Algorithm for WriteSkew {
     fn on_start(ctx: &mut Context<'_, Self>) -> Self {
         match ctx.me() {
             DATABASE => {
-                let row = Row { on_call: true, written: 0 };
+                let row = Row { on_call: true, written_at: 0 };
                 WriteSkew::Database(Database { commits: 0, rows: ctx.others().map(|doctor| (doctor, row)).collect() })
             }
             _ => WriteSkew::Doctor(Doctor { on_call: true, transaction: Transaction::None }),
@@ -262,13 +265,13 @@ impl Database {
     fn upon_commit(&mut self, from: ProcessId, snapshot: Commit, on_call: bool, ctx: &mut Context<'_, WriteSkew>) {
         let only_written = ctx.options().snapshot_isolation;
         let compared = |doctor: ProcessId| doctor == from || !only_written;
-        if self.rows.iter().any(|(&doctor, row)| compared(doctor) && row.written > snapshot) {
+        if self.rows.iter().any(|(&doctor, row)| compared(doctor) && row.written_at > snapshot) {
             ctx.step("abort");
             return ctx.send(from, Message::Reply { committed: false });
         }
         ctx.step("commit");
         self.commits += 1;
-        self.rows.insert(from, Row { on_call, written: self.commits });
+        self.rows.insert(from, Row { on_call, written_at: self.commits });
         ctx.send(from, Message::Reply { committed: true });
     }
 }

@@ -3,7 +3,8 @@
 use super::*;
 
 impl Appearance for LamportMutex {
-    const LEARNT: &'static str = "Timestamps put all requests into one order that everybody sees, without any server.";
+    const TAKEAWAY: &'static str =
+        "Timestamps put all requests into one order that everybody sees, without any server.";
     const NEXT: &'static str = "ricart-agrawala";
     const CHARTED: &'static [&'static str] = &["queue"];
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Enter];
@@ -17,20 +18,20 @@ impl Appearance for LamportMutex {
         Role { name: self.state.label(), style }
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         super::words::tell(step)
     }
 
-    fn held(&self, _: &Own, _: &Self::Options) -> Option<Held> {
-        Some(Held::cells(self.queue.iter().map(|request| HeldCell::new(request.clock, request.process))))
+    fn holdings(&self, _: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
+        Some(Holdings::cells(self.queue.iter().map(|request| HeldCell::new(request.clock, request.process))))
     }
 
     fn summary(&self, processes: u16) -> ProcessSummary {
         let mut summary = ProcessSummary::default();
         if self.state == State::Wanted {
-            let of = processes - 1;
-            let have = of.saturating_sub(self.awaiting.len() as u16);
-            summary.pips.push(QuorumProgress { label: "later messages".to_owned(), have, of, enough: of });
+            let total = processes - 1;
+            let have = total.saturating_sub(self.awaiting.len() as u16);
+            summary.pips.push(QuorumProgress { label: "later messages".to_owned(), have, of: total, enough: total });
         }
         summary.notes.push(("clock", self.clock.to_value()));
         let cell = |request: &LamportTimestamp| LogCell {

@@ -16,10 +16,10 @@ mod words;
 pub use super::entry_order::EntryOrder as Ghost;
 pub use scenarios::scenarios;
 
-use super::mutex_client::{Request, State, Timer, stamps};
+use super::mutex_client::{Request, State, Timer, stamps_value};
 use crate::sim::prelude::*;
 
-/// State of a process, with the variables of the listing.
+/// State of a process, with the variables of the card's pseudocode.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Variables)]
 pub struct LamportMutex {
     state: State,
@@ -27,13 +27,13 @@ pub struct LamportMutex {
     /// The own request: the current one while wanted or held, else the last.
     stamp: Option<LamportTimestamp>,
     /// The request queue: all requests that are not released, the earliest first.
-    #[variable(with = stamps)]
+    #[variable(with = stamps_value)]
     queue: Set<LamportTimestamp>,
-    /// From whom no message has come that is later than the own request.
+    /// Processes that have not yet sent a message stamped later than the own request.
     awaiting: Set<ProcessId>,
 }
 
-/// Each with the timestamp of its sending.
+/// Messages, each with the timestamp of its sending.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Message)]
 pub enum Message {
     #[message("REQUEST", "REQ", Ask)]
@@ -54,10 +54,14 @@ pub enum Indication {
 
 #[derive(Clone, Copy, Debug, Options)]
 pub struct Options {
+    /// How long the critical section lasts, in microseconds.
     #[option(ms)]
     section: u64,
+    /// Variant: whoever is first in its own queue enters at once.
     own_queue_only: bool,
+    /// Variant: requests with equal clock values are all first.
     no_tiebreak: bool,
+    /// Variant: requests are put into the queue, and nobody answers them.
     no_ack: bool,
 }
 
@@ -72,7 +76,7 @@ impl Algorithm for LamportMutex {
 
     const CARD: Card = card::CARD;
     const HINTS: Hints = Hints {
-        random_reaches_state: false, // Nothing is drawn.
+        random_reaches_state: false, // Uses no random numbers.
         clients_see: Some(ClientObject { spec: SequentialSpec::Mutex, initial: None }),
         ..Hints::DEFAULT
     };
@@ -83,7 +87,7 @@ impl Algorithm for LamportMutex {
 
     fn on_message(&mut self, from: ProcessId, message: Message, ctx: &mut Context<'_, Self>) {
         let (Message::Request(theirs) | Message::Ack(theirs) | Message::Release(theirs)) = message;
-        self.receive(theirs, ctx);
+        self.merge_clock(theirs, ctx);
         match message {
             Message::Request(theirs) => self.upon_request(theirs, ctx),
             Message::Release(_) => self.upon_release(from, ctx),
@@ -104,7 +108,7 @@ impl Algorithm for LamportMutex {
     }
 
     fn refusal(&self, request: &Request) -> Option<&'static str> {
-        request.refused(self.state)
+        request.refusal_in(self.state)
     }
 
     fn properties() -> &'static [Property<Self>] {
@@ -113,11 +117,11 @@ impl Algorithm for LamportMutex {
 
     fn observe(ghost: &mut Ghost, _: ProcessId, _: &Self, indication: &Indication) {
         if let Indication::Enter(stamp) = indication {
-            ghost.enter(*stamp);
+            ghost.record_entry(*stamp);
         }
     }
 
-    /// Not who may ask: stamps are compared by their processes too.
+    /// Only processes that never ask to enter are interchangeable: identifiers break ties between stamps.
     fn is_interchangeable(_: &Options, _: ProcessId, asked: bool) -> bool {
         !asked
     }
@@ -181,8 +185,9 @@ impl LamportMutex {
         }
     }
 
-    /// Lamport's clock, upon any message.
-    fn receive(&mut self, theirs: LamportTimestamp, ctx: &mut Context<'_, Self>) {
+    /// Advances the Lamport clock upon any message, and stops awaiting a sender whose stamp is later than the own
+    /// request.
+    fn merge_clock(&mut self, theirs: LamportTimestamp, ctx: &mut Context<'_, Self>) {
         ctx.step("receive");
         self.clock = self.clock.max(theirs.clock) + 1;
         if self.stamp.is_some_and(|mine| theirs.clock > mine.clock) {

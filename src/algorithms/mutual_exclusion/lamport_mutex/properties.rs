@@ -1,28 +1,30 @@
 //! What Lamport's mutual exclusion promises.
 
 use super::{LamportMutex, State};
-use crate::algorithms::mutual_exclusion::mutex_client::two_inside;
+use crate::algorithms::mutual_exclusion::mutex_client::exclusion_violation;
 use crate::sim::prelude::*;
 
 pub fn all() -> &'static [Property<LamportMutex>] {
     const {
         &[
             Property::always("mutual exclusion", "At most one process is in the critical section.", mutual_exclusion)
-                .in_short("only one may be inside")
-                .reading(|view| Evidence::against(view, |a, b| a.state == State::Held && b.state == State::Held)),
+                .with_label("only one may be inside")
+                .with_evidence(|view| {
+                    Evidence::find_conflict(view, |a, b| a.state == State::Held && b.state == State::Held)
+                }),
             Property::always(
                 "entries in stamp order",
                 "The requests enter in the order of their stamps, ties broken by process.",
                 entries_in_stamp_order,
             )
-            .in_short("the smaller timestamp goes first"),
+            .with_label("the smaller timestamp goes first"),
             Property::eventually(
                 "every request enters",
                 "Whoever asks enters some day, if nobody crashes.",
                 every_request_enters,
             )
-            .in_short("whoever asks enters")
-            .within(everybody_once),
+            .with_label("whoever asks enters")
+            .within(entry_bound),
         ]
     }
 }
@@ -30,12 +32,12 @@ pub fn all() -> &'static [Property<LamportMutex>] {
 type Global<'a> = GlobalState<'a, LamportMutex>;
 
 /// A request is acknowledged after two delays. Before it, each of the others is inside at most once, and its RELEASE takes one.
-fn everybody_once(view: &Global<'_>, delay: u64) -> u64 {
+fn entry_bound(view: &Global<'_>, delay: u64) -> u64 {
     u64::from(view.count()) * (view.options().section + delay) + 2 * delay
 }
 
 fn mutual_exclusion(view: &Global<'_>) -> Option<Violation> {
-    two_inside(view, |process| process.state == State::Held)
+    exclusion_violation(view, |process| process.state == State::Held)
 }
 
 fn entries_in_stamp_order(view: &Global<'_>) -> Option<Violation> {

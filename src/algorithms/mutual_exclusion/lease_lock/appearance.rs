@@ -3,7 +3,7 @@
 use super::*;
 
 impl Appearance for LeaseLock {
-    const LEARNT: &'static str = "A lease may end without its client noticing, so the storage must check a number.";
+    const TAKEAWAY: &'static str = "A lease may end without its client noticing, so the storage must check a number.";
     const NEXT: &'static str = "work-queue";
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Decide];
 
@@ -22,7 +22,7 @@ impl Appearance for LeaseLock {
         Role { name, style }
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         super::words::tell(step)
     }
 
@@ -35,22 +35,22 @@ impl Appearance for LeaseLock {
         token.map(|number| Badge { letter: 'T', number })
     }
 
-    fn held(&self, _: &Own, _: &Options) -> Option<Held> {
+    fn holdings(&self, _: &LocalEnv, _: &Options) -> Option<Holdings> {
         Some(match self {
             Self::Service(service) => match service.lease {
-                Lease::None => Held::state("free"),
-                Lease::Of(client) => Held::state(format!("{client} has token {}", service.token)),
-                Lease::Unknown => Held::state("may be lent"),
+                Lease::None => Holdings::state("free"),
+                Lease::HeldBy(client) => Holdings::state(format!("{client} has token {}", service.token)),
+                Lease::Unknown => Holdings::state("may be lent"),
             },
             Self::Storage(storage) => {
-                Held::cells([HeldCell::new("file", storage.value), HeldCell::new("token", storage.greatest)])
+                Holdings::cells([HeldCell::new("file", storage.value), HeldCell::new("token", storage.greatest_token)])
             }
             Self::Client(client) => match client.state {
-                ClientState::Idle => Held::default(),
-                ClientState::Asking => Held::state("wants the lock"),
-                ClientState::Reading(token) => Held::state(format!("token {token}")),
-                ClientState::Working(token, value) => Held::result(format!("token {token}, has read"), value),
-                ClientState::Writing(token, value) => Held::result(format!("token {token}, writes"), value),
+                ClientState::Idle => Holdings::default(),
+                ClientState::Asking => Holdings::state("wants the lock"),
+                ClientState::Reading(token) => Holdings::state(format!("token {token}")),
+                ClientState::Working(token, value) => Holdings::result(format!("token {token}, has read"), value),
+                ClientState::Writing(token, value) => Holdings::result(format!("token {token}, writes"), value),
             },
         })
     }
@@ -59,12 +59,12 @@ impl Appearance for LeaseLock {
         let mut summary = ProcessSummary::default();
         match self {
             Self::Service(service) => {
-                summary.notes.push(("lock", service.lease.words()));
+                summary.notes.push(("lock", service.lease.display_value()));
                 summary.notes.push(("token", service.token.to_value()));
             }
             Self::Storage(storage) => {
                 summary.notes.push(("file", storage.value.to_value()));
-                summary.notes.push(("token", storage.greatest.to_value()));
+                summary.notes.push(("token", storage.greatest_token.to_value()));
             }
             Self::Client(client) => match client.state {
                 ClientState::Idle | ClientState::Asking | ClientState::Reading(_) => {}
@@ -77,10 +77,10 @@ impl Appearance for LeaseLock {
 }
 
 impl Lease {
-    fn words(self) -> Value {
+    fn display_value(self) -> Value {
         match self {
             Lease::None => Value::text("free"),
-            Lease::Of(client) => client.to_value(),
+            Lease::HeldBy(client) => client.to_value(),
             Lease::Unknown => Value::text("may be lent"),
         }
     }
@@ -112,7 +112,10 @@ impl Variables for LeaseLock {
     fn variables(&self) -> Vec<Variable> {
         match self {
             Self::Service(service) => {
-                vec![Variable::volatile("lock", service.lease.words()), Variable::durable("token", service.token)]
+                vec![
+                    Variable::volatile("lock", service.lease.display_value()),
+                    Variable::durable("token", service.token),
+                ]
             }
             Self::Storage(storage) => storage.variables(),
             Self::Client(client) => {
@@ -126,8 +129,8 @@ impl Variables for LeaseLock {
                     Variable::volatile("value", value.to_value()),
                     Variable::durable("last token", client.last_token),
                 ];
-                if client.until > Time::ZERO {
-                    variables.push(Variable::volatile("lease until", client.until.to_value()));
+                if client.lease_end > Time::ZERO {
+                    variables.push(Variable::volatile("lease until", client.lease_end.to_value()));
                 }
                 variables
             }

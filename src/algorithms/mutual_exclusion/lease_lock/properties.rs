@@ -6,24 +6,24 @@ use crate::sim::prelude::*;
 /// What the observer remembers.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Ghost {
-    /// To whom the lock is lent, a crash of the service or not.
-    lent: Option<ProcessId>,
+    /// Client that holds the lease, even if the service has forgotten it in a crash.
+    holder: Option<ProcessId>,
     /// The first two who had a lease at the same time.
-    both: Option<(ProcessId, ProcessId)>,
+    overlapping_holders: Option<(ProcessId, ProcessId)>,
     /// Number of updates that were answered as stored.
-    done: u32,
+    confirmed_updates: u32,
 }
 
 impl Ghost {
     pub(super) fn observe(&mut self, indication: &Indication) {
         match *indication {
             Indication::Lent { to, .. } => {
-                let other = self.lent.replace(to).filter(|other| *other != to);
-                self.both = self.both.or(other.map(|other| (other, to)));
+                let other = self.holder.replace(to).filter(|other| *other != to);
+                self.overlapping_holders = self.overlapping_holders.or(other.map(|other| (other, to)));
             }
-            Indication::Free | Indication::Expired => self.lent = None,
+            Indication::Free | Indication::Expired => self.holder = None,
             Indication::Refused(_) => {}
-            Indication::Done(_) => self.done += 1,
+            Indication::Done(_) => self.confirmed_updates += 1,
         }
     }
 }
@@ -36,21 +36,21 @@ pub fn all() -> &'static [Property<LeaseLock>] {
                 "Every update of which a client was told that it is stored counts in the file.",
                 no_update_is_lost,
             )
-            .in_short("no update is lost"),
+            .with_label("no update is lost"),
             Property::always(
                 "one lease at a time",
                 "The lock is lent to nobody while the lease of another one goes on.",
                 one_lease,
             )
-            .in_short("one lease at a time")
-            .reading(|view| Evidence::between(view.ghost().both)),
+            .with_label("one lease at a time")
+            .with_evidence(|view| Evidence::between(view.ghost().overlapping_holders)),
             Property::eventually(
                 "every update is done",
                 "Whoever wants to change the file does so some day, while the service and the storage are up.",
                 every_update_is_done,
             )
-            .in_short("every update is done")
-            .within(after_all_leases),
+            .with_label("every update is done")
+            .within(update_bound),
         ]
     }
 }
@@ -58,13 +58,13 @@ pub fn all() -> &'static [Property<LeaseLock>] {
 type Global<'a> = GlobalState<'a, LeaseLock>;
 
 /// At worst a lease has to run out before each client's update, and once more for one that has crashed.
-fn after_all_leases(view: &Global<'_>, delay: u64) -> u64 {
+fn update_bound(view: &Global<'_>, delay: u64) -> u64 {
     let options = view.options();
     u64::from(view.count() - 1) * (options.lease + options.work + 2 * options.retry + 8 * delay)
 }
 
 fn no_update_is_lost(view: &Global<'_>) -> Option<Violation> {
-    let done = view.ghost().done;
+    let done = view.ghost().confirmed_updates;
     if done == 0 {
         return None;
     }
@@ -77,7 +77,7 @@ fn no_update_is_lost(view: &Global<'_>) -> Option<Violation> {
 }
 
 fn one_lease(view: &Global<'_>) -> Option<Violation> {
-    let (first, second) = view.ghost().both?;
+    let (first, second) = view.ghost().overlapping_holders?;
     let sentence = format!("{SERVICE} lends the lock to {second} while the lease of {first} goes on");
     Some(Violation { process: Some(SERVICE), variable: "lock", sentence })
 }

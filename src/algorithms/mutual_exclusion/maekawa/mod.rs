@@ -16,10 +16,11 @@ mod words;
 pub use quorums::quorum_of;
 pub use scenarios::scenarios;
 
-use super::mutex_client::{Request, State, Timer, stamps};
+use super::mutex_client::{Request, State, Timer, stamps_value};
 use crate::sim::prelude::*;
 
-/// State of a process, with the variables of the listing: first those of its own request, then those of a member.
+/// State of a process, with the variables of the card's pseudocode: first those of its own request, then those of a
+/// member.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Variables)]
 pub struct Maekawa {
     state: State,
@@ -37,13 +38,13 @@ pub struct Maekawa {
     /// The request for which this process is locked as a member.
     lock: Option<LamportTimestamp>,
     /// The requests that wait for that lock, the earliest first.
-    #[variable(with = stamps)]
+    #[variable(with = stamps_value)]
     queue: Set<LamportTimestamp>,
     /// Whether this process has inquired after the lock, and not got it back.
     inquiring: bool,
 }
 
-/// Each names the request that it is about.
+/// Messages, each with the stamp of the request that it is about.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Message)]
 pub enum Message {
     #[message("REQUEST", "REQ", Ask)]
@@ -70,18 +71,22 @@ pub enum Indication {
 
 #[derive(Clone, Copy, Debug, Options)]
 pub struct Options {
+    /// How long the critical section lasts, in microseconds.
     #[option(ms)]
     section: u64,
-    /// As in documents before version 3.
+    /// Whether 13 processes use grid quorums instead of the paper's, as documents before version 3 require.
     #[option(with = thirteen_in_grid)]
     thirteen_in_grid: bool,
+    /// Variant: a member says LOCKED to every request at once.
     lock_for_all: bool,
+    /// Variant: a member waits until its lock is released.
     no_inquire: bool,
+    /// Variant: a request that is displaced from the head of the queue gets no FAILED, as in the paper of 1985.
     no_second_failed: bool,
 }
 
 fn thirteen_in_grid(settings: &PlanSettings<'_>) -> bool {
-    settings.processes() == 13 && settings.rules() < 3
+    settings.processes() == 13 && settings.rules_version() < 3
 }
 
 impl Algorithm for Maekawa {
@@ -95,7 +100,7 @@ impl Algorithm for Maekawa {
 
     const CARD: Card = card::CARD;
     const HINTS: Hints = Hints {
-        random_reaches_state: false, // Nothing is drawn.
+        random_reaches_state: false, // Uses no random numbers.
         clients_see: Some(ClientObject { spec: SequentialSpec::Mutex, initial: None }),
         ..Hints::DEFAULT
     };
@@ -103,7 +108,7 @@ impl Algorithm for Maekawa {
         &["thirteen processes have quorums of four, as in the paper, instead of a grid's of seven"];
 
     fn on_start(ctx: &mut Context<'_, Self>) -> Self {
-        let quorum = if ctx.options().thirteen_in_grid { quorums::in_grid } else { quorum_of };
+        let quorum = if ctx.options().thirteen_in_grid { quorums::grid_quorum } else { quorum_of };
         Maekawa {
             state: State::Released,
             clock: 0,
@@ -147,12 +152,13 @@ impl Algorithm for Maekawa {
     }
 
     fn refusal(&self, request: &Request) -> Option<&'static str> {
-        request.refused(self.state)
+        request.refusal_in(self.state)
     }
 
     fn idle_variant(id: &str, settings: &PlanSettings<'_>) -> Option<&'static str> {
-        let few = settings.processes() == 3 && id == "no-second-failed";
-        few.then_some("of three processes, only two ask the same member, so no third request displaces one that waits")
+        let is_idle = settings.processes() == 3 && id == "no-second-failed";
+        is_idle
+            .then_some("of three processes, only two ask the same member, so no third request displaces one that waits")
     }
 
     fn properties() -> &'static [Property<Self>] {
@@ -198,7 +204,8 @@ impl Maekawa {
         self.try_yield(ctx);
     }
 
-    /// Until it has failed somewhere, the request may still succeed, and the inquiry waits.
+    /// Yields the locks that were inquired after, once some member has answered FAILED. Until then the request may
+    /// still succeed.
     fn try_yield(&mut self, ctx: &mut Context<'_, Self>) {
         let Some(stamp) = self.stamp.filter(|_| !self.failed.is_empty() && !self.inquired.is_empty()) else { return };
         ctx.step("yield");

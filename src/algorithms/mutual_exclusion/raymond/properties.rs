@@ -1,7 +1,7 @@
 //! What Raymond's algorithm promises.
 
 use super::*;
-use crate::algorithms::mutual_exclusion::mutex_client::{two_inside, waiting_for_token};
+use crate::algorithms::mutual_exclusion::mutex_client::{exclusion_violation, token_wait_progress};
 
 type Global<'a> = GlobalState<'a, Raymond>;
 
@@ -9,39 +9,39 @@ pub fn all() -> &'static [Property<Raymond>] {
     const {
         &[
             Property::always("mutual exclusion", "At most one process is in the critical section.", mutual_exclusion)
-                .in_short("only one may be inside")
-                .reading(both_inside),
+                .with_label("only one may be inside")
+                .with_evidence(both_inside),
             Property::always(
                 "pointers lead to the token",
                 "All pointers lead to one place: the process that has the token, or the edge that it is crossing.",
                 pointers_lead_to_the_token,
             )
-            .in_short("all arrows lead to one token"),
+            .with_label("all arrows lead to one token"),
             Property::always("queued once", "No neighbour stands twice in a queue.", queued_once)
-                .in_short("one request for each neighbour"),
+                .with_label("one request for each neighbour"),
             Property::eventually(
                 "every request enters",
                 "Whoever asks enters some day, if nobody crashes.",
                 every_request_enters,
             )
-            .in_short("whoever asks enters")
-            .within(everybody_once),
+            .with_label("whoever asks enters")
+            .within(entry_bound),
         ]
     }
 }
 
 /// Time in which everybody enters once, if each request and the token cross the whole tree.
-fn everybody_once(view: &Global<'_>, delay: u64) -> u64 {
+fn entry_bound(view: &Global<'_>, delay: u64) -> u64 {
     let processes = u64::from(view.count());
     processes * (view.options().section + 2 * processes * delay)
 }
 
 fn both_inside(view: &Global<'_>) -> Evidence {
-    Evidence::against(view, |a, b| a.state == State::Held && b.state == State::Held)
+    Evidence::find_conflict(view, |a, b| a.state == State::Held && b.state == State::Held)
 }
 
 fn mutual_exclusion(view: &Global<'_>) -> Option<Violation> {
-    two_inside(view, |process| process.state == State::Held)
+    exclusion_violation(view, |process| process.state == State::Held)
 }
 
 /// Pointers in a tree end at a process that points to itself, or at two that point to each other, of whom the lower counts.
@@ -65,5 +65,5 @@ fn queued_once(view: &Global<'_>) -> Option<Violation> {
 }
 
 fn every_request_enters(view: &Global<'_>) -> LivenessProgress {
-    waiting_for_token(view, |process| process.state == State::Wanted)
+    token_wait_progress(view, |process| process.state == State::Wanted)
 }

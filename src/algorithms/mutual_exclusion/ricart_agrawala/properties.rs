@@ -1,27 +1,29 @@
 //! What Ricart and Agrawala's algorithm promises.
 
 use super::{RicartAgrawala, State};
-use crate::algorithms::mutual_exclusion::mutex_client::two_inside;
+use crate::algorithms::mutual_exclusion::mutex_client::exclusion_violation;
 use crate::sim::prelude::*;
 
 pub fn all() -> &'static [Property<RicartAgrawala>] {
     const {
         &[
             Property::always("mutual exclusion", "At most one process is in the critical section.", mutual_exclusion)
-                .in_short("only one may be inside")
-                .reading(|view| Evidence::against(view, |a, b| a.state == State::Held && b.state == State::Held)),
+                .with_label("only one may be inside")
+                .with_evidence(|view| {
+                    Evidence::find_conflict(view, |a, b| a.state == State::Held && b.state == State::Held)
+                }),
             Property::always(
                 "entries in stamp order",
                 "The requests enter in the order of their stamps, ties broken by process.",
                 entries_in_stamp_order,
             )
-            .in_short("the smaller timestamp goes first"),
+            .with_label("the smaller timestamp goes first"),
             Property::eventually(
                 "every request enters",
                 "Whoever asks enters some day, if nobody crashes.",
                 every_request_enters,
             )
-            .in_short("whoever asks enters"),
+            .with_label("whoever asks enters"),
         ]
     }
 }
@@ -29,7 +31,7 @@ pub fn all() -> &'static [Property<RicartAgrawala>] {
 type Global<'a> = GlobalState<'a, RicartAgrawala>;
 
 fn mutual_exclusion(view: &Global<'_>) -> Option<Violation> {
-    two_inside(view, |process| process.state == State::Held)
+    exclusion_violation(view, |process| process.state == State::Held)
 }
 
 fn entries_in_stamp_order(view: &Global<'_>) -> Option<Violation> {
@@ -45,8 +47,8 @@ fn every_request_enters(view: &Global<'_>) -> LivenessProgress {
     match waiting().next() {
         None => LivenessProgress::Reached,
         Some((id, process)) => {
-            let whom = process.awaiting.to_value();
-            LivenessProgress::NotYet(format!("{id} still waits for the permission of {whom}"))
+            let awaited = process.awaiting.to_value();
+            LivenessProgress::NotYet(format!("{id} still waits for the permission of {awaited}"))
         }
     }
 }

@@ -3,7 +3,7 @@
 use super::*;
 
 impl Appearance for TokenRingMutex {
-    const LEARNT: &'static str = "Whoever has the only token may enter; but if the token is lost, nobody can.";
+    const TAKEAWAY: &'static str = "Whoever has the only token may enter; but if the token is lost, nobody can.";
     const NEXT: &'static str = "suzuki-kasami";
     const IN_RING: bool = true;
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Enter];
@@ -17,13 +17,13 @@ impl Appearance for TokenRingMutex {
         Role { name: self.state.label(), style }
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         super::words::tell(step)
     }
 
     fn shape(view: &GlobalState<'_, Self>) -> Option<Shape> {
-        let here = |process| view.process(process).is_some_and(|state| state.token);
-        let label = |process| if here(process) { "token".to_owned() } else { String::new() };
+        let has_token = |process| view.process(process).is_some_and(|state| state.token);
+        let label = |process| if has_token(process) { "token".to_owned() } else { String::new() };
         Some(Shape::Ring(RingShape::one_way(view.count(), label)))
     }
 

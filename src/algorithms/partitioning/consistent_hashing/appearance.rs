@@ -3,7 +3,7 @@
 use super::*;
 
 impl Appearance for ConsistentHashing {
-    const LEARNT: &'static str = "When a node joins or leaves the ring, only the keys beside it have to move.";
+    const TAKEAWAY: &'static str = "When a node joins or leaves the ring, only the keys beside it have to move.";
     const NEXT: &'static str = "chord";
     const CHARTED: &'static [&'static str] = &["keys"];
 
@@ -15,17 +15,17 @@ impl Appearance for ConsistentHashing {
         }
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         super::words::tell(step)
     }
 
     fn summary(&self, _: u16) -> ProcessSummary {
         let tokens = self.ring.tokens().map(|token| (token.place, token.node)).collect();
-        let ring = KeyRing { places: PLACES, tokens, keys: self.keys.iter().copied().collect() };
+        let ring = KeyRing { places: RING_SIZE, tokens, keys: self.keys.iter().copied().collect() };
         let mut notes = vec![("keys", self.keys.to_value())];
-        let own = self.tokens();
-        if matches!(&own, Value::List(places) if places.len() <= 3) {
-            notes.push(("tokens", own)); // There is no room for many, and the ring shows them.
+        let own_tokens = self.own_tokens_value();
+        if matches!(&own_tokens, Value::List(places) if places.len() <= 3) {
+            notes.push(("tokens", own_tokens)); // There is no room for many, and the ring shows them.
         }
         ProcessSummary { ring: Some(ring), notes, ..ProcessSummary::default() }
     }
@@ -33,12 +33,15 @@ impl Appearance for ConsistentHashing {
     /// The tokens as whoever acted last knows them, and all keys.
     fn shape(view: &GlobalState<'_, Self>) -> Option<Shape> {
         let ring = &view.touched().or_else(|| view.live().next())?.1.ring;
-        let node =
-            |token: ring::Token| RingNode { process: token.node, place: token.place, label: token.place.to_string() };
+        let node = |token: ring::Token| RingNode {
+            process: token.node,
+            position: token.place,
+            label: token.place.to_string(),
+        };
         let keys = view.live().flat_map(|(owner, state)| state.keys.iter().map(move |key| (*key, owner)));
-        let key = |(place, owner)| RingKey { place, owner: Some(owner), sought: false };
+        let key = |(place, owner)| RingKey { position: place, owner: Some(owner), is_sought: false };
         Some(Shape::Ring(RingShape {
-            places: PLACES,
+            position_count: RING_SIZE,
             nodes: ring.tokens().map(node).collect(),
             keys: keys.map(key).collect(),
             ..RingShape::default()
@@ -54,15 +57,15 @@ impl Variables for ConsistentHashing {
     fn variables(&self) -> Vec<Variable> {
         vec![
             Variable::volatile("ring", self.ring.nodes().to_value()),
-            Variable::volatile("tokens", self.tokens()),
+            Variable::volatile("tokens", self.own_tokens_value()),
             Variable::volatile("keys", self.keys.to_value()),
         ]
     }
 }
 
 impl ConsistentHashing {
-    /// Places of this node's own tokens.
-    fn tokens(&self) -> Value {
+    /// Positions of this node's own tokens.
+    fn own_tokens_value(&self) -> Value {
         let own = self.ring.tokens().filter(|token| token.node == self.me);
         Value::List(own.map(|token| token.place.to_value()).collect())
     }

@@ -1,11 +1,14 @@
-//! The ring of keys: places from 0 to 359, clockwise, on which nodes have tokens.
+//! The ring of keys: positions from 0 to 359, clockwise, on which nodes have tokens.
 
 use crate::sim::prelude::*;
 
-/// Number of places: a place is an angle in degrees, from the top of the ring.
-pub const PLACES: u32 = 360;
+#[doc(hidden)]
+pub use crate::former::items::ring::*;
 
-/// Place of a node on the ring. A node has one or several.
+/// Number of positions. A position is an angle in degrees, from the top of the ring.
+pub const RING_SIZE: u32 = 360;
+
+/// Position of a node on the ring. A node has one or several.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub struct Token {
     pub place: u32,
@@ -17,15 +20,16 @@ pub struct Token {
 pub struct Ring(Set<Token>);
 
 impl Ring {
-    pub fn join(&mut self, node: ProcessId, places: impl IntoIterator<Item = u32>) {
-        self.0.extend(places.into_iter().map(|place| Token { place, node }));
+    pub fn join(&mut self, node: ProcessId, positions: impl IntoIterator<Item = u32>) {
+        self.0.extend(positions.into_iter().map(|place| Token { place, node }));
     }
 
     pub fn leave(&mut self, node: ProcessId) {
         self.0.retain(|token| token.node != node);
     }
 
-    /// Owner of a key: the node of the first token that is at its place or after it, clockwise. None on an empty ring.
+    /// Owner of a key: the node of the first token at the key's position or after it, clockwise. `None` on an empty
+    /// ring.
     pub fn owner(&self, key: u32) -> Option<ProcessId> {
         let next = self.0.iter().find(|token| token.place >= key);
         next.or(self.0.first()).map(|token| token.node)

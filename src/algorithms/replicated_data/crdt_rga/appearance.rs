@@ -5,7 +5,7 @@ use std::fmt;
 use super::*;
 
 impl Appearance for CrdtRga {
-    const LEARNT: &'static str =
+    const TAKEAWAY: &'static str =
         "If edits name letters and not positions, all get the same text in any order of arrival.";
     const NEXT: &'static str = "dynamo-quorum";
     const CHARTED: &'static [&'static str] = &["letters", "tombstones"];
@@ -14,17 +14,21 @@ impl Appearance for CrdtRga {
         Role { name: "replica", style: RoleStyle::Plain }
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         super::words::tell(step)
     }
 
     /// The letters with their timestamps; tombstones are dashed.
-    fn held(&self, _: &Own, _: &Options) -> Option<Held> {
+    fn holdings(&self, _: &LocalEnv, _: &Options) -> Option<Holdings> {
         let cell = |element: &Element| HeldCell {
             settled: !element.deleted,
-            ..HeldCell::new(stamp(element.id), element.label())
+            ..HeldCell::new(stamp_text(element.id), element.label())
         };
-        Some(if self.list.is_empty() { Held::state("no text") } else { Held::cells(self.list.iter().map(cell)) })
+        Some(if self.list.is_empty() {
+            Holdings::state("no text")
+        } else {
+            Holdings::cells(self.list.iter().map(cell))
+        })
     }
 
     fn summary(&self, _: u16) -> ProcessSummary {
@@ -49,10 +53,10 @@ impl Appearance for CrdtRga {
 
 impl Variables for CrdtRga {
     fn variables(&self) -> Vec<Variable> {
-        let element = |element: &Element| Value::text(format!("{}·{}", element.label(), stamp(element.id)));
+        let element = |element: &Element| Value::text(format!("{}·{}", element.label(), stamp_text(element.id)));
         let edit = |edit: &Edit| match *edit {
-            Edit::Insert { id, .. } => Value::text(format!("insert {}", stamp(id))),
-            Edit::Delete { id } => Value::text(format!("delete {}", stamp(id))),
+            Edit::Insert { id, .. } => Value::text(format!("insert {}", stamp_text(id))),
+            Edit::Delete { id } => Value::text(format!("delete {}", stamp_text(id))),
         };
         vec![
             Variable::volatile("text", Value::text(self.quoted_text())),
@@ -79,7 +83,7 @@ impl Element {
 }
 
 /// Timestamp in short: “2A” was made by A when its clock said 2.
-pub(super) fn stamp(id: LamportTimestamp) -> String {
+pub(super) fn stamp_text(id: LamportTimestamp) -> String {
     format!("{}{}", id.clock, id.process)
 }
 

@@ -23,11 +23,11 @@ pub use properties::Ghost;
 pub use scenarios::scenarios;
 pub use server::Server;
 
-use super::client::{Answer, BUSY, Client, Command, Parts, Request};
+use super::client::{Answer, BUSY, Client, Command, Request, Roles};
 use crate::algorithms::replication::client::impl_service_indication;
 use crate::sim::prelude::*;
 
-/// State of a process: it plays one part for good.
+/// State of a process, by its role, which only a crash changes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Chain {
     Server(Server),
@@ -41,7 +41,7 @@ pub enum Chain {
     Gone,
 }
 
-/// Server at one end of the chain, with the change of the chain that put it there.
+/// Server at one end of the chain; `since` is the number of the change of the chain that put it there.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct End {
     pub server: ProcessId,
@@ -54,7 +54,7 @@ pub enum Message {
     Request(#[field(each = Command::parts)] Command),
     #[message("UPDATE", "UPD", Payload)]
     Update {
-        /// The place of the command in the history, from 1.
+        /// Sequence number of the command in the history, from 1.
         seq: u32,
         #[field(each = Command::parts)]
         command: Command,
@@ -95,14 +95,18 @@ impl_service_indication!(Indication {
 
 #[derive(Clone, Copy, Debug, Options)]
 pub struct Options {
-    #[option(with = Parts::of)]
-    parts: Parts,
+    /// Which processes are servers, master and clients.
+    #[option(with = Roles::of)]
+    parts: Roles,
     #[option(ms)]
     period: u64,
     #[option(ms)]
     timeout: u64,
+    /// Variant: any server answers queries, and each client asks a server of its own.
     read_anywhere: bool,
+    /// Variant: a server does not send a new successor the updates that it lacks.
     no_resend: bool,
+    /// Variant: a new tail does not answer the updates in Sent.
     forget_sent: bool,
 }
 
@@ -117,20 +121,20 @@ impl Algorithm for Chain {
 
     const CARD: Card = card::CARD;
     const HINTS: Hints = Hints {
-        random_reaches_state: false, // Nothing is drawn.
+        random_reaches_state: false, // Uses no random numbers.
         clients_see: Some(ClientObject { spec: SequentialSpec::Register, initial: Some(0) }),
         ..Hints::DEFAULT
     };
 
     fn on_start(ctx: &mut Context<'_, Self>) -> Self {
-        let (me, parts) = (ctx.me(), ctx.options().parts);
-        if parts.servers().any(|server| server == me) {
+        let (me, roles) = (ctx.me(), ctx.options().parts);
+        if roles.servers().any(|server| server == me) {
             Chain::Server(Server::upon_start(ctx))
-        } else if me == parts.watcher() {
+        } else if me == roles.watcher() {
             Chain::Master(Master::upon_start(ctx))
         } else {
             let end = |server: Option<ProcessId>| End { server: server.unwrap_or(ProcessId(0)), since: 0 };
-            Chain::Client { client: Client::default(), head: end(None), tail: end(parts.servers().next_back()) }
+            Chain::Client { client: Client::default(), head: end(None), tail: end(roles.servers().next_back()) }
         }
     }
 
@@ -186,7 +190,7 @@ impl Algorithm for Chain {
             }
             Request::Read => {
                 ctx.step("ask-tail");
-                if ctx.options().read_anywhere { nearest(ctx) } else { tail.server }
+                if ctx.options().read_anywhere { nearest_server(ctx) } else { tail.server }
             }
         };
         ctx.send(to, Message::Request(command));
@@ -201,14 +205,14 @@ impl Algorithm for Chain {
     }
 
     fn unmet_assumption(settings: &PlanSettings<'_>) -> Option<&'static str> {
-        let arrives = settings.micros("period") + settings.longest_delay().unwrap_or(0);
-        (settings.micros("timeout") <= arrives)
+        let max_ping_gap = settings.micros("period") + settings.longest_delay().unwrap_or(0);
+        (settings.micros("timeout") <= max_ping_gap)
             .then_some("assumes a master that is never wrong about a crash; here it does not wait for the next PING")
     }
 
     fn idle_variant(id: &str, settings: &PlanSettings<'_>) -> Option<&'static str> {
-        let short = id == "no-resend" && Parts::of(settings).servers().count() < 3;
-        short.then_some("a chain of two has nobody in the middle")
+        let is_idle = id == "no-resend" && Roles::of(settings).servers().count() < 3;
+        is_idle.then_some("a chain of two has nobody in the middle")
     }
 
     fn properties() -> &'static [Property<Self>] {
@@ -222,22 +226,28 @@ impl Algorithm for Chain {
 
 const GONE: &str = "it has crashed, and takes no part any more";
 
-/// Each client has a server of its own, in turn.
-fn nearest(ctx: &Context<'_, Chain>) -> ProcessId {
-    let parts = ctx.options().parts;
-    let place = parts.clients().position(|client| client == ctx.me()).unwrap_or(0);
-    parts.servers().cycle().nth(place).unwrap_or(ctx.me())
+/// Server at which this client reads under the variant `read-anywhere`: clients are assigned round-robin.
+fn nearest_server(ctx: &Context<'_, Chain>) -> ProcessId {
+    let roles = ctx.options().parts;
+    let index = roles.clients().position(|client| client == ctx.me()).unwrap_or(0);
+    roles.servers().cycle().nth(index).unwrap_or(ctx.me())
 }
 
 /// Sends an unanswered request again, to the new end of the chain.
-fn upon_new_end(client: &Client, end: &mut End, new: End, asks: fn(&Request) -> bool, ctx: &mut Context<'_, Chain>) {
+fn upon_new_end(
+    client: &Client,
+    end: &mut End,
+    new: End,
+    goes_to_end: fn(&Request) -> bool,
+    ctx: &mut Context<'_, Chain>,
+) {
     if new.since <= end.since {
         return ctx.ignore("it knows a later one");
     }
     ctx.step("ask-again");
     let was = std::mem::replace(end, new);
     if let Some(command) = client.command(ctx.me())
-        && asks(&command.what)
+        && goes_to_end(&command.what)
         && was.server != new.server
     {
         ctx.send(new.server, Message::Request(command));

@@ -21,7 +21,7 @@ use crate::sim::prelude::*;
 /// A set of writes as a version vector: for each server, the number of its writes from the first on.
 pub type Writes = VectorClock;
 
-/// State of a process: it plays one part for good.
+/// State of a process, by its role, which never changes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum SessionGuarantees {
     Server(Server),
@@ -30,15 +30,17 @@ pub enum SessionGuarantees {
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Server {
+    /// The writes that this server has.
     has: Writes,
-    /// Operations that ask for more than it has, the first one first.
-    waiting: Vec<Waiting>,
+    /// Operations that need writes that it does not have yet, the oldest first.
+    waiting: Vec<WaitingOperation>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Waiting {
+pub struct WaitingOperation {
     client: ProcessId,
     operation: Operation,
+    /// The writes that the server must have before it may answer.
     needs: Writes,
 }
 
@@ -49,7 +51,7 @@ pub struct Client {
     /// The session's read vector and write vector.
     read: Writes,
     written: Writes,
-    open: Option<Operation>,
+    open_operation: Option<Operation>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Label)]
@@ -99,7 +101,7 @@ pub enum Request {
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Indication)]
 pub enum Indication {
-    /// Of a server.
+    /// A server has answered an operation; `has` is its set of writes afterwards.
     #[indication("serve", Note, "answers {client}")]
     Served { client: ProcessId, operation: Operation, has: Writes },
     #[indication("read", Deliver, "has read")]
@@ -112,11 +114,16 @@ pub enum Indication {
 pub struct Options {
     #[option(with = servers)]
     servers: u16,
+    /// After how long a server tells the others what it has, in microseconds.
     #[option(ms)]
     sync: u64,
+    /// Variant: a read does not wait for the client's own writes.
     no_read_your_writes: bool,
+    /// Variant: a read does not wait for what the client has read elsewhere.
     no_monotonic_reads: bool,
+    /// Variant: a write does not wait for what the client has read elsewhere.
     no_writes_follow_reads: bool,
+    /// Variant: a write does not wait for the client's earlier writes.
     no_monotonic_writes: bool,
 }
 
@@ -135,7 +142,7 @@ impl Algorithm for SessionGuarantees {
 
     const CARD: Card = card::CARD;
     const HINTS: Hints = Hints {
-        random_reaches_state: false, // Nothing is drawn.
+        random_reaches_state: false, // Uses no random numbers.
         ..Hints::DEFAULT
     };
 
@@ -147,7 +154,7 @@ impl Algorithm for SessionGuarantees {
             return SessionGuarantees::Server(Server { has: none, waiting: Vec::new() });
         }
         let server = ProcessId((me.0 - servers) % servers);
-        SessionGuarantees::Client(Client { server, read: none.clone(), written: none, open: None })
+        SessionGuarantees::Client(Client { server, read: none.clone(), written: none, open_operation: None })
     }
 
     fn on_message(&mut self, from: ProcessId, message: Message, ctx: &mut Context<'_, Self>) {
@@ -180,7 +187,7 @@ impl Algorithm for SessionGuarantees {
 
     fn refusal(&self, _: &Request) -> Option<&'static str> {
         match self {
-            Self::Client(client) => client.open.is_some().then_some("its last operation has not ended"),
+            Self::Client(client) => client.open_operation.is_some().then_some("its last operation has not ended"),
             Self::Server(_) => Some(ONLY_CLIENTS),
         }
     }
@@ -207,12 +214,12 @@ impl Client {
         match request {
             Request::Read => {
                 ctx.step("read");
-                self.open = Some(Operation::Read);
+                self.open_operation = Some(Operation::Read);
                 ctx.send(self.server, Message::Read { needs: self.needs(Operation::Read, ctx.options()) });
             }
             Request::Write => {
                 ctx.step("write");
-                self.open = Some(Operation::Write);
+                self.open_operation = Some(Operation::Write);
                 ctx.send(self.server, Message::Write { needs: self.needs(Operation::Write, ctx.options()) });
             }
             Request::Move => {
@@ -241,25 +248,25 @@ impl Client {
     fn upon_value(&mut self, has: &Writes, ctx: &mut Context<'_, SessionGuarantees>) {
         ctx.step("value");
         self.read.merge(has);
-        self.open = None;
+        self.open_operation = None;
         ctx.indicate(Indication::Read);
     }
 
     fn upon_done(&mut self, from: ProcessId, number: u32, ctx: &mut Context<'_, SessionGuarantees>) {
         ctx.step("done");
-        self.written.merge(&one_write(from, number, ctx.options().servers));
-        self.open = None;
+        self.written.merge(&writes_up_to(from, number, ctx.options().servers));
+        self.open_operation = None;
         ctx.indicate(Indication::Written);
     }
 }
 
-/// Whether all these writes are there.
+/// Whether `has` includes all writes of `needs`.
 fn covers(has: &Writes, needs: &Writes) -> bool {
     needs <= has
 }
 
 /// The write with this number at this server, and those before it there.
-fn one_write(server: ProcessId, number: u32, servers: u16) -> Writes {
+fn writes_up_to(server: ProcessId, number: u32, servers: u16) -> Writes {
     VectorClock(ProcessId::all(servers).map(|other| if other == server { number } else { 0 }).collect())
 }
 
@@ -275,7 +282,7 @@ impl Server {
             return self.serve(client, operation, ctx);
         }
         ctx.step("wait");
-        self.waiting.push(Waiting { client, operation, needs });
+        self.waiting.push(WaitingOperation { client, operation, needs });
     }
 
     fn serve(&mut self, client: ProcessId, operation: Operation, ctx: &mut Context<'_, SessionGuarantees>) {
@@ -294,7 +301,7 @@ impl Server {
     fn upon_sync(&mut self, has: &Writes, ctx: &mut Context<'_, SessionGuarantees>) {
         ctx.step("merge");
         self.has.merge(has);
-        for Waiting { client, operation, needs } in std::mem::take(&mut self.waiting) {
+        for WaitingOperation { client, operation, needs } in std::mem::take(&mut self.waiting) {
             self.upon_operation(client, operation, needs, ctx);
         }
     }

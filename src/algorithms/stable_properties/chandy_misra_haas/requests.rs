@@ -14,8 +14,8 @@ const fn offer(name: &'static str) -> RequestKind {
     RequestKind { name, argument: None }
 }
 
-/// One offer for each process, because a button says more than a number; so at most ten take part. Scripts name an offer by its
-/// place, so the probe stands where it stood when there were six.
+/// One kind of request for each process, so that each has its own button; at most ten take part. Stored scripts name a
+/// request by its index, so the order must not change.
 impl sim::Request for Request {
     const OFFERS: &'static [RequestKind] = &[
         offer("wait for A"),
@@ -33,26 +33,27 @@ impl sim::Request for Request {
 
     fn from_offer(offer: u8, _: u32) -> Option<Self> {
         match Self::receiver(offer) {
-            None => (offer == PROBE).then_some(Request::Probe),
-            whom => whom.map(Request::Need),
+            None => (offer == PROBE_INDEX).then_some(Request::Probe),
+            holder => holder.map(Request::Need),
         }
     }
 
     fn receiver(offer: u8) -> Option<ProcessId> {
-        let whom = if offer < PROBE { offer } else { offer - 1 };
-        (offer != PROBE && usize::from(offer) < Self::OFFERS.len()).then_some(ProcessId(u16::from(whom)))
+        let holder = if offer < PROBE_INDEX { offer } else { offer - 1 };
+        (offer != PROBE_INDEX && usize::from(offer) < Self::OFFERS.len()).then_some(ProcessId(u16::from(holder)))
     }
 }
 
-/// Place of the probe among the offers. That of a wait is the number of the process, or after the probe one more.
-const PROBE: u8 = 6;
+/// Index of the probe among the kinds of request. The index of a wait is the number of its process, plus 1 if it comes
+/// after the probe.
+const PROBE_INDEX: u8 = 6;
 
 /// For scripts: offer and argument.
 impl From<Request> for (u8, u32) {
     fn from(request: Request) -> (u8, u32) {
         match request {
-            Request::Need(whom) => (whom.0 as u8 + u8::from(whom.0 as u8 >= PROBE), 0),
-            Request::Probe => (PROBE, 0),
+            Request::Need(holder) => (holder.0 as u8 + u8::from(holder.0 as u8 >= PROBE_INDEX), 0),
+            Request::Probe => (PROBE_INDEX, 0),
         }
     }
 }

@@ -17,7 +17,7 @@ use crate::sim::prelude::*;
 /// Root of the tree: the process that begins the computation.
 pub const ROOT: ProcessId = A;
 
-/// State of a process, with the variables of the listing.
+/// State of a process, with the variables of the card's pseudocode.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Variables)]
 pub struct DijkstraScholten {
     /// Tasks that it has to do, by their size.
@@ -28,13 +28,13 @@ pub struct DijkstraScholten {
     parent: Option<ProcessId>,
     /// D: messages of its own that have no signal yet.
     deficit: u32,
-    /// The root's: it has announced the end.
+    /// At the root: whether it has announced termination.
     announced: bool,
     /// For observers: how many messages of the computation it has sent and received.
     #[variable(skip)]
-    sent: Aside<u32>,
+    sent: Unhashed<u32>,
     #[variable(skip)]
-    received: Aside<u32>,
+    received: Unhashed<u32>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Message)]
@@ -73,11 +73,14 @@ pub enum Indication {
 
 #[derive(Clone, Copy, Debug, Options)]
 pub struct Options {
+    /// How long a task takes, in microseconds.
     #[option(ms)]
     work: u64,
     /// To how many others a process passes on what is left of a task.
     spread: u32,
+    /// Variant: every message gets its signal at once.
     signal_at_once: bool,
+    /// Variant: the root announces the end as soon as it has no work itself.
     ignore_deficit: bool,
 }
 
@@ -125,7 +128,7 @@ impl Algorithm for DijkstraScholten {
         ctx.step("begin");
         ctx.indicate(Indication::Begun);
         (self.engaged, self.announced) = (true, false);
-        self.take(tasks, ctx);
+        self.enqueue_task(tasks, ctx);
     }
 
     fn properties() -> &'static [Property<Self>] {
@@ -134,7 +137,7 @@ impl Algorithm for DijkstraScholten {
 }
 
 impl DijkstraScholten {
-    fn take(&mut self, size: u32, ctx: &mut Ctx<'_>) {
+    fn enqueue_task(&mut self, size: u32, ctx: &mut Ctx<'_>) {
         self.tasks.push(size);
         if self.tasks.len() == 1 {
             ctx.set_timer(Timer::WorkDue, ctx.options().work);
@@ -152,7 +155,7 @@ impl DijkstraScholten {
             ctx.indicate(Indication::Engaged(from));
         }
         self.engaged = true;
-        self.take(size, ctx);
+        self.enqueue_task(size, ctx);
     }
 
     /// Does the first of its tasks, and passes on what is left of it.
@@ -176,8 +179,8 @@ impl DijkstraScholten {
     }
 
     fn leave_if_idle(&mut self, ctx: &mut Ctx<'_>) {
-        let careless = ctx.options().ignore_deficit && ctx.me() == ROOT;
-        if !self.engaged || !self.tasks.is_empty() || (self.deficit > 0 && !careless) {
+        let ignores_deficit = ctx.options().ignore_deficit && ctx.me() == ROOT;
+        if !self.engaged || !self.tasks.is_empty() || (self.deficit > 0 && !ignores_deficit) {
             return;
         }
         self.engaged = false;

@@ -2,22 +2,22 @@
 
 use super::*;
 
-/// Sentence for a step; none where general words do.
-pub fn tell(step: &ToldStep<'_, HybridClock>) -> Option<String> {
-    let (me, is) = (step.me, step.after);
-    let (stamp, Stamp { l, c }) = (is.stamp, is.stamp);
+/// Sentence that describes a step; `None` where the generic description is enough.
+pub fn tell(step: &StepView<'_, HybridClock>) -> Option<String> {
+    let (me, after) = (step.me, step.after);
+    let (stamp, Stamp { l, c }) = (after.stamp, after.stamp);
     if let StepCause::Recovery = step.cause {
         return Some(format!("{me} is back, and goes on from {stamp}: that was on its disk."));
     }
     let Stamp { l: before, c: count } = step.before?.stamp;
     Some(match step.cause {
-        StepCause::Message { from, message } if step.did("reject") => {
+        StepCause::Message { from, message } if step.ran_line("reject") => {
             let theirs = message.stamp.l;
             format!("{from}’s message says {theirs}, further ahead than right clocks can differ: {me} drops it.")
         }
-        _ if step.ignored().is_some() => format!("{me} has no link to that process: nothing is sent."),
+        _ if step.ignore_reason().is_some() => format!("{me} has no link to that process: nothing is sent."),
         StepCause::Message { from, message } => {
-            let (theirs, pt) = (message.stamp.l, is.pt?);
+            let (theirs, pt) = (message.stamp.l, after.pt?);
             let says = format!("{from}’s message says {theirs}");
             match theirs {
                 _ if l < theirs.max(before) => {
@@ -36,7 +36,7 @@ pub fn tell(step: &ToldStep<'_, HybridClock>) -> Option<String> {
             }
         }
         StepCause::Request(request) => {
-            let pt = is.pt?;
+            let pt = after.pt?;
             let sends = match request {
                 Request::Send(to) => Some(format!("sends {stamp} to {to}")),
                 Request::Local => None,

@@ -13,11 +13,11 @@ mod words;
 pub use super::clock_client::Request;
 pub use scenarios::scenarios;
 
-use super::clock_client::{LocalEvent, Stamped};
+use super::clock_client::{ClockEvent, Stamped};
 use super::history::ClockHistory;
 use crate::sim::prelude::*;
 
-/// State of a process, with the variables of the listing.
+/// State of a process, with the variables of the card's pseudocode.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Variables)]
 pub struct LamportClock {
     /// L: the stamp of the last event.
@@ -32,7 +32,7 @@ pub struct LamportClock {
     others: Set<ProcessId>,
 }
 
-/// A message of the application. The number is its name for the observer; nobody else reads it.
+/// A message of the application. `number` counts the messages of the sender; only the observer reads it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Message)]
 #[message("MESSAGE", "m", Payload)]
 pub struct Message {
@@ -52,10 +52,15 @@ pub struct Stable {
 
 #[derive(Clone, Copy, Debug, Options)]
 pub struct Options {
+    /// How far A's clock moves at each event.
     first_step: u64,
+    /// How much further each process's clock moves than that of the one before.
     step_growth: u64,
+    /// Variant: a receipt ignores the stamp of the message.
     no_max: bool,
+    /// Variant: a receipt sets the clock to the message's stamp, without adding 1.
     no_plus_one: bool,
+    /// Variant: after a crash the clock begins at 0 again.
     volatile_clock: bool,
 }
 
@@ -90,7 +95,7 @@ impl Algorithm for LamportClock {
             self.overruled = Some(self.clock);
             self.clock = if no_plus_one { message.stamp } else { message.stamp + 1 };
         }
-        self.stamp(LocalEvent::Received(from, message.number), ctx);
+        self.stamp_event(ClockEvent::Received(from, message.number), ctx);
     }
 
     fn on_request(&mut self, request: Request, ctx: &mut Context<'_, Self>) {
@@ -118,14 +123,14 @@ impl LamportClock {
     fn upon_local(&mut self, ctx: &mut Context<'_, Self>) {
         ctx.step("local");
         self.tick(ctx);
-        self.stamp(LocalEvent::Local, ctx);
+        self.stamp_event(ClockEvent::Local, ctx);
     }
 
     fn upon_send(&mut self, to: ProcessId, ctx: &mut Context<'_, Self>) {
         ctx.step("send");
         self.tick(ctx);
         self.sent += 1;
-        self.stamp(LocalEvent::Sent(self.sent), ctx);
+        self.stamp_event(ClockEvent::Sent(self.sent), ctx);
         ctx.send(to, Message { number: self.sent, stamp: self.clock });
     }
 
@@ -137,13 +142,13 @@ impl LamportClock {
     }
 
     /// The clock's reading is the event's stamp. It is on disk before anybody learns of it.
-    fn stamp(&mut self, happening: LocalEvent, ctx: &mut Context<'_, Self>) {
+    fn stamp_event(&mut self, event: ClockEvent, ctx: &mut Context<'_, Self>) {
         let stable = Stable { clock: self.clock, sent: self.sent };
-        ctx.store_and_indicate(stable, [Stamped { happening, stamp: self.clock }]);
+        ctx.store_and_indicate(stable, [Stamped { happening: event, stamp: self.clock }]);
     }
 }
 
 /// The stamp as the total order has it: ties are broken by process.
-fn in_total_order(clock: u64, process: ProcessId) -> Value {
+fn stamp_value(clock: u64, process: ProcessId) -> Value {
     Value::Stamp { clock, process }
 }

@@ -1,18 +1,18 @@
 //! Steps of NTP’s offset in words, for somebody who watches a run.
 
 use super::*;
-use crate::algorithms::time::words::apart;
+use crate::algorithms::time::words::offset_text;
 use crate::algorithms::words::names_or;
 
-/// Sentence for a step; none where general words do.
-pub fn tell(step: &ToldStep<'_, NtpOffset>) -> Option<String> {
+/// Sentence that describes a step; `None` where the generic description is enough.
+pub fn tell(step: &StepView<'_, NtpOffset>) -> Option<String> {
     let me = step.me;
     let replied = step.sent().find_map(|(_, message)| match message {
         Message::NtpReply { t2, t3, .. } => Some((*t2, *t3)),
         Message::Ntp { .. } => None,
     });
     Some(match &step.cause {
-        StepCause::Request(_) if step.ignored().is_some() => {
+        StepCause::Request(_) if step.ignore_reason().is_some() => {
             format!("{me} is a server, and asks nobody for the time.")
         }
         StepCause::Message { from, message: Message::Ntp { .. } } => {
@@ -30,11 +30,11 @@ pub fn tell(step: &ToldStep<'_, NtpOffset>) -> Option<String> {
             let (t2, t3) = replied?;
             format!("{me} is ready, and replies with both times: question at {t2}, reply at {t3}.")
         }
-        StepCause::Message { .. } if step.did("discard") => {
+        StepCause::Message { .. } if step.ran_line("discard") => {
             format!("{me} is not waiting for this reply any more: {me} does not use it.")
         }
-        StepCause::Message { from, .. } => sampled(step, *from)?,
-        _ if step.did("poll") => {
+        StepCause::Message { from, .. } => tell_sample(step, *from)?,
+        _ if step.ran_line("poll") => {
             let servers = names_or(step.sent().map(|(to, _)| to), "all others");
             let own = step.sent().find_map(|(_, message)| match message {
                 Message::Ntp { t1 } => Some(*t1),
@@ -47,14 +47,14 @@ pub fn tell(step: &ToldStep<'_, NtpOffset>) -> Option<String> {
 }
 
 /// What a reply says of the time.
-fn sampled(step: &ToldStep<'_, NtpOffset>, from: ProcessId) -> Option<String> {
-    let (me, is) = (step.me, step.after);
-    let samples = &is.servers.get(&from)?.samples;
+fn tell_sample(step: &StepView<'_, NtpOffset>, from: ProcessId) -> Option<String> {
+    let (me, after) = (step.me, step.after);
+    let samples = &after.servers.get(&from)?.samples;
     let Sample { offset, delay, .. } = *samples.last()?;
     let best = samples.iter().map(|sample| sample.delay).min()?;
-    let (seems, half) = (format!("{from} seems {}", apart(offset, me)), Time(delay.div_ceil(2)));
-    let is_alone = is.servers.iter().all(|(server, known)| *server == from || known.samples.is_empty());
-    Some(match is.offset {
+    let (seems, half) = (format!("{from} seems {}", offset_text(offset, me)), Time(delay.div_ceil(2)));
+    let is_alone = after.servers.iter().all(|(server, known)| *server == from || known.samples.is_empty());
+    Some(match after.offset {
         None => format!("{seems}, and no majority of the servers agrees: {me} cannot tell the time."),
         Some(_) if best < delay => {
             format!(

@@ -3,25 +3,25 @@
 use super::*;
 
 impl Appearance for VectorClocks {
-    const LEARNT: &'static str = "Two vectors show whether one event could have led to the other, or neither could.";
+    const TAKEAWAY: &'static str = "Two vectors show whether one event could have led to the other, or neither could.";
     const NEXT: &'static str = "causal-broadcast";
     const CLOCK: Option<ClockKind> = Some(ClockKind::Vector);
 
     fn role(&self) -> Role {
-        if self.news.is_empty() {
+        if self.raised_entries.is_empty() {
             Role { name: "nothing new", style: RoleStyle::Plain }
         } else {
             Role { name: "has news", style: RoleStyle::Informed }
         }
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         super::words::tell(step)
     }
 
-    /// One column for each entry; tinted what the last message has raised.
+    /// One column for each entry. Those that the last message raised are tinted.
     fn summary(&self, processes: u16) -> ProcessSummary {
-        let count = |(process, &number)| VectorEntry { number, news: self.news.contains(&process) };
+        let count = |(process, &number)| VectorEntry { number, news: self.raised_entries.contains(&process) };
         let vector = ProcessId::all(processes).zip(self.vector.0.0.iter()).map(count).collect();
         ProcessSummary { vector, ..ProcessSummary::default() }
     }

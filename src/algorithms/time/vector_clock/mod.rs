@@ -15,11 +15,11 @@ pub use scenarios::scenarios;
 
 use std::fmt;
 
-use super::clock_client::{LocalEvent, Stamped};
+use super::clock_client::{ClockEvent, Stamped};
 use super::history::ClockHistory;
 use crate::sim::prelude::*;
 
-/// State of a process, with the variables of the listing.
+/// State of a process, with the variables of the card's pseudocode.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Variables)]
 pub struct VectorClocks {
     /// V: of each process, how many of its events are known here.
@@ -27,9 +27,9 @@ pub struct VectorClocks {
     vector: Vector,
     /// Number of its latest message.
     sent: u32,
-    /// Of whom the message that came last told something new.
+    /// Processes whose entries the last received message raised.
     #[variable(name = "news of")]
-    news: Set<ProcessId>,
+    raised_entries: Set<ProcessId>,
     #[variable(skip)]
     others: Set<ProcessId>,
 }
@@ -38,7 +38,7 @@ pub struct VectorClocks {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Vector(pub VectorClock);
 
-/// A message of the application. The number is its name for the observer; nobody else reads it.
+/// A message of the application. `number` counts the messages of the sender; only the observer reads it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Message)]
 #[message("MESSAGE", "m", Payload)]
 pub struct Message {
@@ -50,8 +50,11 @@ pub struct Message {
 
 #[derive(Clone, Copy, Debug, Options)]
 pub struct Options {
+    /// Variant: a receipt merges the vectors, but does not count as an event.
     merge_only: bool,
+    /// Variant: the sender's vector replaces the receiver's, which forgets its own past.
     overwrite: bool,
+    /// Variant: a receipt is counted in the sender's entry.
     wrong_index: bool,
 }
 
@@ -68,14 +71,14 @@ impl Algorithm for VectorClocks {
 
     fn on_start(ctx: &mut Context<'_, Self>) -> Self {
         let vector = Vector(VectorClock::new(ctx.count()));
-        VectorClocks { vector, sent: 0, news: Set::new(), others: ctx.others().collect() }
+        VectorClocks { vector, sent: 0, raised_entries: Set::new(), others: ctx.others().collect() }
     }
 
     fn on_message(&mut self, from: ProcessId, message: Message, ctx: &mut Context<'_, Self>) {
         ctx.step("receive");
         let Options { merge_only, overwrite, wrong_index } = *ctx.options();
         let theirs = &message.vector.0;
-        self.news = ctx.all().filter(|q| theirs.0[q.index()] > self.vector.0.0[q.index()]).collect();
+        self.raised_entries = ctx.all().filter(|q| theirs.0[q.index()] > self.vector.0.0[q.index()]).collect();
         if overwrite {
             self.vector = message.vector;
         } else {
@@ -84,7 +87,7 @@ impl Algorithm for VectorClocks {
         if !merge_only {
             self.vector.0.tick(if wrong_index { from } else { ctx.me() });
         }
-        self.stamp(LocalEvent::Received(from, message.number), ctx);
+        self.stamp_event(ClockEvent::Received(from, message.number), ctx);
     }
 
     fn on_request(&mut self, request: Request, ctx: &mut Context<'_, Self>) {
@@ -117,25 +120,25 @@ impl VectorClocks {
     fn upon_local(&mut self, ctx: &mut Context<'_, Self>) {
         ctx.step("local");
         self.tick(ctx);
-        self.stamp(LocalEvent::Local, ctx);
+        self.stamp_event(ClockEvent::Local, ctx);
     }
 
     fn upon_send(&mut self, to: ProcessId, ctx: &mut Context<'_, Self>) {
         ctx.step("send");
         self.tick(ctx);
         self.sent += 1;
-        self.stamp(LocalEvent::Sent(self.sent), ctx);
+        self.stamp_event(ClockEvent::Sent(self.sent), ctx);
         ctx.send(to, Message { number: self.sent, vector: self.vector.clone() });
     }
 
     fn tick(&mut self, ctx: &Context<'_, Self>) {
         self.vector.0.tick(ctx.me());
-        self.news.clear();
+        self.raised_entries.clear();
     }
 
     /// The vector is the event's stamp.
-    fn stamp(&mut self, happening: LocalEvent, ctx: &mut Context<'_, Self>) {
-        ctx.indicate(Stamped { happening, stamp: self.vector.clone() });
+    fn stamp_event(&mut self, event: ClockEvent, ctx: &mut Context<'_, Self>) {
+        ctx.indicate(Stamped { happening: event, stamp: self.vector.clone() });
     }
 }
 

@@ -12,19 +12,19 @@ pub fn all() -> &'static [Property<VectorClocks>] {
                 "e happened before f if and only if V(e) < V(f).",
                 exactly_happened_before,
             )
-            .in_short("numbers show what led to what"),
+            .with_label("numbers show what led to what"),
             Property::always(
                 "own entry counts own events",
                 "In a stamp of process i, entry i is the number of events that i has had.",
                 own_entry_counts,
             )
-            .in_short("each counts all its own events"),
+            .with_label("each counts all its own events"),
             Property::always(
                 "nobody knows more of me than I do",
                 "Entry i of no process's vector is greater than entry i of process i's own.",
                 nobody_knows_more,
             )
-            .in_short("each knows its own events best"),
+            .with_label("each knows its own events best"),
         ]
     }
 }
@@ -40,8 +40,8 @@ fn violation(process: ProcessId, sentence: String) -> Option<Violation> {
 fn exactly_happened_before(view: &Global<'_>) -> Option<Violation> {
     let history = view.ghost();
     let latest = history.latest()?;
-    let says = |earlier: &StampedEvent<'_, Vector>| earlier.stamp.happened_before(latest.stamp);
-    if let Some(before) = history.before().find(|before| !says(before)) {
+    let is_smaller = |earlier: &StampedEvent<'_, Vector>| earlier.stamp.happened_before(latest.stamp);
+    if let Some(before) = history.causal_predecessors().find(|before| !is_smaller(before)) {
         let StampedEvent { process, number, stamp } = before;
         let sentence = format!(
             "event {number} of {process} happened before event {} of {}, but {stamp} is not smaller than {}",
@@ -50,7 +50,7 @@ fn exactly_happened_before(view: &Global<'_>) -> Option<Violation> {
         return violation(latest.process, sentence);
     }
     let backwards = || history.last_of_others().find(|other| latest.stamp.happened_before(other.stamp));
-    let StampedEvent { process, number, stamp } = history.first_beside().find(says).or_else(backwards)?;
+    let StampedEvent { process, number, stamp } = history.first_concurrent().find(is_smaller).or_else(backwards)?;
     let sentence = format!(
         "event {number} of {process} and event {} of {} are concurrent, but {stamp} and {} are ordered",
         latest.number, latest.process, latest.stamp
@@ -69,12 +69,12 @@ fn own_entry_counts(view: &Global<'_>) -> Option<Violation> {
 
 fn nobody_knows_more(view: &Global<'_>) -> Option<Violation> {
     for (owner, own) in view.live() {
-        let of = owner.index();
-        let more = |other: &VectorClocks| other.vector.0.0[of] > own.vector.0.0[of];
-        if let Some((knows, other)) = view.live().find(|(_, other)| more(other)) {
-            let (theirs, mine) = (other.vector.0.0[of], own.vector.0.0[of]);
-            let sentence = format!("{knows} counts {theirs} events of {owner}, and {owner} itself counts {mine}");
-            return violation(knows, sentence);
+        let index = owner.index();
+        let knows_more = |other: &VectorClocks| other.vector.0.0[index] > own.vector.0.0[index];
+        if let Some((other_id, other)) = view.live().find(|(_, other)| knows_more(other)) {
+            let (theirs, mine) = (other.vector.0.0[index], own.vector.0.0[index]);
+            let sentence = format!("{other_id} counts {theirs} events of {owner}, and {owner} itself counts {mine}");
+            return violation(other_id, sentence);
         }
     }
     None

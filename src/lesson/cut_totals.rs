@@ -1,0 +1,74 @@
+//! Sums over a cut, such as money: in each process, and on the way.
+
+use serde::{Deserialize, Serialize};
+
+use crate::causality::Frontier;
+use crate::model::{ProcessId, Value};
+use crate::sim::PendingEvent;
+use crate::trace::{NEVER, Recording};
+
+/// Quantity that processes hold in a variable and messages carry in a field.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Tally {
+    /// Of a process, by the name that the inspector shows.
+    pub variable: String,
+    /// Of a message.
+    pub field: String,
+    /// Name of what is counted: “coins”.
+    pub of: String,
+}
+
+/// Sum over one cut.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct CutTotals {
+    pub processes: Vec<i64>,
+    /// Sent inside the cut, and not received there.
+    pub on_the_way: i64,
+}
+
+impl CutTotals {
+    pub fn sum(&self) -> i64 {
+        self.processes.iter().sum::<i64>() + self.on_the_way
+    }
+}
+
+impl Tally {
+    /// Sums the quantity over a cut. An inconsistent cut gives a wrong total, which is what a lesson wants to show.
+    pub fn count(&self, run: &Recording, cut: &Frontier) -> CutTotals {
+        let history = run.causal_order();
+        let last = |process| history.nth_of(process, cut.of(process)).map_or(0, |point| point.event);
+        let in_cut = |process: ProcessId, event: u32| event <= last(process);
+        let balance = |process| {
+            let world = run.world_at(last(process));
+            let state = world.host(process).and_then(|host| host.state.clone());
+            let variables = state.map(|state| run.algorithm().variables(&*state)).unwrap_or_default();
+            let found = variables.into_iter().find(|variable| variable.name == self.variable);
+            found.map_or(0, |variable| number(&variable.value))
+        };
+        let newest = ProcessId::all(cut.0.len() as u16).map(last).max().unwrap_or(0);
+        let in_flight = run.sent_between(0, newest).filter(|serial| {
+            run.message(*serial).is_some_and(|message| {
+                let received = message.ended != NEVER && in_cut(message.id.to, message.ended);
+                in_cut(message.id.from, message.sent) && !received
+            })
+        });
+        let on_the_way = in_flight.map(|serial| self.amount_in_message(run, serial)).sum();
+        CutTotals { processes: ProcessId::all(cut.0.len() as u16).map(balance).collect(), on_the_way }
+    }
+
+    fn amount_in_message(&self, run: &Recording, serial: u32) -> i64 {
+        let Some(sent) = run.message(serial).map(|message| message.sent) else { return 0 };
+        let world = run.world_at(sent);
+        let payload = world.pending().iter().find_map(|pending| match &pending.what {
+            PendingEvent::Message(message) if message.serial == serial => Some(message.payload.clone()),
+            _ => None,
+        });
+        let fields = payload.map(|payload| run.algorithm().fields(&*payload)).unwrap_or_default();
+        fields.iter().find(|(name, _)| *name == self.field).map_or(0, |(_, value)| number(value))
+    }
+}
+
+fn number(value: &Value) -> i64 {
+    if let Value::Number(number) = value { *number } else { 0 }
+}

@@ -1,0 +1,101 @@
+//! Work of a person in one step, and its grading by the run.
+
+use serde::{Deserialize, Serialize};
+
+use super::beat::{Beat, Exercise};
+use super::setup::{Setup, StartedRun};
+use super::task::{Goal, Task, TaskStatus};
+use crate::question::{GivenAnswer, Question, Questions};
+use crate::trace::{Decision, Recording};
+
+/// Greatest number of acts in the solution of a task.
+pub(super) const MAX_DECISIONS: usize = 64;
+
+/// Work in one step. Links and the browser's storage hold it; whether it is right, the run decides.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Work {
+    Answer(GivenAnswer),
+    /// Acts in the run, in the order of their events.
+    Acts(Vec<Decision>),
+    /// A cut, as in [`GivenAnswer::Cut`].
+    Cut(Vec<u32>),
+    /// Texts in the blanks.
+    Filled(Vec<String>),
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Grade {
+    Missing,
+    Wrong,
+    Right,
+}
+
+impl Beat {
+    /// The question that it asks, if it asks one and the questions of that algorithm are here.
+    pub fn question<'a>(&'a self, questions: &'a Questions) -> Option<(Setup, &'a Question)> {
+        match self.exercise()? {
+            Exercise::Ask(reference) => {
+                let algorithm = reference.algorithm.clone()?;
+                let question = questions.next(&algorithm, reference)?;
+                Some((Setup { algorithm, scenario: Some(reference.scenario.clone()), ..Setup::default() }, question))
+            }
+            Exercise::Predict(run, question) => Some((run.clone(), question)),
+            Exercise::Do(..) | Exercise::Fill(..) => None,
+        }
+    }
+
+    /// Grades the work by replaying it in a fresh run.
+    pub fn grade(&self, work: &Work, questions: &Questions) -> Grade {
+        match self.is_right(work, questions) {
+            Some(true) => Grade::Right,
+            _ => Grade::Wrong,
+        }
+    }
+
+    fn is_right(&self, work: &Work, questions: &Questions) -> Option<bool> {
+        match (self.exercise()?, work) {
+            (Exercise::Ask(_) | Exercise::Predict(..), Work::Answer(given)) => {
+                let (setup, question) = self.question(questions)?;
+                let mut run = setup.begin().ok()?.run;
+                let stop = question.reach(&mut run)?;
+                question.judge(&run, stop, given).is_right
+            }
+            (Exercise::Do(setup, task), Work::Acts(acts)) => task.is_solved_by(setup.begin().ok()?, acts),
+            (Exercise::Do(setup, task), Work::Cut(lanes)) => {
+                let Goal::Cut { is, .. } = &task.until else { return None };
+                let mut run = setup.begin().ok()?.run;
+                let start = task.start.reach(&mut run)?;
+                Some(is.is_met_by(&run, start, lanes))
+            }
+            (Exercise::Fill(setup, blanks), Work::Filled(filled)) => {
+                let grades = blanks.grade(&setup.begin().ok()?.run, filled);
+                Some(grades.into_iter().all(|right| right))
+            }
+            _ => None,
+        }
+    }
+}
+
+impl Task {
+    /// Whether these decisions reach the goal in a fresh run; `None` if they break a limit or the task never starts.
+    pub(super) fn is_solved_by(
+        &self,
+        StartedRun { entry, plan, mut run }: StartedRun,
+        decisions: &[Decision],
+    ) -> Option<bool> {
+        if decisions.len() > MAX_DECISIONS || !decisions.is_sorted_by_key(|act| act.after) {
+            return None;
+        }
+        let start = self.start.reach(&mut run)?;
+        let last = self.horizon(start);
+        if decisions.iter().any(|act| act.after > last) {
+            return None;
+        }
+        let mut run = Recording::new(entry.algorithm(&plan), plan.clone(), decisions.to_vec());
+        run.record_to(last.saturating_add(1));
+        let done = run.refused().is_empty() && matches!(self.judge(&run, &plan, start), TaskStatus::Done(_));
+        Some(done)
+    }
+}

@@ -1,0 +1,99 @@
+//! A lesson that is handed in: a link with what was done in each beat. Whoever opens it grades it anew, by replaying
+//! the runs.
+//!
+//! `#learn=` and base64url of deflated JSON. It says nothing of what was right, so nobody has to believe it.
+
+use serde::{Deserialize, Serialize};
+
+use super::beat::Lesson;
+use super::grading::{Grade, Work};
+use super::packed::{PackedError, pack, unpack};
+use crate::question::Questions;
+
+/// Beginning of the fragment.
+const LINK_PREFIX: &str = "#learn=";
+
+/// Longest name of a learner, in characters.
+pub const MAX_LEARNER_NAME_CHARS: usize = 60;
+
+/// A lesson and what was done in it.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct LessonWork {
+    /// Its id.
+    pub lesson: String,
+    /// Beat by beat.
+    pub work: Vec<Option<Work>>,
+}
+
+/// Lesson that is handed in, with the name of who does it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Submission {
+    pub work: LessonWork,
+    /// Empty if nobody asked for one.
+    pub name: String,
+}
+
+/// Submission as its link holds it.
+#[derive(Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+struct SubmissionBody {
+    lesson: String,
+    work: Vec<Option<Work>>,
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    name: String,
+}
+
+impl Submission {
+    /// The fragment of the link. `None`: what was done is too much for one.
+    pub fn to_link(&self) -> Option<String> {
+        let LessonWork { lesson, work } = self.work.clone();
+        pack(LINK_PREFIX, &SubmissionBody { lesson, work, name: self.name.clone() })
+    }
+
+    /// Reads a fragment or a whole link.
+    pub fn from_link(text: &str) -> Result<Submission, PackedError> {
+        let SubmissionBody { lesson, work, name } = unpack(LINK_PREFIX, text)?;
+        Ok(Submission { work: LessonWork { lesson, work }, name: clean_name(&name) })
+    }
+}
+
+impl LessonWork {
+    /// Whether this is a link to work that was handed in, rather than to a run.
+    pub fn is_link(text: &str) -> bool {
+        text.contains(LINK_PREFIX)
+    }
+
+    /// The fragment of the link. `None`: what was done is too much for one.
+    pub fn to_link(&self) -> Option<String> {
+        pack(LINK_PREFIX, self)
+    }
+
+    /// Reads a fragment or a whole link.
+    pub fn from_link(text: &str) -> Result<LessonWork, PackedError> {
+        Submission::from_link(text).map(|submission| submission.work)
+    }
+
+    /// Grades every step of the lesson by replaying the work.
+    pub fn grade(&self, lesson: &Lesson, questions: &Questions) -> Vec<Grade> {
+        let work = |index: usize| self.work.get(index).and_then(Option::as_ref);
+        let beats = lesson.beats.iter().enumerate();
+        beats.map(|(index, beat)| work(index).map_or(Grade::Missing, |work| beat.grade(work, questions))).collect()
+    }
+}
+
+/// Greatest number of links that are graded at once.
+const MAX_LINKS: usize = 1_000;
+
+/// The links in a text that people have sent: in lines, in mails, or one after the other.
+pub fn submission_links(text: &str) -> impl Iterator<Item = &str> {
+    // Mails and tables put brackets, quotes and commas round a link, and a sentence ends after it.
+    let words = text.split(|letter: char| letter.is_whitespace() || "<>()[]\"',;|".contains(letter));
+    let is_outside = |letter: char| !letter.is_ascii_alphanumeric() && !"-_=".contains(letter);
+    words.filter(|word| LessonWork::is_link(word)).map(move |link| link.trim_end_matches(is_outside)).take(MAX_LINKS)
+}
+
+/// A learner's name, trimmed, without control characters and cut to its limit.
+pub fn clean_name(text: &str) -> String {
+    text.trim().chars().filter(|letter| !letter.is_control()).take(MAX_LEARNER_NAME_CHARS).collect()
+}

@@ -1,0 +1,324 @@
+//! Evaluation of expressions.
+
+use super::collections::{combine_collections, get_item, slice_list};
+use super::datum::Datum;
+use super::interpreter::{EvalResult, Interpreter, runtime_error};
+use super::keywords::{BuiltinName, Comparison, Operator};
+use super::mistake::{Problem, SourceLocation};
+use super::syntax::{CollectionForm, Comprehension, Expr, ExprKind, Name, Storage};
+use crate::model::{Map, ProcessId};
+
+impl<'p> Interpreter<'p, '_> {
+    pub fn eval(&mut self, expr: &'p Expr) -> EvalResult<Datum> {
+        self.spend_fuel(expr.location, 1)?;
+        match &expr.kind {
+            ExprKind::Constant(datum) => Ok(datum.clone()),
+            ExprKind::Variable(storage) => self.read_variable(*storage, expr.location, ""),
+            _ => self.with_depth_limit(expr.location, |this| this.eval_compound(expr)),
+        }
+    }
+
+    fn eval_compound(&mut self, expr: &'p Expr) -> EvalResult<Datum> {
+        let location = expr.location;
+        match &expr.kind {
+            ExprKind::Constant(datum) => Ok(datum.clone()),
+            ExprKind::Name(name) => runtime_error(location, Problem::UnsetVariable { name: name.clone() }),
+            ExprKind::Variable(storage) => self.read_variable(*storage, location, ""),
+            ExprKind::Parameter(parameter) => {
+                let value = self.environment.parameters().get(usize::from(*parameter)).copied();
+                let default = || self.program.parameters.get(usize::from(*parameter)).map(|known| known.default);
+                Ok(Datum::Number(value.or_else(default).unwrap_or_default()))
+            }
+            ExprKind::BuiltinName(builtin_name) => Ok(self.eval_builtin_name(*builtin_name)),
+            ExprKind::ProcessVariable(process, name, variable) => self.eval_process_variable(process, name, *variable),
+            ExprKind::Not(inner) => Ok(Datum::Bool(!self.eval_bool(inner)?)),
+            ExprKind::Negate(inner) => {
+                let value = self.eval_number(inner)?;
+                value
+                    .checked_neg()
+                    .map_or_else(|| runtime_error(location, Problem::Overflow), |value| Ok(Datum::Number(value)))
+            }
+            ExprKind::And(parts) => self.eval_short_circuit(parts, false),
+            ExprKind::Or(parts) => self.eval_short_circuit(parts, true),
+            ExprKind::Compare(first, rest) => self.eval_comparisons(first, rest),
+            ExprKind::Binary(first, rest) => {
+                let mut value = self.eval(first)?;
+                for (operator, expr) in rest {
+                    let other = self.eval(expr)?;
+                    value = self.apply_operator(*operator, &value, &other, expr.location)?;
+                }
+                Ok(value)
+            }
+            ExprKind::Conditional(parts) => {
+                let [condition, value, otherwise] = &**parts;
+                if self.eval_bool(condition)? { self.eval(value) } else { self.eval(otherwise) }
+            }
+            ExprKind::List(items) => self.eval_all(items).and_then(|items| with_location(location, Datum::list(items))),
+            ExprKind::Set(items) => {
+                let items = self.eval_all(items)?.into_iter().collect();
+                with_location(location, Datum::set(items))
+            }
+            ExprKind::Map(entries) => {
+                let mut map = Map::new();
+                for (key, value) in entries {
+                    map.insert(self.eval(key)?, self.eval(value)?);
+                }
+                with_location(location, Datum::map(map))
+            }
+            ExprKind::Comprehension(comprehension) => self.eval_comprehension(location, comprehension),
+            ExprKind::Index(object, index) => {
+                let (object, index) = (self.eval(object)?, self.eval(index)?);
+                self.get_item(&object, &index, location)
+            }
+            ExprKind::Slice(object, from, to) => {
+                let object = self.eval(object)?;
+                let from = from.as_ref().map(|from| self.eval_number(from)).transpose()?;
+                let to = to.as_ref().map(|to| self.eval_number(to)).transpose()?;
+                self.spend_fuel(location, object.size() / 8)?;
+                with_location(location, slice_list(&object, from, to, &self.program.word_table))
+            }
+            ExprKind::BuiltinCall(builtin, arguments) => self.call_builtin(location, *builtin, arguments),
+            ExprKind::Call(_, function, arguments) => self.call_function(location, *function, arguments),
+            ExprKind::ReadMethod(object, method, arguments) => {
+                let object = self.eval(object)?;
+                let arguments = self.eval_all(arguments)?;
+                self.call_read_method(location, &object, *method, &arguments)
+            }
+            ExprKind::MutatingMethod(target, method, arguments) => {
+                self.call_mutating_method(target, *method, arguments)
+            }
+        }
+    }
+
+    /// Value of a variable. `name` is for the error if it is unset; if empty, the source text at `location` is used.
+    pub fn read_variable(&self, storage: Storage, location: SourceLocation, name: &str) -> EvalResult<Datum> {
+        let value = match storage {
+            Storage::Local(slot) => self.locals.get(self.frame_base + usize::from(slot)).and_then(Option::as_ref),
+            Storage::Process(variable) => self.variables.get(usize::from(variable)),
+            Storage::Observer(variable) => self.observer_variables.get(usize::from(variable)),
+            Storage::Unresolved => None,
+        };
+        value.cloned().map_or_else(
+            || {
+                let text =
+                    self.program.text.lines().nth(usize::from(location.line.saturating_sub(1))).unwrap_or_default();
+                let from = usize::from(location.column.saturating_sub(1));
+                let source_name = text.chars().skip(from).take(usize::from(location.length)).collect();
+                runtime_error(
+                    location,
+                    Problem::UnsetVariable { name: if name.is_empty() { source_name } else { name.to_owned() } },
+                )
+            },
+            Ok,
+        )
+    }
+
+    fn eval_builtin_name(&self, name: BuiltinName) -> Datum {
+        let me = self.environment.me();
+        let is_up = |process: &ProcessId| me.is_some() || self.environment.variables(*process).is_some();
+        let all = ProcessId::all(self.environment.process_count()).filter(is_up);
+        match name {
+            BuiltinName::Me => me.map_or(Datum::Nothing, Datum::Process),
+            BuiltinName::Others => Datum::processes(all.filter(|process| Some(*process) != me)),
+            BuiltinName::Processes => Datum::processes(all),
+            BuiltinName::Majority => Datum::Number(i64::from(self.environment.process_count() / 2 + 1)),
+            BuiltinName::Now => Datum::Number(self.environment.now()),
+        }
+    }
+
+    /// Evaluates `p.x` in a property: the variable `x` of the process `p`.
+    fn eval_process_variable(&mut self, process: &'p Expr, name: &Name, variable: u16) -> EvalResult<Datum> {
+        let process = match self.eval(process)? {
+            Datum::Process(process) => process,
+            other => {
+                return runtime_error(
+                    process.location,
+                    Problem::WrongType { wanted: "a process", found: self.describe(&other) },
+                );
+            }
+        };
+        if process.0 >= self.environment.process_count() {
+            return runtime_error(name.location, Problem::NoProcess { process: process.letter() });
+        }
+        let variables = self.environment.variables(process);
+        match variables.and_then(|variables| variables.get(usize::from(variable))) {
+            Some(value) => Ok(value.clone()),
+            None => runtime_error(name.location, Problem::ProcessDown { process: process.letter() }),
+        }
+    }
+
+    pub fn eval_all(&mut self, exprs: &'p [Expr]) -> EvalResult<Vec<Datum>> {
+        exprs.iter().map(|expr| self.eval(expr)).collect()
+    }
+
+    /// Evaluates conditions until one equals `decisive`: false for `and`, true for `or`.
+    fn eval_short_circuit(&mut self, parts: &'p [Expr], decisive: bool) -> EvalResult<Datum> {
+        for part in parts {
+            if self.eval_bool(part)? == decisive {
+                return Ok(Datum::Bool(decisive));
+            }
+        }
+        Ok(Datum::Bool(!decisive))
+    }
+
+    pub fn eval_number(&mut self, expr: &'p Expr) -> EvalResult<i64> {
+        match self.eval(expr)? {
+            Datum::Number(number) => Ok(number),
+            other => {
+                runtime_error(expr.location, Problem::WrongType { wanted: "a number", found: self.describe(&other) })
+            }
+        }
+    }
+
+    /// Elements of a collection, in order.
+    pub fn eval_elements(&mut self, expr: &'p Expr) -> EvalResult<Vec<Datum>> {
+        let value = self.eval(expr)?;
+        self.spend_fuel(expr.location, value.size() / 8)?;
+        value.elements().map_or_else(
+            || {
+                runtime_error(
+                    expr.location,
+                    Problem::WrongType { wanted: "a list, set or map", found: self.describe(&value) },
+                )
+            },
+            Ok,
+        )
+    }
+
+    fn eval_comparisons(&mut self, first: &'p Expr, rest: &'p [(Comparison, Expr)]) -> EvalResult<Datum> {
+        let mut left = self.eval(first)?;
+        for (comparison, expr) in rest {
+            let right = self.eval(expr)?;
+            self.spend_fuel(expr.location, left.size().min(right.size()) / 8)?;
+            if !self.apply_comparison(*comparison, &left, &right, expr.location)? {
+                return Ok(Datum::Bool(false));
+            }
+            left = right;
+        }
+        Ok(Datum::Bool(true))
+    }
+
+    fn apply_comparison(
+        &self,
+        comparison: Comparison,
+        left: &Datum,
+        right: &Datum,
+        location: SourceLocation,
+    ) -> EvalResult<bool> {
+        let is_at_most = |a: &Datum, b: &Datum| match (a, b) {
+            (Datum::Set(a), Datum::Set(b)) => Some(a.items.is_subset(&b.items)),
+            (a, b) => a.compare(b).map(std::cmp::Ordering::is_le),
+        };
+        let result = match comparison {
+            Comparison::Equal | Comparison::Unequal if !left.is_comparable(right) => {
+                let (left, right) = (self.describe(left), self.describe(right));
+                return runtime_error(location, Problem::NeverEqual { left, right });
+            }
+            Comparison::Equal => Some(left == right),
+            Comparison::Unequal => Some(left != right),
+            Comparison::AtMost => is_at_most(left, right),
+            Comparison::AtLeast => is_at_most(right, left),
+            Comparison::Less => is_at_most(left, right).map(|is_at_most| is_at_most && left != right),
+            Comparison::Greater => is_at_most(right, left).map(|is_at_most| is_at_most && left != right),
+            Comparison::In => right.contains(left),
+            Comparison::NotIn => right.contains(left).map(|has| !has),
+        };
+        result.map_or_else(|| self.operand_error(comparison.symbol(), left, right, location), Ok)
+    }
+
+    /// Fails because an operator is not defined for these operands.
+    fn operand_error<T>(
+        &self,
+        sign: &'static str,
+        left: &Datum,
+        right: &Datum,
+        location: SourceLocation,
+    ) -> EvalResult<T> {
+        let (left, right) = (self.describe(left), self.describe(right));
+        runtime_error(location, Problem::InvalidOperands { sign, left, right })
+    }
+
+    pub fn apply_operator(
+        &mut self,
+        operator: Operator,
+        left: &Datum,
+        right: &Datum,
+        location: SourceLocation,
+    ) -> EvalResult<Datum> {
+        if let (Datum::Number(a), Datum::Number(b)) = (left, right) {
+            let (a, b) = (*a, *b);
+            let result = match operator {
+                Operator::Plus => a.checked_add(b),
+                Operator::Minus => a.checked_sub(b),
+                Operator::Times => a.checked_mul(b),
+                Operator::Quotient | Operator::Remainder if b == 0 => {
+                    return runtime_error(location, Problem::DivisionByZero);
+                }
+                // As in Python, the quotient is rounded down, and the remainder has the sign of the divisor.
+                Operator::Quotient => {
+                    a.checked_div(b).map(|quotient| quotient - i64::from(a % b != 0 && (a < 0) != (b < 0)))
+                }
+                Operator::Remainder => {
+                    a.checked_rem(b).map(|rest| if rest != 0 && (rest < 0) != (b < 0) { rest + b } else { rest })
+                }
+                Operator::Union | Operator::Intersection => {
+                    return self.operand_error(operator.symbol(), left, right, location);
+                }
+            };
+            return result
+                .map_or_else(|| runtime_error(location, Problem::Overflow), |number| Ok(Datum::Number(number)));
+        }
+        self.spend_fuel(location, left.size().saturating_add(right.size()) / 8)?;
+        match combine_collections(operator, left, right) {
+            Some(result) => with_location(location, result),
+            None => self.operand_error(operator.symbol(), left, right, location),
+        }
+    }
+
+    /// Element of a list or entry of a map.
+    pub fn get_item(&self, object: &Datum, index: &Datum, location: SourceLocation) -> EvalResult<Datum> {
+        with_location(location, get_item(object, index, &self.program.word_table))
+    }
+
+    fn eval_comprehension(&mut self, location: SourceLocation, comprehension: &'p Comprehension) -> EvalResult<Datum> {
+        let mut entries = Vec::new();
+        self.run_comprehension_loops(comprehension, 0, &mut entries)?;
+        with_location(
+            location,
+            match comprehension.form {
+                CollectionForm::List => Datum::list(entries.into_iter().map(|(_, value)| value).collect()),
+                CollectionForm::Set => Datum::set(entries.into_iter().map(|(_, value)| value).collect()),
+                CollectionForm::Map => Datum::map(entries.into_iter().collect()),
+            },
+        )
+    }
+
+    /// Runs the loops of a comprehension from the one at `depth` inwards, and collects keys and values.
+    fn run_comprehension_loops(
+        &mut self,
+        comprehension: &'p Comprehension,
+        depth: usize,
+        entries: &mut Vec<(Datum, Datum)>,
+    ) -> EvalResult<()> {
+        let Some(clause) = comprehension.loops.get(depth) else {
+            let key = comprehension.key.as_ref().map_or(Ok(Datum::Nothing), |key| self.eval(key))?;
+            entries.push((key, self.eval(&comprehension.value)?));
+            return Ok(());
+        };
+        'items: for item in self.eval_elements(&clause.iterable)? {
+            self.bind_loop_variables(&clause.names, item)?;
+            for condition in &clause.conditions {
+                if !self.eval_bool(condition)? {
+                    continue 'items;
+                }
+            }
+            self.run_comprehension_loops(comprehension, depth + 1, entries)?;
+        }
+        Ok(())
+    }
+}
+
+/// Attaches a source location to the error of a result.
+pub fn with_location<T>(location: SourceLocation, result: Result<T, Problem>) -> EvalResult<T> {
+    result.or_else(|problem| runtime_error(location, problem))
+}

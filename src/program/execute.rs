@@ -1,0 +1,348 @@
+//! Execution of statements.
+
+use std::rc::Rc;
+
+use super::collections::{mutate_at, set_entry};
+use super::datum::Datum;
+use super::interpreter::{EvalResult, Interpreter, ProgramEffect, TaggedValues, runtime_error};
+use super::mistake::{Problem, SourceLocation};
+use super::syntax::{Expr, Local, Statement, StatementKind, Storage, Target};
+use crate::model::ProcessId;
+
+/// How a block ends.
+pub enum Flow {
+    Next,
+    Break,
+    Continue,
+    Return(Datum),
+}
+
+impl Flow {
+    /// Return value of a function whose body ends with this flow.
+    pub fn into_return_value(self) -> Datum {
+        match self {
+            Flow::Return(value) => value,
+            _ => Datum::Nothing,
+        }
+    }
+}
+
+impl<'p> Interpreter<'p, '_> {
+    pub fn exec_block(&mut self, block: &'p [Statement]) -> EvalResult<Flow> {
+        for statement in block {
+            self.spend_fuel(statement.location, 1)?;
+            let flow = self.with_depth_limit(statement.location, |this| this.exec_statement(statement))?;
+            if !matches!(flow, Flow::Next) {
+                return Ok(flow);
+            }
+        }
+        Ok(Flow::Next)
+    }
+
+    fn exec_statement(&mut self, statement: &'p Statement) -> EvalResult<Flow> {
+        let location = statement.location;
+        match &statement.kind {
+            StatementKind::If { arms, otherwise } => {
+                for (condition, body) in arms {
+                    if self.eval_traced_condition(condition)? {
+                        return self.exec_block(body);
+                    }
+                }
+                return self.exec_block(otherwise);
+            }
+            StatementKind::For { names, iterable, body } => return self.exec_for(names, iterable, body),
+            StatementKind::While(condition, body) => {
+                while self.eval_traced_condition(condition)? {
+                    self.spend_fuel(location, 1)?;
+                    match self.exec_block(body)? {
+                        Flow::Break => break,
+                        flow @ Flow::Return(_) => return Ok(flow),
+                        Flow::Next | Flow::Continue => {}
+                    }
+                }
+            }
+            StatementKind::Return(value) => {
+                let value = self.eval_optional(value.as_ref())?;
+                self.trace_line(location, |this| this.source_text(&value));
+                return Ok(Flow::Return(value));
+            }
+            StatementKind::Break => {
+                self.trace_line(location, |_| String::new());
+                return Ok(Flow::Break);
+            }
+            StatementKind::Continue => {
+                self.trace_line(location, |_| String::new());
+                return Ok(Flow::Continue);
+            }
+            StatementKind::Pass => self.trace_line(location, |_| String::new()),
+            StatementKind::Call(value) => {
+                self.eval(value)?;
+                self.trace_line(location, |this| this.call_trace_text(value));
+            }
+            StatementKind::Assign(targets, value) => self.exec_assignment(location, targets, value)?,
+            StatementKind::CompoundAssign(target, operator, value) => {
+                let operand = self.eval(value)?;
+                let path = self.eval_path(target)?;
+                let mut old = self.read_variable(target.storage, target.name.location, &target.name.name)?;
+                for index in &path {
+                    old = self.get_item(&old, index, target.name.location)?;
+                }
+                let new = self.apply_operator(*operator, &old, &operand, location)?;
+                self.assign(target, &path, new)?;
+                self.trace_line(location, |this| this.target_trace_text(target));
+            }
+            StatementKind::Send { .. }
+            | StatementKind::SetTimer { .. }
+            | StatementKind::CancelTimer { .. }
+            | StatementKind::Indicate { .. }
+            | StatementKind::Answer(_) => {
+                self.exec_effect(statement)?;
+            }
+        }
+        Ok(Flow::Next)
+    }
+
+    /// Evaluates the condition of an `if` or a `while`, and traces its result.
+    fn eval_traced_condition(&mut self, condition: &'p Expr) -> EvalResult<bool> {
+        let holds = self.eval_bool(condition)?;
+        self.trace_line(condition.location, |_| if holds { "true" } else { "false" }.to_owned());
+        Ok(holds)
+    }
+
+    fn eval_optional(&mut self, value: Option<&'p Expr>) -> EvalResult<Datum> {
+        value.map_or(Ok(Datum::Nothing), |value| self.eval(value))
+    }
+
+    fn exec_for(&mut self, names: &'p [Local], iterable: &'p Expr, body: &'p [Statement]) -> EvalResult<Flow> {
+        for item in self.eval_elements(iterable)? {
+            self.spend_fuel(iterable.location, 1)?;
+            self.trace_line(iterable.location, |this| this.source_text(&item));
+            self.bind_loop_variables(names, item)?;
+            match self.exec_block(body)? {
+                Flow::Break => break,
+                flow @ Flow::Return(_) => return Ok(flow),
+                Flow::Next | Flow::Continue => {}
+            }
+        }
+        Ok(Flow::Next)
+    }
+
+    /// Binds an element to the loop variable, or unpacks it into several.
+    pub fn bind_loop_variables(&mut self, names: &'p [Local], item: Datum) -> EvalResult<()> {
+        if let [only] = names {
+            return self.write_variable(Storage::Local(only.slot), only.location, item);
+        }
+        let location = names.first().map(|name| name.location).unwrap_or_default();
+        for (name, part) in names.iter().zip(self.unpack(location, names.len(), &item)?) {
+            self.write_variable(Storage::Local(name.slot), name.location, part)?;
+        }
+        Ok(())
+    }
+
+    /// Elements of a list that must have exactly `wanted` of them.
+    fn unpack(&self, location: SourceLocation, wanted: usize, value: &Datum) -> EvalResult<Vec<Datum>> {
+        match value {
+            Datum::List(list) if list.items.len() == wanted => Ok(list.items.clone()),
+            Datum::List(list) => {
+                let (wanted, given) = (wanted as u64, list.items.len() as u64);
+                runtime_error(location, Problem::Unpacking { wanted, given })
+            }
+            other => runtime_error(location, Problem::WrongType { wanted: "a list", found: self.describe(other) }),
+        }
+    }
+
+    fn exec_assignment(&mut self, location: SourceLocation, targets: &'p [Target], value: &'p Expr) -> EvalResult<()> {
+        let value = self.eval(value)?;
+        let values = if targets.len() == 1 { vec![value] } else { self.unpack(location, targets.len(), &value)? };
+        for (target, value) in targets.iter().zip(values) {
+            let path = self.eval_path(target)?;
+            self.assign(target, &path, value)?;
+        }
+        self.trace_line(location, |this| {
+            targets.iter().map(|target| this.target_trace_text(target)).collect::<Vec<_>>().join(", ")
+        });
+        Ok(())
+    }
+
+    /// Evaluates the indices of an assignment's target.
+    pub fn eval_path(&mut self, target: &'p Target) -> EvalResult<Vec<Datum>> {
+        target.path.iter().map(|index| self.eval(index)).collect()
+    }
+
+    fn assign(&mut self, target: &Target, path: &[Datum], value: Datum) -> EvalResult<()> {
+        let Some((last, before)) = path.split_last() else {
+            return self.write_variable(target.storage, target.name.location, value);
+        };
+        let word_table = &self.program.word_table;
+        let mut value = Some(value);
+        self.mutate_variable(target, |root| {
+            mutate_at(root, before, word_table, &mut |object| {
+                set_entry(object, last, value.take().unwrap_or(Datum::Nothing), word_table).map(|()| Datum::Nothing)
+            })
+        })?;
+        Ok(())
+    }
+
+    /// Sets a variable.
+    fn write_variable(&mut self, storage: Storage, location: SourceLocation, value: Datum) -> EvalResult<()> {
+        self.spend_fuel(location, value.size() / 8)?;
+        let is_durable = self.is_durable(storage);
+        if let Storage::Local(slot) = storage {
+            if let Some(local) = self.locals.get_mut(self.frame_base + usize::from(slot)) {
+                *local = Some(value);
+            }
+        } else if let Some(variable) = self.variable_mut(storage) {
+            let is_new = is_durable && *variable != value;
+            *variable = value;
+            self.has_unsaved_changes |= is_new;
+        }
+        Ok(())
+    }
+
+    /// Mutates a variable in place. The value is moved out meanwhile, so that copy-on-write does not copy it.
+    pub fn mutate_variable(
+        &mut self,
+        target: &Target,
+        change: impl FnOnce(&mut Datum) -> Result<Datum, Problem>,
+    ) -> EvalResult<Datum> {
+        let (location, storage) = (target.name.location, target.storage);
+        let mut value = self.read_variable(storage, location, &target.name.name)?;
+        self.spend_fuel(location, value.size() / 8)?;
+        let before = self.is_durable(storage).then(|| value.clone());
+        if let Some(variable) = self.variable_mut(storage) {
+            *variable = Datum::Nothing;
+        }
+        let result = change(&mut value);
+        self.has_unsaved_changes |= before.is_some_and(|before| before != value);
+        if let Some(variable) = self.variable_mut(storage) {
+            *variable = value;
+        }
+        result.or_else(|problem| runtime_error(location, problem))
+    }
+
+    /// Variable that has a value already.
+    fn variable_mut(&mut self, storage: Storage) -> Option<&mut Datum> {
+        match storage {
+            Storage::Local(slot) => self.locals.get_mut(self.frame_base + usize::from(slot))?.as_mut(),
+            Storage::Process(variable) => self.variables.get_mut(usize::from(variable)),
+            Storage::Observer(variable) => self.observer_variables.get_mut(usize::from(variable)),
+            Storage::Unresolved => None,
+        }
+    }
+
+    fn is_durable(&self, storage: Storage) -> bool {
+        let Storage::Process(variable) = storage else { return false };
+        self.program.variables.get(usize::from(variable)).is_some_and(|declaration| declaration.durable)
+    }
+
+    /// Text `name = value` of a variable, for the trace of a line.
+    fn target_trace_text(&self, target: &Target) -> String {
+        let value = self.read_variable(target.storage, target.name.location, &target.name.name);
+        value.map_or(String::new(), |value| format!("{} = {}", target.name.name, self.source_text(&value)))
+    }
+
+    fn call_trace_text(&self, value: &Expr) -> String {
+        match &value.kind {
+            super::syntax::ExprKind::MutatingMethod(target, ..) => self.target_trace_text(target),
+            _ => String::new(),
+        }
+    }
+
+    /// Executes a statement with an effect: a send, a timer, an indication or an answer.
+    fn exec_effect(&mut self, statement: &'p Statement) -> EvalResult<()> {
+        let location = statement.location;
+        match &statement.kind {
+            StatementKind::Send { kind, fields, to, .. } => {
+                let fields = self.eval_all(fields)?;
+                let message = Rc::new(TaggedValues { kind: *kind, fields });
+                let receivers = self.eval_receivers(to)?;
+                self.trace_line(location, |_| {
+                    let names: Vec<String> = receivers.iter().map(ToString::to_string).collect();
+                    if names.is_empty() {
+                        "to nobody (never to itself)".to_owned()
+                    } else {
+                        format!("to {}", names.join(", "))
+                    }
+                });
+                if !receivers.is_empty() {
+                    self.save_durable()?;
+                }
+                for to in receivers {
+                    self.push_effect(
+                        location,
+                        ProgramEffect::Send { to, message: message.clone(), line: location.line },
+                    )?;
+                }
+                Ok(())
+            }
+            StatementKind::SetTimer { key, after, .. } => {
+                let micros = match self.eval(after)? {
+                    Datum::Number(micros @ 0..) => micros.unsigned_abs(),
+                    other => {
+                        let found = self.describe(&other);
+                        return runtime_error(
+                            after.location,
+                            Problem::WrongType { wanted: "a time, such as 20 ms,", found },
+                        );
+                    }
+                };
+                self.trace_line(location, |_| format!("{} ms", micros / crate::model::MILLISECOND));
+                self.push_effect(location, ProgramEffect::SetTimer { timer: *key, micros })
+            }
+            StatementKind::CancelTimer { key, .. } => {
+                self.trace_line(location, |_| String::new());
+                self.push_effect(location, ProgramEffect::CancelTimer { timer: *key })
+            }
+            StatementKind::Indicate { kind, fields, .. } => {
+                let fields = self.eval_all(fields)?;
+                self.trace_line(location, |this| {
+                    fields.iter().map(|field| this.source_text(field)).collect::<Vec<_>>().join(", ")
+                });
+                self.save_durable()?;
+                self.push_effect(location, ProgramEffect::Indicate(TaggedValues { kind: *kind, fields }))
+            }
+            StatementKind::Answer(value) => {
+                let value = self.eval_optional(value.as_ref())?;
+                self.trace_line(location, |this| this.source_text(&value));
+                self.save_durable()?;
+                self.push_effect(location, ProgramEffect::Answer(value))
+            }
+            _ => Ok(()),
+        }
+    }
+
+    /// Processes that get a message: all that are named, but for the sender.
+    fn eval_receivers(&mut self, to: &'p Expr) -> EvalResult<Vec<ProcessId>> {
+        let value = self.eval(to)?;
+        let named = match &value {
+            Datum::Process(_) => vec![value],
+            _ => match value.elements() {
+                Some(elements) => elements,
+                None => {
+                    let found = self.describe(&value);
+                    return runtime_error(
+                        to.location,
+                        Problem::WrongType { wanted: "a process, or a set of processes,", found },
+                    );
+                }
+            },
+        };
+        let mut receivers = Vec::with_capacity(named.len());
+        for receiver in &named {
+            match receiver {
+                Datum::Process(process) if process.0 >= self.environment.process_count() => {
+                    return runtime_error(to.location, Problem::NoProcess { process: process.letter() });
+                }
+                Datum::Process(process) if Some(*process) == self.environment.me() => {}
+                Datum::Process(process) => receivers.push(*process),
+                other => {
+                    return runtime_error(
+                        to.location,
+                        Problem::WrongType { wanted: "a process", found: self.describe(other) },
+                    );
+                }
+            }
+        }
+        Ok(receivers)
+    }
+}

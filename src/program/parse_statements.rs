@@ -1,0 +1,257 @@
+//! Parser of statements and their indented blocks.
+
+use super::cursor::{Cursor, ParseResult, fail};
+use super::keywords::{COMPOUND_ASSIGNMENTS, foreign_word_hint, look_up};
+use super::lexer::{Token, TokenLine};
+use super::limits::{MAX_BLOCK_DEPTH, MAX_MISTAKES};
+use super::mistake::{Mistake, Problem, SourceLocation};
+use super::parse_atoms::{is_keyword, to_target};
+use super::syntax::{Expr, ExprKind, Statement, StatementKind, Target};
+
+/// Keywords that begin a top-level section, unless the line assigns to a variable of that name.
+const SECTION_KEYWORDS: [&str; 5] = ["on", "when", "def", "always", "eventually"];
+
+/// Parser of lines that belong together by their indentation.
+pub struct BlockParser<'l, 'a> {
+    pub lines: &'l [TokenLine<'a>],
+    pub next_index: usize,
+    pub mistakes: Vec<Mistake>,
+    /// Number of blocks around the line.
+    depth: u16,
+}
+
+impl<'l, 'a> BlockParser<'l, 'a> {
+    pub fn new(lines: &'l [TokenLine<'a>], mistakes: Vec<Mistake>) -> BlockParser<'l, 'a> {
+        BlockParser { lines, next_index: 0, mistakes, depth: 0 }
+    }
+
+    pub fn report(&mut self, location: SourceLocation, problem: Problem) {
+        // One mistake often makes the rest of its line wrong.
+        if self.mistakes.len() < MAX_MISTAKES && self.mistakes.iter().all(|known| known.place.line != location.line) {
+            self.mistakes.push(Mistake { place: location, problem });
+        }
+    }
+
+    /// Returns the parsed value. On a mistake, reports it and skips the following lines that are indented more than
+    /// `indent`.
+    pub fn ok_or_recover<T>(&mut self, parsed: ParseResult<T>, indent: u16) -> Option<T> {
+        parsed
+            .map_err(|mistake| {
+                self.report(mistake.place, mistake.problem);
+                while self.lines.get(self.next_index).is_some_and(|line| line.indent > indent) {
+                    self.next_index += 1;
+                }
+            })
+            .ok()
+    }
+
+    /// Next line of the block whose header is at `indent`. The first line sets `block_indent`; lines that deviate from
+    /// it are reported and skipped.
+    pub fn next_in_block(&mut self, indent: u16, block_indent: &mut Option<u16>) -> Option<&'l TokenLine<'a>> {
+        loop {
+            let line = self.lines.get(self.next_index).filter(|line| line.indent > indent)?;
+            self.next_index += 1;
+            match line.indent.cmp(block_indent.get_or_insert(line.indent)) {
+                std::cmp::Ordering::Equal => return Some(line),
+                std::cmp::Ordering::Less => self.report(start_location(line), Problem::UnevenIndent),
+                std::cmp::Ordering::Greater => self.report(start_location(line), Problem::StrayIndent),
+            }
+        }
+    }
+
+    /// Parses what follows a colon: the rest of the line, or the indented lines below.
+    pub fn parse_block(&mut self, cursor: &mut Cursor<'_, '_>, indent: u16) -> Vec<Statement> {
+        let mut block = Vec::new();
+        if self.depth >= MAX_BLOCK_DEPTH {
+            self.report(cursor.location(), Problem::NestedTooDeeply);
+            return block;
+        }
+        self.depth += 1;
+        if cursor.is_at_end() {
+            let mut block_indent = None;
+            while let Some(line) = self.next_in_block(indent, &mut block_indent) {
+                let mut cursor = Cursor::new(&line.tokens);
+                let parsed = self.parse_statement(&mut cursor, line.indent);
+                block.extend(self.ok_or_recover(parsed, line.indent));
+            }
+            if block_indent.is_none() {
+                self.report(cursor.location(), Problem::EmptyBlock);
+            }
+        } else {
+            let parsed = parse_simple_statement(cursor);
+            block.extend(self.ok_or_recover(parsed, indent));
+        }
+        self.depth -= 1;
+        block
+    }
+
+    fn parse_statement(&mut self, cursor: &mut Cursor<'_, '_>, indent: u16) -> ParseResult<Statement> {
+        let location = cursor.location();
+        let assigns = is_assignment(cursor);
+        let kind = match cursor.peek() {
+            Some(Token::Name("if")) => self.parse_if(cursor, indent)?,
+            Some(Token::Name("while")) => {
+                cursor.next_index += 1;
+                let condition = cursor.parse_expr()?;
+                cursor.expect_colon()?;
+                StatementKind::While(condition, self.parse_block(cursor, indent))
+            }
+            Some(Token::Name("for")) => {
+                cursor.next_index += 1;
+                let names = cursor.parse_locals_until("in")?;
+                let iterable = cursor.parse_expr_list()?;
+                cursor.expect_colon()?;
+                StatementKind::For { names, iterable, body: self.parse_block(cursor, indent) }
+            }
+            Some(Token::Name(word @ ("elif" | "else"))) => {
+                return fail(location, Problem::ElseWithoutIf { word: word.to_owned() });
+            }
+            Some(Token::Name(word)) if !assigns && SECTION_KEYWORDS.contains(&word) => {
+                return fail(location, Problem::IndentedSection { word: word.to_owned() });
+            }
+            _ => return parse_simple_statement(cursor),
+        };
+        Ok(Statement { location, kind })
+    }
+
+    fn parse_if(&mut self, cursor: &mut Cursor<'_, '_>, indent: u16) -> ParseResult<StatementKind> {
+        cursor.next_index += 1;
+        let condition = cursor.parse_expr()?;
+        cursor.expect_colon()?;
+        let mut arms = vec![(condition, self.parse_block(cursor, indent))];
+        while let Some(line) = self.lines.get(self.next_index).filter(|line| line.indent == indent) {
+            let mut cursor = Cursor::new(&line.tokens);
+            if cursor.eat("elif") {
+                self.next_index += 1;
+                let parsed = cursor.parse_expr().and_then(|condition| cursor.expect_colon().map(|()| condition));
+                if let Some(condition) = self.ok_or_recover(parsed, indent) {
+                    arms.push((condition, self.parse_block(&mut cursor, indent)));
+                }
+            } else if cursor.eat("else") {
+                self.next_index += 1;
+                let parsed = cursor.expect_colon();
+                let otherwise = self.ok_or_recover(parsed, indent).map(|()| self.parse_block(&mut cursor, indent));
+                return Ok(StatementKind::If { arms, otherwise: otherwise.unwrap_or_default() });
+            } else {
+                break;
+            }
+        }
+        Ok(StatementKind::If { arms, otherwise: Vec::new() })
+    }
+}
+
+pub fn start_location(line: &TokenLine<'_>) -> SourceLocation {
+    line.tokens.first().map(|(_, location)| *location).unwrap_or_default()
+}
+
+/// Whether the line sets a variable, whatever its first word means elsewhere: `answer[0] = 1` does, `answer [0]` does not.
+fn is_assignment(cursor: &Cursor<'_, '_>) -> bool {
+    const AFTER_TARGET: [&str; 8] = ["=", "+=", "-=", "*=", "|=", "&=", ".", ","];
+    if matches!(cursor.peek(), Some(Token::Name(word)) if is_keyword(word)) {
+        return false;
+    }
+    let mut depth = 0_u32;
+    let after_indices = (1..).map_while(|ahead| cursor.peek_at(ahead)).find(|token| {
+        let before = depth;
+        match token {
+            Token::Punct("[") => depth += 1,
+            Token::Punct("]") => depth = depth.saturating_sub(1),
+            _ => {}
+        }
+        (before, depth) == (0, 0)
+    });
+    matches!(after_indices, Some(Token::Punct(sign)) if AFTER_TARGET.contains(&sign))
+}
+
+/// Parses a statement that begins no block.
+fn parse_simple_statement(cursor: &mut Cursor<'_, '_>) -> ParseResult<Statement> {
+    let location = cursor.location();
+    let kind = match cursor.peek() {
+        Some(Token::Name(word)) if !is_assignment(cursor) => match parse_keyword_statement(word, cursor) {
+            Some(kind) => kind?,
+            None => parse_assign_or_call(cursor)?,
+        },
+        _ => parse_assign_or_call(cursor)?,
+    };
+    cursor.expect_end()?;
+    Ok(Statement { location, kind })
+}
+
+/// Parses a statement that begins with a keyword, such as `send`; `None` for any other.
+fn parse_keyword_statement(word: &str, cursor: &mut Cursor<'_, '_>) -> Option<ParseResult<StatementKind>> {
+    let next_is_name = matches!(cursor.peek_at(1), Some(Token::Name(_)));
+    let parse: fn(&mut Cursor<'_, '_>) -> ParseResult<StatementKind> = match word {
+        "pass" => |_| Ok(StatementKind::Pass),
+        "break" => |_| Ok(StatementKind::Break),
+        "continue" => |_| Ok(StatementKind::Continue),
+        "return" => |cursor| Ok(StatementKind::Return(parse_optional_expr(cursor)?)),
+        "answer" => |cursor| Ok(StatementKind::Answer(parse_optional_expr(cursor)?)),
+        "send" => parse_send,
+        "timer" => parse_set_timer,
+        "cancel" if next_is_name => |cursor| {
+            cursor.eat("timer");
+            Ok(StatementKind::CancelTimer { timer: cursor.expect_name("the name of a timer")?, key: 0 })
+        },
+        "indicate" => |cursor| {
+            let name = cursor.expect_name("a word, such as “decide”")?;
+            let fields = if cursor.eat("(") { cursor.parse_arguments()? } else { Vec::new() };
+            Ok(StatementKind::Indicate { name, kind: 0, fields })
+        },
+        word => {
+            let follows = matches!(cursor.peek_at(1), Some(Token::Name(_) | Token::Number { .. } | Token::Text(_)));
+            let instead = foreign_word_hint(word).filter(|_| follows)?;
+            return Some(fail(cursor.location(), Problem::ForeignWord { word: word.to_owned(), instead }));
+        }
+    };
+    cursor.next_index += 1;
+    Some(parse(cursor))
+}
+
+fn parse_optional_expr(cursor: &mut Cursor<'_, '_>) -> ParseResult<Option<Expr>> {
+    if cursor.is_at_end() { Ok(None) } else { cursor.parse_expr_list().map(Some) }
+}
+
+fn parse_send(cursor: &mut Cursor<'_, '_>) -> ParseResult<StatementKind> {
+    let message = cursor.expect_name("the name of a message")?;
+    let fields = if cursor.eat("(") { cursor.parse_arguments()? } else { Vec::new() };
+    cursor.expect("to")?;
+    Ok(StatementKind::Send { message, kind: 0, fields, to: cursor.parse_expr()? })
+}
+
+fn parse_set_timer(cursor: &mut Cursor<'_, '_>) -> ParseResult<StatementKind> {
+    let timer = cursor.expect_name("the name of a timer")?;
+    cursor.expect("in")?;
+    let location = cursor.location();
+    if let (Some(Token::Number { number: number @ 1.., has_unit: false }), None) = (cursor.peek(), cursor.peek_at(1)) {
+        return fail(location, Problem::NoUnit { number });
+    }
+    Ok(StatementKind::SetTimer { timer, key: 0, after: cursor.parse_expr()? })
+}
+
+/// Parses an assignment or a call.
+fn parse_assign_or_call(cursor: &mut Cursor<'_, '_>) -> ParseResult<StatementKind> {
+    let left = cursor.parse_expr_list()?;
+    let location = cursor.location();
+    if cursor.eat("=") {
+        return Ok(StatementKind::Assign(to_targets(left)?, cursor.parse_expr_list()?));
+    }
+    if let Some(Token::Punct(sign)) = cursor.peek()
+        && let Ok(operator) = look_up(sign, COMPOUND_ASSIGNMENTS)
+    {
+        cursor.next_index += 1;
+        return Ok(StatementKind::CompoundAssign(to_target(left)?, operator, cursor.parse_expr_list()?));
+    }
+    match left.kind {
+        ExprKind::Call(..) | ExprKind::MutatingMethod(..) => Ok(StatementKind::Call(left)),
+        _ if cursor.is_at_end() => fail(left.location, Problem::UnusedValue),
+        _ => fail(location, Problem::TrailingTokens),
+    }
+}
+
+/// Variables on the left side of `=`.
+fn to_targets(left: Expr) -> ParseResult<Vec<Target>> {
+    match left.kind {
+        ExprKind::List(items) => items.into_iter().map(to_target).collect(),
+        _ => Ok(vec![to_target(left)?]),
+    }
+}

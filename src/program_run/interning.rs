@@ -1,0 +1,49 @@
+//! Interning of a program's names, which must outlive it because recorded events refer to them.
+//!
+//! Interned texts are never freed, and every edit of a program can add some, so their total size is bounded.
+
+use std::cell::Cell;
+use std::collections::BTreeSet;
+
+use crate::model::interned;
+
+/// Greatest total size of the interned names, in bytes: enough for some ten thousand edits.
+const MAX_BYTES: usize = 1_000_000;
+
+/// Returned instead of a new name once the limit is reached.
+const PLACEHOLDER: &str = "…";
+
+thread_local! {
+    static INTERNED: Cell<BTreeSet<&'static str>> = const { Cell::new(BTreeSet::new()) };
+    static INTERNED_BYTES: Cell<usize> = const { Cell::new(0) };
+}
+
+/// Interns a text; returns “…” if that would exceed `MAX_BYTES`.
+pub fn intern_bounded(text: &str) -> &'static str {
+    let mut known = INTERNED.take();
+    let found = known.get(text).copied().unwrap_or_else(|| {
+        let size = INTERNED_BYTES.get() + text.len();
+        if size > MAX_BYTES {
+            return PLACEHOLDER;
+        }
+        INTERNED_BYTES.set(size);
+        let text = interned(text);
+        known.insert(text);
+        text
+    });
+    INTERNED.set(known);
+    found
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn names_are_kept_once_and_not_without_end() {
+        assert!(std::ptr::eq(intern_bounded("clock"), intern_bounded("clock")));
+        let names = (0..200_000).map(|number| format!("name{number}")).collect::<Vec<_>>();
+        assert_eq!(names.iter().map(|name| intern_bounded(name)).filter(|name| *name != PLACEHOLDER).count(), 111_110);
+        assert_eq!(intern_bounded("clock"), "clock");
+    }
+}

@@ -1,0 +1,237 @@
+//! Grading an answer: the run goes on until it shows what is right.
+
+use super::answer::{GivenAnswer, GradedAnswer, OfferedValue};
+use super::event::{Event, Pattern, indications_at};
+use super::form::{Note, Question};
+use super::judge::{ConditionResult, Judge};
+use super::measure::AnswerRule;
+use crate::trace::Recording;
+
+/// Judgement of a run, before anybody has answered.
+struct Verdict {
+    right_indices: Vec<u16>,
+    values: Vec<GivenAnswer>,
+    evidence: ConditionResult,
+}
+
+impl Judge {
+    fn verdict(&mut self, question: &Question) -> Verdict {
+        let Some(right) = &question.right else { return self.choice_verdict(question) };
+        let (values, evidence) = self.right_values(right);
+        let mut indices = Vec::new();
+        for (index, answer) in question.answers.iter().enumerate() {
+            // An answer that stands for nothing says that there is none.
+            if answer.is.as_ref().map_or(values.is_empty(), |offered| self.is_offer_right(right, offered, &values)) {
+                indices.push(index as u16);
+            }
+        }
+        Verdict { right_indices: indices, values, evidence }
+    }
+
+    /// Of the answers whose condition is true, that which the run shows first.
+    fn choice_verdict(&mut self, question: &Question) -> Verdict {
+        let mut first: Option<(u32, Verdict)> = None;
+        for (index, answer) in question.answers.iter().enumerate() {
+            let Some(evidence) = answer.condition.as_ref().and_then(|condition| self.eval_condition(condition)) else {
+                continue;
+            };
+            let when = evidence.event.unwrap_or(u32::MAX);
+            match &mut first {
+                Some((earliest, verdict)) if *earliest == when => verdict.right_indices.push(index as u16),
+                Some((earliest, _)) if *earliest < when => {}
+                _ => first = Some((when, Verdict { right_indices: vec![index as u16], values: Vec::new(), evidence })),
+            }
+        }
+        first.map_or(
+            Verdict { right_indices: Vec::new(), values: Vec::new(), evidence: ConditionResult::default() },
+            |(_, verdict)| verdict,
+        )
+    }
+
+    /// Whether everything that the answer stands for is right.
+    fn is_offer_right(&mut self, right: &AnswerRule, offered: &OfferedValue, values: &[GivenAnswer]) -> bool {
+        match offered {
+            OfferedValue::Number(number) => values.contains(&GivenAnswer::Number(*number)),
+            OfferedValue::Processes(who) => {
+                !who.is_empty() && who.iter().all(|process| values.contains(&GivenAnswer::Process(*process)))
+            }
+            OfferedValue::Order(order) => values.contains(&GivenAnswer::Order(order.clone())),
+            OfferedValue::Event(event) => {
+                self.find_event(event).is_some_and(|event| values.contains(&GivenAnswer::Event(event)))
+            }
+            OfferedValue::Cut(events) => match (right, self.cut_through(events)) {
+                (AnswerRule::Cut(cut), Some(lanes)) => self.accepts_cut(cut, &lanes),
+                _ => false,
+            },
+            OfferedValue::Message(event) => {
+                self.message_received_at(event).is_some_and(|message| values.contains(&message))
+            }
+        }
+    }
+
+    fn message_received_at(&mut self, event: &Event) -> Option<GivenAnswer> {
+        let event = self.find_event(event)?;
+        let message = self.run.message(self.run.row(event)?.message)?;
+        Some(GivenAnswer::Message(message.id))
+    }
+
+    /// Index of the answer on offer that matches what a person gave.
+    fn answer_index(&mut self, question: &Question, given: &GivenAnswer) -> Option<usize> {
+        if let GivenAnswer::Choice(index) = given {
+            return Some(usize::from(*index)).filter(|index| *index < question.answers.len());
+        }
+        let right = question.right.as_ref()?;
+        question.answers.iter().position(|answer| match (&answer.is, given) {
+            (Some(OfferedValue::Processes(who)), GivenAnswer::Process(process)) => who.contains(process),
+            // There are many wrong cuts, and one reason against them.
+            (Some(_), GivenAnswer::Cut(_)) => answer.why.is_some(),
+            (Some(offered), given) => self.is_offer_right(right, offered, std::slice::from_ref(given)),
+            (None, _) => false,
+        })
+    }
+}
+
+/// A person's own notes that stand beside events of this run, up to its newest, with the events.
+pub fn notes_in(notes: &[Note], run: &Recording) -> Vec<(u32, String)> {
+    let mut judge = Judge::new(run, 0);
+    let placed = judge.locate_notes(notes).into_iter();
+    placed
+        .map(|(event, note)| (event, judge.interpolate_note(&note.text, event).unwrap_or_else(|| note.text.clone())))
+        .collect()
+}
+
+impl Question {
+    /// The event after which the run stops for this question, if the recording has got there.
+    pub fn stop_in(&self, run: &Recording) -> Option<u32> {
+        let last = run.last();
+        let mut judge = Judge::new(run, 0);
+        judge.find_event(&self.stop).filter(|stop| *stop <= last)
+    }
+
+    /// Records the run up to the stop of this question, at most 2,000 events, and returns the stop. `None`: the run
+    /// never gets there, so the question is not asked.
+    pub fn reach(&self, run: &mut Recording) -> Option<u32> {
+        let stop = Judge::new(run, 0).find_event(&self.stop)?;
+        run.record_to(stop + 1);
+        Some(stop)
+    }
+
+    /// The notes that stand beside events of this run, up to its newest, with the events.
+    pub fn notes_in(&self, run: &Recording) -> Vec<(u32, String)> {
+        let mut judge = Judge::new(run, 0);
+        let placed = judge.locate_notes(&self.notes).into_iter();
+        placed.filter_map(|(event, note)| Some((event, judge.interpolate_note(&note.text, event)?))).collect()
+    }
+
+    /// Grades an answer. `stop`: the event after which the question is asked. The run goes on in a copy, as far as it
+    /// must to decide, so the recording need not have a future.
+    pub fn judge(&self, run: &Recording, stop: u32, given: &GivenAnswer) -> GradedAnswer {
+        let mut judge = Judge::new(run, stop);
+        let Verdict { right_indices: right, values, evidence } = judge.verdict(self);
+        let index = judge.answer_index(self, given);
+        let is_graded = !right.is_empty() || !values.is_empty();
+        let is_right = match (given, &self.right) {
+            (GivenAnswer::Choice(index), _) => right.contains(index),
+            (GivenAnswer::Cut(lanes), Some(AnswerRule::Cut(cut))) => judge.accepts_cut(cut, lanes),
+            (given, _) => values.contains(given),
+        };
+        // The answers without a reason against them are right in the run for which the sentences were written.
+        let meant = (0..).zip(&self.answers).filter(|(_, answer)| answer.why.is_none()).map(|(index, _)| index);
+        let is_as_written = is_graded && right == meant.collect::<Vec<u16>>();
+        let evidence_event = evidence.event;
+        let declared_event = self.decides.as_ref().and_then(|event| judge.find_event(event));
+        let decides = if is_as_written { declared_event.or(evidence.event) } else { evidence.event.or(declared_event) };
+        let decides = decides.unwrap_or_else(|| judge.next_relevant_event(self));
+        let mut highlighted = evidence.lit;
+        highlighted.push(decides);
+        highlighted.sort_unstable();
+        highlighted.dedup();
+        let sentence = if is_as_written {
+            self.consequence.clone()
+        } else {
+            judge.consequence_in_run(self, evidence_event, &right, &values)
+        };
+        let why_not = index.and_then(|index| self.answers.get(index)?.why.clone());
+        GradedAnswer {
+            is_right: is_graded.then_some(is_right),
+            right,
+            values,
+            decides,
+            lit: highlighted,
+            sentence,
+            why_not: why_not.filter(|_| is_as_written && !is_right),
+        }
+    }
+}
+
+impl Judge {
+    /// The notes whose events have happened in the recording.
+    fn locate_notes<'a>(&mut self, notes: &'a [Note]) -> Vec<(u32, &'a Note)> {
+        let last = self.run.last();
+        let mut found = Vec::new();
+        for note in notes {
+            found.extend(self.find_event(&note.at).filter(|event| *event <= last).map(|event| (event, note)));
+        }
+        found
+    }
+
+    /// The note with the values that it names in braces, as they are in the event's process after the event. `None` if
+    /// there is no such variable.
+    fn interpolate_note(&self, note: &str, event: u32) -> Option<String> {
+        let process = self.run.row(event).and_then(|row| row.at_process());
+        let mut pieces = note.split('{');
+        let mut text = pieces.next().unwrap_or_default().to_owned();
+        for piece in pieces {
+            let (name, rest) = piece.split_once('}')?;
+            text.push_str(&self.variable_at(event, process?, name)?.to_string());
+            text.push_str(rest);
+        }
+        Some(text)
+    }
+
+    /// The next event of the process that the question is about, else the next event.
+    fn next_relevant_event(&mut self, question: &Question) -> u32 {
+        let pattern = Pattern { process: question.about, ..Default::default() };
+        let next = self.find_match(&pattern).unwrap_or(self.stop_event + 1);
+        if self.reaches(next) { next } else { self.stop_event }
+    }
+
+    /// Consequence in the words of the run, where the question's own no longer fits.
+    fn consequence_in_run(
+        &mut self,
+        question: &Question,
+        event: Option<u32>,
+        right: &[u16],
+        values: &[GivenAnswer],
+    ) -> String {
+        let event = match values {
+            [] => event,
+            [GivenAnswer::Event(event)] => Some(*event),
+            [GivenAnswer::Number(number)] => return format!("In this run the answer is {number}."),
+            values => {
+                let named = |given: &GivenAnswer| match given {
+                    GivenAnswer::Process(process) => vec![process.to_string()],
+                    GivenAnswer::Order(order) => order.iter().map(ToString::to_string).collect(),
+                    GivenAnswer::Message(message) => {
+                        vec![format!("the message from {} to {}", message.from, message.to)]
+                    }
+                    _ => Vec::new(),
+                };
+                return format!(
+                    "In this run the answer is {}.",
+                    values.iter().flat_map(named).collect::<Vec<_>>().join(", ")
+                );
+            }
+        };
+        let process = event.and_then(|event| self.run.row(event)).and_then(|row| row.at_process());
+        if let (Some(process), Some((_, sentence))) =
+            (process, event.and_then(|event| indications_at(&self.run, event).pop()))
+        {
+            return format!("In this run {process} {sentence}.");
+        }
+        match right.first().and_then(|index| question.answers.get(usize::from(*index))) {
+            Some(answer) => format!("In this run the answer is “{}”.", answer.text),
+            None => "This run took another course.".to_owned(),
+        }
+    }
+}

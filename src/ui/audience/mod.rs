@@ -1,0 +1,144 @@
+//! A question in front of a room: over the picture of the simple view lie the QR code, the presenter's buttons, and a line
+//! that says which of the questions it is.
+
+mod drawing;
+pub mod notes;
+
+use yew::prelude::*;
+
+use crate::paint::qr::full_screen_qr_code;
+use crate::scene::draw::glyph::GlyphKind;
+use crate::session::{LectureMessage, PresentMessage, Session, SessionMessage, Shown, VotesView};
+use crate::ui::calm::WatchParts;
+use crate::ui::layout::header::{button, emit};
+use crate::ui::panels::share;
+use crate::ui::widgets::icon::icon;
+
+/// Greatest side of a QR code, in modules, that the last row can still scan when it only replaces the answers.
+const MAX_SMALL_QR_MODULES: u16 = 49;
+
+/// Overlay of the picture in front of a room. `whole`: the run that the link carries, of which the room sees only what
+/// has happened.
+pub fn calm_overlay(whole: &Session, dispatch: &Callback<SessionMessage>) -> Html {
+    let Some(presenting) = whole.view.presenting else { return html! {} };
+    let lecture = whole.lecture_progress();
+    let (number, count) = lecture.unwrap_or_else(|| whole.question_progress());
+    let what = if lecture.is_some() { "Step" } else { "Question" };
+    let slide = whole.lecture_slide().map(|slide| {
+        html! { <section class="room-slide" aria-live="polite"><p>{ slide.title }</p><h2>{ slide.sentence }</h2></section> }
+    });
+    html! {
+        <>
+            { drawing::drawing(whole) }
+            if presenting.code { { qr_figure(whole) } }
+            { slide }
+            if let Some(view) = whole.votes_view() { { vote_counter(&view, dispatch) } }
+            <div class="room-foot">
+                { presenter_buttons(dispatch) }
+                if count > 0 { <progress max={count.to_string()} value={number.to_string()} aria-label={format!("{what} {number} of {count}")}></progress> }
+            </div>
+        </>
+    }
+}
+
+/// Heading for a lesson's exercise that is no question, while presenting: the lesson's strip is hidden then.
+pub fn exercise_parts(whole: &Session) -> Option<WatchParts> {
+    whole.view.presenting?;
+    let beat = whole.beat_view().filter(|beat| !beat.is_elsewhere && whole.question_view().is_none())?;
+    let (line, spoken) = match beat.told {
+        Some(told) => (beat.ask, told),
+        None => (beat.situation, beat.ask),
+    };
+    let heading = html! { <div class="ask"><p>{ line }</p><h1>{ spoken.clone() }</h1></div> };
+    Some(WatchParts { heading, overlay: html! {}, footer: html! {}, announcement: spoken })
+}
+
+/// The QR code alone, over the workbench, which has its own buttons.
+pub fn workbench_overlay(whole: &Session) -> Html {
+    if whole.view.presenting.is_some_and(|presenting| presenting.code) {
+        qr_figure(whole)
+    } else {
+        html! {}
+    }
+}
+
+/// The classes by which the page's styles know what is shown.
+pub fn page_classes(whole: &Shown) -> Classes {
+    let presenting = whole.view.presenting;
+    let is = |holds: bool, name: &'static str| holds.then_some(name);
+    classes!(
+        is(presenting.is_some_and(|presenting| presenting.framed), "is-framed"),
+        is(presenting.is_some_and(|presenting| presenting.code), "has-code"),
+    )
+}
+
+/// The QR code. A coarse one replaces the answers, and nothing else moves; any other fills the screen.
+fn qr_figure(session: &Session) -> Html {
+    let is_drawing = session.lecture_drawing_link().is_some();
+    let has_question = session.question_view().is_some() && !is_drawing;
+    let (code, caption) = match (full_screen_qr_code(&share::audience_url(session)), share::scenario_url(session)) {
+        (Some(code), _) if has_question => (Some(code), "Vote with your phone"),
+        (Some(code), _) if is_drawing => (Some(code), "The same drawing on your phone"),
+        (None, _) if is_drawing => (None, "This drawing is too long for a code: share its link"),
+        (Some(code), _) => (Some(code), "The same run on your phone"),
+        (None, Some(short)) => {
+            (full_screen_qr_code(&short), "The scenario on your phone; this run is too long for a code")
+        }
+        (None, None) => (None, "This run is too long for a code: share its link, or its file"),
+    };
+    let is_large = !has_question || code.as_ref().is_some_and(|code| code.side > MAX_SMALL_QR_MODULES);
+    html! {
+        <figure class={classes!("room-code", is_large.then_some("is-large"))}>
+            { code.as_ref().map(share::qr_svg) }
+            <figcaption>{ caption }<small>{ "Y closes it" }</small></figcaption>
+        </figure>
+    }
+}
+
+/// Hands for each answer, which the speaker counts, in the last vote and in the one before.
+fn vote_counter(view: &VotesView, dispatch: &Callback<SessionMessage>) -> Html {
+    let answer = |(index, (text, votes)): (u16, &(String, Vec<u16>))| {
+        let last = votes.last().copied().unwrap_or(0);
+        let count = |by: i16, sign: &'static str, word: &'static str| {
+            let label = format!("{word} for “{text}”");
+            html! { <button type="button" class="boxed" aria-label={label} onclick={emit(dispatch, LectureMessage::AddVotes(index, by))}>{ sign }</button> }
+        };
+        let bars = votes.iter().map(|hands| {
+            html! { <progress max={view.max_total.to_string()} value={hands.to_string()} aria-hidden="true"></progress> }
+        });
+        let counts_text = votes.iter().map(u16::to_string).collect::<Vec<_>>().join(" → ");
+        html! {
+            <li key={index}>
+                <span>{ format!("{} {text}", index + 1) }</span>
+                <span class="vote-bars">{ for bars }</span><b>{ counts_text }</b>
+                { count(-1, "−", "One hand less") }{ count(1, "+", "One hand more") }{ count(10, "+10", "+10 hands") }
+                <span class="unseen">{ format!("{last} hands") }</span>
+            </li>
+        }
+    };
+    html! {
+        <section class="room-votes" aria-label="Votes of the room">
+            <ol>{ for (0..).zip(&view.answers).map(answer) }</ol>
+            <button type="button" class="boxed" onclick={emit(dispatch, LectureMessage::VoteAgain)}>{ "Neighbours have talked: vote again" }</button>
+        </section>
+    }
+}
+
+/// Buttons of the presenter. They appear when the pointer comes near.
+fn presenter_buttons(dispatch: &Callback<SessionMessage>) -> Html {
+    let control = |message: PresentMessage, title: &'static str, glyph: GlyphKind| {
+        button(dispatch, SessionMessage::Present(message), "", title, icon(glyph))
+    };
+    html! {
+        <div class="band-doors">
+            { control(PresentMessage::Back, "Back one step (Page Up)", GlyphKind::IconPrev) }
+            { control(PresentMessage::On, "On one step (Page Down)", GlyphKind::IconNext) }
+            { control(PresentMessage::Code, "QR code (Y)", GlyphKind::IconShare) }
+            { control(PresentMessage::Votes, "Count the votes (V)", GlyphKind::IconTick) }
+            { control(PresentMessage::Notes, "Your notes, in a window of their own (N)", GlyphKind::IconList) }
+            { control(PresentMessage::Spotlight, "Spotlight (Shift I)", GlyphKind::IconSun) }
+            { control(PresentMessage::Curtain, "Curtain (B)", GlyphKind::IconMoon) }
+            { control(PresentMessage::Toggle, "Leave the presentation (Escape)", GlyphKind::IconClose) }
+        </div>
+    }
+}

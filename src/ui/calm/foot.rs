@@ -1,0 +1,125 @@
+//! Under the picture: the transport, one sentence that says what to do, and what comes after the answer.
+
+use yew::prelude::*;
+
+use super::picture;
+use crate::scene::draw::glyph::GlyphKind;
+use crate::session::{
+    LensMessage, PanelMessage, Phase, PlaybackMessage, QuestionMessage, QuestionView, SessionMessage, Shown,
+};
+use crate::ui::layout::header::emit;
+use crate::ui::widgets::icon::{icon, sized_icon};
+
+/// Id of the button that leads to the next question.
+pub const NEXT_ID: &str = "next-question";
+
+pub fn footer(session: &Shown, question: Option<&QuestionView>, dispatch: &Callback<SessionMessage>) -> Html {
+    html! {
+        <footer class="foot">
+            // In the order of the Tab key this follows the answers.
+            <div class="foot-next">
+                if let Some(question) = question {
+                    { lens_button(session, question, dispatch) }
+                    { wrong_answer_reason(question) }
+                    if question.phase == Phase::Told && question.has_next {
+                        <button key="next" type="button" id={NEXT_ID} class="wide boxed" onclick={emit(dispatch, QuestionMessage::Next)}>{ "Next question" }</button>
+                    } else if question.is_last {
+                        <button key="next" type="button" id={NEXT_ID} class="wide boxed" onclick={emit(dispatch, QuestionMessage::ShowSummary)}>{ "What was learnt" }</button>
+                    }
+                }
+            </div>
+            <div class="foot-time">
+                { transport(session, question, dispatch) }
+                <p class="foot-hint">{ hint(session, question) }</p>
+            </div>
+        </footer>
+    }
+}
+
+/// Button of the transport, with an icon in place of its label.
+pub fn playback_button(
+    dispatch: &Callback<SessionMessage>,
+    message: PlaybackMessage,
+    class: &'static str,
+    label: &'static str,
+    disabled: bool,
+    glyph: GlyphKind,
+) -> Html {
+    html! {
+        <button type="button" {class} {disabled} aria-label={label} title={label} onclick={emit(dispatch, message)}>{ sized_icon(glyph, 18, "") }</button>
+    }
+}
+
+fn transport(session: &Shown, question: Option<&QuestionView>, dispatch: &Callback<SessionMessage>) -> Html {
+    let playing = session.playback.playing;
+    // Playback stops at an open question.
+    let is_blocked =
+        question.is_some_and(|question| question.phase == Phase::Open && session.playback.event >= question.stop);
+    let button =
+        |message, class, label, disabled, glyph| playback_button(dispatch, message, class, label, disabled, glyph);
+    let play = if playing { (GlyphKind::IconPause, "Pause") } else { (GlyphKind::IconPlay, "Play") };
+    html! {
+        <>
+            { button(PlaybackMessage::Start, "go only-wide", "To the start", session.playback.event == 0, GlyphKind::IconStart) }
+            { button(PlaybackMessage::Step(-1), "go", "Back one event", session.playback.event == 0, GlyphKind::IconPrev) }
+            { button(PlaybackMessage::TogglePlay, "go boxed", play.1, is_blocked, play.0) }
+            { button(PlaybackMessage::Step(1), "go", "Forward one event", is_blocked, GlyphKind::IconNext) }
+        </>
+    }
+}
+
+/// Hint on what the person can do now.
+fn hint(session: &Shown, question: Option<&QuestionView>) -> &'static str {
+    match question {
+        Some(question) if picture::is_before_question(session, question) => {
+            "You look back. Forward leads to the question again."
+        }
+        Some(question) if question.phase == Phase::Open && question.cut.is_some() => {
+            "Press a lane to move your cut there, or choose an answer."
+        }
+        Some(question) if question.phase == Phase::Open => "Choose an answer, and the run goes on.",
+        _ => "",
+    }
+}
+
+/// Button that limits the picture to what the process in question knows.
+fn lens_button(session: &Shown, question: &QuestionView, dispatch: &Callback<SessionMessage>) -> Html {
+    let lens_process = session.lens.process;
+    let Some(process) = lens_process.or(question.about.filter(|_| question.phase == Phase::Open)) else {
+        return html! {};
+    };
+    let (dispatch, message) =
+        (dispatch.clone(), LensMessage::SeeAs(if lens_process.is_some() { None } else { Some(process) }));
+    let on_toggle = Callback::from(move |_: MouseEvent| {
+        dispatch.emit(SessionMessage::Lens(message.clone()));
+        // The button says it already.
+        dispatch.emit(SessionMessage::Panel(PanelMessage::Dismiss));
+    });
+    html! {
+        <button key="eyes" type="button" class="wide" aria-pressed={lens_process.is_some().to_string()} onclick={on_toggle}>
+            { icon(GlyphKind::IconEye) }
+            <span><span class="only-wide">{ "See only what " }</span><span class="only-narrow">{ "What " }</span>{ format!("{process} knows") }</span>
+        </button>
+    }
+}
+
+/// The reason against an answer: the person's own if that was wrong, else the first that was. Another question has another
+/// element, so that its reason is closed.
+fn wrong_answer_reason(question: &QuestionView) -> Html {
+    let wrong = || question.answers.iter().filter(|answer| !answer.happened && answer.why.is_some());
+    let Some(answer) = wrong().find(|answer| answer.chosen).or_else(|| wrong().next()) else { return html! {} };
+    html! {
+        <details key={question.ask.clone()} class="reason">
+            <summary class="wide"><span>{ format!("Why not {}?", inline_answer(&answer.text)) }</span></summary>
+            <p>{ answer.why.clone() }</p>
+        </details>
+    }
+}
+
+/// An answer as a part of a sentence: one word stands as it is, several are a quotation.
+fn inline_answer(answer: &str) -> String {
+    match answer.chars().any(|letter| !letter.is_alphabetic()) || answer.chars().count() < 2 {
+        true => format!("“{answer}”"),
+        false => answer.to_lowercase(),
+    }
+}

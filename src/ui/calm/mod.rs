@@ -1,0 +1,182 @@
+//! The simple view: one question, one picture, and the acts that make sense now. A first visit opens it.
+
+mod answers;
+mod foot;
+mod heading;
+mod picture;
+mod sheet;
+mod top;
+mod vote;
+
+pub use foot::playback_button;
+pub use picture::ElementRects;
+pub use sheet::CalmPicture;
+pub use top::top_bar;
+
+use yew::html::Scope;
+use yew::prelude::*;
+
+use crate::model::ProcessId;
+use crate::question::QuestionRef;
+use crate::scene::draw::display_list::HitTarget;
+use crate::scene::input::scene_input::Selection;
+use crate::session::{
+    ActMessage, BranchMessage, Density, Phase, PlaybackMessage, QuestionMessage, QuestionView, SelectionMessage,
+    Session, SessionMessage, Shown, ViewMessage,
+};
+use crate::ui::app::{App, AppMessage};
+use crate::ui::browser::browser;
+
+/// The first question of a first visit.
+pub fn first_question() -> QuestionMessage {
+    let (algorithm, scenario) = (Some("two-phase-commit".to_owned()), "both-voted-yes".to_owned());
+    QuestionMessage::Open(QuestionRef { algorithm, scenario, index: 0 })
+}
+
+/// Parts of the page for a run that is watched.
+pub struct WatchParts {
+    pub heading: Html,
+    /// Elements that lie over the picture.
+    pub overlay: Html,
+    pub footer: Html,
+    /// The sentence for screen readers.
+    pub announcement: String,
+}
+
+/// The page. `session` is what may be shown: while a question is open it holds nothing that comes later.
+pub fn page(
+    session: &Shown,
+    (canvas, tooltip): (&NodeRef, &NodeRef),
+    link: &Scope<App>,
+    dispatch: &Callback<SessionMessage>,
+    watched: Option<&WatchParts>,
+) -> Html {
+    let question = session.question_view();
+    let question = question.as_ref();
+    let label = format!("{} up to now", session.card().name);
+    // Before its event a question waits.
+    let waits = question.is_some_and(|question| question.phase == Phase::Open && session.is_away_from(question));
+    // The keyboard comes to the answers first, and to the top line last; `static/calm.css` puts that above all.
+    html! {
+        <>
+            <main class="question">
+                { watched.map_or_else(|| heading::heading(session, question, dispatch), |watched| watched.heading.clone()) }
+                <div class={classes!("sheet", waits.then_some("waits"))}>
+                    <canvas ref={canvas.clone()} role="img" aria-label={label} aria-describedby={sheet::DESCRIPTION_ID}
+                        onpointerdown={link.callback(AppMessage::CalmPress)} onwheel={link.callback(AppMessage::CalmWheel)}
+                        onpointermove={link.callback(AppMessage::CalmMove)} onclick={link.callback(AppMessage::CalmClick)} onpointerleave={link.callback(|_| AppMessage::PointerLeave)} />
+                    <p id={sheet::DESCRIPTION_ID} class="unseen"></p>
+                    if let Some(question) = question { { answers::answers(question, session.view.is_voting, dispatch) }{ vote::vote_card(question, dispatch) } }
+                    if let Some(watched) = watched { { watched.overlay.clone() } }
+                    <div class="tooltip" ref={tooltip.clone()} aria-hidden="true"></div>
+                </div>
+            </main>
+            { watched.map_or_else(|| foot::footer(session, question, dispatch), |watched| watched.footer.clone()) }
+            { top_bar(session, dispatch) }
+        </>
+    }
+}
+
+/// Message for a press on this mark of the picture.
+pub fn click_message(session: &Session, hit: HitTarget) -> Option<SessionMessage> {
+    if session.is_watched() {
+        return Some(match hit {
+            HitTarget::Process(process) => SelectionMessage::Select(Selection::Process(ProcessId(process))).into(),
+            HitTarget::Message(serial) => SelectionMessage::Select(Selection::Message(serial)).into(),
+            HitTarget::Link(from, to) => {
+                SelectionMessage::Select(Selection::Link(ProcessId(from), ProcessId(to))).into()
+            }
+            HitTarget::Event(event) => PlaybackMessage::Seek(event).into(),
+            _ => SelectionMessage::Select(Selection::Nothing).into(),
+        });
+    }
+    let question = session.question_view()?;
+    picture::answer_message(&question, hit).map(SessionMessage::from)
+}
+
+/// Is this a session that the simple view shows?
+pub fn is_simple(session: &Shown) -> bool {
+    session.view.density == Density::Simple
+}
+
+/// Whether the effect of this message shows only in the workbench.
+pub fn needs_workbench(message: &SessionMessage) -> bool {
+    match message {
+        SessionMessage::View(message) => {
+            !matches!(message, ViewMessage::SetTheme(_) | ViewMessage::NextTheme | ViewMessage::ToggleCode)
+        }
+        SessionMessage::Script(_)
+        | SessionMessage::Diagram(_)
+        | SessionMessage::Arena(_)
+        | SessionMessage::Causality(_)
+        | SessionMessage::Compare(_) => true,
+        _ => false,
+    }
+}
+
+/// Message that a key sends in the simple view. Keys of the workbench's own parts mean nothing.
+pub fn key_message(session: &Session, key: &str, shift: bool) -> Option<SessionMessage> {
+    let question = session.visible().question_view().filter(|question| question.phase == Phase::Open);
+    if key == "ArrowRight"
+        && question.as_ref().is_some_and(|question| !picture::is_before_question(session.visible(), question))
+    {
+        // At the question itself, Forward moves the focus to the answers.
+        browser::focus(&picture::answer_id(0));
+        return None;
+    }
+    let message = session.key(key, shift)?;
+    if session.is_writing() && message == ViewMessage::ToggleCode.into() {
+        // The code is there, and can be written into.
+        browser::focus("program");
+        return None;
+    }
+    let is_allowed = match &message {
+        SessionMessage::Act(ActMessage::Choose(_)) => question.is_some(),
+        SessionMessage::Branch(message) => matches!(message, BranchMessage::Undo | BranchMessage::Redo),
+        SessionMessage::Act(_) | SessionMessage::Select(_) | SessionMessage::View(ViewMessage::ToggleCode) => {
+            session.is_watched()
+        }
+        SessionMessage::Field(..) => false,
+        message => !needs_workbench(message),
+    };
+    is_allowed.then_some(message)
+}
+
+/// Text for screen readers: the consequence once the run has decided, and each step that a person takes.
+pub fn announcement(whole: &Session) -> String {
+    let session = whole.visible();
+    match session.question_view() {
+        Some(question)
+            if question.phase == Phase::Told && session.playback.event == question.until.unwrap_or_default() =>
+        {
+            question.consequence.unwrap_or_default()
+        }
+        // Nobody could follow a sentence for each event that goes by.
+        _ if session.playback.playing => String::new(),
+        question => question
+            .and_then(|question| heading::step_sentence(session, &question))
+            .unwrap_or_else(|| whole.feedback.spoken.clone()),
+    }
+}
+
+/// The question that was on the page last, so that the keyboard follows it.
+#[derive(Default)]
+pub struct QuestionFocus(Option<(Phase, String)>);
+
+impl QuestionFocus {
+    /// After the page was drawn anew. What had the keyboard's focus may be gone: it goes to what can be done next.
+    pub fn follow(&mut self, question: Option<&QuestionView>) {
+        let now = question.map(|question| (question.phase, question.ask.clone()));
+        if now == self.0 {
+            return;
+        }
+        browser::set_title(question.map(|question| question.ask.as_str()));
+        let is_first = std::mem::replace(&mut self.0, now).is_none();
+        match question.map(|question| question.phase) {
+            _ if is_first || !browser::has_lost_focus() => {}
+            Some(Phase::Told) => _ = browser::focus(picture::TURN_BUTTON_ID) || browser::focus(foot::NEXT_ID),
+            Some(Phase::Open) => _ = browser::focus(&picture::answer_id(0)),
+            _ => {}
+        }
+    }
+}
