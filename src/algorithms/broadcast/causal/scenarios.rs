@@ -39,7 +39,7 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
             title: "A conversation over reordering links",
             headline: "Four processes talk, and messages overtake one another: is anything ever out of order?",
             look: "Deliver messages by hand in any order you like: what comes too early waits in the dashed cells, and \
-                   each portrait names the message that is missing. Below, eager reliable broadcast relays everything; \
+                   each process names the message that is missing. Below, eager reliable broadcast relays everything; \
                    fold it away to see only the conversation.",
             ..{
                 let reordering = Network::preset("reordering").expect("the preset is listed");

@@ -16,7 +16,7 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
             title: "A traitor among the lieutenants",
             headline: "The commander says “attack”, and D tells everybody that he said “retreat”: whom does B believe?",
             look: "B and C each hear “attack” from A, “attack” from each other and “retreat” from D. Two of three votes \
-                   are right, so both attack. Compare the votes in B's and C's portraits; D's lies are zigzags once they have arrived.",
+                   are right, so both attack. Compare the votes shown beside B and C; D's lies are zigzags once they have arrived.",
             ..lies(generals(4, 1), &[D], &[], OPPOSITE).shows(13..23, AGREE)
         },
         BuiltinScenario {

@@ -37,8 +37,8 @@ pub(super) const CARD: Card = Card {
     simplified: &[
         "Snapshots, servers that join and leave, and clients that repeat their writes: each is there once its parameter is \
          set. Without snapshots the log is kept whole, and a recovered server applies it from the start.",
-        "Those who decide are the first so many servers. All others get the log too, and have no vote: so who joins need not \
-         catch up first.",
+        "The first servers decide; “members” says how many at the start. All others get the log too, and have no vote: so \
+         who joins need not catch up first.",
         "A server that has not heard of its removal may depose the leader, unless pre-vote is 1. In the paper servers ignore \
          RequestVote for the shortest election timeout after word from a leader.",
         "A snapshot goes whole, in one message, and is answered like AppendEntries.",
@@ -238,7 +238,7 @@ const PSEUDOCODE: &[PseudocodeLine] = &[
         "    after every shortest election timeout, as leader: step down if no majority has answered since",
     ),
     line("", "with snapshots:"),
-    line("snapshot", "    upon so many applied entries: replace them by the state; store"),
+    line("snapshot", "    upon snapshot-after applied entries: replace them by the state; store"),
     line(
         "send-snapshot",
         "    when q lacks an entry that is gone: send InstallSnapshot(term, index, its term, state) to q",
