@@ -9,6 +9,7 @@ pub mod hotstuff;
 pub mod multi_paxos;
 pub mod paxos;
 pub mod pbft;
+mod properties;
 pub mod raft;
 pub mod two_generals;
 pub mod viewstamped_replication;

@@ -1,6 +1,7 @@
 //! What Ben-Or's consensus promises.
 
 use super::{BenOr, Indication};
+use crate::algorithms::consensus::properties::AgreementMonitor;
 use crate::sim::prelude::*;
 
 /// What the observer remembers of proposals and decisions.
@@ -10,9 +11,7 @@ pub struct Ghost {
     proposed: Map<u32, u32>,
     /// First process that proposed a second value in a round, with that round.
     proposal_conflict: Option<(ProcessId, u32)>,
-    /// The first decision, and the first that differs from it.
-    first_decision: Option<(ProcessId, u32)>,
-    differing_decision: Option<(ProcessId, u32)>,
+    decisions: AgreementMonitor,
 }
 
 impl Ghost {
@@ -23,12 +22,7 @@ impl Ghost {
                     self.proposal_conflict.get_or_insert((process, round));
                 }
             }
-            Indication::Decided(value) => {
-                let (_, first) = *self.first_decision.get_or_insert((process, value));
-                if first != value {
-                    self.differing_decision.get_or_insert((process, value));
-                }
-            }
+            Indication::Decided(value) => self.decisions.observe(process, value),
             Indication::Tossed(_) => {}
         }
     }
@@ -37,9 +31,11 @@ impl Ghost {
 pub fn all() -> &'static [Property<BenOr>] {
     const {
         &[
-            Property::always("agreement", "No two processes decide different values.", agreement)
-                .with_label("all decide the same")
-                .with_evidence(agreement_evidence),
+            Property::always("agreement", "No two processes decide different values.", |view: &Global<'_>| {
+                view.ghost().decisions.violation()
+            })
+            .with_label("all decide the same")
+            .with_evidence(|view| view.ghost().decisions.evidence()),
             Property::always("validity", "If all begin with the same value, that one is decided.", validity)
                 .with_label("what all have, all decide"),
             Property::always(
@@ -60,15 +56,8 @@ pub fn all() -> &'static [Property<BenOr>] {
 
 type Global<'a> = GlobalState<'a, BenOr>;
 
-fn agreement(view: &Global<'_>) -> Option<Violation> {
-    let (first, first_value) = view.ghost().first_decision?;
-    let (other, value) = view.ghost().differing_decision?;
-    let sentence = format!("{first} has decided {first_value}, and {other} decides {value}");
-    Some(Violation { process: Some(other), variable: "decided", sentence })
-}
-
 fn validity(view: &Global<'_>) -> Option<Violation> {
-    let (id, value) = view.ghost().first_decision?;
+    let (id, value) = view.ghost().decisions.first?;
     let ones = view.options().ones;
     let is_nobodys_input = if value == 1 { ones == 0 } else { ones >= view.count() };
     is_nobodys_input.then(|| {
@@ -96,9 +85,4 @@ fn everybody_decides(view: &Global<'_>) -> LivenessProgress {
         ));
     }
     LivenessProgress::NotYet(format!("{id} has not decided"))
-}
-
-fn agreement_evidence(view: &Global<'_>) -> Evidence {
-    let (first, other) = (view.ghost().first_decision, view.ghost().differing_decision);
-    Evidence::between(first.map(|(id, _)| id).zip(other.map(|(id, _)| id)))
 }

@@ -6,6 +6,7 @@ use std::rc::Rc;
 use super::card::ServerRole;
 use super::committed::{Committed, committed_before};
 use super::{Command, Group, Indication, Raft, StateChange};
+use crate::algorithms::consensus::properties::blocked_without_majority;
 use crate::sim::prelude::*;
 
 /// What an omniscient observer remembers. Collections are shared, because every commit clones the ghost.
@@ -282,9 +283,7 @@ fn no_majority(view: &GlobalState<'_, Raft>) -> Option<LivenessProgress> {
         let (all, majority) = (short.size(), short.majority());
         return Some(LivenessProgress::Blocked(format!("of {all} servers that decide, fewer than {majority} are up")));
     }
-    let (up, all, majority) = (view.live().count(), view.count(), view.majority());
-    let short = up < usize::from(majority);
-    short.then(|| LivenessProgress::Blocked(format!("{up} of {all} processes are up, and a majority is {majority}")))
+    blocked_without_majority(view)
 }
 
 /// The leader of the newest term that any process knows of; should there be two, that of the longer log.

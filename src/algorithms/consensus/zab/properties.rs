@@ -1,6 +1,7 @@
 //! What Zab promises.
 
 use super::{Indication, Transaction, Zab};
+use crate::algorithms::consensus::properties::blocked_without_majority;
 use crate::algorithms::replication::client::AtomicityMonitor;
 use crate::sim::prelude::*;
 
@@ -88,9 +89,6 @@ fn every_change_delivered(view: &Global<'_>) -> LivenessProgress {
     let Some((id, _)) = view.live().find(|(_, process)| process.client.open.is_some()) else {
         return LivenessProgress::Reached;
     };
-    let (up, all, majority) = (view.live().count(), view.count(), view.majority());
-    if up < usize::from(majority) {
-        return LivenessProgress::Blocked(format!("{up} of {all} processes are up, and a majority is {majority}"));
-    }
-    LivenessProgress::NotYet(format!("{id}'s client waits for an answer"))
+    blocked_without_majority(view)
+        .unwrap_or_else(|| LivenessProgress::NotYet(format!("{id}'s client waits for an answer")))
 }
