@@ -57,3 +57,17 @@ pub fn neighbour_names(processes: impl IntoIterator<Item: Borrow<ProcessId>>) ->
     let all: Vec<ProcessId> = processes.into_iter().map(|process| *process.borrow()).collect();
     if all.len() > 3 { format!("{} neighbours", all.len()) } else { names(all) }
 }
+
+/// A vote, as the field of a message.
+pub fn yes_or_no(yes: &bool) -> &'static str {
+    ReplyVerdict::from(*yes).word()
+}
+
+/// Word for the verdict in a storage's reply.
+pub fn stored_or_refused(_kind: u16, verdict: ReplyVerdict) -> &'static str {
+    match verdict {
+        ReplyVerdict::Yes => "stored",
+        ReplyVerdict::No => "refused",
+        ReplyVerdict::Same => verdict.word(),
+    }
+}

@@ -18,6 +18,7 @@ mod words;
 pub use properties::Ghost;
 pub use scenarios::scenarios;
 
+use crate::algorithms::words::yes_or_no;
 use crate::sim::prelude::*;
 
 /// The first coordinator. If it crashes, the others take its place in the order of their names.
@@ -387,8 +388,4 @@ impl ThreePhaseCommit {
     fn is_decided(&self) -> bool {
         matches!(self.state, Phase::Committed | Phase::Aborted)
     }
-}
-
-fn yes_or_no(yes: &bool) -> &'static str {
-    ReplyVerdict::from(*yes).word()
 }

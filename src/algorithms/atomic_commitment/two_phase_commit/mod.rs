@@ -24,6 +24,7 @@ pub use coordinator::Coordinator;
 pub use properties::Ghost;
 pub use scenarios::scenarios;
 
+use crate::algorithms::words::yes_or_no;
 use crate::sim;
 use crate::sim::prelude::*;
 
@@ -265,10 +266,6 @@ impl From<Outcome> for ReplyVerdict {
     fn from(outcome: Outcome) -> ReplyVerdict {
         (outcome == Outcome::Commit).into()
     }
-}
-
-fn yes_or_no(yes: &bool) -> &'static str {
-    ReplyVerdict::from(*yes).word()
 }
 
 /// A decision is not yes or no, but commit or abort.

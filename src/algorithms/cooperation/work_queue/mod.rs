@@ -25,6 +25,7 @@ pub use storage::{Output, Storage};
 pub use supervisor::{Supervisor, Task, TaskState};
 pub use worker::{Worker, WorkerState};
 
+use crate::algorithms::words::stored_or_refused;
 use crate::sim;
 use crate::sim::prelude::*;
 
@@ -60,7 +61,7 @@ pub struct Stable {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Message)]
-#[message(word = verdict_word)]
+#[message(word = stored_or_refused)]
 pub enum Message {
     #[message("PULL", "PULL", Ask)]
     Pull,
@@ -240,15 +241,6 @@ const ONLY_SUPERVISOR: &str = "only the supervisor takes tasks";
 impl Lease {
     fn fields(&self) -> [(&'static str, Value); 2] {
         [("task", self.task.to_value()), ("token", self.token.to_value())]
-    }
-}
-
-/// Only a REPLY has a verdict.
-fn verdict_word(_: u16, verdict: ReplyVerdict) -> &'static str {
-    match verdict {
-        ReplyVerdict::Yes => "stored",
-        ReplyVerdict::No => "refused",
-        ReplyVerdict::Same => verdict.word(),
     }
 }
 

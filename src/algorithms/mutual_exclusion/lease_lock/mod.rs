@@ -25,6 +25,7 @@ pub use scenarios::scenarios;
 pub use service::{Lease, Service};
 pub use storage::Storage;
 
+use crate::algorithms::words::stored_or_refused;
 use crate::sim::prelude::*;
 
 /// The process that lends the lock.
@@ -52,7 +53,7 @@ pub struct Stable {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Message)]
-#[message(word = verdict_word)]
+#[message(word = stored_or_refused)]
 pub enum Message {
     #[message("ACQUIRE", "ACQ", Ask)]
     Acquire,
@@ -226,12 +227,3 @@ impl Algorithm for LeaseLock {
 
 const ONLY_CLIENTS: &str = "only clients change the file";
 const CLIENT_BUSY: &str = "it is at an update already";
-
-/// Only a REPLY has a verdict.
-fn verdict_word(_: u16, verdict: ReplyVerdict) -> &'static str {
-    match verdict {
-        ReplyVerdict::Yes => "stored",
-        ReplyVerdict::No => "refused",
-        ReplyVerdict::Same => verdict.word(),
-    }
-}
