@@ -4,7 +4,7 @@
 use std::fmt::Display;
 use std::hash::Hash;
 
-use crate::faults::{Fault, When};
+use crate::faults::When;
 use crate::model::{IndicationKind, MILLISECOND, ProcessId, Set, Time};
 use crate::sim::{self, Action, Plan, RequestKind};
 
@@ -111,10 +111,6 @@ pub fn send(plan: Plan, ms: u64, process: ProcessId, to: ProcessId) -> Plan {
 
 pub fn local_event(plan: Plan, ms: u64, process: ProcessId) -> Plan {
     with_action(plan, ms, Action::Request { process, offer: LOCAL_INDEX, argument: 0 })
-}
-
-pub fn with_fault(plan: Plan, ms: u64, fault: Fault) -> Plan {
-    with_action(plan, ms, Action::Fault(fault))
 }
 
 /// Coulouris, Dollimore, Kindberg and Blair's six events, figure 14.5: a and b at A, b sends to B, which receives it as

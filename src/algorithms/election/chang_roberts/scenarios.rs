@@ -1,5 +1,6 @@
 //! The runs that come with Chang and Roberts' election.
 
+use super::Request;
 use super::card::CARD;
 use crate::algorithms::script::with_fault;
 use crate::sim::prelude::*;
@@ -107,7 +108,7 @@ fn ring(processes: u16, placement: i64) -> Plan {
 }
 
 fn start(plan: Plan, ms: u64, process: ProcessId) -> Plan {
-    plan.then(When::At(Time(ms * MILLISECOND)), Action::Request { process, offer: 0, argument: 0 })
+    plan.at(ms * MILLISECOND).request(process, Request::Start)
 }
 
 fn all_start(plan: Plan) -> Plan {

@@ -1,7 +1,7 @@
 //! The runs that come with Cristian's synchronisation.
 
-use super::SERVER;
 use super::card::CARD;
+use super::{Request, SERVER};
 use crate::sim::prelude::*;
 
 const MS: i64 = MILLISECOND as i64;
@@ -112,7 +112,7 @@ fn by_hand(ms: u64) -> Plan {
 }
 
 fn ask(plan: Plan, ms: u64, process: ProcessId) -> Plan {
-    plan.then(When::At(Time(ms * MILLISECOND)), Action::Request { process, offer: 0, argument: 0 })
+    plan.at(ms * MILLISECOND).request(process, Request::Ask)
 }
 
 /// The server's first answer to B takes `by` longer.

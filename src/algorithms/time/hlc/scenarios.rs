@@ -1,7 +1,8 @@
 //! The runs that come with the hybrid logical clock.
 
 use super::card::CARD;
-use crate::algorithms::time::clock_client::{A, B, C, local_event, send, with_fault};
+use crate::algorithms::script::with_fault;
+use crate::algorithms::time::clock_client::{A, B, C, local_event, send};
 use crate::sim::prelude::*;
 
 const MS: i64 = MILLISECOND as i64;

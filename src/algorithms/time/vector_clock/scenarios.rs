@@ -1,7 +1,8 @@
 //! The runs that come with vector clocks.
 
 use super::card::CARD;
-use crate::algorithms::time::clock_client::{A, B, C, local_event, send, six_events, with_fault};
+use crate::algorithms::script::with_fault;
+use crate::algorithms::time::clock_client::{A, B, C, local_event, send, six_events};
 use crate::sim::prelude::*;
 
 const EXACT: ExpectedOutcome = ExpectedOutcome::Holds { reached: &[] };
