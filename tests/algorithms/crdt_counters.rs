@@ -23,7 +23,7 @@ fn plan(object: i64) -> Plan {
 }
 
 /// Lets time pass. Returns how many messages were sent.
-fn wait(run: &mut Run, micros: u64) -> usize {
+pub(super) fn wait(run: &mut Run, micros: u64) -> usize {
     let (until, mut sent) = (run.world.true_time().0 + micros, 0);
     while run.world.true_time() < Time(until) {
         assert!(run.advance(), "replicas send for ever");

@@ -5,8 +5,10 @@ use crate::support::{Dice, Run};
 use orrery::catalog::CatalogEntry;
 use orrery::faults::Fault;
 use orrery::links::Network;
-use orrery::model::{MILLISECOND, ProcessId, SECOND, Time};
+use orrery::model::{MILLISECOND, ProcessId, SECOND};
 use orrery::sim::{Action, PendingEvent, Plan, PropertyStatus};
+
+use super::crdt_counters::wait;
 
 const PERIOD: u64 = 40 * MILLISECOND;
 const ADD: u8 = 0;
@@ -22,16 +24,6 @@ fn plan() -> Plan {
 
 fn fault(run: &mut Run, fault: Fault) {
     run.apply(&Action::Fault(fault)).expect("it can happen");
-}
-
-/// Lets time pass. Returns how many messages were sent.
-fn wait(run: &mut Run, micros: u64) -> usize {
-    let (until, mut sent) = (run.world.true_time().0 + micros, 0);
-    while run.world.true_time() < Time(until) {
-        assert!(run.advance(), "replicas send for ever");
-        sent += run.step.sent.len();
-    }
-    sent
 }
 
 /// Figure 14 of Shapiro and others: the add that the remove has not seen stays, with its tag.

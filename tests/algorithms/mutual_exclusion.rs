@@ -7,6 +7,8 @@ use orrery::catalog::CatalogEntry;
 use orrery::model::{IndicationKind, MILLISECOND, ProcessId, Time};
 use orrery::sim::{Action, Plan, PropertyStatus};
 
+use super::suzuki_kasami::entries;
+
 const SCHEDULES: u64 = 2_500;
 const DELAY: u64 = 10 * MILLISECOND;
 
@@ -50,16 +52,6 @@ fn random_schedules_find_every_variant_out() {
         });
         assert!(caught, "{}", variant.id);
     }
-}
-
-/// When each process entered and left, in order, and how many messages were sent in all.
-fn entries(run: &mut Run) -> (Vec<(IndicationKind, Time)>, usize) {
-    let (mut marks, mut messages) = (Vec::new(), 0);
-    run.until(u32::MAX, |_, step| {
-        messages += step.sent.len();
-        marks.extend(step.row.mark.map(|mark| (mark, step.row.at)));
-    });
-    (marks, messages)
 }
 
 #[test]

@@ -63,7 +63,7 @@ fn random_schedules_find_every_variant_out() {
 }
 
 /// When each process asked, entered and left, in order, and how many messages were sent in all.
-fn entries(run: &mut Run) -> (Vec<(IndicationKind, Time)>, usize) {
+pub(super) fn entries(run: &mut Run) -> (Vec<(IndicationKind, Time)>, usize) {
     let (mut marks, mut messages) = (Vec::new(), 0);
     run.until(u32::MAX, |_, step| {
         messages += step.sent.len();
