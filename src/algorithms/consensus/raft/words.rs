@@ -164,12 +164,15 @@ fn tell_replication(step: &StepView<'_, Raft>) -> Option<String> {
 /// Why a server does not give its vote.
 fn tell_refusal(step: &StepView<'_, Raft>, from: ProcessId) -> String {
     let (me, after) = (step.me, step.after);
-    let (term, asked) = (after.current_term, step.before.unwrap_or(after));
-    let old = matches!(step.cause, StepCause::Message { message: Message::RequestVote { term: asked, .. }, .. } if *asked < term);
-    match asked.voted_for {
-        _ if matches!(step.cause, StepCause::Message { message: Message::PreVote { .. }, .. })
-            && asked.leader.is_some() =>
-        {
+    let term = after.current_term;
+    let (is_pre_vote, old) = match step.cause {
+        StepCause::Message { message: Message::PreVote { next_term, .. }, .. } => (true, *next_term <= term),
+        StepCause::Message { message: Message::RequestVote { term: asked, .. }, .. } => (false, *asked < term),
+        _ => (false, false),
+    };
+    // A pre-vote is about the next term, so the vote of this term is no reason to refuse it.
+    match after.voted_for.filter(|_| !is_pre_vote) {
+        _ if is_pre_vote && after.leader.is_some() => {
             format!("{me} still has a leader: {me} would not vote for {from}.")
         }
         _ if old => format!("{from} asks for votes in an old term: {me} is in term {term} and says no."),
