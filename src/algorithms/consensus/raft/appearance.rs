@@ -75,19 +75,27 @@ impl Appearance for Raft {
     /// A vote for it, or an answer that the newest entry is stored.
     fn counts_for(&self, from: ProcessId, message: &Message) -> Option<u8> {
         let last = self.log.last_index();
+        // Votes have one row for each group, and so have copies. A member of both groups is shown in the first.
+        let (group, groups) = match self.has_fixed_members() {
+            true => (0, 1),
+            false => (
+                self.members.groups().position(|group| group.contains(from))? as u8,
+                self.members.groups().count() as u8,
+            ),
+        };
         match *message {
             Message::Vote { term, granted: true } if term == self.current_term => {
                 let counts = matches!(self.role, ServerRole::Candidate | ServerRole::Leader);
-                (counts && !self.votes.contains(&from)).then_some(0)
+                (counts && !self.votes.contains(&from)).then_some(group)
             }
             Message::PreVoted { next_term, granted: true, .. } if next_term == self.current_term + 1 => {
-                (self.role == ServerRole::PreCandidate && !self.votes.contains(&from)).then_some(0)
+                (self.role == ServerRole::PreCandidate && !self.votes.contains(&from)).then_some(group)
             }
             Message::Appended { term, success: true, index, .. }
                 if term == self.current_term && self.role == ServerRole::Leader =>
             {
                 let known = self.match_index.get(from.index()).copied()?;
-                (last > 0 && known < last && index >= last).then_some(1)
+                (last > 0 && known < last && index >= last).then_some(groups + group)
             }
             _ => None,
         }
