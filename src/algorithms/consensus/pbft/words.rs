@@ -130,6 +130,9 @@ fn tell_message(
         {
             format!("Enough have heard the same request for number {number}: {me} says so to all.")
         }
+        Message::PrePrepare { number, .. } if !step.ran_line("prepare") => {
+            format!("{me} does not follow {from} as the new primary yet: {me} keeps number {number} for later.")
+        }
         Message::PrePrepare { number, request: Some(command), .. } => {
             format!("{from} gives {}’s request number {number}: {me} tells the others so.", command.client)
         }
