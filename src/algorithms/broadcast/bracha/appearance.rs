@@ -47,8 +47,7 @@ impl Appearance for Bracha {
                 of: processes,
                 enough,
             };
-            let enough = (processes + max_faulty(processes)) / 2 + 1;
-            summary.pips.push(pips("echo", &self.echoes, enough));
+            summary.pips.push(pips("echo", &self.echoes, *self.echo_quorum));
             summary.pips.push(pips("ready for", &self.readies, ready_quorum(processes)));
         }
         summary.notes.extend(self.delivered.map(|m| ("delivered", m.to_value())));

@@ -28,6 +28,9 @@ pub type Content = u32;
 pub struct Bracha {
     #[variable(skip)]
     is_sender: bool,
+    /// Number of ECHOs that are enough, for the summary, which has no access to the options.
+    #[variable(skip)]
+    echo_quorum: Unhashed<u16>,
     /// At the sender: what it has sent.
     sent: Option<Content>,
     #[variable(name = "sentEcho")]
@@ -86,7 +89,8 @@ impl Algorithm for Bracha {
     const FORGERIES: &'static [&'static str] = &["the next number"];
 
     fn on_start(ctx: &mut Context<'_, Self>) -> Self {
-        Bracha { is_sender: ctx.me() == SENDER, ..Bracha::default() }
+        let echo_quorum = Unhashed(echo_quorum(ctx.count(), ctx.options()));
+        Bracha { is_sender: ctx.me() == SENDER, echo_quorum, ..Bracha::default() }
     }
 
     fn on_message(&mut self, from: ProcessId, message: Message, ctx: &mut Context<'_, Self>) {
