@@ -39,6 +39,7 @@ fn settings_that_do_not_keep_an_assumption_are_named() {
         ("raft", plan("raft").set("lease", 1).clock(A, 0, -400_000), "clocks"),
         ("pbft", crashes("pbft", &[0, 1]), "f replicas"),
         ("ben-or", crashes("ben-or", &[0, 1, 2]), "half"),
+        ("ntp-offset", plan("ntp-offset").set("period", 50).set("turnaround", 60), "turnaround"),
     ];
     for (id, plan, words) in cases {
         let missing = missing(id, &plan);

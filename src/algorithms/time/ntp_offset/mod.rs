@@ -169,6 +169,13 @@ impl Algorithm for NtpOffset {
         }
     }
 
+    /// Each question restarts the server's timer, and the client takes only the answer to its latest question.
+    fn unmet_assumption(settings: &PlanSettings<'_>) -> Option<&'static str> {
+        (1..=settings.number("turnaround"))
+            .contains(&settings.number("period"))
+            .then_some("assumes that the period is longer than a server's turnaround")
+    }
+
     fn idle_variant(id: &str, settings: &PlanSettings<'_>) -> Option<&'static str> {
         (id == "no-selection" && settings.processes() == 2).then_some("there is only one server")
     }
