@@ -1,6 +1,7 @@
 //! Tests of each algorithm against its source, and of the catalogue of all.
 
 mod abd;
+mod appearance;
 mod assumptions;
 mod atomic_commitment;
 mod ben_or;

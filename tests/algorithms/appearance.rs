@@ -1,0 +1,81 @@
+//! Sentences and quorums say what the handlers do, also in steps that few runs have.
+
+use orrery::catalog;
+use orrery::links::Network;
+use orrery::model::ProcessId;
+use orrery::scene::words::telling::narrate;
+use orrery::sim::{PendingEvent, Plan};
+use orrery::trace::Recording;
+
+use crate::support::Run;
+use crate::support::steps::did;
+
+fn scenario(id: &str, name: &str) -> Plan {
+    catalog::find(id).expect("it is listed").scenario(name).expect("it is shipped").plan
+}
+
+fn start(id: &str, plan: &Plan) -> Run {
+    Run::new(catalog::find(id).expect("it is listed"), plan)
+}
+
+/// Sentences for those of the first steps that `is_wanted` picks.
+fn sentences(id: &str, plan: Plan, is_wanted: impl Fn(&Run) -> bool) -> Vec<String> {
+    let mut run = start(id, &plan);
+    let algorithm = catalog::find(id).expect("it is listed").algorithm(&plan);
+    let mut recording = Recording::new(algorithm, plan.into(), Vec::new());
+    let mut sentences = Vec::new();
+    while run.world.events() < 400 && run.advance() {
+        if is_wanted(&run) {
+            recording.record_to(run.world.events());
+            sentences.push(narrate(&recording, run.world.events() - 1));
+        }
+    }
+    sentences
+}
+
+#[test]
+fn raft_names_the_log_when_it_refuses_a_vote_for_the_log() {
+    let mut plan = scenario("raft", "short-log");
+    plan.variants.clear();
+    let told = sentences("raft", plan, |run| did(run, "refuse") && did(run, "newer-term"));
+    assert!(told.iter().any(|sentence| sentence.contains("B’s log is newer")), "{told:?}");
+}
+
+#[test]
+fn an_answer_to_raft_fills_the_row_that_it_was_shown_to_count_for() {
+    let mut run = start("raft", &scenario("raft", "three-to-five"));
+    let mut joint = 0;
+    for _ in 0..300 {
+        run.advance();
+        for pending in run.world.pending().iter() {
+            let PendingEvent::Message(message) = &pending.what else { continue };
+            let Some(state) = run.world.host(message.id.to).and_then(|host| host.state.as_ref()) else { continue };
+            let (algorithm, from) = (run.world.algorithm(), message.id.from);
+            let Some(row) = algorithm.counts_for(&**state, from, &*message.payload) else { continue };
+            let rows = algorithm.summary(&**state, run.world.plan().processes).pips;
+            let row = &rows[usize::from(row)];
+            assert!(from.0 < row.of, "{from} is not in the group of {row:?}");
+            if rows.len() == 4 {
+                assert_ne!(row.label, "votes");
+                joint += 1;
+            }
+        }
+    }
+    assert!(joint > 0);
+}
+
+#[test]
+fn a_pbft_replica_that_holds_a_pre_prepare_back_is_not_said_to_tell_the_others() {
+    let plan = scenario("pbft", "primary-crashes").network(Network::preset("reordering").expect("it is listed"));
+    let silent = |seed| sentences("pbft", plan.clone().seed(seed), |run| run.step.sent.is_empty());
+    let told = (0..20).flat_map(silent).find(|told| told.contains("tells the others") || told.contains("for later"));
+    assert!(told.as_ref().is_some_and(|told| told.contains("for later")), "{told:?}");
+}
+
+#[test]
+fn bracha_shows_the_echo_quorum_of_its_variant() {
+    let mut run = start("bracha-broadcast", &scenario("bracha-broadcast", "three-rounds").variant("half-echo"));
+    run.until(100, |_, _| {});
+    let state = run.world.host(ProcessId(1)).and_then(|host| host.state.as_ref()).expect("it is up");
+    assert_eq!(run.world.algorithm().summary(&**state, 4).pips[0].enough, 2);
+}
