@@ -8,6 +8,12 @@ use super::header::{fits_event_lines, header};
 use super::run::{RecordedRun, StatedClock};
 use crate::model::ProcessId;
 
+/// Keys that have a meaning in the format.
+const RESERVED_KEYS: [&str; 15] = [
+    "orrery", "process", "event", "name", "time", "begins", "ends", "sends", "loses", "receives", "text", "to", "note",
+    "clock", "state",
+];
+
 /// The run as JSON lines that [`read_lines`](super::read_lines) reads again.
 pub fn write_lines(run: &RecordedRun) -> Vec<Value> {
     let mut lines = vec![header(run)];
@@ -87,10 +93,22 @@ pub fn write_lines(run: &RecordedRun) -> Vec<Value> {
                 );
             }
             for (name, value) in &details.fields {
-                put(name, value.as_str().into());
+                put(&field_key(name, &details.fields), value.as_str().into());
             }
         }
         lines.push(Value::Object(line));
     }
     lines
+}
+
+/// Key of a logged field. A reserved name gets underscores until it is free, so that it is read back as a field.
+fn field_key(name: &str, fields: &[(String, String)]) -> String {
+    if !RESERVED_KEYS.contains(&name) {
+        return name.to_owned();
+    }
+    let mut key = format!("{name}_");
+    while fields.iter().any(|(other, _)| *other == key) {
+        key.push('_');
+    }
+    key
 }

@@ -1,5 +1,6 @@
 //! Tests of recorded runs: their forms, their order, their timestamps, and what a person changes in a drawing.
 
+mod edge_cases;
 mod diagrams;
 mod edit;
 mod forms;

@@ -1,0 +1,17 @@
+//! Records with extreme numbers, or with words that their format uses itself.
+
+use orrery::recorded::{EventDetails, RecordedRun, Source, read, write_lines};
+
+fn one(text: &str) -> RecordedRun {
+    read(&[Source { name: "", text }]).unwrap().remove(0)
+}
+
+#[test]
+fn logged_fields_do_not_replace_the_keys_of_json_lines() {
+    let mut run = one("A -> B: cas");
+    let fields = ["event", "process", "text", "time", "to_", "to"].map(|name| (name.to_owned(), "4".to_owned()));
+    run.events[0].details = Some(Box::new(EventDetails { fields: fields.to_vec(), ..EventDetails::default() }));
+    let again = one(&write_lines(&run).iter().map(|line| format!("{line}\n")).collect::<String>());
+    assert_eq!((again.processes.len(), &*again.messages[0].text, again.events[0].time), (2, "cas", None));
+    assert_eq!(again.events[0].details.as_ref().unwrap().fields.len(), fields.len());
+}
