@@ -15,3 +15,9 @@ fn logged_fields_do_not_replace_the_keys_of_json_lines() {
     assert_eq!((again.processes.len(), &*again.messages[0].text, again.events[0].time), (2, "cas", None));
     assert_eq!(again.events[0].details.as_ref().unwrap().fields.len(), fields.len());
 }
+
+#[test]
+fn a_coloured_note_may_have_several_lines() {
+    let run = one("@startuml\nA -> B: ask\nnote over A #red\nwaits\nend note\n@enduml");
+    assert!(run.events.iter().any(|event| &*event.words == "waits"));
+}

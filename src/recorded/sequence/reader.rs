@@ -347,12 +347,13 @@ impl Reader {
     /// `over A: text`, `left of A: text`, `over A,B` and lines that follow.
     fn read_note(&mut self, text: &str) {
         let (target, content) = split_at_colon(text);
+        let has_colon = target.len() < text.len();
         let target = target.split('#').next().unwrap_or_default();
         let over =
             ["over ", "left of ", "right of ", "of "].iter().find_map(|begin| strip_keyword(target.trim(), begin));
         let over = over.unwrap_or_default().split(',').map(str::trim).filter(|name| !name.is_empty());
         let over: Vec<String> = over.map(str::to_owned).collect();
-        if target.len() < text.len() {
+        if has_colon {
             self.add_note(&over, content);
         } else if self.dialect != Dialect::Mermaid {
             self.open_text = Some(OpenText::Note(over, String::new()));
