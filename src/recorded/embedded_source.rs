@@ -23,7 +23,8 @@ pub fn embed_source(mut lines: String, comment_prefix: &str, text: &str) -> Stri
 
 /// Source that [`embed_source`] has added; `None` if there is none, or the other lines were edited.
 pub fn extract_source(lines: &str) -> Option<String> {
-    let source_line = lines.lines().find(|line| line.contains(SOURCE_PREFIX))?;
+    // The source is written last; a title or a label before it may have the same word.
+    let source_line = lines.lines().rfind(|line| line.contains(SOURCE_PREFIX))?;
     let (_, code) = source_line.split_once(SOURCE_PREFIX)?;
     let (sum, code) = code.trim().split_once(' ')?;
     let others: String = lines.lines().filter(|line| *line != source_line).flat_map(|line| [line, "\n"]).collect();

@@ -1,6 +1,6 @@
 //! Records with extreme numbers, or with words that their format uses itself.
 
-use orrery::recorded::{EventDetails, RecordedRun, Source, read, write_lines};
+use orrery::recorded::{EventDetails, Language, RecordedRun, Source, read, write_lines, write_sequence, write_text};
 
 fn one(text: &str) -> RecordedRun {
     read(&[Source { name: "", text }]).unwrap().remove(0)
@@ -20,4 +20,13 @@ fn logged_fields_do_not_replace_the_keys_of_json_lines() {
 fn a_coloured_note_may_have_several_lines() {
     let run = one("@startuml\nA -> B: ask\nnote over A #red\nwaits\nend note\n@enduml");
     assert!(run.events.iter().any(|event| &*event.words == "waits"));
+}
+
+#[test]
+fn a_diagram_that_mentions_orrery_comes_back_exactly() {
+    let mut run = one("A: a1 a2\nB: b1 b2\na1 -> b2\na2 -> b1");
+    run.title = "an orrery of two".to_owned();
+    for language in [Language::Mermaid, Language::PlantUml] {
+        assert_eq!(write_text(&one(&write_sequence(&run, language))), write_text(&run));
+    }
 }
