@@ -81,7 +81,11 @@ fn parse_javascript_span(span: &Value) -> RequestSpan {
     };
     let event = |event: &Value| {
         let parts: Vec<i64> = array_field(event, "time").filter_map(Value::as_i64).collect();
-        let time = if let [seconds, nanos] = parts[..] { seconds * 1_000_000 + nanos / 1_000 } else { 0 };
+        let time = if let [seconds, nanos] = parts[..] {
+            seconds.saturating_mul(1_000_000).saturating_add(nanos / 1_000)
+        } else {
+            0
+        };
         (time, one_line(&string_field(event, "name")), attributes(event))
     };
     let start = integer_field(span, "timestamp");

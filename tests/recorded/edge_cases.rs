@@ -30,3 +30,13 @@ fn a_diagram_that_mentions_orrery_comes_back_exactly() {
         assert_eq!(write_text(&one(&write_sequence(&run, language))), write_text(&run));
     }
 }
+
+#[test]
+fn the_time_of_an_event_in_a_span_does_not_overflow() {
+    let times = |seconds: i64| {
+        let span = "{\n  resource: { attributes: {} },\n  traceId: 'a1',\n  id: 'b2',\n  timestamp: 5,\n  duration: 9,";
+        let run = one(&format!("{span}\n  events: [ {{ name: 'late', time: [ {seconds}, 0 ] }} ]\n}}\n"));
+        run.events.iter().map(|event| event.time).collect::<Vec<_>>()
+    };
+    assert_eq!(times(i64::MAX), times(i64::MAX / 1_000));
+}
