@@ -15,13 +15,14 @@ use crate::model::strip_bom;
 use crate::sim::{DynAlgorithm, ParseActionError, Plan, ScriptEntry, read_action, read_script_entry};
 
 /// Reads entries of a fault script: a JSON list, an object with a `script`, or a line for each entry, of which several may stand in one
-/// line with semicolons between them. What follows `#` at the beginning of a line is a remark.
+/// line with semicolons between them. A `#` in place of an entry makes the rest of its line a comment.
 pub fn read_script(text: &str, algorithm: &dyn DynAlgorithm, plan: &Plan) -> Result<Vec<ScriptEntry>, String> {
     let text = strip_bom(text).trim();
     if !text.starts_with(['[', '{']) {
         let entries =
-            text.split(['\n', ';']).map(str::trim).filter(|entry| !entry.is_empty() && !entry.starts_with('#'));
+            text.lines().flat_map(|line| line.split(';').map(str::trim).take_while(|entry| !entry.starts_with('#')));
         return entries
+            .filter(|entry| !entry.is_empty())
             .map(|entry| read_script_entry(entry, algorithm, plan).map_err(|error| error.to_string()))
             .collect();
     }

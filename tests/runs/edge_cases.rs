@@ -1,0 +1,29 @@
+//! Edge cases of scripts, recordings and grading, on the smallest runs that show them.
+
+use std::rc::Rc;
+
+use orrery::document::read_script;
+use orrery::program::parse_program;
+use orrery::program_run::{algorithm, default_plan};
+use orrery::trace::Recording;
+
+const PING_PONG: &str = "\
+run 2 processes
+on start:
+    send Ping to others
+on Ping from sender:
+    send Ping to sender
+";
+
+fn recording(text: &str) -> Recording {
+    let program = Rc::new(parse_program(text).unwrap());
+    let plan = default_plan(&program);
+    Recording::new(algorithm(&program, &plan), Rc::new(plan), Vec::new())
+}
+
+#[test]
+fn a_comment_in_a_script_ends_with_its_line() {
+    let run = recording(PING_PONG);
+    let read = |text| read_script(text, &**run.algorithm(), run.plan()).unwrap();
+    assert_eq!(read("# note; 1s crash A\n2s crash B; # note; 3s crash A"), read("2s crash B"));
+}
