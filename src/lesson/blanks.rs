@@ -126,11 +126,26 @@ impl BlankSource {
 
 /// People write a vector with brackets, commas or neither: the same words and numbers in the same order are the same.
 fn is_same_answer(right: &str, given: &str) -> bool {
-    let words = |text: &str| -> Vec<String> {
-        let words = text.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty());
-        words.map(|word| word.to_lowercase()).collect()
-    };
-    !words(given).is_empty() && words(right) == words(given)
+    let given = answer_words(given);
+    !given.is_empty() && answer_words(right) == given
+}
+
+/// Words and numbers of an answer, in lower case. A dash before a number is its sign, unless it joins two as in `2-0-1`.
+fn answer_words(text: &str) -> Vec<String> {
+    let text = text.to_lowercase().replace('−', "-");
+    let mut words = Vec::new();
+    for joined in text.split(|letter: char| !letter.is_alphanumeric() && letter != '-') {
+        let mut is_signed = false;
+        for word in joined.split('-') {
+            if is_signed && word.starts_with(|letter: char| letter.is_ascii_digit()) {
+                words.push(format!("-{word}"));
+            } else if !word.is_empty() {
+                words.push(word.to_owned());
+            }
+            is_signed = word.is_empty();
+        }
+    }
+    words
 }
 
 #[cfg(test)]

@@ -3,8 +3,10 @@
 use std::rc::Rc;
 
 use orrery::document::read_script;
+use orrery::lesson::{Blank, BlankSource, Blanks};
 use orrery::program::parse_program;
 use orrery::program_run::{algorithm, default_plan};
+use orrery::question::Event;
 use orrery::trace::Recording;
 
 const PING_PONG: &str = "\
@@ -26,4 +28,15 @@ fn a_comment_in_a_script_ends_with_its_line() {
     let run = recording(PING_PONG);
     let read = |text| read_script(text, &**run.algorithm(), run.plan()).unwrap();
     assert_eq!(read("# note; 1s crash A\n2s crash B; # note; 3s crash A"), read("2s crash B"));
+}
+
+#[test]
+fn the_sign_of_a_number_in_a_blank_counts() {
+    let run = recording(PING_PONG);
+    let blank = Blank { label: String::new(), is: BlankSource::Lamport(Event::Number(1)), rule: String::new() };
+    let [situation, ask, hint, told] = <[String; 4]>::default();
+    let blanks = Blanks { situation, ask, stop: Event::Number(1), blanks: vec![blank], hint, told };
+    let right = blanks.solutions(&run).unwrap().remove(0);
+    let grades = ["", "+", "-", "−"].map(|sign| blanks.grade(&run, &[format!("{sign}{right}")])[0]);
+    assert_eq!(grades, [true, true, false, false]);
 }
