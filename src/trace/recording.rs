@@ -445,14 +445,14 @@ impl Recording {
         (fork, base)
     }
 
-    /// Last event before this time; the start if there is none.
+    /// Last event before this time; the first that is not forgotten if there is none.
     pub fn last_event_before(&self, at: Time) -> u32 {
-        let (mut low, mut high) = (0, self.len());
+        let (mut low, mut high) = (self.first(), self.len());
         while low < high {
             let middle = low + (high - low) / 2;
             if self.row(middle).is_some_and(|row| row.at < at) { low = middle + 1 } else { high = middle }
         }
-        low.saturating_sub(1)
+        low.saturating_sub(1).max(self.first())
     }
 
     /// Approximate memory of this recording in bytes, shared parts included.

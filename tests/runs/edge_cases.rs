@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use orrery::document::read_script;
 use orrery::lesson::{Blank, BlankSource, Blanks};
+use orrery::model::{ProcessId, Time};
 use orrery::program::parse_program;
 use orrery::program_run::{algorithm, default_plan};
 use orrery::question::Event;
@@ -39,4 +40,14 @@ fn the_sign_of_a_number_in_a_blank_counts() {
     let right = blanks.solutions(&run).unwrap().remove(0);
     let grades = ["", "+", "-", "−"].map(|sign| blanks.grade(&run, &[format!("{sign}{right}")])[0]);
     assert_eq!(grades, [true, true, false, false]);
+}
+
+#[test]
+fn events_are_found_by_time_after_older_ones_are_forgotten() {
+    let mut run = recording(PING_PONG);
+    assert!(run.record_to(20_000));
+    let at = run.row(19_990).unwrap().at;
+    let event = run.last_event_before(at);
+    run.keep_last(100);
+    assert_eq!((run.last_event_before(at), run.last_event_before(Time(0))), (event, run.first()));
 }
