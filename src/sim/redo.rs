@@ -27,7 +27,7 @@ impl World {
         for pending in &before.pending {
             let PendingEvent::Message(message) = &pending.what else { continue };
             if self.find_message(message.id).is_none() && !except.contains(&message.id) {
-                self.obstacle_count += u32::from(message.held);
+                self.obstacle_count += u32::from(message.held) + u32::from(message.waits);
                 self.schedule(pending.due, pending.what.clone());
             }
         }

@@ -3,11 +3,13 @@
 use std::rc::Rc;
 
 use orrery::document::read_script;
+use orrery::faults::{CutPolicy, Fault};
 use orrery::lesson::{Blank, BlankSource, Blanks};
 use orrery::model::{ProcessId, Time};
 use orrery::program::parse_program;
 use orrery::program_run::{algorithm, default_plan};
 use orrery::question::Event;
+use orrery::sim::{Action, Cause, Step, World};
 use orrery::trace::Recording;
 
 const PING_PONG: &str = "\
@@ -50,4 +52,18 @@ fn events_are_found_by_time_after_older_ones_are_forgotten() {
     let event = run.last_event_before(at);
     run.keep_last(100);
     assert_eq!((run.last_event_before(at), run.last_event_before(Time(0))), (event, run.first()));
+}
+
+#[test]
+fn a_restored_message_still_waits_at_its_cut() {
+    let mut world = World::clone(&recording(PING_PONG).world_at(0));
+    let apply =
+        |world: &mut World, fault| world.apply(&Action::Fault(fault), Cause::User, &mut Step::default()).unwrap();
+    let groups = vec![vec![ProcessId(0)], vec![ProcessId(1)]];
+    apply(&mut world, Fault::Partition { groups, one_way: false, in_transit: CutPolicy::Wait });
+    let before = world.clone();
+    before.in_flight().for_each(|message| apply(&mut world, Fault::Drop { message: message.id }));
+    assert!(!world.has_obstacles());
+    world.restore_deliveries(&before, &[]);
+    assert!(world.has_obstacles());
 }
