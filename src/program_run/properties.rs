@@ -29,8 +29,9 @@ impl ProgramAlgorithm {
         let mut after = before.clone();
         let mut surroundings = PropertySurroundings { global, parameters: &self.parameters };
         let mut variables = Vec::new();
-        let outcome =
-            Interpreter::new(self.program(), &mut surroundings, &mut variables, &mut after.variables).run_observer();
+        let mut interpreter = Interpreter::new(self.program(), &mut surroundings, &mut variables, &mut after.variables);
+        let outcome = interpreter.run_observer();
+        add_fuel_used(interpreter.fuel_used);
         after.error = outcome.err().filter(|mistake| !is_read_of_crashed(mistake)).map(|mistake| Rc::new(*mistake));
         (after != *before).then_some(after)
     }

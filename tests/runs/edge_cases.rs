@@ -67,3 +67,10 @@ fn a_restored_message_still_waits_at_its_cut() {
     world.restore_deliveries(&before, &[]);
     assert!(world.has_obstacles());
 }
+
+#[test]
+fn a_busy_observer_uses_up_the_fuel() {
+    let observer = "observer:\n    n = 0\nafter every event:\n    n = 0\n    while n < 2000:\n        n += 1\n";
+    let mut run = recording(&format!("{PING_PONG}{observer}"));
+    assert!(!run.record_to(1_000) && run.is_out_of_fuel());
+}
