@@ -127,7 +127,7 @@ impl Resolver<'_> {
         resolve(&mut scope);
         scope.warn_unread();
         let Scope { mistakes, warnings, indications, calls, slot_count, needs, variables_read, .. } = scope;
-        self.findings.reads_clock |= scope.reads_clock && !region.sees_all_processes();
+        self.findings.reads_clock |= needs.clock && !region.sees_all_processes();
         self.findings.random_reaches_state |= scope.random_reaches_state;
         self.findings.mistakes.extend(mistakes);
         self.findings.warnings.extend(warnings);
@@ -169,6 +169,7 @@ impl Resolver<'_> {
                     needs.own_process |= other.own_process;
                     needs.all_processes |= other.all_processes;
                     needs.effects |= other.effects;
+                    needs.clock |= other.clock;
                 }
                 self.function_needs[function].0 = needs;
             }
@@ -206,6 +207,8 @@ impl Resolver<'_> {
             let name = self.declared.functions.get(usize::from(function)).map_or("", |(name, _)| name.name.as_str());
             let problem = if needs.effects && region != Region::Handler {
                 Problem::EffectNotAllowed { what: format!("{name}(), which changes something,") }
+            } else if needs.clock && region == Region::Condition {
+                Problem::ClockInCondition
             } else if needs.all_processes && !region.sees_all_processes() {
                 Problem::RemoteVariable
             } else if needs.own_process && region.sees_all_processes() {

@@ -122,6 +122,8 @@ pub struct Needs {
     pub all_processes: bool,
     /// It changes something, sends, or draws a random number.
     pub effects: bool,
+    /// It reads `now`.
+    pub clock: bool,
 }
 
 /// Local name of a handler.
@@ -144,7 +146,6 @@ pub struct Scope<'d> {
     pub calls: Vec<(u16, SourceLocation)>,
     /// Variables of processes that are read.
     pub variables_read: Vec<u16>,
-    pub reads_clock: bool,
     pub random_reaches_state: bool,
     /// Current location, at which a forbidden effect is reported.
     pub location: SourceLocation,
@@ -168,7 +169,6 @@ impl<'d> Scope<'d> {
             needs: Needs::default(),
             calls: Vec::new(),
             variables_read: Vec::new(),
-            reads_clock: false,
             random_reaches_state: false,
             location: SourceLocation::default(),
             loop_depth: 0,
@@ -256,7 +256,7 @@ impl<'d> Scope<'d> {
                 }
             }
             ExprKind::BuiltinName(BuiltinName::Now) => {
-                self.reads_clock = true;
+                self.needs.clock = true;
                 if self.region == Region::Condition {
                     return fail(location, Problem::ClockInCondition);
                 }
