@@ -56,19 +56,20 @@ const FOREIGN_PUNCTUATION: [(&str, &str); 21] = [
 ];
 
 /// Keywords that begin a top-level section. In column 1 they end any bracket that is still open.
-const SECTION_KEYWORDS: [&str; 14] = [
+pub const SECTION_KEYWORDS: [&str; 15] = [
     "algorithm",
     "run",
     "assumes",
     "parameters",
     "state",
     "durable",
+    "observer",
     "on",
     "when",
+    "after",
     "def",
     "always",
     "eventually",
-    "observer",
     "clients",
     "show",
 ];
@@ -99,7 +100,10 @@ pub fn tokenise<'a>(text: &'a str, mistakes: &mut Vec<Mistake>) -> Vec<TokenLine
         let Some((token, location)) = lexer.tokens.first().copied() else { continue };
         let begins_section =
             location.column == 1 && matches!(token, Token::Name(word) if SECTION_KEYWORDS.contains(&word));
-        if begins_section {
+        // Without `every`, `after` is the name of a variable.
+        let is_variable =
+            token == Token::Name("after") && !matches!(lexer.tokens.get(1), Some((Token::Name("every"), _)));
+        if begins_section && !is_variable {
             report_unclosed(&mut lines, &mut open_brackets, mistakes);
         }
         let is_continuation = !open_brackets.is_empty();

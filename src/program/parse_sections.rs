@@ -3,7 +3,7 @@
 use super::cursor::{Cursor, ParseResult, fail};
 use super::datum::Datum;
 use super::keywords::{ASSUMPTIONS, Assumption, CLIENT_OBJECTS, ROLE_STYLES, foreign_word_hint, join_names, look_up};
-use super::lexer::{self, Token, TokenLine};
+use super::lexer::{self, SECTION_KEYWORDS, Token, TokenLine};
 use super::limits::{MAX_DECLARATIONS, MAX_MISTAKES};
 use super::mistake::{Mistake, Problem, SourceLocation, sort_and_dedup};
 use super::parse_statements::{BlockParser, start_location};
@@ -117,22 +117,6 @@ impl SectionParser<'_, '_> {
     fn fail_unknown_section(&self, word: &str, cursor: &Cursor<'_, '_>) -> ParseResult<()> {
         const STATEMENT_KEYWORDS: [&str; 12] =
             ["send", "timer", "cancel", "indicate", "answer", "if", "for", "while", "return", "pass", "elif", "else"];
-        const SECTION_KEYWORDS: [&str; 14] = [
-            "algorithm",
-            "run",
-            "assumes",
-            "parameters",
-            "state",
-            "durable",
-            "observer",
-            "on",
-            "when",
-            "after",
-            "def",
-            "always",
-            "eventually",
-            "show",
-        ];
         let (word, location) =
             (word.to_owned(), cursor.tokens.first().map(|(_, location)| *location).unwrap_or_default());
         let is_assignment = matches!(cursor.peek(), Some(Token::Punct("=" | "+=" | "-=" | "." | "[")));

@@ -8,8 +8,9 @@ use super::mistake::{Mistake, Problem, SourceLocation};
 use super::parse_atoms::{is_keyword, to_target};
 use super::syntax::{Expr, ExprKind, Statement, StatementKind, Target};
 
-/// Keywords that begin a top-level section, unless the line assigns to a variable of that name.
-const SECTION_KEYWORDS: [&str; 5] = ["on", "when", "def", "always", "eventually"];
+/// Keywords that are reported when indented, unless the line assigns to a variable of that name. Those of the other
+/// sections may begin a statement, as in `state.add(x)`.
+const CODE_SECTION_KEYWORDS: [&str; 5] = ["on", "when", "def", "always", "eventually"];
 
 /// Parser of lines that belong together by their indentation.
 pub struct BlockParser<'l, 'a> {
@@ -106,7 +107,7 @@ impl<'l, 'a> BlockParser<'l, 'a> {
             Some(Token::Name(word @ ("elif" | "else"))) => {
                 return fail(location, Problem::ElseWithoutIf { word: word.to_owned() });
             }
-            Some(Token::Name(word)) if !assigns && SECTION_KEYWORDS.contains(&word) => {
+            Some(Token::Name(word)) if !assigns && CODE_SECTION_KEYWORDS.contains(&word) => {
                 return fail(location, Problem::IndentedSection { word: word.to_owned() });
             }
             _ => return parse_simple_statement(cursor),
