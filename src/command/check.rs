@@ -479,7 +479,7 @@ fn write_counterexample(
     counterexample: &Counterexample,
     out: &mut impl Write,
 ) -> Result<(), CommandError> {
-    let replayed = document.replay().map_err(|error| CommandError::Picture(error.to_string()))?;
+    let replayed = document.replay().map_err(CommandError::Link)?;
     let mut recording = replayed.branches.get(document.view.branch as usize).recording.clone();
     let last = document.view.event;
     recording.record_to(last + 1);
