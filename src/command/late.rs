@@ -35,7 +35,10 @@ pub fn sweep_from_each(options: &SweepArguments, out: &mut impl Write) -> Result
     let runs = u32::try_from(options.seeds.1 - options.seeds.0 + 1).unwrap_or(u32::MAX);
     let mut curve = TooLateCurve { runs, points: Vec::new() };
     if !options.json {
-        writeln!(out, "{name}: of {runs} runs that are the same up to an event, so many violate it")?;
+        writeln!(
+            out,
+            "{name}: for each event, how many of {runs} runs that are the same up to it violate the property"
+        )?;
     }
     for event in 0..=violation.event {
         let found = sample_point(event, &recording.world_at(event), options.seeds, violation.property, events);
