@@ -238,13 +238,7 @@ impl RunBuilder {
     }
 
     fn event_label(&self, lanes: &[Vec<u32>], event: u32) -> String {
-        let recorded = &self.run.events[event as usize];
-        if !recorded.name.is_empty() {
-            return recorded.name.to_string();
-        }
-        let lane = &lanes[recorded.process.index()];
-        let index = lane.iter().position(|other| *other == event).unwrap_or(0);
-        format!("{}.{}", self.run.processes[recorded.process.index()].name, index + 1)
+        self.run.label_in(&lanes[self.run.events[event as usize].process.index()], event)
     }
 
     /// Remarks where a receipt is earlier than its sending, by the clocks of the two: once for each pair of processes, with the largest

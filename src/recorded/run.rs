@@ -194,11 +194,15 @@ impl RecordedRun {
 
     /// Name of an event: its own, or its process and its number in the lane, such as `A.3`.
     pub fn label(&self, event: u32) -> String {
-        let Some(recorded) = self.event(event) else { return String::new() };
+        self.event(event).map_or_else(String::new, |recorded| self.label_in(self.lane(recorded.process), event))
+    }
+
+    /// Name of an event of this lane, also while the run is being built and has no lanes of its own.
+    pub(super) fn label_in(&self, lane: &[u32], event: u32) -> String {
+        let recorded = &self.events[event as usize];
         if !recorded.name.is_empty() {
             return recorded.name.to_string();
         }
-        let lane = self.lane(recorded.process);
         format!("{}.{}", self.name_of(recorded.process), lane.partition_point(|other| *other <= event))
     }
 

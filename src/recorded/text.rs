@@ -269,11 +269,10 @@ impl Reader {
             (similar.iter().min_by_key(|name| number(name)), similar.iter().max_by_key(|name| number(name)));
         let (Some(first), Some(last)) = (first, last) else { return Ok(()) };
         let process = self.events.get(*first).map(|event| self.builder.run.events[*event as usize].process);
-        let owner = process.map_or("There", |process| self.builder.run.processes[process.index()].name.as_str());
-        let (has, to) = if process.is_some() { ("has", "to") } else { ("are", "to") };
+        let (owner, has) = process.map_or(("There", "are"), |process| (self.builder.run.name_of(process), "has"));
         Err(match first == last {
             true => format!("There is no {name}; there is {first}."),
-            false => format!("There is no {name}. {owner} {has} {first} {to} {last}."),
+            false => format!("There is no {name}. {owner} {has} {first} to {last}."),
         })
     }
 

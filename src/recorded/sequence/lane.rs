@@ -3,6 +3,10 @@
 use super::Dialect;
 use super::words::plain_text;
 
+/// Keywords that declare a lane.
+pub const LANE_KEYWORDS: [&str; 9] =
+    ["participant", "actor", "boundary", "control", "entity", "database", "collections", "queue", "rparticipant"];
+
 /// Declared lane.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Lane {

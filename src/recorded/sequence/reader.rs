@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::Dialect;
 use super::arrow::{self, split_at_colon};
-use super::lane::{self, parse_lane, split_alias};
+use super::lane::{self, LANE_KEYWORDS, parse_lane, split_alias};
 use super::messages::{Call, PendingMessage};
 use super::statements::{Script, Statement, strip_keyword};
 use super::words::plain_text;
@@ -57,9 +57,6 @@ pub struct Reader {
     pub destroyed_lane: Option<String>,
 }
 
-/// Keywords that declare a lane.
-const LANE_KEYWORDS: [&str; 9] =
-    ["participant", "actor", "boundary", "control", "entity", "database", "collections", "queue", "rparticipant"];
 /// Keywords that begin a block in every language.
 const BLOCK_KEYWORDS: [&str; 10] =
     ["loop", "rect", "box", "group", "par", "par_over", "critical", "opt", "alt", "break"];

@@ -1,6 +1,7 @@
 //! Statements of a sequence diagram: what its lines say, without comments and settings.
 
 use super::Dialect;
+use super::lane::LANE_KEYWORDS;
 
 /// Statement, with the number of the line on which it begins.
 #[derive(Debug, PartialEq, Eq)]
@@ -150,8 +151,7 @@ fn parse_plantuml(text: &str, first_line: u32, dialect: Dialect) -> Script {
         }
         // The lines that follow say how a lane looks, or set several colours.
         let opens = |word: &str, sign: char| strip_keyword(text, word).is_some() && text.ends_with(sign);
-        let declares = ["participant", "actor", "boundary", "control", "entity", "database", "collections", "queue"];
-        if declares.iter().any(|word| opens(word, '[')) {
+        if LANE_KEYWORDS.iter().any(|word| opens(word, '[')) {
             skip_until = Some("]");
         } else if opens("skinparam", '{') {
             skip_until = Some("}");
