@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::objects::JsonObjects;
+use super::objects::{EVENT_SYNONYMS, JsonObjects};
 
 /// By which name each field goes in a file.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -13,7 +13,7 @@ pub struct FieldNames {
 /// Other names of the fields, in the order of [`FieldNames::ALL`].
 const SYNONYMS: [&[&str]; FieldNames::ALL.len()] = [
     &["host", "node", "service", "actor", "pid", "server", "instance", "thread"],
-    &["msg", "message", "action", "name", "what", "text", "MESSAGE", "@m", "@mt", "log"],
+    EVENT_SYNONYMS,
     &["timestamp", "ts", "@timestamp", "at", "datetime", "date", "timeMillis", "@t", "__REALTIME_TIMESTAMP"],
     &["send", "sent", "message_sent", "out"],
     &["receive", "received", "recv", "recvs", "message_received", "in"],
@@ -45,11 +45,6 @@ impl FieldNames {
             *known = name;
         }
     }
-}
-
-/// Whether a field of this name says what happened.
-pub(super) fn is_event_field(name: &str) -> bool {
-    name == FieldNames::ALL[1] || SYNONYMS[1].contains(&name)
 }
 
 /// Guesses the names of the fields in a text. Also returns up to `max_names` keys of its first JSON objects; none if it

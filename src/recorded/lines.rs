@@ -9,7 +9,7 @@ use super::clocks::infer_messages;
 use super::fields::{FieldNames, field_names, sampled_prefix};
 use super::header::HeaderAnnotations;
 use super::members::JsonObject;
-use super::names::name_processes;
+use super::names::{EventLine, name_processes};
 use super::objects::JsonObjects;
 use super::printed::{is_run_output, read_run_output};
 use super::run::{EventDetails, Note, RecordedEvent, RecordedMessage, RecordedRun, Span, StatedClock};
@@ -36,16 +36,6 @@ pub fn has_event_fields(text: &str, names: &FieldNames) -> bool {
 /// Whether a line is the first one of such a file, by its field `orrery`.
 fn is_header(kind: &Value) -> bool {
     kind == "events"
-}
-
-/// Line that was read.
-#[derive(Default)]
-pub(super) struct EventLine<'a> {
-    number: u32,
-    /// Index of the file among the sources.
-    pub file_index: usize,
-    pub process: String,
-    pub fields: JsonObject<'a, Value>,
 }
 
 /// Takes a field out of a line. One without a value is as good as none.

@@ -2,14 +2,26 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use serde_json::Value;
+
 use super::fields::FieldNames;
-use super::lines::EventLine;
+use super::members::JsonObject;
 use super::source::Source;
 
 /// Fields by which one process of a machine is told from another, but not from one of another machine.
 const HOST_LOCAL_FIELDS: [&str; 2] = ["pid", "thread"];
 /// Field in which Rust's `tracing` names the module that logged a line.
 const MODULE_FIELD: &str = "target";
+
+/// Line that was read.
+#[derive(Default)]
+pub(super) struct EventLine<'a> {
+    pub number: u32,
+    /// Index of the file among the sources.
+    pub file_index: usize,
+    pub process: String,
+    pub fields: JsonObject<'a, Value>,
+}
 
 /// Names the processes of lines that name none.
 pub fn name_processes(lines: &mut [EventLine<'_>], sources: &[Source<'_>], names: &FieldNames) {

@@ -4,8 +4,16 @@ use std::borrow::Cow;
 
 use serde_json::Value;
 
-use super::fields::is_event_field;
 use super::members::JsonObject;
+
+/// Other names of the field `event`.
+pub const EVENT_SYNONYMS: &[&str] =
+    &["msg", "message", "action", "name", "what", "text", "MESSAGE", "@m", "@mt", "log"];
+
+/// Whether a field of this name says what happened.
+fn is_event_field(name: &str) -> bool {
+    name == "event" || EVENT_SYNONYMS.contains(&name)
+}
 
 /// Objects of a text with the numbers of their first lines, and what stands between them.
 pub struct JsonObjects<'a> {

@@ -2,21 +2,10 @@
 
 use super::Dialect;
 use super::arrow::{self, Arrow, Direction};
-use super::reader::Reader;
+use super::reader::{PendingMessage, Reader};
 use super::words::plain_text;
 use crate::model::ProcessId;
 use crate::recorded::run::{RecordedEvent, RecordedMessage};
-
-/// Message that waits for those that leave at the same height.
-pub struct PendingMessage {
-    pub arrow: Arrow,
-    pub from: Option<ProcessId>,
-    pub to: Option<ProcessId>,
-    pub line: u32,
-}
-
-/// Ends of a call, the caller first.
-pub type Call = (Option<ProcessId>, Option<ProcessId>);
 
 impl Reader {
     pub fn add_event(&mut self, process: ProcessId, words: &str, line: u32) -> u32 {

@@ -3,9 +3,8 @@
 use std::collections::BTreeMap;
 
 use super::Dialect;
-use super::arrow::{self, split_at_colon};
+use super::arrow::{self, Arrow, split_at_colon};
 use super::lane::{self, LANE_KEYWORDS, parse_lane, split_alias};
-use super::messages::{Call, PendingMessage};
 use super::statements::{Script, Statement, strip_keyword};
 use super::words::plain_text;
 use crate::model::ProcessId;
@@ -28,6 +27,17 @@ pub struct Block {
     /// Whether its first alternative has ended, so that the rest is skipped.
     is_skipping: bool,
 }
+
+/// Message that waits for those that leave at the same height.
+pub struct PendingMessage {
+    pub arrow: Arrow,
+    pub from: Option<ProcessId>,
+    pub to: Option<ProcessId>,
+    pub line: u32,
+}
+
+/// Ends of a call, the caller first.
+pub type Call = (Option<ProcessId>, Option<ProcessId>);
 
 pub struct Reader {
     pub dialect: Dialect,
