@@ -2,15 +2,11 @@
 
 use super::lexer::Token;
 use super::limits::MAX_EXPR_DEPTH;
-use super::mistake::{Mistake, Problem, SourceLocation};
+use super::mistake::{Mistake, Problem, SourceLocation, fail};
 use super::syntax::Name;
 
 /// Result of parsing, or of resolving names.
 pub type ParseResult<T> = Result<T, Box<Mistake>>;
-
-pub fn fail<T>(location: SourceLocation, problem: Problem) -> ParseResult<T> {
-    Err(Box::new(Mistake { place: location, problem }))
-}
 
 /// Tokens of one line, and how far they are read.
 pub struct Cursor<'l, 'a> {

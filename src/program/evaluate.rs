@@ -2,9 +2,9 @@
 
 use super::collections::{combine_collections, get_item, slice_list};
 use super::datum::Datum;
-use super::interpreter::{EvalResult, Interpreter, runtime_error};
+use super::interpreter::{EvalResult, Interpreter};
 use super::keywords::{BuiltinName, Comparison, Operator};
-use super::mistake::{Problem, SourceLocation};
+use super::mistake::{Problem, SourceLocation, fail};
 use super::syntax::{CollectionForm, Comprehension, Expr, ExprKind, Name, Storage};
 use crate::model::{Map, ProcessId};
 
@@ -22,7 +22,7 @@ impl<'p> Interpreter<'p, '_> {
         let location = expr.location;
         match &expr.kind {
             ExprKind::Constant(datum) => Ok(datum.clone()),
-            ExprKind::Name(name) => runtime_error(location, Problem::UnsetVariable { name: name.clone() }),
+            ExprKind::Name(name) => fail(location, Problem::UnsetVariable { name: name.clone() }),
             ExprKind::Variable(storage) => self.read_variable(*storage, location, ""),
             ExprKind::Parameter(parameter) => {
                 let value = self.environment.parameters().get(usize::from(*parameter)).copied();
@@ -34,9 +34,7 @@ impl<'p> Interpreter<'p, '_> {
             ExprKind::Not(inner) => Ok(Datum::Bool(!self.eval_bool(inner)?)),
             ExprKind::Negate(inner) => {
                 let value = self.eval_number(inner)?;
-                value
-                    .checked_neg()
-                    .map_or_else(|| runtime_error(location, Problem::Overflow), |value| Ok(Datum::Number(value)))
+                value.checked_neg().map_or_else(|| fail(location, Problem::Overflow), |value| Ok(Datum::Number(value)))
             }
             ExprKind::And(parts) => self.eval_short_circuit(parts, false),
             ExprKind::Or(parts) => self.eval_short_circuit(parts, true),
@@ -104,7 +102,7 @@ impl<'p> Interpreter<'p, '_> {
                     self.program.text.lines().nth(usize::from(location.line.saturating_sub(1))).unwrap_or_default();
                 let from = usize::from(location.column.saturating_sub(1));
                 let source_name = text.chars().skip(from).take(usize::from(location.length)).collect();
-                runtime_error(
+                fail(
                     location,
                     Problem::UnsetVariable { name: if name.is_empty() { source_name } else { name.to_owned() } },
                 )
@@ -131,19 +129,19 @@ impl<'p> Interpreter<'p, '_> {
         let process = match self.eval(process)? {
             Datum::Process(process) => process,
             other => {
-                return runtime_error(
+                return fail(
                     process.location,
                     Problem::WrongType { wanted: "a process", found: self.describe(&other) },
                 );
             }
         };
         if process.0 >= self.environment.process_count() {
-            return runtime_error(name.location, Problem::NoProcess { process: process.letter() });
+            return fail(name.location, Problem::NoProcess { process: process.letter() });
         }
         let variables = self.environment.variables(process);
         match variables.and_then(|variables| variables.get(usize::from(variable))) {
             Some(value) => Ok(value.clone()),
-            None => runtime_error(name.location, Problem::ProcessDown { process: process.letter() }),
+            None => fail(name.location, Problem::ProcessDown { process: process.letter() }),
         }
     }
 
@@ -164,9 +162,7 @@ impl<'p> Interpreter<'p, '_> {
     pub fn eval_number(&mut self, expr: &'p Expr) -> EvalResult<i64> {
         match self.eval(expr)? {
             Datum::Number(number) => Ok(number),
-            other => {
-                runtime_error(expr.location, Problem::WrongType { wanted: "a number", found: self.describe(&other) })
-            }
+            other => fail(expr.location, Problem::WrongType { wanted: "a number", found: self.describe(&other) }),
         }
     }
 
@@ -175,12 +171,7 @@ impl<'p> Interpreter<'p, '_> {
         let value = self.eval(expr)?;
         self.spend_fuel(expr.location, value.size() / 8)?;
         value.elements().map_or_else(
-            || {
-                runtime_error(
-                    expr.location,
-                    Problem::WrongType { wanted: "a list, set or map", found: self.describe(&value) },
-                )
-            },
+            || fail(expr.location, Problem::WrongType { wanted: "a list, set or map", found: self.describe(&value) }),
             Ok,
         )
     }
@@ -212,7 +203,7 @@ impl<'p> Interpreter<'p, '_> {
         let result = match comparison {
             Comparison::Equal | Comparison::Unequal if !left.is_comparable(right) => {
                 let (left, right) = (self.describe(left), self.describe(right));
-                return runtime_error(location, Problem::NeverEqual { left, right });
+                return fail(location, Problem::NeverEqual { left, right });
             }
             Comparison::Equal => Some(left == right),
             Comparison::Unequal => Some(left != right),
@@ -235,7 +226,7 @@ impl<'p> Interpreter<'p, '_> {
         location: SourceLocation,
     ) -> EvalResult<T> {
         let (left, right) = (self.describe(left), self.describe(right));
-        runtime_error(location, Problem::InvalidOperands { sign, left, right })
+        fail(location, Problem::InvalidOperands { sign, left, right })
     }
 
     pub fn apply_operator(
@@ -252,7 +243,7 @@ impl<'p> Interpreter<'p, '_> {
                 Operator::Minus => a.checked_sub(b),
                 Operator::Times => a.checked_mul(b),
                 Operator::Quotient | Operator::Remainder if b == 0 => {
-                    return runtime_error(location, Problem::DivisionByZero);
+                    return fail(location, Problem::DivisionByZero);
                 }
                 // As in Python, the quotient is rounded down, and the remainder has the sign of the divisor.
                 Operator::Quotient => {
@@ -265,8 +256,7 @@ impl<'p> Interpreter<'p, '_> {
                     return self.operand_error(operator.symbol(), left, right, location);
                 }
             };
-            return result
-                .map_or_else(|| runtime_error(location, Problem::Overflow), |number| Ok(Datum::Number(number)));
+            return result.map_or_else(|| fail(location, Problem::Overflow), |number| Ok(Datum::Number(number)));
         }
         self.spend_fuel(location, left.size().saturating_add(right.size()) / 8)?;
         match combine_collections(operator, left, right) {
@@ -320,5 +310,5 @@ impl<'p> Interpreter<'p, '_> {
 
 /// Attaches a source location to the error of a result.
 pub fn with_location<T>(location: SourceLocation, result: Result<T, Problem>) -> EvalResult<T> {
-    result.or_else(|problem| runtime_error(location, problem))
+    result.or_else(|problem| fail(location, problem))
 }

@@ -4,8 +4,8 @@ use std::rc::Rc;
 
 use super::collections::{mutate_at, set_entry};
 use super::datum::Datum;
-use super::interpreter::{EvalResult, Interpreter, ProgramEffect, TaggedValues, runtime_error};
-use super::mistake::{Problem, SourceLocation};
+use super::interpreter::{EvalResult, Interpreter, ProgramEffect, TaggedValues};
+use super::mistake::{Problem, SourceLocation, fail};
 use super::syntax::{Expr, Local, Statement, StatementKind, Storage, Target};
 use crate::model::ProcessId;
 
@@ -145,9 +145,9 @@ impl<'p> Interpreter<'p, '_> {
             Datum::List(list) if list.items.len() == wanted => Ok(list.items.clone()),
             Datum::List(list) => {
                 let (wanted, given) = (wanted as u64, list.items.len() as u64);
-                runtime_error(location, Problem::Unpacking { wanted, given })
+                fail(location, Problem::Unpacking { wanted, given })
             }
-            other => runtime_error(location, Problem::WrongType { wanted: "a list", found: self.describe(other) }),
+            other => fail(location, Problem::WrongType { wanted: "a list", found: self.describe(other) }),
         }
     }
 
@@ -217,7 +217,7 @@ impl<'p> Interpreter<'p, '_> {
         if let Some(variable) = self.variable_mut(storage) {
             *variable = value;
         }
-        result.or_else(|problem| runtime_error(location, problem))
+        result.or_else(|problem| fail(location, problem))
     }
 
     /// Variable that has a value already.
@@ -280,10 +280,7 @@ impl<'p> Interpreter<'p, '_> {
                     Datum::Number(micros @ 0..) => micros.unsigned_abs(),
                     other => {
                         let found = self.describe(&other);
-                        return runtime_error(
-                            after.location,
-                            Problem::WrongType { wanted: "a time, such as 20 ms,", found },
-                        );
+                        return fail(after.location, Problem::WrongType { wanted: "a time, such as 20 ms,", found });
                     }
                 };
                 self.trace_line(location, |_| format!("{} ms", micros / crate::model::MILLISECOND));
@@ -320,7 +317,7 @@ impl<'p> Interpreter<'p, '_> {
                 Some(elements) => elements,
                 None => {
                     let found = self.describe(&value);
-                    return runtime_error(
+                    return fail(
                         to.location,
                         Problem::WrongType { wanted: "a process, or a set of processes,", found },
                     );
@@ -331,15 +328,12 @@ impl<'p> Interpreter<'p, '_> {
         for receiver in &named {
             match receiver {
                 Datum::Process(process) if process.0 >= self.environment.process_count() => {
-                    return runtime_error(to.location, Problem::NoProcess { process: process.letter() });
+                    return fail(to.location, Problem::NoProcess { process: process.letter() });
                 }
                 Datum::Process(process) if Some(*process) == self.environment.me() => {}
                 Datum::Process(process) => receivers.push(*process),
                 other => {
-                    return runtime_error(
-                        to.location,
-                        Problem::WrongType { wanted: "a process", found: self.describe(other) },
-                    );
+                    return fail(to.location, Problem::WrongType { wanted: "a process", found: self.describe(other) });
                 }
             }
         }

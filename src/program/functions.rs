@@ -4,10 +4,10 @@ use std::cmp::Ordering;
 
 use super::datum::Datum;
 use super::evaluate::with_location;
-use super::interpreter::{EvalResult, Interpreter, runtime_error};
+use super::interpreter::{EvalResult, Interpreter};
 use super::keywords::Builtin;
 use super::limits::{MAX_CALL_DEPTH, MAX_VALUE_SIZE};
-use super::mistake::{Problem, SourceLocation};
+use super::mistake::{Problem, SourceLocation, fail};
 use super::syntax::Expr;
 
 impl<'p> Interpreter<'p, '_> {
@@ -21,7 +21,7 @@ impl<'p> Interpreter<'p, '_> {
         let arguments = self.eval_all(arguments)?;
         let Some(function) = self.program.functions.get(usize::from(function)) else { return Ok(Datum::Nothing) };
         if self.call_depth >= MAX_CALL_DEPTH {
-            return runtime_error(location, Problem::RecursionLimit);
+            return fail(location, Problem::RecursionLimit);
         }
         self.call_depth += 1;
         let result = self.run_body(&function.handler, &arguments);
@@ -42,11 +42,11 @@ impl<'p> Interpreter<'p, '_> {
                 let wrong_type = Problem::WrongType { wanted: "a list, set or map", found: self.describe(&value) };
                 value
                     .element_count()
-                    .map_or_else(|| runtime_error(first.location, wrong_type), |len| Ok(Datum::Number(i64::from(len))))
+                    .map_or_else(|| fail(first.location, wrong_type), |len| Ok(Datum::Number(i64::from(len))))
             }
             Builtin::Abs => {
                 let number = self.eval_number(first)?.checked_abs();
-                number.map_or_else(|| runtime_error(location, Problem::Overflow), |number| Ok(Datum::Number(number)))
+                number.map_or_else(|| fail(location, Problem::Overflow), |number| Ok(Datum::Number(number)))
             }
             Builtin::Min => self.eval_min_or_max(arguments, Ordering::Less, "least element"),
             Builtin::Max => self.eval_min_or_max(arguments, Ordering::Greater, "greatest element"),
@@ -57,12 +57,9 @@ impl<'p> Interpreter<'p, '_> {
                     let item = if let Datum::Bool(truth) = item { Datum::Number(truth.into()) } else { item };
                     let Datum::Number(number) = item else {
                         let found = self.describe(&item);
-                        return runtime_error(
-                            first.location,
-                            Problem::WrongType { wanted: "a list of numbers", found },
-                        );
+                        return fail(first.location, Problem::WrongType { wanted: "a list of numbers", found });
                     };
-                    let Some(next) = sum.checked_add(number) else { return runtime_error(location, Problem::Overflow) };
+                    let Some(next) = sum.checked_add(number) else { return fail(location, Problem::Overflow) };
                     sum = next;
                 }
                 Ok(Datum::Number(sum))
@@ -80,7 +77,7 @@ impl<'p> Interpreter<'p, '_> {
             Builtin::Random => {
                 let (from, to) = (self.eval_number(first)?, self.eval_number(arguments.get(1).unwrap_or(first))?);
                 let span = to.checked_sub(from).and_then(|span| u64::try_from(span).ok());
-                let Some(span) = span else { return runtime_error(location, Problem::DescendingRange) };
+                let Some(span) = span else { return fail(location, Problem::DescendingRange) };
                 let drawn = self.environment.random_below(span.saturating_add(1));
                 Ok(Datum::Number(from.saturating_add_unsigned(drawn)))
             }
@@ -92,7 +89,7 @@ impl<'p> Interpreter<'p, '_> {
         let (mut true_count, mut total) = (0, 0);
         for item in self.eval_elements(expr)? {
             let Datum::Bool(truth) = item else {
-                return runtime_error(expr.location, Problem::NotBool { found: self.describe(&item) });
+                return fail(expr.location, Problem::NotBool { found: self.describe(&item) });
             };
             (true_count, total) = (true_count + i64::from(truth), total + 1);
         }
@@ -107,7 +104,7 @@ impl<'p> Interpreter<'p, '_> {
             several => self.eval_all(several)?,
         };
         let mut items = items.into_iter();
-        let Some(mut best) = items.next() else { return runtime_error(location, Problem::EmptyCollection { what }) };
+        let Some(mut best) = items.next() else { return fail(location, Problem::EmptyCollection { what }) };
         for item in items {
             match item.compare(&best) {
                 Some(order) if order == wanted => best = item,
@@ -120,7 +117,7 @@ impl<'p> Interpreter<'p, '_> {
 
     fn ordering_error<T>(&self, left: &Datum, right: &Datum, location: SourceLocation) -> EvalResult<T> {
         let (left, right) = (self.describe(left), self.describe(right));
-        runtime_error(location, Problem::InvalidOperands { sign: "<", left, right })
+        fail(location, Problem::InvalidOperands { sign: "<", left, right })
     }
 
     fn eval_sorted(&mut self, expr: &'p Expr) -> EvalResult<Datum> {
@@ -142,13 +139,13 @@ impl<'p> Interpreter<'p, '_> {
             _ => return Ok(Datum::empty()),
         };
         if step == 0 {
-            return runtime_error(location, Problem::DivisionByZero);
+            return fail(location, Problem::DivisionByZero);
         }
         let mut items = Vec::new();
         let mut next = Some(from);
         while let Some(number) = next.filter(|next| if step > 0 { *next < to } else { *next > to }) {
             if items.len() >= MAX_VALUE_SIZE as usize {
-                return runtime_error(location, Problem::ValueTooLarge);
+                return fail(location, Problem::ValueTooLarge);
             }
             items.push(Datum::Number(number));
             next = number.checked_add(step);

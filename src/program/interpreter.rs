@@ -4,16 +4,12 @@ use std::rc::Rc;
 
 use super::datum::Datum;
 use super::limits::{MAX_EFFECTS, MAX_EVAL_DEPTH, MAX_FUEL, MAX_RULE_ROUNDS};
-use super::mistake::{Mistake, Problem, SourceLocation};
+use super::mistake::{Mistake, Problem, SourceLocation, fail};
 use super::syntax::{Expr, Handler, Local, Program, PropertyDeclaration, VariableDeclaration};
 use crate::model::ProcessId;
 
 /// Result of running a part of a program.
 pub type EvalResult<T> = Result<T, Box<Mistake>>;
-
-pub fn runtime_error<T>(location: SourceLocation, problem: Problem) -> EvalResult<T> {
-    Err(Box::new(Mistake { place: location, problem }))
-}
 
 /// What a program can read of the run: identity, time, randomness, parameters, and other processes.
 pub trait Environment {
@@ -203,7 +199,7 @@ impl<'p, 's> Interpreter<'p, 's> {
             }
             let Some(rule) = last else { break };
             if round >= MAX_RULE_ROUNDS {
-                return runtime_error(rule.location, Problem::EndlessRule);
+                return fail(rule.location, Problem::EndlessRule);
             }
         }
         self.save_durable()
@@ -224,7 +220,7 @@ impl<'p, 's> Interpreter<'p, 's> {
 
     pub(super) fn push_effect(&mut self, location: SourceLocation, effect: ProgramEffect) -> EvalResult<()> {
         if self.effects.len() >= MAX_EFFECTS {
-            return runtime_error(location, Problem::TooManyEffects { most: MAX_EFFECTS });
+            return fail(location, Problem::TooManyEffects { most: MAX_EFFECTS });
         }
         self.effects.push(effect);
         Ok(())
@@ -268,7 +264,7 @@ impl<'p, 's> Interpreter<'p, 's> {
     /// Spends fuel for `steps` evaluation steps; fails when the event has used up its fuel.
     pub(super) fn spend_fuel(&mut self, location: SourceLocation, steps: u32) -> EvalResult<()> {
         self.fuel_used = self.fuel_used.saturating_add(steps);
-        if self.fuel_used > MAX_FUEL { runtime_error(location, Problem::OutOfFuel) } else { Ok(()) }
+        if self.fuel_used > MAX_FUEL { fail(location, Problem::OutOfFuel) } else { Ok(()) }
     }
 
     /// Runs `body` one level of recursion deeper; fails before the stack could overflow.
@@ -278,7 +274,7 @@ impl<'p, 's> Interpreter<'p, 's> {
         body: impl FnOnce(&mut Self) -> EvalResult<T>,
     ) -> EvalResult<T> {
         if self.eval_depth >= MAX_EVAL_DEPTH {
-            return runtime_error(location, Problem::RecursionLimit);
+            return fail(location, Problem::RecursionLimit);
         }
         self.eval_depth += 1;
         let result = body(self);
@@ -290,7 +286,7 @@ impl<'p, 's> Interpreter<'p, 's> {
     pub(super) fn eval_bool(&mut self, expr: &'p Expr) -> EvalResult<bool> {
         match self.eval(expr)? {
             Datum::Bool(truth) => Ok(truth),
-            other => runtime_error(expr.location, Problem::NotBool { found: self.describe(&other) }),
+            other => fail(expr.location, Problem::NotBool { found: self.describe(&other) }),
         }
     }
 }

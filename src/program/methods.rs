@@ -3,9 +3,9 @@
 use super::collections::mutate_at;
 use super::datum::Datum;
 use super::evaluate::with_location;
-use super::interpreter::{EvalResult, Interpreter, runtime_error};
+use super::interpreter::{EvalResult, Interpreter};
 use super::keywords::{MutatingMethod, ReadMethod};
-use super::mistake::{Problem, SourceLocation};
+use super::mistake::{Problem, SourceLocation, fail};
 use super::syntax::{Expr, Target};
 
 impl<'p> Interpreter<'p, '_> {
@@ -22,7 +22,7 @@ impl<'p> Interpreter<'p, '_> {
             Datum::Map(map) => map.items.iter().collect(),
             Datum::Set(set) if set.items.is_empty() => Vec::new(),
             other => {
-                return runtime_error(location, Problem::WrongType { wanted: "a map", found: self.describe(other) });
+                return fail(location, Problem::WrongType { wanted: "a map", found: self.describe(other) });
             }
         };
         let found = match (method, arguments) {

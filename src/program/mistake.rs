@@ -18,6 +18,11 @@ pub struct Mistake {
     pub problem: Problem,
 }
 
+/// Fails with a mistake, while a program is read or while it runs.
+pub fn fail<T>(location: SourceLocation, problem: Problem) -> Result<T, Box<Mistake>> {
+    Err(Box::new(Mistake { place: location, problem }))
+}
+
 /// Sorts mistakes by location, and keeps one for each location.
 pub fn sort_and_dedup(mistakes: &mut Vec<Mistake>) {
     mistakes.sort_by_key(|mistake| mistake.place);

@@ -1,10 +1,10 @@
 //! Parser of expressions without operators: names, numbers, brackets, calls.
 
-use super::cursor::{Cursor, ParseResult, fail};
+use super::cursor::{Cursor, ParseResult};
 use super::datum::Datum;
 use super::keywords::{BUILTINS, METHODS, Method, foreign_word_hint, look_up};
 use super::lexer::Token;
-use super::mistake::Problem;
+use super::mistake::{Problem, fail};
 use super::syntax::{CollectionForm, Comprehension, ComprehensionLoop, Expr, ExprKind, Local, Name, Storage, Target};
 use crate::model::ProcessId;
 
@@ -43,7 +43,7 @@ impl BracketContents {
 }
 
 /// Fails unless the number of arguments of a call is in `min..=max`.
-fn check_arity(name: &Name, given: usize, min: u16, max: u16) -> ParseResult<()> {
+pub fn check_arity(name: &Name, given: usize, min: u16, max: u16) -> ParseResult<()> {
     let given = u16::try_from(given).unwrap_or(u16::MAX);
     if (min..=max).contains(&given) {
         return Ok(());

@@ -1,11 +1,11 @@
 //! Parser of expressions with operators, from the lowest precedence to the highest.
 
-use super::cursor::{Cursor, ParseResult, fail};
+use super::cursor::{Cursor, ParseResult};
 use super::datum::Datum;
 use super::keywords::{COMPARISONS, Comparison, OPERATORS, foreign_word_hint, look_up};
 use super::lexer::Token;
 use super::limits::MAX_POSTFIX_CHAIN;
-use super::mistake::Problem;
+use super::mistake::{Problem, fail};
 use super::syntax::{Expr, ExprKind};
 
 impl Cursor<'_, '_> {

@@ -1,11 +1,11 @@
 //! Parser of the top-level sections of a program, such as `state:` and `on …:`. Names are resolved later.
 
-use super::cursor::{Cursor, ParseResult, fail};
+use super::cursor::{Cursor, ParseResult};
 use super::datum::Datum;
 use super::keywords::{ASSUMPTIONS, Assumption, CLIENT_OBJECTS, ROLE_STYLES, foreign_word_hint, join_names, look_up};
 use super::lexer::{self, SECTION_KEYWORDS, Token, TokenLine};
 use super::limits::{MAX_DECLARATIONS, MAX_MISTAKES};
-use super::mistake::{Mistake, Problem, SourceLocation, sort_and_dedup};
+use super::mistake::{Mistake, Problem, SourceLocation, fail, sort_and_dedup};
 use super::parse_statements::{BlockParser, start_location};
 use super::suggestion::nearest_name;
 use super::syntax::{

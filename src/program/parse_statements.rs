@@ -1,10 +1,10 @@
 //! Parser of statements and their indented blocks.
 
-use super::cursor::{Cursor, ParseResult, fail};
+use super::cursor::{Cursor, ParseResult};
 use super::keywords::{COMPOUND_ASSIGNMENTS, foreign_word_hint, look_up};
 use super::lexer::{Token, TokenLine};
 use super::limits::{MAX_BLOCK_DEPTH, MAX_MISTAKES};
-use super::mistake::{Mistake, Problem, SourceLocation};
+use super::mistake::{Mistake, Problem, SourceLocation, fail};
 use super::parse_atoms::{is_keyword, to_target};
 use super::syntax::{Expr, ExprKind, Statement, StatementKind, Target};
 

@@ -1,9 +1,10 @@
 //! Name resolution in statements and expressions.
 
-use super::cursor::{ParseResult, fail};
+use super::cursor::ParseResult;
 use super::datum::Datum;
 use super::keywords::{BUILTINS, Builtin, Comparison, foreign_word_hint};
-use super::mistake::{Problem, SourceLocation};
+use super::mistake::{Problem, SourceLocation, fail};
+use super::parse_atoms::check_arity;
 use super::scope::{Region, Scope, index_of};
 use super::suggestion::nearest_name;
 use super::syntax::{Comprehension, Expr, ExprKind, Name, Statement, StatementKind, Storage, Target};
@@ -126,7 +127,7 @@ impl Scope<'_> {
             return fail(message.location, Problem::UnknownName { of: "“on …:” for the message", name, near });
         };
         let wanted = self.declared.messages.get(usize::from(kind)).map_or(0, |(_, fields)| *fields);
-        check_arity(message, wanted, given)?;
+        check_arity(message, given, wanted, wanted)?;
         Ok(kind)
     }
 
@@ -295,7 +296,7 @@ impl Scope<'_> {
             return fail(name.location, Problem::UnknownName { of: "function", name: name.name.clone(), near });
         };
         let wanted = self.declared.functions.get(usize::from(function)).map_or(0, |(_, arity)| *arity);
-        check_arity(name, wanted, given)?;
+        check_arity(name, given, wanted, wanted)?;
         Ok(function)
     }
 
@@ -314,18 +315,4 @@ impl Scope<'_> {
             _ => Ok(()),
         }
     }
-}
-
-/// Reports a mistake unless a message or a function gets as many values as it takes.
-fn check_arity(name: &Name, wanted: u16, given: usize) -> ParseResult<()> {
-    let given = u16::try_from(given).unwrap_or(u16::MAX);
-    if wanted == given {
-        return Ok(());
-    }
-    let wanted = match wanted {
-        0 => "nothing".to_owned(),
-        1 => "one value".to_owned(),
-        wanted => format!("{wanted} values"),
-    };
-    fail(name.location, Problem::WrongArity { name: name.name.clone(), wanted, given })
 }

@@ -1,8 +1,8 @@
 //! Declarations of a program, and the scope in which a name is resolved.
 
-use super::cursor::{ParseResult, fail};
+use super::cursor::ParseResult;
 use super::keywords::{BUILTIN_NAMES, BuiltinName, foreign_word_hint, look_up};
-use super::mistake::{Mistake, Problem, SourceLocation};
+use super::mistake::{Mistake, Problem, SourceLocation, fail};
 use super::parse_atoms::{is_keyword, process_named};
 use super::suggestion::nearest_name;
 use super::syntax::{ExprKind, Local, Name, Program, Storage};
