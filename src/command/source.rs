@@ -206,7 +206,7 @@ const MAX_QUOTED_CHARS: usize = 200;
 
 /// A mistake in a sentence, then its line with marks under the word.
 fn mistake_lines(path: &str, text: &str, mistake: &Mistake) -> Vec<String> {
-    let SourceLocation { line, column, length } = mistake.place;
+    let SourceLocation { line, column, length } = mistake.location;
     let sentence = format!("orrery: {path}: {mistake}");
     let source_line = usize::from(line).checked_sub(1).and_then(|before| text.lines().nth(before));
     let source_line: String =

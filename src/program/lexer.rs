@@ -78,11 +78,11 @@ pub const SECTION_KEYWORDS: [&str; 15] = [
 pub fn tokenise<'a>(text: &'a str, mistakes: &mut Vec<Mistake>) -> Vec<TokenLine<'a>> {
     let first = SourceLocation { line: 1, column: 1, length: 0 };
     if text.len() > MAX_SOURCE_BYTES {
-        mistakes.push(Mistake { place: first, problem: Problem::TooLong { most: MAX_SOURCE_BYTES, of: "letters" } });
+        mistakes.push(Mistake { location: first, problem: Problem::TooLong { most: MAX_SOURCE_BYTES, of: "letters" } });
         return Vec::new();
     }
     if text.lines().count() > MAX_LINES {
-        mistakes.push(Mistake { place: first, problem: Problem::TooLong { most: MAX_LINES, of: "lines" } });
+        mistakes.push(Mistake { location: first, problem: Problem::TooLong { most: MAX_LINES, of: "lines" } });
         return Vec::new();
     }
     let mut lines: Vec<TokenLine<'a>> = Vec::new();
@@ -91,7 +91,7 @@ pub fn tokenise<'a>(text: &'a str, mistakes: &mut Vec<Mistake>) -> Vec<TokenLine
         let mut lexer = LineLexer { rest: line, line: number, column: 1, tokens: Vec::new() };
         if line.chars().count() > MAX_LINE_CHARS {
             let problem = Problem::TooLong { most: MAX_LINE_CHARS, of: "letters in this line" };
-            mistakes.push(Mistake { place: lexer.location(1), problem });
+            mistakes.push(Mistake { location: lexer.location(1), problem });
             continue;
         }
         if let Err(error) = lexer.lex_line() {
@@ -124,7 +124,7 @@ fn report_unclosed(
     mistakes: &mut Vec<Mistake>,
 ) {
     let Some((sign, location)) = open_brackets.first().copied() else { return };
-    mistakes.push(Mistake { place: location, problem: Problem::UnclosedBracket { sign } });
+    mistakes.push(Mistake { location, problem: Problem::UnclosedBracket { sign } });
     if let Some(last) = lines.last_mut() {
         last.tokens.retain(|(_, token)| token.line <= location.line);
     }
@@ -150,7 +150,7 @@ fn match_brackets(
             _ => continue,
         };
         if open_brackets.pop_if(|(sign, _)| *sign == opening).is_none() {
-            mistakes.push(Mistake { place: location, problem: Problem::StrayBracket { sign } });
+            mistakes.push(Mistake { location, problem: Problem::StrayBracket { sign } });
         }
     }
 }
@@ -183,7 +183,7 @@ impl<'a> LineLexer<'a> {
 
     fn lex_line(&mut self) -> Result<(), Box<Mistake>> {
         while let Some(letter) = self.rest.chars().next() {
-            let fail = |location, problem| Err(Box::new(Mistake { place: location, problem }));
+            let fail = |location, problem| Err(Box::new(Mistake { location, problem }));
             match letter {
                 '#' => return Ok(()),
                 '\t' if self.tokens.is_empty() => return fail(self.location(1), Problem::Tab),
@@ -223,13 +223,13 @@ impl<'a> LineLexer<'a> {
             }
             (None, None) => Problem::UnknownCharacter { sign: letter },
         };
-        Err(Box::new(Mistake { place: self.location(length), problem }))
+        Err(Box::new(Mistake { location: self.location(length), problem }))
     }
 
     /// Reads a number, with its unit if it has one.
     fn lex_number(&mut self) -> Result<(), Box<Mistake>> {
         let (digits, location) = self.take_while(|letter| letter.is_ascii_digit() || letter == '_');
-        let fail = |problem| Err(Box::new(Mistake { place: location, problem }));
+        let fail = |problem| Err(Box::new(Mistake { location, problem }));
         let is_fraction =
             self.rest.strip_prefix('.').is_some_and(|rest| rest.starts_with(|next: char| next.is_ascii_digit()));
         if is_fraction {

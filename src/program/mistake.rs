@@ -12,21 +12,21 @@ pub struct SourceLocation {
 
 /// Mistake in a program.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Error)]
-#[error("line {}, column {}: {problem}", place.line, place.column)]
+#[error("line {}, column {}: {problem}", location.line, location.column)]
 pub struct Mistake {
-    pub place: SourceLocation,
+    pub location: SourceLocation,
     pub problem: Problem,
 }
 
 /// Fails with a mistake, while a program is read or while it runs.
 pub fn fail<T>(location: SourceLocation, problem: Problem) -> Result<T, Box<Mistake>> {
-    Err(Box::new(Mistake { place: location, problem }))
+    Err(Box::new(Mistake { location, problem }))
 }
 
 /// Sorts mistakes by location, and keeps one for each location.
 pub fn sort_and_dedup(mistakes: &mut Vec<Mistake>) {
-    mistakes.sort_by_key(|mistake| mistake.place);
-    mistakes.dedup_by_key(|mistake| mistake.place);
+    mistakes.sort_by_key(|mistake| mistake.location);
+    mistakes.dedup_by_key(|mistake| mistake.location);
 }
 
 impl Mistake {

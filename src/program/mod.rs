@@ -75,7 +75,7 @@ impl ProgramText {
     pub fn parse(&self) -> Result<Program, Vec<Mistake>> {
         if !(1..=LANGUAGE_VERSION).contains(&self.language) {
             let problem = Problem::UnsupportedVersion { given: self.language };
-            return Err(vec![Mistake { place: SourceLocation::default(), problem }]);
+            return Err(vec![Mistake { location: SourceLocation::default(), problem }]);
         }
         parse_program(&self.text)
     }

@@ -28,8 +28,9 @@ impl<'l, 'a> BlockParser<'l, 'a> {
 
     pub fn report(&mut self, location: SourceLocation, problem: Problem) {
         // One mistake often makes the rest of its line wrong.
-        if self.mistakes.len() < MAX_MISTAKES && self.mistakes.iter().all(|known| known.place.line != location.line) {
-            self.mistakes.push(Mistake { place: location, problem });
+        if self.mistakes.len() < MAX_MISTAKES && self.mistakes.iter().all(|known| known.location.line != location.line)
+        {
+            self.mistakes.push(Mistake { location, problem });
         }
     }
 
@@ -38,7 +39,7 @@ impl<'l, 'a> BlockParser<'l, 'a> {
     pub fn ok_or_recover<T>(&mut self, parsed: ParseResult<T>, indent: u16) -> Option<T> {
         parsed
             .map_err(|mistake| {
-                self.report(mistake.place, mistake.problem);
+                self.report(mistake.location, mistake.problem);
                 while self.lines.get(self.next_index).is_some_and(|line| line.indent > indent) {
                     self.next_index += 1;
                 }

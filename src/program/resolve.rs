@@ -27,7 +27,7 @@ pub fn resolve_names(program: &mut Program) -> Result<(), Vec<Mistake>> {
         message.is_reply = sent.to_sender.contains(&kind) && !sent.to_all.contains(&kind);
         if !sent.to_anyone.contains(&kind) {
             let problem = Problem::NeverSent { name: message.name.name.clone() };
-            warnings.push(Mistake { place: message.name.location, problem });
+            warnings.push(Mistake { location: message.name.location, problem });
         }
     }
     sort_and_dedup(&mut warnings);
@@ -58,7 +58,7 @@ struct Resolver<'d> {
 
 impl Resolver<'_> {
     fn report(&mut self, location: SourceLocation, problem: Problem) {
-        self.findings.mistakes.push(Mistake { place: location, problem });
+        self.findings.mistakes.push(Mistake { location, problem });
     }
 
     /// Checks that no name is declared twice.

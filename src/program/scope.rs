@@ -185,7 +185,7 @@ impl<'d> Scope<'d> {
     }
 
     pub fn report(&mut self, location: SourceLocation, problem: Problem) {
-        self.mistakes.push(Mistake { place: location, problem });
+        self.mistakes.push(Mistake { location, problem });
     }
 
     /// Makes a name known from here on.
@@ -280,7 +280,7 @@ impl<'d> Scope<'d> {
         for Binding { local, .. } in self.locals.iter().filter(|known| !known.is_read) {
             let near = nearest_name(&local.name, self.declared.variables.iter().map(|known| known.name.as_str()));
             let problem = Problem::NeverRead { name: local.name.clone(), near };
-            self.warnings.push(Mistake { place: local.location, problem });
+            self.warnings.push(Mistake { location: local.location, problem });
         }
     }
 }

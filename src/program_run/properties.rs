@@ -140,5 +140,5 @@ fn is_read_of_crashed(mistake: &Mistake) -> bool {
 
 /// Mistake in a sentence about a run.
 fn failure_sentence(mistake: &Mistake) -> String {
-    format!("line {} fails: {}", mistake.place.line, mistake.problem)
+    format!("line {} fails: {}", mistake.location.line, mistake.problem)
 }

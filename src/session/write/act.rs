@@ -290,7 +290,7 @@ impl Session {
 /// The text with the correction of a mistake.
 fn corrected(text: &str, mistake: &Mistake) -> Option<String> {
     let correction = mistake.correction()?;
-    let location = mistake.place;
+    let location = mistake.location;
     let mut lines: Vec<String> = text.split('\n').map(str::to_owned).collect();
     let line = lines.get_mut(usize::from(location.line).checked_sub(1)?)?;
     let (from, length) = (usize::from(location.column).checked_sub(1)?, usize::from(location.length));

@@ -278,7 +278,7 @@ impl Session {
         lines.retain_mut(|view| shift.to_new(view.line).map(|line| view.line = line).is_some());
         let mistakes = draft.map_or(&[][..], |draft| &draft.mistakes);
         let mistake = mistakes.first().map(|mistake| MistakeView {
-            line: mistake.place.line,
+            line: mistake.location.line,
             sentence: sentence::with_full_stop(sentence::capital(&mistake.problem.to_string())),
             correction: mistake.correction().map(str::to_owned),
         });
@@ -286,7 +286,7 @@ impl Session {
             coloured_words: ColouredWords::of(&program),
             heading: self.editor_heading(&program, &shift, mistake.as_ref()),
             hint: self.editor_hint(&program, mistake.as_ref(), &lines),
-            mistake_locations: mistakes.iter().map(|mistake| mistake.place).collect(),
+            mistake_locations: mistakes.iter().map(|mistake| mistake.location).collect(),
             text: text.to_owned(),
             search: self.bug_search(),
             search_bounds: self.search_bounds_text(),
