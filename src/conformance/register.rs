@@ -79,12 +79,12 @@ impl Outbox {
 
 /// The messages on their way, in ascending order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-struct Envelopes<const ROOM: usize> {
+struct Envelopes<const CAPACITY: usize> {
     len: u8,
-    envelopes: [Envelope; ROOM],
+    envelopes: [Envelope; CAPACITY],
 }
 
-impl<const ROOM: usize> Envelopes<ROOM> {
+impl<const CAPACITY: usize> Envelopes<CAPACITY> {
     fn as_slice(&self) -> &[Envelope] {
         &self.envelopes[..usize::from(self.len)]
     }
@@ -119,16 +119,16 @@ struct Client {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct State<T, const SERVERS: usize, const ROOM: usize> {
+pub struct State<T, const SERVERS: usize, const CAPACITY: usize> {
     servers: [T; SERVERS],
     clients: [Client; MAX_CLIENTS],
-    in_flight: Envelopes<ROOM>,
+    in_flight: Envelopes<CAPACITY>,
     /// Whether no order explains what the clients saw. Worked out only where that changes.
     is_not_linearizable: bool,
 }
 
 /// A register with its clients.
-pub struct Register<S, const SERVERS: usize, const ROOM: usize> {
+pub struct Register<S, const SERVERS: usize, const CAPACITY: usize> {
     pub service: S,
     pub servers: u8,
     pub clients: u8,
@@ -151,11 +151,11 @@ impl Default for RegisterOptions {
     }
 }
 
-impl<S: RegisterService, const SERVERS: usize, const ROOM: usize> Register<S, SERVERS, ROOM> {
+impl<S: RegisterService, const SERVERS: usize, const CAPACITY: usize> Register<S, SERVERS, CAPACITY> {
     fn deliver_to_client(
         &self,
         index: usize,
-        state: &State<S::Server, SERVERS, ROOM>,
+        state: &State<S::Server, SERVERS, CAPACITY>,
         envelope: Envelope,
     ) -> (Client, Outbox) {
         let (mut client, mut out) = (state.clients[index], Outbox::default());
@@ -179,12 +179,12 @@ impl<S: RegisterService, const SERVERS: usize, const ROOM: usize> Register<S, SE
     }
 }
 
-impl<S: RegisterService, const SERVERS: usize, const ROOM: usize> Model for Register<S, SERVERS, ROOM> {
-    type State = State<S::Server, SERVERS, ROOM>;
+impl<S: RegisterService, const SERVERS: usize, const CAPACITY: usize> Model for Register<S, SERVERS, CAPACITY> {
+    type State = State<S::Server, SERVERS, CAPACITY>;
     type Choice = Envelope;
 
     fn starts(&self) -> Vec<Self::State> {
-        let mut in_flight = Envelopes { len: 0, envelopes: [Envelope::default(); ROOM] };
+        let mut in_flight = Envelopes { len: 0, envelopes: [Envelope::default(); CAPACITY] };
         for client in 0..self.clients {
             in_flight.insert(Envelope::new(self.servers + client, client % self.servers, PUT, 0));
         }
