@@ -6,7 +6,8 @@
 //!
 //! Source: L. Lamport, "Specifying Systems", Addison-Wesley 2002, section 14.3.
 
-use super::model::{Model, splitmix64};
+use super::model::Model;
+use crate::model::splitmix64;
 
 pub struct AlternatingBit;
 

@@ -6,7 +6,8 @@
 //! Source: E. Chang, R. Roberts, "An Improved Algorithm for Decentralized Extrema-Finding in Circular Configurations of
 //! Processes", Communications of the ACM 22(5), 1979.
 
-use super::model::{Model, bit_indices, splitmix64};
+use super::model::{Model, bit_indices};
+use crate::model::splitmix64;
 
 pub const MAX_PROCESSES: u32 = 8;
 

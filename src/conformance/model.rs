@@ -82,15 +82,6 @@ impl<M: Model> TransitionSystem for ModelSystem<'_, M> {
     }
 }
 
-/// A fingerprint of a state that fits into 64 bits: different states never have the same (the finalizer of SplitMix64,
-/// every step of which can be undone).
-pub fn splitmix64(bits: u64) -> u64 {
-    let mut hash = bits.wrapping_add(0x9E37_79B9_7F4A_7C15);
-    hash = (hash ^ hash >> 30).wrapping_mul(0xBF58_476D_1CE4_E5B9);
-    hash = (hash ^ hash >> 27).wrapping_mul(0x94D0_49BB_1331_11EB);
-    hash ^ hash >> 31
-}
-
 /// Indices of the bits that are set, in ascending order.
 pub fn bit_indices(mut set: u64) -> impl Iterator<Item = u8> {
     std::iter::from_fn(move || {

@@ -3,7 +3,8 @@
 //! What was sent can arrive again at any time, until it is lost. Which message arrived last is part of the state. A message
 //! that changes nothing does not arrive. States in which somebody has counted too far are not counted.
 
-use super::model::{Model, bit_indices, splitmix64};
+use super::model::{Model, bit_indices};
+use crate::model::splitmix64;
 
 /// Greatest count for which counts and messages fit into one word of the fingerprint.
 pub const MAX_COUNT: u32 = 20;

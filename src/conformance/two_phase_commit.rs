@@ -6,7 +6,8 @@
 //!
 //! Source: J. Gray and L. Lamport, "Consensus on Transaction Commit", ACM Transactions on Database Systems 31(1), 2006.
 
-use super::model::{Model, bit_indices, splitmix64};
+use super::model::{Model, bit_indices};
+use crate::model::splitmix64;
 
 /// Greatest number of resource managers that fit into one word of the fingerprint.
 pub const MAX_MANAGERS: u32 = 15;

@@ -6,7 +6,7 @@
 //! **Invariant:** if one message is dropped, all others keep their delays. So two forks differ only by what follows
 //! from the difference.
 
-use crate::model::{MessageId, ProcessId};
+use crate::model::{MessageId, ProcessId, splitmix64};
 
 /// Purpose of a random number. Two purposes never share a number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -43,17 +43,9 @@ pub(super) fn scale_below(bits: u64, bound: u64) -> u64 {
 }
 
 fn hash_key(seed: u64, purpose: RandomPurpose, owner: u64, nth: u64) -> u64 {
-    let mut word = scramble(seed ^ 0x9E37_79B9_7F4A_7C15);
-    word = scramble(word ^ owner ^ (purpose as u64) << 56);
-    scramble(word ^ nth)
-}
-
-/// Finaliser of SplitMix64 (Steele, Lea, Flood 2014): a bijection in which every input bit reaches every output bit.
-fn scramble(mut z: u64) -> u64 {
-    z = z.wrapping_add(0x9E37_79B9_7F4A_7C15);
-    z = (z ^ (z >> 30)).wrapping_mul(0xBF58_476D_1CE4_E5B9);
-    z = (z ^ (z >> 27)).wrapping_mul(0x94D0_49BB_1331_11EB);
-    z ^ (z >> 31)
+    let mut word = splitmix64(seed ^ 0x9E37_79B9_7F4A_7C15);
+    word = splitmix64(word ^ owner ^ (purpose as u64) << 56);
+    splitmix64(word ^ nth)
 }
 
 #[cfg(test)]
