@@ -3,8 +3,9 @@
 use std::rc::Rc;
 
 use orrery::document::read_script;
-use orrery::faults::{CutPolicy, Fault};
+use orrery::faults::Fault;
 use orrery::lesson::{Blank, BlankSource, Blanks};
+use orrery::links::CutPolicy;
 use orrery::model::{ProcessId, Time};
 use orrery::program::parse_program;
 use orrery::program_run::{algorithm, default_plan};
@@ -15,9 +16,9 @@ use orrery::trace::Recording;
 const PING_PONG: &str = "\
 run 2 processes
 on start:
-    send Ping to others
-on Ping from sender:
-    send Ping to sender
+    send PING to others
+on PING from sender:
+    send PING to sender
 ";
 
 fn recording(text: &str) -> Recording {
@@ -56,13 +57,14 @@ fn events_are_found_by_time_after_older_ones_are_forgotten() {
 
 #[test]
 fn a_restored_message_still_waits_at_its_cut() {
-    let mut world = World::clone(&recording(PING_PONG).world_at(0));
+    let run = recording(PING_PONG);
+    let mut world = World::clone(&run.world_at(0));
     let apply =
         |world: &mut World, fault| world.apply(&Action::Fault(fault), Cause::User, &mut Step::default()).unwrap();
     let groups = vec![vec![ProcessId(0)], vec![ProcessId(1)]];
     apply(&mut world, Fault::Partition { groups, one_way: false, in_transit: CutPolicy::Wait });
     let before = world.clone();
-    before.in_flight().for_each(|message| apply(&mut world, Fault::Drop { message: message.id }));
+    (0..run.messages()).for_each(|serial| apply(&mut world, Fault::Drop { message: run.message(serial).unwrap().id }));
     assert!(!world.has_obstacles());
     world.restore_deliveries(&before, &[]);
     assert!(world.has_obstacles());
