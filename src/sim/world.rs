@@ -438,7 +438,7 @@ impl World {
 
     /// Evaluates the properties and counts the event. `touched` is the process whose handler ran.
     pub(super) fn finish_event(&mut self, touched: Option<ProcessId>, step: &mut Step) {
-        step.row.sent = step.sent.len() as u16;
+        step.row.sent = u16::try_from(step.sent.len()).unwrap_or(u16::MAX);
         if let Some(host) = step.row.at_process().and_then(|process| self.hosts.get(process.index())) {
             step.row.lamport = host.lamport;
             match &host.state {

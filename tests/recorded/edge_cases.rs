@@ -1,6 +1,11 @@
 //! Records with extreme numbers, or with words that their format uses itself.
 
+use std::rc::Rc;
+use std::sync::Arc;
+
 use orrery::recorded::{EventDetails, Language, RecordedRun, Source, read, write_lines, write_sequence, write_text};
+use orrery::sim::{Plan, recorded};
+use orrery::trace::Recording;
 
 fn one(text: &str) -> RecordedRun {
     read(&[Source { name: "", text }]).unwrap().remove(0)
@@ -24,8 +29,7 @@ fn a_coloured_note_may_have_several_lines() {
 
 #[test]
 fn a_diagram_that_mentions_orrery_comes_back_exactly() {
-    let mut run = one("A: a1 a2\nB: b1 b2\na1 -> b2\na2 -> b1");
-    run.title = "an orrery of two".to_owned();
+    let run = one("title: an orrery of two\nA: a1 a2\nB: b1 b2\na1 -> b2\na2 -> b1");
     for language in [Language::Mermaid, Language::PlantUml] {
         assert_eq!(write_text(&one(&write_sequence(&run, language))), write_text(&run));
     }
@@ -39,4 +43,14 @@ fn the_time_of_an_event_in_a_span_does_not_overflow() {
         run.events.iter().map(|event| event.time).collect::<Vec<_>>()
     };
     assert_eq!(times(i64::MAX), times(i64::MAX / 1_000));
+}
+
+#[test]
+fn the_count_of_what_an_event_sends_does_not_wrap() {
+    let ids: Vec<u32> = (0..1 << 16).collect();
+    let run = one(&format!(r#"{{"process": "A", "event": "floods", "to": "B", "loses": {ids:?}}}"#));
+    let plan = Plan::of_recorded(Arc::new(run));
+    let mut recording = Recording::new(recorded::algorithm(&plan), Rc::new(plan), Vec::new());
+    assert!(recording.record_to(2));
+    assert_eq!((recording.messages(), recording.row(1).unwrap().sent), (1 << 16, u16::MAX));
 }
