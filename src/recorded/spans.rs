@@ -188,7 +188,10 @@ fn find_retries(spans: &[RequestSpan], parents: &[Option<usize>]) -> BTreeMap<us
             let (end, start) = (spans[pair[0]].end, spans[pair[1]].start);
             if end <= start {
                 // Between the two, but not outside the client's own span, whose clock may be another.
-                let time = (end + (start - end) / 2).min(spans[client].end).max(spans[client].start);
+                let time = end
+                    .saturating_add_unsigned(start.abs_diff(end) / 2)
+                    .min(spans[client].end)
+                    .max(spans[client].start);
                 retries.entry(client).or_default().push(Retry { previous_server: pair[0], server: pair[1], time });
             }
         }
