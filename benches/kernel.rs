@@ -115,7 +115,7 @@ fn chatter() -> Recording {
         let process = ProcessId((word % 50) as u16);
         plan.then(When::At(Time(5 * word * MILLISECOND)), Action::Request { process, offer: probe::SAY, argument: 1 })
     });
-    let mut recording = Recording::new(AlgorithmAdapter::<probe::Probe>::behaviour(&plan), Rc::new(plan), Vec::new());
+    let mut recording = Recording::new(AlgorithmAdapter::<probe::Probe>::from_plan(&plan), Rc::new(plan), Vec::new());
     assert!(recording.record_to(RUN));
     recording
 }

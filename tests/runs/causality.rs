@@ -179,7 +179,7 @@ fn the_first_thing_that_a_process_does_is_its_event_1() {
             request(a, KEEP),
         ];
         let plan = acts.into_iter().fold(plan, |plan, act| plan.then(When::At(Time::ZERO), act));
-        let mut recording = Recording::new(AlgorithmAdapter::<Probe>::behaviour(&plan), Rc::new(plan), Vec::new());
+        let mut recording = Recording::new(AlgorithmAdapter::<Probe>::from_plan(&plan), Rc::new(plan), Vec::new());
         recording.record_to(u32::MAX);
         let history = recording.causal_order();
         let stamps = |process| {

@@ -328,7 +328,7 @@ struct Lab(Recording);
 impl Lab {
     fn new(processes: u16) -> Lab {
         let plan = Plan::new(&CARD).processes(processes);
-        Lab(Recording::new(AlgorithmAdapter::<Probe>::behaviour(&plan), Rc::new(plan), Vec::new()))
+        Lab(Recording::new(AlgorithmAdapter::<Probe>::from_plan(&plan), Rc::new(plan), Vec::new()))
     }
 
     /// Returns the event.

@@ -6,13 +6,11 @@ use orrery::session::{PlaybackMessage, ViewMessage};
 use std::rc::Rc;
 
 use orrery::faults::Fault;
-use orrery::model::{
-    Card, IndicationKind, MessageKind, ProcessId, ProcessSummary, ReplyVerdict, Role, RoleStyle, Value, Variable,
-    Variables,
-};
+use orrery::model::{Card, IndicationKind, MessageKind, ProcessId, ReplyVerdict, Value, Variable};
+use orrery::sim::prelude::{Algorithm, Appearance, Variables};
 use orrery::sim::{
-    Action, Algorithm, AlgorithmAdapter, Cause, Context, DynAlgorithm, Effect, EventKind, EventRow, Indication,
-    Message, Plan, PlanSettings, Property, Request, RequestKind, Step, Timer, Uses, World, flags,
+    Action, AlgorithmAdapter, Cause, Context, DynAlgorithm, Effect, EventKind, EventRow, Indication, Message, Plan,
+    Request, RequestKind, Step, Timer, Uses, World, flags,
 };
 use probe::{ALARM, KEEP, KEEP_AND_SAY, Probe, SAY};
 
@@ -84,14 +82,10 @@ impl<L: Below> Algorithm for Carrier<L> {
     type Ghost = u32;
 
     const CARD: Card = Card { id: "carrier", name: "Carrier", ..probe::CARD };
-    const BELOW: &'static [&'static Card] = match L::BELOW.len() {
+    const USES: &'static [&'static Card] = match L::USES.len() {
         0 => &[&L::CARD],
-        _ => &[&L::CARD, L::BELOW[0]],
+        _ => &[&L::CARD, L::USES[0]],
     };
-
-    fn options(settings: &PlanSettings<'_>) -> L::Options {
-        L::options(settings)
-    }
 
     fn on_start(ctx: &mut Context<'_, Self>) -> Self {
         let (below, heard) = ctx.call(L::on_start);
@@ -123,25 +117,24 @@ impl<L: Below> Algorithm for Carrier<L> {
         self.up(heard, ctx);
     }
 
-    fn properties() -> &'static [Property<Self>] {
-        &[]
-    }
     fn observe(ghost: &mut u32, _: ProcessId, _: &Self, _: &Self::Indication) {
         *ghost += 1;
     }
-    fn variables(&self) -> Variables {
+}
+
+impl<L: Below> Variables for Carrier<L> {
+    fn variables(&self) -> Vec<Variable> {
         let below = self.below.variables().into_iter().map(|variable| variable.deeper(1));
         [Variable::durable("heard", self.heard)].into_iter().chain(below).collect()
     }
-    fn stable_variables(kept: &Self::Stable) -> Variables {
-        let below = L::stable_variables(&kept.below).into_iter().map(|variable| variable.deeper(1));
-        [Variable::durable("heard", kept.heard)].into_iter().chain(below).collect()
-    }
-    fn role(&self) -> Role {
-        Role { name: "carrier", style: RoleStyle::Plain }
-    }
-    fn portrait(&self, processes: u16) -> ProcessSummary {
-        self.below.portrait(processes)
+}
+
+impl<L: Below> Appearance for Carrier<L> {}
+
+impl<S: Variables> Variables for Kept<S> {
+    fn variables(&self) -> Vec<Variable> {
+        let below = self.below.variables().into_iter().map(|variable| variable.deeper(1));
+        [Variable::durable("heard", self.heard)].into_iter().chain(below).collect()
     }
 }
 
@@ -253,12 +246,12 @@ impl Story {
 
 #[test]
 fn what_stands_below_does_what_it_does_alone() {
-    let alone = story(AlgorithmAdapter::<Probe>::behaviour);
+    let alone = story(AlgorithmAdapter::<Probe>::from_plan);
     assert!(alone.steps.iter().any(|step| step.row.has(flags::CRASHED)), "the armed crash strikes");
     assert_eq!(alone.variable("kept", 0), "20", "stored before the crash in the middle of the handler");
     for (depth, algorithm) in [
-        (1, AlgorithmAdapter::<Carrier<Probe>>::behaviour as fn(&Plan) -> _),
-        (2, AlgorithmAdapter::<Carrier<Carrier<Probe>>>::behaviour),
+        (1, AlgorithmAdapter::<Carrier<Probe>>::from_plan as fn(&Plan) -> _),
+        (2, AlgorithmAdapter::<Carrier<Carrier<Probe>>>::from_plan),
     ] {
         let carried = story(algorithm);
         assert_eq!(alone.steps.len(), carried.steps.len());
@@ -275,7 +268,7 @@ fn what_stands_below_does_what_it_does_alone() {
 
 #[test]
 fn each_layer_keeps_its_own_part_of_the_stored_record() {
-    let twice = story(AlgorithmAdapter::<Carrier<Carrier<Probe>>>::behaviour);
+    let twice = story(AlgorithmAdapter::<Carrier<Carrier<Probe>>>::from_plan);
     let delivered =
         |steps: &[Step]| steps.iter().filter(|step| step.row.process == A && step.row.mark.is_some()).count();
     let crash = twice.steps.iter().position(|step| step.row.has(flags::CRASHED)).expect("the armed crash strikes");
@@ -288,7 +281,7 @@ fn each_layer_keeps_its_own_part_of_the_stored_record() {
 
 #[test]
 fn everything_is_recorded_with_its_layer() {
-    let twice = story(AlgorithmAdapter::<Carrier<Carrier<Probe>>>::behaviour);
+    let twice = story(AlgorithmAdapter::<Carrier<Carrier<Probe>>>::from_plan);
     assert_eq!(twice.world.algorithm().layers(), ["Carrier", "Carrier", "Probe"]);
     assert_eq!(twice.world.algorithm().uses().iter().map(|card| card.id).collect::<Vec<_>>(), ["carrier", "probe"]);
     let mut told = [0; 3];
@@ -354,4 +347,117 @@ fn what_it_stands_on_can_be_folded_away() {
     let mut raft = open("raft", "two-crowns");
     raft.update(ViewMessage::ToggleLayers);
     assert!(!raft.view.looks.folded && raft.feedback.notice.is_some(), "there is nothing to fold, and it says so");
+}
+
+/// What the programs in `tests/data/programs` leave out of the former contract: generic layers, recovery, forgeries.
+#[allow(deprecated)]
+mod former_contract {
+    use orrery::sim::prelude::*;
+
+    use super::{Probe, probe, story};
+
+    /// Hands everything down and everything up.
+    #[derive(Clone, PartialEq, Eq, Hash)]
+    struct Relay<L>(L);
+
+    trait Below: Appearance<Options = probe::ProbeOptions, Stable = probe::Stored> {}
+    impl<L: Appearance<Options = probe::ProbeOptions, Stable = probe::Stored>> Below for L {}
+
+    impl<L: Below> Uses<L> for Relay<L> {
+        fn wrap_message(below: L::Message) -> L::Message {
+            below
+        }
+        fn wrap_timer(below: L::Timer) -> L::Timer {
+            below
+        }
+        fn options_below(own: &L::Options) -> &L::Options {
+            own
+        }
+        fn stable_below(own: &mut L::Stable) -> Option<&mut L::Stable> {
+            Some(own)
+        }
+    }
+
+    fn relay<L: Below, T>(ctx: &mut Context<'_, Relay<L>>, handler: impl FnOnce(&mut Context<'_, L>) -> T) -> T {
+        let (result, indications) = ctx.lend(handler);
+        indications.into_iter().for_each(|indication| ctx.indicate(indication));
+        result
+    }
+
+    impl<L: Below> orrery::sim::Algorithm for Relay<L> {
+        type Message = L::Message;
+        type Timer = L::Timer;
+        type Request = L::Request;
+        type Indication = L::Indication;
+        type Stable = L::Stable;
+        type Options = L::Options;
+        type Ghost = ();
+
+        const CARD: Card = Card { id: "relay", name: "Relay", ..probe::CARD };
+        const BELOW: &'static [&'static Card] = match L::USES.len() {
+            0 => &[&L::CARD],
+            _ => &[&L::CARD, &probe::CARD],
+        };
+        const FORGERIES: &'static [&'static str] = L::FORGERIES;
+
+        fn options(settings: &PlanSettings<'_>) -> L::Options {
+            Options::from_settings(settings)
+        }
+        fn on_start(ctx: &mut Context<'_, Self>) -> Self {
+            Relay(relay(ctx, L::on_start))
+        }
+        fn on_recover(stable: L::Stable, ctx: &mut Context<'_, Self>) -> Self {
+            Relay(relay(ctx, |ctx| L::on_recover(stable, ctx)))
+        }
+        fn on_message(&mut self, from: ProcessId, message: L::Message, ctx: &mut Context<'_, Self>) {
+            relay(ctx, |ctx| self.0.on_message(from, message, ctx));
+        }
+        fn on_timer(&mut self, timer: L::Timer, ctx: &mut Context<'_, Self>) {
+            relay(ctx, |ctx| self.0.on_timer(timer, ctx));
+        }
+        fn on_request(&mut self, request: L::Request, ctx: &mut Context<'_, Self>) {
+            relay(ctx, |ctx| self.0.on_request(request, ctx));
+        }
+        fn forge(forgery: u8, message: &L::Message, to: ProcessId, processes: u16) -> Option<L::Message> {
+            L::forge(forgery, message, to, processes)
+        }
+        fn properties() -> &'static [Property<Self>] {
+            &[]
+        }
+        fn observe((): &mut (), _: ProcessId, _: &Self, _: &L::Indication) {}
+        fn variables(&self) -> Vec<Variable> {
+            self.0.variables().into_iter().map(|variable| variable.lowered(1)).collect()
+        }
+        fn stable_variables(stable: &L::Stable) -> Vec<Variable> {
+            vec![Variable::durable("relayed", stable.kept)]
+        }
+        fn role(&self) -> Role {
+            self.0.role()
+        }
+        fn portrait(&self, processes: u16) -> ProcessSummary {
+            self.0.summary(processes)
+        }
+    }
+
+    #[test]
+    fn its_layers_run_store_and_recover() {
+        let alone = story(AlgorithmAdapter::<Probe>::from_plan);
+        let relayed = story(AlgorithmAdapter::<Relay<Relay<Probe>>>::behaviour);
+        assert_eq!(alone.steps.len(), relayed.steps.len());
+        for (alone, relayed) in alone.steps.iter().zip(&relayed.steps) {
+            assert_eq!((alone.row.kind, alone.row.mark), (relayed.row.kind, relayed.row.mark));
+            assert_eq!(alone.sent, relayed.sent);
+        }
+        assert_eq!(relayed.variable("kept", 2), "20");
+        let algorithm = relayed.world.algorithm();
+        assert_eq!(algorithm.layers(), ["Relay", "Relay", "Probe"]);
+        let stored = algorithm.stable_variables(relayed.world.hosts()[0].stable.as_deref());
+        assert_eq!(stored, [Variable::durable("relayed", 20_u32)]);
+    }
+
+    #[test]
+    fn its_forgeries_are_those_of_the_current_contract() {
+        assert_eq!(Relay::<Probe>::FORGERIES, Probe::FORGERIES);
+        assert_eq!(Relay::<Probe>::forge(0, &probe::Word::Number(1), B, 3), Some(probe::Word::Number(101)));
+    }
 }

@@ -14,7 +14,7 @@ use orrery::sim::{Action, AlgorithmAdapter, Cause, Plan, Step, World};
 fn flood(plan: Plan, from: ProcessId) -> (usize, usize) {
     let plan = Rc::new(plan);
     let mut step = Step::default();
-    let mut world = World::new(AlgorithmAdapter::<Flood>::behaviour(&plan), plan, &mut step);
+    let mut world = World::new(AlgorithmAdapter::<Flood>::from_plan(&plan), plan, &mut step);
     world
         .apply(&Action::Request { process: from, offer: 0, argument: 0 }, Cause::User, &mut step)
         .expect("it may begin");

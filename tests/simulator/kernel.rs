@@ -30,7 +30,7 @@ impl Lab {
 
     fn with(plan: Plan) -> Lab {
         let mut step = Step::default();
-        let world = World::new(AlgorithmAdapter::<Probe>::behaviour(&plan), Rc::new(plan), &mut step);
+        let world = World::new(AlgorithmAdapter::<Probe>::from_plan(&plan), Rc::new(plan), &mut step);
         Lab { world, step }
     }
 
@@ -84,7 +84,7 @@ impl Lab {
 
     fn kept(&self, process: ProcessId) -> u32 {
         let stable = self.world.host(process).and_then(|host| host.stable.as_deref());
-        stable.map_or(0, |stable| *stable.as_any().downcast_ref().expect("a number is stored"))
+        stable.map_or(0, |stable| stable.as_any().downcast_ref::<probe::Stored>().expect("a number is stored").kept)
     }
 }
 

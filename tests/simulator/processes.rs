@@ -26,7 +26,7 @@ struct Lab {
 impl Lab {
     fn with(plan: Plan) -> Lab {
         let mut step = Step::default();
-        let world = World::new(AlgorithmAdapter::<Probe>::behaviour(&plan), Rc::new(plan), &mut step);
+        let world = World::new(AlgorithmAdapter::<Probe>::from_plan(&plan), Rc::new(plan), &mut step);
         Lab { world, step }
     }
 
@@ -69,7 +69,7 @@ impl Lab {
 
     fn kept(&self, process: ProcessId) -> u32 {
         let stable = self.world.host(process).and_then(|host| host.stable.as_deref());
-        stable.map_or(0, |stable| *stable.as_any().downcast_ref().expect("a number is stored"))
+        stable.map_or(0, |stable| stable.as_any().downcast_ref::<probe::Stored>().expect("a number is stored").kept)
     }
 
     /// What a process heard from another, in order.
@@ -135,7 +135,7 @@ proptest! {
             Decision { after: after * 2, action }
         });
         let plan = Plan::new(&CARD).clock(A, 7, 300);
-        let algorithm = AlgorithmAdapter::<Probe>::behaviour(&plan);
+        let algorithm = AlgorithmAdapter::<Probe>::from_plan(&plan);
         let mut recording = Recording::new(algorithm, Rc::new(plan), decisions.collect());
         recording.record_to(200);
         let mut last = Time::ZERO;
@@ -259,7 +259,7 @@ fn a_recording_remembers_which_messages_are_forged_and_a_fork_forgets_it() {
         [request(A, SAY, 5), Action::Fault(byzantine(&[A], &[], ByzantineStrategy::Honest)), Action::Fault(forge)];
     let decisions = acts.into_iter().zip(0..).map(|(action, after)| Decision { after, action }).collect();
     let plan = Plan::new(&CARD);
-    let mut recording = Recording::new(AlgorithmAdapter::<Probe>::behaviour(&plan), Rc::new(plan), decisions);
+    let mut recording = Recording::new(AlgorithmAdapter::<Probe>::from_plan(&plan), Rc::new(plan), decisions);
     recording.record_to(10);
     let row = recording.message(0).expect("it was sent");
     assert!(row.forged && row.kind == 1 && !recording.message(1).expect("it was sent").forged);

@@ -5,12 +5,10 @@ use std::rc::Rc;
 use orrery::faults::Fault;
 use orrery::links::Network;
 use orrery::model::{Card, FailureModel, LinkGuarantee, ProcessId, ProcessRange, Synchrony};
-use orrery::model::{
-    IndicationKind, MessageFamily, MessageKind, ProcessSummary, ReplyVerdict, Role, RoleStyle, Value, Variable,
-    Variables,
-};
-use orrery::sim::{Action, Algorithm, AlgorithmAdapter, Cause, Context, Plan, PlanSettings, Refusal, Step, World};
-use orrery::sim::{Indication, Message, Property, Request, RequestArgument, RequestKind, Timer};
+use orrery::model::{IndicationKind, MessageFamily, MessageKind, ReplyVerdict, Value, Variable};
+use orrery::sim::prelude::{Algorithm, Appearance, Variables};
+use orrery::sim::{Action, AlgorithmAdapter, Cause, Context, Plan, Refusal, Step, World};
+use orrery::sim::{Indication, Message, NoTimer, Request, RequestArgument, RequestKind};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Courier {
@@ -33,13 +31,6 @@ impl Message for Parcel {
     fn fields(&self) -> Vec<(&'static str, Value)> {
         vec![("number", Value::from(self.0))]
     }
-}
-
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub struct Never;
-
-impl Timer for Never {
-    const ALL: &'static [(Self, &'static str)] = &[];
 }
 
 /// Request to send this number of parcels to every other process.
@@ -91,7 +82,7 @@ pub const CARD: Card = Card {
 
 impl Algorithm for Courier {
     type Message = Parcel;
-    type Timer = Never;
+    type Timer = NoTimer;
     type Request = Post;
     type Indication = Quiet;
     type Stable = ();
@@ -99,40 +90,27 @@ impl Algorithm for Courier {
     type Ghost = ();
     const CARD: Card = CARD;
 
-    fn options(_: &PlanSettings<'_>) {}
     fn on_start(_: &mut Context<'_, Self>) -> Self {
-        Courier::default()
-    }
-    fn on_recover((): (), _: &mut Context<'_, Self>) -> Self {
         Courier::default()
     }
     fn on_message(&mut self, from: ProcessId, Parcel(number): Parcel, _: &mut Context<'_, Self>) {
         self.got.push((from, number));
     }
-    fn on_timer(&mut self, _: Never, _: &mut Context<'_, Self>) {}
     fn on_request(&mut self, Post(count): Post, ctx: &mut Context<'_, Self>) {
         for _ in 0..count {
             ctx.send_all(ctx.others(), &Parcel(self.next));
             self.next += 1;
         }
     }
-    fn properties() -> &'static [Property<Self>] {
-        &[]
-    }
-    fn observe((): &mut (), _: ProcessId, _: &Self, _: &Quiet) {}
-    fn variables(&self) -> Variables {
+}
+
+impl Variables for Courier {
+    fn variables(&self) -> Vec<Variable> {
         vec![Variable::volatile("got", self.got.len() as u64)]
     }
-    fn stable_variables((): &()) -> Variables {
-        Vec::new()
-    }
-    fn role(&self) -> Role {
-        Role { name: "courier", style: RoleStyle::Plain }
-    }
-    fn portrait(&self, _: u16) -> ProcessSummary {
-        ProcessSummary::default()
-    }
 }
+
+impl Appearance for Courier {}
 
 /// A run of couriers.
 pub struct Lab {
@@ -144,7 +122,7 @@ impl Lab {
     pub fn new(plan: Plan) -> Lab {
         plan.validate(&CARD).expect("the plan is sound");
         let mut step = Step::default();
-        let world = World::new(AlgorithmAdapter::<Courier>::behaviour(&plan), Rc::new(plan), &mut step);
+        let world = World::new(AlgorithmAdapter::<Courier>::from_plan(&plan), Rc::new(plan), &mut step);
         Lab { world, step }
     }
 

@@ -2,9 +2,10 @@
 
 use orrery::model::{
     Card, FailureModel, IndicationKind, LinkGuarantee, MessageFamily, MessageKind, Parameter, ProcessId, ProcessRange,
-    ProcessSummary, Role, RoleStyle, Synchrony, Value, Variables,
+    Synchrony, Value, Variable,
 };
-use orrery::sim::{self, Algorithm, Context, NoTimer, PlanSettings, Property, RequestKind};
+use orrery::sim::prelude::{self, Algorithm, Appearance, Variables};
+use orrery::sim::{self, Context, NoTimer, PlanSettings, RequestKind};
 
 use crate::support::Dice;
 
@@ -86,54 +87,34 @@ impl Algorithm for Flood {
 
     const CARD: Card = CARD;
 
-    fn options(settings: &PlanSettings<'_>) -> Options {
-        let more = settings.number("more-edges") as usize;
-        Options {
-            graph: random_graph(settings.seed(), settings.processes(), more),
-            skip_sender: settings.number("skip-sender") == 1,
-        }
-    }
-
     fn on_start(_: &mut Context<'_, Self>) -> Self {
         Flood { heard: false }
-    }
-
-    fn on_recover((): (), ctx: &mut Context<'_, Self>) -> Self {
-        Self::on_start(ctx)
     }
 
     fn on_message(&mut self, from: ProcessId, Word: Word, ctx: &mut Context<'_, Self>) {
         self.tell(Some(from), ctx);
     }
 
-    fn on_timer(&mut self, timer: NoTimer, _: &mut Context<'_, Self>) {
-        match timer {}
-    }
-
     fn on_request(&mut self, Begin: Begin, ctx: &mut Context<'_, Self>) {
         self.tell(None, ctx);
     }
+}
 
-    fn properties() -> &'static [Property<Self>] {
-        &[]
-    }
-
-    fn observe((): &mut (), _: ProcessId, _: &Self, _: &Word) {}
-
-    fn variables(&self) -> Variables {
+impl Variables for Flood {
+    fn variables(&self) -> Vec<Variable> {
         Vec::new()
     }
+}
 
-    fn stable_variables((): &()) -> Variables {
-        Vec::new()
-    }
+impl Appearance for Flood {}
 
-    fn role(&self) -> Role {
-        Role { name: "peer", style: RoleStyle::Plain }
-    }
-
-    fn portrait(&self, _: u16) -> ProcessSummary {
-        ProcessSummary::default()
+impl prelude::Options for Options {
+    fn from_settings(settings: &PlanSettings<'_>) -> Options {
+        let more = settings.number("more-edges") as usize;
+        Options {
+            graph: random_graph(settings.seed(), settings.processes(), more),
+            skip_sender: settings.number("skip-sender") == 1,
+        }
     }
 }
 

@@ -2,9 +2,10 @@
 
 use orrery::model::{
     Card, FailureModel, IndicationKind, LinkGuarantee, MILLISECOND, MessageFamily, MessageKind, ProcessId,
-    ProcessRange, ProcessSummary, Role, RoleStyle, Synchrony, Time, Value, Variable, Variables, Variant,
+    ProcessRange, Synchrony, Time, Value, Variable, Variant,
 };
-use orrery::sim::{self, Algorithm, Context, PlanSettings, Property, RequestArgument, RequestKind};
+use orrery::sim::prelude::{Algorithm, Appearance, Options, Variables};
+use orrery::sim::{self, Context, RequestArgument, RequestKind};
 
 /// Remembers what it heard and from whom; `kept` is all that it stores.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -16,6 +17,16 @@ pub struct Probe {
     /// What its clock showed when the alarm was last set, and when it last rang.
     pub set: Time,
     pub rang: Time,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Variables)]
+pub struct Stored {
+    pub kept: u32,
+}
+
+#[derive(Clone, Debug, Options)]
+pub struct ProbeOptions {
+    pub greets: bool,
 }
 
 /// Offer 0: say a number to all others. Offer 1: keep a number. Offer 2: set an alarm, in ms. Offer 3: keep a number
@@ -80,25 +91,20 @@ impl Algorithm for Probe {
     type Timer = AlarmDue;
     type Request = Order;
     type Indication = Heard;
-    type Stable = u32;
-    type Options = bool;
+    type Stable = Stored;
+    type Options = ProbeOptions;
     type Ghost = u32;
 
     const CARD: Card = CARD;
 
-    /// Whether a process greets the others.
-    fn options(settings: &PlanSettings<'_>) -> bool {
-        settings.variant("greets")
-    }
-
     fn on_start(ctx: &mut Context<'_, Self>) -> Self {
-        if *ctx.options() {
+        if ctx.options().greets {
             ctx.send_all(ctx.others(), &Word::Number(0));
         }
         Probe::default()
     }
 
-    fn on_recover(kept: u32, ctx: &mut Context<'_, Self>) -> Self {
+    fn on_recover(Stored { kept }: Stored, ctx: &mut Context<'_, Self>) -> Self {
         Probe { kept, ..Self::on_start(ctx) }
     }
 
@@ -147,30 +153,18 @@ impl Algorithm for Probe {
         }
     }
 
-    fn properties() -> &'static [Property<Self>] {
-        &[]
-    }
-
     fn observe(ghost: &mut u32, _: ProcessId, _: &Self, _: &Heard) {
         *ghost += 1;
     }
+}
 
-    fn variables(&self) -> Variables {
+impl Variables for Probe {
+    fn variables(&self) -> Vec<Variable> {
         vec![Variable::durable("kept", self.kept)]
     }
-
-    fn stable_variables(kept: &u32) -> Variables {
-        vec![Variable::durable("kept", *kept)]
-    }
-
-    fn role(&self) -> Role {
-        Role { name: "probe", style: RoleStyle::Plain }
-    }
-
-    fn portrait(&self, _: u16) -> ProcessSummary {
-        ProcessSummary::default()
-    }
 }
+
+impl Appearance for Probe {}
 
 impl Probe {
     fn say(&mut self, number: u32, ctx: &mut Context<'_, Self>) {
@@ -181,7 +175,7 @@ impl Probe {
 
     fn keep(&mut self, number: u32, ctx: &mut Context<'_, Self>) {
         self.kept = number;
-        ctx.store(number);
+        ctx.store(Stored { kept: number });
     }
 }
 
