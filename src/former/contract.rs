@@ -1,5 +1,6 @@
 //! First contract of an algorithm, for programs that implement it. Whatever implements it has the traits of
 //! [`prelude`] too.
+#![allow(deprecated)] // This file implements the current traits by the deprecated one.
 
 use std::hash::Hash;
 use std::rc::Rc;
@@ -15,6 +16,7 @@ use crate::sim::{AlgorithmAdapter, Context, DynAlgorithm, GlobalState, Plan, Pla
 /// A handler is a short synchronous function from (state, event) to (state, effects). The [`Context`] is the only way
 /// out; its effects take place, in the order of the calls, when the handler returns. Handlers read no clock, no
 /// randomness and no other process but through it.
+#[deprecated(note = "implement `sim::prelude::Algorithm` and `sim::prelude::Appearance`")]
 pub trait Algorithm: Clone + Eq + Hash + 'static {
     type Message: Message;
     type Timer: Timer;
@@ -114,7 +116,7 @@ pub trait Algorithm: Clone + Eq + Hash + 'static {
         None
     }
 
-    /// ProcessSummary of the process for the arena.
+    /// Summary of the process for the arena.
     fn portrait(&self, processes: u16) -> ProcessSummary;
 
     /// Marks of the indications that end a request: it is over when its process next gives one. By default charts tell
@@ -138,7 +140,7 @@ pub trait Algorithm: Clone + Eq + Hash + 'static {
     /// **Invariant:** if two such processes change places in any state, names included, the same steps are possible as
     /// before, with the places changed, and they violate the same properties. That is not so where the order of the
     /// names matters, as in a ring or as a tie-break, nor where a name hides in a number, such as a timer's key. A list
-    /// with an element for each process must be an [`PerProcess`](crate::model::PerProcess) or a map.
+    /// with an element for each process must be a [`PerProcess`](crate::model::PerProcess) or a map.
     ///
     /// `asked` tells whether the layer above may make requests of the process. `false` is always right.
     /// `tests/checker/symmetry.rs` tests the answers.

@@ -11,6 +11,7 @@ use crate::sim::{
     ScriptEntryStatus, UnmetAssumption, Uses, World,
 };
 
+#[allow(deprecated)]
 pub use super::contract::Algorithm;
 pub use crate::sim::{
     AffectedLinks as Which, AlgorithmAdapter as Adaptor, ArmedCrash as Doom, ArmedTimer as Armed,
