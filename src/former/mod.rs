@@ -1,10 +1,11 @@
-//! Former interface: what programs written against earlier releases name, implement and call. Nothing in the package uses
-//! it.
+//! Former interface: what programs written against earlier releases name, implement and call. Nothing in the package
+//! uses it.
 //!
-//! * `contract.rs`: the first contract of an algorithm, and `methods.rs` its methods on the algorithms that it once described.
+//! * `contract.rs`: the first contract of an algorithm, and `methods.rs` its methods on the algorithms that it once
+//!   described.
 //! * `renamed/`: deprecated names of methods; `items.rs`: those of items in modules inside a layer.
-//! * All other files are deprecated names, one file for each layer, which re-exports it from its `mod.rs`. Enum variants,
-//!   fields and the methods of traits have no second name in Rust, so they keep their first.
+//! * All other files are deprecated names, one file for each layer, which re-exports it from its `mod.rs`. Enum
+//!   variants, fields and the methods of traits have no second name in Rust, so they keep their first.
 
 mod contract;
 mod methods;

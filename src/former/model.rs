@@ -1,6 +1,6 @@
 //! Deprecated names of `model`.
 
-use crate::model::{FailureModel, LinkGuarantee, MessageKind, Synchrony, Variable};
+use crate::model::Variable;
 
 pub use crate::model::{
     FailureModel as Failures, IndicationKind as Mark, LinkGuarantee as Links, LogCell as Cell, LogEntry as Entry,
@@ -15,38 +15,3 @@ pub use crate::model::{
 
 /// Variables of a process: `Vec<Variable>`.
 pub type Variables = Vec<Variable>;
-
-impl Synchrony {
-    #[deprecated(note = "its name is `label`")]
-    pub fn words(self) -> &'static str {
-        self.label()
-    }
-}
-
-impl FailureModel {
-    #[deprecated(note = "its name is `label`")]
-    pub fn words(self) -> &'static str {
-        self.label()
-    }
-}
-
-impl LinkGuarantee {
-    #[deprecated(note = "its name is `label`")]
-    pub fn words(self) -> &'static str {
-        self.label()
-    }
-}
-
-impl MessageKind {
-    #[deprecated(note = "its name is `deeper`")]
-    pub const fn lowered(self, by: u8) -> MessageKind {
-        self.deeper(by)
-    }
-}
-
-impl Variable {
-    #[deprecated(note = "its name is `deeper`")]
-    pub fn lowered(self, by: u8) -> Variable {
-        self.deeper(by)
-    }
-}

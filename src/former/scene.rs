@@ -1,12 +1,5 @@
 //! Deprecated names of `scene`: its modules stood side by side.
 
-use crate::scene::draw::text::Font;
-use crate::scene::draw::theme::Tone;
-use crate::scene::input::scene_input::SceneInput;
-use crate::scene::symbols::arrow::ArrowEmphasis;
-use crate::scene::symbols::mark::MarkState;
-use crate::trace::MessageRow;
-
 pub mod advance {
     pub use crate::scene::draw::font_widths::{INTER, INTER_EM, MONO, MONO_ADVANCE};
 }
@@ -267,40 +260,4 @@ pub mod token {
 
 pub mod turn {
     pub use crate::scene::diagram::turn::{DURATION_MS as LASTS, DrawnDiagram as Pictured, turning, upward};
-}
-
-impl SceneInput<'_> {
-    #[deprecated(note = "its name is `is_copy_of_selected`")]
-    pub fn is_twin(&self, serial: u32, row: &MessageRow) -> bool {
-        self.is_copy_of_selected(serial, row)
-    }
-
-    #[deprecated(note = "its name is `event_state`")]
-    pub fn standing(&self, event: u32) -> Option<MarkState> {
-        self.event_state(event)
-    }
-
-    #[deprecated(note = "its name is `message_emphasis`")]
-    pub fn carried(&self, row: &MessageRow) -> Option<ArrowEmphasis> {
-        self.message_emphasis(row)
-    }
-
-    #[deprecated(note = "its name is `last_step`")]
-    pub fn end_of(&self, serial: u32, row: &MessageRow) -> f32 {
-        self.last_step(serial, row)
-    }
-}
-
-impl Font {
-    #[deprecated(note = "its name is `baseline_offset`")]
-    pub fn drop(self) -> f32 {
-        self.baseline_offset()
-    }
-}
-
-impl Tone {
-    #[deprecated(note = "its name is `high_contrast`")]
-    pub fn stronger(self) -> Tone {
-        self.high_contrast()
-    }
 }

@@ -95,3 +95,26 @@ fn a_draft_builds_a_run_and_gives_up_its_fields() {
     let Draft { events, .. } = draft;
     assert_eq!(events[0].sends, [0]);
 }
+
+#[test]
+#[allow(deprecated)]
+fn renamed_methods_and_items_answer_to_their_former_names() {
+    use orrery::model::{ProcessId, Synchrony};
+    use orrery::sim::{EventRow, Row, Slot};
+
+    let entry = orrery::catalog::find("raft").expect("it is listed");
+    let session = Session::shipped(entry, entry.scenario("two-crowns").expect("it ships"));
+    let mut world = session.recording().head().clone();
+    // By reference.
+    let host: &Slot = world.slot(ProcessId(1)).expect("it exists");
+    assert!(std::ptr::eq(host, &*world.hosts()[1]));
+    assert_eq!(session.window(), session.visible_event_range());
+    // Mutable.
+    assert!(!world.broken().is_empty());
+    world.forget_judgement();
+    assert!(world.violations().is_empty());
+    // By value, and without `self`.
+    assert_eq!(Synchrony::Asynchronous.words(), Synchrony::Asynchronous.label());
+    assert_eq!(Row::nobodys(), EventRow::outside_any_process());
+    assert_eq!(orrery::session::MOST_DRAFTED, orrery::session::MAX_DRAFT_ANSWERS);
+}

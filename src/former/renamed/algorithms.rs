@@ -28,7 +28,9 @@ impl Request {
 impl Ring {
     renamed!(places => size(self: Self) -> u32);
     renamed!(starts => finger_starts(self: Self, node: ProcessId) -> impl Iterator<Item = u32>);
-    renamed!(after => clockwise_from(self: Self, node: ProcessId, nodes: impl Iterator<Item = ProcessId>) -> Vec<ProcessId>);
+    renamed!(after => clockwise_from(
+        self: Self, node: ProcessId, nodes: impl Iterator<Item = ProcessId>
+    ) -> Vec<ProcessId>);
 }
 
 impl crate::algorithms::replication::client::Request {

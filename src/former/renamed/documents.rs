@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use crate::document::{DocumentError, DocumentReplay};
+use crate::document::{Document, DocumentError, DocumentReplay, ReplayedDocument};
 use crate::history::{History, LinearizationPoints};
 use crate::lesson::{Beat, Blanks, Grade, Lesson, LessonWork, Progress, Task, Work};
 use crate::model::Time;
@@ -45,7 +45,9 @@ impl Condition {
 }
 
 impl Questions {
-    renamed!(of => of_scenario<'a>(self: &'a Self, algorithm: &str, scenario: &'a str) -> impl Iterator<Item = &'a Question> + 'a);
+    renamed!(of => of_scenario<'a>(
+        self: &'a Self, algorithm: &str, scenario: &'a str
+    ) -> impl Iterator<Item = &'a Question> + 'a);
 }
 
 impl Question {
@@ -63,5 +65,11 @@ impl RecordedRun {
 
 impl ClockRule {
     renamed!(written => format_stamp(self: Self, stamp: &[u64], processes: usize) -> String);
-    renamed!(mark => grade(self: Self, run: &RecordedRun, event: u32, answer: &str, answers: impl Fn(u32) -> Option<String>) -> StampGrade);
+    renamed!(mark => grade(
+        self: Self, run: &RecordedRun, event: u32, answer: &str, answers: impl Fn(u32) -> Option<String>
+    ) -> StampGrade);
+}
+
+impl Document {
+    renamed!(grow => replay(self: &Self) -> Result<ReplayedDocument, DocumentError>);
 }

@@ -3,7 +3,10 @@
 /// Defines a deprecated method: `renamed!(former => current(self: &Self, argument: Type) -> Result)`.
 macro_rules! renamed {
     (const $former:ident => $($signature:tt)*) => { renamed!([const] $former => $($signature)*); };
-    ($([$constant:tt])? $former:ident => $current:ident $(<$lifetime:lifetime>)? ($($name:ident: $type:ty),*) $(-> $result:ty)?) => {
+    (
+        $([$constant:tt])? $former:ident => $current:ident $(<$lifetime:lifetime>)?
+        ($($name:ident: $type:ty),*) $(-> $result:ty)?
+    ) => {
         #[doc(hidden)]
         #[deprecated = concat!("its name is `", stringify!($current), "`")]
         pub $($constant)? fn $former $(<$lifetime>)? ($($name: $type),*) $(-> $result)? {

@@ -5,6 +5,8 @@ use crate::scene::arena::flight_path::FlightPath;
 use crate::scene::arena::layout::ArenaGeometry;
 use crate::scene::diagram::labels::{LabelKind, LabelLayout};
 use crate::scene::draw::path::Point;
+use crate::scene::draw::text::Font;
+use crate::scene::draw::theme::Tone;
 use crate::scene::input::causal_overlay::CausalCone;
 use crate::scene::input::geometry::DiagramGeometry;
 use crate::scene::input::moved_event::MovedEvent;
@@ -12,8 +14,10 @@ use crate::scene::input::scene_input::SceneInput;
 use crate::scene::input::time_scale::TimeScale;
 use crate::scene::input::timestamps::TimestampKind;
 use crate::scene::simple::Layout;
+use crate::scene::symbols::arrow::ArrowEmphasis;
 use crate::scene::symbols::mark::MarkState;
 use crate::sim::{DynAlgorithm, EventRow};
+use crate::trace::MessageRow;
 
 impl ArenaGeometry {
     renamed!(course => link_path(self: &Self, from: ProcessId, to: ProcessId) -> FlightPath);
@@ -44,6 +48,10 @@ impl MovedEvent {
 impl<'a> SceneInput<'a> {
     renamed!(count => process_count(self: &Self) -> u16);
     renamed!(is_tied => is_in_both_runs(self: &Self, event: u32) -> bool);
+    renamed!(is_twin => is_copy_of_selected(self: &Self, serial: u32, row: &MessageRow) -> bool);
+    renamed!(standing => event_state(self: &Self, event: u32) -> Option<MarkState>);
+    renamed!(carried => message_emphasis(self: &Self, row: &MessageRow) -> Option<ArrowEmphasis>);
+    renamed!(end_of => last_step(self: &Self, serial: u32, row: &MessageRow) -> f32);
 }
 
 impl<'a> TimeScale<'a> {
@@ -61,4 +69,12 @@ impl TimestampKind {
 
 impl Layout {
     renamed!(is_down => is_vertical(self: &Self) -> bool);
+}
+
+impl Font {
+    renamed!(drop => baseline_offset(self: Self) -> f32);
+}
+
+impl Tone {
+    renamed!(stronger => high_contrast(self: Self) -> Tone);
 }

@@ -6,12 +6,14 @@ use crate::document::{Document, Exercise};
 use crate::explore::SearchTarget;
 use crate::model::ProcessId;
 use crate::recorded::StampGrade;
+use crate::scene::charts::operations::HistoryScale;
 use crate::scene::draw::hit::HitTarget;
 use crate::scene::input::causal_overlay::CausalOverlay;
 use crate::scene::input::scene_input::SceneInput;
+use crate::scene::input::time_scale::{TimeAxis, TimeScale};
 use crate::session::{
-    CheckPanel, DiagramExtent, DrawingPanel, JudgedHistory, JudgementStatus, Keymap, OptionGroupView, Session,
-    SessionMessage, Shown, WhyView,
+    CheckPanel, DiagramExtent, DrawingPanel, FieldView, GroupView, JudgedHistory, JudgementStatus, Keymap,
+    OptionGroupView, PropertyView, Session, SessionMessage, Shown, WhyView,
 };
 use crate::sim::Action;
 
@@ -29,10 +31,18 @@ impl Shown {
     renamed!(horizon => lens_sentence(self: &Self) -> Option<String>);
     renamed!(looks => option_groups(self: &Self) -> Vec<OptionGroupView>);
     renamed!(geometry => diagram_extent(self: &Self, input: &SceneInput<'_>, width: f32, height: f32) -> DiagramExtent);
-    renamed!(framed_as => oriented_extent(self: &Self, is_vertical: bool, input: &SceneInput<'_>, width: f32, height: f32) -> DiagramExtent);
+    renamed!(framed_as => oriented_extent(
+        self: &Self, is_vertical: bool, input: &SceneInput<'_>, width: f32, height: f32
+    ) -> DiagramExtent);
     renamed!(note_shown => set_last_extent(self: &Self, extent: DiagramExtent));
     renamed!(shown => last_extent(self: &Self) -> Option<DiagramExtent>);
     renamed!(window => visible_event_range(self: &Self) -> (u32, u32));
+    renamed!(lamps => property_views(self: &Self) -> Vec<PropertyView>);
+    renamed!(deed_groups => fault_form_groups(self: &Self) -> Vec<GroupView>);
+    renamed!(aim_field => target_field(self: &Self) -> FieldView);
+    renamed!(shortfalls => unmet_assumptions(self: &Self) -> Vec<String>);
+    renamed!(ruler => time_scale(self: &Self) -> TimeScale<'_>);
+    renamed!(ruler_on => time_scale_on(self: &Self, axis: TimeAxis) -> TimeScale<'_>);
 }
 
 impl CheckPanel {
@@ -44,6 +54,7 @@ impl JudgedHistory {
     renamed!(asked => chosen_indices(self: &Self) -> (usize, usize));
     renamed!(judged => points_verdict(self: &Self) -> Option<(JudgementStatus, String)>);
     renamed!(told => describe_chosen(self: &Self) -> Option<String>);
+    renamed!(ruler => time_scale(self: &Self, width: f32, times: f32) -> HistoryScale);
 }
 
 impl Keymap {
