@@ -31,7 +31,7 @@ fn every_link(mut each: impl FnMut(u8, &str, u32, &str, &str)) {
     }
 }
 
-/// The digest of the branch that a document opens at, after so many events.
+/// The digest of the branch that a document opens at, after `events` events.
 fn digest(document: &Document, events: u32) -> String {
     let grown = document.replay().expect("it can be run");
     assert_eq!(grown.warnings, [], "{}", document.title);

@@ -44,7 +44,7 @@ fn check(what: &str, list: &DisplayList) {
     }
 }
 
-/// A run with so many processes in which something of everything is done and looked at.
+/// A run with this number of processes in which something of everything is done and looked at.
 fn session(processes: u16) -> Session {
     let id = if processes == 1 { "lamport-clock" } else { "rumor-mongering" };
     let entry = catalog::find(id).expect("in the catalogue");

@@ -48,7 +48,7 @@ fn is_changed(look: &SceneInput<'_>) -> bool {
     look.event > 0 && !diff::changes(&variables(look.event - 1), &variables(look.event)).is_empty()
 }
 
-/// A run with so many processes.
+/// A run with this number of processes.
 fn run(processes: u16) -> Session {
     let id = match processes {
         3..=9 => "raft",

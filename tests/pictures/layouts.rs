@@ -115,7 +115,7 @@ fn is_finite(list: &DisplayList) -> bool {
     })
 }
 
-/// A rumour spreads among so many; at 500 hundreds of messages fly.
+/// A rumour spreads among `count` processes; at 500 hundreds of messages fly.
 fn rumour(count: u16) -> Session {
     let entry = catalog::find("rumor-mongering").expect("in the catalogue");
     let shipped = entry.scenario("one-rumour").expect("shipped");

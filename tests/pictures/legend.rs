@@ -284,7 +284,7 @@ fn samples_stay_in_their_boxes() {
             outside.push((mark, area));
         }
     }
-    assert!(outside.is_empty(), "so many square pixels are outside: {outside:?}");
+    assert!(outside.is_empty(), "square pixels outside: {outside:?}");
 }
 
 /// The comparison itself: the same mark in any two hues is the same mark.
@@ -330,7 +330,7 @@ fn eyes_see_as_published() {
     }
 }
 
-/// The words of the entries for a scenario, seen at so many pixels a step; 0 before anything was laid out.
+/// The words of the entries for a scenario, seen at `per_step` pixels a step; 0 before anything was laid out.
 fn explained(algorithm: &str, scenario: &str, event: u32, per_step: f32) -> Vec<(LegendMark, String)> {
     let entry = catalog::find(algorithm).expect("in the catalogue");
     let mut session = Session::shipped(entry, entry.scenario(scenario).expect("shipped"));

@@ -16,7 +16,7 @@ use orrery::session::{ActMessage, CompareMessage, PlaybackMessage, Session};
 const ARENAS: [(f32, f32, f32); 4] =
     [(1046.0, 290.0, 1.0), (1046.0, 210.0, 1.0), (1366.0, 242.0, 1.3), (1920.0, 358.0, 1.3)];
 const DIAGRAMS: [(f32, f32, f32); 3] = [(1046.0, 384.0, 1.0), (700.0, 300.0, 1.0), (1366.0, 412.0, 1.3)];
-/// So many moments of each scenario, evenly spread.
+/// Number of moments tested in each scenario, evenly spread.
 const MOMENTS: u32 = 5;
 
 /// What is wrong, each with where it was seen.

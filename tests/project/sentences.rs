@@ -17,8 +17,9 @@ use orrery::session::{ActMessage, CompareMessage, PlaybackMessage, SelectionMess
 use orrery::sim::{Action, PendingEvent, Plan};
 use orrery::trace::Recording;
 
-/// Of each scenario so many events are told, and at so many moments everything is asked for.
+/// Number of events that are told of each scenario.
 const EVENTS: u32 = 300;
+/// Number of moments of each scenario at which everything is asked for.
 const MOMENTS: u32 = 5;
 
 /// What kind of text it is.

@@ -48,7 +48,8 @@ fn a_function_ends_at_its_own_brace() {
 #[test]
 fn a_comment_names_its_number() {
     let mut vague = Vec::new();
-    for Source { path, text } in sources(&FOLDERS) {
+    let tests = sources(&["tests"]).into_iter().filter(|source| !source.path.starts_with("tests/data/"));
+    for Source { path, text } in sources(&FOLDERS).into_iter().chain(tests) {
         let comments = (1..).zip(text.lines()).filter_map(|(number, line)| Some((number, line.split_once("//")?.1)));
         let found = comments.filter(|(_, comment)| comment.to_lowercase().contains(" so many"));
         vague.extend(found.map(|(number, _)| format!("{path}:{number}")));

@@ -22,7 +22,7 @@ fn lessons() -> Lessons {
     lessons
 }
 
-/// For a task: acts that do it, and acts that do not. Each stands so many events after the start of the task.
+/// For a task: acts that do it, and acts that do not. Their events are counted from the start of the task.
 const WAYS: &[(&str, usize, &str, &str)] = &[
     (
         "clocks",
