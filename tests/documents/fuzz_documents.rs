@@ -312,7 +312,7 @@ fn any_process(dice: &mut Dice, processes: u16) -> ProcessId {
     ProcessId(if dice.below(40) == 0 { u16::MAX } else { dice.below(usize::from(processes)) as u16 })
 }
 
-/// A valid document with an arbitrary plan and arbitrary deeds.
+/// A valid document with an arbitrary plan and arbitrary actions.
 fn any_document(dice: &mut Dice) -> Document {
     let card = dice.one_of(catalog::ALL).card;
     let processes = card.processes.min + dice.below(6) as u16;

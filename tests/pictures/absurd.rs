@@ -72,20 +72,20 @@ fn all(session: &Session, width: f32, height: f32, scale: f32, what: &str) {
         (Some(HitTarget::Event(session.playback.event)), Selection::Message(0)),
         (Some(HitTarget::Message(0)), Selection::Process(ProcessId(0))),
     ] {
-        let mut look = session.scene_input(session.playback.event as f32, hover, scale);
-        look.selection = selection;
-        check(what, &arena(&look, width, height));
+        let mut input = session.scene_input(session.playback.event as f32, hover, scale);
+        input.selection = selection;
+        check(what, &arena(&input, width, height));
         for vertical in [false, true] {
-            let view = session.oriented_extent(vertical, &look, width, height).view;
-            check(what, &session.diagram(&look, view, width, height));
+            let view = session.oriented_extent(vertical, &input, width, height).view;
+            check(what, &session.diagram(&input, view, width, height));
         }
     }
-    let look = session.scene_input(session.playback.event as f32 - 0.5, None, scale);
-    check(what, &arena(&look, width, height));
+    let input = session.scene_input(session.playback.event as f32 - 0.5, None, scale);
+    check(what, &arena(&input, width, height));
     let tracks = session.strip_tracks();
-    let mut list = strip(&look, &tracks, width, height);
+    let mut list = strip(&input, &tracks, width, height);
     let span = span(tracks.iter().copied());
-    minimap(&mut list, &look, session.visible_event_range(), span, margin_after(tracks.len(), width));
+    minimap(&mut list, &input, session.visible_event_range(), span, margin_after(tracks.len(), width));
     check(what, &list);
     check(what, &page_frame::head(&session.run.title, &session.run.title, width, scale));
     check(what, &page_frame::foot(&session.legend(), width, scale));

@@ -147,8 +147,8 @@ fn a_handle_stands_between_two_events_of_its_process_on_every_axis() {
                         assert_eq!(found.len(), usize::from(count));
                         let (_, x, y) = found[process.index()];
                         let along = if turned { y } else { x };
-                        let look = session.scene_input(session.playback.event as f32, None, 1.0);
-                        let view = session.viewport(&look, size.0, size.1);
+                        let input = session.scene_input(session.playback.event as f32, None, 1.0);
+                        let view = session.viewport(&input, size.0, size.1);
                         let frame = DiagramGeometry::new(view, size.0, size.1, count, 1.0);
                         let (last, next) =
                             (place(kept).map(|at| frame.along(at)), place(kept + 1).map(|at| frame.along(at)));

@@ -38,14 +38,14 @@ fn written(list: &DisplayList) -> Option<Rect> {
     first
 }
 
-fn is_changed(look: &SceneInput<'_>) -> bool {
-    let Some(process) = look.recording.row(look.event).and_then(|row| row.at_process()) else { return false };
+fn is_changed(input: &SceneInput<'_>) -> bool {
+    let Some(process) = input.recording.row(input.event).and_then(|row| row.at_process()) else { return false };
     let variables = |event: u32| {
-        let world = look.recording.world_at(event);
-        let state = world.host(process).and_then(|slot| slot.state.clone());
+        let world = input.recording.world_at(event);
+        let state = world.host(process).and_then(|host| host.state.clone());
         state.map(|state| world.algorithm().variables(&*state)).unwrap_or_default()
     };
-    look.event > 0 && !diff::changes(&variables(look.event - 1), &variables(look.event)).is_empty()
+    input.event > 0 && !diff::changes(&variables(input.event - 1), &variables(input.event)).is_empty()
 }
 
 /// A run with this number of processes.
@@ -71,17 +71,17 @@ fn what_a_step_changed_covers_no_card_and_stays_inside() {
                     let (mut changed, mut shown) = (0, 0);
                     let what = format!("{}, {processes} in {width} x {height}, scale {scale}", layout.name());
                     for event in (0..=last).step_by(if processes > 9 { 13 } else { 1 }) {
-                        let mut look = session.scene_input(event as f32, None, scale);
-                        look.arrangement = ArenaArrangement { layout, ..ArenaArrangement::default() };
+                        let mut input = session.scene_input(event as f32, None, scale);
+                        input.arrangement = ArenaArrangement { layout, ..ArenaArrangement::default() };
                         let what = format!("{what}, step {event}");
-                        let found = written(&arena(&look, width, height));
-                        assert!(found.is_none() || is_changed(&look), "{what}");
-                        changed += u32::from(is_changed(&look));
+                        let found = written(&arena(&input, width, height));
+                        assert!(found.is_none() || is_changed(&input), "{what}");
+                        changed += u32::from(is_changed(&input));
                         let Some(rect) = found else { continue };
                         shown += 1;
                         let inside = rect.x >= 0.0 && rect.y >= 0.0 && rect.right() <= width && rect.bottom() <= height;
                         assert!(inside, "{what}: {rect:?} is cut off");
-                        let ground = arena_geometry(&look, width, height);
+                        let ground = arena_geometry(&input, width, height);
                         for process in ProcessId::all(processes) {
                             assert!(!rect.intersects(&area(&ground, process)), "{what}: {rect:?} covers {process}");
                         }
@@ -122,10 +122,10 @@ fn the_log_strip_tells_applied_entries_and_shows_overwritten_ones_for_one_step()
     };
     let length = |session: &Session, process: u16| {
         let world = session.world();
-        let state = world.host(ProcessId(process)).and_then(|slot| slot.state.clone()).expect("up");
-        let portrait = world.algorithm().summary(&*state, 5);
-        assert!(portrait.applied as usize <= portrait.cells.len());
-        portrait.cells.into_iter().map(|cell| (cell.text, cell.tint)).collect::<Vec<_>>()
+        let state = world.host(ProcessId(process)).and_then(|host| host.state.clone()).expect("up");
+        let summary = world.algorithm().summary(&*state, 5);
+        assert!(summary.applied as usize <= summary.cells.len());
+        summary.cells.into_iter().map(|cell| (cell.text, cell.tint)).collect::<Vec<_>>()
     };
     let mut overwritten = 0;
     for event in 1..session.recording().last() {
@@ -152,11 +152,11 @@ fn what_a_step_changed_does_not_stand_at_another_process() {
     let entry = catalog::find("bully").expect("in the catalogue");
     for (id, event, process) in [("divided", 2, 2), ("figure", 4, 4)] {
         let session = Session::shipped(entry, entry.scenario(id).expect("shipped"));
-        let look = session.scene_input(event as f32, None, 1.0);
-        assert!(is_changed(&look), "{id}");
+        let input = session.scene_input(event as f32, None, 1.0);
+        assert!(is_changed(&input), "{id}");
         for (width, height) in SIZES {
-            let Some(rect) = written(&arena(&look, width, height)) else { continue };
-            let ground = arena_geometry(&look, width, height);
+            let Some(rect) = written(&arena(&input, width, height)) else { continue };
+            let ground = arena_geometry(&input, width, height);
             let away = |process: &ProcessId| rect.distance(ground.centres[process.index()]);
             let nearest = ProcessId::all(6).min_by(|one, other| away(one).total_cmp(&away(other)));
             assert_eq!(nearest, Some(ProcessId(process)), "{id} in {width} x {height}");
@@ -187,11 +187,11 @@ fn copies_of_a_message_are_shown_together() {
     };
     let copy = messages(&session).into_iter().find(is_copy).expect("doubled");
     let count = |selection: Selection, hover: Option<HitTarget>, view: &str| {
-        let mut look = session.scene_input(session.playback.event as f32, hover, 1.0);
-        look.selection = selection;
+        let mut input = session.scene_input(session.playback.event as f32, hover, 1.0);
+        input.selection = selection;
         let list = match view {
-            "arena" => arena(&look, 1046.0, 290.0),
-            _ => session.diagram(&look, session.viewport(&look, 1046.0, 384.0), 1046.0, 384.0),
+            "arena" => arena(&input, 1046.0, 290.0),
+            _ => session.diagram(&input, session.viewport(&input, 1046.0, 384.0), 1046.0, 384.0),
         };
         let raised = |tone: Tone| matches!(tone, Tone::Raised | Tone::Selection);
         let lit = |item: &&DrawItem| match item {
@@ -225,13 +225,13 @@ fn a_delayed_message_shows_where_it_would_have_arrived() {
     session.update(PlaybackMessage::Seek(sent));
     session.update(SelectionMessage::Select(Selection::Message(serial)));
     let heads = |session: &Session| {
-        let mut look = session.scene_input(session.playback.event as f32, None, 1.0);
-        look.selection = Selection::Nothing;
-        let view = session.viewport(&look, 1046.0, 384.0);
-        let list = session.diagram(&look, view, 1046.0, 384.0);
+        let mut input = session.scene_input(session.playback.event as f32, None, 1.0);
+        input.selection = Selection::Nothing;
+        let view = session.viewport(&input, 1046.0, 384.0);
+        let list = session.diagram(&input, view, 1046.0, 384.0);
         let ghost =
             |item: &&DrawItem| matches!(item, DrawItem::Path { stroke: Some(stroke), .. } if stroke.tone == Tone::Ink2);
-        let springs = arena(&look, 1046.0, 290.0);
+        let springs = arena(&input, 1046.0, 290.0);
         let spring = |item: &&DrawItem| matches!(item, DrawItem::Glyph(glyph) if glyph.kind == GlyphKind::IconDelay);
         (list.items.iter().filter(ghost).count(), springs.items.iter().filter(spring).count())
     };
@@ -251,9 +251,9 @@ fn a_forged_message_shows_what_it_said_before() {
     for event in 0..session.recording().last() {
         session.update(PlaybackMessage::Seek(event));
         for serial in session.recording().sent_between(event, event) {
-            let look = session.scene_input(event as f32, None, 1.0);
+            let input = session.scene_input(event as f32, None, 1.0);
             let row = *session.recording().message(serial).expect("sent");
-            let lie = forged::lie(&look, serial);
+            let lie = forged::lie(&input, serial);
             assert_eq!(lie.is_some(), row.forged, "{}", row.id);
             let Some(lie) = lie else { continue };
             assert!(lie.was != lie.is && !lie.was.is_empty());
@@ -262,9 +262,9 @@ fn a_forged_message_shows_what_it_said_before() {
                     |item: &&DrawItem| matches!(item, DrawItem::Text(text) if text.strike && text.text == lie.was);
                 list.items.iter().any(|item| is_it(&item))
             };
-            assert!(struck(&arena(&look, 1480.0, 400.0)), "step {event}: {} in the arena", lie.was);
-            let view = session.viewport(&look, 1480.0, 600.0);
-            assert!(struck(&session.diagram(&look, view, 1480.0, 600.0)), "step {event}: {} in the diagram", lie.was);
+            assert!(struck(&arena(&input, 1480.0, 400.0)), "step {event}: {} in the arena", lie.was);
+            let view = session.viewport(&input, 1480.0, 600.0);
+            assert!(struck(&session.diagram(&input, view, 1480.0, 600.0)), "step {event}: {} in the diagram", lie.was);
             session.update(SelectionMessage::Select(Selection::Message(serial)));
             let fields = session.inspector().fields;
             assert!(fields.iter().any(|field| field.was.is_some()), "{fields:?}");

@@ -129,21 +129,21 @@ fn lanes_come_first_and_charts_have_at_most_their_part() {
     let entry = catalog::find("raft").expect("in the catalogue");
     for processes in [3, 5, 9, 20, 60] {
         let session = Session::with_plan(entry, Plan::new(entry.card).processes(processes), 30, 10);
-        let look = session.scene_input(10.0, None, 1.0);
+        let input = session.scene_input(10.0, None, 1.0);
         for vertical in [false, true] {
             let view = Viewport { first: 0.0, per_step: 16.0, vertical };
             for room in (20..1400).step_by(20) {
                 let room = room as f32;
                 let size = if vertical { (room, 600.0) } else { (1000.0, room) };
-                let Some(share) = ChartSpace::of(&look, view, size) else {
+                let Some(share) = ChartSpace::of(&input, view, size) else {
                     assert!(room < 260.0, "{processes} processes, {room} px: no charts");
                     continue;
                 };
                 let left = room - share.taken;
                 assert!(left >= 119.0 && left >= room * 0.4, "{processes} processes, {room} px: {share:?}");
                 let frame = match vertical {
-                    true => DiagramGeometry::of(&look, view, left, 600.0),
-                    false => DiagramGeometry::of(&look, view, 1000.0, left),
+                    true => DiagramGeometry::of(&input, view, left, 600.0),
+                    false => DiagramGeometry::of(&input, view, 1000.0, left),
                 };
                 let crowded = frame.is_crowded();
                 assert!(!crowded || share.taken <= room * 0.42, "{processes} processes, {room} px: {share:?}");

@@ -187,14 +187,14 @@ fn every_event_has_its_mark() {
 
 /// The fates that the arrows of a run have by the playhead.
 fn lines(session: &Session) -> Vec<Line> {
-    let look = session.scene_input(session.playback.event as f32, None, 1.0);
-    let frame = DiagramGeometry::of(&look, session.viewport(&look, 1046.0, 350.0), 1046.0, 350.0);
-    let serials: Vec<u32> = (0..look.recording.messages()).collect();
-    let overtakers = arrow_states::overtakers(&frame, &look, &serials);
+    let input = session.scene_input(session.playback.event as f32, None, 1.0);
+    let frame = DiagramGeometry::of(&input, session.viewport(&input, 1046.0, 350.0), 1046.0, 350.0);
+    let serials: Vec<u32> = (0..input.recording.messages()).collect();
+    let overtakers = arrow_states::overtakers(&frame, &input, &serials);
     let fate = |serial: &u32| {
-        let row = look.recording.message(*serial)?;
+        let row = input.recording.message(*serial)?;
         let crossing = overtakers.iter().find(|(other, _)| other == serial).map(|(_, at)| *at);
-        Some(arrow_states::fate(&frame, &look, (*serial, row), crossing))
+        Some(arrow_states::fate(&frame, &input, (*serial, row), crossing))
     };
     serials.iter().filter_map(fate).collect()
 }

@@ -129,10 +129,10 @@ fn the_arena_is_drawn_in_every_layout_at_every_size() {
         let session = rumour(count);
         for layout in ArenaLayout::ALL {
             for (width, height) in SIZES {
-                let mut look = session.scene_input(session.playback.event as f32, None, 1.0);
-                look.arrangement = in_layout(layout);
-                look.selection = Selection::Process(ProcessId(1));
-                let list = orrery::scene::arena::arena(&look, width, height);
+                let mut input = session.scene_input(session.playback.event as f32, None, 1.0);
+                input.arrangement = in_layout(layout);
+                input.selection = Selection::Process(ProcessId(1));
+                let list = orrery::scene::arena::arena(&input, width, height);
                 assert!(is_finite(&list), "{}: {count} in {width} x {height}", layout.name());
                 let processes = list.hits.iter().filter(|hit| matches!(hit.id, HitTarget::Process(_))).count();
                 let shown = if width.min(height) < 8.0 { 0 } else { usize::from(count) };
@@ -150,9 +150,9 @@ fn nobody_moves_from_one_step_to_the_next() {
         let last = session.recording().last();
         for layout in ArenaLayout::ALL {
             let centres = |event: u32| {
-                let mut look = SceneInput::at(session.recording(), event, &FontTable);
-                look.arrangement = in_layout(layout);
-                arena_geometry(&look, 1046.0, 290.0).centres
+                let mut input = SceneInput::at(session.recording(), event, &FontTable);
+                input.arrangement = in_layout(layout);
+                arena_geometry(&input, 1046.0, 290.0).centres
             };
             let first = centres(0);
             for event in (1..=last).step_by(7) {
@@ -199,8 +199,8 @@ fn opposite_messages_never_meet_and_many_become_a_stack() {
         session.update(PlaybackMessage::Step(1));
     }
     assert_eq!(flying(&session), 18, "all are on their way at step {}", session.playback.event);
-    let look = session.scene_input(session.playback.event as f32, None, 1.0);
-    let list = orrery::scene::arena::arena(&look, 1046.0, 290.0);
+    let input = session.scene_input(session.playback.event as f32, None, 1.0);
+    let list = orrery::scene::arena::arena(&input, 1046.0, 290.0);
     let at = |id: HitTarget| list.hits.iter().find(|hit| hit.id == id).map(|hit| hit.shape.bounds().centre());
     let stacks: Vec<_> = [HitTarget::Stack(0, 1), HitTarget::Stack(1, 0)].into_iter().filter_map(at).collect();
     assert_eq!(stacks.len(), 2, "one each way");

@@ -337,8 +337,8 @@ fn explained(algorithm: &str, scenario: &str, event: u32, per_step: f32) -> Vec<
     session.playback.event = event;
     if per_step > 0.0 {
         session.diagram.zoom = Zoom::At(per_step);
-        let look = session.scene_input(event as f32, None, 1.0);
-        session.set_last_extent(session.diagram_extent(&look, 1046.0, 384.0));
+        let input = session.scene_input(event as f32, None, 1.0);
+        session.set_last_extent(session.diagram_extent(&input, 1046.0, 384.0));
     }
     session.legend().into_iter().map(|entry| (entry.mark, entry.words)).collect()
 }

@@ -37,11 +37,11 @@ fn eventful(events: u32) -> Session {
 }
 
 fn picture(session: &Session) -> (DiagramGeometry, DisplayList) {
-    let look = session.scene_input(session.playback.event as f32, None, 1.0);
-    let shown = session.diagram_extent(&look, SIZE.0, SIZE.1);
+    let input = session.scene_input(session.playback.event as f32, None, 1.0);
+    let shown = session.diagram_extent(&input, SIZE.0, SIZE.1);
     session.set_last_extent(shown);
-    let frame = DiagramGeometry::new(shown.view, SIZE.0, SIZE.1, look.process_count(), 1.0);
-    (frame, space_time(&look, shown.view, SIZE.0, SIZE.1))
+    let frame = DiagramGeometry::new(shown.view, SIZE.0, SIZE.1, input.process_count(), 1.0);
+    (frame, space_time(&input, shown.view, SIZE.0, SIZE.1))
 }
 
 fn is_pin(kind: GlyphKind) -> bool {

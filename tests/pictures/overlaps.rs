@@ -136,12 +136,12 @@ fn crossed_out(list: &DisplayList, place: &str, found: &mut Found) {
 fn diagrams(session: &Session, place: &str, found: &mut Found) {
     for (width, height, scale) in DIAGRAMS {
         let place = format!("{place}, diagram {width} x {height}");
-        let look = session.scene_input(session.playback.event as f32, None, scale);
-        let view = session.oriented_extent(false, &look, width, height).view;
-        let list = session.diagram(&look, view, width, height);
+        let input = session.scene_input(session.playback.event as f32, None, scale);
+        let view = session.oriented_extent(false, &input, width, height).view;
+        let list = session.diagram(&input, view, width, height);
         written(&list, &place, found);
         crossed_out(&list, &place, found);
-        let (last, frame) = (session.recording().last(), DiagramGeometry::of(&look, view, width, height));
+        let (last, frame) = (session.recording().last(), DiagramGeometry::of(&input, view, width, height));
         if (6..40).contains(&last) && frame.along(last as f32) < 0.7 * width {
             found.entry("a short run in a part of the width").or_default().push(format!("{place}: {last} steps"));
         }
@@ -189,10 +189,10 @@ fn two_forks_leave_each_other_s_words_alone() {
         session.update(ActMessage::Action(orrery::sim::Action::Fault(orrery::faults::Fault::Crash {
             process: orrery::model::ProcessId(0),
         })));
-        let look = session.scene_input(session.playback.event as f32, None, 1.0);
-        let list = session.diagram(&look, session.viewport(&look, 1046.0, 384.0), 1046.0, 384.0);
+        let input = session.scene_input(session.playback.event as f32, None, 1.0);
+        let list = session.diagram(&input, session.viewport(&input, 1046.0, 384.0), 1046.0, 384.0);
         written(&list, &format!("{place}, with its ghost"), &mut found);
-        drop(look);
+        drop(input);
         session.update(CompareMessage::Toggle);
         session.update(PlaybackMessage::Step(8));
         let asked = (session.playback.event as f32, None, 1.0);

@@ -308,8 +308,8 @@ fn forks() {
     session.update(ActMessage::Action(Action::Fault(Fault::Crash { process: ProcessId(0) })));
     session.update(PlaybackMessage::Step(9));
     for theme in Theme::ALL {
-        let look = session.scene_input(session.playback.event as f32, None, theme.enlargement());
-        let strip = orrery::scene::overview::scrubber::strip(&look, &session.strip_tracks(), 1046.0, 84.0);
+        let input = session.scene_input(session.playback.event as f32, None, theme.enlargement());
+        let strip = orrery::scene::overview::scrubber::strip(&input, &session.strip_tracks(), 1046.0, 84.0);
         golden(&format!("fork_tracks_{}.svg", theme.name()), &of_list(&session, &strip, theme));
     }
     session.update(CompareMessage::With(1));

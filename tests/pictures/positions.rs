@@ -24,8 +24,8 @@ fn drawn(session: &Session, view: &str, size: (f32, f32)) -> DisplayList {
 }
 
 fn frame(session: &Session, (width, height): (f32, f32)) -> DiagramGeometry {
-    let look = session.scene_input(session.playback.event as f32, None, 1.0);
-    DiagramGeometry::of(&look, session.viewport(&look, width, height), width, height)
+    let input = session.scene_input(session.playback.event as f32, None, 1.0);
+    DiagramGeometry::of(&input, session.viewport(&input, width, height), width, height)
 }
 
 /// Far enough in the run for the picture to be scrolled.

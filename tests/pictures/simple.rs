@@ -60,14 +60,14 @@ fn the_first_question() {
         ("simple_question_phone.svg", Screen::Phone, Theme::Light, (390.0, 628.0)),
         ("simple_question_room.svg", Screen::Room, Theme::Projector, (1366.0, 616.0)),
     ] {
-        let look = SceneInput::at(&recording, 6, &FontTable);
+        let input = SceneInput::at(&recording, 6, &FontTable);
         let mut options = Options { screen, question: Some(6), about: Some(B), ..Options::default() };
         options.notes.insert(1, "asks for votes".to_owned());
-        let layout = Layout::of(&look, &options, width, height);
+        let layout = Layout::of(&input, &options, width, height);
         let buttons = layout.buttons(B, 3);
         options.ways =
             buttons.iter().map(|button| Way { from: B, to: layout.way_to(button), line: Line::Open }).collect();
-        kept_as(name, &simple(&look, &options, width, height), theme);
+        kept_as(name, &simple(&input, &options, width, height), theme);
     }
 }
 
@@ -118,9 +118,9 @@ fn a_process_is_up_until_the_first_event_crashes_it() {
     let plan = plan.then(When::At(Time(0)), Action::Fault(Fault::Crash { process: B }));
     let election = Action::Request { process: A, offer: 0, argument: 0 };
     let recording = recorded("bully", plan.then(When::At(Time(5 * MILLISECOND)), election), 4);
-    let look = SceneInput::at(&recording, 2, &FontTable);
+    let input = SceneInput::at(&recording, 2, &FontTable);
     let options = Options { question: Some(2), ..Options::default() };
-    let picture = simple(&look, &options, 1000.0, 600.0);
+    let picture = simple(&input, &options, 1000.0, 600.0);
     let down = picture.items.iter().find_map(|item| match item {
         DrawItem::Rect { rect, fill: Some(fill), .. } if *fill == Fill::CROSS => Some(*rect),
         _ => None,

@@ -60,7 +60,7 @@ fn discs(list: &DisplayList) -> Vec<(Point, f32, u16)> {
 }
 
 /// Discs on discs, words on the discs of others, words that are too small for a room, and what leaves the picture.
-pub fn crowded(list: &DisplayList, is_room: bool, place: &str, found: &mut Found) {
+pub fn crowded(list: &DisplayList, is_presenting: bool, place: &str, found: &mut Found) {
     let discs = discs(list);
     for (number, (at, radius, process)) in discs.iter().enumerate() {
         let name = ProcessId(*process);
@@ -73,7 +73,7 @@ pub fn crowded(list: &DisplayList, is_room: bool, place: &str, found: &mut Found
     }
     for item in &list.items {
         let DrawItem::Text(text) = item else { continue };
-        if is_room && text.face.size < 21.9 {
+        if is_presenting && text.face.size < 21.9 {
             let size = text.face.size;
             found
                 .entry("a word too small for a room")

@@ -10,8 +10,8 @@ pub fn difference(original: &Recording, twin: &Recording, looks: bool) -> Option
     let is_same =
         |event: &u32| told(original, *event) == told(twin, *event) && (!looks || looks_alike(original, twin, *event));
     let event = (0..original.len().max(twin.len())).find(|event| !is_same(event))?;
-    let look = |run: &Recording| run.row(event).map(|row| row.role);
-    let [first, second] = [original, twin].map(|run| format!("\n  {} {:?}", told(run, event), look(run)));
+    let role = |run: &Recording| run.row(event).map(|row| row.role);
+    let [first, second] = [original, twin].map(|run| format!("\n  {} {:?}", told(run, event), role(run)));
     Some(format!("event {event}{first}{second}"))
 }
 

@@ -15,7 +15,7 @@ fn search(text: &str, property: &str, budget: Budget) -> Option<usize> {
     let goals = vec![(place(&world, property), SearchGoal::Violation)];
     let limits = SearchLimits { depth: 1_000, states: 200_000, bytes: 1 << 30, cycles: true, sleep: false };
     let (order, budget) = (SearchOrder::Breadth, Some(budget));
-    let wish = CheckRequest {
+    let request = CheckRequest {
         goals,
         pace: Some(SchedulingMode::Free),
         budget,
@@ -24,7 +24,7 @@ fn search(text: &str, property: &str, budget: Budget) -> Option<usize> {
         order,
         limits,
     };
-    let mut search = StagedCheck::new(world, wish);
+    let mut search = StagedCheck::new(world, request);
     while !search.run_for(10_000) {}
     match search.answer(0) {
         PropertyResult::Found(found) => Some(found.schedule.choices.len()),

@@ -44,7 +44,7 @@ fn listen(session: &Session, said: &mut Said) {
     tell(session.inspector().title);
     let replayed = session.recording().replayed(session.playback.event);
     sentence::changes(&replayed, false).into_iter().for_each(&mut tell);
-    session.property_views().into_iter().for_each(|lamp| tell(lamp.sentence));
+    session.property_views().into_iter().for_each(|property| tell(property.sentence));
     session.unmet_assumptions().into_iter().for_each(&mut tell);
     session.violation_causes().into_iter().for_each(|why| tell(why.sentence));
     tell(session.causality().sentence);

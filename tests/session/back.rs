@@ -9,9 +9,9 @@ use crate::support::Dice;
 /// Everything that can be seen of the event at the playhead.
 fn seen(session: &Session) -> (String, [DisplayList; 2]) {
     let (state, next) = (outside::state(session, session.playback.event), outside::enabled(session));
-    let lamps = session.recording().world_at(session.playback.event).property_statuses();
+    let statuses = session.recording().world_at(session.playback.event).property_statuses();
     let picture = |view| outside::picture(session, view, Theme::Light, (900.0, 360.0)).expect("a picture");
-    (format!("{state:?} {next:?} {lamps:?}"), ["space-time", "arena"].map(picture))
+    (format!("{state:?} {next:?} {statuses:?}"), ["space-time", "arena"].map(picture))
 }
 
 #[test]

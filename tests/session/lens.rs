@@ -72,7 +72,7 @@ fn what_a_process_knows_is_its_causal_past_and_nothing_else() {
                     }
                     let state = |recording: &Recording, event| {
                         let world = recording.world_at(event);
-                        let state = world.host(other).and_then(|slot| slot.state.clone());
+                        let state = world.host(other).and_then(|host| host.state.clone());
                         state.map(|state| state.digest())
                     };
                     let last = known.recording.last();
@@ -159,7 +159,7 @@ fn everything(session: &mut Session) -> Vec<(String, String)> {
         say("next up", format!("{:?}", shown.choices()));
         say("next up by number", format!("{:?}", session.choices()));
         say("legend", format!("{:?}", shown.legend()));
-        say("lamps", format!("{:?}", shown.property_views()));
+        say("properties", format!("{:?}", shown.property_views()));
         say("forks", format!("{:?}", shown.forks()));
         say("why", format!("{:?}", shown.violation_causes()));
         say("tracks", format!("{:?}", shown.tracks()));
@@ -177,7 +177,7 @@ fn everything(session: &mut Session) -> Vec<(String, String)> {
         );
         say("clock", shown.clock_text());
         say("watched", format!("{:?}", session.watch_view()));
-        say("deeds", format!("{:?} {:?}", shown.fault_form_groups(), shown.target_field()));
+        say("faults", format!("{:?} {:?}", shown.fault_form_groups(), shown.target_field()));
     }
     // What is looked into by hand: by the numbers of what is shown.
     let (events, messages) = (session.visible().recording().last(), session.visible().recording().messages());

@@ -249,19 +249,19 @@ fn words(text: &str) -> Vec<String> {
 }
 
 /// Who does what at these events, in the words of the run: “A commits”.
-fn deeds(run: &Recording, from: u32, to: u32) -> Vec<String> {
-    let mut deeds = Vec::new();
+fn actions(run: &Recording, from: u32, to: u32) -> Vec<String> {
+    let mut actions = Vec::new();
     for event in from..=to {
         let Some(process) = run.row(event).and_then(|row| row.at_process()) else { continue };
         for layered in run.replayed(event).step.effects.list {
             if let Effect::Indicate { indication, .. } = &layered.effect {
                 let (_, _, sentence) = run.algorithm().indication(&**indication);
                 let verb = sentence.split(' ').next().filter(|verb| *verb != "has");
-                deeds.extend(verb.map(|verb| format!("{process} {verb}")));
+                actions.extend(verb.map(|verb| format!("{process} {verb}")));
             }
         }
     }
-    deeds
+    actions
 }
 
 /// As far as a test can say so: nothing open names what follows from the right answer, what somebody does only after the
@@ -283,10 +283,10 @@ fn an_open_question_tells_nothing_of_what_comes() {
         }
         let decides = question.judge(&run, stop, &GivenAnswer::Choice(0)).decides.min(stop + 200);
         run.record_to(decides + 1);
-        let past = deeds(&run, 0, stop);
-        for deed in deeds(&run, stop + 1, decides).into_iter().filter(|deed| !past.contains(deed)) {
-            let text = before.iter().find(|text| text.contains(&deed));
-            told.extend(text.map(|text| format!("{name}: “{text}” says “{deed}”, which comes later")));
+        let past = actions(&run, 0, stop);
+        for action in actions(&run, stop + 1, decides).into_iter().filter(|action| !past.contains(action)) {
+            let text = before.iter().find(|text| text.contains(&action));
+            told.extend(text.map(|text| format!("{name}: “{text}” says “{action}”, which comes later")));
         }
         for process in ProcessId::all(run.plan().processes) {
             let says = [format!("{process} crashed"), format!("{process} has crashed"), format!("{process} is down")];

@@ -220,14 +220,14 @@ fn the_link_carries_every_setting() {
     assert_eq!(plan(&opened), plan(&session));
 }
 
-/// The field of a deed.
+/// The field of a fault.
 fn drafted(session: &Session, field_id: FieldId) -> FieldControl {
     let fields = session.fault_form_groups().into_iter().flat_map(|group| group.fields);
     fields.into_iter().find(|field| field.id() == field_id).expect("a field").control
 }
 
 #[test]
-fn deeds_happen_to_what_is_selected_and_close_the_panel() {
+fn faults_happen_to_what_is_selected_and_close_the_panel() {
     let mut session = raft();
     session.update(ActMessage::Form(FormAction::OmitSending));
     assert_eq!(said(&session), "Choose a process or a link first.");
@@ -236,17 +236,17 @@ fn deeds_happen_to_what_is_selected_and_close_the_panel() {
     set(&mut session, FieldId::Share, "300");
     session.update(ActMessage::Form(FormAction::OmitReceiving));
     assert_eq!(session.view.panel, Panel::None);
-    assert_eq!(session.world().host(B).map(|slot| slot.omission()), Some((0, 300)));
+    assert_eq!(session.world().host(B).map(|host| host.omission()), Some((0, 300)));
     session.update(ActMessage::Form(FormAction::CureOmission));
-    assert_eq!(session.world().host(B).map(|slot| slot.omission()), Some((0, 0)));
-    let clock = |session: &Session| session.world().host(B).map(|slot| slot.clock(session.world().true_time()).0);
+    assert_eq!(session.world().host(B).map(|host| host.omission()), Some((0, 0)));
+    let clock = |session: &Session| session.world().host(B).map(|host| host.clock(session.world().true_time()).0);
     let before = clock(&session);
     set(&mut session, FieldId::Jump, "2.5");
     session.update(ActMessage::Form(FormAction::ClockForward));
     assert_eq!(clock(&session), before.map(|before| before + 2_500));
     session.update(SelectionMessage::ToggleGroup(A));
     session.update(ActMessage::Form(FormAction::Lie));
-    assert!([A, B].iter().all(|liar| session.world().host(*liar).is_some_and(|slot| slot.is_byzantine())), "both lie");
+    assert!([A, B].iter().all(|liar| session.world().host(*liar).is_some_and(|host| host.is_byzantine())), "both lie");
     set(&mut session, FieldId::Count, "0");
     session.update(ActMessage::Form(FormAction::CrashPoint));
     assert!(session.world().host(B).is_some_and(|host| host.armed_crash().is_some()));
