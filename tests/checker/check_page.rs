@@ -10,6 +10,7 @@ use orrery::session::{
 use orrery::sim::Action;
 
 use super::check::*;
+use crate::support::sessions::open;
 
 /// What the page does, with its worker's part done here.
 fn searched(session: &mut Session) {
@@ -30,8 +31,7 @@ fn finish(session: &mut Session) {
 
 #[test]
 fn the_page_opens_what_was_found_as_a_fork_and_replays_it_with_the_rule_restored() {
-    let entry = catalog::find("ricart-agrawala").unwrap();
-    let mut session = Session::shipped(entry, entry.scenario("no-tiebreak").unwrap());
+    let mut session = open("ricart-agrawala", "no-tiebreak");
     let safe = session.checkable_properties().iter().position(|(name, ..)| *name == "mutual exclusion").unwrap();
     session.update(CheckMessage::Property(Some(safe as u8)));
     searched(&mut session);
@@ -52,8 +52,7 @@ fn the_page_opens_what_was_found_as_a_fork_and_replays_it_with_the_rule_restored
 
 #[test]
 fn forks_made_while_a_search_runs_stay_beside_what_it_finds() {
-    let entry = catalog::find("ricart-agrawala").unwrap();
-    let mut session = Session::shipped(entry, entry.scenario("no-tiebreak").unwrap());
+    let mut session = open("ricart-agrawala", "no-tiebreak");
     let safe = session.checkable_properties().iter().position(|(name, ..)| *name == "mutual exclusion").unwrap();
     session.update(CheckMessage::Property(Some(safe as u8)));
     session.update(CheckMessage::Start);
@@ -75,8 +74,7 @@ fn forks_made_while_a_search_runs_stay_beside_what_it_finds() {
 
 #[test]
 fn to_stop_keeps_what_was_found_and_what_comes_late_is_not_for_it() {
-    let entry = catalog::find("raft").unwrap();
-    let mut session = Session::shipped(entry, entry.scenario("half-majority").unwrap());
+    let mut session = open("raft", "half-majority");
     session.update(CheckMessage::Start);
     let check = session.workspace.checks.last.clone().unwrap();
     let mut errand = CheckTask::begin(&check.task.to_text()).unwrap();
@@ -111,8 +109,7 @@ fn the_plan_is_followed_only_where_nothing_else_is_asked_for() {
 /// What `orrery.check` of the page does, with its worker's part done here.
 #[test]
 fn a_script_asks_with_the_words_of_the_command_and_is_told_the_verdict() {
-    let entry = catalog::find("raft").unwrap();
-    let mut session = Session::shipped(entry, entry.scenario("half-majority").unwrap());
+    let mut session = open("raft", "half-majority");
     let refusal = |session: &mut Session, asked: &str| session.start_check_for_script(asked).unwrap_err();
     for (asked, sentence) in [
         (r#"{"property": "peace"}"#, "property: there is no “peace”; there are election safety,"),

@@ -2,25 +2,18 @@
 //! no shortest way, and the number of states exactly by how many are renamings of others.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
-use std::rc::Rc;
 
+use super::check::world;
 use crate::support::most_states;
 use orrery::catalog::{self, CatalogEntry};
 use orrery::check::{
     Budget, BudgetItem, ReplayStep, SchedulingMode, Search, SearchChoice, SearchGoal, SearchLimits, SearchOrder,
-    SearchQuery, Symmetry, SymmetryError, TransitionSystem, WorldSystem, apply_initial_faults,
+    SearchQuery, Symmetry, SymmetryError, TransitionSystem, WorldSystem,
 };
 use orrery::faults::Fault;
 use orrery::links::LinkAbstraction;
 use orrery::model::{MessageId, ProcessId, digest_of};
 use orrery::sim::{Action, Cause, LivenessProgress, PendingEvent, Plan, PropertyKind, Step, World};
-
-fn world(entry: &CatalogEntry, plan: Plan) -> World {
-    let plan = Rc::new(plan);
-    let mut world = World::new(entry.algorithm(&plan), plan, &mut Step::default());
-    apply_initial_faults(&mut world);
-    world
-}
 
 /// One configuration: a plan, and who may be asked.
 struct Setting {

@@ -1,15 +1,11 @@
 //! The time axes of the space-time diagram: where events stand, and back.
 
-use orrery::catalog;
 use orrery::scene::draw::theme::Theme;
 use orrery::scene::input::geometry::{DiagramGeometry, Viewport};
 use orrery::scene::input::time_scale::{TimeAxis, TimeScale};
-use orrery::session::{RunMessage, Session, ViewMessage, outside};
+use orrery::session::{RunMessage, ViewMessage, outside};
 
-fn open(algorithm: &str, scenario: &str) -> Session {
-    let entry = catalog::find(algorithm).expect("in the catalogue");
-    Session::shipped(entry, entry.scenario(scenario).expect("shipped"))
-}
+use crate::support::sessions::open;
 
 #[test]
 fn real_places_follow_time_and_simultaneous_events_share_one() {

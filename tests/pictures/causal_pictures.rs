@@ -19,10 +19,7 @@ use orrery::session::{
 };
 use orrery::sim::Plan;
 
-fn open(algorithm: &str, scenario: &str) -> Session {
-    let entry = catalog::find(algorithm).expect("in the catalogue");
-    Session::shipped(entry, entry.scenario(scenario).expect("shipped"))
-}
+use crate::support::sessions::open;
 
 fn ask(session: &mut Session, inquiry: CausalityMessage) {
     session.update(SessionMessage::Causality(inquiry));

@@ -13,11 +13,11 @@ use orrery::sim::{DeliveryStatus, Plan};
 use orrery::trace::NEVER;
 
 use crate::support::golden as kept;
+use crate::support::sessions::open;
 use kept::golden;
 
 fn writes() -> Session {
-    let entry = catalog::find("raft").expect("in the catalogue");
-    let mut session = Session::shipped(entry, entry.scenario("two-crowns").expect("shipped"));
+    let mut session = open("raft", "two-crowns");
     session.update(ViewMessage::ToggleCharts);
     session
 }

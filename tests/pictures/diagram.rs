@@ -24,12 +24,8 @@ use orrery::trace::{BranchTree, Decision, Recording};
 use std::rc::Rc;
 
 use crate::support::golden as kept;
+use crate::support::sessions::open;
 use kept::golden;
-
-fn open(algorithm: &str, scenario: &str) -> Session {
-    let entry = catalog::find(algorithm).expect("in the catalogue");
-    Session::shipped(entry, entry.scenario(scenario).unwrap_or_else(|| panic!("{algorithm} ships {scenario}")))
-}
 
 fn at(mut session: Session, event: u32) -> Session {
     session.record_to(event + 1);

@@ -18,6 +18,7 @@ use orrery::session::{ExportOptions, Session};
 
 use crate::support::pixels::Pixels;
 use crate::support::plays_all;
+use crate::support::sessions::open;
 
 const SHELL: &str = "chromium-headless-shell";
 
@@ -164,8 +165,7 @@ fn signs_seen_everywhere(name: &str, list: &DisplayList) -> usize {
 
 #[test]
 fn a_pdf_has_every_label_as_text() {
-    let entry = catalog::find("two-phase-commit").expect("in the catalogue");
-    let session = Session::shipped(entry, entry.scenario("both-voted-yes").expect("shipped"));
+    let session = open("two-phase-commit", "both-voted-yes");
     let list = session.figure(&ExportOptions::default(), session.playback.event as f32);
     let file = folder().join("commit.pdf");
     fs::write(&file, pdf(&list, &Colours::of(Theme::Light), Some(Tone::Canvas), "Commit")).expect("a file");

@@ -24,6 +24,7 @@ use orrery::trace::{Alignment, BranchTree, Decision, Recording};
 use std::rc::Rc;
 
 use crate::support::golden as kept;
+use crate::support::sessions::open;
 use kept::golden;
 
 fn options<'a>(title: &'a str, description: &'a str, style: &'a str) -> SvgOptions<'a> {
@@ -67,8 +68,7 @@ fn openings() {
 
 #[test]
 fn two_crowns_in_the_dark_and_turned() {
-    let entry = catalog::find("raft").expect("in the catalogue");
-    let mut session = Session::shipped(entry, entry.scenario("two-crowns").expect("shipped"));
+    let mut session = open("raft", "two-crowns");
     for view in outside::VIEWS {
         let name = format!("raft_two_crowns_{}_dark.svg", view.replace('-', "_"));
         golden(&name, &moment(&session, view, Theme::Dark));
@@ -81,8 +81,7 @@ fn two_crowns_in_the_dark_and_turned() {
 /// Charts under the diagram: an election, writes, a crash; in all themes, and from far away.
 #[test]
 fn charts() {
-    let entry = catalog::find("raft").expect("in the catalogue");
-    let mut session = Session::shipped(entry, entry.scenario("two-crowns").expect("shipped"));
+    let mut session = open("raft", "two-crowns");
     session.update(ViewMessage::ToggleCharts);
     for (name, theme) in [("light", Theme::Light), ("dark", Theme::Dark), ("projector", Theme::Projector)] {
         let size = (1046.0 * theme.enlargement(), 620.0 * theme.enlargement());
@@ -102,8 +101,7 @@ fn charts() {
 /// What leaves the page: arena, diagram, title, sentence and legend in one picture, in all themes.
 #[test]
 fn figures() {
-    let entry = catalog::find("raft").expect("in the catalogue");
-    let mut session = Session::shipped(entry, entry.scenario("two-crowns").expect("shipped"));
+    let mut session = open("raft", "two-crowns");
     for theme in Theme::ALL {
         let figure = ExportOptions { ink: ExportColours::Theme(theme), ..ExportOptions::default() };
         let list = session.figure(&figure, session.playback.event as f32);
@@ -280,8 +278,7 @@ fn fonts(folder: &str) -> String {
 /// The past, the future and what is concurrent with one event in the middle of a run.
 #[test]
 fn cones() {
-    let entry = catalog::find("raft").expect("in the catalogue");
-    let mut session = Session::shipped(entry, entry.scenario("two-crowns").expect("shipped"));
+    let mut session = open("raft", "two-crowns");
     session.update(PlaybackMessage::Seek(24));
     session.update(CausalityMessage::Cone);
     for (name, theme) in [("cone.svg", Theme::Light), ("cone_dark.svg", Theme::Dark)] {
@@ -291,8 +288,7 @@ fn cones() {
 
 /// Two forks of the landing page: in the second a process crashes while the first is electing it.
 fn forked() -> Session {
-    let entry = catalog::find("raft").expect("in the catalogue");
-    let mut session = Session::shipped(entry, entry.scenario("two-crowns").expect("shipped"));
+    let mut session = open("raft", "two-crowns");
     session.update(PlaybackMessage::Seek(12));
     session.update(ActMessage::Action(Action::Fault(Fault::Crash { process: ProcessId(3) })));
     session

@@ -12,12 +12,9 @@ use orrery::session::{Session, Zoom, outside};
 use orrery::sim::{DeliveryStatus, EventKind};
 use orrery::trace::MessageRow;
 
-const WIDE: (f32, f32) = (1046.0, 384.0);
+use crate::support::sessions::open;
 
-fn open(algorithm: &str, scenario: &str) -> Session {
-    let entry = catalog::find(algorithm).expect("in the catalogue");
-    Session::shipped(entry, entry.scenario(scenario).expect("shipped"))
-}
+const WIDE: (f32, f32) = (1046.0, 384.0);
 
 fn drawn(session: &Session, view: &str, size: (f32, f32)) -> DisplayList {
     outside::picture(session, view, Theme::Light, size).expect("a picture")

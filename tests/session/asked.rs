@@ -12,6 +12,8 @@ use orrery::session::{
 use orrery::sim::Action;
 use orrery::trace::ExchangePattern;
 
+use crate::support::sessions::play;
+
 fn next(algorithm: &str, scenario: &str, index: u16) -> QuestionRef {
     QuestionRef { algorithm: Some(algorithm.to_owned()), scenario: scenario.to_owned(), index }
 }
@@ -24,17 +26,6 @@ fn first() -> Session {
 
 fn view(session: &Session) -> QuestionView {
     session.visible().question_view().expect("a question is asked")
-}
-
-/// Plays until the run stops by itself.
-fn play(session: &mut Session) {
-    for _ in 0..10_000 {
-        if !session.playback.playing {
-            return;
-        }
-        session.update(PlaybackMessage::Tick(1));
-    }
-    panic!("it plays on for ever");
 }
 
 #[test]

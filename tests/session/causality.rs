@@ -1,17 +1,13 @@
 //! What the page says of causality: pairs, cuts, global states, explanations, and the stamps that leave the program.
 
 use crate::support::golden::golden;
+use crate::support::sessions::open;
 use orrery::catalog;
 use orrery::paint::svg::{SvgOptions, svg};
 use orrery::scene::charts::lattice::lattice;
 use orrery::scene::draw::display_list::HitTarget;
 use orrery::scene::draw::theme::{Theme, Tone};
 use orrery::session::{CausalityMessage, PlaybackMessage, Session, SessionMessage, outside};
-
-fn open(algorithm: &str, scenario: &str) -> Session {
-    let entry = catalog::find(algorithm).expect("in the catalogue");
-    Session::shipped(entry, entry.scenario(scenario).expect("shipped"))
-}
 
 #[test]
 fn a_pinned_event_is_compared_with_the_one_at_the_playhead() {

@@ -13,6 +13,8 @@ use orrery::session::{
 use orrery::sim::Action;
 use orrery::trace::Decision;
 
+use crate::support::sessions::play;
+
 fn read(file: &str) -> String {
     fs::read_to_string(PathBuf::from(env!("CARGO_MANIFEST_DIR")).join(file)).expect("the file is there")
 }
@@ -25,17 +27,6 @@ fn challenges() -> Vec<Challenge> {
 /// For each challenge acts that nearly do it, with all rules.
 fn near_misses() -> BTreeMap<String, Vec<Decision>> {
     serde_json::from_str(&read("tests/data/near-misses.json")).expect("acts")
-}
-
-/// Plays until the run stands still.
-fn play(session: &mut Session) {
-    for _ in 0..3_000 {
-        if !session.playback.playing {
-            return;
-        }
-        session.update(PlaybackMessage::Tick(1));
-    }
-    panic!("it never stops");
 }
 
 fn view(session: &Session) -> ChallengeView {

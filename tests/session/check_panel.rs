@@ -1,15 +1,11 @@
 //! The panel of the checker without a browser: what was typed stays and is told to be wrong, what is found belongs to the run
 //! that was searched, and a rule that is restored is judged by what can happen then.
 
-use orrery::catalog;
 use orrery::session::{
     CheckJob, CheckMessage, CheckTask, PlaybackMessage, PropertyReply, RunMessage, Session, SessionMessage,
 };
 
-fn open(algorithm: &str, scenario: &str) -> Session {
-    let entry = catalog::find(algorithm).expect("in the catalogue");
-    Session::shipped(entry, entry.scenario(scenario).expect("shipped"))
-}
+use crate::support::sessions::open;
 
 fn ask(session: &mut Session, message: CheckMessage) {
     session.update(SessionMessage::Check(message));

@@ -16,6 +16,8 @@ use orrery::session::{
     Session,
 };
 
+use crate::support::sessions::play;
+
 #[test]
 fn a_worksheet_travels_in_a_link_without_its_answers() {
     let mut session = Session::landing();
@@ -137,16 +139,6 @@ fn a_question_from_outside_cannot_hold_the_page_up() {
     let begun = Instant::now();
     session.update(QuestionMessage::Answer(GivenAnswer::Choice(0)));
     assert!(begun.elapsed() < Duration::from_secs(5), "{:?}", begun.elapsed());
-}
-
-fn play(session: &mut Session) {
-    for _ in 0..10_000 {
-        if !session.playback.playing {
-            return;
-        }
-        session.update(PlaybackMessage::Tick(1));
-    }
-    panic!("it plays on for ever");
 }
 
 fn asked(session: &Session) -> (Phase, u32, bool) {

@@ -6,6 +6,8 @@ use orrery::session::{
     SetupMessage, Workspace,
 };
 
+use crate::support::sessions::open;
+
 fn open_question(session: &mut Session) {
     let scenario = session.view.questions.of_algorithm("two-phase-commit")[0].scenario.clone();
     session.update(QuestionMessage::Open(QuestionRef {
@@ -102,9 +104,9 @@ fn renamed_methods_and_items_answer_to_their_former_names() {
     use orrery::model::{ProcessId, Synchrony};
     use orrery::sim::{EventRow, Row, Slot};
 
-    let entry = orrery::catalog::find("raft").expect("it is listed");
-    let session = Session::shipped(entry, entry.scenario("two-crowns").expect("it ships"));
-    let mut world = session.recording().head().clone();
+    let mut session = open("raft", "vote-forgotten");
+    session.update(PlaybackMessage::Newest);
+    let mut world = orrery::sim::World::clone(&session.world());
     // By reference.
     let host: &Slot = world.slot(ProcessId(1)).expect("it exists");
     assert!(std::ptr::eq(host, &*world.hosts()[1]));

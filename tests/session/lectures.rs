@@ -6,10 +6,7 @@ use orrery::session::{
     Session,
 };
 
-fn press(session: &mut Session, key: &str) {
-    let message = session.presenter_key(key).expect("a key of the remote");
-    session.update(message);
-}
+use crate::support::sessions::press;
 
 /// Why something was refused, if it was.
 fn refused(session: &Session) -> Option<&str> {

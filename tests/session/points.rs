@@ -1,6 +1,7 @@
 //! Histories in the page: what clients of a run were told, files, verdicts, and linearization points that a person moves.
 
 use crate::support::Dice;
+use crate::support::sessions::open;
 use orrery::catalog;
 use orrery::history::{History, OperationOutcome, OrderError, check_order};
 use orrery::model::ProcessId;
@@ -22,8 +23,7 @@ use kept::golden;
 use recorded::history;
 
 fn shown(algorithm: &str, id: &str) -> Session {
-    let entry = catalog::find(algorithm).expect("it is listed");
-    let mut session = Session::shipped(entry, entry.scenario(id).expect("it is shipped"));
+    let mut session = open(algorithm, id);
     tell(&mut session, HistoryMessage::Show);
     session
 }

@@ -11,6 +11,8 @@ use orrery::session::{
 };
 use orrery::sim::Plan;
 
+use crate::support::sessions::open;
+
 const A: ProcessId = ProcessId(0);
 const B: ProcessId = ProcessId(1);
 
@@ -303,8 +305,7 @@ fn what_is_put_together_can_be_scripted_and_nothing_is_out_of_reach() {
 
 #[test]
 fn a_crash_shows_what_it_takes() {
-    let entry = catalog::find("raft").expect("an algorithm");
-    let mut session = Session::shipped(entry, entry.scenario("cold-start").expect("a scenario"));
+    let mut session = open("raft", "cold-start");
     session.update(PlaybackMessage::Newest);
     session.update(SelectionMessage::Select(Selection::Process(A)));
     session.update(ActMessage::Quick(orrery::session::QuickAction::Kill));

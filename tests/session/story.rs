@@ -7,13 +7,10 @@ use orrery::session::{
     ActMessage, PanelMessage, Phase, PlaybackMessage, PresentMessage, QuestionMessage, RunMessage, Session,
 };
 
+use crate::support::sessions::press;
+
 /// A talk has no more than this many presses for one run.
 const PATIENCE: usize = 40;
-
-fn press(session: &mut Session, key: &str) {
-    let message = session.presenter_key(key).expect("a key of the remote");
-    session.update(message);
-}
 
 #[test]
 fn escape_closes_the_code_before_it_ends_the_presentation() {

@@ -1,6 +1,7 @@
 //! An algorithm that stands on another: what the one below does is what it does alone, recorded with its layer.
 
 use crate::support::probe;
+use crate::support::sessions::open;
 
 use orrery::session::{PlaybackMessage, ViewMessage};
 use std::rc::Rc;
@@ -322,10 +323,6 @@ fn everything_is_recorded_with_its_layer() {
 fn what_it_stands_on_can_be_folded_away() {
     use orrery::session::Session;
     use orrery::session::outside::picture;
-    let open = |id: &str, scenario: &str| {
-        let entry = orrery::catalog::find(id).expect("it is listed");
-        Session::shipped(entry, entry.scenario(scenario).expect("it ships"))
-    };
     let mut session = open("causal-broadcast", "reliable-crash");
     session.update(PlaybackMessage::Seek(4));
     let marks = |session: &Session| {

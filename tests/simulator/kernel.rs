@@ -1,92 +1,17 @@
 //! What the kernel promises to every algorithm, tried on one that does what it is told.
 
 use crate::support::probe;
-
-use std::rc::Rc;
+use crate::support::probe_lab::Lab;
 
 use orrery::faults::{Fault, When};
 use orrery::links::{MAX_DELAY, Network};
 use orrery::model::{IndicationKind, MILLISECOND, MessageId, ProcessId, Time};
-use orrery::sim::{
-    Action, AlgorithmAdapter, Cause, DeliveryStatus, EventKind, NO_PROCESS, Plan, ProcessStatus, Refusal, Step, World,
-    flags,
-};
+use orrery::sim::{Action, DeliveryStatus, EventKind, NO_PROCESS, Plan, ProcessStatus, Refusal, flags};
 use probe::{ALARM, CARD, KEEP, KEEP_AND_SAY, Probe, SAY};
 
 const A: ProcessId = ProcessId(0);
 const B: ProcessId = ProcessId(1);
 const C: ProcessId = ProcessId(2);
-
-struct Lab {
-    world: World,
-    step: Step,
-}
-
-impl Lab {
-    /// Three processes on the textbook network: 10 ms, first in, first out.
-    fn new() -> Lab {
-        Lab::with(Plan::new(&CARD))
-    }
-
-    fn with(plan: Plan) -> Lab {
-        let mut step = Step::default();
-        let world = World::new(AlgorithmAdapter::<Probe>::from_plan(&plan), Rc::new(plan), &mut step);
-        Lab { world, step }
-    }
-
-    #[track_caller]
-    fn act(&mut self, action: Action) {
-        let done = self.world.apply(&action, Cause::User, &mut self.step);
-        assert_eq!(done, Ok(()), "{action:?}");
-    }
-
-    #[track_caller]
-    fn ask(&mut self, process: ProcessId, offer: u8, argument: u32) {
-        self.act(Action::Request { process, offer, argument });
-    }
-
-    #[track_caller]
-    fn fault(&mut self, fault: Fault) {
-        self.act(Action::Fault(fault));
-    }
-
-    /// A refused action changes nothing, and says why.
-    #[track_caller]
-    fn refused(&mut self, action: Action) -> Refusal {
-        let before = (self.world.digest(), self.world.events(), self.world.now(), self.world.enabled());
-        let refusal = self.world.apply(&action, Cause::User, &mut self.step).expect_err("it should be refused");
-        assert_eq!(before, (self.world.digest(), self.world.events(), self.world.now(), self.world.enabled()));
-        refusal
-    }
-
-    #[track_caller]
-    fn refused_fault(&mut self, fault: Fault) -> Refusal {
-        self.refused(Action::Fault(fault))
-    }
-
-    fn advance(&mut self) -> bool {
-        self.world.advance(&mut self.step)
-    }
-
-    fn run(&mut self) {
-        while self.advance() {}
-    }
-
-    #[track_caller]
-    fn at(&self, process: ProcessId) -> &Probe {
-        let state = self.world.host(process).and_then(|host| host.state.as_deref()).expect("it is up");
-        state.as_any().downcast_ref().expect("it is a probe")
-    }
-
-    fn heard(&self, process: ProcessId) -> Vec<u32> {
-        self.at(process).heard.iter().map(|(_, number)| *number).collect()
-    }
-
-    fn kept(&self, process: ProcessId) -> u32 {
-        let stable = self.world.host(process).and_then(|host| host.stable.as_deref());
-        stable.map_or(0, |stable| stable.as_any().downcast_ref::<probe::Stored>().expect("a number is stored").kept)
-    }
-}
 
 fn id(from: ProcessId, to: ProcessId, nth: u32) -> MessageId {
     MessageId { from, to, nth, copy: 0 }

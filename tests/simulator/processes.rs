@@ -2,14 +2,13 @@
 //! something to happen. Each has its defining properties here.
 
 use crate::support::probe;
+use crate::support::probe_lab::Lab;
 
 use std::rc::Rc;
 
 use orrery::faults::{ByzantineStrategy, EffectFilter, Fault};
 use orrery::model::{MILLISECOND, MessageId, ProcessId, Time};
-use orrery::sim::{
-    Action, AlgorithmAdapter, Cause, DeliveryStatus, Effect, EventKind, Plan, Refusal, Step, World, flags,
-};
+use orrery::sim::{Action, AlgorithmAdapter, DeliveryStatus, Effect, EventKind, Plan, Refusal, Step, flags};
 use orrery::trace::{Decision, Recording};
 use probe::{ALARM, BACK, CARD, FORWARD, KEEP, KEEP_AND_SAY, Probe, SAY, SLEW};
 use proptest::prelude::*;
@@ -17,71 +16,6 @@ use proptest::prelude::*;
 const A: ProcessId = ProcessId(0);
 const B: ProcessId = ProcessId(1);
 const C: ProcessId = ProcessId(2);
-
-struct Lab {
-    world: World,
-    step: Step,
-}
-
-impl Lab {
-    fn with(plan: Plan) -> Lab {
-        let mut step = Step::default();
-        let world = World::new(AlgorithmAdapter::<Probe>::from_plan(&plan), Rc::new(plan), &mut step);
-        Lab { world, step }
-    }
-
-    #[track_caller]
-    fn act(&mut self, action: Action) {
-        assert_eq!(self.world.apply(&action, Cause::User, &mut self.step), Ok(()), "{action:?}");
-    }
-
-    #[track_caller]
-    fn ask(&mut self, process: ProcessId, offer: u8, argument: u32) {
-        self.act(Action::Request { process, offer, argument });
-    }
-
-    #[track_caller]
-    fn fault(&mut self, fault: Fault) {
-        self.act(Action::Fault(fault));
-    }
-
-    #[track_caller]
-    fn refused(&mut self, fault: Fault) -> Refusal {
-        let before = self.world.digest();
-        let refusal = self.world.apply(&Action::Fault(fault), Cause::User, &mut self.step).expect_err("refused");
-        assert_eq!(before, self.world.digest());
-        refusal
-    }
-
-    fn advance(&mut self) -> bool {
-        self.world.advance(&mut self.step)
-    }
-
-    #[track_caller]
-    fn at(&self, process: ProcessId) -> &Probe {
-        let state = self.world.host(process).and_then(|host| host.state.as_deref()).expect("it is up");
-        state.as_any().downcast_ref().expect("it is a probe")
-    }
-
-    fn run(&mut self) {
-        while self.advance() {}
-    }
-
-    fn kept(&self, process: ProcessId) -> u32 {
-        let stable = self.world.host(process).and_then(|host| host.stable.as_deref());
-        stable.map_or(0, |stable| stable.as_any().downcast_ref::<probe::Stored>().expect("a number is stored").kept)
-    }
-
-    /// What a process heard from another, in order.
-    fn heard(&self, at: ProcessId, from: ProcessId) -> Vec<u32> {
-        let heard = self.at(at).heard.iter().filter(|(who, _)| *who == from);
-        heard.map(|(_, number)| *number).collect()
-    }
-
-    fn clock(&self, process: ProcessId) -> Time {
-        self.world.clock(process).expect("it exists")
-    }
-}
 
 fn request(process: ProcessId, offer: u8, argument: u32) -> Action {
     Action::Request { process, offer, argument }
@@ -181,10 +115,10 @@ fn a_step_moves_no_timer() {
 #[test]
 fn impossible_clocks_are_refused() {
     let mut lab = Lab::with(Plan::new(&CARD));
-    assert_eq!(lab.refused(Fault::StepClock { process: A, micros: 0 }), Refusal::ClockStep);
-    assert_eq!(lab.refused(Fault::StepClock { process: A, micros: i64::MIN }), Refusal::ClockStep);
-    assert_eq!(lab.refused(Fault::SlewClock { process: A, ppm: 500_001 }), Refusal::ClockRate(500_001));
-    assert_eq!(lab.refused(Fault::SlewClock { process: ProcessId(9), ppm: 0 }), Refusal::NoProcess(ProcessId(9)));
+    assert_eq!(lab.refused_fault(Fault::StepClock { process: A, micros: 0 }), Refusal::ClockStep);
+    assert_eq!(lab.refused_fault(Fault::StepClock { process: A, micros: i64::MIN }), Refusal::ClockStep);
+    assert_eq!(lab.refused_fault(Fault::SlewClock { process: A, ppm: 500_001 }), Refusal::ClockRate(500_001));
+    assert_eq!(lab.refused_fault(Fault::SlewClock { process: ProcessId(9), ppm: 0 }), Refusal::NoProcess(ProcessId(9)));
 }
 
 fn byzantine(processes: &[ProcessId], to: &[ProcessId], strategy: ByzantineStrategy) -> Fault {
@@ -211,17 +145,17 @@ fn a_byzantine_process_tells_each_receiver_what_its_strategy_says() {
     assert_eq!(sent, expected);
     lab.ask(A, SAY, 3);
     lab.run();
-    assert_eq!(lab.heard(B, A), [1, 102, 103]);
-    assert_eq!(lab.heard(C, A), [1]);
-    assert_eq!(lab.heard(d, A), [1, 2, 2]);
-    assert_eq!(lab.heard(e, A), [1, 2, 3]);
+    assert_eq!(lab.heard_from(B, A), [1, 102, 103]);
+    assert_eq!(lab.heard_from(C, A), [1]);
+    assert_eq!(lab.heard_from(d, A), [1, 2, 2]);
+    assert_eq!(lab.heard_from(e, A), [1, 2, 3]);
     // Its own state is that of an honest process.
     assert_eq!(lab.at(A).said, 3);
     // The newest rule counts, and a rule for all ends all others.
     lab.fault(byzantine(&[A], &[], ByzantineStrategy::Honest));
     lab.ask(A, SAY, 4);
     lab.run();
-    assert_eq!((lab.heard(B, A)[3], lab.heard(C, A)[1]), (4, 4));
+    assert_eq!((lab.heard_from(B, A)[3], lab.heard_from(C, A)[1]), (4, 4));
     assert!(lab.world.host(A).is_some_and(|host| host.is_byzantine()) && !lab.world.hosts()[1].is_byzantine());
 }
 
@@ -233,8 +167,8 @@ fn colluders_share_a_strategy_and_kinds_can_be_told_apart() {
     lab.ask(A, SAY, 1);
     lab.ask(B, SAY, 1);
     lab.run();
-    assert_eq!((lab.heard(C, A), lab.heard(C, B)), (vec![101], vec![1]));
-    assert_eq!((lab.heard(B, A), lab.heard(A, B)), (vec![1], vec![1]));
+    assert_eq!((lab.heard_from(C, A), lab.heard_from(C, B)), (vec![101], vec![1]));
+    assert_eq!((lab.heard_from(B, A), lab.heard_from(A, B)), (vec![1], vec![1]));
 }
 
 #[test]
@@ -242,14 +176,14 @@ fn a_message_on_its_way_is_forged_only_for_a_byzantine_sender() {
     let mut lab = Lab::with(Plan::new(&CARD));
     lab.ask(A, SAY, 7);
     let message = MessageId { from: A, to: B, nth: 0, copy: 0 };
-    assert_eq!(lab.refused(Fault::Forge { message, forgery: 0 }), Refusal::Correct(A));
+    assert_eq!(lab.refused_fault(Fault::Forge { message, forgery: 0 }), Refusal::Correct(A));
     assert_eq!(Refusal::Correct(A).to_string(), "A is correct: only a Byzantine process forges messages");
     lab.fault(byzantine(&[A], &[], ByzantineStrategy::Honest));
-    assert_eq!(lab.refused(Fault::Forge { message, forgery: 9 }), Refusal::NoForgery);
+    assert_eq!(lab.refused_fault(Fault::Forge { message, forgery: 9 }), Refusal::NoForgery);
     lab.fault(Fault::Forge { message, forgery: 0 });
     assert_eq!(lab.step.row.kind, EventKind::Forge);
     lab.run();
-    assert_eq!((lab.heard(B, A), lab.heard(C, A)), (vec![107], vec![7]));
+    assert_eq!((lab.heard_from(B, A), lab.heard_from(C, A)), (vec![107], vec![7]));
 }
 
 #[test]
@@ -272,19 +206,19 @@ fn a_recording_remembers_which_messages_are_forged_and_a_fork_forgets_it() {
 fn senseless_strategies_are_refused() {
     let mut lab = Lab::with(Plan::new(&CARD));
     let far = ProcessId(9);
-    assert_eq!(lab.refused(byzantine(&[], &[], ByzantineStrategy::Silent)), Refusal::Nobody);
-    assert_eq!(lab.refused(byzantine(&[A, far], &[], ByzantineStrategy::Silent)), Refusal::NoProcess(far));
-    assert_eq!(lab.refused(byzantine(&[A], &[far], ByzantineStrategy::Silent)), Refusal::NoProcess(far));
-    assert_eq!(lab.refused(byzantine(&[A], &[], ByzantineStrategy::Replay(far))), Refusal::NoProcess(far));
-    assert_eq!(lab.refused(byzantine(&[A], &[], ByzantineStrategy::Forge(2))), Refusal::NoForgery);
+    assert_eq!(lab.refused_fault(byzantine(&[], &[], ByzantineStrategy::Silent)), Refusal::Nobody);
+    assert_eq!(lab.refused_fault(byzantine(&[A, far], &[], ByzantineStrategy::Silent)), Refusal::NoProcess(far));
+    assert_eq!(lab.refused_fault(byzantine(&[A], &[far], ByzantineStrategy::Silent)), Refusal::NoProcess(far));
+    assert_eq!(lab.refused_fault(byzantine(&[A], &[], ByzantineStrategy::Replay(far))), Refusal::NoProcess(far));
+    assert_eq!(lab.refused_fault(byzantine(&[A], &[], ByzantineStrategy::Forge(2))), Refusal::NoForgery);
     let kind = Fault::Byzantine { processes: vec![A], to: vec![], kind: Some(2), strategy: ByzantineStrategy::Silent };
-    assert_eq!(lab.refused(kind), Refusal::NoKind);
-    assert_eq!(lab.refused(Fault::Omit { process: A, send: 1001, receive: 0 }), Refusal::Share);
+    assert_eq!(lab.refused_fault(kind), Refusal::NoKind);
+    assert_eq!(lab.refused_fault(Fault::Omit { process: A, send: 1001, receive: 0 }), Refusal::Share);
     for nth in 0..64 {
         let to = [vec![A; nth + 1], vec![B]].concat();
         lab.fault(byzantine(&[A], &to, ByzantineStrategy::Silent));
     }
-    assert_eq!(lab.refused(byzantine(&[A], &[C], ByzantineStrategy::Silent)), Refusal::ManyRules(A));
+    assert_eq!(lab.refused_fault(byzantine(&[A], &[C], ByzantineStrategy::Silent)), Refusal::ManyRules(A));
 }
 
 proptest! {
@@ -309,7 +243,7 @@ proptest! {
         prop_assert!(forged + kept == 3 * talk.len() as u32);
         for (from, at) in [(2, 0), (2, 1), (2, 3), (3, 0), (3, 2)].map(|(a, b)| (ProcessId(a), ProcessId(b))) {
             let said: Vec<u32> = talk.iter().filter(|(who, _)| *who == from.0).map(|(_, number)| *number).collect();
-            prop_assert_eq!(lab.heard(at, from), said);
+            prop_assert_eq!(lab.heard_from(at, from), said);
         }
     }
 
@@ -413,7 +347,7 @@ fn a_crash_may_wait_for_an_indication() {
     lab.ask(A, SAY, 2);
     lab.run();
     assert!(lab.world.host(B).expect("it exists").state.is_none());
-    assert_eq!(lab.heard(C, A), [1, 2]);
+    assert_eq!(lab.heard_from(C, A), [1, 2]);
 }
 
 #[test]
@@ -440,7 +374,7 @@ fn a_pause_keeps_everything_and_what_is_overdue_comes_in_order() {
     }
     let (message, timer) = (EventKind::Deliver, EventKind::Fire);
     assert_eq!(order, [message, message, timer, message, message]);
-    assert_eq!(lab.heard(B, A), [1, 2, 3, 4]);
+    assert_eq!(lab.heard_from(B, A), [1, 2, 3, 4]);
 }
 
 #[test]
@@ -452,19 +386,19 @@ fn a_sender_s_name_is_forged_only_where_links_are_not_authenticated() {
         plan.network.authenticated = authenticated;
         let mut lab = Lab::with(plan);
         lab.ask(A, SAY, 7);
-        assert_eq!(lab.refused(claim(C)), Refusal::Correct(A));
+        assert_eq!(lab.refused_fault(claim(C)), Refusal::Correct(A));
         lab.fault(byzantine(&[A], &[], ByzantineStrategy::Honest));
         if authenticated {
-            assert_eq!(lab.refused(claim(C)), Refusal::Authenticated(A, B));
+            assert_eq!(lab.refused_fault(claim(C)), Refusal::Authenticated(A, B));
         } else {
-            assert_eq!(lab.refused(claim(A)), Refusal::NoImpostor(A));
-            assert_eq!(lab.refused(claim(B)), Refusal::NoImpostor(B));
-            assert_eq!(lab.refused(claim(ProcessId(9))), Refusal::NoProcess(ProcessId(9)));
+            assert_eq!(lab.refused_fault(claim(A)), Refusal::NoImpostor(A));
+            assert_eq!(lab.refused_fault(claim(B)), Refusal::NoImpostor(B));
+            assert_eq!(lab.refused_fault(claim(ProcessId(9))), Refusal::NoProcess(ProcessId(9)));
             lab.fault(claim(C));
         }
         lab.run();
         let (from_a, from_c) = if authenticated { (vec![7], vec![]) } else { (vec![], vec![7]) };
-        assert_eq!((lab.heard(B, A), lab.heard(B, C)), (from_a, from_c));
-        assert_eq!(lab.heard(C, A), [7]);
+        assert_eq!((lab.heard_from(B, A), lab.heard_from(B, C)), (from_a, from_c));
+        assert_eq!(lab.heard_from(C, A), [7]);
     }
 }
