@@ -19,7 +19,7 @@ const OWNS: [&str; 4] = ["impl", "trait", "enum", "struct"];
 struct Index {
     defined: BTreeSet<String>,
     names: BTreeSet<String>,
-    /// For a type or a trait, its functions, constants, variants and fields.
+    /// For a type or a trait in `src`, its functions, constants, variants and fields.
     members: BTreeMap<String, BTreeSet<String>>,
 }
 
@@ -28,20 +28,36 @@ fn words(line: &str) -> impl Iterator<Item = &str> {
     line.split(|c: char| !(c.is_alphanumeric() || c == '_')).filter(|word| !word.is_empty())
 }
 
+/// Type or trait whose block this line begins: the self type of an `impl`, or the name that is declared.
+fn block_owner(line: &str) -> Option<String> {
+    let mut header = line.strip_suffix('{')?.replace("->", "");
+    let mut depth = 0;
+    // Generics and the scope of `pub(…)` name no owner.
+    header.retain(|c| {
+        depth += i32::from("<(".contains(c)) - i32::from(">)".contains(c));
+        depth == 0 && !">)".contains(c)
+    });
+    let (keyword, rest) = header.trim_start().trim_start_matches("pub ").split_once(' ')?;
+    let without_bounds = rest.rsplit(" for ").next()?.split(": ").next()?.split('+').next()?;
+    words(without_bounds).last().filter(|_| OWNS.contains(&keyword)).map(str::to_owned)
+}
+
 impl Index {
     fn new() -> Index {
+        Index::of(&sources(&["src", "tests", "xtask/src"]))
+    }
+
+    fn of(sources: &[Source]) -> Index {
         let mut index = Index::default();
         // Former names are for programs that were written with them, and this file names what is not there.
         let counts = |source: &Source| source.path != THIS_FILE && !source.path.starts_with("src/former/");
-        sources(&["src", "tests", "xtask/src"]).iter().filter(|source| counts(source)).for_each(|source| {
-            index.read(&source.text);
-        });
+        sources.iter().filter(|source| counts(source)).for_each(|source| index.read(source));
         index
     }
 
-    fn read(&mut self, text: &str) {
-        // Names in the first line of the block around a line, and the indentation of that line.
-        let mut block: Option<(Vec<String>, usize)> = None;
+    fn read(&mut self, Source { path, text }: &Source) {
+        // Owner of the block around a line, and the indentation of its first line.
+        let mut block: Option<(String, usize)> = None;
         for line in text.lines().filter(|line| !line.trim_start().starts_with("//")) {
             let (all, indentation) = (words(line).collect::<Vec<_>>(), line.len() - line.trim_start().len());
             self.names.extend(all.iter().map(|word| (*word).to_owned()));
@@ -50,17 +66,13 @@ impl Index {
             self.defined.extend(defined.iter().map(|name| (*name).to_owned()));
             match &block {
                 Some((_, outer)) if line.trim_end() == format!("{}}}", " ".repeat(*outer)) => block = None,
-                Some((owners, outer)) => {
+                Some((owner, outer)) => {
                     // A variant or a field stands first in its line, after `pub` or without a word.
                     let first = all.iter().find(|word| **word != "pub").filter(|_| indentation == outer + 4);
-                    for owner in owners {
-                        let members = self.members.entry(owner.clone()).or_default();
-                        members.extend(defined.iter().chain(first).map(|name| (*name).to_owned()));
-                    }
+                    let members = self.members.entry(owner.clone()).or_default();
+                    members.extend(defined.iter().chain(first).map(|name| (*name).to_owned()));
                 }
-                None if all.iter().any(|word| OWNS.contains(word)) && line.ends_with('{') => {
-                    block = Some((all.iter().map(|word| (*word).to_owned()).collect(), indentation));
-                }
+                None if path.starts_with("src/") => block = block_owner(line).map(|owner| (owner, indentation)),
                 None => {}
             }
         }
@@ -143,5 +155,32 @@ fn a_name_that_is_not_there_is_noticed() {
     // The last is a function of a test beside the type.
     for name in ["Planetarium", "World::explode", "put_on_shelf", "Session::look"] {
         assert!(!index.has(name), "{name}");
+    }
+}
+
+/// Index of one file, in which the block that `header` begins has the function `orbit`.
+fn index_of_block(path: &str, header: &str) -> Index {
+    Index::of(&[Source { path: path.to_owned(), text: format!("{header} {{\n    fn orbit() {{}}\n}}\n") }])
+}
+
+#[test]
+fn a_member_belongs_to_the_self_type_or_the_declared_trait_alone() {
+    for header in [
+        "impl Sun for Planet",
+        "impl<T: Fn() -> Sun> sky::Planet<Vec<T>, Sun>",
+        "impl From<Sun> for &Planet",
+        "impl dyn Planet + Sun",
+        "pub(crate) trait Planet: Sun",
+    ] {
+        let index = index_of_block("src/sky.rs", header);
+        assert!(index.has("Planet::orbit") && !index.has("Sun::orbit"), "{header}");
+    }
+    assert!(!index_of_block("src/sky.rs", "fn rise(sun: impl Sun)").has("Sun::orbit"));
+}
+
+#[test]
+fn only_the_library_gives_a_type_members() {
+    for (path, counts) in [("src/sky.rs", true), ("tests/sky.rs", false), ("xtask/src/sky.rs", false)] {
+        assert_eq!(index_of_block(path, "impl Planet").has("Planet::orbit"), counts, "{path}");
     }
 }
