@@ -20,3 +20,4 @@ mod simple;
 mod watched;
 mod watched_beyond;
 mod watched_held;
+mod hidden_lanes;

@@ -60,7 +60,8 @@ pub(super) fn draw_other_run(
         for message in abandoned.recording.sent_between(from.max(abandoned.base + 1), to) {
             let Some(row) = abandoned.recording.message(message) else { continue };
             let arrives = matches!(row.fate, DeliveryStatus::Delivered | DeliveryStatus::Ignored) && row.ended != NEVER;
-            if arrives && (is_own(row.sent) || is_own(row.ended)) {
+            let is_shown = geometry.has_lane(row.id.from.0) && geometry.has_lane(row.id.to.0);
+            if arrives && is_shown && (is_own(row.sent) || is_own(row.ended)) {
                 let (start, end) = (at(row.sent, row.id.from), at(row.ended, row.id.to));
                 list.faded(opacity(row.ended), |list| draw_message(list, start, end, glyph_scale));
             }
@@ -68,7 +69,7 @@ pub(super) fn draw_other_run(
     }
     for &event in visible {
         let Some(row) = abandoned.recording.row(event) else { continue };
-        let Some(process) = row.at_process().filter(|process| process.0 < geometry.lanes()) else { continue };
+        let Some(process) = row.at_process().filter(|process| geometry.has_lane(process.0)) else { continue };
         let at = at(event, process);
         list.faded(opacity(event), |list| match geometry.is_crowded() {
             true => list.circle(at, 1.6, None, Some(Stroke::new(Tone::Ink1, 0.75))),
@@ -86,7 +87,7 @@ fn draw_lanes(
     at: &impl Fn(u32, ProcessId) -> Point,
 ) {
     let history = abandoned.recording.causal_order();
-    for process in ProcessId::all(geometry.lanes()) {
+    for process in ProcessId::all(abandoned.recording.plan().processes).filter(|process| geometry.has_lane(process.0)) {
         let lane = history.events_of(process);
         let Some(&last) = lane.last().filter(|last| **last > abandoned.base) else { continue };
         let stroke = Stroke::new(Tone::Ink1, 1.25).dash(Dash::Dots);

@@ -183,8 +183,8 @@ fn draw_shared_prefix(
     let strip = Rect::new(near, start, right - near, end - start);
     list.rect(strip, 4.0, Some(Fill::Solid(Tone::Raised)), None);
     list.faded(0.5, |list| list.fill_rect(strip, Fill::DOTS));
-    for process in ProcessId::all(geometry.lanes()) {
-        let across = geometry.across(process.0);
+    for lane in 0..geometry.lanes() {
+        let across = geometry.lane(lane);
         list.line(pt(near, across), pt(right, across), Stroke::new(Tone::Ink2, 1.0));
     }
     let base = moments.comparison.base;
@@ -223,7 +223,7 @@ fn draw_differences(
     list.group(ItemGroup::Clip(geometry.plot()), |list| {
         let to = to.min(moments.comparison.last(side));
         for (event, row) in input.recording.rows(from.max(moments.comparison.base + 1), to) {
-            let Some(process) = row.at_process().filter(|process| process.0 < geometry.lanes()) else { continue };
+            let Some(process) = row.at_process().filter(|process| geometry.has_lane(process.0)) else { continue };
             let step = input.time_scale().position_of_event(event as f32);
             // What is visible goes one event further than the picture, for its arrows; a mark has no place there.
             if !input.shows(row) || geometry.along(step) > geometry.far_edge() + 6.0 * geometry.scale {
@@ -257,7 +257,7 @@ fn connect_counterparts(
 ) {
     let at = |side: ComparedSide, event: u32| {
         let input = &moments.looks[side];
-        let process = input.recording.row(event)?.at_process().filter(|process| process.0 < geometry.lanes())?;
+        let process = input.recording.row(event)?.at_process().filter(|process| geometry.has_lane(process.0))?;
         let at = geometry.point(input.time_scale().position_of_event(event as f32), process.0);
         (at.x >= geometry.near_edge() && at.x <= geometry.far_edge()).then_some(at + pt(0.0, tops[side]))
     };

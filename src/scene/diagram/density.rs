@@ -428,7 +428,7 @@ impl<'a> VisibleColumns<'a> {
     fn draw_pins(&self, list: &mut DisplayList, from: u32, to: u32) {
         let (geometry, input) = (self.geometry, self.input);
         let top = geometry.extent().0;
-        let lanes = usize::from(geometry.lanes());
+        let lanes = usize::from(input.process_count());
         let mut last_pins = vec![f32::NEG_INFINITY; (lanes + 1) * PIN_KINDS];
         let density = input.recording.density();
         for &event in density.rare(from.saturating_sub(1), to) {
@@ -458,6 +458,9 @@ impl<'a> VisibleColumns<'a> {
                     list.hit(HitShape::Circle(at, 9.0), HitTarget::Event(event), sentence::event_label(input, event));
                     continue;
                 }
+                if process.is_some_and(|process| input.is_hidden(process)) {
+                    continue;
+                }
                 let across = process.map_or(top, |process| geometry.across(process.0));
                 let size = (geometry.pitch * 0.8).max(8.0).min(13.0 * geometry.scale);
                 let at = match kind {
@@ -478,7 +481,9 @@ impl<'a> VisibleColumns<'a> {
 
 /// Middle and thickness of the strip for a group of lanes, px.
 fn strip(geometry: &DiagramGeometry, first: u16, lanes: u16) -> (f32, f32) {
-    let last = (first + lanes - 1).min(geometry.lanes().saturating_sub(1));
+    let mut shown = (first..first + lanes).filter(|process| geometry.has_lane(*process));
+    let first = shown.next().unwrap_or(first);
+    let last = shown.next_back().unwrap_or(first);
     let across = (geometry.across(first) + geometry.across(last)) / 2.0;
     (across, (geometry.pitch * f32::from(lanes) * 0.62).clamp(1.5, 30.0 * geometry.scale))
 }

@@ -205,6 +205,12 @@ impl DiagramGeometry {
         (self.far_edge() - self.origin) / self.view.per_step
     }
 
+    /// Whether this process has a lane that is shown.
+    pub(in crate::scene) fn has_lane(&self, process: u16) -> bool {
+        self.lane_positions.place(process).is_some_and(|lane| lane < self.lanes)
+    }
+
+    /// Number of lanes that are shown.
     pub fn lanes(&self) -> u16 {
         self.lanes
     }
