@@ -21,3 +21,4 @@ mod watched;
 mod watched_beyond;
 mod watched_held;
 mod hidden_lanes;
+mod fault_sentences;

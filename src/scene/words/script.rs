@@ -13,12 +13,20 @@ pub fn when(algorithm: &dyn DynAlgorithm, when: When) -> String {
             let then = if pattern.then > 0 { format!("{} after ", Time(pattern.then)) } else { "once ".to_owned() };
             let nth = match pattern.count {
                 1 => String::new(),
-                2 => " for the 2nd time".to_owned(),
-                3 => " for the 3rd time".to_owned(),
-                nth => format!(" for the {nth}th time"),
+                nth => format!(" for the {nth}{} time", ordinal_suffix(nth)),
             };
             format!("{then}{}{nth}", happening(algorithm, &pattern))
         }
+    }
+}
+
+fn ordinal_suffix(number: u32) -> &'static str {
+    match (number % 100, number % 10) {
+        (11..=13, _) => "th",
+        (_, 1) => "st",
+        (_, 2) => "nd",
+        (_, 3) => "rd",
+        _ => "th",
     }
 }
 

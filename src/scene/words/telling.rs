@@ -210,11 +210,22 @@ fn network_sentence(recording: &Recording, event: u32) -> Option<String> {
         Fault::Partition { groups, one_way, in_transit } => {
             let (group, others) = split(groups.first()?);
             match in_transit {
-                _ if *one_way => format!("Nothing from {group} reaches {others} any more. The other way still works."),
+                CutPolicy::Wait if *one_way => {
+                    format!("Messages from {group} to {others} must wait. The other way still works.")
+                }
+                CutPolicy::Arrive if *one_way => {
+                    format!("Nothing new from {group} reaches {others}. The other way still works.")
+                }
+                CutPolicy::Lose if *one_way => {
+                    format!("Nothing from {group} reaches {others} any more. The other way still works.")
+                }
                 CutPolicy::Lose => {
                     format!("The network splits: nothing passes between {group} and {others} any more.")
                 }
-                _ => format!("The network splits: what {group} and {others} send each other must wait."),
+                CutPolicy::Arrive => {
+                    format!("The network splits {group} from {others}: only what is on its way still arrives.")
+                }
+                CutPolicy::Wait => format!("The network splits: what {group} and {others} send each other must wait."),
             }
         }
         Fault::Cut { from, to, both: true } => {
@@ -247,6 +258,8 @@ fn in_second_person(text: &str, row: &EventRow) -> String {
     let verbs = [("crashes", "crash"), ("is paused", "pause")];
     let yours = verbs.iter().find_map(|(does, you_do)| {
         let rest = text.strip_prefix(&format!("{process} {does}"))?;
+        // The process is no longer the subject, so a second verb needs its own.
+        let rest = rest.replacen(" and forgets", " and it forgets", 1);
         Some(format!("You {you_do} {process}{rest}"))
     });
     yours.unwrap_or_else(|| text.to_owned())

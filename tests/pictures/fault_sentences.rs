@@ -1,0 +1,47 @@
+//! Sentences about faults, done by hand or by a script.
+
+use orrery::catalog;
+use orrery::faults::{Fault, When};
+use orrery::links::CutPolicy;
+use orrery::model::ProcessId;
+use orrery::scene::words::{script, telling};
+use orrery::session::{ActMessage, Session};
+use orrery::sim::Action;
+
+const B: ProcessId = ProcessId(1);
+
+fn narrate(fault: Fault) -> String {
+    let mut session = Session::free_run(catalog::find("ricart-agrawala").unwrap());
+    session.update(ActMessage::Action(Action::Fault(fault)));
+    telling::narrate(session.recording(), session.playback.event)
+}
+
+#[test]
+fn it_is_the_crashed_process_that_forgets() {
+    assert_eq!(narrate(Fault::Crash { process: B }), "You crash B, and it forgets everything.");
+}
+
+#[test]
+fn messages_are_said_to_wait_only_where_they_do() {
+    for in_transit in [CutPolicy::Lose, CutPolicy::Arrive, CutPolicy::Wait] {
+        for one_way in [false, true] {
+            let text = narrate(Fault::Partition {
+                groups: vec![vec![B], vec![ProcessId(0), ProcessId(2)]],
+                one_way,
+                in_transit,
+            });
+            assert_eq!(text.contains("wait"), in_transit == CutPolicy::Wait, "{text}");
+        }
+    }
+}
+
+#[test]
+fn occurrences_have_english_ordinals() {
+    let session = Session::landing();
+    for nth in ["2nd", "3rd", "4th", "11th", "12th", "13th", "21st", "22nd", "23rd", "101st", "111th"] {
+        let pattern = format!(r#"{{"what": "sent", "count": {}}}"#, &nth[..nth.len() - 2]);
+        let text =
+            script::when(&**session.recording().algorithm(), When::Once(serde_json::from_str(&pattern).unwrap()));
+        assert!(text.ends_with(&format!("for the {nth} time")), "{text}");
+    }
+}
