@@ -122,7 +122,7 @@ legend! {
     Coordinates, "bar: coordinates", role(Stroke::new(Tone::Hue(Hue::Slate), 1.25));
     Retired, "bar: no longer takes part", role(Stroke::new(Tone::Ink2, 1.25).dash(Dash::Dots));
     Term, "band: a colour for each term or ballot", term_band();
-    Folded, "so many events, folded", folded();
+    Folded, "count of folded events", folded();
     Votes, "have, on its way, missing; up to the bar is a quorum", votes();
     TimerLeft, "time left on a timer", timer_left();
     Density, "the higher, the more events", density();
