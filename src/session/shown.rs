@@ -297,8 +297,6 @@ impl Shown {
 
     /// Clears the caches of the shown branch after it has changed.
     pub(super) fn clear_caches(&mut self) {
-        (self.caches.charts, self.caches.diagram, self.caches.global_states) = Default::default();
-        self.caches.comparison.take();
-        self.caches.evidence.clear();
+        self.caches = Caches::default();
     }
 }

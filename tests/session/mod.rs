@@ -24,3 +24,4 @@ mod shipped_questions;
 mod story;
 mod watched;
 mod writing;
+mod script_changes;
