@@ -5,6 +5,7 @@ use std::cell::OnceCell;
 use crate::catalog::{self, CatalogEntry};
 use crate::explore::{Concept, Finder, Glossary, SearchHit, chapters};
 use crate::lesson::shipped_goals;
+use crate::model::interned;
 use crate::session::explore::found::command_names;
 use crate::session::session::Session;
 use crate::session::{Panel, SessionMessage};
@@ -168,7 +169,7 @@ impl Session {
         let explore = &mut self.workspace.explore;
         explore.open();
         // The names are kept as long as the program, like all texts that are searched.
-        explore.moves = moves.into_iter().map(|(name, message)| (&*name.leak(), message)).collect();
+        explore.moves = moves.into_iter().map(|(name, message)| (interned(&name), message)).collect();
         explore.finder.take();
         self.view.panel = Panel::Search;
     }
