@@ -58,15 +58,17 @@ impl Shown {
             true => {
                 let state = recording.state_of(cut);
                 overlay.channels = messages_in_flight(&state).rev().map(|message| message.serial).collect();
-                ("Consistent; in the channels", overlay.channels.clone())
+                let verdict = if overlay.channels.is_empty() {
+                    "Consistent; the channels are empty"
+                } else {
+                    "Consistent; in the channels"
+                };
+                (verdict, overlay.channels.clone())
             }
         };
         let named: Vec<String> =
             serials.iter().take(MAX_NAMED_MESSAGES).map(|serial| self.message_name(*serial)).collect();
         overlay.sentence = match (named.is_empty(), serials.len().saturating_sub(MAX_NAMED_MESSAGES)) {
-            (true, _) if overlay.torn.is_empty() && verdict.contains(';') => {
-                "Consistent; the channels are empty".to_owned()
-            }
             (true, _) => verdict.to_owned(),
             (false, 0) => format!("{verdict}: {}", named.join(", ")),
             (false, more) => format!("{verdict}: {}, and {more} more", named.join(", ")),
