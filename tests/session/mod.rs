@@ -25,3 +25,4 @@ mod story;
 mod watched;
 mod writing;
 mod script_changes;
+mod stored_keys;

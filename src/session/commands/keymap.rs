@@ -56,8 +56,13 @@ impl Keymap {
     pub fn keys<'a>(&'a self, command: &'a Command) -> Vec<&'a str> {
         match self.custom.get(command.name) {
             Some(key) => vec![key.as_str()],
-            None => command.keys.to_vec(),
+            None => command.keys.iter().copied().filter(|key| !self.is_custom_key(key)).collect(),
         }
+    }
+
+    /// Whether some command has this key as its custom key.
+    fn is_custom_key(&self, key: &str) -> bool {
+        self.custom.values().any(|custom| without_implied_shift(custom) == without_implied_shift(key))
     }
 
     /// Whether the command has a custom key.
@@ -86,24 +91,22 @@ impl Keymap {
         found.map(|command| command.message.clone())
     }
 
-    /// Label of the current key of the command whose default key is `default_key`.
+    /// Label of the current key of the command whose default key is `default_key`. Empty if another command has taken it.
     pub fn key_label(&self, default_key: &str) -> String {
         let wanted = normalise_case(default_key);
         // Called for every quick action at every step, so skip the search when there are no custom keys.
         let command = || commands().into_iter().find(|command| command.keys.contains(&wanted.as_str()));
         let custom = self.has_own().then(command).flatten().and_then(|command| self.custom.get(command.name).cloned());
-        key_name(&custom.unwrap_or(wanted))
+        match custom {
+            None if self.is_custom_key(&wanted) => String::new(),
+            custom => key_name(&custom.unwrap_or(wanted)),
+        }
     }
 
     /// Reason why this command cannot have this key.
     fn refusal(&self, name: &str, key: &str) -> Option<String> {
-        let bare = key.strip_prefix("Shift+").unwrap_or(key);
-        let digit = bare.len() == 1 && bare.as_bytes()[0].is_ascii_digit() && bare != "0";
-        if digit {
-            return Some("The digits 1 to 9 choose from the next-up list.".to_owned());
-        }
-        if RESERVED_KEYS.contains(&bare) {
-            return Some(format!("{} means the same everywhere and cannot be given away.", key_name(bare)));
+        if let Some(why) = why_reserved(key) {
+            return Some(why);
         }
         let all = commands();
         let other = all.iter().find(|command| {
@@ -118,35 +121,26 @@ impl Keymap {
         self.custom.iter().map(|(name, key)| format!("{key}\t{name}\n")).collect()
     }
 
-    /// Reads what was written, perhaps by an older program: what does not fit is left out.
+    /// Reads what was written, perhaps by an older program: what does not fit is left out. A stored key wins over a
+    /// default key, which may have been free when the person chose it.
     pub fn read(text: &str) -> Keymap {
         let mut map = Keymap::default();
         let all = commands();
-        let mut wanted: Vec<(&'static str, String)> = Vec::new();
         for (key, name) in text.lines().filter_map(|line| line.split_once('\t')) {
             let name = former::current_name(name);
             let known = all.iter().find(|command| {
                 command.name == name && !matches!(command.message, SessionMessage::Panel(PanelMessage::Close))
             });
             let fits = !key.is_empty() && key.chars().count() <= MAX_KEY_CHARS && !key.chars().any(char::is_control);
-            if let (Some(command), true) = (known, fits) {
-                wanted.push((command.name, key.to_owned()));
+            if let Some(command) = known
+                && fits
+                && why_reserved(key).is_none()
+                && !map.is_custom_key(key)
+            {
+                map.custom.insert(command.name, key.to_owned());
             }
         }
-        // One binding may free the key that another needs, so refused bindings are retried until none is added.
-        loop {
-            let before = wanted.len();
-            for (name, key) in std::mem::take(&mut wanted) {
-                if map.refusal(name, &key).is_none() {
-                    map.custom.insert(name, key);
-                } else {
-                    wanted.push((name, key));
-                }
-            }
-            if wanted.is_empty() || wanted.len() == before {
-                return map;
-            }
-        }
+        map
     }
 }
 
@@ -221,6 +215,19 @@ impl Session {
             _ => true,
         }
     }
+}
+
+/// Reason why no command can have this key.
+fn why_reserved(key: &str) -> Option<String> {
+    let bare = key.strip_prefix("Shift+").unwrap_or(key);
+    let digit = bare.len() == 1 && bare.as_bytes()[0].is_ascii_digit() && bare != "0";
+    if digit {
+        return Some("The digits 1 to 9 choose from the next-up list.".to_owned());
+    }
+    if RESERVED_KEYS.contains(&bare) {
+        return Some(format!("{} means the same everywhere and cannot be given away.", key_name(bare)));
+    }
+    None
 }
 
 /// Key without Shift, if it is a character that needs Shift anyway, such as `?`.
@@ -349,7 +356,7 @@ mod tests {
         for nonsense in [
             "",
             "\t\t\t",
-            "g\tNext event",
+            "Tab\tNext event",
             "F9\tNo such command",
             "5\tNext event",
             "no tab",

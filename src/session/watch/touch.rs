@@ -109,7 +109,7 @@ impl Shown {
 
     /// Adds its key to a choice. `key` is the default one; the person's own takes its place.
     fn with_shortcut(&self, choice: TouchChoice, key: &str) -> TouchChoice {
-        TouchChoice { key: Some(self.view.keymap.key_label(key)), ..choice }
+        TouchChoice { key: Some(self.view.keymap.key_label(key)).filter(|label| !label.is_empty()), ..choice }
     }
 
     fn process_menu(&self, process: ProcessId) -> TouchView {
