@@ -26,3 +26,4 @@ mod watched;
 mod writing;
 mod script_changes;
 mod stored_keys;
+mod opening_lectures;

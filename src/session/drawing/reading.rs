@@ -2,6 +2,7 @@
 
 use crate::document::{Exercise, OpenedDocument, UNTITLED, open_inputs, open_native_input};
 use crate::history::{self, counted};
+use crate::lesson::{Lecture, LessonWork};
 use crate::program::is_program;
 use crate::recorded::{FieldNames, RecordInput, RecordedForm, Source, field_names};
 use crate::session::session::Session;
@@ -136,14 +137,25 @@ fn summary(form: RecordedForm, opened: &OpenedDocument) -> Vec<String> {
     lines
 }
 
+/// Whether a text is the link of a lecture or of work on a lesson, and not a log that mentions one.
+fn is_teaching_link(text: &str) -> bool {
+    !text.trim().contains([' ', '\n', '"']) && (Lecture::is_link(text) || LessonWork::is_link(text))
+}
+
 impl Session {
     pub(in crate::session) fn update_reading(&mut self, message: ReadMessage) {
         if let ReadMessage::Files(files) = &message
             && let [(_, text)] = files.as_slice()
-            && is_program(text)
         {
-            self.view.panel = Panel::None;
-            return self.open_text(text);
+            if is_program(text) {
+                self.view.panel = Panel::None;
+                return self.open_text(text);
+            }
+            // Lectures and work on a lesson are no runs, so there is nothing to preview.
+            if Lecture::is_file(text) || is_teaching_link(text) {
+                self.view.panel = Panel::None;
+                return self.begin_opening(text);
+            }
         }
         let panel = &mut self.workspace.reading;
         match message {

@@ -68,7 +68,7 @@ impl Session {
         stopped
     }
 
-    fn begin_opening(&mut self, text: &str) {
+    pub(in crate::session) fn begin_opening(&mut self, text: &str) {
         if LessonWork::is_link(text) {
             return self.open_submissions(text);
         }
