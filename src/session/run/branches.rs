@@ -333,11 +333,6 @@ impl Session {
         self.caches.comparison.take();
     }
 
-    /// Has the person changed something that can be undone?
-    pub fn can_undo(&self) -> bool {
-        !self.undo.undo.is_empty()
-    }
-
     /// Name of the last removal that can be undone: "crash A at 12 taken out".
     pub fn last_removed_fork(&self) -> Option<&str> {
         match self.undo.undo.last()? {

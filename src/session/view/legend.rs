@@ -38,9 +38,9 @@ impl Shown {
                 add_pins(&mut marks, row);
                 add_milestones(&mut marks, row);
                 match level {
-                    DetailLevel::Ticks => marks.insert(LegendMark::Tick),
+                    DetailLevel::Ticks => _ = marks.insert(LegendMark::Tick),
                     _ => add_details(&mut marks, row),
-                };
+                }
             }
         }
         let kinds = recording.algorithm().kinds();
@@ -199,7 +199,7 @@ fn add_milestones(marks: &mut Set<LegendMark>, row: &EventRow) {
 }
 
 /// Adds the marks that an event has where there is room for a glyph at each event.
-fn add_details(marks: &mut Set<LegendMark>, row: &EventRow) -> bool {
+fn add_details(marks: &mut Set<LegendMark>, row: &EventRow) {
     let ignored = row.has(flags::IGNORED);
     marks.extend(ignored.then_some(LegendMark::Ignored));
     marks.extend(row.has(flags::BUFFERED).then_some(LegendMark::Kept));
@@ -220,7 +220,6 @@ fn add_details(marks: &mut Set<LegendMark>, row: &EventRow) -> bool {
         Some(IndicationKind::Note) => Some(LegendMark::Changed),
         _ => None,
     });
-    true
 }
 
 /// Adds the marks for the fate of a message.

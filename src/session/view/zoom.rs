@@ -74,8 +74,6 @@ const MIN_STEP_PX: f32 = 16.0;
 const MIN_TOUCH_STEP_PX: f32 = 24.0;
 /// Least distance between steps in a run of many processes, px.
 const CROWDED_STEP_PX: f32 = 11.0 / 3.0;
-/// Greatest distance between steps when a run opens, px.
-const MAX_FIT_STEP_PX: f32 = MAX_STEP_PX;
 /// Zoom levels of keys and buttons, in pixels a step. Smaller levels halve the last.
 const ZOOM_LEVELS: [f32; 13] = [MAX_STEP_PX, 170.0, 120.0, 84.0, 60.0, 48.0, 34.0, 23.0, 16.0, 11.0, 8.0, 5.5, 4.0];
 
@@ -102,7 +100,7 @@ impl Shown {
     pub fn oriented_extent(&self, is_vertical: bool, input: &SceneInput<'_>, width: f32, height: f32) -> DiagramExtent {
         let axis_px = ((if is_vertical { height } else { width }) - 100.0 * input.scale).max(1.0);
         let end = input.time_scale().end();
-        let fit_step_px = (axis_px / (end + 2.0)).clamp(f32::MIN_POSITIVE, MAX_FIT_STEP_PX);
+        let fit_step_px = (axis_px / (end + 2.0)).clamp(f32::MIN_POSITIVE, MAX_STEP_PX);
         let min_step_px = self.min_step_px() * input.scale;
         let mut per_step = self.zoomed_step_px(fit_step_px, min_step_px);
         let geometry =
@@ -134,7 +132,7 @@ impl Shown {
     /// Distance between steps at the chosen zoom, px. At `fit_step_px` the whole run fits; at `min_step_px` marks can
     /// be told apart.
     pub(in crate::session) fn zoomed_step_px(&self, fit_step_px: f32, min_step_px: f32) -> f32 {
-        let fit_step_px = fit_step_px.clamp(f32::MIN_POSITIVE, MAX_FIT_STEP_PX);
+        let fit_step_px = fit_step_px.clamp(f32::MIN_POSITIVE, MAX_STEP_PX);
         match self.diagram.zoom {
             // Many processes share out the steps among them, so each has few, and marks can stand closer.
             Zoom::Usual if self.recording().plan().processes > 20 => fit_step_px.max(CROWDED_STEP_PX),
@@ -156,7 +154,7 @@ impl Shown {
             let (from, to) =
                 (input.time_scale().position_of_event(from as f32), input.time_scale().position_of_event(to as f32));
             let axis_px = ((if extent.view.vertical { height } else { width }) - 100.0 * scale).max(1.0);
-            let per_step = (axis_px / (to - from + 2.0)).clamp(f32::MIN_POSITIVE, MAX_FIT_STEP_PX);
+            let per_step = (axis_px / (to - from + 2.0)).clamp(f32::MIN_POSITIVE, MAX_STEP_PX);
             drop(input);
             (self.diagram.zoom, self.diagram.scroll) = (Zoom::At(per_step), Some(from));
             extent = self.diagram_extent(&self.scene_input(self.playback.event as f32, None, scale), width, height);
