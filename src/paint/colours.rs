@@ -48,11 +48,15 @@ impl Colours {
     }
 }
 
+/// The parts of a colour as themes write it: `#1A2B3C`.
+pub(super) fn parse_rgb(colour: &str) -> [u8; 3] {
+    [1, 3, 5].map(|at| colour.get(at..at + 2).and_then(|digits| u8::from_str_radix(digits, 16).ok()).unwrap_or(0))
+}
+
 /// Grey of the same luma as the colour.
 fn grey(colour: &str) -> String {
-    let channel =
-        |at: usize| colour.get(at..at + 2).and_then(|digits| u32::from_str_radix(digits, 16).ok()).unwrap_or(0);
-    let luma = (channel(1) * 299 + channel(3) * 587 + channel(5) * 114 + 500) / 1000;
+    let [red, green, blue] = parse_rgb(colour).map(u32::from);
+    let luma = (red * 299 + green * 587 + blue * 114 + 500) / 1000;
     format!("#{luma:02X}{luma:02X}{luma:02X}")
 }
 

@@ -4,6 +4,7 @@ use std::f32::consts::TAU;
 
 use super::HALO_WIDTH;
 use super::colours::Colours;
+use super::colours::parse_rgb;
 use super::letters::text_outline;
 use crate::scene::draw::display_list::{Anchor, DisplayList, DrawItem, Fill, Glyph, Hatch, ItemGroup, Stroke, Text};
 use crate::scene::draw::glyph::{EDGE_DASH, GLYPH_SIZE};
@@ -262,9 +263,4 @@ fn rounded_rect(rect: &Rect, radius: f32) -> Path {
     }
     segments.push(PathSegment::Close);
     Path(segments)
-}
-
-/// The parts of a colour as themes write it: `#1A2B3C`.
-fn parse_rgb(colour: &str) -> [u8; 3] {
-    [1, 3, 5].map(|at| colour.get(at..at + 2).and_then(|digits| u8::from_str_radix(digits, 16).ok()).unwrap_or(0))
 }

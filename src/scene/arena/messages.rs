@@ -395,7 +395,10 @@ impl<'a> MessageLabels<'a> {
     /// Queues a label for below, above or beside a token. `was` is the text before a forgery, if any.
     fn add_label(&mut self, (was, text): (String, String), at: Point, size: f32, priority: u8) {
         let font = self.font(priority);
-        let (w, h) = (self.input.measure.width(&text, font) + self.old_text_width(&was, font), font.size * 1.1);
+        let (w, h) = (
+            self.input.measure.width(&text, font) + self.input.old_text_width(&was, font, self.scale),
+            font.size * 1.1,
+        );
         let (over, beside) = (size + 3.0 * self.scale + h / 2.0, size + 4.0 * self.scale + w / 2.0);
         let shifts = [pt(0.0, over), pt(0.0, -over), pt(beside, 0.0), pt(-beside, 0.0)];
         self.placer.block(Rect::centred(at, 2.0 * size, 2.0 * size));
@@ -403,11 +406,6 @@ impl<'a> MessageLabels<'a> {
         let inside = |area: &Rect| area.x >= 0.0 && area.y >= 0.0 && area.right() <= x && area.bottom() <= y;
         let places = shifts.into_iter().map(|shift| Rect::centred(at + shift, w, h)).filter(inside).collect();
         self.pending.push((was, text, places, priority));
-    }
-
-    /// Width of the old text before the new one.
-    fn old_text_width(&self, was: &str, font: Font) -> f32 {
-        if was.is_empty() { 0.0 } else { self.input.measure.width(was, font) + 5.0 * self.scale }
     }
 
     /// Draws the labels, priority 0 first.

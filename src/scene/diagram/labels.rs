@@ -176,7 +176,7 @@ impl<'a> LabelLayout<'a> {
         by_row: bool,
     ) {
         let font = self.font(kind);
-        let width = self.input.measure.width(&text, font) + self.old_text_width(&was, font);
+        let width = self.input.measure.width(&text, font) + self.input.old_text_width(&was, font, self.input.scale);
         let gap = gap * self.input.scale;
         let Rect { x, y, w, h } = self.bounds;
         let mut candidates = Vec::new();
@@ -194,11 +194,6 @@ impl<'a> LabelLayout<'a> {
             }
         }
         self.pending.push(PendingLabel { kind, text, old_text: was, vector: None, candidates });
-    }
-
-    /// Width of the old text before the new one.
-    fn old_text_width(&self, was: &str, font: Font) -> f32 {
-        if was.is_empty() { 0.0 } else { self.input.measure.width(was, font) + 5.0 * self.input.scale }
     }
 
     /// Writes what there is room for.
@@ -221,7 +216,7 @@ impl<'a> LabelLayout<'a> {
                 let mut at = pt(area.x, area.centre().y + font.baseline_offset());
                 if !label.old_text.is_empty() {
                     list.text(Text::new(label.old_text.as_str(), at, font, Tone::Ink1).halo(Tone::Canvas).strike());
-                    at.x += self.old_text_width(&label.old_text, font);
+                    at.x += self.input.old_text_width(&label.old_text, font, self.input.scale);
                 }
                 list.text(Text::new(label.text.as_str(), at, font, tone).halo(Tone::Canvas));
             }

@@ -5,6 +5,7 @@ use super::layout::{DrawingLayout, LABEL_FONT, STAMP_FONT};
 use super::marks::EVENT_RADIUS;
 use crate::recorded::{RecordedRun, StampEntries, StampGrade};
 use crate::scene::draw::display_list::{DisplayList, Fill, HitShape, HitTarget, Stroke, Text};
+use crate::scene::draw::glyph::PROGRESS_AT_LOSS;
 use crate::scene::draw::path::{Point, Rect, pt};
 use crate::scene::draw::text::{Font, FontWeight, LabelPlacer, TextMeasure, fit};
 use crate::scene::draw::theme::{Hue, Tone};
@@ -173,7 +174,7 @@ impl<'a> DrawingLabels<'a> {
                 _ => {
                     from + pt(
                         0.6 * self.layout.step,
-                        message.to.map_or(0.0, |to| 0.62 * (self.layout.lane(to) - from.y)),
+                        message.to.map_or(0.0, |to| PROGRESS_AT_LOSS * (self.layout.lane(to) - from.y)),
                     )
                 }
             };

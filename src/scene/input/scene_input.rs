@@ -11,7 +11,7 @@ use super::time_scale::{TimeAxis, TimeScale};
 use super::timestamps::{TimestampCache, TimestampKind};
 use crate::model::{self, MessageId, ProcessId, ReplyVerdict, RoleStyle};
 use crate::scene::draw::display_list::HitTarget;
-use crate::scene::draw::text::TextMeasure;
+use crate::scene::draw::text::{Font, TextMeasure};
 use crate::scene::draw::theme::Hue;
 use crate::scene::symbols::arrow::{ArrowEmphasis, ArrowFamily, Verdict};
 use crate::scene::symbols::mark::MarkState;
@@ -137,6 +137,11 @@ impl<'a> SceneInput<'a> {
     /// Knowledge of the process whose lens is on; `None` if the whole run is shown.
     pub fn viewpoint(&self) -> Option<&Viewpoint> {
         self.eyes.as_deref()
+    }
+
+    /// Width that the old text of a label takes before the new one, px.
+    pub(in crate::scene) fn old_text_width(&self, text: &str, font: Font, scale: f32) -> f32 {
+        if text.is_empty() { 0.0 } else { self.measure.width(text, font) + 5.0 * scale }
     }
 
     /// Number of processes.

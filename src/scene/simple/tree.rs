@@ -41,9 +41,7 @@ pub fn draw(list: &mut DisplayList, shape_area: &mut ShapeArea<'_>, shape: &Tree
         draw_link(list, shape_area, link, &curve);
         curve.segments().for_each(|(from, to)| shape_area.labels.avoid(from, to));
     }
-    let acted = newest.map(|row| row.id.to);
-    let acted =
-        acted.or_else(|| shape_area.input.recording.row(shape_area.input.event).and_then(|row| row.at_process()));
+    let acted = newest.map(|row| row.id.to).or_else(|| shape_area.input.acting_process());
     shape_area.draw_discs(list, &discs, acted);
     let is_link = |a, b| shape.links.iter().any(|link| link.ends == (a, b) || link.ends == (b, a));
     shape_area.draw_in_flight(list, |from, to| curve(from, to).filter(|_| is_link(from, to)), None);

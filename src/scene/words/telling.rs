@@ -179,7 +179,8 @@ pub fn has_new_disk(recording: &Recording, event: u32) -> bool {
     matches!(recording.act(event), Some(Action::Fault(Fault::NewDisk { .. })))
 }
 
-fn has_stored(host: &Host) -> bool {
+/// Whether a process has anything on its disk.
+pub(crate) fn has_stored(host: &Host) -> bool {
     host.stable.is_some()
 }
 
