@@ -12,6 +12,7 @@ use crate::ui::app::{App, AppMessage};
 use crate::ui::browser::browser;
 use crate::ui::layout::header::emit;
 use crate::ui::panels::share;
+use crate::ui::widgets::fields::on_change;
 use crate::ui::widgets::icon::icon;
 
 pub fn lectures(session: &Session, dispatch: &Callback<SessionMessage>) -> Html {
@@ -122,13 +123,6 @@ fn step(view: &LectureView, index: u16, step: &LectureStep, is_own: bool, dispat
             </li>
         };
     }
-    let write = |field: LectureField| {
-        let dispatch = dispatch.clone();
-        Callback::from(move |event: Event| {
-            let text = browser::field_text(&event);
-            dispatch.emit(LectureMessage::SetField(field, text).into());
-        })
-    };
     let icon_button = |message: LectureMessage, label: String, sign: GlyphKind, disabled: bool| {
         html! { <button type="button" class="boxed" {disabled} aria-label={label.clone()} title={label} onclick={emit(dispatch, message)}>{ icon(sign) }</button> }
     };
@@ -145,7 +139,7 @@ fn step(view: &LectureView, index: u16, step: &LectureStep, is_own: bool, dispat
                     <input class="field" type="text" value={step.ask.clone()} onchange={on_field_change(dispatch, LectureField::StepQuestion(index))} /></label>
             }
             <label><span class="label">{ "Your note, which the room does not see" }</span>
-                <textarea class="field" rows="2" value={step.note.clone()} onchange={write(LectureField::Note(index))} /></label>
+                <textarea class="field" rows="2" value={step.note.clone()} onchange={on_field_change(dispatch, LectureField::Note(index))} /></label>
             <label class="lecture-minutes"><span class="label">{ "Minutes" }</span>
                 <input class="field" type="number" min="0" max="600" value={step.minutes.to_string()} onchange={on_field_change(dispatch, LectureField::Minutes(index))} /></label>
         </li>
@@ -157,11 +151,7 @@ fn count_with_noun(number: usize, thing: &str) -> String {
 }
 
 fn on_field_change(dispatch: &Callback<SessionMessage>, field: LectureField) -> Callback<Event> {
-    let dispatch = dispatch.clone();
-    Callback::from(move |event: Event| {
-        let text = browser::field_text(&event);
-        dispatch.emit(LectureMessage::SetField(field, text).into());
-    })
+    on_change(dispatch, move |text| LectureMessage::SetField(field, text))
 }
 
 fn copy_link_button(link: &Scope<App>, address: String) -> Html {

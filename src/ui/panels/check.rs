@@ -9,25 +9,9 @@ use crate::session::{
     CheckJob, CheckMessage, CheckProgress, CoverageReply, MAY_WAIT, PropertyReply, Session, SessionMessage, Shown,
     budget_words,
 };
-use crate::ui::browser::browser;
 use crate::ui::layout::header::text_button;
+use crate::ui::widgets::fields::on_change;
 use crate::ui::widgets::icon::coloured_icon;
-
-fn on_text_change(dispatch: &Callback<SessionMessage>, message: fn(String) -> CheckMessage) -> Callback<Event> {
-    let dispatch = dispatch.clone();
-    Callback::from(move |event: Event| {
-        let text = browser::field_text(&event);
-        dispatch.emit(SessionMessage::Check(message(text)));
-    })
-}
-
-fn on_select(dispatch: &Callback<SessionMessage>, message: impl Fn(&str) -> CheckMessage + 'static) -> Callback<Event> {
-    let dispatch = dispatch.clone();
-    Callback::from(move |event: Event| {
-        let value = browser::field_text(&event);
-        dispatch.emit(SessionMessage::Check(message(&value)));
-    })
-}
 
 fn select_field(
     name: &str,
@@ -86,9 +70,9 @@ pub fn panel(session: &Session, dispatch: &Callback<SessionMessage>) -> Html {
         <div class="search sweep">
             <p class="hint">{ "Tries every order in which messages, timers, requests and faults can come, and looks for a shortest run that violates a property. Your changes up to there are kept." }</p>
             <div class="search-ask">
-                { select_field("Property", &property, Some("panel-field"), on_select(dispatch, |value| CheckMessage::Property(value.parse().ok())), properties) }
-                { select_field("Where", here, None, on_select(dispatch, |value| CheckMessage::Here(value == "here")), from) }
-                { select_field("Order of events", pace, None, on_select(dispatch, |value| CheckMessage::Pace(match value {
+                { select_field("Property", &property, Some("panel-field"), on_change(dispatch, |value| CheckMessage::Property(value.parse().ok())), properties) }
+                { select_field("Where", here, None, on_change(dispatch, |value| CheckMessage::Here(value == "here")), from) }
+                { select_field("Order of events", pace, None, on_change(dispatch, |value| CheckMessage::Pace(match value.as_str() {
                     "free" => Some(SchedulingMode::Free),
                     "clock" => Some(SchedulingMode::Clock),
                     _ => None,
@@ -97,11 +81,11 @@ pub fn panel(session: &Session, dispatch: &Callback<SessionMessage>) -> Html {
                     <input class="field" value={checks.budget.clone()} placeholder="as much as the script asks for and breaks"
                         title={format!("For example crashes=1,timers=2. There are {}; a number or the word any. What is not named does not happen.", budget_words())}
                         aria-invalid={invalid(&budget_error)} aria-describedby={invalid(&budget_error).map(|_| "wrong-budget")}
-                        onchange={on_text_change(dispatch, CheckMessage::Budget)} />
+                        onchange={on_change(dispatch, CheckMessage::Budget)} />
                 </label>
                 if checks.symmetry || symmetry.is_ok() {
                     { select_field("Processes that are treated alike", if checks.symmetry { "once" } else { "each" }, None,
-                        on_select(dispatch, |value| CheckMessage::Symmetry(value == "once")), vec![
+                        on_change(dispatch, |value| CheckMessage::Symmetry(value == "once")), vec![
                             ("each".to_owned(), "every state counts".to_owned()),
                             ("once".to_owned(), format!("states that differ only by renaming {} count once",
                                 symmetry.map_or("processes".to_owned(), |symmetry| symmetry.names().join(", ")))),
@@ -110,7 +94,7 @@ pub fn panel(session: &Session, dispatch: &Callback<SessionMessage>) -> Html {
                 <label>{ "States at most, for each property" }
                     <input class="field" type="number" min="1000" max="5000000" value={checks.states.clone()}
                         aria-invalid={invalid(&states_error)} aria-describedby={invalid(&states_error).map(|_| "wrong-states")}
-                        onchange={on_text_change(dispatch, CheckMessage::States)} />
+                        onchange={on_change(dispatch, CheckMessage::States)} />
                 </label>
                 if running {
                     { text_button(dispatch, SessionMessage::Check(CheckMessage::Cancel), "boxed", html! { "Stop" }) }

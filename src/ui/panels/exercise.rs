@@ -9,8 +9,8 @@ use crate::scene::draw::glyph::GlyphKind;
 use crate::session::{
     AnswerDraftView, Claim, DraftField, DraftView, ExerciseMessage, MAX_DRAFT_ANSWERS, SessionMessage, Shown,
 };
-use crate::ui::browser::browser;
 use crate::ui::layout::header::{emit, text_button};
+use crate::ui::widgets::fields::on_change;
 use crate::ui::widgets::icon::icon;
 
 /// Id of the `<datalist>` with the words that processes report in this run.
@@ -18,7 +18,7 @@ const SUGGESTIONS_ID: &str = "said-here";
 
 pub fn panel(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
     let step = session.playback.event;
-    let write = |message: fn(String) -> ExerciseMessage| on_text_change(dispatch, message);
+    let write = |message: fn(String) -> ExerciseMessage| on_change(dispatch, message);
     let density = session.exercise().density;
     let densities = [
         (None, "the simple view if something is asked"),
@@ -75,7 +75,7 @@ fn questions(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
 }
 
 fn question_form(session: &Shown, draft: &DraftView, dispatch: &Callback<SessionMessage>) -> Html {
-    let write = |field: DraftField| on_text_change(dispatch, move |text| ExerciseMessage::Write(field, text));
+    let write = |field: DraftField| on_change(dispatch, move |text| ExerciseMessage::Write(field, text));
     html! {
         <fieldset>
             <legend>{ format!("A question after step {}", draft.draft.stop) }</legend>
@@ -104,14 +104,8 @@ fn answer_form(
     dispatch: &Callback<SessionMessage>,
 ) -> Html {
     let number = answer_index + 1;
-    let write = |field: DraftField| on_text_change(dispatch, move |text| ExerciseMessage::Write(field, text));
-    let on_select = {
-        let dispatch = dispatch.clone();
-        Callback::from(move |event: Event| {
-            let value = browser::field_text(&event);
-            dispatch.emit(ExerciseMessage::Write(DraftField::Claim(answer_index), value).into());
-        })
-    };
+    let write = |field: DraftField| on_change(dispatch, move |text| ExerciseMessage::Write(field, text));
+    let on_select = on_change(dispatch, move |value| ExerciseMessage::Write(DraftField::Claim(answer_index), value));
     html! {
         <div class={classes!("answer-form", answer.is_right.then_some("is-right"))} role="group" aria-label={format!("Answer {number}")}>
             { text_field(&format!("Answer {number}"), &answer.draft.text, write(DraftField::Answer(answer_index)), None) }
@@ -144,15 +138,4 @@ fn text_field(label: &str, value: &str, onchange: Callback<Event>, suggestions: 
             <input class="field" type="text" value={value.to_owned()} {onchange} list={suggestions.map(|_| SUGGESTIONS_ID)} placeholder={example} autocomplete="off" />
         </label>
     }
-}
-
-fn on_text_change(
-    dispatch: &Callback<SessionMessage>,
-    message: impl Fn(String) -> ExerciseMessage + 'static,
-) -> Callback<Event> {
-    let dispatch = dispatch.clone();
-    Callback::from(move |event: Event| {
-        let text = browser::field_text(&event);
-        dispatch.emit(message(text).into());
-    })
 }

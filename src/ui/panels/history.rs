@@ -22,6 +22,7 @@ use crate::ui::app::SharedSession;
 use crate::ui::browser::browser;
 use crate::ui::canvas::scrolled::ScrolledCanvas;
 use crate::ui::layout::header::{emit, text_button};
+use crate::ui::widgets::fields::on_change;
 use crate::ui::widgets::icon::coloured_icon;
 
 /// Distance from which a press is a drag, px.
@@ -85,11 +86,7 @@ fn select_field(
 
 /// The field for what the object of a file holds at first, if that can be chosen.
 fn initial_value_field(current: Option<String>, dispatch: &Callback<SessionMessage>) -> Html {
-    let dispatch = dispatch.clone();
-    let onchange = Callback::from(move |event: Event| {
-        let text = browser::field_text(&event);
-        dispatch.emit(SessionMessage::History(HistoryMessage::Initial(text)));
-    });
+    let onchange = on_change(dispatch, HistoryMessage::Initial);
     html! {
         if let Some(current) = current {
             <label>{ "Value at first" }<input class="field mono" size="8" value={current} placeholder="as usual" {onchange} /></label>

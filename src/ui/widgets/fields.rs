@@ -8,6 +8,14 @@ use crate::ui::browser::browser;
 use crate::ui::layout::header::emit;
 use crate::ui::layout::side::action_button;
 
+/// Change handler that sends the message made of the field's text.
+pub fn on_change<M: Into<SessionMessage>>(
+    dispatch: &Callback<SessionMessage>,
+    message: impl Fn(String) -> M + 'static,
+) -> Callback<Event> {
+    dispatch.reform(move |event: Event| message(browser::field_text(&event)).into())
+}
+
 /// A group that folds, with `inside` under its fields.
 pub fn group(view: &GroupView, dispatch: &Callback<SessionMessage>, open: bool, inside: Html) -> Html {
     html! {
