@@ -1,6 +1,7 @@
 //! Knowledge of one process about the others, in words.
 
 use super::sentence;
+use crate::history::counted;
 use crate::model::{ProcessId, Time};
 use crate::sim::World;
 use crate::trace::Viewpoint;
@@ -15,7 +16,7 @@ pub const HEARSAY_OPACITY: f32 = 0.62;
 pub fn last_heard_sentence(viewpoint: &Viewpoint, other: ProcessId) -> String {
     let process = viewpoint.process;
     let Some(heard) = viewpoint.last_heard(other) else { return format!("{process} has heard nothing of {other}.") };
-    let count = if heard.events == 1 { "1 event".to_owned() } else { format!("{} events", heard.events) };
+    let count = counted(heard.events as usize, "event", "events");
     match heard.ago {
         Some(0) => format!("{process} knows of {count} of {other}, just now."),
         Some(ago) => format!("{process} knows of {count} of {other}, since {} by its own clock.", Time(ago)),

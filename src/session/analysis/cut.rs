@@ -1,6 +1,7 @@
 //! A cut of the run: where it passes each process, and how it is judged.
 
 use crate::causality::{Frontier, ProcessEvent};
+use crate::history::counted;
 use crate::model::ProcessId;
 use crate::scene::input::causal_overlay::CutOverlay;
 use crate::scene::input::scene_input::Selection;
@@ -91,10 +92,7 @@ impl Shown {
         let row = |serial: &u32| -> Option<&MessageRow> { recording.message(*serial) };
         let sentence = match overlay.torn.first().and_then(row) {
             None => {
-                let messages = match overlay.channels.len() {
-                    1 => "1 message is".to_owned(),
-                    count => format!("{count} messages are"),
-                };
+                let messages = counted(overlay.channels.len(), "message is", "messages are");
                 format!("Consistent: the run could have been in this global state. {messages} in the channels.")
             }
             Some(row) => format!(

@@ -80,10 +80,10 @@ impl ReadingPanel {
             && may_be_history
             && let Ok(history) = history::read(first.source.text, None)
         {
-            let operations = history.operations.len();
+            let operations = counted(history.operations.len(), "operation", "operations");
             self.is_history = true;
             self.preview = Some(Ok(vec![
-                format!("A client history with {operations} operations, as Jepsen writes it."),
+                format!("A client history with {operations}, as Jepsen writes it."),
                 "It opens under “Client history”, which says whether an order of the operations explains the answers."
                     .to_owned(),
             ]));

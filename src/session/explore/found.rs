@@ -2,6 +2,7 @@
 
 use crate::catalog;
 use crate::explore::{self, CommandNames, SearchHit, SearchTarget};
+use crate::history::counted;
 use crate::lesson;
 use crate::question::QuestionRef;
 use crate::session::commands::former::other_names;
@@ -137,7 +138,7 @@ impl Session {
                 let runs = self.workspace.explore.scenarios_failing(name);
                 let mut algorithms: Vec<&str> = runs.iter().map(|(entry, _)| entry.card.name).collect();
                 algorithms.dedup();
-                let runs = if runs.len() == 1 { "1 run does".to_owned() } else { format!("{} runs do", runs.len()) };
+                let runs = counted(runs.len(), "run does", "runs do");
                 format!("{runs} not keep it: {}", algorithms.join(", "))
             }
             SearchTarget::Algorithm(_) | SearchTarget::Concept(_) => found.about.to_owned(),
