@@ -22,6 +22,7 @@ pub fn draw_names(list: &mut DisplayList, input: &SceneInput<'_>, options: &Opti
     for (index, &(process, across)) in layout.lanes().iter().enumerate() {
         let breadth = layout.lane_pitch.min(44.0);
         let lane = layout.span(0.0, layout.playhead(), across, breadth);
+        #[expect(deprecated, reason = "other programs may set it")]
         let role = options.roles.get(&process).map_or(String::new(), |role| format!(", {role}"));
         let label = format!("process {process}{role}");
         list.hit(HitShape::Rect(lane), HitTarget::Lane(process.0), label.clone());

@@ -29,6 +29,8 @@ pub struct Options {
     /// happened.
     pub notes: Map<u32, String>,
     /// What a screen reader hears after the name of a process, instead of its role.
+    #[doc(hidden)]
+    #[deprecated(note = "a lane is named by its process")]
     pub roles: Map<ProcessId, String>,
     /// The event at which a question is asked. It stays on the paper when the run goes on.
     pub question: Option<u32>,
@@ -54,6 +56,8 @@ pub struct Options {
     pub chosen: Option<HitTarget>,
     pub cuts: Vec<Cut>,
     /// Scroll offset of the events along time, px.
+    #[doc(hidden)]
+    #[deprecated(note = "the paper scrolls by itself; `scroll_lag` animates it")]
     pub shift: f32,
     /// Fraction of the scroll animation for the newest event that remains: 1 at its start, 0 at rest.
     pub scroll_lag: f32,
@@ -99,7 +103,7 @@ impl PartialEq for NowPanelRenderer {
 
 impl std::fmt::Debug for NowPanelRenderer {
     fn fmt(&self, out: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        out.write_str("Drawer")
+        out.write_str("NowPanelRenderer")
     }
 }
 

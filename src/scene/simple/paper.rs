@@ -89,10 +89,10 @@ pub fn columns(
                 (columns, steps.max(1.0) * if sends { SENDER_RESTING_GAP } else { RESTING_GAP })
             }
         };
+        #[expect(deprecated, reason = "other programs may set it")]
+        let shift = options.shift;
         let newest = columns.last().map_or(0.0, |newest| newest.position);
-        columns
-            .iter_mut()
-            .for_each(|column| column.position = playhead - (gap + newest - column.position) + options.shift);
+        columns.iter_mut().for_each(|column| column.position = playhead - (gap + newest - column.position) + shift);
         columns
     };
     let mut columns = resting(&events);
