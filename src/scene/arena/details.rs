@@ -15,13 +15,21 @@ pub use crate::former::items::arena_details::*;
 
 /// Contents of the details of a process.
 pub struct DetailRows<'a> {
-    /// Summary of its state.
+    /// Read it by [`DetailRows::summary`].
+    #[doc(hidden)]
     pub portrait: &'a ProcessSummary,
     pub process: ProcessId,
     /// Rows of dots that messages in flight will fill, each with the sender of the message.
     pub coming: Set<(u8, ProcessId)>,
     /// Entries of its log that the newest step has taken out.
     pub erased: Vec<LogCell>,
+}
+
+impl<'a> DetailRows<'a> {
+    /// Summary of its state.
+    pub fn summary(&self) -> &'a ProcessSummary {
+        self.portrait
+    }
 }
 
 /// Draws the rows that fit, with a limit on the number of notes, and returns the area that they take.
@@ -32,7 +40,7 @@ pub fn details(
     anchor: DetailAnchor,
     max_notes: usize,
 ) -> Rect {
-    let (s, summary) = (input.scale, rows.portrait);
+    let (s, summary) = (input.scale, rows.summary());
     let max_notes = max_notes.min(summary.notes.len());
     let cells_height = if summary.cells.is_empty() { 0.0 } else { 25.0 };
     let vector_height = if summary.vector.is_empty() { 0.0 } else { VECTOR_HEIGHT };
@@ -86,7 +94,7 @@ fn draw_log_cells(
     y: f32,
     s: f32,
 ) -> f32 {
-    let (summary, held) = (rows.portrait, rows.portrait.cells.len());
+    let (summary, held) = (rows.summary(), rows.summary().cells.len());
     let all: Vec<&LogCell> = summary.cells.iter().chain(&rows.erased).collect();
     let font = Font::SECONDARY.mono().scaled(s);
     let gap = 3.0 * s;
@@ -175,7 +183,7 @@ fn draw_vector(
     y: f32,
     s: f32,
 ) -> f32 {
-    let counts = &rows.portrait.vector;
+    let counts = &rows.summary().vector;
     let font = Font::MARK.mono().scaled(s);
     let widest = counts.iter().map(|count| input.measure.width(&count.number.to_string(), font)).fold(0.0, f32::max);
     let column_width = (widest + 4.0 * s).max(15.0 * s);

@@ -30,7 +30,8 @@ pub struct ChartSample {
     pub flying: [u32; 5],
     /// Leaders, each with the term, ballot or view since which it leads.
     pub leaders: Vec<(ProcessId, u32)>,
-    /// For each process what the algorithm measures; nothing of one that is down.
+    /// Read it by [`ChartSample::chart_values`].
+    #[doc(hidden)]
     pub measures: Vec<Option<Vec<u32>>>,
 }
 
@@ -48,6 +49,11 @@ pub const FAMILY_FILLS: [(&str, Option<Fill>, Fill); 5] = [
 ];
 
 impl ChartSample {
+    /// For each process what the algorithm measures; nothing of one that is down.
+    pub fn chart_values(&self) -> &[Option<Vec<u32>>] {
+        &self.measures
+    }
+
     /// Sample of a world. With a `viewpoint`, what its process cannot know is left out.
     pub fn of(recording: &Recording, world: &World, event: u32, viewpoint: Option<&Viewpoint>) -> ChartSample {
         let algorithm = world.algorithm();
@@ -65,19 +71,19 @@ impl ChartSample {
             flying[family as usize] += 1;
         }
         let mut leaders = Vec::new();
-        let mut measures = Vec::new();
+        let mut chart_values = Vec::new();
         for (process, host) in ProcessId::all(world.plan().processes).zip(world.hosts()) {
             let heard_of = viewpoint.is_none_or(|viewpoint| !viewpoint.never_heard_of(process));
             let Some(state) = host.state.as_ref().filter(|_| heard_of) else {
-                measures.push(None);
+                chart_values.push(None);
                 continue;
             };
             if algorithm.role(&**state).style == RoleStyle::Leader {
                 leaders.push((process, algorithm.badge(&**state).map_or(0, |badge| badge.number)));
             }
-            measures.push(Some(algorithm.chart_values(&**state)));
+            chart_values.push(Some(algorithm.chart_values(&**state)));
         }
-        ChartSample { event, flying, leaders, measures }
+        ChartSample { event, flying, leaders, measures: chart_values }
     }
 }
 

@@ -306,7 +306,7 @@ impl Chart<'_> {
                 let stroke = stroke(process);
                 let mut line: Vec<Point> = Vec::new();
                 for (start, end, sample) in self.sample_spans(process) {
-                    match &sample.measures[process.index()] {
+                    match &sample.chart_values()[process.index()] {
                         Some(values) => {
                             let up = self.height(values[measure], max_value, process);
                             line.extend([self.point(offset, start, up), self.point(offset, end, up)]);
@@ -330,7 +330,8 @@ impl Chart<'_> {
     }
 
     fn max_value(&self, measure: usize) -> u32 {
-        let max_value = |sample: &ChartSample| sample.measures.iter().flatten().map(|values| values[measure]).max();
+        let max_value =
+            |sample: &ChartSample| sample.chart_values().iter().flatten().map(|values| values[measure]).max();
         self.samples.iter().filter_map(max_value).max().unwrap_or(0).max(1)
     }
 
@@ -464,7 +465,7 @@ impl Chart<'_> {
         for process in self.charted_processes() {
             let spans = self.sample_spans(process);
             let Some((_, end, sample)) = spans.last() else { continue };
-            let Some(values) = &sample.measures[process.index()] else { continue };
+            let Some(values) = &sample.chart_values()[process.index()] else { continue };
             let (end, value) = (end.min(self.geometry.far_edge()), values[measure]);
             match ends.iter_mut().find(|(at, other, _)| *other == value && (at - end).abs() < 30.0 * s) {
                 Some((at, _, names)) => {

@@ -24,7 +24,7 @@ const OPACITY: f32 = 0.42;
 
 /// Draws the abandoned future, if there is one, under the shown run.
 pub fn draw_abandoned(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInput<'_>) {
-    let Some(abandoned) = &input.ghost else { return };
+    let Some(abandoned) = input.abandoned_future() else { return };
     list.faded(OPACITY, |list| {
         draw_other_run(list, geometry, abandoned, &input.time_scale().over(abandoned.recording), f32::INFINITY)
     });

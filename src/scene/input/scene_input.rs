@@ -77,7 +77,8 @@ pub struct SceneInput<'a> {
     pub eyes: Option<Rc<Viewpoint>>,
     /// In a comparison of forks: their last shared event, and for each later one whether the other fork has it too.
     pub tied: Option<(u32, Rc<Vec<bool>>)>,
-    /// Abandoned future: the events that an action in the past has replaced.
+    /// Read it by [`SceneInput::abandoned_future`].
+    #[doc(hidden)]
     pub ghost: Option<AbandonedFuture<'a>>,
 }
 
@@ -137,6 +138,11 @@ impl<'a> SceneInput<'a> {
     /// Knowledge of the process whose lens is on; `None` if the whole run is shown.
     pub fn viewpoint(&self) -> Option<&Viewpoint> {
         self.eyes.as_deref()
+    }
+
+    /// Abandoned future: the events that an action in the past has replaced.
+    pub fn abandoned_future(&self) -> Option<&AbandonedFuture<'a>> {
+        self.ghost.as_ref()
     }
 
     /// Width that the old text of a label takes before the new one, px.

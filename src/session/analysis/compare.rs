@@ -31,8 +31,20 @@ const MAX_COMPARED_PER_FRAME: u32 = 2_000;
 pub struct ComparisonState {
     /// The branch that is set beside this one.
     pub compare: Option<ComparisonSetup>,
-    /// The branch that was left by the last act, until it is dismissed.
+    /// Read it by [`ComparisonState::abandoned_branch`].
+    #[doc(hidden)]
     pub ghost: Option<usize>,
+}
+
+impl ComparisonState {
+    /// The branch that was left by the last act, until it is dismissed.
+    pub fn abandoned_branch(&self) -> Option<usize> {
+        self.ghost
+    }
+
+    pub(in crate::session) fn abandoned_branch_mut(&mut self) -> &mut Option<usize> {
+        &mut self.ghost
+    }
 }
 
 /// The fork that is set beside the one that is looked at, and how.
@@ -184,8 +196,8 @@ impl Shown {
 
     /// Abandoned future, as the diagram shows it.
     pub(in crate::session) fn abandoned_future(&self) -> Option<AbandonedFuture<'_>> {
-        let branch = self.run.branches.list().get(self.comparison.ghost?)?;
-        let cached = self.comparison_with(self.comparison.ghost?);
+        let branch = self.run.branches.list().get(self.comparison.abandoned_branch()?)?;
+        let cached = self.comparison_with(self.comparison.abandoned_branch()?);
         let (base, events) = (cached.comparison.base, cached.unmatched_events.clone());
         Some(AbandonedFuture { recording: &branch.recording, name: &branch.name, base, events })
     }
@@ -353,7 +365,7 @@ impl Shown {
 
     /// Sentence about an event of the compared fork, or of the abandoned future.
     pub(in crate::session) fn other_run_sentence(&self, event: u32) -> String {
-        let other = self.comparison.compare.map(|compare| compare.other).or(self.comparison.ghost);
+        let other = self.comparison.compare.map(|compare| compare.other).or(self.comparison.abandoned_branch());
         let Some(branch) = other.and_then(|other| self.run.branches.list().get(other)) else { return String::new() };
         let text = sentence::event(&branch.recording, event);
         match self.comparison.compare {
@@ -390,7 +402,8 @@ impl Session {
             (CompareMessage::Toggle, None) => {
                 let parent = self.run.branches.get(self.run.branch).parent.map(|(parent, _)| parent);
                 let newest = (0..self.run.branches.list().len()).rev().find(|other| *other != self.run.branch);
-                match self.comparison.ghost.or(parent).or(newest).filter(|other| *other != self.run.branch) {
+                match self.comparison.abandoned_branch().or(parent).or(newest).filter(|other| *other != self.run.branch)
+                {
                     Some(other) => self.begin_comparison(other),
                     None => self.refuse(
                         "There is only one run. Change something in it, and there are two to compare.".to_owned(),
@@ -415,8 +428,8 @@ impl Session {
             (CompareMessage::Overlay, Some(compare)) => compare.overlaid = !compare.overlaid,
             (CompareMessage::Ghost, _) => self.toggle_ghost(),
             (CompareMessage::Other(event), None) => {
-                if let Some(ghost) = self.comparison.ghost {
-                    self.switch_branch(ghost);
+                if let Some(abandoned) = self.comparison.abandoned_branch() {
+                    self.switch_branch(abandoned);
                     self.seek(event);
                 }
             }
@@ -470,19 +483,20 @@ impl Session {
     }
 
     fn toggle_ghost(&mut self) {
-        if self.comparison.ghost.take().is_some() {
+        if self.comparison.abandoned_branch_mut().take().is_some() {
             return;
         }
-        self.comparison.ghost = self.other_future();
-        if self.comparison.ghost.is_none() {
+        *self.comparison.abandoned_branch_mut() = self.other_future();
+        if self.comparison.abandoned_branch().is_none() {
             self.refuse("There is no other future to show: nothing was changed.".to_owned());
         }
     }
 
     /// After every message: keeps the compared fork different from the shown one, and records it equally far.
     pub(in crate::session) fn follow_branch_change(&mut self, before: usize) {
-        if self.run.branch != before && self.comparison.ghost == Some(self.run.branch) {
-            self.comparison.ghost = Some(before).filter(|before| *before < self.run.branches.list().len());
+        if self.run.branch != before && self.comparison.abandoned_branch() == Some(self.run.branch) {
+            *self.comparison.abandoned_branch_mut() =
+                Some(before).filter(|before| *before < self.run.branches.list().len());
         }
         let (branch, branches) = (self.run.branch, self.run.branches.list().len());
         let Some(compare) = &mut self.comparison.compare else { return };
@@ -505,7 +519,7 @@ impl Session {
     }
 
     pub(in crate::session) fn show_abandoned_future(&mut self, abandoned: usize) {
-        self.comparison.ghost = Some(abandoned);
+        *self.comparison.abandoned_branch_mut() = Some(abandoned);
         self.notify(format!(
             "{PAST_CHANGED_NOTICE} The old future is still there, dotted (Shift G hides it). Ctrl Z undoes the change."
         ));

@@ -30,7 +30,10 @@ fn nothing_can_be_compared_before_there_is_a_fork() {
     send(&mut session, CompareMessage::With(7));
     assert!(session.comparison.compare.is_none());
     send(&mut session, CompareMessage::Ghost);
-    assert!(session.comparison.ghost.is_none() && session.feedback.notice.as_ref().is_some_and(|notice| notice.bad));
+    assert!(
+        session.comparison.abandoned_branch().is_none()
+            && session.feedback.notice.as_ref().is_some_and(|notice| notice.bad)
+    );
     for message in [CompareMessage::Swap, CompareMessage::Explain, CompareMessage::Other(3)] {
         send(&mut session, message);
     }
@@ -46,7 +49,10 @@ fn the_ghost_shows_only_what_no_longer_happens_and_is_the_way_back() {
     let ghost_events = ghost.events.to_vec();
     assert!(session.sentence_of(HitTarget::Other(ghost_events[0])).starts_with("As it was in “main”, step "));
     send(&mut session, CompareMessage::Other(ghost_events[0]));
-    assert_eq!((session.run.branch, session.playback.event, session.comparison.ghost), (0, ghost_events[0], Some(1)));
+    assert_eq!(
+        (session.run.branch, session.playback.event, session.comparison.abandoned_branch()),
+        (0, ghost_events[0], Some(1))
+    );
     send(&mut session, CompareMessage::Ghost);
     assert!(session.abandoned_future().is_none());
     send(&mut session, CompareMessage::Ghost);

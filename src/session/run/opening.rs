@@ -129,7 +129,7 @@ impl Session {
         next.run.title = document.title.clone();
         next.run.shipped = document.origin.as_deref().and_then(|id| entry.scenario(id));
         next.record_futures();
-        next.comparison.ghost = next.other_future();
+        *next.comparison.abandoned_branch_mut() = next.other_future();
         let is_first_program = self.recording().plan().program.is_none() && next.recording().plan().program.is_some();
         self.open_run(next);
         // Opening one of the person's saved programs sets this again afterwards.

@@ -56,7 +56,8 @@ pub struct NewEntryForm {
 /// Entry of the script, at one end of a track.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ScriptEntryView {
-    /// Index of the entry in the script.
+    /// Read it by [`ScriptEntryView::index`].
+    #[doc(hidden)]
     pub cue: u32,
     /// "crash B at 120 ms".
     pub sentence: String,
@@ -66,6 +67,13 @@ pub struct ScriptEntryView {
     pub event: Option<u32>,
     /// Due time, for entries with a time.
     pub at: Option<Time>,
+}
+
+impl ScriptEntryView {
+    /// Index of the entry in the script.
+    pub fn index(&self) -> u32 {
+        self.cue
+    }
 }
 
 /// Row: a fault, and what puts it right again.

@@ -95,7 +95,7 @@ impl Shown {
                 None if self.lens.viewpoint().is_some_and(|viewpoint| viewpoint.never_heard_of(process)) => None,
                 None => Some(format!("{process} down")),
             };
-            let values = ProcessId::all(world.plan().processes).zip(&sample.measures).filter_map(value).collect();
+            let values = ProcessId::all(world.plan().processes).zip(sample.chart_values()).filter_map(value).collect();
             rows.push(ChartRow { name: (*name).to_owned(), values });
         }
         rows

@@ -85,7 +85,7 @@ impl Shown {
             marks.extend(overlay.pair.is_some().then_some(LegendMark::Pinned));
             marks.extend(overlay.cut.as_ref().filter(|cut| !cut.torn.is_empty()).map(|_| LegendMark::Torn));
         }
-        marks.extend(self.comparison.ghost.is_some().then_some(LegendMark::Ghost));
+        marks.extend(self.comparison.abandoned_branch().is_some().then_some(LegendMark::Ghost));
         marks.extend(self.lens.process.is_some().then_some(LegendMark::Unknown));
         marks.extend(self.view.looks.quiet.then_some(LegendMark::Folded));
         if self.comparison.compare.is_some() {

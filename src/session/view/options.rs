@@ -222,8 +222,13 @@ impl Shown {
         };
         views.push(OptionGroupView { name: "Theme", options: Theme::ALL.map(theme).into() });
         if self.run.branches.list().len() > 1 {
-            let ghost = SessionMessage::Compare(CompareMessage::Ghost);
-            views.push(toggle_group("Replaced future", ["hidden", "dotted"], self.comparison.ghost.is_some(), ghost));
+            let toggle_abandoned = SessionMessage::Compare(CompareMessage::Ghost);
+            views.push(toggle_group(
+                "Replaced future",
+                ["hidden", "dotted"],
+                self.comparison.abandoned_branch().is_some(),
+                toggle_abandoned,
+            ));
         }
         if self.recording().plan().processes <= 9 {
             views.push(self.lenses());

@@ -89,7 +89,7 @@ fn row(session: &Shown, dispatch: &Callback<SessionMessage>, track: &FaultTrackV
 /// An end with a time can be moved; one that waits for something cannot.
 fn slider(dispatch: &Callback<SessionMessage>, entry: &ScriptEntryView, last: u32) -> Html {
     let (Some(_), Some(event)) = (entry.at, entry.event) else { return html! {} };
-    let (dispatch, entry_index) = (dispatch.clone(), entry.cue);
+    let (dispatch, entry_index) = (dispatch.clone(), entry.index());
     let onchange = Callback::from(move |event: Event| {
         if let Some(event) = browser::field_number(&event) {
             dispatch.emit(SessionMessage::Script(ScriptMessage::Move { cue: entry_index, event }));
@@ -105,7 +105,7 @@ fn remove_button(dispatch: &Callback<SessionMessage>, entry: &ScriptEntryView) -
     let label = format!("Remove: {}", entry.sentence);
     html! {
         <button type="button" class="verb" aria-label={label.clone()} title={label}
-            onclick={emit(dispatch, ScriptMessage::Remove { cue: entry.cue })}>{ icon(GlyphKind::IconClose) }</button>
+            onclick={emit(dispatch, ScriptMessage::Remove { cue: entry.index() })}>{ icon(GlyphKind::IconClose) }</button>
     }
 }
 
