@@ -277,8 +277,8 @@ export function where(page) {
 }
 
 /** The properties as a person reads them. */
-export function lamps(page) {
-  return page.$$eval(".lamps li", (lamps) => lamps.map((lamp) => `${lamp.className}: ${lamp.textContent}`));
+export function propertyStatuses(page) {
+  return page.$$eval(".property-list li", (items) => items.map((status) => `${status.className}: ${status.textContent}`));
 }
 
 /** The sentences of the events in this range. */

@@ -83,7 +83,7 @@ test("the lens is turned by a key and by the pointer, and steps along the proces
   assert.equal(await page.getAttribute('.lens button[aria-pressed="true"]', "aria-pressed"), "true");
   assert.equal(await page.textContent('.lens button[aria-pressed="true"]'), "A");
   assert.match(await page.textContent(".say"), /As A sees it/);
-  assert.match(await page.textContent(".lamps"), /A alone cannot judge/);
+  assert.match(await page.textContent(".property-list"), /A alone cannot judge/);
   assert.match(await page.textContent(".tray"), /A message may arrive/);
   for (let step = 0; step < 3; step += 1) {
     await press(page, "ArrowRight");

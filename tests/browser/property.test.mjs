@@ -9,7 +9,7 @@ before(async () => (site = await start()));
 after(() => site?.close());
 
 const opened = (page) => page.getByRole("region", { name: "Property" });
-const lamp = (page, name) => page.locator(".lamps").getByRole("button", { name });
+const propertyButton = (page, name) => page.locator(".property-list").getByRole("button", { name });
 
 test("a violated property opens into its events, and the rule that was off is switched on", async () => {
   for (const options of [{}, { theme: "dark", height: 657 }, { width: 390, height: 844 }]) {
@@ -17,7 +17,7 @@ test("a violated property opens into its events, and the rule that was off is sw
     await orrery(page, "load", { algorithm: "raft", scenario: "vote-forgotten" });
     await orrery(page, "seek", 1_000);
     await painted(page);
-    await lamp(page, /^Election safety/).click();
+    await propertyButton(page, /^Election safety/).click();
     await painted(page);
     const events = await opened(page).locator("li button").allInnerTexts();
     assert.ok(events.length > 2 && events.length < 8, events.join("\n"));

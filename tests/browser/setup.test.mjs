@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { axe, lamps, notice, open, orrery, painted, press, ready, sentences, start, where } from "./harness.mjs";
+import { axe, propertyStatuses, notice, open, orrery, painted, press, ready, sentences, start, where } from "./harness.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -80,7 +80,7 @@ test("a rule that is switched off is named, and what it protects can break", asy
   const { page, context, faults } = await open(site);
   await orrery(page, "load", { algorithm: "raft", scenario: "half-majority" });
   await press(page, "End");
-  assert.match((await lamps(page)).join(), /violated/);
+  assert.match((await propertyStatuses(page)).join(), /violated/);
   assert.match(await page.locator(".head").textContent(), /rule off/);
   await press(page, "s");
   const rules = page.getByRole("dialog").getByRole("checkbox");
@@ -92,7 +92,7 @@ test("a rule that is switched off is named, and what it protects can break", asy
   await press(page, "Space");
   assert.deepEqual((await plan(page)).variants ?? [], []);
   await press(page, "Escape", "End");
-  assert.doesNotMatch((await lamps(page)).join(), /violated/);
+  assert.doesNotMatch((await propertyStatuses(page)).join(), /violated/);
   assert.doesNotMatch(await page.locator(".head").textContent(), /rule off/);
   assert.deepEqual(await faults(), []);
   await context.close();

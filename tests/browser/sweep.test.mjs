@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { axe, lamps, notice, open, orrery, overflow, painted, press, start } from "./harness.mjs";
+import { axe, propertyStatuses, notice, open, orrery, overflow, painted, press, start } from "./harness.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -50,7 +50,7 @@ test("200 seeds run in workers, and a click opens one of the runs", async () => 
   assert.equal(String(plan.seed), seed);
   await orrery(page, "record", 60);
   assert.equal((await orrery(page, "summary")).sent, Number(messages));
-  const leads = async () => (await lamps(page)).some((lamp) => /A leader exists: reached/.test(lamp));
+  const leads = async () => (await propertyStatuses(page)).some((status) => /A leader exists: reached/.test(status));
   assert.ok(!(await leads()), "it opens at the election, when nobody follows yet");
   await press(page, ...Array(10).fill("ArrowRight"));
   assert.ok(await leads(), "and a majority follows soon");
@@ -75,7 +75,7 @@ test("a violation is told by shape and word, and its run opens where it happened
   await first.getByRole("button").click();
   await dialog.waitFor({ state: "detached" });
   await press(page, "End");
-  assert.match(await page.locator(".lamps").textContent(), /violated/);
+  assert.match(await page.locator(".property-list").textContent(), /violated/);
   assert.deepEqual(await faults(), []);
   await context.close();
 });

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { lamps, marks, open, orrery, painted, press, sentences, start, where } from "./harness.mjs";
+import { propertyStatuses, marks, open, orrery, painted, press, sentences, start, where } from "./harness.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -20,7 +20,7 @@ async function seen(page) {
     return {
       event: orrery.event(),
       state: JSON.stringify(orrery.state()),
-      lamps: document.querySelector(".lamps").textContent,
+      propertyStatuses: document.querySelector(".property-list").textContent,
       next: JSON.stringify(orrery.enabled()),
       pictures: await Promise.all(views),
     };
@@ -173,15 +173,15 @@ test("a click on an event goes there; a click on a message or a process looks in
   await context.close();
 });
 
-test("lamps say when a promise was broken and lead to that event", async () => {
+test("properties say when they were violated and lead to that event", async () => {
   const { page, context, faults } = await open(site);
   await orrery(page, "load", { algorithm: "raft", scenario: "half-majority" });
   await press(page, "End");
-  const broken = page.locator(".lamps .is-violated button").first();
-  assert.match((await lamps(page)).join(), /violated/);
+  const broken = page.locator(".property-list .is-violated button").first();
+  assert.match((await propertyStatuses(page)).join(), /violated/);
   const { violations } = await orrery(page, "summary");
   await press(page, "Home");
-  assert.doesNotMatch((await lamps(page)).join(), /violated/, "the start knows the future");
+  assert.doesNotMatch((await propertyStatuses(page)).join(), /violated/, "the start knows the future");
   await press(page, "End");
   await broken.click();
   await painted(page);

@@ -98,9 +98,9 @@ pub fn theme_button(session: &Shown, dispatch: &Callback<SessionMessage>) -> Htm
 /// Row with the status of each property, and the buttons of the checker and of histories.
 pub fn properties_row(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
     html! {
-        <div key={session.run.opened} class="lamps-row">
+        <div key={session.run.opened} class="property-row">
             // The row may be wider than the screen; whoever has no pointer scrolls it with the arrow keys.
-            <ul class="lamps" aria-label="Properties" tabindex="0">
+            <ul class="property-list" aria-label="Properties" tabindex="0">
                 for (index, view) in session.property_views().iter().enumerate() { { property_status(session, index as u8, view, dispatch) } }
                 if let Some(process) = session.lens.process { { lens::no_verdict_note(process) } }
             </ul>
@@ -138,7 +138,7 @@ fn property_status(session: &Shown, index: u8, view: &PropertyView, dispatch: &C
         first.make_ascii_uppercase();
     }
     let title = format!("{} {}", view.promise, view.sentence);
-    let class = classes!("lamp", format!("is-{word}"));
+    let class = classes!("property-status", format!("is-{word}"));
     let inside = html! { <>{ status_icon(view.state) }<span>{ name }</span><span class="unseen">{ format!(": {word}. {}", view.sentence) }</span></> };
     let open = session.causality.explained == Some(index);
     html! {

@@ -47,7 +47,7 @@ pub fn knowledge_summary(session: &Shown, process: ProcessId) -> Html {
 
 /// Note in place of the properties, which one process cannot judge.
 pub fn no_verdict_note(process: ProcessId) -> Html {
-    html! { <li class="lamp is-open">{ format!("Whether the properties hold, {process} alone cannot judge.") }</li> }
+    html! { <li class="property-status is-open">{ format!("Whether the properties hold, {process} alone cannot judge.") }</li> }
 }
 
 /// Notice in place of a panel that tells more than the process knows.
