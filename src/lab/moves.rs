@@ -15,7 +15,7 @@ pub enum MoveKind {
     /// Selects the n-th operation.
     Select = b's',
     /// Moves the selected operation to the free position nearest to time n.
-    MoveBar = b'x',
+    MoveOperation = b'x',
     /// Moves the call of the selected operation.
     MoveCall = b'f',
     /// Moves the answer of the selected operation.
@@ -56,7 +56,7 @@ impl MoveKind {
             Next,
             Puzzle,
             Select,
-            MoveBar,
+            MoveOperation,
             MoveCall,
             MoveAnswer,
             SetValue,
@@ -85,7 +85,7 @@ impl MoveKind {
         matches!(
             self,
             MoveKind::Select
-                | MoveKind::MoveBar
+                | MoveKind::MoveOperation
                 | MoveKind::MoveCall
                 | MoveKind::MoveAnswer
                 | MoveKind::Model

@@ -3,7 +3,7 @@
 use orrery::history::{self, SequentialSpec};
 use orrery::lab::certain::{INITIAL_VALUES, Round};
 use orrery::lab::partition::{ClientResult, StoreSettings};
-use orrery::lab::read::{Bar, Model, import};
+use orrery::lab::read::{ClientOperation, Model, import};
 use orrery::lab::{Badges, ButtonAction, Lab, LabKind, LabTexts, Move, Screen, Shape, TOO_LATE_BADGE};
 use orrery::links::process_random_below;
 use orrery::model::ProcessId;
@@ -59,9 +59,16 @@ fn each_puzzle_begins_unsolved_and_has_its_solution() {
 
 #[test]
 fn a_reason_has_no_operation_to_spare() {
-    let bar = |client, writes, value, call| Bar { client, writes, value, call, answer: Some(call + 5) };
-    let bars = [bar(0, true, 1, 0), bar(1, false, 1, 10), bar(0, true, 2, 20), bar(1, false, 1, 30)];
-    assert_eq!(Model::Linearizable.minimal_violation(&bars), [bars[0], bars[2], bars[3]]);
+    let operation = |client, writes, value, called_at| ClientOperation {
+        client,
+        writes,
+        value,
+        called_at,
+        answered_at: Some(called_at + 5),
+    };
+    let operations =
+        [operation(0, true, 1, 0), operation(1, false, 1, 10), operation(0, true, 2, 20), operation(1, false, 1, 30)];
+    assert_eq!(Model::Linearizable.minimal_violation(&operations), [operations[0], operations[2], operations[3]]);
 }
 
 #[test]
@@ -77,7 +84,13 @@ fn a_small_recorded_history_opens_with_its_verdict() {
 fn the_register_gives_the_eight_outcomes_and_a_majority_goes_on() {
     let results = |store: StoreSettings| -> Vec<_> {
         let outcome = store.run();
-        outcome.bars.iter().map(|bar| (outcome.result(bar), bar.value, bar.answer.map(|at| at - bar.call))).collect()
+        outcome
+            .operations
+            .iter()
+            .map(|operation| {
+                (outcome.result(operation), operation.value, operation.answered_at.map(|at| at - operation.called_at))
+            })
+            .collect()
     };
     let (stored, right) =
         (|ms| (ClientResult::Stored, 1, Some(ms)), |value, ms| (ClientResult::Fresh, value, Some(ms)));
@@ -91,7 +104,7 @@ fn the_register_gives_the_eight_outcomes_and_a_majority_goes_on() {
     assert_eq!(results(StoreSettings { copies: 3, policy: 3, ..CUT }), [stored(86), right(1, 86), waits(0)]);
     assert_eq!(results(StoreSettings { latency_ms: 0, is_cut: false, ..CUT }), [stored(6), right(1, 6)]);
     for way in 0..4 {
-        let ben = |ann_writes| StoreSettings { policy: way, ann_writes, ..CUT }.run().bars.pop();
+        let ben = |ann_writes| StoreSettings { policy: way, ann_writes, ..CUT }.run().operations.pop();
         assert_eq!(ben(true), ben(false), "B cannot tell whether Ann has written");
     }
 }

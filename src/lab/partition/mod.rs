@@ -61,11 +61,11 @@ impl PartitionLab {
         let Stage::LastQuestion(Some(given)) = self.stage else { return false };
         let outcome = PartitionLab::three_copies().run();
         let served = outcome
-            .bars
+            .operations
             .iter()
-            .filter(|bar| matches!(outcome.result(bar), ClientResult::Stored | ClientResult::Fresh))
+            .filter(|operation| matches!(outcome.result(operation), ClientResult::Stored | ClientResult::Fresh))
             .count();
-        given == usize::from(served < outcome.bars.len()) + usize::from(served == 0)
+        given == usize::from(served < outcome.operations.len()) + usize::from(served == 0)
     }
 }
 

@@ -2,7 +2,7 @@
 
 use super::store::{CLIENT_DELAY_MS, ClientResult, Outcome, READ_AT_MS, StoreSettings};
 use crate::lab::figure::{lerp, rounded_rect};
-use crate::lab::read::{Bar, OPEN_READ_LABEL};
+use crate::lab::read::{ClientOperation, OPEN_READ_LABEL};
 use crate::lab::{Figure, LabTexts};
 
 /// Index of WRITE among the register's kinds of messages; those of a read come before it, its acknowledgement after it.
@@ -10,14 +10,26 @@ const WRITE_KIND: usize = 2;
 
 impl Outcome {
     /// CSS class and text for the result of a client's operation.
-    pub(super) fn result_label(&self, texts: &LabTexts, key: &str, bar: &Bar) -> (&'static str, String) {
-        let class = match self.result(bar) {
+    pub(super) fn result_label(
+        &self,
+        texts: &LabTexts,
+        key: &str,
+        operation: &ClientOperation,
+    ) -> (&'static str, String) {
+        let class = match self.result(operation) {
             ClientResult::Stored | ClientResult::Fresh => "l-yes",
             ClientResult::Stale => "l-no",
             ClientResult::Waits => "l-waits",
         };
-        let took = bar.answer.map_or(0, |answer| answer - bar.call);
-        (class, texts.fill(key, self.result(bar) as usize, &[&texts.nth("client", bar.client), &bar.value, &took]))
+        let took = operation.answered_at.map_or(0, |answered_at| answered_at - operation.called_at);
+        (
+            class,
+            texts.fill(
+                key,
+                self.result(operation) as usize,
+                &[&texts.nth("client", operation.client), &operation.value, &took],
+            ),
+        )
     }
 }
 
@@ -81,19 +93,22 @@ pub fn draw_run(texts: &LabTexts, figure: &mut Figure, store: StoreSettings, out
             }
         }
     }
-    for bar in &outcome.bars {
-        let (client, server, is_hidden) = (y(3 * bar.client), y(1 + bar.client), hides_answer && !bar.writes);
-        let (answer, inward) = (bar.answer.filter(|_| !is_hidden), if bar.writes { 9.0 } else { -9.0 });
-        let (from, to) = (x(bar.call), answer.map_or(now_x, x));
+    for operation in &outcome.operations {
+        let (client, server, is_hidden) =
+            (y(3 * operation.client), y(1 + operation.client), hides_answer && !operation.writes);
+        let (answered_at, inward) =
+            (operation.answered_at.filter(|_| !is_hidden), if operation.writes { 9.0 } else { -9.0 });
+        let (from, to) = (x(operation.called_at), answered_at.map_or(now_x, x));
         figure.draw_path("l-bar l-lit", rounded_rect(((from + to) / 2.0, client), (to - from, 18.0), 3.0));
-        let kind = if answer.is_some() || bar.writes { usize::from(bar.writes) } else { OPEN_READ_LABEL };
-        figure.draw_text("l-mid", (from + 10.0, client - 2.4 * inward), &texts.fill("does", kind, &[&bar.value]));
-        figure.draw_arrow("l-ink", (from, client + inward), (x(bar.call + CLIENT_DELAY_MS), server), 2.0);
-        if let Some(answer) = answer {
-            figure.draw_arrow("l-ink", (x(answer - CLIENT_DELAY_MS), server), (to, client + inward), 2.0);
+        let kind =
+            if answered_at.is_some() || operation.writes { usize::from(operation.writes) } else { OPEN_READ_LABEL };
+        figure.draw_text("l-mid", (from + 10.0, client - 2.4 * inward), &texts.fill("does", kind, &[&operation.value]));
+        figure.draw_arrow("l-ink", (from, client + inward), (x(operation.called_at + CLIENT_DELAY_MS), server), 2.0);
+        if let Some(answered_at) = answered_at {
+            figure.draw_arrow("l-ink", (x(answered_at - CLIENT_DELAY_MS), server), (to, client + inward), 2.0);
         }
         if !is_hidden && !is_narrow {
-            let (class, label) = outcome.result_label(texts, "fate", bar);
+            let (class, label) = outcome.result_label(texts, "fate", operation);
             figure.draw_text(class, (now_x + 22.0, client), &label);
         }
     }
@@ -114,7 +129,7 @@ pub fn draw_three_copies(texts: &LabTexts, figure: &mut Figure, outcome: Option<
         figure.draw_lane(texts.nth("client", index), y(index), x);
         figure.draw_token("l-token", (x, y(index)), true, texts.nth("server", index));
         if let Some((class, label)) =
-            outcome.and_then(|outcome| Some(outcome.result_label(texts, "fate", outcome.bars.get(index)?)))
+            outcome.and_then(|outcome| Some(outcome.result_label(texts, "fate", outcome.operations.get(index)?)))
         {
             figure.draw_text(class, (x + 26.0, y(index)), &label);
         }

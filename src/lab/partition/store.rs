@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use super::{A_ASKS, B_ASKS};
 use crate::catalog;
-use crate::lab::read::{Bar, Model};
+use crate::lab::read::{ClientOperation, Model};
 use crate::links::{DelayDistribution, Network};
 use crate::sim::prelude::{Action, Fault, MILLISECOND, Plan, ProcessId, Time, When};
 use crate::sim::{ClientResponse, Effect};
@@ -46,7 +46,7 @@ pub struct ServerMessage {
 #[derive(Default)]
 pub struct Outcome {
     /// Operation of each client that has one.
-    pub bars: Vec<Bar>,
+    pub operations: Vec<ClientOperation>,
     pub messages: Vec<ServerMessage>,
     pub is_linearizable: bool,
 }
@@ -62,10 +62,10 @@ pub enum ClientResult {
 
 impl Outcome {
     /// How the client of an operation fared.
-    pub fn result(&self, bar: &Bar) -> ClientResult {
-        match bar.answer {
+    pub fn result(&self, operation: &ClientOperation) -> ClientResult {
+        match operation.answered_at {
             None => ClientResult::Waits,
-            Some(_) if bar.writes => ClientResult::Stored,
+            Some(_) if operation.writes => ClientResult::Stored,
             Some(_) if self.is_linearizable => ClientResult::Fresh,
             Some(_) => ClientResult::Stale,
         }
@@ -89,30 +89,37 @@ impl StoreSettings {
             plan = plan
                 .then(When::At(Time::ZERO), Action::Fault(Fault::Isolate { group: vec![ProcessId(self.copies - 1)] }));
         }
-        let mut bars = Vec::new();
+        let mut operations = Vec::new();
         for client in u16::from(!self.ann_writes)..self.copies {
-            let (writes, call) = if client == 0 { (true, 0) } else { (false, READ_AT_MS) };
-            bars.push(Bar { client: client.into(), writes, value: writes.into(), call, answer: None });
+            let (writes, called_at) = if client == 0 { (true, 0) } else { (false, READ_AT_MS) };
+            operations.push(ClientOperation {
+                client: client.into(),
+                writes,
+                value: writes.into(),
+                called_at,
+                answered_at: None,
+            });
             let request = Action::Request { process: ProcessId(client), offer: writes.into(), argument: writes.into() };
-            plan = plan.then(When::At(Time(micros(call + CLIENT_DELAY_MS))), request);
+            plan = plan.then(When::At(Time(micros(called_at + CLIENT_DELAY_MS))), request);
         }
         let mut run = Recording::new(entry.algorithm(&plan), Rc::new(plan), Vec::new());
         run.record_to(MAX_EVENTS);
-        observe(&run, bars)
+        observe(&run, operations)
     }
 }
 
 /// Finds the answers and the messages in a run.
-fn observe(run: &Recording, mut bars: Vec<Bar>) -> Outcome {
+fn observe(run: &Recording, mut operations: Vec<ClientOperation>) -> Outcome {
     let ms = |time: Time| (time.0 / MILLISECOND) as usize;
     for (event, row) in run.rows(run.first(), run.last()).filter(|(_, row)| row.mark.is_some()) {
         for entry in run.replayed(event).step.effects.list.iter() {
             if let Effect::Indicate { indication, .. } = &entry.effect
                 && let Some(ClientResponse::Ends(value)) = run.algorithm().answer(&**indication)
-                && let Some(bar) = bars.iter_mut().find(|bar| bar.client == usize::from(row.process.0))
+                && let Some(operation) =
+                    operations.iter_mut().find(|operation| operation.client == usize::from(row.process.0))
             {
-                bar.answer = Some(ms(row.at) + CLIENT_DELAY_MS);
-                bar.value = value.map_or(bar.value, |value| value as usize);
+                operation.answered_at = Some(ms(row.at) + CLIENT_DELAY_MS);
+                operation.value = value.map_or(operation.value, |value| value as usize);
             }
         }
     }
@@ -125,5 +132,5 @@ fn observe(run: &Recording, mut bars: Vec<Bar>) -> Outcome {
             kind: message.kind.into(),
         })
     });
-    Outcome { is_linearizable: Model::Linearizable.allows(&bars), messages: messages.collect(), bars }
+    Outcome { is_linearizable: Model::Linearizable.allows(&operations), messages: messages.collect(), operations }
 }

@@ -5,7 +5,12 @@ use super::{A_ASKS, B_ASKS, MAX_LATENCY_MS, POLICY_COUNT, PartitionLab, Stage, p
 use crate::lab::{Button, ButtonGroup, LabTexts, MoveKind, Screen, Slider};
 
 fn results_text(texts: &LabTexts, outcome: &Outcome) -> String {
-    outcome.bars.iter().map(|bar| outcome.result_label(texts, "cell", bar).1).collect::<Vec<_>>().join(". ")
+    outcome
+        .operations
+        .iter()
+        .map(|operation| outcome.result_label(texts, "cell", operation).1)
+        .collect::<Vec<_>>()
+        .join(". ")
 }
 
 impl PartitionLab {
@@ -17,9 +22,14 @@ impl PartitionLab {
 
     pub(super) fn show_result(&self, texts: &LabTexts, screen: &mut Screen) {
         let (store, outcome) = (self.store, self.store.run());
-        let Some(bens_read) = outcome.bars.last() else { return };
+        let Some(bens_read) = outcome.operations.last() else { return };
         picture::draw_run(texts, &mut screen.figure, store, &outcome, false);
-        let waiting: usize = outcome.bars.iter().filter(|bar| bar.answer.is_none()).map(|bar| 2 - bar.client).sum();
+        let waiting: usize = outcome
+            .operations
+            .iter()
+            .filter(|operation| operation.answered_at.is_none())
+            .map(|operation| 2 - operation.client)
+            .sum();
         screen.sentence = match self.stage {
             Stage::ClaimedTooEarly => texts.fill("untried", self.tried_policies.count_ones() as usize - 1, &[]),
             Stage::Claimed => texts.fill("claimed", usize::from(store.ann_writes), &[]),
@@ -29,7 +39,7 @@ impl PartitionLab {
         };
         screen.context_line = match self.stage {
             Stage::Answered(guess) => {
-                let right = bens_read.answer.map_or(2, |_| bens_read.value);
+                let right = bens_read.answered_at.map_or(2, |_| bens_read.value);
                 texts.fill("said", usize::from(guess == right), &[&texts.nth("guess", guess).to_lowercase()])
             }
             _ => texts.fill("network", usize::from(store.is_cut), &[]),
@@ -84,7 +94,8 @@ impl PartitionLab {
                 });
             }
             let outcome = StoreSettings { policy: policy_bits, ann_writes: true, ..self.store }.run();
-            cell.notes = outcome.bars.iter().map(|bar| outcome.result_label(texts, "cell", bar)).collect();
+            cell.notes =
+                outcome.operations.iter().map(|operation| outcome.result_label(texts, "cell", operation)).collect();
             cell
         };
         screen.side_groups.push(ButtonGroup::new("ways", texts.get("ways"), (0..POLICY_COUNT).map(cell).collect()));

@@ -1,13 +1,13 @@
 //! Recorded histories as moves, so that an address holds them like any other.
 
-use super::{Bar, END_TIME, MAX_BARS, MAX_CLIENTS, MAX_VALUE};
+use super::{ClientOperation, END_TIME, MAX_CLIENTS, MAX_OPERATIONS, MAX_VALUE};
 use crate::history::{Datum, History, OperationKind, OperationOutcome, SequentialSpec};
 use crate::lab::{Lab, LabKind, MoveKind};
 
 /// The laboratory with this history, if it is a small one of reads and writes of one register. The initial value becomes 0.
 pub fn import(history: &History, object: SequentialSpec) -> Option<Lab> {
     let is_register = matches!(object, SequentialSpec::Register | SequentialSpec::CasRegister);
-    let first = history.operations.first().filter(|_| is_register && history.operations.len() <= MAX_BARS)?;
+    let first = history.operations.first().filter(|_| is_register && history.operations.len() <= MAX_OPERATIONS)?;
     let time = |event: u32| 2 + event as usize * (END_TIME - 4) / history.events.max(1) as usize;
     let mut moves = Vec::new();
     for operation in &history.operations {
@@ -32,8 +32,14 @@ pub fn import(history: &History, object: SequentialSpec) -> Option<Lab> {
     Lab::replay(LabKind::Read, moves)
 }
 
-/// The bar in the number of a move: client and kind, then two digits each for value, call and answer.
-pub(super) fn unpack(number: usize) -> Bar {
-    let (who, answer) = (number / 1_000_000, Some(number % 100).filter(|answer| *answer > 0));
-    Bar { client: who / 2, writes: who % 2 == 1, value: number / 10_000 % 100, call: number / 100 % 100, answer }
+/// The operation in the number of a move: client and kind, then two digits each for value, call and answer.
+pub(super) fn unpack(number: usize) -> ClientOperation {
+    let (who, answered_at) = (number / 1_000_000, Some(number % 100).filter(|answer| *answer > 0));
+    ClientOperation {
+        client: who / 2,
+        writes: who % 2 == 1,
+        value: number / 10_000 % 100,
+        called_at: number / 100 % 100,
+        answered_at,
+    }
 }

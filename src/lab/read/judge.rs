@@ -5,24 +5,24 @@ use crate::history::{
     OperationOutcome, SequentialSpec, SessionGuarantees, check,
 };
 
-/// Operation, as a bar from its call to its answer.
+/// Read or write of a client. Figures draw it as a bar from its call to its answer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Bar {
+pub struct ClientOperation {
     pub client: usize,
     pub writes: bool,
     pub value: usize,
-    pub call: usize,
+    pub called_at: usize,
     /// `None`: it is never answered.
-    pub answer: Option<usize>,
+    pub answered_at: Option<usize>,
 }
 
-impl Bar {
+impl ClientOperation {
     /// Whether it was answered when the other one was called.
-    pub(super) fn precedes(&self, other: &Bar) -> bool {
-        self.answer.is_some_and(|answer| answer <= other.call)
+    pub(super) fn precedes(&self, other: &ClientOperation) -> bool {
+        self.answered_at.is_some_and(|answered_at| answered_at <= other.called_at)
     }
 
-    pub(super) fn overlaps(&self, other: &Bar) -> bool {
+    pub(super) fn overlaps(&self, other: &ClientOperation) -> bool {
         !self.precedes(other) && !other.precedes(self)
     }
 }
@@ -47,69 +47,78 @@ impl Model {
         [Model::Strict, Model::Linearizable, Model::Sequential, Model::Causal, Model::Session, Model::Eventual];
 
     /// Orders that explain the history: one for all, one for each client, or none where none is needed. `None`: it is forbidden.
-    pub fn explain(self, bars: &[Bar]) -> Option<Vec<ClientView>> {
+    pub fn explain(self, operations: &[ClientOperation]) -> Option<Vec<ClientView>> {
         match self {
             Model::Strict => {
                 let (mut held, mut order) = (0, Vec::new());
-                for (index, bar, _) in events(bars).into_iter().filter(|(.., is_call)| *is_call) {
-                    held = (bar.writes || bar.value == held).then_some(bar.value)?;
+                for (index, operation, _) in events(operations).into_iter().filter(|(.., is_call)| *is_call) {
+                    held = (operation.writes || operation.value == held).then_some(operation.value)?;
                     order.push(index);
                 }
                 Some(vec![ClientView { client: None, order }])
             }
-            Model::Linearizable => find_orders(bars, ConsistencyModel::Linearizable),
+            Model::Linearizable => find_orders(operations, ConsistencyModel::Linearizable),
             // An order runs back in time only if it has to.
-            Model::Sequential => {
-                Model::Linearizable.explain(bars).or_else(|| find_orders(bars, ConsistencyModel::Sequential))
+            Model::Sequential => Model::Linearizable
+                .explain(operations)
+                .or_else(|| find_orders(operations, ConsistencyModel::Sequential)),
+            Model::Causal => find_orders(operations, ConsistencyModel::Session(SessionGuarantees::CAUSAL)),
+            Model::Session => find_orders(operations, ConsistencyModel::Session(SessionGuarantees::PRAM)),
+            Model::Eventual => {
+                operations.iter().all(|operation| is_written(operations, operation.value)).then(Vec::new)
             }
-            Model::Causal => find_orders(bars, ConsistencyModel::Session(SessionGuarantees::CAUSAL)),
-            Model::Session => find_orders(bars, ConsistencyModel::Session(SessionGuarantees::PRAM)),
-            Model::Eventual => bars.iter().all(|bar| is_written(bars, bar.value)).then(Vec::new),
         }
     }
 
     /// Whether it allows the history.
-    pub fn allows(self, bars: &[Bar]) -> bool {
-        self.explain(bars).is_some()
+    pub fn allows(self, operations: &[ClientOperation]) -> bool {
+        self.explain(operations).is_some()
     }
 
     /// Minimal part of a forbidden history that is still forbidden. A write stays as long as a read of its value does.
-    pub fn minimal_violation(self, bars: &[Bar]) -> Vec<Bar> {
-        for removed in bars {
-            let rest: Vec<Bar> = bars.iter().copied().filter(|bar| bar != removed).collect();
-            let is_read = removed.writes && rest.iter().any(|bar| !bar.writes && bar.value == removed.value);
+    pub fn minimal_violation(self, operations: &[ClientOperation]) -> Vec<ClientOperation> {
+        for removed in operations {
+            let rest: Vec<ClientOperation> =
+                operations.iter().copied().filter(|operation| operation != removed).collect();
+            let is_read =
+                removed.writes && rest.iter().any(|operation| !operation.writes && operation.value == removed.value);
             if !is_read && !self.allows(&rest) {
                 return self.minimal_violation(&rest);
             }
         }
-        bars.to_vec()
+        operations.to_vec()
     }
 }
 
 /// Which of [`SessionGuarantees::EACH`] the history keeps.
-pub(super) fn kept_guarantees(bars: &[Bar]) -> [bool; 4] {
-    SessionGuarantees::EACH.map(|(one, ..)| find_orders(bars, ConsistencyModel::Session(one)).is_some())
+pub(super) fn kept_guarantees(operations: &[ClientOperation]) -> [bool; 4] {
+    SessionGuarantees::EACH.map(|(one, ..)| find_orders(operations, ConsistencyModel::Session(one)).is_some())
 }
 
-pub(super) fn is_written(bars: &[Bar], value: usize) -> bool {
-    value == 0 || bars.iter().any(|bar| bar.writes && bar.value == value)
+pub(super) fn is_written(operations: &[ClientOperation], value: usize) -> bool {
+    value == 0 || operations.iter().any(|operation| operation.writes && operation.value == value)
 }
 
 /// Whether a value exists by the time that a read is answered.
-pub(super) fn is_written_in_time(bars: &[Bar], read: &Bar, value: usize) -> bool {
-    value == 0 || bars.iter().any(|bar| bar.writes && bar.value == value && !read.precedes(bar))
+pub(super) fn is_written_in_time(operations: &[ClientOperation], read: &ClientOperation, value: usize) -> bool {
+    value == 0
+        || operations.iter().any(|operation| operation.writes && operation.value == value && !read.precedes(operation))
 }
 
 /// A read of a value that nobody has written yet.
-pub(super) fn read_from_future(bars: &[Bar]) -> Option<&Bar> {
-    bars.iter().find(|bar| !is_written_in_time(bars, bar, bar.value))
+pub(super) fn read_from_future(operations: &[ClientOperation]) -> Option<&ClientOperation> {
+    operations.iter().find(|operation| !is_written_in_time(operations, operation, operation.value))
 }
 
-/// Calls (`true`) and answers in order of time, each with the index of its bar. Bars that only touch do not overlap.
-fn events(bars: &[Bar]) -> Vec<(u32, Bar, bool)> {
-    let time = |(_, bar, is_call): &(u32, Bar, bool)| (if *is_call { Some(bar.call) } else { bar.answer }, *is_call);
+/// Calls (`true`) and answers in order of time, each with the index of its operation. Operations that only touch do not overlap.
+fn events(operations: &[ClientOperation]) -> Vec<(u32, ClientOperation, bool)> {
+    let time = |(_, operation, is_call): &(u32, ClientOperation, bool)| {
+        (if *is_call { Some(operation.called_at) } else { operation.answered_at }, *is_call)
+    };
     let mut events = Vec::new();
-    for event in (0..).zip(bars).flat_map(|(index, bar)| [(index, *bar, true), (index, *bar, false)]) {
+    for event in
+        (0..).zip(operations).flat_map(|(index, operation)| [(index, *operation, true), (index, *operation, false)])
+    {
         if time(&event).0.is_some() {
             events.insert(events.partition_point(|other| time(other) <= time(&event)), event);
         }
@@ -117,13 +126,13 @@ fn events(bars: &[Bar]) -> Vec<(u32, Bar, bool)> {
     events
 }
 
-/// Runs the history checker, and translates the orders that it finds into indices and clients of bars.
-fn find_orders(bars: &[Bar], model: ConsistencyModel) -> Option<Vec<ClientView>> {
-    let (mut builder, mut bar_indices) = (HistoryBuilder::new(), Vec::new());
-    for (index, bar, is_call) in events(bars) {
-        let (client, value) = (bar.client.to_string(), Datum::Number(bar.value as i64));
-        bar_indices.extend(is_call.then_some(index));
-        let noted = match (is_call, bar.writes) {
+/// Runs the history checker, and translates the orders that it finds into indices and clients of operations.
+fn find_orders(operations: &[ClientOperation], model: ConsistencyModel) -> Option<Vec<ClientView>> {
+    let (mut builder, mut operation_indices) = (HistoryBuilder::new(), Vec::new());
+    for (index, operation, is_call) in events(operations) {
+        let (client, value) = (operation.client.to_string(), Datum::Number(operation.value as i64));
+        operation_indices.extend(is_call.then_some(index));
+        let noted = match (is_call, operation.writes) {
             (true, true) => builder.call(&client, OperationKind::Write, None, value, None, 0),
             (true, false) => builder.call(&client, OperationKind::Read, None, Datum::Nil, None, 0),
             (false, writes) => builder.answer(&client, OperationOutcome::Ok((!writes).then_some(value)), None, 0),
@@ -137,7 +146,8 @@ fn find_orders(bars: &[Bar], model: ConsistencyModel) -> Option<Vec<ClientView>>
     let HistoryVerdict::Allowed(mut views) = report.verdict else { return None };
     for view in &mut views {
         view.client = view.client.and_then(|client| history.clients.get(client as usize)?.parse().ok());
-        view.order = view.order.iter().filter_map(|operation| bar_indices.get(*operation as usize).copied()).collect();
+        view.order =
+            view.order.iter().filter_map(|operation| operation_indices.get(*operation as usize).copied()).collect();
     }
     Some(views)
 }

@@ -7,26 +7,26 @@ mod puzzles;
 mod view;
 
 pub use import::import;
-pub use judge::{Bar, Model};
+pub use judge::{ClientOperation, Model};
 
 use super::{Badges, LabState, LabTexts, Move, MoveKind, Screen};
 use judge::is_written;
 
 /// End of the time axis.
 const END_TIME: usize = 100;
-const MAX_BARS: usize = 12;
+const MAX_OPERATIONS: usize = 12;
 const MAX_CLIENTS: usize = 4;
 const MAX_VALUE: usize = 99;
-/// Index of “reads ?” among the texts for what a bar does.
+/// Index of “reads ?” among the texts for what an operation does.
 pub(super) const OPEN_READ_LABEL: usize = 3;
-/// Length of the shortest bar, and of a new one.
-const MIN_BAR_LENGTH: usize = 4;
-const NEW_BAR_LENGTH: usize = 16;
+/// Length of the shortest operation, and of a new one.
+const MIN_DURATION: usize = 4;
+const NEW_DURATION: usize = 16;
 
-/// History that is being edited. It has at least one bar.
+/// History that is being edited. It has at least one operation.
 #[derive(Clone)]
 pub(super) struct Editor {
-    bars: Vec<Bar>,
+    operations: Vec<ClientOperation>,
     selected: usize,
     model: Model,
     /// Client whose order is drawn, where each has its own.
@@ -45,11 +45,11 @@ impl Editor {
     }
 
     fn for_puzzle(puzzle: usize) -> Editor {
-        let bars = puzzles::initial_bars(puzzle);
-        let viewer = bars.last().map_or(0, |bar| bar.client);
+        let operations = puzzles::initial_operations(puzzle);
+        let viewer = operations.last().map_or(0, |operation| operation.client);
         Editor {
-            selected: bars.len() - 1,
-            bars,
+            selected: operations.len() - 1,
+            operations,
             model: puzzles::model(puzzle),
             viewer,
             puzzle,
@@ -58,62 +58,90 @@ impl Editor {
         }
     }
 
-    fn selected_bar(&self) -> Bar {
-        self.bars[self.selected]
+    fn selected_operation(&self) -> ClientOperation {
+        self.operations[self.selected]
     }
 
-    /// Whether the selected bar may become this one: a client does one thing at a time.
-    fn fits(&self, bar: &Bar) -> bool {
-        let mut others = self.bars.iter().enumerate().filter(|(index, _)| *index != self.selected);
-        (bar.call + MIN_BAR_LENGTH..=END_TIME).contains(&bar.answer.unwrap_or(END_TIME))
-            && bar.client < MAX_CLIENTS
-            && (bar.writes || bar.answer.is_some())
-            && others.all(|(_, other)| other.client != bar.client || !other.overlaps(bar))
+    /// Whether the selected operation may become this one: a client does one thing at a time.
+    fn fits(&self, operation: &ClientOperation) -> bool {
+        let mut others = self.operations.iter().enumerate().filter(|(index, _)| *index != self.selected);
+        (operation.called_at + MIN_DURATION..=END_TIME).contains(&operation.answered_at.unwrap_or(END_TIME))
+            && operation.client < MAX_CLIENTS
+            && (operation.writes || operation.answered_at.is_some())
+            && others.all(|(_, other)| other.client != operation.client || !other.overlaps(operation))
     }
 
-    /// A bar with its call, its answer or all of it at another time, if it fits there.
-    fn try_move_bar(&self, bar: Bar, kind: MoveKind, time: usize) -> Option<Bar> {
+    /// An operation with its call, its answer or all of it at another time, if it fits there.
+    fn try_move_operation(&self, operation: ClientOperation, kind: MoveKind, time: usize) -> Option<ClientOperation> {
         let moved = match kind {
-            MoveKind::MoveCall => Bar { call: time, ..bar },
-            MoveKind::MoveAnswer => Bar { answer: Some(time), ..bar },
-            _ => Bar { call: time, answer: bar.answer.map(|answer| answer - bar.call + time), ..bar },
+            MoveKind::MoveCall => ClientOperation { called_at: time, ..operation },
+            MoveKind::MoveAnswer => ClientOperation { answered_at: Some(time), ..operation },
+            _ => ClientOperation {
+                called_at: time,
+                answered_at: operation.answered_at.map(|answered_at| answered_at - operation.called_at + time),
+                ..operation
+            },
         };
         self.fits(&moved).then_some(moved)
     }
 
-    fn nearest_fit(&self, bar: Bar, kind: MoveKind, wanted: usize) -> Option<Bar> {
-        let free = (0..=END_TIME).filter_map(|time| Some((time.abs_diff(wanted), self.try_move_bar(bar, kind, time)?)));
-        free.min_by_key(|(distance, _)| *distance).map(|(_, bar)| bar)
+    fn nearest_fit(&self, operation: ClientOperation, kind: MoveKind, wanted: usize) -> Option<ClientOperation> {
+        let free = (0..=END_TIME)
+            .filter_map(|time| Some((time.abs_diff(wanted), self.try_move_operation(operation, kind, time)?)));
+        free.min_by_key(|(distance, _)| *distance).map(|(_, operation)| operation)
     }
 
-    /// Adds a bar and selects it.
-    fn push(&mut self, bar: Bar) -> Option<Bar> {
-        self.selected = self.bars.len();
-        self.bars.push(bar);
-        (self.bars.len() <= MAX_BARS).then_some(bar)
+    /// Adds an operation and selects it.
+    fn push(&mut self, operation: ClientOperation) -> Option<ClientOperation> {
+        self.selected = self.operations.len();
+        self.operations.push(operation);
+        (self.operations.len() <= MAX_OPERATIONS).then_some(operation)
     }
 
-    /// The selected bar after a move that changes or adds it.
-    fn edit_bar(&mut self, Move { kind, number }: Move) -> Option<Bar> {
-        let bar = self.selected_bar();
+    /// The selected operation after a move that changes or adds it.
+    fn edit_operation(&mut self, Move { kind, number }: Move) -> Option<ClientOperation> {
+        let operation = self.selected_operation();
         match kind {
-            MoveKind::MoveBar | MoveKind::MoveCall | MoveKind::MoveAnswer => self.nearest_fit(bar, kind, number),
-            MoveKind::SetValue if !bar.writes && is_written(&self.bars, number) => Some(Bar { value: number, ..bar }),
-            MoveKind::ToggleAnswered if bar.answer.is_some() => Some(Bar { answer: None, ..bar }),
-            MoveKind::ToggleAnswered => self.nearest_fit(bar, MoveKind::MoveAnswer, bar.call + NEW_BAR_LENGTH),
-            MoveKind::SetClient => self.nearest_fit(Bar { client: number, ..bar }, MoveKind::MoveBar, bar.call),
+            MoveKind::MoveOperation | MoveKind::MoveCall | MoveKind::MoveAnswer => {
+                self.nearest_fit(operation, kind, number)
+            }
+            MoveKind::SetValue if !operation.writes && is_written(&self.operations, number) => {
+                Some(ClientOperation { value: number, ..operation })
+            }
+            MoveKind::ToggleAnswered if operation.answered_at.is_some() => {
+                Some(ClientOperation { answered_at: None, ..operation })
+            }
+            MoveKind::ToggleAnswered => {
+                self.nearest_fit(operation, MoveKind::MoveAnswer, operation.called_at + NEW_DURATION)
+            }
+            MoveKind::SetClient => self.nearest_fit(
+                ClientOperation { client: number, ..operation },
+                MoveKind::MoveOperation,
+                operation.called_at,
+            ),
             MoveKind::Add => {
                 let writes = number == 1;
-                let value =
-                    if writes { (1..MAX_VALUE).find(|value| !is_written(&self.bars, *value))? } else { bar.value };
-                let new = self.push(Bar { writes, value, call: 0, answer: Some(NEW_BAR_LENGTH), ..bar })?;
-                let wanted = bar.answer.unwrap_or(bar.call) + MIN_BAR_LENGTH;
-                let mut clients = (0..MAX_CLIENTS).map(|next| (bar.client + next) % MAX_CLIENTS);
-                clients.find_map(|client| self.nearest_fit(Bar { client, ..new }, MoveKind::MoveBar, wanted))
+                let value = if writes {
+                    (1..MAX_VALUE).find(|value| !is_written(&self.operations, *value))?
+                } else {
+                    operation.value
+                };
+                let new = self.push(ClientOperation {
+                    writes,
+                    value,
+                    called_at: 0,
+                    answered_at: Some(NEW_DURATION),
+                    ..operation
+                })?;
+                let wanted = operation.answered_at.unwrap_or(operation.called_at) + MIN_DURATION;
+                let mut clients = (0..MAX_CLIENTS).map(|next| (operation.client + next) % MAX_CLIENTS);
+                clients.find_map(|client| {
+                    self.nearest_fit(ClientOperation { client, ..new }, MoveKind::MoveOperation, wanted)
+                })
             }
             MoveKind::Import => {
                 if std::mem::take(&mut self.is_asking) {
-                    self.bars.clear();
+                    self.operations.clear();
                 }
                 self.push(import::unpack(number))
             }
@@ -129,19 +157,22 @@ impl Editor {
             MoveKind::Answer if self.is_asking && number < 3 => next.guessed ^= 1 << number,
             MoveKind::Next if self.is_asking && self.guessed != 0 => next.is_asking = false,
             kind if self.is_asking && kind != MoveKind::Import => return None,
-            MoveKind::Select => (next.selected, next.viewer) = (number, self.bars.get(number)?.client),
+            MoveKind::Select => (next.selected, next.viewer) = (number, self.operations.get(number)?.client),
             MoveKind::Model => next.model = *Model::ALL.get(number)?,
             MoveKind::View => next.viewer = number,
-            MoveKind::Remove if self.bars.len() > 1 => {
-                let removed_value = next.bars.remove(self.selected).value;
+            MoveKind::Remove if self.operations.len() > 1 => {
+                let removed_value = next.operations.remove(self.selected).value;
                 next.selected = self.selected.saturating_sub(1);
-                if !is_written(&next.bars, removed_value) {
-                    next.bars.iter_mut().filter(|bar| bar.value == removed_value).for_each(|bar| bar.value = 0);
+                if !is_written(&next.operations, removed_value) {
+                    next.operations
+                        .iter_mut()
+                        .filter(|operation| operation.value == removed_value)
+                        .for_each(|operation| operation.value = 0);
                 }
             }
             _ => {
-                let bar = next.edit_bar(lab_move).filter(|bar| next.fits(bar))?;
-                *next.bars.get_mut(next.selected)? = bar;
+                let operation = next.edit_operation(lab_move).filter(|operation| next.fits(operation))?;
+                *next.operations.get_mut(next.selected)? = operation;
             }
         }
         Some(next)
@@ -154,7 +185,7 @@ impl LabState for Editor {
     }
 
     fn earned_badges(&self) -> Badges {
-        if puzzles::solves(self.puzzle, &self.bars) { 1 << (self.puzzle - 1) } else { 0 }
+        if puzzles::solves(self.puzzle, &self.operations) { 1 << (self.puzzle - 1) } else { 0 }
     }
 
     fn show(&self, texts: &LabTexts, screen: &mut Screen) {

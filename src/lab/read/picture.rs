@@ -1,19 +1,19 @@
 //! Figure of a history: its bars, and an order as a path through one point in each.
 
-use super::{Bar, END_TIME, Editor, Model, OPEN_READ_LABEL};
+use super::{ClientOperation, END_TIME, Editor, Model, OPEN_READ_LABEL};
 use crate::lab::figure::{lerp, rounded_rect};
 use crate::lab::{Figure, Handle, LabTexts, MoveKind};
 
 /// Times for the points of an order that only runs forward, as far apart as the bars allow.
-fn increasing_times(order: &[Bar]) -> Option<Vec<f32>> {
+fn increasing_times(order: &[ClientOperation]) -> Option<Vec<f32>> {
     [5.0, 2.0, 0.5, 0.05].into_iter().find_map(|gap| {
         let (mut earliest, mut latest, mut times) = (0.0_f32, END_TIME as f32, Vec::new());
-        for bar in order {
-            earliest = earliest.max(bar.call as f32) + gap;
+        for operation in order {
+            earliest = earliest.max(operation.called_at as f32) + gap;
             times.push(earliest);
         }
-        for (bar, time) in order.iter().zip(&mut times).rev() {
-            latest = latest.min(bar.answer.unwrap_or(END_TIME) as f32) - gap;
+        for (operation, time) in order.iter().zip(&mut times).rev() {
+            latest = latest.min(operation.answered_at.unwrap_or(END_TIME) as f32) - gap;
             *time = (*time <= latest).then_some((*time + latest) / 2.0)?;
         }
         Some(times)
@@ -21,7 +21,7 @@ fn increasing_times(order: &[Bar]) -> Option<Vec<f32>> {
 }
 
 /// Times for the points of any order: it runs forward for as long as it can.
-fn point_times(order: &[Bar]) -> Vec<f32> {
+fn point_times(order: &[ClientOperation]) -> Vec<f32> {
     let mut times = Vec::new();
     while let Some(run) =
         (times.len()..order.len()).rev().find_map(|last| increasing_times(order.get(times.len()..=last)?))
@@ -33,8 +33,14 @@ fn point_times(order: &[Bar]) -> Vec<f32> {
 
 impl Editor {
     /// Draws the bars and an order. If there is a violation, the bars outside it fade.
-    pub(super) fn draw(&self, texts: &LabTexts, figure: &mut Figure, order: &[Bar], violation: &[Bar]) {
-        let clients = self.bars.iter().fold(2, |count, bar| count.max(bar.client + 1));
+    pub(super) fn draw(
+        &self,
+        texts: &LabTexts,
+        figure: &mut Figure,
+        order: &[ClientOperation],
+        violation: &[ClientOperation],
+    ) {
+        let clients = self.operations.iter().fold(2, |count, operation| count.max(operation.client + 1));
         if figure.is_narrow {
             figure.height = 50.0 + 70.0 * clients as f32;
         }
@@ -43,7 +49,7 @@ impl Editor {
         figure.drag_step = step;
         let x = |time: usize| left + time as f32 * step;
         let y = |client: usize| 10.0 + (height - 36.0) * (client as f32 + 0.5) / clients as f32;
-        let span = |bar: &Bar| (x(bar.call), x(bar.answer.unwrap_or(END_TIME)));
+        let span = |operation: &ClientOperation| (x(operation.called_at), x(operation.answered_at.unwrap_or(END_TIME)));
         if let Some((from, to)) = self.overlapping_write().map(span) {
             figure.draw_path(
                 "l-band",
@@ -52,10 +58,10 @@ impl Editor {
         }
         (0..clients).for_each(|client| figure.draw_lane(texts.nth("client", client), y(client), x(END_TIME)));
         figure.draw_text("l-note l-end", (x(END_TIME), height - 9.0), &texts.get("time"));
-        for (index, bar) in self.bars.iter().enumerate() {
-            let ((from, to), y, is_selected) = (span(bar), y(bar.client), index == self.selected);
+        for (index, operation) in self.operations.iter().enumerate() {
+            let ((from, to), y, is_selected) = (span(operation), y(operation.client), index == self.selected);
             let outline = rounded_rect(((from + to) / 2.0, y), (to - from, 42.0), 6.0);
-            let class = match (violation.contains(bar), is_selected) {
+            let class = match (violation.contains(operation), is_selected) {
                 (true, true) => "l-bar l-lit l-wrong",
                 (true, false) => "l-bar l-wrong",
                 (false, true) => "l-bar l-lit",
@@ -66,18 +72,27 @@ impl Editor {
             if self.is_asking {
                 continue;
             }
-            let mut grips = vec![(outline, MoveKind::MoveBar.with(bar.call))];
-            for (verb, time) in [(MoveKind::MoveCall, Some(bar.call)), (MoveKind::MoveAnswer, bar.answer)] {
+            let mut grips = vec![(outline, MoveKind::MoveOperation.with(operation.called_at))];
+            for (verb, time) in
+                [(MoveKind::MoveCall, Some(operation.called_at)), (MoveKind::MoveAnswer, operation.answered_at)]
+            {
                 grips.extend(
                     time.filter(|_| is_selected)
                         .map(|time| (rounded_rect((x(time), y), (9.0, 24.0), 4.0), verb.with(time))),
                 );
             }
-            let label = texts.fill("span", 0, &[&bar.name(texts), &bar.call, &bar.answer.unwrap_or(END_TIME)]);
+            let label = texts.fill(
+                "span",
+                0,
+                &[&operation.name(texts), &operation.called_at, &operation.answered_at.unwrap_or(END_TIME)],
+            );
             figure.handles.push(Handle { label, is_selected, grips });
         }
-        let point = |(bar, time): (&Bar, f32)| {
-            (if self.model == Model::Strict { x(bar.call) + 18.0 } else { left + time * step }, y(bar.client))
+        let point = |(operation, time): (&ClientOperation, f32)| {
+            (
+                if self.model == Model::Strict { x(operation.called_at) + 18.0 } else { left + time * step },
+                y(operation.client),
+            )
         };
         let points: Vec<_> = order.iter().zip(point_times(order)).map(point).collect();
         for (&from, &to) in points.iter().zip(points.iter().skip(1)) {
@@ -88,10 +103,14 @@ impl Editor {
             }
         }
         // Labels lie over the path, and those of the last lane out of its way.
-        for bar in &self.bars {
-            let kind = if self.is_asking && *bar == self.selected_bar() { OPEN_READ_LABEL } else { bar.label_index() };
-            let y = y(bar.client) + if bar.client + 1 == clients { 33.0 } else { -33.0 };
-            figure.draw_text("", (x(bar.call), y), &texts.fill("does", kind, &[&bar.value]));
+        for operation in &self.operations {
+            let kind = if self.is_asking && *operation == self.selected_operation() {
+                OPEN_READ_LABEL
+            } else {
+                operation.label_index()
+            };
+            let y = y(operation.client) + if operation.client + 1 == clients { 33.0 } else { -33.0 };
+            figure.draw_text("", (x(operation.called_at), y), &texts.fill("does", kind, &[&operation.value]));
         }
         for (index, at) in points.into_iter().enumerate() {
             figure.draw_token("l-point", at, true, &(index + 1).to_string());

@@ -2,17 +2,17 @@
 
 use super::judge::{is_written_in_time, kept_guarantees, read_from_future};
 use super::puzzles::{self, PUZZLE_COUNT};
-use super::{Bar, END_TIME, Editor, MAX_CLIENTS, MAX_VALUE, Model};
+use super::{ClientOperation, END_TIME, Editor, MAX_CLIENTS, MAX_VALUE, Model};
 use crate::history::{ClientView, SessionGuarantees};
 use crate::lab::{Button, ButtonAction, ButtonGroup, LabKind, LabState, LabTexts, Move, MoveKind, Screen};
 
-/// How far a key or a button moves a bar.
+/// How far a key or a button moves an operation.
 const NUDGE_DISTANCE: usize = 4;
 
-impl Bar {
+impl ClientOperation {
     /// Index of its label: a read, a write, a write without an answer.
     pub(super) fn label_index(&self) -> usize {
-        usize::from(self.writes) + usize::from(self.answer.is_none())
+        usize::from(self.writes) + usize::from(self.answered_at.is_none())
     }
 
     pub(super) fn name(&self, texts: &LabTexts) -> String {
@@ -20,8 +20,8 @@ impl Bar {
     }
 }
 
-fn names(texts: &LabTexts, bars: &[Bar]) -> Vec<String> {
-    bars.iter().map(|bar| bar.name(texts)).collect()
+fn names(texts: &LabTexts, operations: &[ClientOperation]) -> Vec<String> {
+    operations.iter().map(|operation| operation.name(texts)).collect()
 }
 
 fn alternatives_text(texts: &LabTexts, values: &[usize]) -> String {
@@ -35,14 +35,14 @@ impl Editor {
         (screen.context_line, screen.sentence, screen.task) =
             (texts.get("one-copy"), texts.get("may-get"), texts.get("several"));
         screen.announcement = texts.get("first-bars");
-        let answer = |value: usize| {
+        let answered_at = |value: usize| {
             Button::new(&value.to_string(), MoveKind::Answer.with(value))
                 .search_name(texts.fill("name-answer", 0, &[&value]))
                 .pressed(self.guessed >> value & 1 == 1)
         };
         // Here a key is the value itself: “1” for the answer 0 would mislead.
         let mut answers: Vec<Button> =
-            ["0", "1", "2"].into_iter().enumerate().map(|(value, key)| answer(value).key(key)).collect();
+            ["0", "1", "2"].into_iter().enumerate().map(|(value, key)| answered_at(value).key(key)).collect();
         answers.push(texts.button("check", self.if_possible(MoveKind::Next.with(0))).primary());
         screen.side_groups.push(ButtonGroup::new("values", String::new(), answers));
         screen.footer_buttons.push(texts.button("puzzles", MoveKind::Puzzle.with(1)));
@@ -51,8 +51,8 @@ impl Editor {
 
     /// The history with its verdicts.
     pub(super) fn show_result(&self, texts: &LabTexts, screen: &mut Screen) {
-        let views = self.model.explain(&self.bars);
-        let violation = if views.is_none() { self.model.minimal_violation(&self.bars) } else { Vec::new() };
+        let views = self.model.explain(&self.operations);
+        let violation = if views.is_none() { self.model.minimal_violation(&self.operations) } else { Vec::new() };
         self.show_edit_buttons(texts, screen);
         let order = self.choose_order(texts, screen, &views.unwrap_or_default());
         self.draw(texts, &mut screen.figure, &order, &violation);
@@ -67,28 +67,33 @@ impl Editor {
     }
 
     /// A write that the selected read overlaps.
-    pub(super) fn overlapping_write(&self) -> Option<&Bar> {
-        self.bars.iter().find(|bar| !self.selected_bar().writes && bar.writes && bar.overlaps(&self.selected_bar()))
+    pub(super) fn overlapping_write(&self) -> Option<&ClientOperation> {
+        self.operations.iter().find(|operation| {
+            !self.selected_operation().writes && operation.writes && operation.overlaps(&self.selected_operation())
+        })
     }
 
     /// Values that the selected read can be given.
     fn offered_values(&self) -> Vec<usize> {
-        let bar = self.selected_bar();
+        let operation = self.selected_operation();
         (0..=MAX_VALUE)
-            .filter(|value| !bar.writes && (*value == bar.value || is_written_in_time(&self.bars, &bar, *value)))
+            .filter(|value| {
+                !operation.writes
+                    && (*value == operation.value || is_written_in_time(&self.operations, &operation, *value))
+            })
             .collect()
     }
 
     /// The offered values that a model allows.
     fn allowed_values(&self, model: Model) -> Vec<usize> {
         let is_allowed = |value: &usize| {
-            self.after_move(MoveKind::SetValue.with(*value)).is_some_and(|next| model.allows(&next.bars))
+            self.after_move(MoveKind::SetValue.with(*value)).is_some_and(|next| model.allows(&next.operations))
         };
         self.offered_values().into_iter().filter(is_allowed).collect()
     }
 
     /// The order to draw. Where each client has its own, the learner chooses whose.
-    fn choose_order(&self, texts: &LabTexts, screen: &mut Screen, views: &[ClientView]) -> Vec<Bar> {
+    fn choose_order(&self, texts: &LabTexts, screen: &mut Screen, views: &[ClientView]) -> Vec<ClientOperation> {
         let Some(shown) = views.iter().find(|view| view.client == Some(self.viewer as u32)).or(views.last()) else {
             return Vec::new();
         };
@@ -103,11 +108,11 @@ impl Editor {
             });
             screen.groups_below.push(ButtonGroup::new("switch", texts.get("whose"), client_buttons.collect()));
         }
-        shown.order.iter().filter_map(|index| self.bars.get(*index as usize).copied()).collect()
+        shown.order.iter().filter_map(|index| self.operations.get(*index as usize).copied()).collect()
     }
 
-    fn sentence(&self, texts: &LabTexts, violation: &[Bar]) -> String {
-        if let Some(read) = read_from_future(&self.bars) {
+    fn sentence(&self, texts: &LabTexts, violation: &[ClientOperation]) -> String {
+        if let Some(read) = read_from_future(&self.operations) {
             return texts.fill("premature", 0, &[&read.name(texts)]);
         }
         if self.puzzle > 0 {
@@ -116,11 +121,11 @@ impl Editor {
         if !violation.is_empty() {
             return texts.fill("forbids", self.model as usize, &[&violation.len()]);
         }
-        if self.model != Model::Linearizable || self.selected_bar().writes {
+        if self.model != Model::Linearizable || self.selected_operation().writes {
             return texts.fill("allows", self.model as usize, &[]);
         }
         let (who, values) = (
-            texts.nth("client", self.selected_bar().client),
+            texts.nth("client", self.selected_operation().client),
             alternatives_text(texts, &self.allowed_values(self.model)),
         );
         let write = self.overlapping_write().map(|write| write.value);
@@ -128,23 +133,23 @@ impl Editor {
     }
 
     /// A row for each model, and the line between those that forbid the history and those that allow it.
-    fn show_models(&self, texts: &LabTexts, screen: &mut Screen, violation: &[Bar]) {
-        let (bar, mut is_below_edge, mut phone_notes) = (self.selected_bar(), false, Vec::new());
+    fn show_models(&self, texts: &LabTexts, screen: &mut Screen, violation: &[ClientOperation]) {
+        let (operation, mut is_below_edge, mut phone_notes) = (self.selected_operation(), false, Vec::new());
         let tone = |is_allowed| if is_allowed { "l-yes" } else { "l-no" };
         let verdict = |is_allowed| texts.fill("verdict", usize::from(is_allowed), &[]);
-        let title = texts.fill("models", usize::from(bar.writes), &[&texts.nth("client", bar.client)]);
+        let title = texts.fill("models", usize::from(operation.writes), &[&texts.nth("client", operation.client)]);
         screen.side_groups.push(ButtonGroup::new("title", title, Vec::new()));
         for (index, model) in Model::ALL.into_iter().enumerate() {
             let (allows, values, is_chosen) =
-                (model.allows(&self.bars), self.allowed_values(model), model == self.model);
+                (model.allows(&self.operations), self.allowed_values(model), model == self.model);
             let mut name = Button::new(texts.nth("model", index), MoveKind::Model.with(index))
                 .pressed(is_chosen)
                 .class(tone(allows));
             if is_chosen {
                 screen.announcement = texts.fill(
                     "judged",
-                    usize::from(bar.writes),
-                    &[&bar.name(texts), &name.text, &verdict(allows), &alternatives_text(texts, &values)],
+                    usize::from(operation.writes),
+                    &[&operation.name(texts), &name.text, &verdict(allows), &alternatives_text(texts, &values)],
                 );
                 if !allows {
                     name.notes = vec![("", texts.fill("because", 0, &[&names(texts, violation).join(", ")]))];
@@ -152,7 +157,7 @@ impl Editor {
                 phone_notes.extend(name.notes.iter().map(|(_, note)| note.clone()));
                 if model == Model::Session {
                     for ((one, _, guarantee), is_kept) in
-                        SessionGuarantees::EACH.into_iter().zip(kept_guarantees(&self.bars))
+                        SessionGuarantees::EACH.into_iter().zip(kept_guarantees(&self.operations))
                     {
                         phone_notes.extend((!is_kept).then(|| texts.fill("because", 1, &[&guarantee])));
                         name = name
@@ -169,7 +174,7 @@ impl Editor {
             for value in self.offered_values() {
                 let button = Button::new(&value.to_string(), MoveKind::SetValue.with(value))
                     .search_name(texts.fill("name-value", 0, &[&value]))
-                    .pressed(value == bar.value);
+                    .pressed(value == operation.value);
                 let is_allowed = values.contains(&value);
                 row.push(button.class(if is_allowed { "" } else { "l-out" }).note("unseen", verdict(is_allowed)));
             }
@@ -182,27 +187,29 @@ impl Editor {
         screen.keys.push(("m", MoveKind::Model.with((self.model as usize + 1) % Model::ALL.len())));
     }
 
-    /// Move that shifts the selected bar, or its answer, a little earlier or later, jumping over other bars.
+    /// Move that shifts the selected operation, or its answer, a little earlier or later, jumping over other operations.
     fn nudge(&self, kind: MoveKind, is_later: bool) -> Option<Move> {
-        let bar = self.selected_bar();
-        let now = if kind == MoveKind::MoveAnswer { bar.answer? } else { bar.call };
-        let free = (0..=END_TIME)
-            .filter(|time| *time != now && (*time > now) == is_later && self.try_move_bar(bar, kind, *time).is_some());
+        let operation = self.selected_operation();
+        let now = if kind == MoveKind::MoveAnswer { operation.answered_at? } else { operation.called_at };
+        let free = (0..=END_TIME).filter(|time| {
+            *time != now && (*time > now) == is_later && self.try_move_operation(operation, kind, *time).is_some()
+        });
         free.min_by_key(|time| time.abs_diff(now).abs_diff(NUDGE_DISTANCE)).map(|time| kind.with(time))
     }
 
-    /// Everything that can be done to the selected bar, without dragging.
+    /// Everything that can be done to the selected operation, without dragging.
     fn show_edit_buttons(&self, texts: &LabTexts, screen: &mut Screen) {
-        let (bar, offered) = (self.selected_bar(), self.offered_values());
+        let (operation, offered) = (self.selected_operation(), self.offered_values());
         let edits = [
-            ("ArrowLeft", self.nudge(MoveKind::MoveBar, false)),
-            ("ArrowRight", self.nudge(MoveKind::MoveBar, true)),
+            ("ArrowLeft", self.nudge(MoveKind::MoveOperation, false)),
+            ("ArrowRight", self.nudge(MoveKind::MoveOperation, true)),
             ("Shift+ArrowLeft", self.nudge(MoveKind::MoveAnswer, false)),
             ("Shift+ArrowRight", self.nudge(MoveKind::MoveAnswer, true)),
             (
                 "c",
-                (1..MAX_CLIENTS)
-                    .find_map(|next| self.if_possible(MoveKind::SetClient.with((bar.client + next) % MAX_CLIENTS))),
+                (1..MAX_CLIENTS).find_map(|next| {
+                    self.if_possible(MoveKind::SetClient.with((operation.client + next) % MAX_CLIENTS))
+                }),
             ),
             ("u", self.if_possible(MoveKind::ToggleAnswered.with(0))),
             ("Delete", self.if_possible(MoveKind::Remove.with(0))),
@@ -211,11 +218,13 @@ impl Editor {
         ];
         let buttons = edits.into_iter().enumerate().map(|(index, (key, lab_move))| {
             let button = Button::new(texts.nth("edit", index), lab_move).key(key);
-            if key == "u" { button.pressed(bar.answer.is_none()) } else { button }
+            if key == "u" { button.pressed(operation.answered_at.is_none()) } else { button }
         });
         screen.groups_below.push(ButtonGroup::new("edits", String::new(), buttons.collect()));
-        let (up, down) =
-            (offered.iter().find(|value| **value > bar.value), offered.iter().rfind(|value| **value < bar.value));
+        let (up, down) = (
+            offered.iter().find(|value| **value > operation.value),
+            offered.iter().rfind(|value| **value < operation.value),
+        );
         for (key, value) in [("ArrowUp", up), ("ArrowDown", down)] {
             screen.keys.extend(value.map(|value| (key, MoveKind::SetValue.with(*value))));
         }
@@ -223,7 +232,7 @@ impl Editor {
 
     fn show_free_play(&self, texts: &LabTexts, screen: &mut Screen) {
         let guessed: Vec<usize> = (0..3).filter(|value| self.guessed >> value & 1 == 1).collect();
-        screen.context_line = if !guessed.is_empty() && self.bars == puzzles::initial_bars(0) {
+        screen.context_line = if !guessed.is_empty() && self.operations == puzzles::initial_operations(0) {
             let is_right = guessed == Editor::for_puzzle(0).allowed_values(Model::Linearizable);
             texts.fill("said", usize::from(is_right), &[&alternatives_text(texts, &guessed)])
         } else {
