@@ -19,6 +19,12 @@ pub enum Shape {
     },
 }
 
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum TokenShape {
+    Disc,
+    Square,
+}
+
 /// Operation that takes the focus and can be dragged.
 pub struct Handle {
     pub label: String,
@@ -83,8 +89,8 @@ impl Figure {
     }
 
     /// Disc or square with a sign in it.
-    pub(super) fn draw_token(&mut self, class: &'static str, position: Point, is_round: bool, text: &str) {
-        self.draw_path(class, rounded_rect(position, (26.0, 26.0), if is_round { 13.0 } else { 3.0 }));
+    pub(super) fn draw_token(&mut self, class: &'static str, position: Point, shape: TokenShape, text: &str) {
+        self.draw_path(class, rounded_rect(position, (26.0, 26.0), if shape == TokenShape::Disc { 13.0 } else { 3.0 }));
         self.draw_text("l-sign", position, text);
     }
 

@@ -2,8 +2,13 @@
 
 use super::view::vote_index;
 use super::{Game, SERVERS, senders};
-use crate::lab::figure::{lerp, rounded_rect};
+use crate::lab::figure::{TokenShape, lerp, rounded_rect};
 use crate::lab::{Figure, LabTexts, MoveKind, Shape};
+
+/// A square for a value, which the first phase of a round sends, and a disc for a proposal.
+fn vote_shape(phase: usize) -> TokenShape {
+    if phase % 2 == 1 { TokenShape::Disc } else { TokenShape::Square }
+}
 
 impl Game {
     pub(super) fn draw(&self, texts: &LabTexts, figure: &mut Figure) {
@@ -40,7 +45,7 @@ impl Game {
             figure.draw_line("l-glow", position(phase, due), point_along(due, 0.8));
             for (delay, from, fraction, class) in [(1, other, 0.58, "l-token"), (0, due, 0.8, "l-token l-lit")] {
                 figure.draw_line("l-flow", position(phase, from), point_along(from, fraction));
-                figure.draw_token(class, point_along(from, fraction), phase % 2 == 1, vote_label(phase, from));
+                figure.draw_token(class, point_along(from, fraction), vote_shape(phase), vote_label(phase, from));
                 let outline = rounded_rect(point_along(from, fraction), (44.0, 44.0), 22.0);
                 figure.shapes.push(Shape::Path { class: "l-touch", outline, press: Some(MoveKind::Delay.with(delay)) });
             }
@@ -50,12 +55,12 @@ impl Game {
                 let (position, step) = (position(phase, server), self.step_before(phase, server));
                 if step.is_some_and(|step| step.falls_back && self.coin_seed.is_some()) {
                     figure.draw_path("l-token", rounded_rect(position, (34.0, 34.0), 17.0));
-                    figure.draw_token("l-token", position, true, vote_label(phase, server));
+                    figure.draw_token("l-token", position, TokenShape::Disc, vote_label(phase, server));
                 } else if phase == 0 || step.is_some() {
                     let class = if step.is_some_and(|step| step.decides) { "l-point" } else { "l-token" };
-                    figure.draw_token(class, position, phase % 2 == 1, vote_label(phase, server));
+                    figure.draw_token(class, position, vote_shape(phase), vote_label(phase, server));
                 } else {
-                    figure.draw_token("l-token l-empty", position, phase % 2 == 1, "");
+                    figure.draw_token("l-token l-empty", position, vote_shape(phase), "");
                 }
             }
             if !is_narrow {

@@ -1,7 +1,7 @@
 //! Figures of the store: a run of two copies to scale, and three copies at rest.
 
 use super::store::{CLIENT_DELAY_MS, ClientResult, Outcome, READ_AT_MS, StoreSettings};
-use crate::lab::figure::{lerp, rounded_rect};
+use crate::lab::figure::{TokenShape, lerp, rounded_rect};
 use crate::lab::read::{ClientOperation, OPEN_READ_LABEL};
 use crate::lab::{Figure, LabTexts};
 
@@ -33,8 +33,8 @@ impl Outcome {
     }
 }
 
-/// The cut, as two jagged lines.
-fn draw_cut(texts: &LabTexts, figure: &mut Figure, y: f32, end: f32) {
+/// Draws the partition as two jagged lines.
+fn draw_partition(texts: &LabTexts, figure: &mut Figure, y: f32, end: f32) {
     let left = figure.axis_start() - 8.0;
     for y in [y - 1.0, y + 5.0] {
         figure.draw_path("l-cut", format!("M{left} {y}{}", "l5 -4l5 4".repeat((end - left) as usize / 10)));
@@ -66,7 +66,7 @@ pub fn draw_run(texts: &LabTexts, figure: &mut Figure, store: StoreSettings, out
         }
     }
     if store.is_cut {
-        draw_cut(texts, figure, (y(1) + y(2)) / 2.0, now_x);
+        draw_partition(texts, figure, (y(1) + y(2)) / 2.0, now_x);
     }
     figure.draw_now_line(now_x, &texts.get("now"));
     for message in &outcome.messages {
@@ -115,7 +115,7 @@ pub fn draw_run(texts: &LabTexts, figure: &mut Figure, store: StoreSettings, out
     for server in 0..2 {
         // A holds the 1 when it passes it on, and B when it acknowledges it.
         let holds = outcome.messages.iter().any(|message| message.from == server && message.kind >= WRITE_KIND);
-        figure.draw_token("l-token", (now_x, y(1 + server)), false, texts.nth("sign", holds.into()));
+        figure.draw_token("l-token", (now_x, y(1 + server)), TokenShape::Square, texts.nth("sign", holds.into()));
     }
 }
 
@@ -124,10 +124,10 @@ pub fn draw_three_copies(texts: &LabTexts, figure: &mut Figure, outcome: Option<
     let (x, height) = (figure.width * 0.45, figure.height);
     let y = |index: usize| height * (0.18 + 0.32 * index as f32);
     figure.draw_line("l-flow", (x, y(0)), (x, y(1)));
-    draw_cut(texts, figure, (y(1) + y(2)) / 2.0, figure.width - 24.0);
+    draw_partition(texts, figure, (y(1) + y(2)) / 2.0, figure.width - 24.0);
     for index in 0..3 {
         figure.draw_lane(texts.nth("client", index), y(index), x);
-        figure.draw_token("l-token", (x, y(index)), true, texts.nth("server", index));
+        figure.draw_token("l-token", (x, y(index)), TokenShape::Disc, texts.nth("server", index));
         if let Some((class, label)) =
             outcome.and_then(|outcome| Some(outcome.result_label(texts, "fate", outcome.operations.get(index)?)))
         {

@@ -1,7 +1,7 @@
 //! Figure of a history: its bars, and an order as a path through one point in each.
 
 use super::{ClientOperation, END_TIME, Editor, Model, OPEN_READ_LABEL};
-use crate::lab::figure::{lerp, rounded_rect};
+use crate::lab::figure::{TokenShape, lerp, rounded_rect};
 use crate::lab::{Figure, Handle, LabTexts, MoveKind};
 
 /// Times for the points of an order that only runs forward, as far apart as the bars allow.
@@ -113,7 +113,7 @@ impl Editor {
             figure.draw_text("", (x(operation.called_at), y), &texts.fill("does", kind, &[&operation.value]));
         }
         for (index, at) in points.into_iter().enumerate() {
-            figure.draw_token("l-point", at, true, &(index + 1).to_string());
+            figure.draw_token("l-point", at, TokenShape::Disc, &(index + 1).to_string());
         }
     }
 }
