@@ -2,7 +2,7 @@
 
 use orrery::history::{self, SequentialSpec};
 use orrery::lab::certain::{INITIAL_VALUES, Round};
-use orrery::lab::partition::{ClientResult, StoreSettings};
+use orrery::lab::partition::{ClientResult, Policy, StoreSettings};
 use orrery::lab::read::{ClientOperation, Model, import};
 use orrery::lab::{Badges, ButtonAction, Lab, LabKind, LabTexts, Move, Screen, Shape, TOO_LATE_BADGE};
 use orrery::links::process_random_below;
@@ -13,7 +13,8 @@ use orrery::session::{
 };
 
 const WORDS: &str = include_str!("../../src/lab/shipped/words.txt");
-const CUT: StoreSettings = StoreSettings { copies: 2, policy: 0, is_cut: true, latency_ms: 40, ann_writes: true };
+const CUT: StoreSettings =
+    StoreSettings { copies: 2, policy: Policy::NOBODY_ASKS, is_cut: true, latency_ms: 40, ann_writes: true };
 
 fn screen(lab: &Lab) -> Screen {
     lab.screen(&LabTexts::new(WORDS), 0, false)
@@ -95,16 +96,19 @@ fn the_register_gives_the_eight_outcomes_and_a_majority_goes_on() {
     let (stored, right) =
         (|ms| (ClientResult::Stored, 1, Some(ms)), |value, ms| (ClientResult::Fresh, value, Some(ms)));
     let (old, waits) = ((ClientResult::Stale, 0, Some(6)), |value| (ClientResult::Waits, value, None));
-    let all = |is_cut| [0, 1, 2, 3].map(|way| results(StoreSettings { policy: way, is_cut, ..CUT }));
+    let all = |is_cut| Policy::ALL.map(|policy| results(StoreSettings { policy, is_cut, ..CUT }));
     assert_eq!(all(true), [[stored(6), old], [stored(6), waits(0)], [waits(1), right(0, 6)], [waits(1), waits(0)]]);
     assert_eq!(
         all(false),
         [[stored(6), old], [stored(6), right(1, 86)], [stored(86), right(0, 6)], [stored(86), right(1, 86)]]
     );
-    assert_eq!(results(StoreSettings { copies: 3, policy: 3, ..CUT }), [stored(86), right(1, 86), waits(0)]);
+    assert_eq!(
+        results(StoreSettings { copies: 3, policy: Policy::BOTH_ASK, ..CUT }),
+        [stored(86), right(1, 86), waits(0)]
+    );
     assert_eq!(results(StoreSettings { latency_ms: 0, is_cut: false, ..CUT }), [stored(6), right(1, 6)]);
-    for way in 0..4 {
-        let ben = |ann_writes| StoreSettings { policy: way, ann_writes, ..CUT }.run().operations.pop();
+    for policy in Policy::ALL {
+        let ben = |ann_writes| StoreSettings { policy, ann_writes, ..CUT }.run().operations.pop();
         assert_eq!(ben(true), ben(false), "B cannot tell whether Ann has written");
     }
 }

@@ -7,16 +7,13 @@ mod picture;
 mod store;
 mod view;
 
-pub use store::{ClientResult, Outcome, ServerMessage, StoreSettings};
+pub use store::{ClientResult, Outcome, Policy, ServerMessage, StoreSettings};
 
 use super::{Badges, LabKind, LabState, LabTexts, Move, MoveKind, Screen};
 
 /// Longest delay between the servers, in milliseconds.
 const MAX_LATENCY_MS: usize = 150;
-/// Bits of a policy: whether server A, and server B, asks the other before it answers.
-const A_ASKS: usize = 0b10;
-const B_ASKS: usize = 0b01;
-const POLICY_COUNT: usize = 4;
+const POLICY_COUNT: usize = Policy::ALL.len();
 const ALL_POLICIES_MASK: u8 = (1 << POLICY_COUNT) - 1;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -45,7 +42,13 @@ pub(super) struct PartitionLab {
 impl PartitionLab {
     pub fn new() -> PartitionLab {
         PartitionLab {
-            store: StoreSettings { copies: 2, policy: 0, is_cut: true, latency_ms: 40, ann_writes: true },
+            store: StoreSettings {
+                copies: 2,
+                policy: Policy::NOBODY_ASKS,
+                is_cut: true,
+                latency_ms: 40,
+                ann_writes: true,
+            },
             stage: Stage::FirstQuestion,
             tried_policies: 0,
         }
@@ -53,7 +56,7 @@ impl PartitionLab {
 
     /// Three copies with majorities, of which one is cut off.
     fn three_copies() -> StoreSettings {
-        StoreSettings { copies: 3, policy: A_ASKS | B_ASKS, latency_ms: 10, ..PartitionLab::new().store }
+        StoreSettings { copies: 3, policy: Policy::BOTH_ASK, latency_ms: 10, ..PartitionLab::new().store }
     }
 
     /// Whether the closing question has its right answer: everybody, some, or nobody.
@@ -76,7 +79,7 @@ impl LabState for PartitionLab {
             (MoveKind::Answer, Stage::FirstQuestion) if number < 3 => self.stage = Stage::Answered(number),
             (MoveKind::Answer, Stage::LastQuestion(_)) if number < 3 => self.stage = Stage::LastQuestion(Some(number)),
             (_, Stage::FirstQuestion) => return None,
-            (MoveKind::SetPolicy, _) if number < POLICY_COUNT => (store.policy, self.stage) = (number, Stage::Trying),
+            (MoveKind::SetPolicy, _) => (store.policy, self.stage) = (*Policy::ALL.get(number)?, Stage::Trying),
             (MoveKind::ToggleCut, _) => (store.is_cut, self.stage) = (!store.is_cut, Stage::Trying),
             (MoveKind::SetLatency, _) if number <= MAX_LATENCY_MS => store.latency_ms = number,
             (MoveKind::View, Stage::Claimed) => store.ann_writes ^= true,
@@ -88,7 +91,7 @@ impl LabState for PartitionLab {
             _ => return None,
         }
         store.ann_writes |= self.stage != Stage::Claimed;
-        self.tried_policies |= u8::from(store.is_cut) << store.policy;
+        self.tried_policies |= u8::from(store.is_cut) << store.policy.index();
         Some(())
     }
 

@@ -61,7 +61,7 @@ pub fn draw_run(texts: &LabTexts, figure: &mut Figure, store: StoreSettings, out
             figure.draw_text(
                 "l-note",
                 (now_x + 22.0, y(1 + side)),
-                texts.nth("policy", store.policy >> (1 - side) & 1),
+                texts.nth("policy", store.policy.asks(side).into()),
             );
         }
     }
@@ -76,7 +76,7 @@ pub fn draw_run(texts: &LabTexts, figure: &mut Figure, store: StoreSettings, out
         let (from, goal) = ((x(message.sent_at_ms), y(1 + message.from)), y(2 - message.from));
         let name = texts.nth("flight", message.kind);
         // Nobody waits for the messages of a server that answers at once.
-        let is_awaited = store.policy >> usize::from(message.kind >= WRITE_KIND) & 1 == 1;
+        let is_awaited = if message.kind >= WRITE_KIND { store.policy.writer_asks } else { store.policy.reader_asks };
         let (class, is_named) = (if is_awaited { "l-flow" } else { "l-due" }, is_awaited || message.kind == WRITE_KIND);
         if store.is_cut {
             let end = lerp(from, (from.0 + 50.0, goal), 0.4);

@@ -2,7 +2,6 @@
 
 use std::rc::Rc;
 
-use super::{A_ASKS, B_ASKS};
 use crate::catalog;
 use crate::lab::read::{ClientOperation, Model};
 use crate::links::{DelayDistribution, Network};
@@ -19,13 +18,45 @@ const TIME_LIMIT: usize = 1_000;
 /// Number of events that are recorded: enough for three copies.
 const MAX_EVENTS: u32 = 20;
 
+/// Which servers ask another one before they answer their client.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Policy {
+    /// Server A, at which Ann writes.
+    pub writer_asks: bool,
+    /// Every other server.
+    pub reader_asks: bool,
+}
+
+impl Policy {
+    pub const NOBODY_ASKS: Policy = Policy { writer_asks: false, reader_asks: false };
+    pub const READER_ASKS: Policy = Policy { writer_asks: false, reader_asks: true };
+    pub const WRITER_ASKS: Policy = Policy { writer_asks: true, reader_asks: false };
+    pub const BOTH_ASK: Policy = Policy { writer_asks: true, reader_asks: true };
+    /// All policies, in the order in which links and texts number them.
+    pub const ALL: [Policy; 4] = [Policy::NOBODY_ASKS, Policy::READER_ASKS, Policy::WRITER_ASKS, Policy::BOTH_ASK];
+
+    /// Index in [`Policy::ALL`].
+    pub(super) fn index(self) -> usize {
+        2 * usize::from(self.writer_asks) + usize::from(self.reader_asks)
+    }
+
+    /// Whether the server with this index asks first.
+    pub(super) fn asks(self, server: usize) -> bool {
+        if server == 0 { self.writer_asks } else { self.reader_asks }
+    }
+
+    /// This policy with another choice for one server.
+    pub(super) fn with(self, server: usize, asks: bool) -> Policy {
+        if server == 0 { Policy { writer_asks: asks, ..self } } else { Policy { reader_asks: asks, ..self } }
+    }
+}
+
 /// Settings of a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct StoreSettings {
     /// Number of servers, each with one client. The first client writes 1, the others read.
     pub copies: u16,
-    /// Who asks another server first: readers (1), the writer (2), all (3).
-    pub policy: usize,
+    pub policy: Policy,
     /// Whether the last server is cut off.
     pub is_cut: bool,
     /// Delay between servers.
@@ -83,8 +114,8 @@ impl StoreSettings {
             .variant("no-write-back")
             .set("single-writer", 1)
             .set("resend", TIME_LIMIT as i64)
-            .set("read-quorum", 1 + i64::from(self.policy & B_ASKS != 0))
-            .set("write-quorum", 1 + i64::from(self.policy & A_ASKS != 0));
+            .set("read-quorum", 1 + i64::from(self.policy.reader_asks))
+            .set("write-quorum", 1 + i64::from(self.policy.writer_asks));
         if self.is_cut {
             plan = plan
                 .then(When::At(Time::ZERO), Action::Fault(Fault::Isolate { group: vec![ProcessId(self.copies - 1)] }));

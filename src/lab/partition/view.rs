@@ -1,7 +1,7 @@
 //! Screen of “What a partition costs”.
 
-use super::store::{ClientResult, Outcome, StoreSettings};
-use super::{A_ASKS, B_ASKS, MAX_LATENCY_MS, POLICY_COUNT, PartitionLab, Stage, picture};
+use super::store::{ClientResult, Outcome, Policy, StoreSettings};
+use super::{MAX_LATENCY_MS, POLICY_COUNT, PartitionLab, Stage, picture};
 use crate::lab::{Button, ButtonGroup, LabTexts, MoveKind, Screen, Slider};
 
 fn results_text(texts: &LabTexts, outcome: &Outcome) -> String {
@@ -35,7 +35,7 @@ impl PartitionLab {
             Stage::Claimed => texts.fill("claimed", usize::from(store.ann_writes), &[]),
             _ if outcome.result(bens_read) == ClientResult::Stale => texts.fill("old", 0, &[&bens_read.value]),
             _ if waiting > 0 => texts.fill("waiting", waiting - 1, &[&bens_read.value]),
-            _ => texts.fill("healed", store.policy.count_ones() as usize, &[]),
+            _ => texts.fill("healed", (0..2).filter(|server| store.policy.asks(*server)).count(), &[]),
         };
         screen.context_line = match self.stage {
             Stage::Answered(guess) => {
@@ -47,7 +47,11 @@ impl PartitionLab {
         screen.announcement = texts.fill(
             "tried",
             0,
-            &[&texts.nth("way", store.policy), &results_text(texts, &outcome), &self.tried_policies.count_ones()],
+            &[
+                &texts.nth("way", store.policy.index()),
+                &results_text(texts, &outcome),
+                &self.tried_policies.count_ones(),
+            ],
         );
         screen.task = texts.fill("find", usize::from(store.is_cut) + usize::from(self.stage == Stage::Claimed), &[]);
         self.show_policies(texts, screen);
@@ -72,36 +76,34 @@ impl PartitionLab {
     /// Adds the switch of each server, and the four policies with the results of those that were tried.
     fn show_policies(&self, texts: &LabTexts, screen: &mut Screen) {
         let current = self.store.policy;
-        for (server, bit) in [(0, A_ASKS), (1, B_ASKS)] {
-            let side = |(index, policy_bits)| {
-                let policy = texts.nth("policy", index);
-                let name = format!("{} {policy}", texts.nth("server", server));
-                Button::new(policy, MoveKind::SetPolicy.with(policy_bits))
-                    .search_name(name)
-                    .pressed(policy_bits == current)
-            };
-            let sides = [(0, current & !bit), (1, current | bit)].map(side);
+        for server in 0..2 {
+            let sides = [false, true].map(|asks| {
+                let label = texts.nth("policy", asks.into());
+                Button::new(label, MoveKind::SetPolicy.with(current.with(server, asks).index()))
+                    .search_name(format!("{} {label}", texts.nth("server", server)))
+                    .pressed(asks == current.asks(server))
+            });
             screen.groups_below.push(ButtonGroup::new("switch", texts.fill("server", server, &[]), sides.into()));
         }
-        let cell = |policy_bits| {
-            let mut cell = Button::new(texts.nth("way", policy_bits), MoveKind::SetPolicy.with(policy_bits))
-                .pressed(policy_bits == current);
-            if self.store.is_cut && self.tried_policies >> policy_bits & 1 == 0 {
+        let cell = |policy: Policy| {
+            let mut cell = Button::new(texts.nth("way", policy.index()), MoveKind::SetPolicy.with(policy.index()))
+                .pressed(policy == current);
+            if self.store.is_cut && self.tried_policies >> policy.index() & 1 == 0 {
                 return cell.note("", texts.get("not-tried")).class(if self.stage == Stage::ClaimedTooEarly {
                     "l-lit"
                 } else {
                     ""
                 });
             }
-            let outcome = StoreSettings { policy: policy_bits, ann_writes: true, ..self.store }.run();
+            let outcome = StoreSettings { policy, ann_writes: true, ..self.store }.run();
             cell.notes =
                 outcome.operations.iter().map(|operation| outcome.result_label(texts, "cell", operation)).collect();
             cell
         };
-        screen.side_groups.push(ButtonGroup::new("ways", texts.get("ways"), (0..POLICY_COUNT).map(cell).collect()));
+        screen.side_groups.push(ButtonGroup::new("ways", texts.get("ways"), Policy::ALL.map(cell).into()));
         screen.keys.extend([
-            ("ArrowRight", MoveKind::SetPolicy.with((current + 1) % POLICY_COUNT)),
-            ("ArrowLeft", MoveKind::SetPolicy.with((current + POLICY_COUNT - 1) % POLICY_COUNT)),
+            ("ArrowRight", MoveKind::SetPolicy.with((current.index() + 1) % POLICY_COUNT)),
+            ("ArrowLeft", MoveKind::SetPolicy.with((current.index() + POLICY_COUNT - 1) % POLICY_COUNT)),
         ]);
     }
 
