@@ -179,8 +179,13 @@ impl LabTexts {
         self.nth(key, 0).to_owned()
     }
 
+    /// The text with this key, with `{0}`, `{1}` and so on filled in.
+    pub(super) fn fill(&self, key: &str, values: &[&dyn Display]) -> String {
+        self.fill_nth(key, 0, values)
+    }
+
     /// The n-th text, with `{0}`, `{1}` and so on filled in.
-    pub(super) fn fill(&self, key: &str, index: usize, values: &[&dyn Display]) -> String {
+    pub(super) fn fill_nth(&self, key: &str, index: usize, values: &[&dyn Display]) -> String {
         let text = self.nth(key, index).to_owned();
         values
             .iter()
@@ -197,9 +202,9 @@ impl LabTexts {
         (0..3).map(|index| Button::new(self.nth(key, index), MoveKind::Answer.with(index))).collect()
     }
 
-    /// Button that opens a link, made of the n-th text with this key, which has the form `address|label`.
-    pub(super) fn link_button(&self, key: &str, index: usize) -> Button {
-        let (link, text) = self.nth(key, index).split_once('|').unwrap_or_default();
+    /// Button that opens a link, made of the text with this key, which has the form `address|label`.
+    pub(super) fn link_button(&self, key: &str) -> Button {
+        let (link, text) = self.nth(key, 0).split_once('|').unwrap_or_default();
         Button::new(text, ButtonAction::Link(link.to_owned()))
     }
 }

@@ -186,7 +186,7 @@ fn texts(screen: &Screen) -> String {
 
 #[test]
 fn every_way_on_leads_somewhere() {
-    for link in WORDS.lines().filter_map(|line| line.split_once("-on = ")?.1.split('|').next()) {
+    for link in WORDS.lines().filter_map(|line| line.strip_prefix("link-")?.split_once(" = ")?.1.split('|').next()) {
         match link.strip_prefix("#question=").and_then(QuestionRef::parse) {
             Some(next) => {
                 let file =

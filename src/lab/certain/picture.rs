@@ -21,11 +21,15 @@ impl Game {
             left + (now_x - left) * phase.saturating_sub(first_phase) as f32 / (last_phase - first_phase) as f32
         };
         let position = |phase: usize, server: usize| (x(phase), 52.0 + (height - 170.0) * server as f32 / 2.0);
-        let vote_label = |phase, server| texts.nth("sign", vote_index(self.sent_vote(phase, server)));
+        let vote_label = |phase, server| texts.nth("value-symbol", vote_index(self.sent_vote(phase, server)));
         (0..SERVERS).for_each(|server| figure.draw_lane(texts.nth("server", server), position(0, server).1, now_x));
         figure.draw_now_line(now_x, &texts.get("now"));
         for phase in first_phase..last_phase {
-            figure.draw_text("l-note l-mid", (x(phase), 22.0), &texts.fill("half", phase % 2, &[&(phase / 2 + 1)]));
+            figure.draw_text(
+                "l-note l-mid",
+                (x(phase), 22.0),
+                &texts.fill_nth("phase-heading", phase % 2, &[&(phase / 2 + 1)]),
+            );
             for (from, to) in
                 (0..SERVERS * SERVERS).map(|pair| (pair / SERVERS, pair % SERVERS)).filter(|(from, to)| from != to)
             {
@@ -85,7 +89,7 @@ impl Game {
         figure.draw_text("l-note", (16.0, height - 78.0), &texts.get("tracks"));
         for (value, y) in [(true, height - 52.0), (false, height - 20.0)] {
             let has_ended = self.univalent_since.is_some_and(|(_, only)| only != value);
-            figure.draw_text("l-name", (16.0, y), texts.nth("sign", value.into()));
+            figure.draw_text("l-name", (16.0, y), texts.nth("value-symbol", value.into()));
             figure.draw_line(
                 if has_ended { "l-track l-faint" } else { "l-track" },
                 (left, y),
@@ -97,8 +101,11 @@ impl Game {
                 figure.draw_line("l-track l-empty", (now_x, y), (now_x + 36.0, y));
             }
             if !figure.is_narrow {
-                let text =
-                    texts.fill("track", if has_ended { 2 } else { self.is_decided().into() }, &[&usize::from(value)]);
+                let text = texts.fill_nth(
+                    "track",
+                    if has_ended { 2 } else { self.is_decided().into() },
+                    &[&usize::from(value)],
+                );
                 figure.draw_text("", (now_x + 46.0, y), &text);
             }
         }

@@ -12,13 +12,13 @@ impl Game {
     /// What a server does in the n-th step, or waits for until then.
     pub(super) fn action_text(&self, texts: &LabTexts, index: usize) -> String {
         let phase = index / SERVERS % 2;
-        let Some(step) = self.steps.get(index) else { return texts.fill("waits", phase, &[]) };
+        let Some(step) = self.steps.get(index) else { return texts.fill_nth("waits", phase, &[]) };
         let (key, variant) = match step {
             _ if phase == 0 => ("proposes", step.vote.is_none()),
             _ if step.falls_back => ("falls", self.coin_seed.is_some()),
             _ => ("takes", step.decides),
         };
-        texts.fill(key, variant.into(), &[&vote_index(step.vote)])
+        texts.fill_nth(key, variant.into(), &[&vote_index(step.vote)])
     }
 
     /// The n-th step in words.
@@ -26,15 +26,14 @@ impl Game {
         let from = self.steps.get(index).map_or(0, |step| step.from);
         texts.fill(
             "step",
-            0,
             &[&texts.nth("server", index % SERVERS), &texts.nth("server", from), &self.action_text(texts, index)],
         )
     }
 
     pub(super) fn show_result(&self, texts: &LabTexts, screen: &mut Screen) {
         screen.announcement =
-            texts.fill("decidable", vote_index(self.univalent_since.map(|(_, only_value)| only_value)), &[]);
-        screen.task = texts.fill("keep", self.coin_seed.is_some().into(), &[]);
+            texts.fill_nth("decidable", vote_index(self.univalent_since.map(|(_, only_value)| only_value)), &[]);
+        screen.task = texts.fill_nth("keep", self.coin_seed.is_some().into(), &[]);
         if !self.has_begun {
             (screen.context_line, screen.sentence) = (texts.get("delays"), texts.get("stop"));
             screen.add_choices(vec![texts.button("play", MoveKind::Next.with(0))]);
@@ -49,7 +48,7 @@ impl Game {
         if !self.is_decided() {
             let fallback = texts.nth("fallback", self.coin_seed.is_some().into());
             screen.side_groups.extend(
-                (0..3).map(|rule| ButtonGroup::new("rule", texts.fill("rule", rule, &[&fallback]), Vec::new())),
+                (0..3).map(|rule| ButtonGroup::new("rule", texts.fill_nth("rule", rule, &[&fallback]), Vec::new())),
             );
         }
     }
@@ -58,21 +57,21 @@ impl Game {
         let (index, (due, other)) = (self.steps.len(), senders(self.next_receiver()));
         let message = |from| {
             let vote = self.sent_vote(index / SERVERS, from);
-            texts.fill(
+            texts.fill_nth(
                 "message",
                 index / SERVERS % 2 + usize::from(vote.is_none()),
                 &[&texts.nth("server", from), &vote_index(vote)],
             )
         };
         screen.context_line = match index {
-            0 => texts.fill("delays", self.coin_seed.is_some().into(), &[]),
-            _ if index.is_multiple_of(STEPS_PER_ROUND) => texts.fill("kept", 0, &[&(index / STEPS_PER_ROUND + 1)]),
+            0 => texts.fill_nth("delays", self.coin_seed.is_some().into(), &[]),
+            _ if index.is_multiple_of(STEPS_PER_ROUND) => texts.fill("kept", &[&(index / STEPS_PER_ROUND + 1)]),
             _ => self.step_text(texts, index - 1),
         };
-        screen.sentence = texts.fill("due", 0, &[&message(due), &texts.nth("server", self.next_receiver())]);
+        screen.sentence = texts.fill("due", &[&message(due), &texts.nth("server", self.next_receiver())]);
         let (arrive, delay) = (MoveKind::Delay.with(0), MoveKind::Delay.with(1));
         let mut offers =
-            vec![texts.button("arrive", arrive), Button::new(&texts.fill("delay", 0, &[&message(other)]), delay)];
+            vec![texts.button("arrive", arrive), Button::new(&texts.fill("delay", &[&message(other)]), delay)];
         offers.extend(self.coin_seed.map(|_| texts.button("best", MoveKind::Next.with(0))));
         screen.add_choices(offers);
         screen.keys.extend([("Enter", arrive), ("l", delay)]);
@@ -83,38 +82,43 @@ impl Game {
             self.steps.iter().take(step + 1).skip(step / SERVERS * SERVERS).filter(|step| step.falls_back).count();
         screen.context_line = self.step_text(texts, step);
         screen.sentence = match self.coin_seed {
-            _ if self.is_decided() => texts.fill("decided", 0, &[&only_value, &(self.steps.len() / STEPS_PER_ROUND)]),
+            _ if self.is_decided() => texts.fill("decided", &[&only_value, &(self.steps.len() / STEPS_PER_ROUND)]),
             Some(_) if tossed == SERVERS => texts.get("alike"),
-            _ if step % STEPS_PER_ROUND >= SERVERS => texts.fill("lost", 2, &[&only_value]),
-            _ => {
-                texts.fill("lost", self.steps.get(step).is_some_and(|step| step.vote.is_some()).into(), &[&only_value])
+            _ if step % STEPS_PER_ROUND >= SERVERS => texts.fill("lost-too-few", &[&only_value]),
+            _ if self.steps.get(step).is_some_and(|step| step.vote.is_some()) => {
+                texts.fill("lost-two-proposers", &[&only_value])
             }
+            _ => texts.fill("lost-no-proposer", &[&only_value]),
         };
         if self.is_decided() {
-            screen.context_line = texts.fill("since", 0, &[&(step / STEPS_PER_ROUND + 1)]);
+            screen.context_line = texts.fill("since", &[&(step / STEPS_PER_ROUND + 1)]);
         }
         if let Some(seed) = self.coin_seed {
             let chance = Round::new(INITIAL_VALUES).disagreement_chance(true);
             let percent = |rounds| (100.0 * chance.powi(rounds)).round();
-            screen.task = texts.fill("odds", 0, &[&percent(1), &percent(10)]);
+            screen.task = texts.fill("odds", &[&percent(1), &percent(10)]);
             screen.footer_buttons.push(texts.button("toss", MoveKind::StartWithCoins.with(seed + 1)).primary());
         }
         screen.add_choices(match (self.is_decided(), self.coin_seed) {
-            (true, Some(_)) => (0..3).map(|index| texts.link_button("certain-on", index)).collect(),
+            (true, Some(_)) => {
+                ["link-synchrony", "link-detector", "link-ben-or"].map(|key| texts.link_button(key)).into()
+            }
             (true, None) => vec![texts.button("retry", ButtonAction::Undo)],
             (false, _) => vec![texts.button("retry", ButtonAction::Undo), texts.button("see", MoveKind::Next.with(0))],
         });
     }
 
     fn show_last_question(&self, texts: &LabTexts, screen: &mut Screen) {
-        screen.context_line = texts.fill("ever", self.answer.is_some().into(), &[]);
-        screen.sentence = texts.fill("ever", self.answer.map_or(1, |answer| answer + 2), &[]);
+        (screen.context_line, screen.sentence) = match self.answer {
+            None => (texts.get("endless"), texts.get("endless-question")),
+            Some(answer) => (texts.get("endless-question"), texts.fill_nth("endless-reply", answer, &[])),
+        };
         screen.task = if self.answer == Some(COINS_ANSWER) { texts.get("theorem") } else { String::new() };
         screen.add_choices(match self.answer {
             Some(COINS_ANSWER) => vec![
                 texts.button("coins", MoveKind::StartWithCoins.with(1)),
-                texts.link_button("certain-on", 0),
-                texts.link_button("certain-on", 1),
+                texts.link_button("link-synchrony"),
+                texts.link_button("link-detector"),
             ],
             _ => texts.answer_buttons("ends"),
         });

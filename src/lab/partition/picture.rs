@@ -2,7 +2,7 @@
 
 use super::store::{CLIENT_DELAY_MS, ClientResult, Outcome, READ_AT_MS, StoreSettings};
 use crate::lab::figure::{TokenShape, lerp, rounded_rect};
-use crate::lab::read::{ClientOperation, OPEN_READ_LABEL};
+use crate::lab::read::ClientOperation;
 use crate::lab::{Figure, LabTexts};
 
 /// Index of WRITE among the register's kinds of messages; those of a read come before it, its acknowledgement after it.
@@ -24,7 +24,7 @@ impl Outcome {
         let took = operation.answered_at.map_or(0, |answered_at| answered_at - operation.called_at);
         (
             class,
-            texts.fill(
+            texts.fill_nth(
                 key,
                 self.result(operation) as usize,
                 &[&texts.nth("client", operation.client), &operation.value, &took],
@@ -74,7 +74,7 @@ pub fn draw_run(texts: &LabTexts, figure: &mut Figure, store: StoreSettings, out
             continue;
         }
         let (from, goal) = ((x(message.sent_at_ms), y(1 + message.from)), y(2 - message.from));
-        let name = texts.nth("flight", message.kind);
+        let name = texts.nth("message-kind", message.kind);
         // Nobody waits for the messages of a server that answers at once.
         let is_awaited = if message.kind >= WRITE_KIND { store.policy.writer_asks } else { store.policy.reader_asks };
         let (class, is_named) = (if is_awaited { "l-flow" } else { "l-due" }, is_awaited || message.kind == WRITE_KIND);
@@ -100,22 +100,30 @@ pub fn draw_run(texts: &LabTexts, figure: &mut Figure, store: StoreSettings, out
             (operation.answered_at.filter(|_| !is_hidden), if operation.writes { 9.0 } else { -9.0 });
         let (from, to) = (x(operation.called_at), answered_at.map_or(now_x, x));
         figure.draw_path("l-bar l-lit", rounded_rect(((from + to) / 2.0, client), (to - from, 18.0), 3.0));
-        let kind =
-            if answered_at.is_some() || operation.writes { usize::from(operation.writes) } else { OPEN_READ_LABEL };
-        figure.draw_text("l-mid", (from + 10.0, client - 2.4 * inward), &texts.fill("does", kind, &[&operation.value]));
+        let key = match (operation.writes, answered_at) {
+            (true, _) => "writes",
+            (false, Some(_)) => "reads",
+            (false, None) => "reads-unknown",
+        };
+        figure.draw_text("l-mid", (from + 10.0, client - 2.4 * inward), &texts.fill(key, &[&operation.value]));
         figure.draw_arrow("l-ink", (from, client + inward), (x(operation.called_at + CLIENT_DELAY_MS), server), 2.0);
         if let Some(answered_at) = answered_at {
             figure.draw_arrow("l-ink", (x(answered_at - CLIENT_DELAY_MS), server), (to, client + inward), 2.0);
         }
         if !is_hidden && !is_narrow {
-            let (class, label) = outcome.result_label(texts, "fate", operation);
+            let (class, label) = outcome.result_label(texts, "result-on-lane", operation);
             figure.draw_text(class, (now_x + 22.0, client), &label);
         }
     }
     for server in 0..2 {
         // A holds the 1 when it passes it on, and B when it acknowledges it.
         let holds = outcome.messages.iter().any(|message| message.from == server && message.kind >= WRITE_KIND);
-        figure.draw_token("l-token", (now_x, y(1 + server)), TokenShape::Square, texts.nth("sign", holds.into()));
+        figure.draw_token(
+            "l-token",
+            (now_x, y(1 + server)),
+            TokenShape::Square,
+            texts.nth("value-symbol", holds.into()),
+        );
     }
 }
 
@@ -128,8 +136,8 @@ pub fn draw_three_copies(texts: &LabTexts, figure: &mut Figure, outcome: Option<
     for index in 0..3 {
         figure.draw_lane(texts.nth("client", index), y(index), x);
         figure.draw_token("l-token", (x, y(index)), TokenShape::Disc, texts.nth("server", index));
-        if let Some((class, label)) =
-            outcome.and_then(|outcome| Some(outcome.result_label(texts, "fate", outcome.operations.get(index)?)))
+        if let Some((class, label)) = outcome
+            .and_then(|outcome| Some(outcome.result_label(texts, "result-on-lane", outcome.operations.get(index)?)))
         {
             figure.draw_text(class, (x + 26.0, y(index)), &label);
         }

@@ -8,7 +8,7 @@ fn results_text(texts: &LabTexts, outcome: &Outcome) -> String {
     outcome
         .operations
         .iter()
-        .map(|operation| outcome.result_label(texts, "cell", operation).1)
+        .map(|operation| outcome.result_label(texts, "result-in-table", operation).1)
         .collect::<Vec<_>>()
         .join(". ")
 }
@@ -24,36 +24,34 @@ impl PartitionLab {
         let (store, outcome) = (self.store, self.store.run());
         let Some(bens_read) = outcome.operations.last() else { return };
         picture::draw_run(texts, &mut screen.figure, store, &outcome, false);
-        let waiting: usize = outcome
-            .operations
-            .iter()
-            .filter(|operation| operation.answered_at.is_none())
-            .map(|operation| 2 - operation.client)
-            .sum();
+        let ann_waits = outcome.operations.iter().any(|operation| operation.writes && operation.answered_at.is_none());
+        let ben_waits = bens_read.answered_at.is_none();
         screen.sentence = match self.stage {
-            Stage::ClaimedTooEarly => texts.fill("untried", self.tried_policies.count_ones() as usize - 1, &[]),
-            Stage::Claimed => texts.fill("claimed", usize::from(store.ann_writes), &[]),
-            _ if outcome.result(bens_read) == ClientResult::Stale => texts.fill("old", 0, &[&bens_read.value]),
-            _ if waiting > 0 => texts.fill("waiting", waiting - 1, &[&bens_read.value]),
-            _ => texts.fill("healed", (0..2).filter(|server| store.policy.asks(*server)).count(), &[]),
+            Stage::ClaimedTooEarly => texts.fill_nth("untried", self.tried_policies.count_ones() as usize - 1, &[]),
+            Stage::Claimed => texts.fill_nth("claimed", usize::from(store.ann_writes), &[]),
+            _ if outcome.result(bens_read) == ClientResult::Stale => texts.fill("old", &[&bens_read.value]),
+            _ if ann_waits && ben_waits => texts.get("both-wait"),
+            _ if ann_waits => texts.fill("ann-waits", &[&bens_read.value]),
+            _ if ben_waits => texts.get("ben-waits"),
+            _ => texts.fill_nth("healed", (0..2).filter(|server| store.policy.asks(*server)).count(), &[]),
         };
         screen.context_line = match self.stage {
             Stage::Answered(guess) => {
                 let right = bens_read.answered_at.map_or(2, |_| bens_read.value);
-                texts.fill("said", usize::from(guess == right), &[&texts.nth("guess", guess).to_lowercase()])
+                texts.fill_nth("said", usize::from(guess == right), &[&texts.nth("guess", guess).to_lowercase()])
             }
-            _ => texts.fill("network", usize::from(store.is_cut), &[]),
+            _ => texts.fill_nth("network", usize::from(store.is_cut), &[]),
         };
         screen.announcement = texts.fill(
             "tried",
-            0,
             &[
                 &texts.nth("way", store.policy.index()),
                 &results_text(texts, &outcome),
                 &self.tried_policies.count_ones(),
             ],
         );
-        screen.task = texts.fill("find", usize::from(store.is_cut) + usize::from(self.stage == Stage::Claimed), &[]);
+        screen.task =
+            texts.fill_nth("find", usize::from(store.is_cut) + usize::from(self.stage == Stage::Claimed), &[]);
         self.show_policies(texts, screen);
         if self.stage == Stage::Claimed {
             let other = texts.button("unwritten", MoveKind::View.with(0)).pressed(!store.ann_writes);
@@ -61,10 +59,10 @@ impl PartitionLab {
         } else if store.is_cut {
             screen.add_choices(vec![texts.button("claim", MoveKind::Next.with(0))]);
         } else {
-            let label = texts.fill("distance", 0, &[&store.latency_ms]);
+            let label = texts.fill("distance", &[&store.latency_ms]);
             screen.slider =
                 Some(Slider { label, current_move: MoveKind::SetLatency.with(store.latency_ms), max: MAX_LATENCY_MS });
-            screen.add_choices(vec![texts.link_button("cut-on", 0)]);
+            screen.add_choices(vec![texts.link_button("link-majority")]);
         }
         screen.footer_buttons.push(self.heal_button(texts));
     }
@@ -83,7 +81,7 @@ impl PartitionLab {
                     .search_name(format!("{} {label}", texts.nth("server", server)))
                     .pressed(asks == current.asks(server))
             });
-            screen.groups_below.push(ButtonGroup::new("switch", texts.fill("server", server, &[]), sides.into()));
+            screen.groups_below.push(ButtonGroup::new("switch", texts.fill_nth("server", server, &[]), sides.into()));
         }
         let cell = |policy: Policy| {
             let mut cell = Button::new(texts.nth("way", policy.index()), MoveKind::SetPolicy.with(policy.index()))
@@ -96,8 +94,11 @@ impl PartitionLab {
                 });
             }
             let outcome = StoreSettings { policy, ann_writes: true, ..self.store }.run();
-            cell.notes =
-                outcome.operations.iter().map(|operation| outcome.result_label(texts, "cell", operation)).collect();
+            cell.notes = outcome
+                .operations
+                .iter()
+                .map(|operation| outcome.result_label(texts, "result-in-table", operation))
+                .collect();
             cell
         };
         screen.side_groups.push(ButtonGroup::new("ways", texts.get("ways"), Policy::ALL.map(cell).into()));
@@ -110,12 +111,15 @@ impl PartitionLab {
     pub(super) fn show_last_question(&self, texts: &LabTexts, screen: &mut Screen, given: Option<usize>) {
         let outcome = self.is_solved().then(|| PartitionLab::three_copies().run());
         picture::draw_three_copies(texts, &mut screen.figure, outcome.as_ref());
-        screen.context_line = texts.fill("three", usize::from(given.is_some()), &[]);
-        screen.sentence = texts.fill("three", given.map_or(1, |given| given + 2), &[]);
+        (screen.context_line, screen.sentence) = match given {
+            None => (texts.get("three-rule"), texts.get("three-question")),
+            Some(answer) => (texts.get("three-question"), texts.fill_nth("three-reply", answer, &[])),
+        };
         let Some(outcome) = outcome else { return screen.add_choices(texts.answer_buttons("served")) };
         screen.announcement = results_text(texts, &outcome);
         screen.task = texts.get("without");
-        screen.add_choices((0..3).map(|index| texts.link_button("cut-on", index)).collect());
+        screen
+            .add_choices(["link-majority", "link-dynamo", "link-sequential"].map(|key| texts.link_button(key)).into());
         screen.footer_buttons.push(self.heal_button(texts).primary());
     }
 }

@@ -17,8 +17,6 @@ const END_TIME: usize = 100;
 const MAX_OPERATIONS: usize = 12;
 const MAX_CLIENTS: usize = 4;
 const MAX_VALUE: usize = 99;
-/// Index of “reads ?” among the texts for what an operation does.
-pub(super) const OPEN_READ_LABEL: usize = 3;
 /// Length of the shortest operation, and of a new one.
 const MIN_DURATION: usize = 4;
 const NEW_DURATION: usize = 16;

@@ -1,6 +1,6 @@
 //! Figure of a history: its bars, and an order as a path through one point in each.
 
-use super::{ClientOperation, END_TIME, Editor, Model, OPEN_READ_LABEL};
+use super::{ClientOperation, END_TIME, Editor, Model};
 use crate::lab::figure::{TokenShape, lerp, rounded_rect};
 use crate::lab::{Figure, Handle, LabTexts, MoveKind};
 
@@ -83,7 +83,6 @@ impl Editor {
             }
             let label = texts.fill(
                 "span",
-                0,
                 &[&operation.name(texts), &operation.called_at, &operation.answered_at.unwrap_or(END_TIME)],
             );
             figure.handles.push(Handle { label, is_selected, grips });
@@ -104,13 +103,13 @@ impl Editor {
         }
         // Labels lie over the path, and those of the last lane out of its way.
         for operation in &self.operations {
-            let kind = if self.is_asking && *operation == self.selected_operation() {
-                OPEN_READ_LABEL
+            let key = if self.is_asking && *operation == self.selected_operation() {
+                "reads-unknown"
             } else {
-                operation.label_index()
+                operation.label_key()
             };
             let y = y(operation.client) + if operation.client + 1 == clients { 33.0 } else { -33.0 };
-            figure.draw_text("", (x(operation.called_at), y), &texts.fill("does", kind, &[&operation.value]));
+            figure.draw_text("", (x(operation.called_at), y), &texts.fill(key, &[&operation.value]));
         }
         for (index, at) in points.into_iter().enumerate() {
             figure.draw_token("l-point", at, TokenShape::Disc, &(index + 1).to_string());

@@ -10,13 +10,17 @@ use crate::lab::{Button, ButtonAction, ButtonGroup, LabKind, LabState, LabTexts,
 const NUDGE_DISTANCE: usize = 4;
 
 impl ClientOperation {
-    /// Index of its label: a read, a write, a write without an answer.
-    pub(super) fn label_index(&self) -> usize {
-        usize::from(self.writes) + usize::from(self.answered_at.is_none())
+    /// Key of the text that says what it does.
+    pub(super) fn label_key(&self) -> &'static str {
+        match (self.writes, self.answered_at) {
+            (false, _) => "reads",
+            (true, Some(_)) => "writes",
+            (true, None) => "writes-unanswered",
+        }
     }
 
     pub(super) fn name(&self, texts: &LabTexts) -> String {
-        format!("{} {}", texts.nth("client", self.client), texts.fill("does", self.label_index(), &[&self.value]))
+        format!("{} {}", texts.nth("client", self.client), texts.fill(self.label_key(), &[&self.value]))
     }
 }
 
@@ -26,7 +30,7 @@ fn names(texts: &LabTexts, operations: &[ClientOperation]) -> Vec<String> {
 
 fn alternatives_text(texts: &LabTexts, values: &[usize]) -> String {
     let all: Vec<String> = values.iter().map(usize::to_string).collect();
-    texts.fill("values", all.len().min(2), &[&all.join(" or ")])
+    texts.fill_nth("values", all.len().min(2), &[&all.join(" or ")])
 }
 
 impl Editor {
@@ -37,7 +41,7 @@ impl Editor {
         screen.announcement = texts.get("first-bars");
         let answered_at = |value: usize| {
             Button::new(&value.to_string(), MoveKind::Answer.with(value))
-                .search_name(texts.fill("name-answer", 0, &[&value]))
+                .search_name(texts.fill("name-answer", &[&value]))
                 .pressed(self.guessed >> value & 1 == 1)
         };
         // Here a key is the value itself: “1” for the answer 0 would mislead.
@@ -102,7 +106,7 @@ impl Editor {
                 let client = view.client? as usize;
                 Some(
                     Button::new(texts.nth("client", client), MoveKind::View.with(client))
-                        .search_name(texts.fill("name-order", 0, &[&texts.nth("client", client)]))
+                        .search_name(texts.fill("name-order", &[&texts.nth("client", client)]))
                         .pressed(view == shown),
                 )
             });
@@ -113,31 +117,31 @@ impl Editor {
 
     fn sentence(&self, texts: &LabTexts, violation: &[ClientOperation]) -> String {
         if let Some(read) = read_from_future(&self.operations) {
-            return texts.fill("premature", 0, &[&read.name(texts)]);
+            return texts.fill("premature", &[&read.name(texts)]);
         }
         if self.puzzle > 0 {
-            return texts.fill(if self.earned_badges() == 0 { "goal" } else { "solved" }, self.puzzle - 1, &[]);
+            return texts.fill_nth(if self.earned_badges() == 0 { "goal" } else { "solved" }, self.puzzle - 1, &[]);
         }
         if !violation.is_empty() {
-            return texts.fill("forbids", self.model as usize, &[&violation.len()]);
+            return texts.fill_nth("forbids", self.model as usize, &[&violation.len()]);
         }
         if self.model != Model::Linearizable || self.selected_operation().writes {
-            return texts.fill("allows", self.model as usize, &[]);
+            return texts.fill_nth("allows", self.model as usize, &[]);
         }
         let (who, values) = (
             texts.nth("client", self.selected_operation().client),
             alternatives_text(texts, &self.allowed_values(self.model)),
         );
         let write = self.overlapping_write().map(|write| write.value);
-        texts.fill("overlap", usize::from(write.is_some()), &[&who, &values, &write.unwrap_or(0)])
+        texts.fill_nth("overlap", usize::from(write.is_some()), &[&who, &values, &write.unwrap_or(0)])
     }
 
     /// A row for each model, and the line between those that forbid the history and those that allow it.
     fn show_models(&self, texts: &LabTexts, screen: &mut Screen, violation: &[ClientOperation]) {
         let (operation, mut is_below_edge, mut phone_notes) = (self.selected_operation(), false, Vec::new());
         let tone = |is_allowed| if is_allowed { "l-yes" } else { "l-no" };
-        let verdict = |is_allowed| texts.fill("verdict", usize::from(is_allowed), &[]);
-        let title = texts.fill("models", usize::from(operation.writes), &[&texts.nth("client", operation.client)]);
+        let verdict = |is_allowed| texts.fill_nth("verdict", usize::from(is_allowed), &[]);
+        let title = texts.fill_nth("models", usize::from(operation.writes), &[&texts.nth("client", operation.client)]);
         screen.side_groups.push(ButtonGroup::new("title", title, Vec::new()));
         for (index, model) in Model::ALL.into_iter().enumerate() {
             let (allows, values, is_chosen) =
@@ -146,34 +150,34 @@ impl Editor {
                 .pressed(is_chosen)
                 .class(tone(allows));
             if is_chosen {
-                screen.announcement = texts.fill(
+                screen.announcement = texts.fill_nth(
                     "judged",
                     usize::from(operation.writes),
                     &[&operation.name(texts), &name.text, &verdict(allows), &alternatives_text(texts, &values)],
                 );
                 if !allows {
-                    name.notes = vec![("", texts.fill("because", 0, &[&names(texts, violation).join(", ")]))];
+                    name.notes = vec![("", texts.fill("not-together", &[&names(texts, violation).join(", ")]))];
                 }
                 phone_notes.extend(name.notes.iter().map(|(_, note)| note.clone()));
                 if model == Model::Session {
                     for ((one, _, guarantee), is_kept) in
                         SessionGuarantees::EACH.into_iter().zip(kept_guarantees(&self.operations))
                     {
-                        phone_notes.extend((!is_kept).then(|| texts.fill("because", 1, &[&guarantee])));
+                        phone_notes.extend((!is_kept).then(|| texts.fill("breaks", &[&guarantee])));
                         name = name
                             .note(
                                 tone(is_kept),
-                                texts.fill("guarantee", SessionGuarantees::PRAM.has(one).into(), &[&guarantee]),
+                                texts.fill_nth("guarantee", SessionGuarantees::PRAM.has(one).into(), &[&guarantee]),
                             )
                             .note("unseen", verdict(is_kept));
                     }
                 }
             }
-            let search_name = texts.fill("name-model", 0, &[&name.text]);
+            let search_name = texts.fill("name-model", &[&name.text]);
             let mut row = vec![name.search_name(search_name).note("unseen", verdict(allows))];
             for value in self.offered_values() {
                 let button = Button::new(&value.to_string(), MoveKind::SetValue.with(value))
-                    .search_name(texts.fill("name-value", 0, &[&value]))
+                    .search_name(texts.fill("name-value", &[&value]))
                     .pressed(value == operation.value);
                 let is_allowed = values.contains(&value);
                 row.push(button.class(if is_allowed { "" } else { "l-out" }).note("unseen", verdict(is_allowed)));
@@ -234,13 +238,13 @@ impl Editor {
         let guessed: Vec<usize> = (0..3).filter(|value| self.guessed >> value & 1 == 1).collect();
         screen.context_line = if !guessed.is_empty() && self.operations == puzzles::initial_operations(0) {
             let is_right = guessed == Editor::for_puzzle(0).allowed_values(Model::Linearizable);
-            texts.fill("said", usize::from(is_right), &[&alternatives_text(texts, &guessed)])
+            texts.fill_nth("said", usize::from(is_right), &[&alternatives_text(texts, &guessed)])
         } else {
             texts.get("register")
         };
         let task =
             if guessed.is_empty() { 0 } else { 1 + usize::from(self.allowed_values(Model::Linearizable) == [2]) };
-        screen.task = texts.fill("turn", task, &[]);
+        screen.task = texts.fill_nth("turn", task, &[]);
         screen.footer_buttons.push(texts.button("open", ButtonAction::OpenHistories));
         screen.footer_buttons.push(texts.button("puzzles", MoveKind::Puzzle.with(1)).primary());
     }
@@ -248,10 +252,10 @@ impl Editor {
     fn show_puzzle_list(&self, texts: &LabTexts, screen: &mut Screen) {
         let is_solved = self.earned_badges() != 0;
         screen.context_line =
-            texts.fill("puzzle", usize::from(is_solved), &[&self.puzzle, &texts.nth("goal", self.puzzle - 1)]);
+            texts.fill_nth("puzzle", usize::from(is_solved), &[&self.puzzle, &texts.nth("goal", self.puzzle - 1)]);
         let all = (1..=PUZZLE_COUNT).map(|puzzle| {
             let button = Button::new(&puzzle.to_string(), MoveKind::Puzzle.with(puzzle))
-                .search_name(texts.fill("name-puzzle", 0, &[&puzzle]))
+                .search_name(texts.fill("name-puzzle", &[&puzzle]))
                 .pressed(puzzle == self.puzzle);
             if screen.badges >> (puzzle - 1) & 1 == 1 {
                 button.class("l-yes").note("unseen", texts.get("done"))
@@ -261,7 +265,7 @@ impl Editor {
         });
         screen.groups_below.push(ButtonGroup::new("switch", texts.get("puzzles"), all.collect()));
         if !is_solved {
-            screen.task = texts.fill("turn", 0, &[]);
+            screen.task = texts.get("turn");
             return;
         }
         if LabKind::Read.is_completed(screen.badges)
@@ -269,12 +273,12 @@ impl Editor {
         {
             screen
                 .footer_buttons
-                .extend([texts.link_button("read-on", 0), texts.button("open", ButtonAction::OpenHistories)]);
+                .extend([texts.link_button("link-abd"), texts.button("open", ButtonAction::OpenHistories)]);
         }
         let next = if self.puzzle < PUZZLE_COUNT {
             texts.button("next", MoveKind::Puzzle.with(self.puzzle + 1))
         } else {
-            texts.link_button("read-on", 1)
+            texts.link_button("link-partition")
         };
         screen.footer_buttons.push(next.primary());
     }

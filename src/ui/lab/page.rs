@@ -58,7 +58,7 @@ pub fn page(session: &Session, words: &LabTexts, drag: &Rc<Drag>, dispatch: &Cal
 }
 
 fn copy_link_callback(link: String, words: &LabTexts, dispatch: &Callback<SessionMessage>) -> Callback<MouseEvent> {
-    let (dispatch, copied, refused) = (dispatch.clone(), words.nth("copy", 1), words.nth("copy", 2));
+    let (dispatch, copied, refused) = (dispatch.clone(), words.nth("copied", 0), words.nth("copy-refused", 0));
     Callback::from(move |_| {
         let dispatch = dispatch.clone();
         let tell =
