@@ -23,7 +23,7 @@ const MAX_JSON_OBJECTS: usize = 128;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Density {
-    /// Simple view: one question, one picture, and the actions that make sense now.
+    /// Calm view: one question, one picture, and the actions that make sense now.
     Simple,
     /// All tools.
     #[default]

@@ -47,7 +47,7 @@ pub type SharedCanvases = Rc<RefCell<Option<Canvases>>>;
 pub struct App {
     pub(super) session: SharedSession,
     pub(super) canvases: SharedCanvases,
-    /// The picture of the simple view, and its canvas.
+    /// The picture of the calm view, and its canvas.
     pub(super) calm_picture: Rc<RefCell<Option<CalmPicture>>>,
     pub(super) calm_canvas: NodeRef,
     pub(super) animation: Option<AnimationLoop>,
@@ -66,7 +66,7 @@ pub struct App {
     pub(super) gesture: Gesture,
     /// Drag on the picture of a watched run, which moves the playhead.
     pub(super) time_drag: Option<TimeDrag>,
-    /// Distance that the wheel has turned over the simple view since its last whole step, px.
+    /// Distance that the wheel has turned over the calm view since its last whole step, px.
     pub(super) wheel_remainder: f64,
     /// Whether single letters act as commands.
     pub(super) uses_single_keys: bool,
@@ -81,7 +81,7 @@ pub struct App {
     focus: FocusTracker,
     question_focus: QuestionFocus,
     lesson_focus: learn::LessonFocus,
-    /// Whether the simple view was drawn last, and whether its run was still to come; `None` before the first picture.
+    /// Whether the calm view was drawn last, and whether its run was still to come; `None` before the first picture.
     attached_for: Option<(bool, bool)>,
     address: Address,
     /// Time at which the elements last followed the session, in the browser's milliseconds.
@@ -391,7 +391,7 @@ impl Component for App {
 }
 
 impl App {
-    /// Whether the simple view is shown. An embedded page shows it only if its address asks for it.
+    /// Whether the calm view is shown. An embedded page shows it only if its address asks for it.
     pub(super) fn is_simple(&self) -> bool {
         self.embed.is_none_or(|embed| embed.is_calm) && calm::is_simple(&self.session.borrow())
     }

@@ -5,7 +5,7 @@
 //!   keep in step.
 //! * After every step the address holds the run. Opening another run adds an entry to the browser's history, so that
 //!   Back leads to where the last one was left.
-//! * The simple view, a presentation and a frame in another page (`?embed=1`) are the same component with other parts.
+//! * The calm view, a presentation and a frame in another page (`?embed=1`) are the same component with other parts.
 //! * Sweeps and searches run in workers (`static/worker.js`), which load the page's own script and its compiled module.
 //!   Where there are none, the page does the work itself in slices.
 //! * Values cross to JavaScript as JSON text: the reader and writer of files are in the program anyway.

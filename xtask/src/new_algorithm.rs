@@ -19,11 +19,11 @@ const FILES: [(&str, &str); 5] = [
 
 const CATALOGUE: &str = "src/catalog/atlas.rs";
 /// Folder of an algorithm if no other is named.
-const CHAPTER: &str = "own";
+const DEFAULT_FOLDER: &str = "own";
 
 pub fn run(arguments: Vec<String>) -> TaskResult {
     let mut options = Options::new(arguments);
-    let folder = options.value("--in")?.unwrap_or_else(|| CHAPTER.to_owned());
+    let folder = options.value("--in")?.unwrap_or_else(|| DEFAULT_FOLDER.to_owned());
     let id = options.word().ok_or("say how it is called, for example `cargo xtask new-algorithm token-ring`.")?;
     options.end()?;
     let name = Name::new(&id)?;
@@ -68,7 +68,7 @@ impl Name {
     }
 
     /// A file of the template under this name.
-    fn in_place(&self, template: &str) -> String {
+    fn fill_in(&self, template: &str) -> String {
         template
             .replace("NewAlgorithm", &self.type_name)
             .replace("new-algorithm", &self.id)
@@ -86,8 +86,8 @@ fn is_words(text: &str, joint: char) -> bool {
 
 /// Writes nothing before it is clear that all can be written.
 fn write(root: &Path, name: &Name, folder: &str) -> TaskResult {
-    let chapter = root.join("src/algorithms").join(folder);
-    let home = chapter.join(&name.file);
+    let family = root.join("src/algorithms").join(folder);
+    let home = family.join(&name.file);
     let read = |path: &str| {
         fs::read_to_string(root.join(path)).map_err(|error| Failure(format!("{path} cannot be read: {error}.")))
     };
@@ -96,16 +96,16 @@ fn write(root: &Path, name: &Name, folder: &str) -> TaskResult {
         return Err(format!("there is an algorithm `{}` already.", name.id).into());
     }
     let mut changed = Vec::new();
-    let chapter_file = format!("src/algorithms/{folder}/mod.rs");
-    if chapter.exists() {
-        changed.push((chapter_file.clone(), with_module(&read(&chapter_file)?, &name.file)));
+    let family_file = format!("src/algorithms/{folder}/mod.rs");
+    if family.exists() {
+        changed.push((family_file.clone(), with_module(&read(&family_file)?, &name.file)));
     } else {
-        changed.push((chapter_file, format!("//! Algorithms of this project's own.\n\npub mod {};\n", name.file)));
+        changed.push((family_file, format!("//! Algorithms of this project's own.\n\npub mod {};\n", name.file)));
         changed.push(("src/algorithms/mod.rs".to_owned(), with_module(&read("src/algorithms/mod.rs")?, folder)));
     }
     changed.push((CATALOGUE.to_owned(), listed(&catalogue, name, folder)?));
     for (file, template) in FILES {
-        let text = name.in_place(template).replace("use orrery::", "use crate::");
+        let text = name.fill_in(template).replace("use orrery::", "use crate::");
         changed.push((format!("src/algorithms/{folder}/{}/{file}", name.file), text));
     }
     fs::create_dir_all(&home).map_err(|error| format!("{} cannot be made: {error}.", home.display()))?;

@@ -49,7 +49,7 @@ pub enum QuestionMessage {
     /// Hides what comes after the playhead, in every run, or shows it again.
     HideFuture,
     SetDensity(Density),
-    /// From the simple view to all tools, or back.
+    /// From the calm view to all tools, or back.
     ToggleDensity,
     /// The questions of an algorithm have arrived: its id, and the text of their file. Without a text there are none.
     Loaded(String, Option<String>),

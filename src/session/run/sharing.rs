@@ -8,7 +8,7 @@ use crate::session::shown::Shown;
 use crate::sim::BuiltinScenario;
 
 impl Shown {
-    /// Exercise that is shared with the run. Whoever is asked something sees the simple view first, unless the author
+    /// Exercise that is shared with the run. Whoever is asked something sees the calm view first, unless the author
     /// wants otherwise.
     pub fn exercise_to_share(&self) -> Exercise {
         let exercise = self.exercise();

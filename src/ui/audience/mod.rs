@@ -1,4 +1,4 @@
-//! A question in front of a room: over the picture of the simple view lie the QR code, the presenter's buttons, and a line
+//! A question in front of a room: over the picture of the calm view lie the QR code, the presenter's buttons, and a line
 //! that says which of the questions it is.
 
 mod drawing;

@@ -18,7 +18,7 @@ const PROGRAMS_KEY: &str = "orrery.programs";
 const LECTURES_KEY: &str = "orrery.lectures";
 const CODE_KEY: &str = "orrery.code";
 const VIEW_KEY: &str = "orrery.view";
-/// Name of the simple view, in the storage and in the address.
+/// Name of the calm view, in the storage and in the address.
 const SIMPLE_VIEW: &str = "simple";
 /// View of a run that is watched, as links name it.
 const WATCH_VIEW: &str = "watch";
@@ -127,9 +127,9 @@ pub fn store_presenting(on: bool) {
     }
 }
 
-/// Whether the page opens in the simple view. `?view=watch` or `?view=tools` decides. Otherwise a page without a run
+/// Whether the page opens in the calm view. `?view=watch` or `?view=tools` decides. Otherwise a page without a run
 /// opens in the view used last, on a first visit the simple one; a page with a run opens with all tools, unless this
-/// tab showed the simple view before a reload.
+/// tab showed the calm view before a reload.
 pub fn opens_in_simple_view(has_run: bool) -> bool {
     match query_parameter("view").as_deref() {
         Some(WATCH_VIEW) => return true,

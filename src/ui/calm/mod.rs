@@ -1,4 +1,4 @@
-//! The simple view: one question, one picture, and the acts that make sense now. A first visit opens it.
+//! The calm view: one question, one picture, and the acts that make sense now. A first visit opens it.
 
 mod answers;
 mod foot;
@@ -94,7 +94,7 @@ pub fn click_message(session: &Session, hit: HitTarget) -> Option<SessionMessage
     picture::answer_message(&question, hit).map(SessionMessage::from)
 }
 
-/// Is this a session that the simple view shows?
+/// Is this a session that the calm view shows?
 pub fn is_simple(session: &Shown) -> bool {
     session.view.density == Density::Simple
 }
@@ -114,7 +114,7 @@ pub fn needs_workbench(message: &SessionMessage) -> bool {
     }
 }
 
-/// Message that a key sends in the simple view. Keys of the workbench's own parts mean nothing.
+/// Message that a key sends in the calm view. Keys of the workbench's own parts mean nothing.
 pub fn key_message(session: &Session, key: &str, shift: bool) -> Option<SessionMessage> {
     let question = session.visible().question_view().filter(|question| question.phase == Phase::Open);
     if key == "ArrowRight"

@@ -1,4 +1,4 @@
-//! The canvas of the simple view, and the buttons that stand in its picture.
+//! The canvas of the calm view, and the buttons that stand in its picture.
 
 use std::rc::Rc;
 
@@ -29,7 +29,7 @@ const HANDLE_SIZE: f32 = 32.0;
 /// The element that says the picture in words.
 pub const DESCRIPTION_ID: &str = "run-so-far";
 
-/// Canvas of the simple view, with its colours and its animation.
+/// Canvas of the calm view, with its colours and its animation.
 pub struct CalmPicture {
     surface: Surface,
     motion: Motion,

@@ -1,4 +1,4 @@
-//! Top bar of the simple view: navigation, search, and the button for all tools.
+//! Top bar of the calm view: navigation, search, and the button for all tools.
 
 use yew::prelude::*;
 

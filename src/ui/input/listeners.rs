@@ -121,7 +121,7 @@ impl App {
         }
     }
 
-    /// Attaches painters and a size observer to the canvases that the page has: those of the workbench, or that of the simple view.
+    /// Attaches painters and a size observer to the canvases that the page has: those of the workbench, or that of the calm view.
     pub(in crate::ui) fn attach_canvases(&mut self, ctx: &Context<Self>) {
         if let Some((observer, _)) = self.size_observer.take() {
             // What it calls is dropped with it.

@@ -83,13 +83,13 @@ impl App {
         self.set_hover(hit, Some(event));
     }
 
-    /// The pointer is on the picture of the simple view: its marks say what they are.
+    /// The pointer is on the picture of the calm view: its marks say what they are.
     pub(in crate::ui) fn hover_calm_picture(&self, event: &PointerEvent) {
         presentation::follow_pointer(&self.pointer_marks, event);
         self.show_mark_tooltip(self.mark_at(event), event);
     }
 
-    /// Mark of the simple view under the pointer, with its sentence. A finger reaches farther.
+    /// Mark of the calm view under the pointer, with its sentence. A finger reaches farther.
     fn mark_at(&self, event: &MouseEvent) -> Option<(HitTarget, String)> {
         let is_finger =
             wasm_bindgen::JsCast::dyn_ref::<PointerEvent>(event).is_some_and(|event| event.pointer_type() == "touch");
@@ -107,7 +107,7 @@ impl App {
         tooltip::show(&tooltip, &text.unwrap_or_default(), Some(event));
     }
 
-    /// Press on the picture of the simple view: the pressed mark may be an answer.
+    /// Press on the picture of the calm view: the pressed mark may be an answer.
     pub(in crate::ui) fn click_calm_picture(&mut self, ctx: &Context<Self>, event: &MouseEvent) {
         if self.time_drag.take().is_some_and(|drag| drag.has_moved) {
             return;

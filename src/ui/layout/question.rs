@@ -6,7 +6,7 @@ use super::header::emit;
 use crate::session::{Density, Panel, QuestionMessage, Session, SessionMessage};
 use crate::ui::learn;
 
-/// Question above the pictures. It is empty in the simple view, which asks in its picture, and in a lesson, which has
+/// Question above the pictures. It is empty in the calm view, which asks in its picture, and in a lesson, which has
 /// its own place for it.
 pub fn strip(whole: &Session, dispatch: &Callback<SessionMessage>) -> Html {
     let is_elsewhere = whole.view.density == Density::Simple || whole.beat_view().is_some();

@@ -34,7 +34,7 @@ impl LessonFocus {
 /// `whole`: the session itself, of which the pictures may show a part. Nothing without an open lesson.
 pub fn lesson_strip(whole: &Session, dispatch: &Callback<SessionMessage>) -> Html {
     let Some(beat) = whole.beat_view() else { return html! {} };
-    // The simple view asks a question in its picture.
+    // The calm view asks a question in its picture.
     let is_asked_below = whole.view.density == Density::Simple && beat.exercise == ExerciseView::Answer;
     let label = format!("Lesson: {}", beat.title);
     html! {
