@@ -47,7 +47,7 @@ pub fn all_others_have(processes: u16) -> String {
 /// Duration of the timer that caused the step; zero for any other cause.
 pub fn timer_duration<A: Algorithm>(step: &StepView<'_, A>) -> Time {
     match step.cause {
-        StepCause::Timer { waited, .. } => Time(waited),
+        StepCause::Timer { waited_micros: waited, .. } => Time(waited),
         _ => Time::ZERO,
     }
 }

@@ -57,21 +57,23 @@ pub struct CausalOrder {
 }
 
 impl CausalOrder {
-    pub fn new(processes: u16) -> CausalOrder {
-        let lanes = vec![Vec::new(); usize::from(processes)];
+    pub fn new(process_count: u16) -> CausalOrder {
+        let lanes = vec![Vec::new(); usize::from(process_count)];
         CausalOrder { uncounted: lanes.clone(), lanes, nodes: Vec::new() }
     }
 
-    /// Adds the next event. `sent` tells the sender of the message with this serial, and the event that sent it.
-    pub fn push(&mut self, row: &EventRow, sent: impl Fn(u32) -> Option<(ProcessId, u32)>) {
+    /// Adds the next event. `origin_of` tells the sender of the message with this serial, and the event that sent it.
+    pub fn push(&mut self, row: &EventRow, origin_of: impl Fn(u32) -> Option<(ProcessId, u32)>) {
         let event = self.len();
         let process = process_of(row).filter(|process| process.index() < self.lanes.len()).unwrap_or(NO_PROCESS);
         let mut node = Node { process, sender: NO_PROCESS, send_event: NO_EVENT };
         let has_message = matches!(row.kind, EventKind::Deliver | EventKind::Duplicate) && row.message != NO_MESSAGE;
-        if let Some((sender, at)) = has_message.then(|| sent(row.message)).flatten().filter(|(_, at)| *at < event) {
-            (node.sender, node.send_event) = (sender, at);
+        if let Some((sender, send_event)) =
+            has_message.then(|| origin_of(row.message)).flatten().filter(|(_, send_event)| *send_event < event)
+        {
+            (node.sender, node.send_event) = (sender, send_event);
             // A copy was sent when its original was, and by whoever did send it.
-            match self.nodes.get(at as usize) {
+            match self.nodes.get(send_event as usize) {
                 Some(copied) if copied.process == NO_PROCESS && copied.send_event != NO_EVENT => {
                     (node.sender, node.send_event) = (copied.sender, copied.send_event);
                 }
@@ -80,7 +82,7 @@ impl CausalOrder {
             }
         }
         if row.kind == EventKind::Start {
-            let sent_now = |serial| sent(serial).filter(|(_, at)| *at == event);
+            let sent_now = |serial| origin_of(serial).filter(|(_, send_event)| *send_event == event);
             let senders: Set<ProcessId> = (0..).map_while(sent_now).map(|(sender, _)| sender).collect();
             for (process, lane) in ProcessId::all(self.processes()).zip(&mut self.lanes) {
                 lane.push(event);
@@ -145,9 +147,10 @@ impl CausalOrder {
     /// Number of entries since the last event that clocks count: 0 for such an event, and for the start.
     pub fn entries_since_counted(&self, point: ProcessEvent) -> u32 {
         let lane = self.events_of(point.process);
-        let own = lane[..lane.partition_point(|event| *event <= point.event)].iter().rev();
-        let idle = |event: &&u32| **event > 0 && !self.is_counted(ProcessEvent { event: **event, ..point });
-        own.take_while(idle).count() as u32
+        let newest_first = lane[..lane.partition_point(|event| *event <= point.event)].iter().rev();
+        let is_uncounted_entry =
+            |event: &&u32| **event > 0 && !self.is_counted(ProcessEvent { event: **event, ..point });
+        newest_first.take_while(is_uncounted_entry).count() as u32
     }
 
     /// Vector time of a cut (Mattern 1989): the number of events of each process inside. For the past of an event that
@@ -255,10 +258,11 @@ impl CausalOrder {
     pub fn crossing_messages(&self, cut: &Frontier) -> impl Iterator<Item = (ProcessEvent, ProcessEvent)> + '_ {
         let ends = self.exclusive_ends(cut);
         let last = ends.iter().copied().max().unwrap_or(0);
-        let inside = move |point: ProcessEvent| ends.get(point.process.index()).is_some_and(|end| point.event < *end);
+        let is_inside =
+            move |point: ProcessEvent| ends.get(point.process.index()).is_some_and(|end| point.event < *end);
         let received =
             (0..last).filter_map(|event| self.point(event)).filter_map(|point| Some((self.cause(point)?, point)));
-        received.filter(move |(sent, received)| inside(*received) && !inside(*sent))
+        received.filter(move |(sent, received)| is_inside(*received) && !is_inside(*sent))
     }
 
     /// First message that crosses the cut backwards; `None` if the cut is consistent.

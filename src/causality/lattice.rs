@@ -33,13 +33,13 @@ impl CausalOrder {
         let dependencies: Vec<Vec<Option<(ProcessId, u32)>>> =
             ProcessId::all(self.processes()).map(dependencies).collect();
         let mut lattice = CutLattice { cuts: vec![from.clone()], levels: vec![0], ..CutLattice::default() };
-        let mut begin = 0;
+        let mut level_start = 0;
         loop {
-            let end = lattice.cuts.len();
-            let mut level: Vec<Frontier> = Vec::new();
-            let mut steps = Vec::with_capacity(end - begin);
-            for cut in &lattice.cuts[begin..end] {
-                let mut step = Vec::new();
+            let level_end = lattice.cuts.len();
+            let mut next_level: Vec<Frontier> = Vec::new();
+            let mut level_successors = Vec::with_capacity(level_end - level_start);
+            for cut in &lattice.cuts[level_start..level_end] {
+                let mut successors = Vec::new();
                 for (process, dependencies) in ProcessId::all(self.processes()).zip(&dependencies) {
                     let Some(dependency) = dependencies.get((cut.of(process) - from.of(process)) as usize) else {
                         continue;
@@ -49,28 +49,30 @@ impl CausalOrder {
                     }
                     let mut successor = cut.clone();
                     successor.0[process.index()] += 1;
-                    if let Err(index) = level.binary_search(&successor) {
-                        level.insert(index, successor.clone());
+                    if let Err(index) = next_level.binary_search(&successor) {
+                        next_level.insert(index, successor.clone());
                     }
-                    step.push((process, successor));
+                    successors.push((process, successor));
                 }
-                if end + level.len() > limit {
+                if level_end + next_level.len() > limit {
                     lattice.exceeded = true;
                     break;
                 }
-                steps.push(step);
+                level_successors.push(successors);
             }
-            if lattice.exceeded || level.is_empty() {
-                lattice.next.resize(end, Vec::new());
+            if lattice.exceeded || next_level.is_empty() {
+                lattice.next.resize(level_end, Vec::new());
                 return lattice;
             }
             let index = |(process, successor): (ProcessId, Frontier)| {
-                (process, end + level.binary_search(&successor).unwrap_or_else(|index| index))
+                (process, level_end + next_level.binary_search(&successor).unwrap_or_else(|index| index))
             };
-            lattice.next.extend(steps.into_iter().map(|step| step.into_iter().map(index).collect()));
-            lattice.levels.push(end);
-            lattice.cuts.extend(level);
-            begin = end;
+            lattice
+                .next
+                .extend(level_successors.into_iter().map(|successors| successors.into_iter().map(index).collect()));
+            lattice.levels.push(level_end);
+            lattice.cuts.extend(next_level);
+            level_start = level_end;
         }
     }
 }
@@ -151,26 +153,28 @@ impl CutLattice {
     /// have seen it (*definitely*). The error is a run that avoids them all, as the indices of its cuts.
     pub fn definitely(&self, mut holds: impl FnMut(usize) -> bool) -> Result<(), Vec<usize>> {
         // For each cut that can be reached without the predicate: from which it was reached.
-        let mut avoiding: Vec<Option<usize>> = vec![None; self.len()];
+        let mut predecessor_of: Vec<Option<usize>> = vec![None; self.len()];
         if self.is_empty() || holds(0) {
             return Ok(());
         }
-        avoiding[0] = Some(0);
+        predecessor_of[0] = Some(0);
         for index in 0..self.len() {
-            if avoiding[index].is_none() {
+            if predecessor_of[index].is_none() {
                 continue;
             }
             if self.next[index].is_empty() {
                 let mut run = vec![index];
-                while let Some(below) = run.last().and_then(|last| avoiding[*last]).filter(|_| run.last() != Some(&0)) {
-                    run.push(below);
+                while let Some(predecessor) =
+                    run.last().and_then(|last| predecessor_of[*last]).filter(|_| run.last() != Some(&0))
+                {
+                    run.push(predecessor);
                 }
                 run.reverse();
                 return Err(run);
             }
             for (_, successor) in &self.next[index] {
-                if avoiding[*successor].is_none() && !holds(*successor) {
-                    avoiding[*successor] = Some(index);
+                if predecessor_of[*successor].is_none() && !holds(*successor) {
+                    predecessor_of[*successor] = Some(index);
                 }
             }
         }

@@ -28,8 +28,8 @@ impl CausalOrder {
             return None;
         }
         // In round n: the earliest event of each process that n messages can reach, and the message that does.
-        let nobody: Vec<Option<ProcessEvent>> = vec![None; usize::from(self.processes())];
-        let mut reached = nobody.clone();
+        let none_reached: Vec<Option<ProcessEvent>> = vec![None; usize::from(self.processes())];
+        let mut reached = none_reached.clone();
         reached[a.process.index()] = Some(a);
         let mut rounds: Vec<Vec<Option<CausalHop>>> = Vec::new();
         while reached[b.process.index()].is_none_or(|first| first.event > b.event) {
@@ -88,13 +88,13 @@ impl CausalOrder {
         let starts: Vec<HybridTimestamp> = ProcessId::all(self.processes()).map(start).collect();
         let mut newest = starts.clone();
         let mut stamps = vec![HybridTimestamp::default(); target.event as usize + 1];
-        let mut seen = vec![1u32; newest.len()];
+        let mut entries_seen = vec![1u32; newest.len()];
         for point in (1..=target.event).filter_map(|event| self.point(event)) {
             let lane = point.process.index();
-            if seen[lane] >= past.0[lane] {
+            if entries_seen[lane] >= past.0[lane] {
                 continue;
             }
-            seen[lane] += 1;
+            entries_seen[lane] += 1;
             let received = self.cause(point).map(|cause| match cause.event {
                 0 => starts[cause.process.index()],
                 event => stamps[event as usize],
@@ -113,7 +113,7 @@ impl CausalOrder {
     /// Lamport time of each event: the length of the longest causal chain that ends there. For an entry that no clock
     /// counts it is that of the process's last event; for an event without a process it is 0.
     pub fn lamport_times(&self) -> Vec<u32> {
-        let mut depths = vec![0u32; self.len() as usize];
+        let mut times = vec![0u32; self.len() as usize];
         let mut newest = vec![0u32; usize::from(self.processes())];
         for event in 0..self.len() {
             if event == 0 {
@@ -121,14 +121,14 @@ impl CausalOrder {
                     *newest = u32::from(self.is_counted(ProcessEvent { event, process }));
                 }
                 // Whoever sends in its start does so in its first event.
-                depths[0] = newest.iter().copied().max().unwrap_or(0);
+                times[0] = newest.iter().copied().max().unwrap_or(0);
             }
             let Some(point) = self.point(event) else { continue };
-            let cause_depth = self.cause(point).map_or(0, |cause| depths[cause.event as usize]);
-            let own = &mut newest[point.process.index()];
-            *own = cause_depth.max(*own) + u32::from(self.is_counted(point));
-            depths[event as usize] = *own;
+            let send_time = self.cause(point).map_or(0, |cause| times[cause.event as usize]);
+            let process_time = &mut newest[point.process.index()];
+            *process_time = send_time.max(*process_time) + u32::from(self.is_counted(point));
+            times[event as usize] = *process_time;
         }
-        depths
+        times
     }
 }

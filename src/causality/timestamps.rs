@@ -43,15 +43,15 @@ pub struct TimestampScan {
 }
 
 impl TimestampScan {
-    pub fn new(processes: u16, matrix: bool) -> TimestampScan {
-        let matrix = if matrix && processes <= MATRIX_LIMIT { processes } else { 0 };
+    pub fn new(process_count: u16, matrix: bool) -> TimestampScan {
+        let matrix = if matrix && process_count <= MATRIX_LIMIT { process_count } else { 0 };
         let zero = Rc::new(EventTimestamps {
-            vector: VectorClock::new(processes),
+            vector: VectorClock::new(process_count),
             hybrid: HybridTimestamp::default(),
             matrix: MatrixClock::new(matrix),
         });
         TimestampScan {
-            newest: vec![zero; usize::from(processes)],
+            newest: vec![zero; usize::from(process_count)],
             in_flight: VecDeque::new(),
             first_serial: 0,
             start_readings: Vec::new(),
@@ -59,26 +59,26 @@ impl TimestampScan {
     }
 
     /// Timestamps of this event, or of the process's last one if clocks do not count this one; `None` for an event
-    /// without a process. `physical` gives the reading of a process's clock at this event, in microseconds; `sent`
+    /// without a process. `physical` gives the reading of a process's clock at this event, in microseconds; `message_info`
     /// gives the data of the message with this serial.
     pub fn next(
         &mut self,
         row: &EventRow,
         physical: impl Fn(ProcessId) -> u64,
-        sent: impl Fn(u32) -> Option<SentMessageInfo>,
+        message_info: impl Fn(u32) -> Option<SentMessageInfo>,
     ) -> Option<&EventTimestamps> {
         let serials = row.first_sent..row.first_sent + u32::from(row.sent);
         if row.kind == EventKind::Start {
             self.start_readings = ProcessId::all(self.newest.len() as u16).map(physical).collect();
-            self.stamp_start_messages(serials.end, sent);
+            self.stamp_start_messages(serials.end, message_info);
             return None;
         }
         if self.start_readings.is_empty() {
             // The beginning of the run is forgotten.
             (self.first_serial, self.start_readings) = (row.first_sent, vec![0; self.newest.len()]);
         }
-        self.stamp_start_messages(row.first_sent, &sent);
-        let stamped = match row.kind {
+        self.stamp_start_messages(row.first_sent, &message_info);
+        let event_process = match row.kind {
             EventKind::Duplicate => {
                 let original = self.timestamps_on(row.message).cloned();
                 serials.for_each(|_| self.in_flight.push_back(original.clone()));
@@ -87,28 +87,29 @@ impl TimestampScan {
             _ => process_of(row).filter(|process| process.index() < self.newest.len()),
         };
         let arrived = if row.message == NO_MESSAGE { None } else { self.take_timestamps(row) };
-        if let Some(process) = stamped.filter(|_| !is_uncounted(row)) {
+        if let Some(process) = event_process.filter(|_| !is_uncounted(row)) {
             let received = arrived.as_deref().map(|stamps| (row.peer, stamps));
             self.tick(process, physical(process), received);
-        } else if let (Some(process), Some(received)) = (stamped, arrived.filter(|_| row.has(flags::JOINED))) {
-            let own = Rc::make_mut(&mut self.newest[process.index()]);
-            own.vector.merge(&received.vector);
-            own.matrix.merge(process, row.peer, &received.matrix);
-            own.hybrid = own.hybrid.max(received.hybrid);
+        } else if let (Some(process), Some(received)) = (event_process, arrived.filter(|_| row.has(flags::JOINED))) {
+            let own_stamps = Rc::make_mut(&mut self.newest[process.index()]);
+            own_stamps.vector.merge(&received.vector);
+            own_stamps.matrix.merge(process, row.peer, &received.matrix);
+            own_stamps.hybrid = own_stamps.hybrid.max(received.hybrid);
         }
         for serial in serials {
-            let message = sent(serial).filter(|sent| sent.left);
-            let stamps = message.and_then(|sent| self.newest.get(stamped.unwrap_or(sent.from).index()));
+            let message = message_info(serial).filter(|message_info| message_info.left);
+            let stamps =
+                message.and_then(|message_info| self.newest.get(event_process.unwrap_or(message_info.from).index()));
             self.in_flight.push_back(stamps.cloned());
         }
-        stamped.map(|process| &*self.newest[process.index()])
+        event_process.map(|process| &*self.newest[process.index()])
     }
 
     /// Computes the timestamps of messages that were sent in the start, up to this serial. In a run as one process
     /// knows it, row 0 does not have those messages, and the next row does.
-    fn stamp_start_messages(&mut self, until: u32, sent: impl Fn(u32) -> Option<SentMessageInfo>) {
+    fn stamp_start_messages(&mut self, until: u32, message_info: impl Fn(u32) -> Option<SentMessageInfo>) {
         while self.first_serial + (self.in_flight.len() as u32) < until {
-            let message = sent(self.first_serial + self.in_flight.len() as u32);
+            let message = message_info(self.first_serial + self.in_flight.len() as u32);
             let sender = message.map(|message| message.from).filter(|sender| sender.index() < self.newest.len());
             if let Some(sender) = sender.filter(|sender| self.newest[sender.index()].vector.of(*sender) == 0) {
                 self.tick(sender, self.start_readings[sender.index()], None);
@@ -142,13 +143,13 @@ impl TimestampScan {
     }
 
     fn tick(&mut self, process: ProcessId, physical: u64, received: Option<(ProcessId, &EventTimestamps)>) {
-        let own = Rc::make_mut(&mut self.newest[process.index()]);
+        let own_stamps = Rc::make_mut(&mut self.newest[process.index()]);
         if let Some((sender, received)) = received {
-            own.vector.merge(&received.vector);
-            own.matrix.merge(process, sender, &received.matrix);
+            own_stamps.vector.merge(&received.vector);
+            own_stamps.matrix.merge(process, sender, &received.matrix);
         }
-        own.vector.tick(process);
-        own.matrix.tick(process);
-        own.hybrid = own.hybrid.next(physical, received.map(|(_, stamps)| stamps.hybrid));
+        own_stamps.vector.tick(process);
+        own_stamps.matrix.tick(process);
+        own_stamps.hybrid = own_stamps.hybrid.next(physical, received.map(|(_, stamps)| stamps.hybrid));
     }
 }

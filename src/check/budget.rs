@@ -86,8 +86,8 @@ impl Budget {
         self.remaining[kind as usize]
     }
 
-    pub fn set(mut self, kind: BudgetItem, number: u8) -> Budget {
-        self.remaining[kind as usize] = number;
+    pub fn set(mut self, kind: BudgetItem, count: u8) -> Budget {
+        self.remaining[kind as usize] = count;
         self
     }
 
@@ -97,9 +97,9 @@ impl Budget {
 
     /// Budget that is left after this item has happened once.
     pub fn after_spending(mut self, kind: BudgetItem) -> Budget {
-        let left = &mut self.remaining[kind as usize];
-        if *left != UNLIMITED {
-            *left = left.saturating_sub(1);
+        let remaining = &mut self.remaining[kind as usize];
+        if *remaining != UNLIMITED {
+            *remaining = remaining.saturating_sub(1);
         }
         self
     }
@@ -128,9 +128,9 @@ impl Budget {
     /// Text of the budget as [`Budget::read`] reads it, without items that are 0.
     pub fn write(&self) -> String {
         let mut text = String::new();
-        for (name, left) in BUDGET_NAMES.iter().zip(self.remaining).filter(|(_, left)| *left > 0) {
+        for (name, remaining) in BUDGET_NAMES.iter().zip(self.remaining).filter(|(_, remaining)| *remaining > 0) {
             let comma = if text.is_empty() { "" } else { "," };
-            let number = if left == UNLIMITED { "any".to_owned() } else { left.to_string() };
+            let number = if remaining == UNLIMITED { "any".to_owned() } else { remaining.to_string() };
             text += &format!("{comma}{name}={number}");
         }
         text

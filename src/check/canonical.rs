@@ -21,8 +21,8 @@ const ANOTHER: u64 = 1 << 33;
 
 impl Symmetry {
     /// Canonical fingerprint of a state: the least one under all renamings that the colours allow.
-    pub(super) fn fingerprint(&self, state: &SearchState, query: &SearchQuery, fifo: bool) -> u64 {
-        let messages = QueuedMessages::of(state, query, fifo);
+    pub(super) fn fingerprint(&self, state: &SearchState, query: &SearchQuery, is_fifo: bool) -> u64 {
+        let messages = QueuedMessages::of(state, query, is_fifo);
         let mut names: Vec<u64> = (0..).zip(self.kinds()).map(|(_, kind)| ANOTHER + u64::from(*kind)).collect();
         for (index, name) in names.iter_mut().enumerate().filter(|(index, _)| !self.is_interchangeable(*index)) {
             *name = index as u64;
@@ -42,7 +42,7 @@ impl Symmetry {
             ));
             names[index] = kind_name;
         }
-        let mut least = u64::MAX;
+        let mut min_fingerprint = u64::MAX;
         for_each_naming(&colours, &mut Vec::with_capacity(colours.len()), &mut |names| {
             let mut digest = Digest::new();
             let named_digest = |process: ProcessId| {
@@ -52,9 +52,9 @@ impl Symmetry {
             digest.mix(messages.fingerprint(names, |_| true));
             digest.mix(state.world.surroundings_fingerprint_renamed(names));
             digest.mix(digest_of(&state.budget));
-            least = least.min(digest.value());
+            min_fingerprint = min_fingerprint.min(digest.value());
         });
-        least
+        min_fingerprint
     }
 }
 
@@ -62,8 +62,8 @@ impl Symmetry {
 /// each colour.
 fn for_each_naming(colours: &[u64], names: &mut Vec<u64>, visit: &mut dyn FnMut(&[u64])) {
     let Some(colour) = colours.get(names.len()) else { return visit(names) };
-    for nth in 0..colours.iter().filter(|other| *other == colour).count() as u64 {
-        let name = colour.wrapping_add(nth);
+    for rank in 0..colours.iter().filter(|other| *other == colour).count() as u64 {
+        let name = colour.wrapping_add(rank);
         if !names.contains(&name) {
             names.push(name);
             for_each_naming(colours, names, visit);
@@ -77,12 +77,12 @@ fn for_each_naming(colours: &[u64], names: &mut Vec<u64>, visit: &mut dyn FnMut(
 struct QueuedMessages<'a>(Vec<(&'a InFlight, u64)>);
 
 impl QueuedMessages<'_> {
-    fn of<'a>(state: &'a SearchState, query: &SearchQuery, fifo: bool) -> QueuedMessages<'a> {
+    fn of<'a>(state: &'a SearchState, query: &SearchQuery, is_fifo: bool) -> QueuedMessages<'a> {
         let mut messages = Vec::new();
         for pending in state.world.pending() {
             let PendingEvent::Message(message) = &pending.what else { continue };
-            let mut ahead = 0;
-            if fifo || query.repeats {
+            let mut ahead_count = 0;
+            if is_fifo || query.repeats {
                 let index = state.messages.iter().position(|named| named.serial == message.serial).unwrap_or(0);
                 let earlier = &state.messages[..index];
                 if query.repeats && earlier.iter().any(|named| named.name == state.messages[index].name) {
@@ -90,17 +90,17 @@ impl QueuedMessages<'_> {
                 }
                 let same_link =
                     |named: &&NamedMessage| (named.id.from, named.id.to) == (message.id.from, message.id.to);
-                ahead = if fifo { earlier.iter().filter(same_link).count() as u64 } else { 0 };
+                ahead_count = if is_fifo { earlier.iter().filter(same_link).count() as u64 } else { 0 };
             }
-            messages.push((message, ahead));
+            messages.push((message, ahead_count));
         }
         QueuedMessages(messages)
     }
 
     fn fingerprint(&self, names: &[u64], include: impl Fn(&InFlight) -> bool) -> u64 {
         let included = self.0.iter().filter(|(message, _)| include(message));
-        included.fold(0u64, |sum, (message, ahead)| {
-            sum.wrapping_add(digest_of(&(message.fingerprint_renamed(names), *ahead)))
+        included.fold(0u64, |sum, (message, ahead_count)| {
+            sum.wrapping_add(digest_of(&(message.fingerprint_renamed(names), *ahead_count)))
         })
     }
 }

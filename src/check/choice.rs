@@ -70,9 +70,9 @@ impl SearchChoice {
             HandlerTrigger::Fire { .. } => Some(BudgetItem::Timers),
             HandlerTrigger::Request(_) => Some(BudgetItem::Requests),
         };
-        let (one, other) = match self {
-            SearchChoice::Run(run) => (handler(run), None),
-            SearchChoice::CrashAmid { handler: run, .. } => (handler(run), Some(BudgetItem::Crashes)),
+        let (trigger_cost, fault_cost) = match self {
+            SearchChoice::Run(trigger) => (handler(trigger), None),
+            SearchChoice::CrashAmid { handler: trigger, .. } => (handler(trigger), Some(BudgetItem::Crashes)),
             SearchChoice::Crash(_) => (None, Some(BudgetItem::Crashes)),
             SearchChoice::Recover(_) => (None, Some(BudgetItem::Recoveries)),
             SearchChoice::Drop(_) => (None, Some(BudgetItem::Drops)),
@@ -81,6 +81,6 @@ impl SearchChoice {
             SearchChoice::Heal => (None, None),
             SearchChoice::Forge { .. } => (None, Some(BudgetItem::Forgeries)),
         };
-        one.into_iter().chain(other)
+        trigger_cost.into_iter().chain(fault_cost)
     }
 }

@@ -11,7 +11,7 @@ use std::collections::VecDeque;
 use crate::model::Set;
 
 /// Label of choices that may be put off for ever, such as faults and requests.
-pub(super) const OPTIONAL: u64 = 0;
+pub(super) const OPTIONAL_CHOICE: u64 = 0;
 
 /// Graph of transitions between states, in the order in which states were expanded.
 #[derive(Default)]
@@ -20,21 +20,21 @@ pub(super) struct TransitionGraph {
     /// Index in `edges` of the first edge of each state.
     first_edge: Vec<u32>,
     /// Liveness properties that are not reached in each state, a bit for each.
-    open_properties: Vec<u32>,
+    unmet_properties: Vec<u32>,
 }
 
 #[derive(Clone, Copy)]
 struct Edge {
     to: u32,
-    /// Label of the choice: the same number in every state in which it is open; [`OPTIONAL`] for a choice that may be
+    /// Label of the choice: the same number in every state in which it is open; [`OPTIONAL_CHOICE`] for a choice that may be
     /// put off for ever.
     label: u64,
 }
 
 impl TransitionGraph {
-    pub fn add_state(&mut self, number: u32, open: u32) {
-        debug_assert_eq!(self.open_properties.len(), number as usize);
-        self.open_properties.push(open);
+    pub fn add_state(&mut self, state: u32, unmet_mask: u32) {
+        debug_assert_eq!(self.unmet_properties.len(), state as usize);
+        self.unmet_properties.push(unmet_mask);
     }
 
     pub fn add_edge(&mut self, from: u32, to: u32, label: u64) {
@@ -44,8 +44,8 @@ impl TransitionGraph {
         self.edges.push(Edge { to, label });
     }
 
-    pub fn bytes(&self) -> usize {
-        self.edges.len() * size_of::<Edge>() + (self.first_edge.len() + self.open_properties.len()) * 4
+    pub fn memory_bytes(&self) -> usize {
+        self.edges.len() * size_of::<Edge>() + (self.first_edge.len() + self.unmet_properties.len()) * 4
     }
 
     /// States of a fair cycle in which this property is open all the time; the last is the first again.
@@ -53,50 +53,53 @@ impl TransitionGraph {
         if property >= 32 {
             return None;
         }
-        let component = self.components(property);
+        let component_of = self.components(property);
         // States are tried in the order of discovery, so that the path to the cycle is shortest.
-        let mut seen = vec![false; component.len()];
-        (0..).zip(&component).find_map(|(number, &component_id)| {
-            let known = component_id == UNASSIGNED || std::mem::replace(&mut seen[component_id as usize], true);
-            if known { None } else { self.cycle_through(number, component_id, &component) }
+        let mut seen = vec![false; component_of.len()];
+        (0..).zip(&component_of).find_map(|(state, &component_id)| {
+            let should_skip = component_id == UNASSIGNED || std::mem::replace(&mut seen[component_id as usize], true);
+            if should_skip { None } else { self.cycle_through(state, component_id, &component_of) }
         })
     }
 
-    fn edges_of(&self, number: u32) -> &[Edge] {
-        let at = |number: usize| self.first_edge.get(number).map_or(self.edges.len(), |&first| first as usize);
-        &self.edges[at(number as usize)..at(number as usize + 1)]
+    fn edges_of(&self, state: u32) -> &[Edge] {
+        let first_edge_of = |state: usize| self.first_edge.get(state).map_or(self.edges.len(), |&first| first as usize);
+        &self.edges[first_edge_of(state as usize)..first_edge_of(state as usize + 1)]
     }
 
     /// Fair cycle from this state within its component, if there is one.
-    fn cycle_through(&self, from: u32, component_id: u32, component: &[u32]) -> Option<Vec<u32>> {
-        let inside = |number: u32| component[number as usize] == component_id;
-        let states = || (from..).take(component.len() - from as usize).filter(|&number| inside(number));
+    fn cycle_through(&self, from: u32, component_id: u32, component_of: &[u32]) -> Option<Vec<u32>> {
+        let is_in_component = |candidate: u32| component_of[candidate as usize] == component_id;
+        let states =
+            || (from..).take(component_of.len() - from as usize).filter(|&candidate| is_in_component(candidate));
         // A state that is a component by itself must lead to itself.
-        if !self.edges_of(from).iter().any(|edge| inside(edge.to)) {
+        if !self.edges_of(from).iter().any(|edge| is_in_component(edge.to)) {
             return None;
         }
         let mut cycle = vec![from];
         let labels: Set<u64> = self.edges_of(from).iter().map(|edge| edge.label).collect();
-        for &label in labels.iter().filter(|label| **label != OPTIONAL) {
-            let taken = |state: u32| self.edges_of(state).iter().find(|edge| edge.label == label && inside(edge.to));
-            let here = *cycle.last()?;
-            if let Some((state, edge)) = states().find_map(|state| Some((state, taken(state)?))) {
-                self.append_path(here, state, component_id, component, &mut cycle)?;
+        for &label in labels.iter().filter(|label| **label != OPTIONAL_CHOICE) {
+            let edge_with_label =
+                |state: u32| self.edges_of(state).iter().find(|edge| edge.label == label && is_in_component(edge.to));
+            let cycle_end = *cycle.last()?;
+            if let Some((state, edge)) = states().find_map(|state| Some((state, edge_with_label(state)?))) {
+                self.append_path(cycle_end, state, component_id, component_of, &mut cycle)?;
                 cycle.push(edge.to);
             } else {
                 // The choice is never made in this component, so the cycle must visit a state in which it is disabled.
-                let closed = states().find(|&state| self.edges_of(state).iter().all(|edge| edge.label != label))?;
-                self.append_path(here, closed, component_id, component, &mut cycle)?;
+                let disabling_state =
+                    states().find(|&state| self.edges_of(state).iter().all(|edge| edge.label != label))?;
+                self.append_path(cycle_end, disabling_state, component_id, component_of, &mut cycle)?;
             }
         }
-        let here = *cycle.last()?;
+        let cycle_end = *cycle.last()?;
         if cycle.len() == 1 {
             // Fairness requires no particular edge: take any, then return.
-            let edge = self.edges_of(from).iter().find(|edge| inside(edge.to))?;
+            let edge = self.edges_of(from).iter().find(|edge| is_in_component(edge.to))?;
             cycle.push(edge.to);
-            self.append_path(edge.to, from, component_id, component, &mut cycle)?;
+            self.append_path(edge.to, from, component_id, component_of, &mut cycle)?;
         } else {
-            self.append_path(here, from, component_id, component, &mut cycle)?;
+            self.append_path(cycle_end, from, component_id, component_of, &mut cycle)?;
         }
         Some(cycle)
     }
@@ -107,27 +110,27 @@ impl TransitionGraph {
         from: u32,
         to: u32,
         component_id: u32,
-        component: &[u32],
+        component_of: &[u32],
         cycle: &mut Vec<u32>,
     ) -> Option<()> {
         if from == to {
             return Some(());
         }
-        let mut parent = vec![UNASSIGNED; component.len()];
+        let mut parent = vec![UNASSIGNED; component_of.len()];
         parent[from as usize] = from;
         let mut queue = VecDeque::from([from]);
         while let Some(state) = queue.pop_front() {
             for edge in self.edges_of(state) {
-                if component[edge.to as usize] == component_id && parent[edge.to as usize] == UNASSIGNED {
+                if component_of[edge.to as usize] == component_id && parent[edge.to as usize] == UNASSIGNED {
                     parent[edge.to as usize] = state;
                     queue.push_back(edge.to);
                 }
             }
         }
-        let (mut path, mut at) = (vec![to], to);
-        while parent[at as usize] != from {
-            at = parent.get(at as usize).copied().filter(|&at| at != UNASSIGNED)?;
-            path.push(at);
+        let (mut path, mut current) = (vec![to], to);
+        while parent[current as usize] != from {
+            current = parent.get(current as usize).copied().filter(|&current| current != UNASSIGNED)?;
+            path.push(current);
         }
         cycle.extend(path.iter().rev());
         Some(())
@@ -136,48 +139,51 @@ impl TransitionGraph {
     /// Strongly connected component of every state in which the property is open ([`UNASSIGNED`] for the others), by
     /// Tarjan's algorithm ("Depth-first search and linear graph algorithms", 1972), without recursion.
     fn components(&self, property: usize) -> Vec<u32> {
-        let count = self.open_properties.len();
-        let open = |number: u32| self.open_properties[number as usize] >> property & 1 == 1;
-        let (mut component, mut order, mut low) = (vec![UNASSIGNED; count], vec![0u32; count], vec![0u32; count]);
-        let (mut stack, mut calls, mut next, mut component_count) = (Vec::new(), Vec::new(), 1, 0);
-        for root in (0..count as u32).filter(|&root| open(root)) {
-            if order[root as usize] == 0 {
-                calls.push((root, 0));
+        let state_count = self.unmet_properties.len();
+        let is_unmet = |candidate: u32| self.unmet_properties[candidate as usize] >> property & 1 == 1;
+        let (mut component_of, mut preorder, mut lowlink) =
+            (vec![UNASSIGNED; state_count], vec![0u32; state_count], vec![0u32; state_count]);
+        let (mut stack, mut call_stack, mut next_preorder, mut component_count) = (Vec::new(), Vec::new(), 1, 0);
+        for root in (0..state_count as u32).filter(|&root| is_unmet(root)) {
+            if preorder[root as usize] == 0 {
+                call_stack.push((root, 0));
             }
-            while let Some((state, edge)) = calls.pop() {
-                let at = state as usize;
-                if edge == 0 {
-                    (order[at], low[at]) = (next, next);
-                    next += 1;
+            while let Some((state, edge_index)) = call_stack.pop() {
+                let index = state as usize;
+                if edge_index == 0 {
+                    (preorder[index], lowlink[index]) = (next_preorder, next_preorder);
+                    next_preorder += 1;
                     stack.push(state);
                 }
                 let edges = self.edges_of(state);
-                if let Some(&Edge { to, .. }) = edges.get(edge) {
-                    calls.push((state, edge + 1));
-                    match order[to as usize] {
-                        _ if !open(to) => {}
-                        0 => calls.push((to, 0)),
+                if let Some(&Edge { to, .. }) = edges.get(edge_index) {
+                    call_stack.push((state, edge_index + 1));
+                    match preorder[to as usize] {
+                        _ if !is_unmet(to) => {}
+                        0 => call_stack.push((to, 0)),
                         // Still on the stack: it belongs to the same component as all that lies between.
-                        _ if component[to as usize] == UNASSIGNED => low[at] = low[at].min(order[to as usize]),
+                        _ if component_of[to as usize] == UNASSIGNED => {
+                            lowlink[index] = lowlink[index].min(preorder[to as usize])
+                        }
                         _ => {}
                     }
                     continue;
                 }
-                if low[at] == order[at] {
+                if lowlink[index] == preorder[index] {
                     while let Some(member) = stack.pop() {
-                        component[member as usize] = component_count;
+                        component_of[member as usize] = component_count;
                         if member == state {
                             break;
                         }
                     }
                     component_count += 1;
                 }
-                if let Some(&(caller, _)) = calls.last() {
-                    low[caller as usize] = low[caller as usize].min(low[at]);
+                if let Some(&(caller, _)) = call_stack.last() {
+                    lowlink[caller as usize] = lowlink[caller as usize].min(lowlink[index]);
                 }
             }
         }
-        component
+        component_of
     }
 }
 
@@ -188,15 +194,15 @@ mod tests {
     use super::*;
 
     /// Graph of states in which property 0 is open, except in those that are named.
-    fn graph(edges: &[(u32, u32, u64)], states: u32, reached: &[u32]) -> TransitionGraph {
+    fn graph(edges: &[(u32, u32, u64)], state_count: u32, met_in: &[u32]) -> TransitionGraph {
         let mut graph = TransitionGraph::default();
-        (0..states).for_each(|state| graph.add_state(state, u32::from(!reached.contains(&state))));
+        (0..state_count).for_each(|state| graph.add_state(state, u32::from(!met_in.contains(&state))));
         edges.iter().for_each(|&(from, to, label)| graph.add_edge(from, to, label));
         graph
     }
 
     #[test]
-    fn a_round_is_found_where_the_promise_is_never_kept() {
+    fn a_cycle_is_found_where_the_property_is_never_met() {
         let edges = [(0, 1, 1), (1, 2, 2), (2, 1, 3)];
         let cycle = graph(&edges, 3, &[]).fair_cycle(0).unwrap();
         assert_eq!((cycle.first(), cycle.last()), (Some(&1), Some(&1)));
@@ -205,7 +211,7 @@ mod tests {
     }
 
     #[test]
-    fn a_round_that_puts_somebody_off_for_ever_is_no_run() {
+    fn an_unfair_cycle_is_no_counterexample() {
         // 7 is open all the way round and would lead out.
         let unfair = [(0, 1, 1), (0, 2, 7), (1, 0, 3), (1, 2, 7)];
         assert_eq!(graph(&unfair, 3, &[2]).fair_cycle(0), None);
@@ -218,7 +224,7 @@ mod tests {
     }
 
     #[test]
-    fn a_round_of_one_state_and_one_that_needs_several_turns() {
+    fn a_cycle_may_be_a_self_loop_or_revisit_a_state() {
         assert_eq!(graph(&[(0, 0, 1)], 1, &[]).fair_cycle(0), Some(vec![0, 0]));
         // 1 and 2 are open in the middle state, and each must be made.
         let cycle = graph(&[(0, 1, 1), (0, 2, 2), (1, 0, 3), (2, 0, 3)], 3, &[]).fair_cycle(0).unwrap();
@@ -227,25 +233,25 @@ mod tests {
 
     /// Faults need not happen, however often they could.
     #[test]
-    fn what_may_be_put_off_for_ever_is_no_way_out() {
-        let edges = [(0, 1, 1), (0, 2, OPTIONAL), (1, 0, 3), (1, 2, OPTIONAL)];
+    fn an_untaken_optional_choice_leaves_a_cycle_fair() {
+        let edges = [(0, 1, 1), (0, 2, OPTIONAL_CHOICE), (1, 0, 3), (1, 2, OPTIONAL_CHOICE)];
         assert_eq!(graph(&edges, 3, &[2]).fair_cycle(0), Some(vec![0, 1, 0]));
     }
 
     /// Choice 9 is open in the first state only. The cycle must pass a state in which it is not open, though that is
     /// not the shortest cycle.
     #[test]
-    fn a_way_round_comes_by_where_what_is_not_made_cannot_be_made() {
-        let edges = [(0, 0, 1), (0, 1, OPTIONAL), (0, 3, 9), (1, 0, 4)];
+    fn a_cycle_visits_a_state_where_the_untaken_choice_is_disabled() {
+        let edges = [(0, 0, 1), (0, 1, OPTIONAL_CHOICE), (0, 3, 9), (1, 0, 4)];
         let cycle = graph(&edges, 4, &[3]).fair_cycle(0).unwrap();
         assert!(cycle.contains(&1), "{cycle:?}");
     }
 
     #[test]
-    fn each_property_has_states_of_its_own_and_a_state_may_lead_nowhere() {
+    fn cycles_are_found_per_property_despite_dead_ends() {
         let mut graph = TransitionGraph::default();
         // Property 1 is open in the last two states, property 0 everywhere but there; the second state leads nowhere.
-        [1, 1, 2, 2].iter().enumerate().for_each(|(state, open)| graph.add_state(state as u32, *open));
+        [1, 1, 2, 2].iter().enumerate().for_each(|(state, unmet_mask)| graph.add_state(state as u32, *unmet_mask));
         [(0, 1, 1), (0, 2, 2), (2, 3, 3), (3, 2, 4)]
             .iter()
             .for_each(|&(from, to, label)| graph.add_edge(from, to, label));
@@ -255,10 +261,13 @@ mod tests {
     }
 
     #[test]
-    fn a_round_is_found_however_long_it_is_and_never_by_a_state_in_which_the_promise_is_kept() {
+    fn a_long_cycle_is_found_and_avoids_states_that_meet_the_property() {
         assert_eq!(graph(&[(0, 1, 1), (1, 2, 2), (2, 0, 3)], 3, &[]).fair_cycle(0), Some(vec![0, 1, 2, 0]));
         // All that goes round may be put off for ever, but need not be.
-        assert_eq!(graph(&[(0, 1, OPTIONAL), (1, 0, OPTIONAL)], 2, &[]).fair_cycle(0), Some(vec![0, 1, 0]));
+        assert_eq!(
+            graph(&[(0, 1, OPTIONAL_CHOICE), (1, 0, OPTIONAL_CHOICE)], 2, &[]).fair_cycle(0),
+            Some(vec![0, 1, 0])
+        );
         // The short cut from 1 by 3 leads through a kept promise.
         let edges = [(0, 1, 1), (1, 2, 2), (1, 3, 3), (2, 4, 4), (3, 0, 5), (4, 0, 6)];
         assert_eq!(graph(&edges, 5, &[3]).fair_cycle(0), Some(vec![0, 1, 2, 4, 0]));
@@ -266,7 +275,7 @@ mod tests {
 
     /// Choice 9 leads out of the first cycle all the time. The second cycle leads to the first, but not back.
     #[test]
-    fn rounds_that_lead_to_one_another_are_two() {
+    fn cycles_connected_in_one_direction_are_separate_components() {
         let edges = [(0, 1, 1), (0, 4, 9), (1, 0, 2), (1, 4, 9), (2, 3, 5), (3, 2, 6), (3, 0, 7)];
         assert_eq!(graph(&edges, 5, &[4]).fair_cycle(0), Some(vec![2, 3, 2]));
     }

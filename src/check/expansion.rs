@@ -1,6 +1,6 @@
 //! Expansion of states: breadth-first, by iterative deepening, or at random.
 
-use super::cycles::OPTIONAL;
+use super::cycles::OPTIONAL_CHOICE;
 use super::search::{QueuedState, Search, StackFrame};
 use super::transition_system::TransitionSystem;
 use super::visited::{NO_PARENT, VisitedStates};
@@ -16,13 +16,13 @@ impl<S: TransitionSystem> Search<S> {
     // Breadth-first.
 
     pub(super) fn add_initial_states(&mut self) {
-        for start in 0..self.initial_states.len() {
-            let state = self.initial_states[start].clone();
-            self.generated += 1;
-            if let Ok(number) = self.visited.insert(self.system.fingerprint(&state), NO_PARENT) {
-                self.judge(number, &state);
-                let kept = self.system.keep(None, state);
-                self.queue.push_back(QueuedState { number, depth: 0, kept, sleep_set: Box::default() });
+        for start_index in 0..self.initial_states.len() {
+            let state = self.initial_states[start_index].clone();
+            self.generated_count += 1;
+            if let Ok(state_id) = self.visited.insert(self.system.fingerprint(&state), NO_PARENT) {
+                self.check_state(state_id, &state);
+                let stored = self.system.keep(None, state);
+                self.queue.push_back(QueuedState { state_id, depth: 0, stored, sleep_set: Box::default() });
             }
         }
     }
@@ -37,12 +37,14 @@ impl<S: TransitionSystem> Search<S> {
     /// was asleep in p and induction applies. So that successor is expanded earlier, and there c is made or, again by
     /// induction, leads to a known state.
     pub(super) fn expand_breadth_first(&mut self) -> bool {
-        let Some(QueuedState { number, depth, kept, sleep_set: sleep }) = self.queue.pop_front() else { return false };
-        if depth >= self.limits.depth && self.has_deeper_states && !self.has_open_liveness {
+        let Some(QueuedState { state_id, depth, stored, sleep_set: sleep }) = self.queue.pop_front() else {
+            return false;
+        };
+        if depth >= self.limits.depth && self.has_deeper_states && !self.has_unmet_liveness {
             return true;
         }
-        let state = self.system.wake(&kept);
-        drop(kept);
+        let state = self.system.wake(&stored);
+        drop(stored);
         let mut choices = std::mem::take(&mut self.choice_buffer);
         choices.clear();
         self.system.choices(&state, &mut choices);
@@ -54,7 +56,7 @@ impl<S: TransitionSystem> Search<S> {
                 has_fair_step |= has_successor && self.system.must(choice);
             }
             if !has_fair_step {
-                self.judge_terminal(number, &state);
+                self.check_terminal(state_id, &state);
             }
             self.choice_buffer = choices;
             return true;
@@ -66,7 +68,7 @@ impl<S: TransitionSystem> Search<S> {
                 continue;
             }
             let (fingerprint, next): (u64, Successor<S>) = match self.system.predict(&state, choice) {
-                Some(prediction) => (prediction.fingerprint, Successor::Predicted(prediction.kept)),
+                Some(prediction) => (prediction.fingerprint, Successor::Predicted(prediction.stored)),
                 None => {
                     let Some(next) = self.system.after(&state, choice) else { continue };
                     (self.system.fingerprint(&next), Successor::Computed(next))
@@ -74,40 +76,40 @@ impl<S: TransitionSystem> Search<S> {
             };
             let is_required = self.system.must(choice);
             has_fair_step |= is_required;
-            self.generated += 1;
+            self.generated_count += 1;
             if let Successor::Computed(next) = &next
                 && !self.system.counts(next)
             {
-                self.judge_unexplored(number, choice, next);
+                self.check_unexplored(state_id, choice, next);
                 continue;
             }
-            let reached = self.visited.insert(fingerprint, number);
+            let insertion = self.visited.insert(fingerprint, state_id);
             if let Some(graph) = &mut self.graph {
-                let (Ok(to) | Err(to)) = reached;
-                graph.add_edge(number, to, if is_required { digest_of(&choice) | 1 } else { OPTIONAL });
+                let (Ok(to) | Err(to)) = insertion;
+                graph.add_edge(state_id, to, if is_required { digest_of(&choice) | 1 } else { OPTIONAL_CHOICE });
             }
-            if let Ok(new) = reached {
+            if let Ok(new_id) = insertion {
                 self.depth = self.depth.max(depth + 2);
-                let kept = match next {
-                    Successor::Predicted(kept) => {
-                        self.judge(new, &state);
-                        kept
+                let stored = match next {
+                    Successor::Predicted(stored) => {
+                        self.check_state(new_id, &state);
+                        stored
                     }
                     Successor::Computed(next) => {
-                        self.judge(new, &next);
+                        self.check_state(new_id, &next);
                         self.system.keep(Some((&state, choice)), next)
                     }
                 };
                 let asleep =
                     explored.iter().copied().filter(|&other| self.system.commute(&state, other, choice)).collect();
-                self.queue.push_back(QueuedState { number: new, depth: depth + 1, kept, sleep_set: asleep });
+                self.queue.push_back(QueuedState { state_id: new_id, depth: depth + 1, stored, sleep_set: asleep });
             }
             if self.limits.sleep {
                 explored.push(choice);
             }
         }
         if !has_fair_step {
-            self.judge_terminal(number, &state);
+            self.check_terminal(state_id, &state);
         }
         self.choice_buffer = choices;
         true
@@ -117,30 +119,31 @@ impl<S: TransitionSystem> Search<S> {
 
     /// Takes one step of iterative deepening. Returns false when a round found no more than the one before.
     pub(super) fn expand_depth_first(&mut self) -> bool {
-        let Some(level) = self.stack.last_mut() else {
+        let Some(frame) = self.stack.last_mut() else {
             if self.start_index < self.initial_states.len() && self.round > 0 {
                 self.descend_from(self.start_index);
                 return true;
             }
             if self.round > 0 {
-                let found = self.visited.len();
-                if found == self.states_of_last_round {
+                let state_count = self.visited.len();
+                if state_count == self.states_of_last_round {
                     self.has_deeper_states = false;
                     return false;
                 }
-                (self.states_of_last_round, self.depth) = (found, self.round);
+                (self.states_of_last_round, self.depth) = (state_count, self.round);
                 if self.round > self.limits.depth {
                     return false;
                 }
             }
-            (self.round, self.start_index, self.has_deeper_states, self.generated) = (self.round + 1, 0, false, 0);
+            (self.round, self.start_index, self.has_deeper_states, self.generated_count) =
+                (self.round + 1, 0, false, 0);
             self.visited = VisitedStates::default();
             return true;
         };
-        let Some(&choice) = level.choices.get(level.next_choice) else {
-            let level = self.stack.pop();
-            if let Some(level) = level.filter(|level| !level.has_fair_step) {
-                self.judge_terminal(NO_PARENT, &level.state);
+        let Some(&choice) = frame.choices.get(frame.next_choice) else {
+            let frame = self.stack.pop();
+            if let Some(frame) = frame.filter(|frame| !frame.has_fair_step) {
+                self.check_terminal(NO_PARENT, &frame.state);
             }
             if self.stack.is_empty() {
                 self.start_index += 1;
@@ -148,12 +151,12 @@ impl<S: TransitionSystem> Search<S> {
             self.path.pop();
             return true;
         };
-        level.next_choice += 1;
-        let Some(next) = self.system.after(&level.state, choice) else { return true };
-        level.has_fair_step |= self.system.must(choice);
-        self.generated += 1;
+        frame.next_choice += 1;
+        let Some(next) = self.system.after(&frame.state, choice) else { return true };
+        frame.has_fair_step |= self.system.must(choice);
+        self.generated_count += 1;
         if !self.system.counts(&next) {
-            self.judge_unexplored(NO_PARENT, choice, &next);
+            self.check_unexplored(NO_PARENT, choice, &next);
             return true;
         }
         let depth = self.stack.len() as u32;
@@ -168,9 +171,9 @@ impl<S: TransitionSystem> Search<S> {
         true
     }
 
-    fn descend_from(&mut self, start: usize) {
-        let state = self.initial_states[start].clone();
-        self.generated += 1;
+    fn descend_from(&mut self, start_index: usize) {
+        let state = self.initial_states[start_index].clone();
+        self.generated_count += 1;
         if !self.descend(state, 0) {
             self.start_index += 1;
         }
@@ -180,8 +183,8 @@ impl<S: TransitionSystem> Search<S> {
     /// place of the parent.
     fn descend(&mut self, state: S::State, depth: u32) -> bool {
         match self.visited.insert(self.system.fingerprint(&state), depth) {
-            Ok(number) => self.judge(number, &state),
-            Err(known) if self.visited.parent(known) > depth => self.visited.set_parent(known, depth),
+            Ok(state_id) => self.check_state(state_id, &state),
+            Err(known_id) if self.visited.parent(known_id) > depth => self.visited.set_parent(known_id, depth),
             Err(_) => return false,
         }
         let mut choices = Vec::new();
@@ -197,8 +200,8 @@ impl<S: TransitionSystem> Search<S> {
         if self.initial_states.is_empty() {
             return false;
         }
-        let walk = self.round;
-        let random_index = |salt: u32, bound: usize| (digest_of(&(seed, walk, salt)) % bound as u64) as usize;
+        let walk_index = self.round;
+        let random_index = |salt: u32, bound: usize| (digest_of(&(seed, walk_index, salt)) % bound as u64) as usize;
         let Some(StackFrame { state, mut choices, .. }) = self.stack.pop() else {
             self.round += 1;
             self.start_index = random_index(u32::MAX, self.initial_states.len());
@@ -217,7 +220,7 @@ impl<S: TransitionSystem> Search<S> {
             draw = (draw + 1).min(255);
             if let Some(next) = self.system.after(&state, choice) {
                 if !self.system.counts(&next) {
-                    self.judge_unexplored(NO_PARENT, choice, &next);
+                    self.check_unexplored(NO_PARENT, choice, &next);
                     continue;
                 }
                 self.path.push(choice);
@@ -225,15 +228,15 @@ impl<S: TransitionSystem> Search<S> {
                 return true;
             }
         }
-        self.judge_terminal(NO_PARENT, &state);
+        self.check_terminal(NO_PARENT, &state);
         true
     }
 
     fn walk_to(&mut self, state: S::State) {
-        self.generated += 1;
+        self.generated_count += 1;
         self.depth = self.depth.max(self.path.len() as u32 + 1);
-        if let Ok(number) = self.visited.insert(self.system.fingerprint(&state), NO_PARENT) {
-            self.judge(number, &state);
+        if let Ok(state_id) = self.visited.insert(self.system.fingerprint(&state), NO_PARENT) {
+            self.check_state(state_id, &state);
         }
         let mut choices = Vec::new();
         self.system.choices(&state, &mut choices);

@@ -7,20 +7,20 @@ use crate::sim::{Action, ScriptEntry, Step, World};
 /// Applies the entries of the script that configure the system before anything happens: who is byzantine, who omits,
 /// who is slow, what the clocks show. Returns the number of events that it took.
 pub fn apply_initial_faults(world: &mut World) -> u32 {
-    let (mut step, mut events) = (Step::default(), 0);
+    let (mut step, mut event_count) = (Step::default(), 0);
     while world.next_entry().is_some_and(|entry| is_initial_fault(entry, world.events())) && world.advance(&mut step) {
-        events += 1;
+        event_count += 1;
     }
-    events
+    event_count
 }
 
-fn is_initial_fault(entry: &ScriptEntry, events: u32) -> bool {
-    let due = match entry.when {
+fn is_initial_fault(entry: &ScriptEntry, event_count: u32) -> bool {
+    let is_due = match entry.when {
         When::At(at) => at == Time::ZERO,
-        When::After(event) => event < events,
+        When::After(event) => event < event_count,
         When::Once(_) => false,
     };
-    let configures = matches!(
+    let is_configuration = matches!(
         entry.act,
         Action::Fault(
             Fault::Byzantine { .. }
@@ -30,5 +30,5 @@ fn is_initial_fault(entry: &ScriptEntry, events: u32) -> bool {
                 | Fault::SlewClock { .. }
         )
     );
-    due && configures
+    is_due && is_configuration
 }

@@ -10,7 +10,7 @@ use super::budget::Budget;
 use super::choice::{HandlerTrigger, SearchChoice};
 use super::query::SchedulingMode;
 use super::state::{NamedMessage, SearchState};
-use super::world_system::{WorldSystem, fingerprint_of_names, receiver};
+use super::world_system::{WorldSystem, fingerprint_of_names, handling_process};
 use crate::model::{Digest, ProcessId};
 use crate::sim::{DynValue, Effect, EventKind, Host, flags};
 
@@ -18,7 +18,7 @@ use crate::sim::{DynValue, Effect, EventKind, Host, flags};
 const CACHE_SLOTS: usize = 1 << 14;
 
 /// Result of one call of a handler.
-pub struct LocalStep {
+pub struct HandlerResult {
     pub process: ProcessId,
     /// The process afterwards, and its fingerprint.
     host: Rc<Host>,
@@ -40,8 +40,8 @@ impl<T> Default for Cache<T> {
 
 impl<T: Clone> Cache<T> {
     fn get(&self, key: u64) -> Option<T> {
-        let (known, value) = self.0.get(key as usize % CACHE_SLOTS)?.as_ref()?;
-        (*known == key).then(|| value.clone())
+        let (stored_key, value) = self.0.get(key as usize % CACHE_SLOTS)?.as_ref()?;
+        (*stored_key == key).then(|| value.clone())
     }
 
     fn insert(&mut self, key: u64, value: T) {
@@ -53,7 +53,7 @@ impl<T: Clone> Cache<T> {
 /// Caches of a search, for the results of handlers and of properties.
 #[derive(Default)]
 pub struct Memo {
-    steps: Cache<Rc<LocalStep>>,
+    steps: Cache<Rc<HandlerResult>>,
     /// Fingerprint of the surroundings after a step; `None` where it violates a property.
     surroundings: Cache<Option<u64>>,
 }
@@ -62,26 +62,26 @@ impl WorldSystem {
     /// Key of a handler in the state of its process; `None` where time, chance or a cut link have a say in what it does.
     fn memo_key(&self, state: &SearchState, choice: SearchChoice) -> Option<u64> {
         let (query, world) = (&self.query, &state.world);
-        let is_plain = query.pace == SchedulingMode::Free && !query.repeats && query.symmetry.is_none();
+        let is_cacheable = query.pace == SchedulingMode::Free && !query.repeats && query.symmetry.is_none();
         let SearchChoice::Run(trigger) = choice else { return None };
-        if !is_plain || world.has_obstacles() || world.cuts().next().is_some() || world.uses_randomness() {
+        if !is_cacheable || world.has_obstacles() || world.cuts().next().is_some() || world.uses_randomness() {
             return None;
         }
-        let (process, kind, which) = match trigger {
+        let (process, trigger_tag, trigger_id) = match trigger {
             HandlerTrigger::Clock => return None,
-            HandlerTrigger::Deliver(name) => (receiver(state, choice)?, 0, name),
+            HandlerTrigger::Deliver(name) => (handling_process(state, choice)?, 0, name),
             HandlerTrigger::Fire { process, timer } => (process, 1, u64::from(timer)),
             HandlerTrigger::Request(index) => (query.requests.get(usize::from(index))?.0, 2, u64::from(index)),
         };
         let mut key = Digest::new();
-        [state.process_digests[process.index()], u64::from(process.0) << 2 | kind, which]
+        [state.process_digests[process.index()], u64::from(process.0) << 2 | trigger_tag, trigger_id]
             .into_iter()
             .for_each(|part| key.mix(part));
         Some(key.value())
     }
 
     /// What this choice did when it was last made in the same state of its process.
-    pub(super) fn memoized(&self, state: &SearchState, choice: SearchChoice) -> Option<Rc<LocalStep>> {
+    pub(super) fn memoized_result(&self, state: &SearchState, choice: SearchChoice) -> Option<Rc<HandlerResult>> {
         self.memo.steps.get(self.memo_key(state, choice)?)
     }
 
@@ -97,7 +97,7 @@ impl WorldSystem {
             Effect::Indicate { indication, .. } => Some(indication.clone()),
             _ => None,
         });
-        let step = LocalStep {
+        let step = HandlerResult {
             process,
             host: next.world.hosts()[process.index()].clone(),
             fingerprint: next.process_digests[process.index()],
@@ -115,21 +115,21 @@ impl WorldSystem {
         if step.sent.is_empty() && step.fingerprint == state.process_digests[step.process.index()] {
             return None;
         }
-        let mut processes = Digest::new();
+        let mut processes_digest = Digest::new();
         for (index, fingerprint) in state.process_digests.iter().enumerate() {
-            processes.mix(if index == step.process.index() { step.fingerprint } else { *fingerprint });
+            processes_digest.mix(if index == step.process.index() { step.fingerprint } else { *fingerprint });
         }
-        let mut observed = processes;
-        observed.mix(state.surroundings_digest);
-        observed.mix(if step.indications.is_empty() { u64::from(step.process.0) } else { key });
-        let surroundings = self.memo.surroundings.get(observed.value()).unwrap_or_else(|| {
+        let mut surroundings_key = processes_digest;
+        surroundings_key.mix(state.surroundings_digest);
+        surroundings_key.mix(if step.indications.is_empty() { u64::from(step.process.0) } else { key });
+        let surroundings = self.memo.surroundings.get(surroundings_key.value()).unwrap_or_else(|| {
             let surroundings = state.world.surroundings_fingerprint_after(step.process, &step.host, &step.indications);
-            self.memo.surroundings.insert(observed.value(), surroundings);
+            self.memo.surroundings.insert(surroundings_key.value(), surroundings);
             surroundings
         })?;
         let budget = choice.costs(SchedulingMode::Free).fold(state.budget, Budget::after_spending);
         Some(Self::combined_fingerprint(
-            processes,
+            processes_digest,
             surroundings,
             budget,
             self.messages_fingerprint_after(state, choice, &step.sent),
@@ -140,17 +140,18 @@ impl WorldSystem {
     fn messages_fingerprint_after(&self, state: &SearchState, choice: SearchChoice, sent: &[NamedMessage]) -> u64 {
         let delivered =
             state.messages.iter().find(|named| choice == SearchChoice::Run(HandlerTrigger::Deliver(named.name)));
-        let staying = || state.messages.iter().filter(|named| delivered.is_none_or(|gone| gone.serial != named.serial));
+        let still_in_flight =
+            || state.messages.iter().filter(|named| delivered.is_none_or(|gone| gone.serial != named.serial));
         let mut link_indices = 0..;
-        let old = staying().map(|named| match delivered.is_some_and(|gone| gone.shares_link(named)) {
+        let old_names = still_in_flight().map(|named| match delivered.is_some_and(|gone| gone.shares_link(named)) {
             true => self.message_name(named, || link_indices.next().unwrap_or_default()),
             false => named.name,
         });
-        let new = sent.iter().enumerate().map(|(index, named)| {
+        let sent_names = sent.iter().enumerate().map(|(index, named)| {
             self.message_name(named, || {
-                staying().chain(&sent[..index]).filter(|other| other.shares_link(named)).count()
+                still_in_flight().chain(&sent[..index]).filter(|other| other.shares_link(named)).count()
             })
         });
-        fingerprint_of_names(old.chain(new))
+        fingerprint_of_names(old_names.chain(sent_names))
     }
 }

@@ -17,10 +17,10 @@ impl WorldSystem {
         let fault = match choice {
             SearchChoice::Run(handler) => return self.trigger_steps(state, handler),
             SearchChoice::CrashAmid { process, after, handler } => {
-                let mut moves = self.trigger_steps(state, handler)?;
-                let armed = Fault::CrashAfterEffects { process, count: u32::from(after), of: EffectFilter::All };
-                moves.insert(0, ReplayStep::Act(Action::Fault(armed)));
-                return Some(moves);
+                let mut steps = self.trigger_steps(state, handler)?;
+                let crash = Fault::CrashAfterEffects { process, count: u32::from(after), of: EffectFilter::All };
+                steps.insert(0, ReplayStep::Act(Action::Fault(crash)));
+                return Some(steps);
             }
             SearchChoice::Crash(process) => Fault::Crash { process },
             SearchChoice::Recover(process) => Fault::Recover { process },
@@ -28,8 +28,13 @@ impl WorldSystem {
             SearchChoice::Duplicate(name) => Fault::Duplicate { message: message(name)? },
             SearchChoice::Part(second_group_bits) => {
                 let all = ProcessId::all(state.world.plan().processes);
-                let (two, one) = all.partition(|process| second_group_bits >> process.0.min(63) & 1 == 1);
-                Fault::Partition { groups: vec![one, two], one_way: false, in_transit: CutPolicy::Lose }
+                let (second_group, first_group) =
+                    all.partition(|process| second_group_bits >> process.0.min(63) & 1 == 1);
+                Fault::Partition {
+                    groups: vec![first_group, second_group],
+                    one_way: false,
+                    in_transit: CutPolicy::Lose,
+                }
             }
             SearchChoice::Heal => Fault::HealAll,
             SearchChoice::Forge { message: name, forgery } => Fault::Forge { message: message(name)?, forgery },
@@ -38,13 +43,13 @@ impl WorldSystem {
     }
 
     fn trigger_steps(&self, state: &SearchState, handler: HandlerTrigger) -> Option<Vec<ReplayStep>> {
-        let act = match handler {
+        let action = match handler {
             HandlerTrigger::Clock => return Some(vec![ReplayStep::Clock]),
             HandlerTrigger::Deliver(name) => {
                 let message = state.messages.iter().find(|named| named.name == name)?.id;
                 let deliver = ReplayStep::Act(Action::Deliver { message });
-                let copy = || ReplayStep::Act(Action::Fault(Fault::Duplicate { message }));
-                return Some(if self.query.repeats { vec![copy(), deliver] } else { vec![deliver] });
+                let duplicate = || ReplayStep::Act(Action::Fault(Fault::Duplicate { message }));
+                return Some(if self.query.repeats { vec![duplicate(), deliver] } else { vec![deliver] });
             }
             HandlerTrigger::Fire { process, timer } => Action::Fire { process, timer },
             HandlerTrigger::Request(index) => {
@@ -52,7 +57,7 @@ impl WorldSystem {
                 Action::Request { process, offer, argument }
             }
         };
-        Some(vec![ReplayStep::Act(act)])
+        Some(vec![ReplayStep::Act(action)])
     }
 
     /// Adds the handlers that could run next.
@@ -64,8 +69,11 @@ impl WorldSystem {
         }
         if is_any_order || budget.allows(BudgetItem::Early) {
             for (index, named) in state.messages.iter().enumerate() {
-                let seen = state.messages[..index].iter().any(|other| other.name == named.name);
-                if !seen && (is_any_order || self.can_arrive_early(state, named)) && self.can_arrive(state, named) {
+                let is_duplicate = state.messages[..index].iter().any(|other| other.name == named.name);
+                if !is_duplicate
+                    && (is_any_order || self.can_arrive_early(state, named))
+                    && self.can_arrive(state, named)
+                {
                     choices.push(SearchChoice::Run(HandlerTrigger::Deliver(named.name)));
                 }
             }
@@ -73,11 +81,11 @@ impl WorldSystem {
         if is_any_order && budget.allows(BudgetItem::Timers) {
             for process in ProcessId::all(world.plan().processes) {
                 let host = world.host(process).filter(|host| host.state.is_some() && !host.paused);
-                let from = choices.len();
+                let first_index = choices.len();
                 // In an order that does not depend on which was armed first.
                 for armed in host.iter().flat_map(|host| &host.timers) {
-                    let earlier = |known: &SearchChoice| matches!(known, SearchChoice::Run(HandlerTrigger::Fire { timer, .. }) if *timer < armed.timer);
-                    let index = from + choices[from..].partition_point(earlier);
+                    let sorts_before = |known: &SearchChoice| matches!(known, SearchChoice::Run(HandlerTrigger::Fire { timer, .. }) if *timer < armed.timer);
+                    let index = first_index + choices[first_index..].partition_point(sorts_before);
                     choices.insert(index, SearchChoice::Run(HandlerTrigger::Fire { process, timer: armed.timer }));
                 }
             }
@@ -105,12 +113,12 @@ impl WorldSystem {
     }
 
     fn can_arrive(&self, state: &SearchState, named: &NamedMessage) -> bool {
-        if state.world.has_obstacles() || self.fifo && state.world.uses_randomness() {
+        if state.world.has_obstacles() || self.is_fifo && state.world.uses_randomness() {
             return state.world.refusal(&Action::Deliver { message: named.id }).is_none();
         }
         // Only an earlier message of its link can be in the way.
-        let first = || state.messages.iter().find(|first| first.shares_link(named));
-        !self.fifo || first().is_some_and(|first| first.serial == named.serial)
+        let oldest = || state.messages.iter().find(|oldest| oldest.shares_link(named));
+        !self.is_fifo || oldest().is_some_and(|oldest| oldest.serial == named.serial)
     }
 
     /// Adds the faults that the budget allows.
@@ -125,9 +133,9 @@ impl WorldSystem {
         if budget.allows(BudgetItem::Recoveries) {
             choices.extend(all().filter(|process| !is_up(process)).map(SearchChoice::Recover));
         }
-        let mut add_per_message = |allowed: bool, choose: fn(u64) -> SearchChoice| {
+        let mut add_per_message = |allowed: bool, make_choice: fn(u64) -> SearchChoice| {
             for named in state.messages.iter().filter(|_| allowed) {
-                let choice = choose(named.name);
+                let choice = make_choice(named.name);
                 if !choices.contains(&choice) {
                     choices.push(choice);
                 }
@@ -140,18 +148,20 @@ impl WorldSystem {
         } else if budget.allows(BudgetItem::Partitions) {
             // Up to five processes: every split in two, with process 0 in the first group. With more: each process
             // isolated.
-            let count = u32::from(world.plan().processes);
-            match count {
-                2..=5 => choices.extend((1..1 << (count - 1)).map(|groups: u64| SearchChoice::Part(groups << 1))),
-                _ => choices.extend((0..count.min(64)).map(|alone| SearchChoice::Part(1 << alone))),
+            let process_count = u32::from(world.plan().processes);
+            match process_count {
+                2..=5 => {
+                    choices.extend((1..1 << (process_count - 1)).map(|groups: u64| SearchChoice::Part(groups << 1)))
+                }
+                _ => choices.extend((0..process_count.min(64)).map(|isolated| SearchChoice::Part(1 << isolated))),
             }
         }
         if budget.allows(BudgetItem::Forgeries) {
             for named in &state.messages {
                 for forgery in 0..world.algorithm().forgeries().len() as u8 {
                     let choice = SearchChoice::Forge { message: named.name, forgery };
-                    let act = Action::Fault(Fault::Forge { message: named.id, forgery });
-                    if !choices.contains(&choice) && world.refusal(&act).is_none() {
+                    let action = Action::Fault(Fault::Forge { message: named.id, forgery });
+                    if !choices.contains(&choice) && world.refusal(&action).is_none() {
                         choices.push(choice);
                     }
                 }
@@ -160,23 +170,23 @@ impl WorldSystem {
     }
 
     /// Process of a handler and the number of its effects, which is known only after it has run.
-    fn effects_of(&mut self, state: &SearchState, handler: HandlerTrigger) -> Option<(ProcessId, usize)> {
-        if let Some(step) = self.memoized(state, SearchChoice::Run(handler)) {
+    fn count_effects(&mut self, state: &SearchState, handler: HandlerTrigger) -> Option<(ProcessId, usize)> {
+        if let Some(step) = self.memoized_result(state, SearchChoice::Run(handler)) {
             return Some((step.process, step.effect_count));
         }
-        let moves = self.trigger_steps(state, handler)?;
-        let has_run = self.apply_steps(&mut state.world.clone(), &moves) && !self.last_step.row.kind.is_fault();
+        let steps = self.trigger_steps(state, handler)?;
+        let has_run = self.apply_steps(&mut state.world.clone(), &steps) && !self.last_step.row.kind.is_fault();
         let process = self.last_step.row.at_process().filter(|_| has_run)?;
         Some((process, self.last_step.effects.list.iter().filter(|layered| layered.effect.outlasts_crash()).count()))
     }
 
     /// Adds crashes in the middle of the handlers that could run next.
     fn add_mid_handler_crashes(&mut self, state: &SearchState, choices: &mut Vec<SearchChoice>) {
-        for at in 0..choices.len() {
-            let SearchChoice::Run(handler) = choices[at] else { continue };
-            let Some((process, effects)) = self.effects_of(state, handler) else { continue };
+        for index in 0..choices.len() {
+            let SearchChoice::Run(handler) = choices[index] else { continue };
+            let Some((process, effect_count)) = self.count_effects(state, handler) else { continue };
             // A crash after the last effect is left out: it equals a crash after the event.
-            choices.extend((1..effects.min(64) as u16).map(|after| SearchChoice::CrashAmid {
+            choices.extend((1..effect_count.min(64) as u16).map(|after| SearchChoice::CrashAmid {
                 process,
                 after,
                 handler,

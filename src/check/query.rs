@@ -52,28 +52,28 @@ pub struct SearchQuery {
 impl SearchQuery {
     /// Default query for a property of this world, in the scheduling mode that the property needs.
     pub fn for_property(world: &World, property: u8) -> SearchQuery {
-        let infos = world.algorithm().properties();
-        let timing = infos.get(usize::from(property)).map_or(Synchrony::Asynchronous, |info| info.timing);
-        let is_eventual = infos.get(usize::from(property)).is_some_and(|info| info.kind != PropertyKind::Always);
-        let timed = timing != Synchrony::Asynchronous || world.algorithm().reads_clock() || is_eventual;
-        let pace = if timed { SchedulingMode::Clock } else { SchedulingMode::Free };
+        let properties = world.algorithm().properties();
+        let timing = properties.get(usize::from(property)).map_or(Synchrony::Asynchronous, |info| info.timing);
+        let is_eventual = properties.get(usize::from(property)).is_some_and(|info| info.kind != PropertyKind::Always);
+        let needs_clock = timing != Synchrony::Asynchronous || world.algorithm().reads_clock() || is_eventual;
+        let mode = if needs_clock { SchedulingMode::Clock } else { SchedulingMode::Free };
         let goals = vec![(property, SearchGoal::Violation)];
         let (budget, requests) = (Budget::default(), possible_requests(world));
-        let query = SearchQuery { pace, repeats: false, elide: true, budget, requests, goals, symmetry: None };
-        query.with_scheduling(world, pace)
+        let query = SearchQuery { pace: mode, repeats: false, elide: true, budget, requests, goals, symmetry: None };
+        query.with_scheduling(world, mode)
     }
 
     /// The same query in another scheduling mode, with a budget for as many faults and requests as the plan's script
     /// has.
-    pub fn with_scheduling(self, world: &World, pace: SchedulingMode) -> SearchQuery {
+    pub fn with_scheduling(self, world: &World, mode: SchedulingMode) -> SearchQuery {
         let script = &world.plan().script;
-        let count_faults = |is: fn(&Fault) -> bool| {
-            let matching = script.iter().filter(|entry| matches!(&entry.act, Action::Fault(fault) if is(fault)));
+        let count_faults = |predicate: fn(&Fault) -> bool| {
+            let matching = script.iter().filter(|entry| matches!(&entry.act, Action::Fault(fault) if predicate(fault)));
             matching.count().min(3) as u8
         };
         let request_count =
             script.iter().filter(|entry| matches!(entry.act, Action::Request { .. })).count().min(3) as u8;
-        let budget = match pace {
+        let budget = match mode {
             // The script goes on by itself.
             SchedulingMode::Clock => Budget::default()
                 .set(BudgetItem::Early, 1)
@@ -92,7 +92,7 @@ impl SearchQuery {
                     },
                 ),
         };
-        SearchQuery { pace, budget, ..self }
+        SearchQuery { pace: mode, budget, ..self }
     }
 }
 
@@ -109,14 +109,14 @@ fn possible_requests(world: &World) -> Vec<(ProcessId, u8, u32)> {
     // A program's script is only a starting point: any process may get a request that the script omits, or any request
     // if the script has only one.
     let scripted = requests.clone();
-    let is_open = |offer: u8| {
+    let is_allowed_anywhere = |offer: u8| {
         let is_scripted = scripted.len() > 1 && scripted.iter().any(|request| request.1 == offer);
         scripted.is_empty() || world.plan().program.is_some() && !is_scripted
     };
     for process in ProcessId::all(world.plan().processes) {
         for (offer, kind) in (0..).zip(world.algorithm().offers()) {
             let request = (process, offer, kind.argument.map_or(0, |argument| argument.default));
-            if is_open(offer) && !scripted.contains(&request) {
+            if is_allowed_anywhere(offer) && !scripted.contains(&request) {
                 requests.push(request);
             }
         }

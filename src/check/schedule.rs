@@ -22,29 +22,29 @@ impl Schedule {
 
     /// Actions of the schedule, each with the number of steps before it. Between them the clock goes on by itself.
     pub fn acts(&self) -> Vec<(u32, Action)> {
-        let act = |(index, next): (u32, &ReplayStep)| match next {
+        let indexed_action = |(index, replay_step): (u32, &ReplayStep)| match replay_step {
             ReplayStep::Act(action) => Some((index, action.clone())),
             ReplayStep::Clock => None,
         };
-        (0..).zip(self.moves()).filter_map(act).collect()
+        (0..).zip(self.moves()).filter_map(indexed_action).collect()
     }
 
     /// Number of choices that contain a fault.
     pub fn faults(&self) -> usize {
-        self.choices.iter().filter(|moves| moves.iter().any(is_fault)).count()
+        self.choices.iter().filter(|steps| steps.iter().any(is_fault)).count()
     }
 
     /// World after the whole schedule; `None` if a step cannot happen.
     pub fn replay(&self, world: &World) -> Option<World> {
         let (mut world, mut step) = (world.clone(), Step::default());
-        self.moves().all(|next| next.apply(&mut world, &mut step)).then_some(world)
+        self.moves().all(|replay_step| replay_step.apply(&mut world, &mut step)).then_some(world)
     }
 
     /// World after all steps that can happen in it, and their number. The world may follow other rules than the one of
     /// the search; steps that are refused are skipped.
     pub fn replay_possible(&self, world: &World) -> (World, usize) {
         let (mut world, mut step) = (world.clone(), Step::default());
-        let applied = self.moves().filter(|next| next.apply(&mut world, &mut step)).count();
+        let applied = self.moves().filter(|replay_step| replay_step.apply(&mut world, &mut step)).count();
         (world, applied)
     }
 
@@ -60,12 +60,16 @@ impl Schedule {
         // The last step shows what was looked for, so it stays the last.
         while order.len() + 1 < count {
             let is_ready = |step: &usize| !taken[*step] && dependencies[*step].iter().all(|&earlier| taken[earlier]);
-            let latest =
-                |step: usize| dependencies[step].iter().filter_map(|of| order.iter().position(|at| at == of)).max();
+            let latest_cause = |step: usize| {
+                dependencies[step]
+                    .iter()
+                    .filter_map(|dependency| order.iter().position(|ordered| ordered == dependency))
+                    .max()
+            };
             let mut best: Option<(Option<usize>, usize)> = None;
             for step in (0..count - 1).filter(is_ready) {
-                let cause = latest(step);
-                if best.is_none_or(|(known, _)| cause > known) {
+                let cause = latest_cause(step);
+                if best.is_none_or(|(best_cause, _)| cause > best_cause) {
                     best = Some((cause, step));
                 }
             }
@@ -86,24 +90,24 @@ impl Schedule {
         let mut sent_by: Vec<(u32, usize)> = Vec::new();
         let mut scopes: Vec<(Option<ProcessId>, bool)> = Vec::new();
         let mut all = Vec::new();
-        for (index, moves) in self.choices.iter().enumerate() {
-            let (mut needs, mut process, mut is_global) = (Vec::new(), None, false);
-            for next in moves {
-                let first = world.serials();
-                next.apply(&mut world, &mut step).then_some(())?;
-                sent_by.extend((first..world.serials()).map(|serial| (serial, index)));
+        for (index, steps) in self.choices.iter().enumerate() {
+            let (mut predecessors, mut process, mut is_global) = (Vec::new(), None, false);
+            for replay_step in steps {
+                let first_serial = world.serials();
+                replay_step.apply(&mut world, &mut step).then_some(())?;
+                sent_by.extend((first_serial..world.serials()).map(|serial| (serial, index)));
                 let sender = sent_by.iter().find(|(serial, _)| *serial == step.row.message);
-                needs.extend(sender.map(|(_, sender)| *sender).filter(|sender| *sender != index));
+                predecessors.extend(sender.map(|(_, sender)| *sender).filter(|sender| *sender != index));
                 is_global |= step.row.kind.is_fault() && step.row.at_process().is_none();
                 process = process.or(step.row.at_process());
             }
             for (earlier, (other, all)) in scopes.iter().enumerate() {
                 if is_global || *all || (process.is_some() && process == *other) {
-                    needs.push(earlier);
+                    predecessors.push(earlier);
                 }
             }
             scopes.push((process, is_global));
-            all.push(needs);
+            all.push(predecessors);
         }
         Some(all)
     }
@@ -113,7 +117,7 @@ impl Schedule {
         let mut index = self.choices.len();
         while index > 0 && self.round.is_none() {
             index -= 1;
-            if self.choices[index].iter().all(|next| *next == ReplayStep::Clock) {
+            if self.choices[index].iter().all(|replay_step| *replay_step == ReplayStep::Clock) {
                 continue;
             }
             let mut shorter = self.clone();
@@ -141,14 +145,14 @@ impl Schedule {
             if !self.choices[index].iter().any(is_fault) {
                 continue;
             }
-            let mut milder = self.clone();
-            milder.choices[index].retain(|next| !is_fault(next));
-            if milder.choices[index].is_empty() {
-                milder.choices.remove(index);
-                milder.choices.extend((mode == SchedulingMode::Clock).then(|| vec![ReplayStep::Clock]));
+            let mut without_fault = self.clone();
+            without_fault.choices[index].retain(|replay_step| !is_fault(replay_step));
+            if without_fault.choices[index].is_empty() {
+                without_fault.choices.remove(index);
+                without_fault.choices.extend((mode == SchedulingMode::Clock).then(|| vec![ReplayStep::Clock]));
             }
-            if let Some(milder) = milder.truncated_at_goal(world, property, goal) {
-                self = milder;
+            if let Some(without_fault) = without_fault.truncated_at_goal(world, property, goal) {
+                self = without_fault;
                 index = index.min(self.choices.len());
             }
         }
@@ -158,8 +162,8 @@ impl Schedule {
     /// Part of the schedule up to where it first shows its goal; `None` if it never does.
     fn truncated_at_goal(mut self, world: &World, property: u8, goal: SearchGoal) -> Option<Schedule> {
         let (mut world, mut step) = (world.clone(), Step::default());
-        for (index, moves) in self.choices.iter().enumerate() {
-            if !moves.iter().all(|next| next.apply(&mut world, &mut step)) {
+        for (index, steps) in self.choices.iter().enumerate() {
+            if !steps.iter().all(|replay_step| replay_step.apply(&mut world, &mut step)) {
                 return None;
             }
             if shows_goal(&world, property, goal) {
@@ -176,8 +180,8 @@ impl Schedule {
     }
 }
 
-fn is_fault(next: &ReplayStep) -> bool {
-    matches!(next, ReplayStep::Act(Action::Fault(fault)) if !matches!(fault, Fault::HealAll))
+fn is_fault(replay_step: &ReplayStep) -> bool {
+    matches!(replay_step, ReplayStep::Act(Action::Fault(fault)) if !matches!(fault, Fault::HealAll))
 }
 
 /// Whether a world shows that the property is violated, or reached. For a liveness property one world can show a

@@ -79,9 +79,9 @@ enum FoundAt<C> {
 
 /// State that waits to be expanded.
 pub(super) struct QueuedState<S: TransitionSystem> {
-    pub number: u32,
+    pub state_id: u32,
     pub depth: u32,
-    pub kept: S::Kept,
+    pub stored: S::Kept,
     /// Sleep set: choices that need not be made here, because another order of the same choices leads to the same
     /// states.
     pub sleep_set: Box<[S::Choice]>,
@@ -113,15 +113,15 @@ pub struct Search<S: TransitionSystem> {
     pub(super) round: u32,
     /// Number of states that the earlier rounds of iterative deepening have found.
     pub(super) states_of_last_round: u32,
-    pub(super) generated: u64,
+    pub(super) generated_count: u64,
     pub(super) depth: u32,
     /// Whether there are states beyond the limit of depth.
     pub(super) has_deeper_states: bool,
     /// Whether a liveness property is not reached in some state.
-    pub(super) has_open_liveness: bool,
-    stop: Option<StopReason>,
+    pub(super) has_unmet_liveness: bool,
+    limit_reached: Option<StopReason>,
     is_over: bool,
-    found: Vec<Option<FoundAt<S::Choice>>>,
+    found_at: Vec<Option<FoundAt<S::Choice>>>,
     pub(super) choice_buffer: Vec<S::Choice>,
 }
 
@@ -144,13 +144,13 @@ impl<S: TransitionSystem> Search<S> {
             start_index: 0,
             round: 0,
             states_of_last_round: 0,
-            generated: 0,
+            generated_count: 0,
             depth: 1,
             has_deeper_states: false,
-            has_open_liveness: false,
-            stop: None,
+            has_unmet_liveness: false,
+            limit_reached: None,
             is_over: false,
-            found,
+            found_at: found,
             choice_buffer: Vec::new(),
         };
         if order == SearchOrder::Breadth {
@@ -165,14 +165,14 @@ impl<S: TransitionSystem> Search<S> {
             if self.is_over {
                 break;
             }
-            let goes_on = match self.order {
+            let has_more = match self.order {
                 SearchOrder::Breadth => self.expand_breadth_first(),
                 SearchOrder::Deepening => self.expand_depth_first(),
                 SearchOrder::Random { seed } => self.expand_randomly(seed),
             };
-            let all_found = !self.found.is_empty() && self.found.iter().all(Option::is_some);
-            self.stop = self.exceeded_limit();
-            self.is_over = !goes_on || all_found || self.stop.is_some();
+            let all_found = !self.found_at.is_empty() && self.found_at.iter().all(Option::is_some);
+            self.limit_reached = self.exceeded_limit();
+            self.is_over = !has_more || all_found || self.limit_reached.is_some();
             if self.is_over && !all_found {
                 self.look_for_cycles();
             }
@@ -182,9 +182,9 @@ impl<S: TransitionSystem> Search<S> {
 
     /// Progress of the search so far.
     pub fn progress(&self) -> SearchProgress {
-        let Search { generated, depth, .. } = *self;
+        let Search { generated_count: generated, depth, .. } = *self;
         let waiting = self.queue.len() + self.stack.len();
-        SearchProgress { states: self.visited.len(), generated, depth, waiting, bytes: self.bytes() }
+        SearchProgress { states: self.visited.len(), generated, depth, waiting, bytes: self.memory_bytes() }
     }
 
     /// Whether every reachable state has been seen. Random walks never know.
@@ -202,29 +202,29 @@ impl<S: TransitionSystem> Search<S> {
 
     /// Limit that ended the search.
     pub fn stop_reason(&self) -> Option<StopReason> {
-        if self.is_finished() { self.has_deeper_states.then_some(StopReason::Depth) } else { self.stop }
+        if self.is_finished() { self.has_deeper_states.then_some(StopReason::Depth) } else { self.limit_reached }
     }
 
     /// Fingerprints of all states, in the order of finding.
     pub fn fingerprints(&self) -> impl Iterator<Item = u64> + '_ {
-        (0..self.visited.len()).map(|number| self.visited.fingerprint(number))
+        (0..self.visited.len()).map(|state_id| self.visited.fingerprint(state_id))
     }
 
     /// Whether this property has been found violated, or witnessed.
     pub fn has_found(&self, property: usize) -> bool {
-        self.found.get(property).is_some_and(Option::is_some)
+        self.found_at.get(property).is_some_and(Option::is_some)
     }
 
     /// Path to the state in which this property is violated, or witnessed.
     pub fn found_path(&mut self, property: usize) -> Option<FoundPath<S::Choice>> {
-        match self.found.get(property)?.as_ref()? {
-            FoundAt::State(number) => {
-                let (start, path) = self.path_to(*number)?;
+        match self.found_at.get(property)?.as_ref()? {
+            FoundAt::State(state_id) => {
+                let (start, path) = self.path_to(*state_id)?;
                 Some(FoundPath { start, way: path, round: None })
             }
-            FoundAt::After(number, choice) => {
-                let (number, choice) = (*number, *choice);
-                let (start, mut path) = self.path_to(number)?;
+            FoundAt::After(state_id, choice) => {
+                let (state_id, choice) = (*state_id, *choice);
+                let (start, mut path) = self.path_to(state_id)?;
                 path.push(choice);
                 Some(FoundPath { start, way: path, round: None })
             }
@@ -234,35 +234,35 @@ impl<S: TransitionSystem> Search<S> {
 
     /// Number of choices on the path to the violation or witness of this property.
     pub fn path_length(&self, property: usize) -> Option<usize> {
-        Some(match self.found.get(property)?.as_ref()? {
-            FoundAt::State(number) => self.visited.path_to(*number).len() - 1,
-            FoundAt::After(number, _) => self.visited.path_to(*number).len(),
+        Some(match self.found_at.get(property)?.as_ref()? {
+            FoundAt::State(state_id) => self.visited.path_to(*state_id).len() - 1,
+            FoundAt::After(state_id, _) => self.visited.path_to(*state_id).len(),
             FoundAt::Path(found) => found.way.len(),
         })
     }
 
     /// Judges the properties in a new state, also if it will not be expanded.
-    pub(super) fn judge(&mut self, number: u32, state: &S::State) {
-        let mut open = 0;
-        for property in 0..self.found.len() {
+    pub(super) fn check_state(&mut self, state_id: u32, state: &S::State) {
+        let mut unmet_mask = 0;
+        for property in 0..self.found_at.len() {
             match self.system.judge(property, state) {
                 PropertyInState::Holds => {}
-                PropertyInState::Open => open |= 1 << property.min(31),
-                PropertyInState::Found => self.record_found(property, number),
+                PropertyInState::Open => unmet_mask |= 1 << property.min(31),
+                PropertyInState::Found => self.record_found(property, state_id),
             }
         }
-        self.has_open_liveness |= open != 0;
+        self.has_unmet_liveness |= unmet_mask != 0;
         if let Some(graph) = &mut self.graph {
-            graph.add_state(number, open);
+            graph.add_state(state_id, unmet_mask);
         }
     }
 
     /// Judges the properties in a state that the search does not explore.
-    pub(super) fn judge_unexplored(&mut self, number: u32, choice: S::Choice, state: &S::State) {
-        for property in 0..self.found.len() {
-            if self.found[property].is_none() && self.system.judge(property, state) == PropertyInState::Found {
-                self.found[property] = Some(if self.order == SearchOrder::Breadth {
-                    FoundAt::After(number, choice)
+    pub(super) fn check_unexplored(&mut self, state_id: u32, choice: S::Choice, state: &S::State) {
+        for property in 0..self.found_at.len() {
+            if self.found_at[property].is_none() && self.system.judge(property, state) == PropertyInState::Found {
+                self.found_at[property] = Some(if self.order == SearchOrder::Breadth {
+                    FoundAt::After(state_id, choice)
                 } else {
                     let path = self.path.iter().copied().chain([choice]).collect();
                     FoundAt::Path(FoundPath { start: self.start_index, way: path, round: None })
@@ -272,34 +272,34 @@ impl<S: TransitionSystem> Search<S> {
     }
 
     /// Judges the liveness properties in a state in which nothing can happen any more.
-    pub(super) fn judge_terminal(&mut self, number: u32, state: &S::State) {
+    pub(super) fn check_terminal(&mut self, state_id: u32, state: &S::State) {
         if self.system.ends(state) {
-            for property in 0..self.found.len() {
+            for property in 0..self.found_at.len() {
                 if self.system.judge(property, state) == PropertyInState::Open {
-                    self.record_found(property, number);
+                    self.record_found(property, state_id);
                 }
             }
         }
     }
 
     /// Notes the first state in which a property was found. Later ones are not nearer.
-    fn record_found(&mut self, property: usize, number: u32) {
-        if self.found[property].is_none() {
+    fn record_found(&mut self, property: usize, state_id: u32) {
+        if self.found_at[property].is_none() {
             self.depth = self.depth.max(self.path.len() as u32 + 1);
             let path = || FoundAt::Path(FoundPath { start: self.start_index, way: self.path.clone(), round: None });
-            self.found[property] =
-                Some(if self.order == SearchOrder::Breadth { FoundAt::State(number) } else { path() });
+            self.found_at[property] =
+                Some(if self.order == SearchOrder::Breadth { FoundAt::State(state_id) } else { path() });
         }
     }
 
     fn look_for_cycles(&mut self) {
         let Some(graph) = self.graph.take() else { return };
-        for property in 0..self.found.len() {
-            if self.found[property].is_none()
+        for property in 0..self.found_at.len() {
+            if self.found_at[property].is_none()
                 && let Some(cycle) = graph.fair_cycle(property)
                 && let Some(found) = self.lasso_path(&cycle)
             {
-                self.found[property] = Some(FoundAt::Path(found));
+                self.found_at[property] = Some(FoundAt::Path(found));
             }
         }
     }
@@ -307,36 +307,36 @@ impl<S: TransitionSystem> Search<S> {
     /// Choices that lead through these states one after another. The first is reached on its shortest path.
     fn lasso_path(&mut self, cycle: &[u32]) -> Option<FoundPath<S::Choice>> {
         let (start, mut path) = self.path_to(*cycle.first()?)?;
-        let stem = path.len();
+        let stem_length = path.len();
         let mut state = self.initial_states[start].clone();
         for &choice in &path {
             state = self.system.after(&state, choice)?;
         }
-        for &number in &cycle[1..] {
-            let (choice, next) = self.step_to(&state, number)?;
+        for &state_id in &cycle[1..] {
+            let (choice, next) = self.step_to(&state, state_id)?;
             path.push(choice);
             state = next;
         }
-        Some(FoundPath { start, way: path, round: Some(stem) })
+        Some(FoundPath { start, way: path, round: Some(stem_length) })
     }
 
     /// Initial state and choices that first led to a state.
-    fn path_to(&mut self, number: u32) -> Option<(usize, Vec<S::Choice>)> {
-        let numbers = self.visited.path_to(number);
-        let fingerprint = self.visited.fingerprint(numbers[0]);
+    fn path_to(&mut self, state_id: u32) -> Option<(usize, Vec<S::Choice>)> {
+        let state_ids = self.visited.path_to(state_id);
+        let fingerprint = self.visited.fingerprint(state_ids[0]);
         let start = (0..self.initial_states.len())
-            .find(|&at| self.system.fingerprint(&self.initial_states[at]) == fingerprint)?;
+            .find(|&index| self.system.fingerprint(&self.initial_states[index]) == fingerprint)?;
         let (mut state, mut path) = (self.initial_states[start].clone(), Vec::new());
-        for &number in &numbers[1..] {
-            let (choice, next) = self.step_to(&state, number)?;
+        for &state_id in &state_ids[1..] {
+            let (choice, next) = self.step_to(&state, state_id)?;
             path.push(choice);
             state = next;
         }
         Some((start, path))
     }
 
-    fn step_to(&mut self, state: &S::State, number: u32) -> Option<(S::Choice, S::State)> {
-        let (mut choices, fingerprint) = (Vec::new(), self.visited.fingerprint(number));
+    fn step_to(&mut self, state: &S::State, state_id: u32) -> Option<(S::Choice, S::State)> {
+        let (mut choices, fingerprint) = (Vec::new(), self.visited.fingerprint(state_id));
         self.system.choices(state, &mut choices);
         choices.into_iter().find_map(|choice| {
             let next = self.system.after(state, choice)?;
@@ -344,17 +344,17 @@ impl<S: TransitionSystem> Search<S> {
         })
     }
 
-    fn bytes(&self) -> usize {
-        let graph = self.graph.as_ref().map_or(0, TransitionGraph::bytes);
-        let waiting =
+    fn memory_bytes(&self) -> usize {
+        let graph = self.graph.as_ref().map_or(0, TransitionGraph::memory_bytes);
+        let queue_bytes =
             self.queue.len() * (self.system.kept_bytes() + size_of::<QueuedState<S>>() - size_of::<S::Kept>());
-        self.visited.bytes() + waiting + graph
+        self.visited.memory_bytes() + queue_bytes + graph
     }
 
     fn exceeded_limit(&self) -> Option<StopReason> {
         if self.visited.len() >= self.limits.states {
             return Some(StopReason::States);
         }
-        (self.bytes() > self.limits.bytes).then_some(StopReason::Bytes)
+        (self.memory_bytes() > self.limits.bytes).then_some(StopReason::Bytes)
     }
 }

@@ -20,7 +20,7 @@ fn link_of(named: &NamedMessage) -> (ProcessId, ProcessId) {
     (named.id.from, named.id.to)
 }
 
-fn is_about(choice: SearchChoice, named: &NamedMessage) -> bool {
+fn delivers_or_drops(choice: SearchChoice, named: &NamedMessage) -> bool {
     matches!(choice, SearchChoice::Run(HandlerTrigger::Deliver(name)) | SearchChoice::Drop(name) if name == named.name)
 }
 
@@ -28,9 +28,9 @@ impl WorldSystem {
     /// Translates a replay into choices of this search, as far as there are such. Where every message may be late,
     /// pauses and cuts are not needed; but where links keep order, losses are, because they make way for later
     /// messages.
-    pub(super) fn choices_of_replay(&mut self, start: &World, moves: &[ReplayStep]) -> Vec<ChoiceOnLink> {
+    pub(super) fn choices_of_replay(&mut self, start: &World, steps: &[ReplayStep]) -> Vec<ChoiceOnLink> {
         let (mut world, mut state, mut path) = (start.clone(), self.start(), Vec::new());
-        for next in moves {
+        for next in steps {
             let before = world.clone();
             if !next.apply(&mut world, &mut self.last_step) {
                 break;
@@ -39,7 +39,7 @@ impl WorldSystem {
                 if let Some(next) = self.after(&state, choice) {
                     path.push(ChoiceOnLink {
                         choice,
-                        link: state.messages.iter().find(|named| is_about(choice, named)).map(link_of),
+                        link: state.messages.iter().find(|named| delivers_or_drops(choice, named)).map(link_of),
                     });
                     state = next;
                 }
@@ -64,11 +64,11 @@ impl WorldSystem {
                 };
                 let fingerprint = message.fingerprint();
                 let name_at_head =
-                    |fingerprint: u64| if self.fifo { digest_of(&(fingerprint, 0u64)) } else { fingerprint };
+                    |fingerprint: u64| if self.is_fifo { digest_of(&(fingerprint, 0u64)) } else { fingerprint };
                 let ahead = state
                     .messages
                     .iter()
-                    .filter(|named| self.fifo && link_of(named) == (message.id.from, message.id.to));
+                    .filter(|named| self.is_fifo && link_of(named) == (message.id.from, message.id.to));
                 choices.extend(ahead.map_while(|named| {
                     (named.fingerprint != fingerprint).then(|| SearchChoice::Drop(name_at_head(named.fingerprint)))
                 }));
@@ -83,8 +83,9 @@ impl WorldSystem {
             }
             _ => return choices,
         };
-        let done = &self.last_step.effects.list[..self.last_step.done.min(self.last_step.effects.list.len())];
-        let after = done.iter().filter(|layered| layered.effect.outlasts_crash()).count() as u16;
+        let applied_effects =
+            &self.last_step.effects.list[..self.last_step.done.min(self.last_step.effects.list.len())];
+        let after = applied_effects.iter().filter(|layered| layered.effect.outlasts_crash()).count() as u16;
         choices.push(match after {
             _ if !row.has(flags::CRASHED) => SearchChoice::Run(handler),
             0 => SearchChoice::Crash(process),
@@ -101,15 +102,15 @@ impl WorldSystem {
             if self.judge(0, &state) == PropertyInState::Found {
                 break;
             }
-            let first = state.messages.iter().find(|named| self.fifo && Some(link_of(named)) == link);
-            let choice = match (choice, first) {
+            let link_head = state.messages.iter().find(|named| self.is_fifo && Some(link_of(named)) == link);
+            let choice = match (choice, link_head) {
                 (SearchChoice::Run(HandlerTrigger::Deliver(_)), Some(named)) => {
                     SearchChoice::Run(HandlerTrigger::Deliver(named.name))
                 }
                 (SearchChoice::Drop(_), Some(named)) => SearchChoice::Drop(named.name),
                 _ => choice,
             };
-            if let Some(next) = self.after_if_enabled(&state, choice) {
+            if let Some(next) = self.successor_if_enabled(&state, choice) {
                 played.push(ChoiceOnLink { choice, link });
                 state = next;
             }
@@ -117,7 +118,7 @@ impl WorldSystem {
         (self.judge(0, &state) == PropertyInState::Found).then_some(played)
     }
 
-    fn after_if_enabled(&mut self, state: &Rc<SearchState>, choice: SearchChoice) -> Option<Rc<SearchState>> {
+    fn successor_if_enabled(&mut self, state: &Rc<SearchState>, choice: SearchChoice) -> Option<Rc<SearchState>> {
         let mut choices = Vec::new();
         match choice {
             SearchChoice::Run(_) => self.add_handler_choices(state, &mut choices),
@@ -129,19 +130,19 @@ impl WorldSystem {
     /// Removes all choices that are not needed: first long stretches, then shorter ones, at last single choices.
     pub(super) fn minimise_path(&mut self, path: &[ChoiceOnLink]) -> Option<Vec<ChoiceOnLink>> {
         let mut path = self.replay_to_goal(path)?;
-        let mut stretch = path.len().div_ceil(2);
-        while stretch > 0 {
-            let (mut end, before) = (path.len(), path.len());
+        let mut chunk_length = path.len().div_ceil(2);
+        while chunk_length > 0 {
+            let (mut end, length_before) = (path.len(), path.len());
             while end > 0 {
-                let from = end.saturating_sub(stretch);
+                let from = end.saturating_sub(chunk_length);
                 let rest: Vec<ChoiceOnLink> = path[..from].iter().chain(&path[end..]).copied().collect();
                 if let Some(played) = self.replay_to_goal(&rest) {
                     path = played;
                 }
                 end = from.min(path.len());
             }
-            if stretch > 1 || path.len() == before {
-                stretch /= 2;
+            if chunk_length > 1 || path.len() == length_before {
+                chunk_length /= 2;
             }
         }
         Some(path)

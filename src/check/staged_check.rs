@@ -58,19 +58,19 @@ pub struct StagedCheck {
     rounds: Vec<Round>,
     round_index: usize,
     search: Search<WorldSystem>,
-    found: Vec<Option<Counterexample>>,
+    counterexamples: Vec<Option<Counterexample>>,
     /// Whether each goal is settled: its last round was searched completely, or found the nearest counterexample.
-    settled: Vec<bool>,
+    is_settled: Vec<bool>,
     /// Coverage of the last round that searched for each goal.
     coverage: Vec<Option<SearchCoverage>>,
     wait_reasons: Vec<Option<String>>,
     /// Number of states that may still be searched for each goal.
     states_left: Vec<u32>,
-    stop: Option<StopReason>,
-    states: u64,
-    transitions: u64,
-    depth: u32,
-    bytes: usize,
+    earlier_stop: Option<StopReason>,
+    earlier_states: u64,
+    earlier_transitions: u64,
+    earlier_max_depth: u32,
+    earlier_max_bytes: usize,
 }
 
 #[derive(Clone)]
@@ -85,7 +85,7 @@ struct Round {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum RoundPurpose {
     /// Follows the plan alone.
-    Plan,
+    FollowPlan,
     /// Looks for a shorter counterexample that needs no more than the known one.
     Shorten,
     Search,
@@ -128,7 +128,7 @@ impl SearchCoverage {
     /// Parts of the algorithm that the budget left no room for, in words.
     pub fn coverage_gaps(&self) -> Vec<&'static str> {
         let gaps = [(self.has_unfired_timer, "no timer fires"), (self.has_unmade_request, "nothing is requested")];
-        gaps.into_iter().filter_map(|(is_so, gaps)| is_so.then_some(gaps)).collect()
+        gaps.into_iter().filter_map(|(applies, gaps)| applies.then_some(gaps)).collect()
     }
 }
 
@@ -165,10 +165,10 @@ impl StagedCheck {
         // Where nothing is to be found, the first state is enough.
         let states = if request.goals.is_empty() { 1 } else { request.limits.states };
         let search = begin_round(&world, &mut rounds[0], &request, min_clock_depth, states, None);
-        let count = request.goals.len();
-        let (found, settled, searched) = (vec![None; count], vec![false; count], vec![None; count]);
+        let goal_count = request.goals.len();
+        let (found, settled, coverage) = (vec![None; goal_count], vec![false; goal_count], vec![None; goal_count]);
         let (states, transitions, depth, bytes) = (0, 0, 0, 0);
-        let (states_left, stop) = (vec![request.limits.states; count], None);
+        let (states_left, stop) = (vec![request.limits.states; goal_count], None);
         StagedCheck {
             world,
             request,
@@ -176,16 +176,16 @@ impl StagedCheck {
             rounds,
             round_index: 0,
             search,
-            found,
-            settled,
-            coverage: searched,
-            wait_reasons: vec![None; count],
+            counterexamples: found,
+            is_settled: settled,
+            coverage,
+            wait_reasons: vec![None; goal_count],
             states_left,
-            stop,
-            states,
-            transitions,
-            depth,
-            bytes,
+            earlier_stop: stop,
+            earlier_states: states,
+            earlier_transitions: transitions,
+            earlier_max_depth: depth,
+            earlier_max_bytes: bytes,
         }
     }
 
@@ -200,37 +200,44 @@ impl StagedCheck {
         for &goal in &self.rounds[self.round_index].goals {
             self.states_left[goal] = self.states_left[goal].saturating_sub(progress.states);
         }
-        let next = (self.round_index + 1..self.rounds.len())
-            .find(|&round| self.rounds[round].goals.iter().any(|&goal| self.is_open(goal, round)));
-        let Some(next) = next else { return true };
-        self.stop = self.stop();
-        self.states += u64::from(progress.states);
-        self.transitions += progress.generated;
-        self.depth = self.depth.max(progress.depth);
-        self.bytes = self.bytes.max(progress.bytes);
-        let mut goals = std::mem::take(&mut self.rounds[next].goals);
-        goals.retain(|&goal| self.is_open(goal, next));
-        let bound = goals
-            .iter()
-            .map(|&goal| self.found[goal].as_ref().map(|it| (it.schedule.choices.len() as u32).saturating_sub(1)));
-        let bound = bound.collect::<Option<Vec<u32>>>().and_then(|all| all.into_iter().max());
+        let next_round = (self.round_index + 1..self.rounds.len())
+            .find(|&round| self.rounds[round].goals.iter().any(|&goal| self.should_search(goal, round)));
+        let Some(next_round) = next_round else { return true };
+        self.earlier_stop = self.stop();
+        self.earlier_states += u64::from(progress.states);
+        self.earlier_transitions += progress.generated;
+        self.earlier_max_depth = self.earlier_max_depth.max(progress.depth);
+        self.earlier_max_bytes = self.earlier_max_bytes.max(progress.bytes);
+        let mut goals = std::mem::take(&mut self.rounds[next_round].goals);
+        goals.retain(|&goal| self.should_search(goal, next_round));
+        let max_depth = goals.iter().map(|&goal| {
+            self.counterexamples[goal].as_ref().map(|it| (it.schedule.choices.len() as u32).saturating_sub(1))
+        });
+        let max_depth = max_depth.collect::<Option<Vec<u32>>>().and_then(|all| all.into_iter().max());
         let states = goals.iter().map(|&goal| self.states_left[goal]).max().unwrap_or(0);
-        let round = &mut self.rounds[next];
+        let round = &mut self.rounds[next_round];
         round.query.goals = goals.iter().map(|&goal| self.request.goals[goal]).collect();
         round.goals = goals;
-        self.round_index = next;
-        self.search =
-            begin_round(&self.world, &mut self.rounds[next], &self.request, self.min_clock_depth, states, bound);
+        self.round_index = next_round;
+        self.search = begin_round(
+            &self.world,
+            &mut self.rounds[next_round],
+            &self.request,
+            self.min_clock_depth,
+            states,
+            max_depth,
+        );
         false
     }
 
     /// Whether this round is to search for a goal. Once a counterexample is known, only the rounds that may find a
     /// shorter one remain.
-    fn is_open(&self, goal: usize, round: usize) -> bool {
-        let open = !self.settled[goal] && self.states_left[goal] > 0;
-        open && (self.is_last_round(goal, round)
-            || self.found[goal].is_none()
-            || self.rounds[round].purpose == RoundPurpose::Shorten)
+    fn should_search(&self, goal: usize, round: usize) -> bool {
+        let is_pending = !self.is_settled[goal] && self.states_left[goal] > 0;
+        is_pending
+            && (self.is_last_round(goal, round)
+                || self.counterexamples[goal].is_none()
+                || self.rounds[round].purpose == RoundPurpose::Shorten)
     }
 
     /// Whether no later round searches for this goal.
@@ -242,41 +249,44 @@ impl StagedCheck {
     /// the same budget.
     fn add_shortening_rounds(&mut self) {
         let Round { goals, purpose, .. } = self.rounds[self.round_index].clone();
-        if purpose != RoundPurpose::Plan || self.request.budget.is_some() {
+        if purpose != RoundPurpose::FollowPlan || self.request.budget.is_some() {
             return;
         }
         for goal in goals {
-            let Some(counterexample) = self.found[goal].as_ref().filter(|counterexample| !counterexample.is_at_start())
+            let Some(counterexample) =
+                self.counterexamples[goal].as_ref().filter(|counterexample| !counterexample.is_at_start())
             else {
                 continue;
             };
-            let Some(usual) = self.rounds.iter().rfind(|round| round.goals.contains(&goal)).cloned() else { continue };
-            if usual.query.pace != SchedulingMode::Free {
+            let Some(final_round) = self.rounds.iter().rfind(|round| round.goals.contains(&goal)).cloned() else {
+                continue;
+            };
+            if final_round.query.pace != SchedulingMode::Free {
                 continue;
             }
-            let (property, wanted) = self.request.goals[goal];
+            let (property, search_goal) = self.request.goals[goal];
             let query = SearchQuery {
                 budget: Budget::any(),
-                goals: vec![(property, wanted)],
+                goals: vec![(property, search_goal)],
                 symmetry: None,
-                ..usual.query.clone()
+                ..final_round.query.clone()
             };
-            let moves: Vec<ReplayStep> = counterexample.schedule.moves().cloned().collect();
+            let steps: Vec<ReplayStep> = counterexample.schedule.moves().cloned().collect();
             let mut system = WorldSystem::new(self.world.clone(), query.clone());
-            let path = system.choices_of_replay(&self.world, &moves);
+            let path = system.choices_of_replay(&self.world, &steps);
             let Some(path) = system.minimise_path(&path) else { continue };
             let path: Vec<SearchChoice> = path.iter().map(|on_link| on_link.choice).collect();
             let Some(schedule) = self.schedule_of_path(&query, &path, None) else { continue };
-            let schedule = schedule.with_fewest_faults(&self.world, SchedulingMode::Free, property, wanted);
+            let schedule = schedule.with_fewest_faults(&self.world, SchedulingMode::Free, property, search_goal);
             if self.min_clock_depth == 0 && schedule.choices.len() as u64 > u64::from(self.request.limits.depth) {
                 continue;
             }
             let used = budget_used(&path, SchedulingMode::Free);
             // The shortening round allows no more faults than the usual round.
             let shortening = BUDGET_FAULTS.iter().fold(used, |shortening, &kind| {
-                shortening.set(kind, shortening.of(kind).min(usual.query.budget.of(kind)))
+                shortening.set(kind, shortening.of(kind).min(final_round.query.budget.of(kind)))
             });
-            self.found[goal] =
+            self.counterexamples[goal] =
                 Some(Counterexample { schedule, pace: SchedulingMode::Free, used, shortest: None, minimal: true });
             let shortening = Round {
                 query: SearchQuery { budget: shortening, ..query },
@@ -296,10 +306,10 @@ impl StagedCheck {
     /// Reason why no round of this search can use symmetry reduction; `None` if one can.
     pub fn symmetry_error(world: &World, request: &CheckRequest) -> Option<SymmetryError> {
         let rounds = plan_rounds(world, request);
-        let mut timeless = rounds
+        let mut free_rounds = rounds
             .iter()
             .filter(|round| round.query.pace == SchedulingMode::Free && !seeks_cycles(world, round, request));
-        timeless.next().map_or(Some(SymmetryError::Time), |round| Symmetry::of(world, &round.query.requests).err())
+        free_rounds.next().map_or(Some(SymmetryError::Time), |round| Symmetry::of(world, &round.query.requests).err())
     }
 
     /// Number of the current round, from 1, and number of all rounds.
@@ -320,35 +330,36 @@ impl StagedCheck {
     /// Totals over all rounds: distinct states, transitions, the greatest depth and the most bytes of memory.
     pub fn totals(&self) -> (u64, u64, u32, usize) {
         let SearchProgress { states, generated, depth, bytes, .. } = self.search.progress();
-        let (total_states, transitions) = (self.states + u64::from(states), self.transitions + generated);
-        (total_states, transitions, self.depth.max(depth), self.bytes.max(bytes))
+        let (total_states, transitions) =
+            (self.earlier_states + u64::from(states), self.earlier_transitions + generated);
+        (total_states, transitions, self.earlier_max_depth.max(depth), self.earlier_max_bytes.max(bytes))
     }
 
     /// Limit that ended a round.
     pub fn stop(&self) -> Option<StopReason> {
-        self.round_stop().or(self.stop)
+        self.round_stop().or(self.earlier_stop)
     }
 
     /// Limit that ended the current round. The limit of depth does not count if a counterexample is known for every
     /// goal.
     fn round_stop(&self) -> Option<StopReason> {
-        let known = self.rounds[self.round_index].goals.iter().all(|&goal| self.found[goal].is_some());
-        self.search.stop_reason().filter(|stop| *stop != StopReason::Depth || !known)
+        let all_found = self.rounds[self.round_index].goals.iter().all(|&goal| self.counterexamples[goal].is_some());
+        self.search.stop_reason().filter(|stop| *stop != StopReason::Depth || !all_found)
     }
 
     /// Counterexample for this goal that an earlier round has found, while others look for one with fewer steps.
     pub fn best_counterexample(&self, goal: usize) -> Option<&Counterexample> {
-        self.found.get(goal)?.as_ref()
+        self.counterexamples.get(goal)?.as_ref()
     }
 
     /// Result for this goal so far. It is valid also if the search is stopped early.
     pub fn answer(&mut self, goal: usize) -> PropertyResult {
         self.record_round();
-        let searched = self.coverage.get(goal).copied().flatten();
-        match (self.found.get(goal).cloned().flatten(), searched) {
+        let coverage = self.coverage.get(goal).copied().flatten();
+        match (self.counterexamples.get(goal).cloned().flatten(), coverage) {
             (Some(counterexample), _) => PropertyResult::Found(counterexample),
-            (None, Some(searched)) if searched.whole && searched.is_last_round => PropertyResult::Nothing(searched),
-            (None, searched) => PropertyResult::Unknown(searched),
+            (None, Some(coverage)) if coverage.whole && coverage.is_last_round => PropertyResult::Nothing(coverage),
+            (None, coverage) => PropertyResult::Unknown(coverage),
         }
     }
 
@@ -362,18 +373,19 @@ impl StagedCheck {
     fn record_round(&mut self) {
         let Round { query, goals, purpose } = self.rounds[self.round_index].clone();
         let SearchProgress { states, depth, .. } = self.search.progress();
-        let whole = self.search.is_exhausted();
+        let is_exhausted = self.search.is_exhausted();
         let has_unfired_timer = self.search.system.has_unfired_timer.get();
-        let scripted =
+        let has_scripted_request =
             |world: &World| world.plan().script.iter().any(|entry| matches!(entry.act, Action::Request { .. }));
         let covers_requests = query.budget.allows(Budgeted::Requests)
             || query.requests.is_empty()
-            || (query.pace == SchedulingMode::Clock && scripted(&self.world));
-        let finds_shortest = purpose != RoundPurpose::Plan && !matches!(self.request.order, SearchOrder::Random { .. });
+            || (query.pace == SchedulingMode::Clock && has_scripted_request(&self.world));
+        let finds_shortest =
+            purpose != RoundPurpose::FollowPlan && !matches!(self.request.order, SearchOrder::Random { .. });
         for (index, &goal) in goals.iter().enumerate() {
-            let waits = self.search.system.wait_reasons.borrow().get(index).cloned().flatten();
-            self.wait_reasons[goal] = self.wait_reasons[goal].take().or(waits);
-            let last = self.is_last_round(goal, self.round_index);
+            let wait_reason = self.search.system.wait_reasons.borrow().get(index).cloned().flatten();
+            self.wait_reasons[goal] = self.wait_reasons[goal].take().or(wait_reason);
+            let is_last_round = self.is_last_round(goal, self.round_index);
             let SearchQuery { pace, budget, .. } = query;
             let stop = self.search.stop_reason();
             self.coverage[goal] = Some(SearchCoverage {
@@ -381,31 +393,33 @@ impl StagedCheck {
                 budget,
                 states,
                 depth,
-                whole,
+                whole: is_exhausted,
                 stop,
                 has_unfired_timer,
                 has_unmade_request: !covers_requests,
-                is_last_round: last,
+                is_last_round,
             });
-            if self.settled[goal] {
+            if self.is_settled[goal] {
                 continue;
             }
             // Of runs that never end, the first that is found need not be the one with the fewest steps.
-            let endless = query.pace == SchedulingMode::Free && is_eventual(&self.world, self.request.goals[goal]);
-            let within = (finds_shortest && !endless).then_some(query.budget);
+            let may_be_cyclic =
+                query.pace == SchedulingMode::Free && is_liveness_goal(&self.world, self.request.goals[goal]);
+            let shortest_within = (finds_shortest && !may_be_cyclic).then_some(query.budget);
             if let Some((schedule, used)) = self.found_schedule(&query, index) {
                 let at_start = schedule.choices.is_empty();
-                let shortest = if at_start { Some(query.budget) } else { within };
-                self.found[goal] = Some(Counterexample { schedule, pace: query.pace, used, shortest, minimal: false });
-                self.settled[goal] = at_start || (finds_shortest && purpose == RoundPurpose::Search);
+                let shortest = if at_start { Some(query.budget) } else { shortest_within };
+                self.counterexamples[goal] =
+                    Some(Counterexample { schedule, pace: query.pace, used, shortest, minimal: false });
+                self.is_settled[goal] = at_start || (finds_shortest && purpose == RoundPurpose::Search);
             } else if self.search.is_finished()
-                && let Some(counterexample) = &mut self.found[goal]
+                && let Some(counterexample) = &mut self.counterexamples[goal]
             {
                 // No counterexample is shorter.
                 if counterexample.used.fits(query.budget) {
-                    counterexample.shortest = within;
+                    counterexample.shortest = shortest_within;
                 }
-                self.settled[goal] = purpose == RoundPurpose::Search;
+                self.is_settled[goal] = purpose == RoundPurpose::Search;
             }
         }
     }
@@ -413,29 +427,34 @@ impl StagedCheck {
     fn found_schedule(&mut self, query: &SearchQuery, index: usize) -> Option<(Schedule, Budget)> {
         let found = self.search.found_path(index)?;
         let mut schedule = self.schedule_of_path(query, &found.way, found.round)?;
-        let (property, wanted) = query.goals[index];
+        let (property, search_goal) = query.goals[index];
         if matches!(self.request.order, SearchOrder::Random { .. }) || query.pace == SchedulingMode::Clock {
-            schedule = schedule.minimised(&self.world, property, wanted);
+            schedule = schedule.minimised(&self.world, property, search_goal);
         }
-        schedule = schedule.with_fewest_faults(&self.world, query.pace, property, wanted);
-        let schedule = schedule.in_causal_order(&self.world, query.pace, property, wanted);
+        schedule = schedule.with_fewest_faults(&self.world, query.pace, property, search_goal);
+        let schedule = schedule.in_causal_order(&self.world, query.pace, property, search_goal);
         Some((schedule, budget_used(&found.way, query.pace)))
     }
 
     /// Schedule for the choices of a path from the start.
-    fn schedule_of_path(&self, query: &SearchQuery, path: &[SearchChoice], round: Option<usize>) -> Option<Schedule> {
+    fn schedule_of_path(
+        &self,
+        query: &SearchQuery,
+        path: &[SearchChoice],
+        cycle_start: Option<usize>,
+    ) -> Option<Schedule> {
         let mut system = WorldSystem::new(self.world.clone(), query.clone());
         let (mut choices, mut state) = (Vec::new(), system.start());
         for &choice in path {
             choices.push(system.moves(&state, choice)?);
             state = system.after(&state, choice)?;
         }
-        Some(Schedule { choices, round })
+        Some(Schedule { choices, round: cycle_start })
     }
 }
 
-fn budget_used(path: &[SearchChoice], pace: SchedulingMode) -> Budget {
-    let kinds = path.iter().flat_map(|choice| choice.costs(pace));
+fn budget_used(path: &[SearchChoice], mode: SchedulingMode) -> Budget {
+    let kinds = path.iter().flat_map(|choice| choice.costs(mode));
     kinds.fold(Budget::default(), |used, kind| used.set(kind, used.of(kind).saturating_add(1)))
 }
 
@@ -447,33 +466,34 @@ fn plan_rounds(world: &World, request: &CheckRequest) -> Vec<Round> {
         rounds.push(Round { query, goals: Vec::new(), purpose: RoundPurpose::Search });
     }
     for (goal, &(property, _)) in request.goals.iter().enumerate() {
-        let mut full = SearchQuery::for_property(world, property);
-        full.repeats = request.repeats;
-        if let Some(pace) = request.pace.filter(|pace| *pace != full.pace) {
-            full = full.with_scheduling(world, pace);
+        let mut full_query = SearchQuery::for_property(world, property);
+        full_query.repeats = request.repeats;
+        if let Some(pace) = request.pace.filter(|pace| *pace != full_query.pace) {
+            full_query = full_query.with_scheduling(world, pace);
         }
         let mut queries = Vec::new();
         match request.budget {
-            Some(budget) => queries.push((SearchQuery { budget, ..full }, RoundPurpose::Search)),
+            Some(budget) => queries.push((SearchQuery { budget, ..full_query }, RoundPurpose::Search)),
             None => {
                 // The plan is not followed where somebody asks for another way to search.
-                let follows =
+                let follows_plan =
                     request.pace != Some(SchedulingMode::Free) && !matches!(request.order, SearchOrder::Random { .. });
-                let plan = SearchQuery { pace: SchedulingMode::Clock, budget: Budget::default(), ..full.clone() };
-                queries.extend(follows.then_some((plan, RoundPurpose::Plan)));
-                let without_faults = BUDGET_FAULTS.iter().fold(full.budget, |budget, kind| budget.set(*kind, 0));
+                let plan_query =
+                    SearchQuery { pace: SchedulingMode::Clock, budget: Budget::default(), ..full_query.clone() };
+                queries.extend(follows_plan.then_some((plan_query, RoundPurpose::FollowPlan)));
+                let without_faults = BUDGET_FAULTS.iter().fold(full_query.budget, |budget, kind| budget.set(*kind, 0));
                 queries.extend(
-                    (without_faults != full.budget)
-                        .then(|| (SearchQuery { budget: without_faults, ..full.clone() }, RoundPurpose::Search)),
+                    (without_faults != full_query.budget)
+                        .then(|| (SearchQuery { budget: without_faults, ..full_query.clone() }, RoundPurpose::Search)),
                 );
-                queries.push((full, RoundPurpose::Search));
+                queries.push((full_query, RoundPurpose::Search));
             }
         }
         for (query, purpose) in queries {
-            let same = |round: &&mut Round| {
+            let is_same_round = |round: &&mut Round| {
                 round.purpose == purpose && (round.query.pace, round.query.budget) == (query.pace, query.budget)
             };
-            match rounds.iter_mut().find(same) {
+            match rounds.iter_mut().find(is_same_round) {
                 Some(round) => round.goals.push(goal),
                 None => rounds.push(Round { query, goals: vec![goal], purpose }),
             }
@@ -483,36 +503,36 @@ fn plan_rounds(world: &World, request: &CheckRequest) -> Vec<Round> {
         round.query.goals = round.goals.iter().map(|&goal| request.goals[goal]).collect();
     }
     // What only follows the plan costs nothing and comes first; the others keep their order.
-    let (following, mut others): (Vec<_>, Vec<_>) =
-        rounds.into_iter().partition(|round| round.purpose == RoundPurpose::Plan);
+    let (rounds_on_plan, mut others): (Vec<_>, Vec<_>) =
+        rounds.into_iter().partition(|round| round.purpose == RoundPurpose::FollowPlan);
     let allows_faults = |round: &Round| BUDGET_FAULTS.iter().any(|kind| round.query.budget.allows(*kind));
     let (with_faults, without_faults): (Vec<_>, Vec<_>) = others.drain(..).partition(allows_faults);
-    following.into_iter().chain(without_faults).chain(with_faults).collect()
+    rounds_on_plan.into_iter().chain(without_faults).chain(with_faults).collect()
 }
 
 /// Whether a round looks for cycles: only liveness properties can be violated by one, and only where time stands still
 /// can a run repeat itself.
 fn seeks_cycles(world: &World, round: &Round, request: &CheckRequest) -> bool {
-    let eventual = round.query.goals.iter().any(|goal| is_eventual(world, *goal));
-    request.limits.cycles && round.query.pace == SchedulingMode::Free && eventual
+    let has_liveness_goal = round.query.goals.iter().any(|goal| is_liveness_goal(world, *goal));
+    request.limits.cycles && round.query.pace == SchedulingMode::Free && has_liveness_goal
 }
 
-/// Begins a round. `bound` is the length of a known counterexample: nothing longer is searched.
+/// Begins a round. `max_depth` is the length of a known counterexample: nothing longer is searched.
 fn begin_round(
     world: &World,
     round: &mut Round,
     request: &CheckRequest,
     min_clock_depth: u32,
-    states: u32,
-    bound: Option<u32>,
+    max_states: u32,
+    max_depth: Option<u32>,
 ) -> Search<WorldSystem> {
-    let mut limits = SearchLimits { states, ..request.limits };
+    let mut limits = SearchLimits { states: max_states, ..request.limits };
     // Where the clock decides there are few choices and many steps.
     if round.query.pace == SchedulingMode::Clock {
         limits.depth = limits.depth.max(min_clock_depth);
         limits.sleep = false;
     }
-    limits.depth = bound.map_or(limits.depth, |bound| limits.depth.min(bound));
+    limits.depth = max_depth.map_or(limits.depth, |max_depth| limits.depth.min(max_depth));
     limits.cycles = seeks_cycles(world, round, request);
     // Symmetry reduction hides which process a cycle treats unfairly.
     if request.symmetry && round.query.pace == SchedulingMode::Free && !limits.cycles {
@@ -522,7 +542,7 @@ fn begin_round(
 }
 
 /// Whether the goal is a run that violates a liveness property.
-fn is_eventual(world: &World, (property, goal): (u8, SearchGoal)) -> bool {
+fn is_liveness_goal(world: &World, (property, goal): (u8, SearchGoal)) -> bool {
     let info = world.algorithm().properties().get(usize::from(property));
     goal == SearchGoal::Violation && info.is_some_and(|info| info.kind != PropertyKind::Always)
 }

@@ -19,7 +19,7 @@ const MAX_PERMUTATIONS: u64 = 720;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Symmetry {
     /// First process of the same kind, for each process. A process that is alone in its kind keeps its name.
-    kinds: Vec<u16>,
+    representatives: Vec<u16>,
 }
 
 /// Reason why symmetry reduction is not possible.
@@ -47,38 +47,39 @@ impl Symmetry {
         let algorithm = world.algorithm();
         let requests_of = |process: ProcessId| {
             let own = requests.iter().filter(move |request| request.0 == process);
-            own.map(|(_, offer, number)| (*offer, *number))
+            own.map(|(_, offer, argument)| (*offer, *argument))
         };
         let same_requests = |one: ProcessId, other: ProcessId| {
-            let within = |one, other| requests_of(one).all(|request| requests_of(other).any(|known| known == request));
-            within(one, other) && within(other, one)
+            let is_subset =
+                |one, other| requests_of(one).all(|request| requests_of(other).any(|known| known == request));
+            is_subset(one, other) && is_subset(other, one)
         };
-        let takes_part = |process| algorithm.is_interchangeable(process, requests_of(process).next().is_some());
+        let may_be_renamed = |process| algorithm.is_interchangeable(process, requests_of(process).next().is_some());
         let all = || ProcessId::all(world.plan().processes);
         let kind = |process: ProcessId| {
-            let mut earlier = all().take(process.index()).filter(|_| takes_part(process));
-            earlier.find(|&other| takes_part(other) && same_requests(process, other)).unwrap_or(process).0
+            let mut earlier = all().take(process.index()).filter(|_| may_be_renamed(process));
+            earlier.find(|&other| may_be_renamed(other) && same_requests(process, other)).unwrap_or(process).0
         };
-        let symmetry = Symmetry { kinds: all().map(kind).collect() };
-        let (count, mut orders) = (symmetry.alike().count(), 1u64);
-        for (index, kind) in symmetry.kinds.iter().enumerate() {
-            let nth = symmetry.kinds[..=index].iter().filter(|other| *other == kind).count();
-            orders = orders.saturating_mul(nth as u64);
+        let symmetry = Symmetry { representatives: all().map(kind).collect() };
+        let (count, mut permutations) = (symmetry.alike().count(), 1u64);
+        for (index, kind) in symmetry.representatives.iter().enumerate() {
+            let rank = symmetry.representatives[..=index].iter().filter(|other| *other == kind).count();
+            permutations = permutations.saturating_mul(rank as u64);
         }
         let mut fresh = World::new(algorithm.clone(), world.plan().clone(), &mut Step::default());
         apply_initial_faults(&mut fresh);
-        match orders {
+        match permutations {
             1 => Err(SymmetryError::Names(interned(algorithm.card().name))),
             _ if world.uses_randomness() || algorithm.random_reaches_state() => Err(SymmetryError::Chance),
             _ if fresh.digest() != world.digest() => Err(SymmetryError::Later),
             2..=MAX_PERMUTATIONS => Ok(symmetry),
-            _ => Err(SymmetryError::Many { orders, count }),
+            _ => Err(SymmetryError::Many { orders: permutations, count }),
         }
     }
 
     /// Processes that are interchangeable with another one.
     pub fn alike(&self) -> impl Iterator<Item = ProcessId> + '_ {
-        (0..self.kinds.len())
+        (0..self.representatives.len())
             .filter(|&process| self.is_interchangeable(process))
             .map(|process| ProcessId(process as u16))
     }
@@ -90,16 +91,16 @@ impl Symmetry {
 
     /// First process of the same kind, for each process.
     pub fn kinds(&self) -> &[u16] {
-        &self.kinds
+        &self.representatives
     }
 
     /// Symmetry with the given kinds, without a check.
     pub fn by_kinds(kinds: Vec<u16>) -> Symmetry {
-        Symmetry { kinds }
+        Symmetry { representatives: kinds }
     }
 
     /// Whether the process is interchangeable with another one.
     pub(super) fn is_interchangeable(&self, process: usize) -> bool {
-        self.kinds.iter().filter(|kind| **kind == self.kinds[process]).count() > 1
+        self.representatives.iter().filter(|kind| **kind == self.representatives[process]).count() > 1
     }
 }

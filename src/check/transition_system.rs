@@ -83,7 +83,7 @@ pub trait TransitionSystem {
 pub struct Prediction<Kept> {
     pub fingerprint: u64,
     /// The state as it waits to be expanded.
-    pub kept: Kept,
+    pub stored: Kept,
 }
 
 /// Status of a property in a state.

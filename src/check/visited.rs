@@ -26,55 +26,55 @@ impl VisitedStates {
     /// Adds a state that was reached from `parent`. Returns its number, or as an error that of the state with the same
     /// fingerprint.
     pub fn insert(&mut self, fingerprint: u64, parent: u32) -> Result<u32, u32> {
-        let free = match self.find(fingerprint) {
-            Ok(number) => return Err(number),
-            Err(free) => free,
+        let free_slot = match self.find(fingerprint) {
+            Ok(state_id) => return Err(state_id),
+            Err(free_slot) => free_slot,
         };
-        let number = self.len;
-        if number.is_multiple_of(CHUNK_LEN as u32) {
+        let state_id = self.len;
+        if state_id.is_multiple_of(CHUNK_LEN as u32) {
             self.fingerprints.push(vec![0; CHUNK_LEN].into_boxed_slice());
             self.parents.push(vec![0; CHUNK_LEN].into_boxed_slice());
         }
-        self.fingerprints[number as usize / CHUNK_LEN][number as usize % CHUNK_LEN] = fingerprint;
-        self.set_parent(number, parent);
+        self.fingerprints[state_id as usize / CHUNK_LEN][state_id as usize % CHUNK_LEN] = fingerprint;
+        self.set_parent(state_id, parent);
         self.len += 1;
-        self.table[free] = table_entry(fingerprint, number);
+        self.table[free_slot] = table_entry(fingerprint, state_id);
         if self.len as usize * 4 > self.table.len() * 3 {
             self.grow();
         }
-        Ok(number)
+        Ok(state_id)
     }
 
     pub fn len(&self) -> u32 {
         self.len
     }
 
-    pub fn fingerprint(&self, number: u32) -> u64 {
-        self.fingerprints[number as usize / CHUNK_LEN][number as usize % CHUNK_LEN]
+    pub fn fingerprint(&self, state_id: u32) -> u64 {
+        self.fingerprints[state_id as usize / CHUNK_LEN][state_id as usize % CHUNK_LEN]
     }
 
     /// State from which this one was first reached; [`NO_PARENT`] for an initial state.
-    pub fn parent(&self, number: u32) -> u32 {
-        self.parents[number as usize / CHUNK_LEN][number as usize % CHUNK_LEN]
+    pub fn parent(&self, state_id: u32) -> u32 {
+        self.parents[state_id as usize / CHUNK_LEN][state_id as usize % CHUNK_LEN]
     }
 
-    pub fn set_parent(&mut self, number: u32, parent: u32) {
-        self.parents[number as usize / CHUNK_LEN][number as usize % CHUNK_LEN] = parent;
+    pub fn set_parent(&mut self, state_id: u32, parent: u32) {
+        self.parents[state_id as usize / CHUNK_LEN][state_id as usize % CHUNK_LEN] = parent;
     }
 
     /// Numbers of the states on the path to this one, an initial state first.
-    pub fn path_to(&self, mut number: u32) -> Vec<u32> {
-        let mut path = vec![number];
-        while self.parent(number) != NO_PARENT {
-            number = self.parent(number);
-            path.push(number);
+    pub fn path_to(&self, mut state_id: u32) -> Vec<u32> {
+        let mut path = vec![state_id];
+        while self.parent(state_id) != NO_PARENT {
+            state_id = self.parent(state_id);
+            path.push(state_id);
         }
         path.reverse();
         path
     }
 
     /// Memory in use, in bytes.
-    pub fn bytes(&self) -> usize {
+    pub fn memory_bytes(&self) -> usize {
         self.table.len() * 8 + self.fingerprints.len() * CHUNK_LEN * 12
     }
 
@@ -84,10 +84,10 @@ impl VisitedStates {
         loop {
             match self.table[slot] {
                 0 => return Err(slot),
-                found if found >> 32 == fingerprint & 0xFFFF_FFFF => {
-                    let number = found as u32 - 1;
-                    if self.fingerprint(number) == fingerprint {
-                        return Ok(number);
+                entry if entry >> 32 == fingerprint & 0xFFFF_FFFF => {
+                    let state_id = entry as u32 - 1;
+                    if self.fingerprint(state_id) == fingerprint {
+                        return Ok(state_id);
                     }
                 }
                 _ => {}
@@ -107,22 +107,22 @@ impl VisitedStates {
 
     /// Makes the table half as long again. A table that doubles would be half empty for long.
     fn grow(&mut self) {
-        let longer = self.table.len() / 2 * 3;
+        let new_len = self.table.len() / 2 * 3;
         self.table = Vec::new();
-        self.table = vec![0; longer];
-        for number in 0..self.len {
-            let fingerprint = self.fingerprint(number);
+        self.table = vec![0; new_len];
+        for state_id in 0..self.len {
+            let fingerprint = self.fingerprint(state_id);
             let mut slot = self.home_slot(fingerprint);
             while self.table[slot] != 0 {
                 slot = if slot + 1 == self.table.len() { 0 } else { slot + 1 };
             }
-            self.table[slot] = table_entry(fingerprint, number);
+            self.table[slot] = table_entry(fingerprint, state_id);
         }
     }
 }
 
-fn table_entry(fingerprint: u64, number: u32) -> u64 {
-    fingerprint << 32 | u64::from(number + 1)
+fn table_entry(fingerprint: u64, state_id: u32) -> u64 {
+    fingerprint << 32 | u64::from(state_id + 1)
 }
 
 #[cfg(test)]
@@ -131,7 +131,7 @@ mod tests {
     use crate::model::digest_of;
 
     #[test]
-    fn every_state_is_found_again_and_knows_its_way() {
+    fn every_state_is_found_again_with_its_path() {
         let mut visited = VisitedStates::default();
         for n in 0..200_000u32 {
             assert_eq!(visited.insert(digest_of(&n), n.checked_sub(1).unwrap_or(NO_PARENT)), Ok(n));
@@ -140,7 +140,7 @@ mod tests {
             assert_eq!(visited.insert(digest_of(&n), 7), Err(n));
         }
         assert_eq!(visited.path_to(99).len(), 100);
-        assert!(visited.bytes() <= 32 * 200_000, "{} bytes", visited.bytes());
+        assert!(visited.memory_bytes() <= 32 * 200_000, "{} bytes", visited.memory_bytes());
     }
 
     /// Fingerprints that share one half are different.
@@ -148,11 +148,13 @@ mod tests {
     fn fingerprints_that_share_a_half_are_told_apart() {
         let mut visited = VisitedStates::default();
         let fingerprints = [5, 1 << 32 | 5, 5 << 32, 5 << 32 | 5, u64::MAX, u64::MAX << 32];
-        for (number, fingerprint) in (0..).zip(fingerprints) {
-            assert_eq!(visited.insert(fingerprint, NO_PARENT), Ok(number));
+        for (state_id, fingerprint) in (0..).zip(fingerprints) {
+            assert_eq!(visited.insert(fingerprint, NO_PARENT), Ok(state_id));
         }
         assert!(
-            (0..).zip(fingerprints).all(|(number, fingerprint)| visited.insert(fingerprint, NO_PARENT) == Err(number))
+            (0..)
+                .zip(fingerprints)
+                .all(|(state_id, fingerprint)| visited.insert(fingerprint, NO_PARENT) == Err(state_id))
         );
     }
 }

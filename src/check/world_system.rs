@@ -19,11 +19,11 @@ use crate::sim::{
 
 /// Transition system that begins with one world.
 pub struct WorldSystem {
-    start: Rc<SearchState>,
+    initial_state: Rc<SearchState>,
     pub(super) query: SearchQuery,
     /// Shortest delay of a message in microseconds, where time matters.
     pub(super) shortest_delay: u64,
-    pub(super) fifo: bool,
+    pub(super) is_fifo: bool,
     pub(super) last_step: Step,
     /// Whether a timer was set and the budget allows none to fire.
     pub(super) has_unfired_timer: Cell<bool>,
@@ -37,69 +37,63 @@ pub struct WorldSystem {
 impl WorldSystem {
     pub fn new(world: World, query: SearchQuery) -> WorldSystem {
         let network = &world.plan().network;
-        let (fifo, shortest_delay) = (network.fifo, network.delay.bounds().0);
+        let (is_fifo, shortest_delay) = (network.fifo, network.delay.bounds().0);
         let all = ProcessId::all(world.plan().processes);
-        let processes = all.map(|process| world.process_fingerprint(process)).collect();
-        let surroundings = world.surroundings_fingerprint();
+        let process_digests = all.map(|process| world.process_fingerprint(process)).collect();
+        let surroundings_digest = world.surroundings_fingerprint();
         let (budget, messages) = (query.budget, Vec::new());
-        let start = Rc::new(SearchState {
-            world,
-            budget,
-            process_digests: processes,
-            messages,
-            surroundings_digest: surroundings,
-        });
+        let start = Rc::new(SearchState { world, budget, process_digests, messages, surroundings_digest });
         let (step, has_unfired_timer, unobserved) = (Step::default(), Cell::new(false), (None, Vec::new()));
-        let waits = RefCell::new(vec![None; query.goals.len()]);
+        let wait_reasons = RefCell::new(vec![None; query.goals.len()]);
         let mut system = WorldSystem {
-            start,
+            initial_state: start,
             query,
             shortest_delay,
-            fifo,
+            is_fifo,
             last_step: step,
             has_unfired_timer,
-            wait_reasons: waits,
+            wait_reasons,
             unobserved_cache: unobserved,
             memo: Memo::default(),
         };
-        let messages = system.with_names(messages_of(&system.start.world, 0).collect());
-        if let Some(start) = Rc::get_mut(&mut system.start) {
+        let messages = system.with_names(messages_since(&system.initial_state.world, 0).collect());
+        if let Some(start) = Rc::get_mut(&mut system.initial_state) {
             start.messages = messages;
         }
         system
     }
 
     pub fn start(&self) -> Rc<SearchState> {
-        self.start.clone()
+        self.initial_state.clone()
     }
 
     /// Applies these steps. Returns whether all of them could happen.
-    pub(super) fn apply_steps(&mut self, world: &mut World, moves: &[ReplayStep]) -> bool {
-        moves.iter().all(|next| next.apply(world, &mut self.last_step))
+    pub(super) fn apply_steps(&mut self, world: &mut World, steps: &[ReplayStep]) -> bool {
+        steps.iter().all(|step| step.apply(world, &mut self.last_step))
     }
 
     /// Notes why a liveness property waits, if no message in flight could end the wait.
-    fn note_wait(&self, goal: usize, state: &SearchState, why: String) {
+    fn note_wait(&self, goal: usize, state: &SearchState, reason: String) {
         if state.messages.is_empty()
-            && let Some(known) = self.wait_reasons.borrow_mut().get_mut(goal)
+            && let Some(slot) = self.wait_reasons.borrow_mut().get_mut(goal)
         {
-            known.get_or_insert(why);
+            slot.get_or_insert(reason);
         }
     }
 
     /// Whether this choice leaves the observers alone.
     fn is_unobserved(&mut self, state: &Rc<SearchState>, choice: SearchChoice) -> bool {
-        if !self.unobserved_cache.0.as_ref().is_some_and(|known| Rc::ptr_eq(known, state)) {
+        if !self.unobserved_cache.0.as_ref().is_some_and(|cached| Rc::ptr_eq(cached, state)) {
             self.unobserved_cache = (Some(state.clone()), Vec::new());
         }
-        if let Some((_, unobserved)) = self.unobserved_cache.1.iter().find(|(known, _)| *known == choice) {
+        if let Some((_, unobserved)) = self.unobserved_cache.1.iter().find(|(cached, _)| *cached == choice) {
             return *unobserved;
         }
         // An indication that leaves the observers unchanged here may change them after another choice.
-        let unseen =
+        let keeps_surroundings =
             self.after(state, choice).is_some_and(|next| next.surroundings_digest == state.surroundings_digest);
         let is_indication = |layered: &LayeredEffect| matches!(layered.effect, Effect::Indicate { .. });
-        let unobserved = unseen && !self.last_step.effects.list.iter().any(is_indication);
+        let unobserved = keeps_surroundings && !self.last_step.effects.list.iter().any(is_indication);
         self.unobserved_cache.1.push((choice, unobserved));
         unobserved
     }
@@ -124,7 +118,7 @@ impl WorldSystem {
             }
         }
         if world.serials() > from.world.serials() {
-            messages.extend(messages_of(world, from.world.serials()));
+            messages.extend(messages_since(world, from.world.serials()));
         }
         messages
     }
@@ -140,9 +134,9 @@ impl WorldSystem {
         messages
     }
 
-    /// Name of a message. `ahead` counts those before it on its link.
-    pub(super) fn message_name(&self, named: &NamedMessage, ahead: impl FnOnce() -> usize) -> u64 {
-        if self.fifo { digest_of(&(named.fingerprint, ahead() as u64)) } else { named.fingerprint }
+    /// Name of a message. `count_ahead` counts those before it on its link.
+    pub(super) fn message_name(&self, named: &NamedMessage, count_ahead: impl FnOnce() -> usize) -> u64 {
+        if self.is_fifo { digest_of(&(named.fingerprint, count_ahead() as u64)) } else { named.fingerprint }
     }
 
     /// Fingerprint of the messages in flight. Equal ones count once each, or once in all where they can arrive again.
@@ -154,8 +148,13 @@ impl WorldSystem {
     }
 
     /// Fingerprint of a state from its parts.
-    pub(super) fn combined_fingerprint(mut processes: Digest, surroundings: u64, budget: Budget, pending: u64) -> u64 {
-        [surroundings, digest_of(&budget), pending].into_iter().for_each(|part| processes.mix(part));
+    pub(super) fn combined_fingerprint(
+        mut processes: Digest,
+        surroundings_digest: u64,
+        budget: Budget,
+        pending_digest: u64,
+    ) -> u64 {
+        [surroundings_digest, digest_of(&budget), pending_digest].into_iter().for_each(|part| processes.mix(part));
         processes.value()
     }
 }
@@ -167,7 +166,7 @@ pub(super) fn fingerprint_of_names(names: impl Iterator<Item = u64>) -> u64 {
 }
 
 /// Process at which a message arrives or a timer fires.
-pub(super) fn receiver(state: &SearchState, choice: SearchChoice) -> Option<ProcessId> {
+pub(super) fn handling_process(state: &SearchState, choice: SearchChoice) -> Option<ProcessId> {
     match choice {
         SearchChoice::Run(HandlerTrigger::Deliver(name)) => {
             state.messages.iter().find(|named| named.name == name).map(|named| named.id.to)
@@ -178,11 +177,11 @@ pub(super) fn receiver(state: &SearchState, choice: SearchChoice) -> Option<Proc
 }
 
 /// Messages in flight from this serial on, in the order of sending.
-fn messages_of(world: &World, from: u32) -> impl Iterator<Item = NamedMessage> {
+fn messages_since(world: &World, first_serial: u32) -> impl Iterator<Item = NamedMessage> {
     let mut messages: Vec<NamedMessage> = Vec::new();
-    for pending in world.pending() {
-        if let PendingEvent::Message(message) = &pending.what
-            && message.serial >= from
+    for pending_digest in world.pending() {
+        if let PendingEvent::Message(message) = &pending_digest.what
+            && message.serial >= first_serial
         {
             let fingerprint = message.fingerprint();
             let named = NamedMessage { fingerprint, name: fingerprint, serial: message.serial, id: message.id };
@@ -199,7 +198,7 @@ impl TransitionSystem for WorldSystem {
     type Kept = StoredState;
 
     fn starts(&mut self) -> Vec<Rc<SearchState>> {
-        vec![self.start.clone()]
+        vec![self.initial_state.clone()]
     }
 
     /// Fingerprint of a state. Symmetry reduction applies only when no crash is left in the budget: a process that
@@ -208,15 +207,15 @@ impl TransitionSystem for WorldSystem {
         if let Some(symmetry) = &self.query.symmetry
             && !state.budget.allows(BudgetItem::Crashes)
         {
-            return symmetry.fingerprint(state, &self.query, self.fifo);
+            return symmetry.fingerprint(state, &self.query, self.is_fifo);
         }
         let mut digest = Digest::new();
         state.process_digests.iter().for_each(|&process| digest.mix(process));
-        let pending = match self.query.pace {
+        let pending_digest = match self.query.pace {
             SchedulingMode::Free => self.messages_fingerprint(&state.messages),
             SchedulingMode::Clock => state.world.time_fingerprint(),
         };
-        Self::combined_fingerprint(digest, state.surroundings_digest, state.budget, pending)
+        Self::combined_fingerprint(digest, state.surroundings_digest, state.budget, pending_digest)
     }
 
     /// Predicts a successor from memoized steps, if all goals are about safety. Other goals need the whole world.
@@ -227,7 +226,7 @@ impl TransitionSystem for WorldSystem {
             return None;
         }
         let fingerprint = self.memoized_fingerprint(state, choice)?;
-        Some(Prediction { fingerprint, kept: StoredState::After(state.clone(), choice) })
+        Some(Prediction { fingerprint, stored: StoredState::After(state.clone(), choice) })
     }
 
     fn choices(&mut self, state: &Rc<SearchState>, choices: &mut Vec<SearchChoice>) {
@@ -236,44 +235,38 @@ impl TransitionSystem for WorldSystem {
     }
 
     fn after(&mut self, state: &Rc<SearchState>, choice: SearchChoice) -> Option<Rc<SearchState>> {
-        let moves = self.moves(state, choice)?;
+        let steps = self.moves(state, choice)?;
         let mut world = state.world.clone();
-        if !self.apply_steps(&mut world, &moves) {
+        if !self.apply_steps(&mut world, &steps) {
             return None;
         }
-        let mut processes = state.process_digests.clone();
+        let mut process_digests = state.process_digests.clone();
         let rehash_all = world.uses_randomness() != state.world.uses_randomness();
-        for (index, (now, before)) in world.hosts().iter().zip(state.world.hosts()).enumerate() {
-            if rehash_all || !Rc::ptr_eq(now, before) {
-                processes[index] = world.process_fingerprint(ProcessId(index as u16));
+        for (index, (new_host, old_host)) in world.hosts().iter().zip(state.world.hosts()).enumerate() {
+            if rehash_all || !Rc::ptr_eq(new_host, old_host) {
+                process_digests[index] = world.process_fingerprint(ProcessId(index as u16));
             }
         }
-        let surroundings = world.surroundings_fingerprint();
-        let changes = processes != state.process_digests || surroundings != state.surroundings_digest;
-        let sends = world.serials() > state.world.serials();
+        let surroundings_digest = world.surroundings_fingerprint();
+        let has_changed = process_digests != state.process_digests || surroundings_digest != state.surroundings_digest;
+        let has_sent = world.serials() > state.world.serials();
         if self.query.elide
-            && !changes
-            && !sends
-            && !self.fifo
+            && !has_changed
+            && !has_sent
+            && !self.is_fifo
             && self.query.pace == SchedulingMode::Free
             && matches!(choice, SearchChoice::Run(_))
         {
             return None;
         }
         // Only the last step is recorded, so after several the messages are read from the world.
-        let messages = match moves.len() {
+        let messages = match steps.len() {
             1 => self.messages_after(state, &world),
-            _ => messages_of(&world, 0).collect(),
+            _ => messages_since(&world, 0).collect(),
         };
         let messages = self.with_names(messages);
         let budget = choice.costs(self.query.pace).fold(state.budget, Budget::after_spending);
-        let next = Rc::new(SearchState {
-            world,
-            budget,
-            process_digests: processes,
-            messages,
-            surroundings_digest: surroundings,
-        });
+        let next = Rc::new(SearchState { world, budget, process_digests, messages, surroundings_digest });
         self.memoize(state, choice, &next);
         Some(next)
     }
@@ -282,13 +275,16 @@ impl TransitionSystem for WorldSystem {
     /// take the last of a budget. Where messages stay in flight the answer is always `false`, because searches without
     /// sleep sets find more states there.
     fn commute(&mut self, state: &Rc<SearchState>, one: SearchChoice, other: SearchChoice) -> bool {
-        let (Some(here), Some(there)) = (receiver(state, one), receiver(state, other)) else { return false };
+        let (Some(one_process), Some(other_process)) = (handling_process(state, one), handling_process(state, other))
+        else {
+            return false;
+        };
         let fires = |choice| matches!(choice, SearchChoice::Run(HandlerTrigger::Fire { .. }));
-        let enough = !(fires(one) && fires(other)) || state.budget.of(BudgetItem::Timers) > 1;
+        let has_budget_for_both = !(fires(one) && fires(other)) || state.budget.of(BudgetItem::Timers) > 1;
         self.query.pace == SchedulingMode::Free
             && !self.query.repeats
-            && here != there
-            && enough
+            && one_process != other_process
+            && has_budget_for_both
             && (self.is_unobserved(state, one) || self.is_unobserved(state, other))
     }
 
@@ -303,23 +299,23 @@ impl TransitionSystem for WorldSystem {
         match (goal, kind) {
             (_, None) => PropertyInState::Holds,
             (SearchGoal::Violation, Some(PropertyKind::Always)) => {
-                let broken = world.has_violated(property);
-                if broken { PropertyInState::Found } else { PropertyInState::Holds }
+                let is_violated = world.has_violated(property);
+                if is_violated { PropertyInState::Found } else { PropertyInState::Holds }
             }
             (SearchGoal::Witness, Some(PropertyKind::Always)) => PropertyInState::Holds,
             (SearchGoal::Violation, Some(_)) => match self.query.pace {
                 SchedulingMode::Free => match world.progress(property) {
                     Some(LivenessProgress::NotYet(_)) => PropertyInState::Open,
-                    Some(LivenessProgress::Blocked(why)) => {
-                        self.note_wait(goal_index, state, why);
+                    Some(LivenessProgress::Blocked(reason)) => {
+                        self.note_wait(goal_index, state, reason);
                         PropertyInState::Holds
                     }
                     _ => PropertyInState::Holds,
                 },
                 SchedulingMode::Clock => match world.property_status_without_excuse(property) {
                     PropertyStatus::Broken { .. } => PropertyInState::Found,
-                    PropertyStatus::Blocked(why) => {
-                        self.note_wait(goal_index, state, why);
+                    PropertyStatus::Blocked(reason) => {
+                        self.note_wait(goal_index, state, reason);
                         PropertyInState::Holds
                     }
                     _ => PropertyInState::Holds,
@@ -343,8 +339,8 @@ impl TransitionSystem for WorldSystem {
     /// Whether the run has ended. It has not while a timer is armed, whatever the budget says.
     fn ends(&self, state: &Rc<SearchState>) -> bool {
         let world = &state.world;
-        let armed = world.hosts().iter().any(|host| host.state.is_some() && !host.timers.is_empty());
-        self.query.pace == SchedulingMode::Free && !armed && !world.has_obstacles()
+        let has_armed_timer = world.hosts().iter().any(|host| host.state.is_some() && !host.timers.is_empty());
+        self.query.pace == SchedulingMode::Free && !has_armed_timer && !world.has_obstacles()
     }
 
     fn keep(&self, from: Option<(&Rc<SearchState>, SearchChoice)>, state: Rc<SearchState>) -> StoredState {
@@ -364,6 +360,6 @@ impl TransitionSystem for WorldSystem {
     /// Rough size of a stored state, in bytes. It shares the state before it with its siblings, of which there are
     /// about four.
     fn kept_bytes(&self) -> usize {
-        size_of::<StoredState>() + 512 + 24 * usize::from(self.start.world.plan().processes)
+        size_of::<StoredState>() + 512 + 24 * usize::from(self.initial_state.world.plan().processes)
     }
 }

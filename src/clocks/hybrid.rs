@@ -14,12 +14,12 @@ pub struct HybridTimestamp {
 }
 
 impl HybridTimestamp {
-    /// Timestamp of the next event of a process whose last one had this timestamp. `physical` is the time on its clock
+    /// Timestamp of the next event of a process whose last one had this timestamp. `physical_micros` is the time on its clock
     /// in microseconds; `received` is the timestamp of the message, if the event receives one.
-    pub fn next(self, physical: u64, received: Option<HybridTimestamp>) -> HybridTimestamp {
+    pub fn next(self, physical_micros: u64, received: Option<HybridTimestamp>) -> HybridTimestamp {
         let known = received.map_or(self, |received| self.max(received));
-        match physical > known.latest {
-            true => HybridTimestamp { latest: physical, count: 0 },
+        match physical_micros > known.latest {
+            true => HybridTimestamp { latest: physical_micros, count: 0 },
             false => HybridTimestamp { latest: known.latest, count: known.count.saturating_add(1) },
         }
     }
@@ -53,7 +53,7 @@ mod tests {
     }
 
     #[test]
-    fn it_reads_as_milliseconds_and_a_count() {
+    fn a_timestamp_displays_as_milliseconds_and_count() {
         assert_eq!(stamp(31_250, 2).to_string(), "31.250+2");
     }
 }

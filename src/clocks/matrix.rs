@@ -10,14 +10,14 @@ use crate::model::ProcessId;
 pub struct MatrixClock(pub Vec<VectorClock>);
 
 impl MatrixClock {
-    pub fn new(processes: u16) -> Self {
-        MatrixClock(vec![VectorClock::new(processes); usize::from(processes)])
+    pub fn new(process_count: u16) -> Self {
+        MatrixClock(vec![VectorClock::new(process_count); usize::from(process_count)])
     }
 
     /// Counts one more event of the owner, `me`.
     pub fn tick(&mut self, me: ProcessId) {
-        if let Some(own) = self.0.get_mut(me.index()) {
-            own.tick(me);
+        if let Some(own_row) = self.0.get_mut(me.index()) {
+            own_row.tick(me);
         }
     }
 
@@ -27,8 +27,8 @@ impl MatrixClock {
         for (mine, theirs) in self.0.iter_mut().zip(&other.0) {
             mine.merge(theirs);
         }
-        if let (Some(own), Some(theirs)) = (self.0.get_mut(me.index()), other.0.get(sender.index())) {
-            own.merge(theirs);
+        if let (Some(own_row), Some(theirs)) = (self.0.get_mut(me.index()), other.0.get(sender.index())) {
+            own_row.merge(theirs);
         }
     }
 
@@ -44,7 +44,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_reply_makes_known_that_the_question_is_known() {
+    fn a_reply_tells_the_sender_that_its_event_is_known_to_all() {
         let [a, b] = [ProcessId(0), ProcessId(1)];
         let (mut at_a, mut at_b) = (MatrixClock::new(2), MatrixClock::new(2));
         at_a.tick(a);

@@ -47,9 +47,9 @@ pub enum ClockError {
 }
 
 /// Checks that each setting is for a different process of the run, and is within the limits.
-pub fn validate(settings: &[ClockSetting], processes: u16) -> Result<(), ClockError> {
+pub fn validate(settings: &[ClockSetting], process_count: u16) -> Result<(), ClockError> {
     for (index, ClockSetting { process, offset, drift }) in settings.iter().enumerate() {
-        if process.0 >= processes {
+        if process.0 >= process_count {
             return Err(ClockError::NoProcess(*process));
         }
         if settings[..index].iter().any(|earlier| earlier.process == *process) {
@@ -68,8 +68,8 @@ pub fn validate(settings: &[ClockSetting], processes: u16) -> Result<(), ClockEr
 /// True time at the start of a run with these clocks: the least whole number of seconds at which no clock shows a time
 /// before zero. Zero unless a clock is behind.
 pub fn epoch(settings: &[ClockSetting]) -> Time {
-    let behind = settings.iter().map(|setting| setting.offset.min(0).unsigned_abs()).max().unwrap_or(0);
-    Time(behind.div_ceil(SECOND) * SECOND)
+    let max_lag_micros = settings.iter().map(|setting| setting.offset.min(0).unsigned_abs()).max().unwrap_or(0);
+    Time(max_lag_micros.div_ceil(SECOND) * SECOND)
 }
 
 /// Physical clock, which advances at a constant rate from where it was last set: `C(t) = C(t₀) + (1 + ρ)·(t − t₀)`. All
@@ -105,8 +105,8 @@ impl PhysicalClock {
 
     /// Offset in whole microseconds: ahead of true time, or behind when negative.
     pub fn offset(&self, true_time: Time) -> i64 {
-        let ahead = (self.exact_reading(true_time) - i128::from(true_time.0) * MILLION).div_euclid(MILLION);
-        i64::try_from(ahead).unwrap_or(if ahead < 0 { i64::MIN } else { i64::MAX })
+        let offset_micros = (self.exact_reading(true_time) - i128::from(true_time.0) * MILLION).div_euclid(MILLION);
+        i64::try_from(offset_micros).unwrap_or(if offset_micros < 0 { i64::MIN } else { i64::MAX })
     }
 
     /// Drift of the oscillator, in parts per million: too fast, or too slow when negative.
@@ -178,14 +178,17 @@ mod tests {
     const A: ProcessId = ProcessId(0);
 
     #[test]
-    fn a_clock_follows_its_law_to_the_microsecond() {
+    fn a_clock_follows_its_formula_to_the_microsecond() {
         for (offset, drift) in [(0, 0), (50_000, 100), (-50_000, -100), (-1, MAX_DRIFT), (MAX_OFFSET, -MAX_DRIFT)] {
             let start = epoch(&[ClockSetting { process: A, offset, drift }]);
             let clock = PhysicalClock::from_setting(&ClockSetting { process: A, offset, drift }, start);
             for elapsed in [0u64, 1, 999, 1_000_003, 86_400_000_000, 100_000_000_000_000] {
                 let true_time = start.after(elapsed);
-                let law = start.0 as f64 + offset as f64 + elapsed as f64 * (1.0 + f64::from(drift) / 1e6);
-                assert!((clock.at(true_time).0 as f64 - law).abs() <= 1.0 + law * 1e-15, "{offset} {drift} {elapsed}");
+                let expected = start.0 as f64 + offset as f64 + elapsed as f64 * (1.0 + f64::from(drift) / 1e6);
+                assert!(
+                    (clock.at(true_time).0 as f64 - expected).abs() <= 1.0 + expected * 1e-15,
+                    "{offset} {drift} {elapsed}"
+                );
                 let wait = clock.true_duration(elapsed);
                 let shown = clock.at(true_time.after(wait)).0 - clock.at(true_time).0;
                 assert!((elapsed.saturating_sub(1)..=elapsed + 2).contains(&shown), "{shown} for {elapsed}");
@@ -205,7 +208,7 @@ mod tests {
     }
 
     #[test]
-    fn no_clock_starts_before_zero_and_none_shows_less() {
+    fn a_clock_never_shows_a_negative_time() {
         let behind = ClockSetting { process: A, offset: -1_000_001, drift: 0 };
         assert_eq!(epoch(&[behind]), Time(2 * SECOND));
         assert_eq!(epoch(&[ClockSetting { offset: 5, ..behind }]), Time::ZERO);
@@ -217,17 +220,17 @@ mod tests {
     }
 
     #[test]
-    fn nonsense_is_refused_with_a_sentence() {
-        let fine = ClockSetting { process: A, offset: 1, drift: 1 };
-        let refused = |settings: &[ClockSetting]| validate(settings, 2).expect_err("nonsense").to_string();
-        assert_eq!(validate(&[fine], 2), Ok(()));
-        assert_eq!(refused(&[fine, fine]), "clocks: A is named twice");
-        assert_eq!(refused(&[ClockSetting { process: ProcessId(2), ..fine }]), "clocks: there is no process C");
+    fn invalid_settings_are_refused_with_a_reason() {
+        let valid = ClockSetting { process: A, offset: 1, drift: 1 };
+        let error_text = |settings: &[ClockSetting]| validate(settings, 2).expect_err("nonsense").to_string();
+        assert_eq!(validate(&[valid], 2), Ok(()));
+        assert_eq!(error_text(&[valid, valid]), "clocks: A is named twice");
+        assert_eq!(error_text(&[ClockSetting { process: ProcessId(2), ..valid }]), "clocks: there is no process C");
         assert_eq!(
-            refused(&[ClockSetting { offset: i64::MIN, ..fine }]),
+            error_text(&[ClockSetting { offset: i64::MIN, ..valid }]),
             "clocks: A is more than an hour ahead or behind"
         );
-        let drift = refused(&[ClockSetting { drift: i32::MIN, ..fine }]);
+        let drift = error_text(&[ClockSetting { drift: i32::MIN, ..valid }]);
         assert_eq!(drift, "clocks: A drifts by more than 500000 parts per million");
     }
 }

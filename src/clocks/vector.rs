@@ -14,14 +14,14 @@ use crate::model::ProcessId;
 pub struct VectorClock(pub Vec<u32>);
 
 impl VectorClock {
-    pub fn new(processes: u16) -> Self {
-        VectorClock(vec![0; usize::from(processes)])
+    pub fn new(process_count: u16) -> Self {
+        VectorClock(vec![0; usize::from(process_count)])
     }
 
     /// Counts one more event of `process`.
     pub fn tick(&mut self, process: ProcessId) {
-        if let Some(own) = self.0.get_mut(process.index()) {
-            *own += 1;
+        if let Some(count) = self.0.get_mut(process.index()) {
+            *count += 1;
         }
     }
 

@@ -33,7 +33,7 @@ pub fn sweep_from_each(options: &SweepArguments, out: &mut impl Write) -> Result
     let events = TooLateCurve::event_limit(violation.event);
     let name = recording.algorithm().properties()[usize::from(violation.property)].name.to_owned();
     let runs = u32::try_from(options.seeds.1 - options.seeds.0 + 1).unwrap_or(u32::MAX);
-    let mut curve = TooLateCurve { runs, points: Vec::new() };
+    let mut curve = TooLateCurve { runs_per_point: runs, points: Vec::new() };
     if !options.json {
         writeln!(
             out,

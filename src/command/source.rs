@@ -7,7 +7,7 @@ use crate::document::{
 };
 use crate::links::{Network, PRESETS};
 use crate::model::{name_processes, strip_bom};
-use crate::program::{Mistake, SourceLocation, is_program};
+use crate::program::{ProgramError, SourceLocation, is_program};
 use crate::recorded::{RecordInput, RecordedError, UNKNOWN_FORMAT_ERROR};
 use crate::sim::{CURRENT_RULES, Plan, PlanError};
 use crate::trace::Recording;
@@ -193,7 +193,7 @@ const PROGRAM_EXTENSION: &str = ".orr";
 /// The run that a program begins with.
 fn open_program(file: &RecordFile) -> Result<(OpenedDocument, Exercise), CommandError> {
     let text = strip_bom(&file.text);
-    let to_error = |mistakes: Vec<Mistake>| {
+    let to_error = |mistakes: Vec<ProgramError>| {
         let path = display_name(&file.name);
         CommandError::Program(mistakes.iter().flat_map(|mistake| mistake_lines(path, text, mistake)).collect())
     };
@@ -205,7 +205,7 @@ fn open_program(file: &RecordFile) -> Result<(OpenedDocument, Exercise), Command
 const MAX_QUOTED_CHARS: usize = 200;
 
 /// A mistake in a sentence, then its line with marks under the word.
-fn mistake_lines(path: &str, text: &str, mistake: &Mistake) -> Vec<String> {
+fn mistake_lines(path: &str, text: &str, mistake: &ProgramError) -> Vec<String> {
     let SourceLocation { line, column, length } = mistake.location;
     let sentence = format!("orrery: {path}: {mistake}");
     let source_line = usize::from(line).checked_sub(1).and_then(|before| text.lines().nth(before));

@@ -20,7 +20,7 @@ const NETWORK_CAPACITY: usize = 48;
 pub type AbdRegister = Register<Abd, MAX_SERVERS, NETWORK_CAPACITY>;
 
 pub struct Abd {
-    pub servers: u8,
+    pub server_count: u8,
 }
 
 const QUERY: u8 = FIRST_INTERNAL_KIND;
@@ -30,23 +30,23 @@ const RECORDED: u8 = FIRST_INTERNAL_KIND + 3;
 
 /// Whether the network has room for all messages. Either phase of an operation has one for each other server, and each
 /// client one of its own.
-pub fn fits_network(clients: u32, servers: u32) -> bool {
-    clients * (4 * (servers - 1) + 1) <= NETWORK_CAPACITY as u32
+pub fn fits_network(client_count: u32, server_count: u32) -> bool {
+    client_count * (4 * (server_count - 1) + 1) <= NETWORK_CAPACITY as u32
 }
 
 /// A value with the number of its write and the server that wrote it: numbers compare as the triples do.
-type Stamped = u16;
+type StampedValue = u16;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub struct Server {
-    newest: Stamped,
+    newest: StampedValue,
     phase: Phase,
     /// Request that the server works on: the client's number and a bit for reading.
     request: u8,
     /// In the first phase, by server: the stamped value that it reported, plus one; 0 if it has not replied.
-    replies: [Stamped; MAX_SERVERS],
+    replies: [StampedValue; MAX_SERVERS],
     /// In the second phase: a bit for each server that has recorded.
-    recorded: u8,
+    recorded_by: u8,
     /// In the second phase: the value to be returned.
     read_value: u8,
 }
@@ -55,15 +55,15 @@ pub struct Server {
 enum Phase {
     #[default]
     Idle,
-    Asking,
+    Querying,
     Recording,
 }
 
-fn stamped(write: u16, server: u8, value: u8) -> Stamped {
-    write << 6 | u16::from(server) << 3 | u16::from(value)
+fn pack_stamped(sequence_number: u16, server: u8, value: u8) -> StampedValue {
+    sequence_number << 6 | u16::from(server) << 3 | u16::from(value)
 }
 
-fn value_of(stamped: Stamped) -> u8 {
+fn value_of(stamped: StampedValue) -> u8 {
     (stamped & 7) as u8
 }
 
@@ -72,19 +72,19 @@ impl RegisterService for Abd {
 
     fn upon_message(&self, me: u8, server: &mut Server, envelope: Envelope, out: &mut Outbox) {
         let (from, request, received) =
-            (envelope.from(), (envelope.content() & 31) as u8, (envelope.content() >> 5) as Stamped);
-        let majority = usize::from(self.servers / 2 + 1);
+            (envelope.from(), (envelope.content() & 31) as u8, (envelope.content() >> 5) as StampedValue);
+        let majority = usize::from(self.server_count / 2 + 1);
         let answer =
-            |kind, stamped: Stamped| Envelope::new(me, from, kind, u32::from(request) | u32::from(stamped) << 5);
+            |kind, stamped: StampedValue| Envelope::new(me, from, kind, u32::from(request) | u32::from(stamped) << 5);
         match envelope.kind() {
             PUT | GET if server.phase == Phase::Idle => {
-                server.phase = Phase::Asking;
+                server.phase = Phase::Querying;
                 server.request = from << 1 | u8::from(envelope.kind() == GET);
                 server.replies[usize::from(me)] = server.newest + 1;
-                out.send_to_others(me, self.servers, QUERY, server.request.into());
+                out.send_to_others(me, self.server_count, QUERY, server.request.into());
             }
             QUERY => out.send(answer(QUERY_REPLY, server.newest)),
-            QUERY_REPLY if server.phase == Phase::Asking && server.request == request => {
+            QUERY_REPLY if server.phase == Phase::Querying && server.request == request => {
                 server.replies[usize::from(from)] = received + 1;
                 let reported = server.replies.iter().filter(|reported| **reported > 0);
                 if reported.clone().count() == majority {
@@ -92,14 +92,14 @@ impl RegisterService for Abd {
                     if request & 1 == 1 {
                         server.read_value = value_of(newest);
                     } else {
-                        newest = stamped((newest >> 6) + 1, me, value_of_client(request >> 1, self.servers));
+                        newest = pack_stamped((newest >> 6) + 1, me, value_of_client(request >> 1, self.server_count));
                         server.read_value = INITIAL_VALUE;
                     }
                     server.phase = Phase::Recording;
                     server.replies = [0; MAX_SERVERS];
-                    server.recorded = 1 << me;
+                    server.recorded_by = 1 << me;
                     server.newest = server.newest.max(newest);
-                    out.send_to_others(me, self.servers, RECORD, u32::from(request) | u32::from(newest) << 5);
+                    out.send_to_others(me, self.server_count, RECORD, u32::from(request) | u32::from(newest) << 5);
                 }
             }
             RECORD => {
@@ -107,8 +107,8 @@ impl RegisterService for Abd {
                 out.send(answer(RECORDED, 0));
             }
             RECORDED if server.phase == Phase::Recording && server.request == request => {
-                server.recorded |= 1 << from;
-                if server.recorded.count_ones() as usize == majority {
+                server.recorded_by |= 1 << from;
+                if server.recorded_by.count_ones() as usize == majority {
                     let (kind, content) = if request & 1 == 1 { (GET_OK, server.read_value) } else { (PUT_OK, 0) };
                     out.send(Envelope::new(me, request >> 1, kind, content.into()));
                     *server = Server { newest: server.newest, ..Server::default() };

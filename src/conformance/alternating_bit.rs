@@ -14,15 +14,15 @@ pub struct AlternatingBit;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct State {
     /// Bit of the value under way, or of the last one.
-    bit: u8,
-    acknowledged: u8,
+    sender_bit: u8,
+    acknowledged_bit: u8,
     received_bit: u8,
-    sent: u8,
-    received: u8,
+    sent_value: u8,
+    received_value: u8,
     /// Bit and value.
     messages: Link,
     /// Bits.
-    answers: Link,
+    acks: Link,
 }
 
 /// Messages of two bits each, the first in the lowest.
@@ -38,12 +38,12 @@ const MAX_LINK_LEN: u8 = 2;
 pub enum Choice {
     SendNew(u8),
     SendAgain,
-    ReceiveAnswer,
+    ReceiveAck,
     Receive,
-    Answer,
+    SendAck,
     /// Loses the message at this index on the link.
     LoseMessage(u8),
-    LoseAnswer(u8),
+    LoseAck(u8),
 }
 
 impl Link {
@@ -71,72 +71,80 @@ impl Model for AlternatingBit {
     fn starts(&self) -> Vec<State> {
         let all = (0..8).map(|bits| (bits & 1, bits >> 1 & 1, bits >> 2));
         let state = |(bit, sent, received)| State {
-            bit,
-            acknowledged: bit,
+            sender_bit: bit,
+            acknowledged_bit: bit,
             received_bit: bit,
-            sent,
-            received,
+            sent_value: sent,
+            received_value: received,
             ..State::default()
         };
         all.map(state).collect()
     }
 
     fn fingerprint(&self, state: &State) -> u64 {
-        let State { bit, acknowledged, received_bit, sent, received, messages, answers } = *state;
+        let State {
+            sender_bit: bit,
+            acknowledged_bit: acknowledged,
+            received_bit,
+            sent_value: sent,
+            received_value: received,
+            messages,
+            acks,
+        } = *state;
         let bits = u64::from(bit | acknowledged << 1 | received_bit << 2 | sent << 3 | received << 4);
-        splitmix64(bits | messages.encode() << 5 | answers.encode() << 11)
+        splitmix64(bits | messages.encode() << 5 | acks.encode() << 11)
     }
 
     fn choices(&self, state: &State, choices: &mut Vec<Choice>) {
-        if state.acknowledged == state.bit {
+        if state.acknowledged_bit == state.sender_bit {
             choices.extend([Choice::SendNew(0), Choice::SendNew(1)]);
         } else {
             choices.push(Choice::SendAgain);
         }
-        choices.push(Choice::Answer);
+        choices.push(Choice::SendAck);
         choices.extend((state.messages.len > 0).then_some(Choice::Receive));
-        choices.extend((state.answers.len > 0).then_some(Choice::ReceiveAnswer));
+        choices.extend((state.acks.len > 0).then_some(Choice::ReceiveAck));
         choices.extend((0..state.messages.len).map(Choice::LoseMessage));
-        choices.extend((0..state.answers.len).map(Choice::LoseAnswer));
+        choices.extend((0..state.acks.len).map(Choice::LoseAck));
     }
 
     fn after(&self, state: &State, choice: Choice) -> Option<State> {
         let mut next = *state;
         match choice {
             Choice::SendNew(value) => {
-                next.sent = value;
-                next.bit = 1 - state.bit;
-                next.messages.push(next.bit << 1 | value);
+                next.sent_value = value;
+                next.sender_bit = 1 - state.sender_bit;
+                next.messages.push(next.sender_bit << 1 | value);
             }
-            Choice::SendAgain => next.messages.push(state.bit << 1 | state.sent),
-            Choice::ReceiveAnswer => next.acknowledged = next.answers.take(0),
+            Choice::SendAgain => next.messages.push(state.sender_bit << 1 | state.sent_value),
+            Choice::ReceiveAck => next.acknowledged_bit = next.acks.take(0),
             Choice::Receive => {
                 let message = next.messages.take(0);
-                (next.received_bit, next.received) = (message >> 1, message & 1);
+                (next.received_bit, next.received_value) = (message >> 1, message & 1);
             }
-            Choice::Answer => next.answers.push(state.received_bit),
+            Choice::SendAck => next.acks.push(state.received_bit),
             Choice::LoseMessage(index) => drop(next.messages.take(index)),
-            Choice::LoseAnswer(index) => drop(next.answers.take(index)),
+            Choice::LoseAck(index) => drop(next.acks.take(index)),
         }
         Some(next)
     }
 
     fn counts(&self, state: &State) -> bool {
-        state.messages.len <= MAX_LINK_LEN && state.answers.len <= MAX_LINK_LEN
+        state.messages.len <= MAX_LINK_LEN && state.acks.len <= MAX_LINK_LEN
     }
 
     /// Once the receiver has the bit of the value under way, it has the value.
     fn holds(&self, state: &State) -> bool {
-        let under_way = state.bit != state.acknowledged;
-        !under_way || state.received_bit != state.bit || state.received == state.sent
+        let is_unacknowledged = state.sender_bit != state.acknowledged_bit;
+        !is_unacknowledged || state.received_bit != state.sender_bit || state.received_value == state.sent_value
     }
 
     /// A choice of the sender commutes with one of the receiver: one appends to a link, the other takes from its front.
     fn commute(&self, _: &State, one: Choice, other: Choice) -> bool {
         let side = |choice| match choice {
-            Choice::SendNew(_) | Choice::SendAgain | Choice::ReceiveAnswer => Some(0),
-            Choice::Receive | Choice::Answer => Some(1),
-            Choice::LoseMessage(_) | Choice::LoseAnswer(_) => None,
+            Choice::SendNew(_) | Choice::SendAgain | Choice::ReceiveAck => Some(0),
+            Choice::Receive | Choice::SendAck => Some(1),
+            Choice::LoseMessage(_) | Choice::LoseAck(_) => None,
         };
         matches!((side(one), side(other)), (Some(one), Some(other)) if one != other)
     }

@@ -13,7 +13,7 @@ pub const MAX_PROCESSES: u32 = 8;
 
 /// The identifiers are 0, 1 and so on along the ring.
 pub struct ChangRoberts {
-    pub processes: u8,
+    pub process_count: u8,
 }
 
 /// A bit for each process.
@@ -36,7 +36,7 @@ pub enum Choice {
 
 impl ChangRoberts {
     fn successor(&self, process: u8) -> usize {
-        usize::from((process + 1) % self.processes)
+        usize::from((process + 1) % self.process_count)
     }
 }
 
@@ -45,8 +45,10 @@ impl Model for ChangRoberts {
     type Choice = Choice;
 
     fn starts(&self) -> Vec<State> {
-        let all = ((1u16 << self.processes) - 1) as u8;
-        (0..=all).map(|initiators| State { initiators, lost: all & !initiators, ..State::default() }).collect()
+        let all_processes = ((1u16 << self.process_count) - 1) as u8;
+        (0..=all_processes)
+            .map(|initiators| State { initiators, lost: all_processes & !initiators, ..State::default() })
+            .collect()
     }
 
     fn fingerprint(&self, state: &State) -> u64 {
@@ -55,7 +57,7 @@ impl Model for ChangRoberts {
     }
 
     fn choices(&self, state: &State, choices: &mut Vec<Choice>) {
-        for process in 0..self.processes {
+        for process in 0..self.process_count {
             if state.started >> process & 1 == 0 {
                 choices.push(Choice::Start(process));
             } else {
@@ -76,12 +78,12 @@ impl Model for ChangRoberts {
             }
             Choice::Receive(process, id) => {
                 next.inboxes[usize::from(process)] &= !(1 << id);
-                let me = 1 << process;
-                if state.lost & me != 0 || id < process {
-                    next.lost |= me;
+                let my_bit = 1 << process;
+                if state.lost & my_bit != 0 || id < process {
+                    next.lost |= my_bit;
                     next.inboxes[self.successor(process)] |= 1 << id;
                 } else if id == process {
-                    next.won |= me;
+                    next.won |= my_bit;
                 }
             }
         }

@@ -14,7 +14,7 @@ use crate::model::digest_of;
 pub const MAX_PROCESSES: u32 = 6;
 
 pub struct Echo {
-    pub processes: u8,
+    pub process_count: u8,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -24,17 +24,17 @@ pub struct State {
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 struct Node {
-    step: Step,
+    phase: NodePhase,
     /// Number of the parent plus one; 0 is none.
     parent: u8,
     children: u8,
-    received: u8,
+    received_count: u8,
     /// By kind: a bit for each sender.
     inbox: [u8; 2],
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-enum Step {
+enum NodePhase {
     #[default]
     Begin,
     Listen,
@@ -59,11 +59,11 @@ const INITIATOR: u8 = 0;
 
 impl Echo {
     fn is_over(&self, state: &State) -> bool {
-        state.nodes[..usize::from(self.processes)].iter().all(|node| node.step == Step::Done)
+        state.nodes[..usize::from(self.process_count)].iter().all(|node| node.phase == NodePhase::Done)
     }
 
     fn send_wave(&self, state: &mut State, from: u8, except: u8) {
-        for (to, node) in (0..self.processes).zip(&mut state.nodes) {
+        for (to, node) in (0..self.process_count).zip(&mut state.nodes) {
             if to != from && to != except {
                 node.inbox[usize::from(WAVE)] |= 1 << from;
             }
@@ -84,18 +84,20 @@ impl Model for Echo {
     }
 
     fn choices(&self, state: &State, choices: &mut Vec<Choice>) {
-        for (me, node) in (0..self.processes).zip(&state.nodes) {
-            match node.step {
-                Step::Begin => choices.push(Choice::Begin(me)),
-                Step::Listen if node.received + 1 == self.processes => choices.push(Choice::StopListening(me)),
-                Step::Listen => {
+        for (me, node) in (0..self.process_count).zip(&state.nodes) {
+            match node.phase {
+                NodePhase::Begin => choices.push(Choice::Begin(me)),
+                NodePhase::Listen if node.received_count + 1 == self.process_count => {
+                    choices.push(Choice::StopListening(me))
+                }
+                NodePhase::Listen => {
                     for kind in [WAVE, ECHO] {
                         let senders = bit_indices(node.inbox[usize::from(kind)].into());
                         choices.extend(senders.map(|from| Choice::Receive(me, kind, from)));
                     }
                 }
-                Step::Report => choices.push(Choice::Report(me)),
-                Step::Done => {}
+                NodePhase::Report => choices.push(Choice::Report(me)),
+                NodePhase::Done => {}
             }
         }
         choices.extend(self.is_over(state).then_some(Choice::Stutter));
@@ -105,7 +107,7 @@ impl Model for Echo {
         let mut next = *state;
         match choice {
             Choice::Begin(me) => {
-                next.nodes[usize::from(me)].step = Step::Listen;
+                next.nodes[usize::from(me)].phase = NodePhase::Listen;
                 if me == INITIATOR {
                     self.send_wave(&mut next, me, me);
                 }
@@ -113,19 +115,19 @@ impl Model for Echo {
             Choice::Receive(me, kind, from) => {
                 let node = &mut next.nodes[usize::from(me)];
                 node.inbox[usize::from(kind)] &= !(1 << from);
-                node.received += 1;
+                node.received_count += 1;
                 if kind == ECHO {
                     node.children |= 1 << from;
                 }
-                if me != INITIATOR && node.received == 1 {
+                if me != INITIATOR && node.received_count == 1 {
                     node.parent = from + 1;
                     self.send_wave(&mut next, me, from);
                 }
             }
-            Choice::StopListening(me) => next.nodes[usize::from(me)].step = Step::Report,
+            Choice::StopListening(me) => next.nodes[usize::from(me)].phase = NodePhase::Report,
             Choice::Report(me) => {
                 let node = &mut next.nodes[usize::from(me)];
-                node.step = Step::Done;
+                node.phase = NodePhase::Done;
                 if let Some(parent) = node.parent.checked_sub(1) {
                     next.nodes[usize::from(parent)].inbox[usize::from(ECHO)] |= 1 << me;
                 }
@@ -138,30 +140,32 @@ impl Model for Echo {
     /// Whether the links form a spanning tree: each child of a process has it as its parent, a process that is done
     /// knows all its children, and in the end no chain of parents is a cycle.
     fn holds(&self, state: &State) -> bool {
-        let nodes = &state.nodes[..usize::from(self.processes)];
+        let nodes = &state.nodes[..usize::from(self.process_count)];
         let parent = |process: u8| nodes[usize::from(process)].parent.checked_sub(1);
-        let children_match = (0..self.processes).zip(nodes).all(|(me, node)| {
-            let children = (0..self.processes)
+        let children_match = (0..self.process_count).zip(nodes).all(|(me, node)| {
+            let children = (0..self.process_count)
                 .filter(|child| parent(*child) == Some(me))
                 .fold(0, |children, child| children | 1 << child);
-            node.children & !children == 0 && (node.step != Step::Done || node.children == children)
+            node.children & !children == 0 && (node.phase != NodePhase::Done || node.children == children)
         });
-        let rooted = |process: u8| (0..self.processes).try_fold(process, |at, _| parent(at)).is_none();
-        children_match && (!self.is_over(state) || (0..self.processes).all(rooted))
+        let reaches_root =
+            |process: u8| (0..self.process_count).try_fold(process, |ancestor, _| parent(ancestor)).is_none();
+        children_match && (!self.is_over(state) || (0..self.process_count).all(reaches_root))
     }
 
     /// Choices of different processes commute, unless one sends the message that the other receives. An inbox is a set,
     /// so then the order decides whether the message is left in it.
     fn commute(&self, state: &State, one: Choice, other: Choice) -> bool {
         let sends_to = |sender: Choice, receiver: Choice| match (sender, receiver) {
-            (Choice::Report(from), Choice::Receive(to, ECHO, sent)) => {
-                from == sent && state.nodes[usize::from(from)].parent == to + 1
+            (Choice::Report(from), Choice::Receive(to, ECHO, origin)) => {
+                from == origin && state.nodes[usize::from(from)].parent == to + 1
             }
-            (Choice::Begin(from) | Choice::Receive(from, ..), Choice::Receive(_, WAVE, sent)) => from == sent,
+            (Choice::Begin(from) | Choice::Receive(from, ..), Choice::Receive(_, WAVE, origin)) => from == origin,
             _ => false,
         };
-        let different = matches!((one.process(), other.process()), (Some(one), Some(other)) if one != other);
-        different && !sends_to(one, other) && !sends_to(other, one)
+        let are_at_different_processes =
+            matches!((one.process(), other.process()), (Some(one), Some(other)) if one != other);
+        are_at_different_processes && !sends_to(one, other) && !sends_to(other, one)
     }
 }
 

@@ -14,7 +14,7 @@ pub const MAX_PROCESSES: u32 = 4;
 pub const MAX_CLOCK: u32 = 24;
 
 pub struct LamportMutex {
-    pub processes: u8,
+    pub process_count: u8,
     pub max_clock: u8,
 }
 
@@ -24,7 +24,7 @@ pub struct State {
     /// By process: the stamps of the requests it knows, by who requests; 0 is none.
     requests: [[u8; MAX_PROCESSES as usize]; MAX_PROCESSES as usize],
     /// By process: a bit for each that has acknowledged its request, itself included.
-    acknowledged: [u8; MAX_PROCESSES as usize],
+    acknowledged_by: [u8; MAX_PROCESSES as usize],
     /// A bit for each process in the critical section.
     in_critical_section: u8,
     /// By receiver, by sender: the messages, five bits each, the first in the lowest.
@@ -47,7 +47,7 @@ const REQUEST: u32 = 3;
 
 impl LamportMutex {
     fn broadcast(&self, state: &mut State, from: u8, message: u32) {
-        (0..self.processes).filter(|to| *to != from).for_each(|to| send(state, from, to, message));
+        (0..self.process_count).filter(|to| *to != from).for_each(|to| send(state, from, to, message));
     }
 
     /// Whether the process may enter: all have acknowledged, and of the requests that it knows its own has the smallest
@@ -58,16 +58,16 @@ impl LamportMutex {
         let goes_before = |other: u8| {
             requests[usize::from(other)] == 0 || (requests[my_index], me) < (requests[usize::from(other)], other)
         };
-        bit_indices(u64::from(state.acknowledged[my_index])).count() == usize::from(self.processes)
-            && (0..self.processes).all(|other| other == me || goes_before(other))
+        bit_indices(u64::from(state.acknowledged_by[my_index])).count() == usize::from(self.process_count)
+            && (0..self.process_count).all(|other| other == me || goes_before(other))
     }
 }
 
 fn send(state: &mut State, from: u8, to: u8, message: u32) {
     let link = &mut state.links[usize::from(to)][usize::from(from)];
-    let waiting = (32 - link.leading_zeros()).div_ceil(5);
-    debug_assert!(waiting < 6);
-    *link |= message << (5 * waiting);
+    let queued_count = (32 - link.leading_zeros()).div_ceil(5);
+    debug_assert!(queued_count < 6);
+    *link |= message << (5 * queued_count);
 }
 
 impl Model for LamportMutex {
@@ -76,12 +76,12 @@ impl Model for LamportMutex {
 
     fn starts(&self) -> Vec<State> {
         let mut clocks = [0; MAX_PROCESSES as usize];
-        clocks[..usize::from(self.processes)].fill(1);
-        let none = [0; MAX_PROCESSES as usize];
+        clocks[..usize::from(self.process_count)].fill(1);
+        let zeros = [0; MAX_PROCESSES as usize];
         vec![State {
             clocks,
-            requests: [none; MAX_PROCESSES as usize],
-            acknowledged: none,
+            requests: [zeros; MAX_PROCESSES as usize],
+            acknowledged_by: zeros,
             in_critical_section: 0,
             links: [[0; MAX_PROCESSES as usize]; MAX_PROCESSES as usize],
         }]
@@ -92,13 +92,13 @@ impl Model for LamportMutex {
     }
 
     fn choices(&self, state: &State, choices: &mut Vec<Choice>) {
-        for me in 0..self.processes {
+        for me in 0..self.process_count {
             let my_index = usize::from(me);
             choices.extend((state.requests[my_index][my_index] == 0).then_some(Choice::Request(me)));
             // Whoever is inside may enter again, which changes nothing.
             choices.extend(self.may_enter(state, me).then_some(Choice::Enter(me)));
             choices.extend((state.in_critical_section >> me & 1 == 1).then_some(Choice::Leave(me)));
-            let senders = (0..self.processes).filter(|from| state.links[my_index][usize::from(*from)] != 0);
+            let senders = (0..self.process_count).filter(|from| state.links[my_index][usize::from(*from)] != 0);
             choices.extend(senders.map(|from| Choice::Receive(me, from)));
         }
     }
@@ -109,7 +109,7 @@ impl Model for LamportMutex {
             Choice::Request(me) => {
                 let my_index = usize::from(me);
                 next.requests[my_index][my_index] = state.clocks[my_index];
-                next.acknowledged[my_index] = 1 << me;
+                next.acknowledged_by[my_index] = 1 << me;
                 self.broadcast(&mut next, me, REQUEST + u32::from(state.clocks[my_index]));
             }
             Choice::Enter(me) => next.in_critical_section |= 1 << me,
@@ -117,19 +117,19 @@ impl Model for LamportMutex {
                 let my_index = usize::from(me);
                 next.in_critical_section &= !(1 << me);
                 next.requests[my_index][my_index] = 0;
-                next.acknowledged[my_index] = 0;
+                next.acknowledged_by[my_index] = 0;
                 self.broadcast(&mut next, me, RELEASE);
             }
             Choice::Receive(me, from) => {
-                let (my_index, other) = (usize::from(me), usize::from(from));
-                let message = state.links[my_index][other] & 31;
-                next.links[my_index][other] >>= 5;
+                let (my_index, sender_index) = (usize::from(me), usize::from(from));
+                let message = state.links[my_index][sender_index] & 31;
+                next.links[my_index][sender_index] >>= 5;
                 match message {
-                    ACKNOWLEDGE => next.acknowledged[my_index] |= 1 << from,
-                    RELEASE => next.requests[my_index][other] = 0,
+                    ACKNOWLEDGE => next.acknowledged_by[my_index] |= 1 << from,
+                    RELEASE => next.requests[my_index][sender_index] = 0,
                     request => {
                         let stamp = (request - REQUEST) as u8;
-                        next.requests[my_index][other] = stamp;
+                        next.requests[my_index][sender_index] = stamp;
                         next.clocks[my_index] = state.clocks[my_index].max(stamp) + 1;
                         send(&mut next, me, from, ACKNOWLEDGE);
                     }

@@ -53,14 +53,14 @@ pub enum ModelVerdict {
 /// Searches a model: its name, its sizes, and options `name=value`, of the model and of the search.
 pub fn run(args: &[&str]) -> Result<ModelReport, ModelRequestError> {
     let (order, limits) = words::search_options(args)?;
-    open(args, Exploration { order, limits })
+    open(args, SearchVisitor { order, limits })
 }
 
 /// Builds the model that the arguments name, and passes it to the visitor. Options of the search are ignored.
 pub fn open<V: ModelVisitor>(args: &[&str], visitor: V) -> Result<V::Output, ModelRequestError> {
     let args = words::parse_request(args)?;
     let [first_size, second_size] = args.sizes;
-    let search_options = || RegisterOptions {
+    let register_options = || RegisterOptions {
         skips_ignored: args.option("elision") != Some("no"),
         redelivers: args.option("network") == Some("duplicating"),
         accepts_any_answer: args.option("stale") == Some("accepted"),
@@ -72,12 +72,12 @@ pub fn open<V: ModelVisitor>(args: &[&str], visitor: V) -> Result<V::Output, Mod
         }
         "single-copy-register" => {
             let (clients, servers) = (first_size as u8, second_size as u8);
-            let service = single_copy::SingleCopy { servers };
+            let service = single_copy::SingleCopy { server_count: servers };
             visitor.visit(single_copy::SingleCopyRegister {
                 service,
-                servers,
-                clients,
-                search_options: search_options(),
+                server_count: servers,
+                client_count: clients,
+                options: register_options(),
             })
         }
         "abd" => {
@@ -85,37 +85,42 @@ pub fn open<V: ModelVisitor>(args: &[&str], visitor: V) -> Result<V::Output, Mod
                 return Err(ModelRequestError::Together { model: "abd", one: first_size, two: second_size });
             }
             let (clients, servers) = (first_size as u8, second_size as u8);
-            let service = abd::Abd { servers };
-            visitor.visit(abd::AbdRegister { service, servers, clients, search_options: search_options() })
+            let service = abd::Abd { server_count: servers };
+            visitor.visit(abd::AbdRegister {
+                service,
+                server_count: servers,
+                client_count: clients,
+                options: register_options(),
+            })
         }
         "paxos" => {
-            let (clients, servers) = (first_size as u8, paxos::SERVERS);
+            let (clients, servers) = (first_size as u8, paxos::SERVER_COUNT);
             visitor.visit(paxos::PaxosRegister {
                 service: paxos::Paxos,
-                servers,
-                clients,
-                search_options: search_options(),
+                server_count: servers,
+                client_count: clients,
+                options: register_options(),
             })
         }
         "ping-pong" => {
             let is_lossy = args.option("loss") != Some("no");
             visitor.visit(ping_pong::PingPong { max_count: first_size as u8, is_lossy })
         }
-        "chang-roberts" => visitor.visit(chang_roberts::ChangRoberts { processes: first_size as u8 }),
+        "chang-roberts" => visitor.visit(chang_roberts::ChangRoberts { process_count: first_size as u8 }),
         "lamport-mutex" => {
-            visitor.visit(lamport_mutex::LamportMutex { processes: first_size as u8, max_clock: second_size as u8 })
+            visitor.visit(lamport_mutex::LamportMutex { process_count: first_size as u8, max_clock: second_size as u8 })
         }
         "alternating-bit" => visitor.visit(alternating_bit::AlternatingBit),
-        _ => visitor.visit(echo::Echo { processes: first_size as u8 }),
+        _ => visitor.visit(echo::Echo { process_count: first_size as u8 }),
     })
 }
 
-struct Exploration {
+struct SearchVisitor {
     order: SearchOrder,
     limits: SearchLimits,
 }
 
-impl ModelVisitor for Exploration {
+impl ModelVisitor for SearchVisitor {
     type Output = ModelReport;
 
     fn visit<M: Model>(self, model: M) -> ModelReport {

@@ -10,12 +10,12 @@ use super::register::{
     Envelope, FIRST_INTERNAL_KIND, GET, GET_OK, Outbox, PUT, PUT_OK, Register, RegisterService, value_of_client,
 };
 
-pub const SERVERS: u8 = 3;
+pub const SERVER_COUNT: u8 = 3;
 const MAJORITY: u32 = 2;
 
 /// Paxos with its clients. The network holds 28 messages: a proposal has up to three for each of two other servers and
 /// an answer, and each client has one.
-pub type PaxosRegister = Register<Paxos, { SERVERS as usize }, 28>;
+pub type PaxosRegister = Register<Paxos, { SERVER_COUNT as usize }, 28>;
 
 pub struct Paxos;
 
@@ -33,12 +33,12 @@ pub struct Server {
     /// Proposed value, which is a client's.
     proposal: u8,
     /// By server: what it had accepted, plus one.
-    promises: [u16; SERVERS as usize],
+    promises: [u16; SERVER_COUNT as usize],
     /// A bit for each server that has accepted the proposal.
-    accepts: u8,
+    accepted_by: u8,
     /// The ballot, and four bits for the value.
     accepted: u16,
-    decided: bool,
+    has_decided: bool,
 }
 
 impl RegisterService for Paxos {
@@ -46,28 +46,28 @@ impl RegisterService for Paxos {
 
     fn upon_message(&self, me: u8, server: &mut Server, envelope: Envelope, out: &mut Outbox) {
         let (from, content) = (envelope.from(), envelope.content());
-        if server.decided {
+        if server.has_decided {
             if envelope.kind() == GET {
                 out.send(Envelope::new(me, from, GET_OK, u32::from(server.accepted & 15)));
             }
             return;
         }
-        let (ballot, rest) = ((content & 0xFF) as u8, content >> 8);
+        let (ballot, payload) = ((content & 0xFF) as u8, content >> 8);
         match envelope.kind() {
             PUT if server.proposal == 0 => {
-                server.proposal = value_of_client(from, SERVERS);
+                server.proposal = value_of_client(from, SERVER_COUNT);
                 server.ballot = ((server.ballot >> 2) + 1) << 2 | me;
-                server.promises = [0; SERVERS as usize];
+                server.promises = [0; SERVER_COUNT as usize];
                 server.promises[usize::from(me)] = server.accepted + 1;
-                server.accepts = 0;
-                out.send_to_others(me, SERVERS, PREPARE, server.ballot.into());
+                server.accepted_by = 0;
+                out.send_to_others(me, SERVER_COUNT, PREPARE, server.ballot.into());
             }
             PREPARE if server.ballot < ballot => {
                 server.ballot = ballot;
                 out.send(Envelope::new(me, from, PREPARED, u32::from(ballot) | u32::from(server.accepted) << 8));
             }
             PREPARED if server.ballot == ballot => {
-                server.promises[usize::from(from)] = rest as u16 + 1;
+                server.promises[usize::from(from)] = payload as u16 + 1;
                 let promised = server.promises.iter().filter(|promise| **promise > 0);
                 if promised.clone().count() as u32 == MAJORITY {
                     // The value of the highest ballot, if one of them has accepted any.
@@ -76,27 +76,27 @@ impl RegisterService for Paxos {
                         server.proposal = (highest & 15) as u8;
                     }
                     server.accepted = u16::from(ballot) << 4 | u16::from(server.proposal);
-                    server.accepts = 1 << me;
-                    out.send_to_others(me, SERVERS, ACCEPT, server.proposal_content());
+                    server.accepted_by = 1 << me;
+                    out.send_to_others(me, SERVER_COUNT, ACCEPT, server.proposal_content());
                 }
             }
             ACCEPT if server.ballot <= ballot => {
                 server.ballot = ballot;
-                server.accepted = u16::from(ballot) << 4 | rest as u16;
+                server.accepted = u16::from(ballot) << 4 | payload as u16;
                 out.send(Envelope::new(me, from, ACCEPTED, ballot.into()));
             }
             ACCEPTED if server.ballot == ballot => {
-                server.accepts |= 1 << from;
-                if server.accepts.count_ones() == MAJORITY {
-                    server.decided = true;
-                    out.send_to_others(me, SERVERS, DECIDED, server.proposal_content());
-                    out.send(Envelope::new(me, server.proposal - 1 + SERVERS, PUT_OK, 0));
+                server.accepted_by |= 1 << from;
+                if server.accepted_by.count_ones() == MAJORITY {
+                    server.has_decided = true;
+                    out.send_to_others(me, SERVER_COUNT, DECIDED, server.proposal_content());
+                    out.send(Envelope::new(me, server.proposal - 1 + SERVER_COUNT, PUT_OK, 0));
                 }
             }
             DECIDED => {
                 server.ballot = ballot;
-                server.accepted = u16::from(ballot) << 4 | rest as u16;
-                server.decided = true;
+                server.accepted = u16::from(ballot) << 4 | payload as u16;
+                server.has_decided = true;
             }
             _ => {}
         }

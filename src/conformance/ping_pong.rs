@@ -29,8 +29,8 @@ pub enum Choice {
     Lose(u8, u8),
 }
 
-const PING: u8 = 0;
-const PONG: u8 = 1;
+const PINGER: u8 = 0;
+const PONGER: u8 = 1;
 
 impl Model for PingPong {
     type State = State;
@@ -47,7 +47,7 @@ impl Model for PingPong {
     }
 
     fn choices(&self, state: &State, choices: &mut Vec<Choice>) {
-        for to in [PING, PONG] {
+        for to in [PINGER, PONGER] {
             for number in bit_indices(state.inboxes[usize::from(to)].into()) {
                 choices.push(Choice::Deliver(to, number));
                 choices.extend(self.is_lossy.then_some(Choice::Lose(to, number)));
@@ -66,7 +66,7 @@ impl Model for PingPong {
                 }
                 *count += 1;
                 // The one who pings goes on to the next number, the other answers with the same.
-                let answer = if to == PING { number + 1 } else { number };
+                let answer = if to == PINGER { number + 1 } else { number };
                 next.inboxes[usize::from(1 - to)] |= 1 << answer;
                 next.last_delivered = Some((to, number));
             }

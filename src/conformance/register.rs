@@ -72,8 +72,8 @@ impl Outbox {
     }
 
     /// To every server but this.
-    pub fn send_to_others(&mut self, me: u8, servers: u8, kind: u8, content: u32) {
-        (0..servers).filter(|to| *to != me).for_each(|to| self.send(Envelope::new(me, to, kind, content)));
+    pub fn send_to_others(&mut self, me: u8, server_count: u8, kind: u8, content: u32) {
+        (0..server_count).filter(|to| *to != me).for_each(|to| self.send(Envelope::new(me, to, kind, content)));
     }
 }
 
@@ -111,7 +111,7 @@ impl<const CAPACITY: usize> Envelopes<CAPACITY> {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 struct Client {
     /// Operations completed, of two: the write, then the read.
-    completed: u8,
+    completed_count: u8,
     /// Value that the client has read.
     read_value: u8,
     /// For every other client, two bits: how many operations it had completed when this one began to read.
@@ -130,9 +130,9 @@ pub struct State<T, const SERVERS: usize, const CAPACITY: usize> {
 /// A register with its clients.
 pub struct Register<S, const SERVERS: usize, const CAPACITY: usize> {
     pub service: S,
-    pub servers: u8,
-    pub clients: u8,
-    pub search_options: RegisterOptions,
+    pub server_count: u8,
+    pub client_count: u8,
+    pub options: RegisterOptions,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -160,17 +160,17 @@ impl<S: RegisterService, const SERVERS: usize, const CAPACITY: usize> Register<S
     ) -> (Client, Outbox) {
         let (mut client, mut out) = (state.clients[index], Outbox::default());
         let answered_operation =
-            if self.search_options.accepts_any_answer { client.completed } else { envelope.kind() - PUT_OK };
-        match (client.completed, answered_operation) {
+            if self.options.accepts_any_answer { client.completed_count } else { envelope.kind() - PUT_OK };
+        match (client.completed_count, answered_operation) {
             (0, 0) => {
-                client.completed = 1;
+                client.completed_count = 1;
                 let others = (0..).zip(&state.clients).filter(|(other, _)| *other != index);
                 client.others_completed =
-                    others.map(|(other, client)| u16::from(client.completed) << (2 * other)).sum();
-                out.send(Envelope::new(envelope.to(), (index as u8 + 1) % self.servers, GET, 0));
+                    others.map(|(other, client)| u16::from(client.completed_count) << (2 * other)).sum();
+                out.send(Envelope::new(envelope.to(), (index as u8 + 1) % self.server_count, GET, 0));
             }
             (1, 1) => {
-                client.completed = 2;
+                client.completed_count = 2;
                 client.read_value = envelope.content() as u8;
             }
             _ => {}
@@ -185,8 +185,8 @@ impl<S: RegisterService, const SERVERS: usize, const CAPACITY: usize> Model for 
 
     fn starts(&self) -> Vec<Self::State> {
         let mut in_flight = Envelopes { len: 0, envelopes: [Envelope::default(); CAPACITY] };
-        for client in 0..self.clients {
-            in_flight.insert(Envelope::new(self.servers + client, client % self.servers, PUT, 0));
+        for client in 0..self.client_count {
+            in_flight.insert(Envelope::new(self.server_count + client, client % self.server_count, PUT, 0));
         }
         let (servers, clients) = ([S::Server::default(); SERVERS], [Client::default(); MAX_CLIENTS]);
         vec![State { servers, clients, in_flight, is_not_linearizable: false }]
@@ -194,11 +194,11 @@ impl<S: RegisterService, const SERVERS: usize, const CAPACITY: usize> Model for 
 
     fn fingerprint(&self, state: &Self::State) -> u64 {
         let mut digest = StateHasher::new(None);
-        state.servers[..usize::from(self.servers)].iter().for_each(|server| server.hash(&mut digest));
-        for Client { completed, read_value: read, others_completed: seen } in
-            &state.clients[..usize::from(self.clients)]
+        state.servers[..usize::from(self.server_count)].iter().for_each(|server| server.hash(&mut digest));
+        for Client { completed_count: completed, read_value, others_completed } in
+            &state.clients[..usize::from(self.client_count)]
         {
-            digest.mix(u64::from(*completed) | u64::from(*read) << 8 | u64::from(*seen) << 16);
+            digest.mix(u64::from(*completed) | u64::from(*read_value) << 8 | u64::from(*others_completed) << 16);
         }
         digest.mix(u64::from(state.in_flight.len));
         for pair in state.in_flight.as_slice().chunks(2) {
@@ -213,7 +213,7 @@ impl<S: RegisterService, const SERVERS: usize, const CAPACITY: usize> Model for 
         choices.extend(
             (0..)
                 .zip(in_flight)
-                .filter(|(at, _)| *at == 0 || in_flight[at - 1] != in_flight[*at])
+                .filter(|(index, _)| *index == 0 || in_flight[index - 1] != in_flight[*index])
                 .map(|(_, envelope)| envelope),
         );
     }
@@ -221,33 +221,33 @@ impl<S: RegisterService, const SERVERS: usize, const CAPACITY: usize> Model for 
     fn after(&self, state: &Self::State, envelope: Envelope) -> Option<Self::State> {
         let to = usize::from(envelope.to());
         let mut next;
-        let out = if envelope.to() < self.servers {
+        let out = if envelope.to() < self.server_count {
             let (mut server, mut out) = (state.servers[to], Outbox::default());
             self.service.upon_message(envelope.to(), &mut server, envelope, &mut out);
-            if self.search_options.skips_ignored && out.len == 0 && server == state.servers[to] {
+            if self.options.skips_ignored && out.len == 0 && server == state.servers[to] {
                 return None;
             }
             next = *state;
             next.servers[to] = server;
             out
         } else {
-            let index = to - usize::from(self.servers);
+            let index = to - usize::from(self.server_count);
             let (client, out) = self.deliver_to_client(index, state, envelope);
-            if self.search_options.skips_ignored && client == state.clients[index] {
+            if self.options.skips_ignored && client == state.clients[index] {
                 return None;
             }
             next = *state;
             next.clients[index] = client;
-            if client.completed == 2 && state.clients[index].completed == 1 {
-                next.is_not_linearizable = !is_linearizable(&next.clients[..usize::from(self.clients)]);
+            if client.completed_count == 2 && state.clients[index].completed_count == 1 {
+                next.is_not_linearizable = !is_linearizable(&next.clients[..usize::from(self.client_count)]);
             }
             out
         };
-        if !self.search_options.redelivers {
+        if !self.options.redelivers {
             next.in_flight.remove(envelope);
         }
         for sent in &out.envelopes[..usize::from(out.len)] {
-            if !self.search_options.redelivers || next.in_flight.as_slice().binary_search(sent).is_err() {
+            if !self.options.redelivers || next.in_flight.as_slice().binary_search(sent).is_err() {
                 next.in_flight.insert(*sent);
             }
         }
@@ -261,26 +261,26 @@ impl<S: RegisterService, const SERVERS: usize, const CAPACITY: usize> Model for 
     /// Two deliveries commute if their receivers differ and are not both clients: a client that begins to read counts
     /// the operations that the others have completed.
     fn commute(&self, _: &Self::State, one: Envelope, other: Envelope) -> bool {
-        one.to() != other.to() && one.to().min(other.to()) < self.servers
+        one.to() != other.to() && one.to().min(other.to()) < self.server_count
     }
 }
 
 /// The value that a client writes.
-pub fn value_of_client(client: u8, servers: u8) -> u8 {
-    client - servers + 1
+pub fn value_of_client(client: u8, server_count: u8) -> u8 {
+    client - server_count + 1
 }
 
 /// Whether the operations have an order that respects real time, and in which every read returns the last value
 /// written.
 fn is_linearizable(clients: &[Client]) -> bool {
     // Two bits for each client: its write, its read. Writes all begin at once, so nothing need come before them.
-    let write = |index: usize| 1u16 << (2 * index);
+    let write_bit = |index: usize| 1u16 << (2 * index);
     let (mut required, mut predecessors) = (0, [0u16; MAX_CLIENTS]);
     for (index, client) in (0..).zip(clients) {
-        required |= [0, 1, 3][usize::from(client.completed)] << (2 * index);
-        let both = (0..clients.len())
+        required |= [0, 1, 3][usize::from(client.completed_count)] << (2 * index);
+        let completed_masks = (0..clients.len())
             .map(|other| [0, 1, 3][usize::from(client.others_completed >> (2 * other) & 3)] << (2 * other));
-        predecessors[index] = both.sum::<u16>() | write(index);
+        predecessors[index] = completed_masks.sum::<u16>() | write_bit(index);
     }
     can_extend_order(clients, &predecessors, required, 0, INITIAL_VALUE)
 }
@@ -295,20 +295,21 @@ fn can_extend_order(
     value: u8,
 ) -> bool {
     // A read that fits changes nothing, so it is taken at once. That may enable further reads.
-    let reads = |done: u16| {
+    let ready_reads = |done: u16| {
         let fits = |index: usize| {
             required & !done & 2 << (2 * index) != 0
                 && clients[index].read_value == value
                 && predecessors[index] & !done == 0
         };
-        (0..clients.len()).filter(|index| fits(*index)).fold(0, |reads, index| reads | 2u16 << (2 * index))
+        (0..clients.len()).filter(|index| fits(*index)).fold(0, |ready_reads, index| ready_reads | 2u16 << (2 * index))
     };
-    while reads(done) != 0 {
-        done |= reads(done);
+    while ready_reads(done) != 0 {
+        done |= ready_reads(done);
     }
     required & !done == 0
         || (0..clients.len()).any(|index| {
-            let write = 1u16 << (2 * index);
-            done & write == 0 && can_extend_order(clients, predecessors, required, done | write, index as u8 + 1)
+            let write_bit = 1u16 << (2 * index);
+            done & write_bit == 0
+                && can_extend_order(clients, predecessors, required, done | write_bit, index as u8 + 1)
         })
 }

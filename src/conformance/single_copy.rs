@@ -9,7 +9,7 @@ pub const MAX_SERVERS: usize = 4;
 pub type SingleCopyRegister = Register<SingleCopy, MAX_SERVERS, 64>;
 
 pub struct SingleCopy {
-    pub servers: u8,
+    pub server_count: u8,
 }
 
 impl RegisterService for SingleCopy {
@@ -19,7 +19,7 @@ impl RegisterService for SingleCopy {
     fn upon_message(&self, me: u8, value: &mut u8, envelope: Envelope, out: &mut Outbox) {
         match envelope.kind() {
             PUT => {
-                *value = value_of_client(envelope.from(), self.servers);
+                *value = value_of_client(envelope.from(), self.server_count);
                 out.send(Envelope::new(me, envelope.from(), PUT_OK, 0));
             }
             GET => out.send(Envelope::new(me, envelope.from(), GET_OK, u32::from(*value))),

@@ -13,9 +13,9 @@ use crate::model::splitmix64;
 pub const MAX_MANAGERS: u32 = 15;
 
 pub struct TwoPhaseCommit {
-    managers: u8,
+    manager_count: u8,
     /// Whether states that differ only by renaming resource managers count as one.
-    symmetry: bool,
+    uses_symmetry: bool,
 }
 
 /// Sets of resource managers, a bit each. That a decision was sent follows from its having been made.
@@ -51,12 +51,12 @@ pub enum Choice {
 }
 
 impl TwoPhaseCommit {
-    pub fn new(managers: u32, symmetry: bool) -> TwoPhaseCommit {
-        TwoPhaseCommit { managers: managers as u8, symmetry }
+    pub fn new(manager_count: u32, uses_symmetry: bool) -> TwoPhaseCommit {
+        TwoPhaseCommit { manager_count: manager_count as u8, uses_symmetry }
     }
 
     fn all_managers(&self) -> u16 {
-        (1 << self.managers) - 1
+        (1 << self.manager_count) - 1
     }
 }
 
@@ -74,10 +74,10 @@ impl State {
 
     /// Bits of a state, equal for all states that differ only by renaming resource managers: the four bits of each
     /// manager together, in ascending order.
-    fn sorted_bits(&self, managers: u8) -> u64 {
+    fn sorted_bits(&self, manager_count: u8) -> u64 {
         let bits = self.bits();
         let mut counts = [0u8; 16];
-        for manager in 0..managers {
+        for manager in 0..manager_count {
             let manager_bits = bits >> manager;
             counts[(manager_bits & 1 | manager_bits >> 14 & 2 | manager_bits >> 28 & 4 | manager_bits >> 42 & 8)
                 as usize] += 1;
@@ -101,7 +101,7 @@ impl Model for TwoPhaseCommit {
     }
 
     fn fingerprint(&self, state: &State) -> u64 {
-        splitmix64(if self.symmetry { state.sorted_bits(self.managers) } else { state.bits() })
+        splitmix64(if self.uses_symmetry { state.sorted_bits(self.manager_count) } else { state.bits() })
     }
 
     fn choices(&self, state: &State, choices: &mut Vec<Choice>) {
@@ -112,8 +112,8 @@ impl Model for TwoPhaseCommit {
                 choices.push(Choice::Abort);
                 choices.extend(bit_indices(state.prepared_sent.into()).map(Choice::ReceivePrepared));
             }
-            Decision::Commit => choices.extend((0..self.managers).map(Choice::LearnCommit)),
-            Decision::Abort => choices.extend((0..self.managers).map(Choice::LearnAbort)),
+            Decision::Commit => choices.extend((0..self.manager_count).map(Choice::LearnCommit)),
+            Decision::Abort => choices.extend((0..self.manager_count).map(Choice::LearnAbort)),
         }
         choices.extend(
             bit_indices(working.into()).flat_map(|manager| [Choice::Prepare(manager), Choice::ChooseToAbort(manager)]),

@@ -74,8 +74,8 @@ pub enum ModelRequestError {
 
 fn option_names(model: &str) -> String {
     let listing = MODELS.iter().find(|listing| listing.id == model);
-    let own = listing.into_iter().flat_map(|listing| listing.options).map(|(name, _)| *name);
-    own.chain(SEARCH_OPTIONS.iter().copied()).collect::<Vec<_>>().join(", ")
+    let model_options = listing.into_iter().flat_map(|listing| listing.options).map(|(name, _)| *name);
+    model_options.chain(SEARCH_OPTIONS.iter().copied()).collect::<Vec<_>>().join(", ")
 }
 
 /// A model as it was asked for.
@@ -101,10 +101,10 @@ pub fn parse_request<'a>(args: &[&'a str]) -> Result<ModelRequest<'a>, ModelRequ
         .ok_or_else(|| ModelRequestError::Model { given: name.to_owned() })?;
     let model = listing.id;
     let (mut sizes, mut options, mut given) = ([1; 2], Vec::new(), Vec::new());
-    for &word in args.iter().skip(1) {
-        match word.split_once('=') {
+    for &arg in args.iter().skip(1) {
+        match arg.split_once('=') {
             Some(option) => options.push(option),
-            None => given.push(word),
+            None => given.push(arg),
         }
     }
     for (index, (size, range, default)) in listing.sizes.iter().enumerate() {
@@ -137,20 +137,20 @@ pub fn parse_request<'a>(args: &[&'a str]) -> Result<ModelRequest<'a>, ModelRequ
 /// Order and limits of the search.
 pub fn search_options(args: &[&str]) -> Result<(SearchOrder, SearchLimits), ModelRequestError> {
     let args = parse_request(args)?;
-    let number = |option: &str, default: u32, most: u32| match args.option(option) {
+    let number = |option: &str, default: u32, max: u32| match args.option(option) {
         None => Ok(default),
         Some(given) => given
             .parse()
             .ok()
-            .filter(|number| (1..=most).contains(number))
-            .ok_or_else(|| invalid_value(option, &format!("a number from 1 to {most}"), given)),
+            .filter(|number| (1..=max).contains(number))
+            .ok_or_else(|| invalid_value(option, &format!("a number from 1 to {max}"), given)),
     };
     let order = match args.option("order") {
         None | Some("breadth") => SearchOrder::Breadth,
         Some("deepening") => SearchOrder::Deepening,
         Some(given) => return Err(invalid_value("order", "breadth or deepening", given)),
     };
-    let sleep = match args.option("sleep") {
+    let uses_sleep_sets = match args.option("sleep") {
         None | Some("no") => false,
         Some("yes") => true,
         Some(given) => return Err(invalid_value("sleep", "yes or no", given)),
@@ -161,7 +161,7 @@ pub fn search_options(args: &[&str]) -> Result<(SearchOrder, SearchLimits), Mode
         states: number("states", 4_000_000_000, 4_000_000_000)?,
         bytes: megabytes.saturating_mul(1_000_000),
         cycles: false,
-        sleep,
+        sleep: uses_sleep_sets,
     };
     Ok((order, limits))
 }

@@ -3,12 +3,12 @@
 use super::document::Document;
 use super::error::DocumentError;
 use super::limits::MAX_TITLE;
-use crate::program::{self, Mistake};
+use crate::program::{self, ProgramError};
 use crate::program_run::{default_plan, plan_title};
 
 impl Document {
     /// Document of the run that a program begins with. The error lists the mistakes in source order.
-    pub fn of_program(text: &str) -> Result<Document, Vec<Mistake>> {
+    pub fn of_program(text: &str) -> Result<Document, Vec<ProgramError>> {
         let program = program::parse_program(text)?;
         let plan = default_plan(&program);
         let title: String = plan_title(&program, &plan).chars().take(MAX_TITLE).collect();
@@ -16,9 +16,9 @@ impl Document {
     }
 }
 
-impl From<Vec<Mistake>> for DocumentError {
-    fn from(mistakes: Vec<Mistake>) -> DocumentError {
-        let first = mistakes.first().map_or_else(String::new, Mistake::to_string);
+impl From<Vec<ProgramError>> for DocumentError {
+    fn from(mistakes: Vec<ProgramError>) -> DocumentError {
+        let first = mistakes.first().map_or_else(String::new, ProgramError::to_string);
         DocumentError::Program { first, more: mistakes.len().saturating_sub(1) }
     }
 }

@@ -237,8 +237,9 @@ impl Fault {
                 Fault::Byzantine { processes: a, to, kind, strategy },
                 Fault::Byzantine { processes: b, to: other_to, kind: other_kind, strategy: ByzantineStrategy::Honest },
             ) => {
-                let covers = (other_to.is_empty() || other_to == to) && (other_kind.is_none() || other_kind == kind);
-                *strategy != ByzantineStrategy::Honest && a == b && covers
+                let covers_rule =
+                    (other_to.is_empty() || other_to == to) && (other_kind.is_none() || other_kind == kind);
+                *strategy != ByzantineStrategy::Honest && a == b && covers_rule
             }
             (Fault::Slow { process: a, percent }, Fault::Slow { process: b, percent: 100 }) => {
                 a == b && *percent != 100

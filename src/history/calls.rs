@@ -45,19 +45,19 @@ pub struct Callers(Set<String>);
 impl Callers {
     /// Notes whether an entry shows its process to be a client. All entries come before [`Callers::client`] is called.
     pub fn note_entry(&mut self, process: &Form, kind: &Form) {
-        let is_report = kind.text().and_then(EntryType::from_name).is_none_or(|kind| kind == EntryType::Info);
-        if let (false, Some(name)) = (is_report, process.text()) {
+        let is_info = kind.text().and_then(EntryType::from_name).is_none_or(|kind| kind == EntryType::Info);
+        if let (false, Some(name)) = (is_info, process.text()) {
             self.0.insert(name.to_owned());
         }
     }
 
     /// The name of a client; none if it is no client.
     pub fn client(&self, process: &Form) -> Result<Option<String>, HistoryError> {
-        let nemesis = |name: &str| name.get(..7).is_some_and(|start| start.eq_ignore_ascii_case("nemesis"));
+        let is_nemesis = |name: &str| name.get(..7).is_some_and(|start| start.eq_ignore_ascii_case("nemesis"));
         Ok(match &process.kind {
             FormKind::Text(name) => match parse_number(name) {
                 Some(Number::Whole(number)) => Some(number.to_string()),
-                _ => Some(name.clone()).filter(|name| !nemesis(name) && self.0.contains(name)),
+                _ => Some(name.clone()).filter(|name| !is_nemesis(name) && self.0.contains(name)),
             },
             _ => Some(client_name(process)?),
         })
@@ -74,8 +74,8 @@ pub fn client_name(process: &Form) -> Result<String, HistoryError> {
 }
 
 pub fn operation_kind(form: &Form) -> Result<OperationKind, HistoryError> {
-    let transaction = ["txn", "transaction"].iter().any(|name| form.is_word(name));
-    if transaction {
+    let names_transaction = ["txn", "transaction"].iter().any(|name| form.is_word(name));
+    if names_transaction {
         return Err(transaction_error(form.line));
     }
     OperationKind::ALL.into_iter().find(|function| form.is_word(function.name())).ok_or_else(|| {
@@ -139,9 +139,9 @@ impl HistoryEntry {
     }
 }
 
-/// Entries as maps. `keyed`: each names its key.
-pub fn read_maps(maps: &[Form], keyed: bool) -> Result<History, HistoryError> {
-    let (mut calls, mut skipped, mut callers) = (Vec::with_capacity(maps.len()), 0, Callers::default());
+/// Entries as maps. `requires_key`: each names its key.
+pub fn read_maps(maps: &[Form], requires_key: bool) -> Result<History, HistoryError> {
+    let (mut entries, mut skipped, mut callers) = (Vec::with_capacity(maps.len()), 0, Callers::default());
     for map in maps {
         if let (Some(process), Some(kind)) = (map.get("process"), map.get("type")) {
             callers.note_entry(process, kind);
@@ -157,28 +157,28 @@ pub fn read_maps(maps: &[Form], keyed: bool) -> Result<History, HistoryError> {
             skipped += 1;
             continue;
         };
-        let mut call =
+        let mut entry =
             HistoryEntry::new(line, client, EntryType::from_form(field("type")?)?, map.get("f"), map.get("value"))?;
-        call.key = if keyed { Some(field("key")?) } else { map.get("key") }.map(Form::to_datum);
-        call.time = map.get("time").and_then(|form| parse_time(&form.kind));
-        call.index = match map.get("index").map(|form| &form.kind) {
+        entry.key = if requires_key { Some(field("key")?) } else { map.get("key") }.map(Form::to_datum);
+        entry.time = map.get("time").and_then(|form| parse_time(&form.kind));
+        entry.index = match map.get("index").map(|form| &form.kind) {
             Some(FormKind::Number(index)) => Some(*index),
             _ => None,
         };
-        calls.push(call);
+        entries.push(entry);
     }
-    history(calls, skipped)
+    build_history(entries, skipped)
 }
 
 /// The history of these entries.
-pub fn history(calls: Vec<HistoryEntry>, skipped: u32) -> Result<History, HistoryError> {
-    let (mut calls, by_time) = sort_entries(calls)?;
-    if calls.iter().all(|call| call.key.is_none()) && calls.iter().any(is_keyed) {
-        split_keys(&mut calls);
+pub fn build_history(entries: Vec<HistoryEntry>, skipped: u32) -> Result<History, HistoryError> {
+    let (mut entries, is_sorted_by_time) = sort_entries(entries)?;
+    if entries.iter().all(|entry| entry.key.is_none()) && entries.iter().any(is_keyed) {
+        split_keys(&mut entries);
     }
-    clear_prefilled_answers(&mut calls);
-    let mut history = pair_entries(calls).map_err(|error| match error {
-        HistoryError::Overlap { line, .. } | HistoryError::Unmatched { line, .. } if by_time => HistoryError::Syntax {
+    clear_prefilled_answers(&mut entries);
+    let mut history = pair_entries(entries).map_err(|error| match error {
+        HistoryError::Overlap { line, .. } | HistoryError::Unmatched { line, .. } if is_sorted_by_time => HistoryError::Syntax {
             line,
             what: "the lines are not in the order of their times, and a client has several at one time: finer times are needed",
         },
@@ -192,40 +192,40 @@ pub fn history(calls: Vec<HistoryEntry>, skipped: u32) -> Result<History, Histor
 ///
 /// Jepsen's order is that of `:index` and of the lines; its times are taken a moment before, and may be a little out of order.
 /// Where the lines have one client's operations after the other's, their times tell the order. Log viewers write the newest first.
-fn sort_entries(mut calls: Vec<HistoryEntry>) -> Result<(Vec<HistoryEntry>, bool), HistoryError> {
-    let indexes: Option<Vec<i128>> = calls.iter().map(|call| call.index.map(i128::from)).collect();
+fn sort_entries(mut entries: Vec<HistoryEntry>) -> Result<(Vec<HistoryEntry>, bool), HistoryError> {
+    let indexes: Option<Vec<i128>> = entries.iter().map(|entry| entry.index.map(i128::from)).collect();
     let by_index = indexes.map(|indexes| sorted_indices(&indexes)).filter(|(_, unique)| *unique);
-    let (order, by_time) = match by_index {
+    let (order, is_sorted_by_time) = match by_index {
         Some((order, _)) => (order, false),
         None => {
-            let backwards =
-                !calls_and_answers_alternate(calls.iter()) && calls_and_answers_alternate(calls.iter().rev());
-            if has_newest_first(&calls) {
-                calls.reverse();
-            } else if backwards && calls.iter().any(|call| call.time.is_none()) {
+            let seems_reversed =
+                !calls_and_answers_alternate(entries.iter()) && calls_and_answers_alternate(entries.iter().rev());
+            if has_newest_first(&entries) {
+                entries.reverse();
+            } else if seems_reversed && entries.iter().any(|entry| entry.time.is_none()) {
                 let what = "the newest line seems to come first, and not every line has a time that could tell; put the \
                             oldest first";
-                return Err(HistoryError::Syntax { line: calls[0].line, what });
+                return Err(HistoryError::Syntax { line: entries[0].line, what });
             }
-            if !lines_contradict_times(&calls) {
-                return Ok((calls, false));
+            if !lines_contradict_times(&entries) {
+                return Ok((entries, false));
             }
             // At the same time calls come before answers.
             let times =
-                calls.iter().map(|call| call.time.unwrap_or(0) * 2 + i128::from(call.kind != EntryType::Invoke));
+                entries.iter().map(|entry| entry.time.unwrap_or(0) * 2 + i128::from(entry.kind != EntryType::Invoke));
             (sorted_indices(&times.collect::<Vec<i128>>()).0, true)
         }
     };
-    let mut calls: Vec<Option<HistoryEntry>> = calls.into_iter().map(Some).collect();
-    Ok((order.into_iter().filter_map(|index| calls[index as usize].take()).collect(), by_time))
+    let mut entries: Vec<Option<HistoryEntry>> = entries.into_iter().map(Some).collect();
+    Ok((order.into_iter().filter_map(|index| entries[index as usize].take()).collect(), is_sorted_by_time))
 }
 
 /// Whether each client is answered after it has called, and calls after it was answered.
-fn calls_and_answers_alternate<'a>(calls: impl Iterator<Item = &'a HistoryEntry>) -> bool {
-    let mut open = Set::new();
-    for call in calls {
-        let client = call.client.as_str();
-        let fits = if call.kind == EntryType::Invoke { open.insert(client) } else { open.remove(&client) };
+fn calls_and_answers_alternate<'a>(entries: impl Iterator<Item = &'a HistoryEntry>) -> bool {
+    let mut pending = Set::new();
+    for entry in entries {
+        let client = entry.client.as_str();
+        let fits = if entry.kind == EntryType::Invoke { pending.insert(client) } else { pending.remove(&client) };
         if !fits {
             return false;
         }
@@ -234,11 +234,11 @@ fn calls_and_answers_alternate<'a>(calls: impl Iterator<Item = &'a HistoryEntry>
 }
 
 /// Whether times go back from line to line. Single ones may not: they are taken a moment before the line is written.
-fn has_newest_first(calls: &[HistoryEntry]) -> bool {
-    let times: Option<Vec<i128>> = calls.iter().map(|call| call.time).collect();
+fn has_newest_first(entries: &[HistoryEntry]) -> bool {
+    let times: Option<Vec<i128>> = entries.iter().map(|entry| entry.time).collect();
     times.is_some_and(|times| {
-        let steps = |goes: fn(&[i128]) -> bool| times.windows(2).filter(|pair| goes(pair)).count();
-        steps(|pair| pair[1] < pair[0]) > steps(|pair| pair[1] > pair[0])
+        let count_pairs = |predicate: fn(&[i128]) -> bool| times.windows(2).filter(|pair| predicate(pair)).count();
+        count_pairs(|pair| pair[1] < pair[0]) > count_pairs(|pair| pair[1] > pair[0])
     })
 }
 
@@ -251,22 +251,22 @@ fn sorted_indices(keys: &[i128]) -> (Vec<u32>, bool) {
 
 /// Whether an operation that was answered before another was called, by the lines, was called only after that one's answer,
 /// by the times.
-fn lines_contradict_times(calls: &[HistoryEntry]) -> bool {
+fn lines_contradict_times(entries: &[HistoryEntry]) -> bool {
     // The latest call among the operations that have been answered, and that moment for each open one.
-    let mut latest = i128::MIN;
-    let mut open: Map<&str, (i128, i128)> = Map::new();
-    for call in calls {
-        let Some(time) = call.time else { return false };
-        match call.kind {
+    let mut latest_call = i128::MIN;
+    let mut pending: Map<&str, (i128, i128)> = Map::new();
+    for entry in entries {
+        let Some(time) = entry.time else { return false };
+        match entry.kind {
             EntryType::Invoke => {
-                open.insert(&call.client, (time, latest));
+                pending.insert(&entry.client, (time, latest_call));
             }
             EntryType::Ok | EntryType::Fail => {
-                let Some((called, before)) = open.remove(&call.client.as_str()) else { continue };
-                if time < before {
+                let Some((called_at, latest_at_call)) = pending.remove(&entry.client.as_str()) else { continue };
+                if time < latest_at_call {
                     return true;
                 }
-                latest = latest.max(called);
+                latest_call = latest_call.max(called_at);
             }
             EntryType::Info => {}
         }
@@ -276,10 +276,10 @@ fn lines_contradict_times(calls: &[HistoryEntry]) -> bool {
 
 /// Whether the value of this call can only be `[key value]`, as Jepsen's `independent` writes it. An operation without
 /// an argument has nil as the value, or its later answer.
-fn is_keyed(call: &HistoryEntry) -> bool {
-    let Datum::List(pair) = &call.value else { return false };
-    call.kind == EntryType::Invoke
-        && match (call.function, pair.as_slice()) {
+fn is_keyed(entry: &HistoryEntry) -> bool {
+    let Datum::List(pair) = &entry.value else { return false };
+    entry.kind == EntryType::Invoke
+        && match (entry.function, pair.as_slice()) {
             (OperationKind::Cas, [_, Datum::List(inner)]) => inner.len() == 2,
             (function, [_, _]) => returns_value(function),
             _ => false,
@@ -287,23 +287,25 @@ fn is_keyed(call: &HistoryEntry) -> bool {
 }
 
 /// Takes the keys out of the values, if every call has one.
-fn split_keys(calls: &mut [HistoryEntry]) {
-    let has_key = |call: &HistoryEntry| match (&call.value, call.function) {
+fn split_keys(entries: &mut [HistoryEntry]) {
+    let has_key = |entry: &HistoryEntry| match (&entry.value, entry.function) {
         // Some write `[key from to]`.
-        (Datum::List(list), OperationKind::Cas) if call.kind == EntryType::Invoke => is_keyed(call) || list.len() == 3,
-        (Datum::List(pair), _) => pair.len() == 2 || call.function == OperationKind::Cas,
-        _ => call.kind != EntryType::Invoke,
+        (Datum::List(list), OperationKind::Cas) if entry.kind == EntryType::Invoke => {
+            is_keyed(entry) || list.len() == 3
+        }
+        (Datum::List(pair), _) => pair.len() == 2 || entry.function == OperationKind::Cas,
+        _ => entry.kind != EntryType::Invoke,
     };
-    if !calls.iter().all(has_key) {
+    if !entries.iter().all(has_key) {
         return;
     }
-    for call in calls {
-        let Datum::List(list) = &mut call.value else { continue };
+    for entry in entries {
+        let Datum::List(list) = &mut entry.value else { continue };
         if !list.is_empty() {
-            call.key = Some(list.remove(0));
+            entry.key = Some(list.remove(0));
         }
         if list.len() == 1 {
-            call.value = list.remove(0);
+            entry.value = list.remove(0);
         }
     }
 }
@@ -314,49 +316,50 @@ fn returns_value(function: OperationKind) -> bool {
 }
 
 /// Resets the arguments of reads to nil if each call already holds its answer, as Knossos writes it.
-fn clear_prefilled_answers(calls: &mut [HistoryEntry]) {
-    let mut asked: Map<&str, &Datum> = Map::new();
-    let mut completed = false;
-    for call in calls.iter().filter(|call| returns_value(call.function)) {
-        match call.kind {
+fn clear_prefilled_answers(entries: &mut [HistoryEntry]) {
+    let mut call_values: Map<&str, &Datum> = Map::new();
+    let mut has_prefilled = false;
+    for entry in entries.iter().filter(|entry| returns_value(entry.function)) {
+        match entry.kind {
             EntryType::Invoke => {
-                asked.insert(&call.client, &call.value);
+                call_values.insert(&entry.client, &entry.value);
             }
-            EntryType::Ok => match asked.remove(&call.client.as_str()) {
-                Some(value) if *value != call.value => return,
-                value => completed |= value.is_some_and(|value| *value != Datum::Nil),
+            EntryType::Ok => match call_values.remove(&entry.client.as_str()) {
+                Some(value) if *value != entry.value => return,
+                value => has_prefilled |= value.is_some_and(|value| *value != Datum::Nil),
             },
             EntryType::Fail | EntryType::Info => {}
         }
     }
     // Not for append logs: there the argument is an index, which may happen to equal the entry.
-    if completed && calls.iter().all(|call| call.function != OperationKind::Append) {
-        for call in calls.iter_mut().filter(|call| returns_value(call.function) && call.kind == EntryType::Invoke) {
-            call.value = Datum::Nil;
+    if has_prefilled && entries.iter().all(|entry| entry.function != OperationKind::Append) {
+        for entry in entries.iter_mut().filter(|entry| returns_value(entry.function) && entry.kind == EntryType::Invoke)
+        {
+            entry.value = Datum::Nil;
         }
     }
 }
 
-fn pair_entries(calls: Vec<HistoryEntry>) -> Result<History, HistoryError> {
+fn pair_entries(entries: Vec<HistoryEntry>) -> Result<History, HistoryError> {
     let mut builder = HistoryBuilder::new();
-    for HistoryEntry { line, client, kind, function, key, value, time: _, index: _ } in calls {
+    for HistoryEntry { line, client, kind, function, key, value, time: _, index: _ } in entries {
         if kind == EntryType::Invoke {
             // An operation without an argument has nil as its value.
             builder.call(&client, function, key, value, None, line)?;
             continue;
         }
-        let called = builder.pending(&client, line)?;
-        let mismatch = |what| HistoryError::Mismatch { line, client: client.clone(), what, open: called.line };
-        if called.function != function {
+        let pending_call = builder.pending(&client, line)?;
+        let mismatch = |what| HistoryError::Mismatch { line, client: client.clone(), what, open: pending_call.line };
+        if pending_call.function != function {
             return Err(mismatch("function"));
         }
-        if key.is_some() && called.key != key {
+        if key.is_some() && pending_call.key != key {
             return Err(mismatch("key"));
         }
         let outcome = match kind {
-            EntryType::Ok => {
-                OperationOutcome::Ok(Some(value).filter(|value| returns_value(function) || *value != called.argument))
-            }
+            EntryType::Ok => OperationOutcome::Ok(
+                Some(value).filter(|value| returns_value(function) || *value != pending_call.argument),
+            ),
             EntryType::Fail => OperationOutcome::Fail,
             EntryType::Invoke | EntryType::Info => OperationOutcome::Open,
         };

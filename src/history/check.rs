@@ -106,15 +106,15 @@ pub struct HistoryReport {
 /// by returning false.
 pub fn check(
     history: &History,
-    model: SequentialSpec,
+    spec: SequentialSpec,
     initial: Option<&Datum>,
     consistency: ConsistencyModel,
     limits: HistoryLimits,
     should_continue: &mut dyn FnMut() -> bool,
 ) -> Result<HistoryReport, HistoryError> {
-    let indexed = IndexedHistory::new(history, model, initial)?;
+    let indexed = IndexedHistory::new(history, spec, initial)?;
     let budget = SearchBudget::new(limits.steps, limits.memory, should_continue);
-    let mut checker = Checker { history, states: StateTable::new(&indexed.initial), indexed, budget };
+    let mut checker = Checker { history, states: StateTable::new(&indexed.initial_state), indexed, budget };
     let verdict = match consistency {
         ConsistencyModel::Linearizable => checker.check_linearizable(),
         ConsistencyModel::Sequential => checker
@@ -127,30 +127,30 @@ pub fn check(
             )
         }
     };
-    Ok(HistoryReport { verdict, steps: checker.budget.steps })
+    Ok(HistoryReport { verdict, steps: checker.budget.steps_taken })
 }
 
 /// Broken session guarantees: the smallest sets of them that cannot be kept together. The second list has the sets that
 /// the limits left undecided.
 pub fn broken_guarantees(
     history: &History,
-    model: SequentialSpec,
+    spec: SequentialSpec,
     initial: Option<&Datum>,
     limits: HistoryLimits,
     should_continue: &mut dyn FnMut() -> bool,
 ) -> Result<(Vec<SessionGuarantees>, Vec<SessionGuarantees>), HistoryError> {
-    let indexed = IndexedHistory::new(history, model, initial)?;
+    let indexed = IndexedHistory::new(history, spec, initial)?;
     let budget = SearchBudget::new(limits.steps, limits.memory, should_continue);
-    let mut checker = Checker { history, states: StateTable::new(&indexed.initial), indexed, budget };
+    let mut checker = Checker { history, states: StateTable::new(&indexed.initial_state), indexed, budget };
     let (mut broken, mut undecided): (Vec<SessionGuarantees>, Vec<SessionGuarantees>) = (Vec::new(), Vec::new());
     for set in SessionGuarantees::sets() {
         if broken.iter().any(|part| set.has(*part)) {
             continue;
         }
         match checker.check_session(set, u32::MAX) {
-            Attempt::Allowed(_) => {}
-            Attempt::Refused => broken.push(set),
-            Attempt::Undecided => undecided.push(set),
+            AttemptResult::Allowed(_) => {}
+            AttemptResult::Refused => broken.push(set),
+            AttemptResult::Undecided => undecided.push(set),
         }
     }
     Ok((broken, undecided))
@@ -162,7 +162,7 @@ const ROUND_GROWTH: u64 = 8;
 /// Number of operations that can be scanned for the cost of one step of a search.
 const OPERATIONS_PER_STEP: u64 = 8;
 
-enum Attempt {
+enum AttemptResult {
     Allowed(Vec<ClientView>),
     Refused,
     Undecided,
@@ -188,7 +188,7 @@ impl Checker<'_> {
     /// Clears the table of states if it is full. Later searches do not need the states of earlier ones.
     fn clear_states_if_full(&mut self) {
         if self.states.is_full() {
-            self.states = StateTable::new(&self.indexed.initial);
+            self.states = StateTable::new(&self.indexed.initial_state);
         }
     }
 
@@ -201,16 +201,16 @@ impl Checker<'_> {
         loop {
             // The last one may take all that is left.
             round_steps = if undecided.len() > 1 { round_steps } else { self.budget.max_steps };
-            let mut harder = Vec::new();
+            let mut still_undecided = Vec::new();
             for events in undecided {
                 self.clear_states_if_full();
                 let (items, order) = self.real_time_items(events);
-                self.budget.set_limit(self.budget.steps.saturating_add(round_steps));
+                self.budget.set_limit(self.budget.steps_taken.saturating_add(round_steps));
                 let found = self.search(&items, order, None);
                 self.budget.set_limit(u64::MAX);
                 match found {
                     OrderSearchResult::Order(order) => orders.push(order),
-                    OrderSearchResult::Undecided => harder.push(events),
+                    OrderSearchResult::Undecided => still_undecided.push(events),
                     OrderSearchResult::NoOrder { barriers_passed } => {
                         let found = self.shortest_refusal(events, barriers_passed);
                         if refusal.as_ref().is_none_or(|other| found.prefix < other.prefix) {
@@ -219,7 +219,7 @@ impl Checker<'_> {
                     }
                 }
             }
-            undecided = harder;
+            undecided = still_undecided;
             if undecided.is_empty()
                 || refusal.is_some()
                 || self.budget.is_exhausted
@@ -249,7 +249,7 @@ impl Checker<'_> {
     /// An order in real time that explains the first answers, if there is one and it is soon found. It keeps to each client's order
     /// and puts every update before the answers that come from it, so it is an order for every weaker model.
     fn try_linearization(&mut self, known_answers: u32) -> Option<Vec<u32>> {
-        let before = self.budget.limit_to_fraction(8);
+        let previous_limit = self.budget.limit_to_fraction(8);
         let mut orders = Vec::new();
         for events in self.indexed.events_of_objects() {
             let (items, order) = real_time_order(&self.indexed, &events, &|operation, _| {
@@ -258,41 +258,46 @@ impl Checker<'_> {
             let OrderSearchResult::Order(order) = self.search(&items, order, None) else { break };
             orders.push(order);
         }
-        self.budget.set_limit(before);
+        self.budget.set_limit(previous_limit);
         (orders.len() == self.indexed.object_count as usize).then(|| self.merge_orders(&orders))
     }
 
     /// Finds the shortest refused prefix of an object's events by bisection. The search has explained the first
-    /// `furthest` answers, so that is a lower bound. It need not be exact: operations that are answered later were held
+    /// `explained_answers` answers, so that is a lower bound. It need not be exact: operations that are answered later were held
     /// to their answers, but are open in a prefix.
-    fn shortest_refusal(&mut self, events: &[HistoryEvent], furthest: u32) -> Inconsistency {
-        let ends: Vec<usize> = (0..events.len()).filter(|index| events[*index].1).collect();
-        let (mut low, mut high) = (furthest as usize, ends.len() - 1);
-        let (mut next, mut refusing_probe, mut shortest) = (low, None, true);
+    fn shortest_refusal(&mut self, events: &[HistoryEvent], explained_answers: u32) -> Inconsistency {
+        let answer_indices: Vec<usize> = (0..events.len()).filter(|index| events[*index].1).collect();
+        let (mut low, mut high) = (explained_answers as usize, answer_indices.len() - 1);
+        let (mut candidate, mut refusing_probe, mut is_shortest) = (low, None, true);
         while low < high || refusing_probe.is_none() {
-            let mut probe = AnswerProbe { operation: events[ends[next]].0, ..AnswerProbe::default() };
-            let (items, order) = self.real_time_items(&events[..=ends[next]]);
+            let mut probe = AnswerProbe { operation: events[answer_indices[candidate]].0, ..AnswerProbe::default() };
+            let (items, order) = self.real_time_items(&events[..=answer_indices[candidate]]);
             match self.search(&items, order, Some(&mut probe)) {
                 OrderSearchResult::NoOrder { .. } => {
-                    high = next;
+                    high = candidate;
                     refusing_probe = Some(probe);
                 }
-                OrderSearchResult::Order(_) => low = next + 1,
+                OrderSearchResult::Order(_) => low = candidate + 1,
                 OrderSearchResult::Undecided => {
-                    shortest = false;
+                    is_shortest = false;
                     break;
                 }
             }
-            next = low + high.saturating_sub(low) / 2;
+            candidate = low + high.saturating_sub(low) / 2;
         }
-        let operation = events[ends[high]].0;
+        let operation = events[answer_indices[high]].0;
         let why = self.explain_refusal(operation, refusing_probe);
-        self.refusal(operation, shortest, why)
+        self.refusal(operation, is_shortest, why)
     }
 
-    fn refusal(&self, operation: u32, shortest: bool, why: String) -> Inconsistency {
+    fn refusal(&self, operation: u32, is_shortest: bool, why: String) -> Inconsistency {
         let answer = self.history.operations[operation as usize].answer;
-        Inconsistency { operation, prefix: answer.map_or(self.history.events, |answer| answer + 1), shortest, why }
+        Inconsistency {
+            operation,
+            prefix: answer.map_or(self.history.events, |answer| answer + 1),
+            shortest: is_shortest,
+            why,
+        }
     }
 
     fn explain_refusal(&self, operation: u32, probe: Option<AnswerProbe>) -> String {
@@ -300,19 +305,19 @@ impl Checker<'_> {
         let Some(probe) = probe else {
             return format!("{described}: no order of the operations up to this answer explains all answers.");
         };
-        if probe.fitted || probe.rejecting_states.is_empty() {
+        if probe.has_fitted || probe.rejecting_states.is_empty() {
             return format!("{described}: wherever this fits, another answer, given earlier, does not.");
         }
         let states = probe
             .rejecting_states
             .iter()
             .take(MAX_PROBED_STATES - 1)
-            .map(|state| self.indexed.describe(self.states.get(*state), &self.history.clients));
+            .map(|state| self.indexed.describe_state(self.states.get(*state), &self.history.clients));
         let more = if probe.rejecting_states.len() == MAX_PROBED_STATES { " or others" } else { "" };
         let states = states.collect::<Vec<_>>().join(" or ");
         format!(
             "{described}: between its call and its answer the {} could only be {states}{more}.",
-            self.indexed.model.name()
+            self.indexed.spec.name()
         )
     }
 
@@ -329,53 +334,55 @@ impl Checker<'_> {
     /// One order of all objects' operations. In its own order, each operation takes effect at its call, or when the one
     /// before it does, whichever is later; put together by these moments they still keep to real time.
     fn merge_orders(&self, orders: &[Vec<u32>]) -> Vec<u32> {
-        let mut at: Vec<Vec<u32>> = vec![Vec::new(); self.indexed.events.len()];
+        let mut by_moment: Vec<Vec<u32>> = vec![Vec::new(); self.indexed.events.len()];
         for order in orders {
             let mut moment = 0;
             for operation in order {
                 moment = moment.max(self.history.operations[*operation as usize].call);
-                at[moment as usize].push(*operation);
+                by_moment[moment as usize].push(*operation);
             }
         }
-        at.concat()
+        by_moment.concat()
     }
 
-    fn check_sequential(&mut self, known_answers: u32) -> Attempt {
+    fn check_sequential(&mut self, known_answers: u32) -> AttemptResult {
         if let Some(order) = self.try_linearization(known_answers) {
-            return Attempt::Allowed(vec![ClientView { client: None, order }]);
+            return AttemptResult::Allowed(vec![ClientView { client: None, order }]);
         }
         let (items, order) = program_order(&self.indexed, self.history.clients.len(), known_answers);
         match self.search(&items, order, None) {
-            OrderSearchResult::Order(order) => Attempt::Allowed(vec![ClientView { client: None, order }]),
-            OrderSearchResult::NoOrder { .. } => Attempt::Refused,
-            OrderSearchResult::Undecided => Attempt::Undecided,
+            OrderSearchResult::Order(order) => AttemptResult::Allowed(vec![ClientView { client: None, order }]),
+            OrderSearchResult::NoOrder { .. } => AttemptResult::Refused,
+            OrderSearchResult::Undecided => AttemptResult::Undecided,
         }
     }
 
-    fn check_session(&mut self, guarantees: SessionGuarantees, known_answers: u32) -> Attempt {
+    fn check_session(&mut self, guarantees: SessionGuarantees, known_answers: u32) -> AttemptResult {
         if let Some(order) = self.try_linearization(known_answers) {
             let seen = |client: u32| {
-                let mine = |operation: u32| {
+                let is_own = |operation: u32| {
                     self.indexed.operation(operation).is_some_and(|invocation| invocation.client == client)
                 };
-                let seen =
-                    |operation: &u32| search_item(&self.indexed, *operation, mine(*operation), known_answers).is_some();
+                let seen = |operation: &u32| {
+                    search_item(&self.indexed, *operation, is_own(*operation), known_answers).is_some()
+                };
                 ClientView { client: Some(client), order: order.iter().copied().filter(seen).collect() }
             };
-            return Attempt::Allowed((0..self.history.clients.len() as u32).map(seen).collect());
+            return AttemptResult::Allowed((0..self.history.clients.len() as u32).map(seen).collect());
         }
-        let count = self.indexed.operations.len();
-        let mut sources = vec![Vec::new(); count];
+        let operation_count = self.indexed.operations.len();
+        let mut sources = vec![Vec::new(); operation_count];
         if !guarantees.has(SessionGuarantees::WRITES_FOLLOW_READS) {
             return self.find_views(guarantees, known_answers, &sources);
         }
         // First without writes-follow-reads: that needs no reads-from relation, and often refuses already.
-        let rest = SessionGuarantees::EACH
-            .into_iter()
-            .filter(|(one, ..)| *one != SessionGuarantees::WRITES_FOLLOW_READS && guarantees.has(*one));
-        let rest = rest.fold(SessionGuarantees::default(), |all, (one, ..)| all | one);
-        match self.find_views(rest, known_answers, &sources) {
-            Attempt::Allowed(_) => {}
+        let other_guarantees = SessionGuarantees::EACH.into_iter().filter(|(guarantee, ..)| {
+            *guarantee != SessionGuarantees::WRITES_FOLLOW_READS && guarantees.has(*guarantee)
+        });
+        let other_guarantees =
+            other_guarantees.fold(SessionGuarantees::default(), |all, (guarantee, ..)| all | guarantee);
+        match self.find_views(other_guarantees, known_answers, &sources) {
+            AttemptResult::Allowed(_) => {}
             other => return other,
         }
         // Every combination of ways in which the answers can have come about.
@@ -384,12 +391,12 @@ impl Checker<'_> {
             if self.indexed.answer_rank[operation].is_none_or(|rank| rank >= known_answers) {
                 continue;
             }
-            if !self.budget.charge(1 + count as u64 / OPERATIONS_PER_STEP) {
-                return Attempt::Undecided;
+            if !self.budget.charge(1 + operation_count as u64 / OPERATIONS_PER_STEP) {
+                return AttemptResult::Undecided;
             }
             match reads_from_choices(&self.indexed, operation as u32) {
-                None => return Attempt::Undecided,
-                Some(choices) if choices.is_empty() => return Attempt::Refused,
+                None => return AttemptResult::Undecided,
+                Some(choices) if choices.is_empty() => return AttemptResult::Refused,
                 Some(mut choices) if choices.len() == 1 => *source = choices.remove(0),
                 Some(choices) => {
                     source.clone_from(&choices[0]);
@@ -397,20 +404,20 @@ impl Checker<'_> {
                 }
             }
         }
-        let mut unknown = false;
+        let mut is_any_undecided = false;
         loop {
             match self.find_views(guarantees, known_answers, &sources) {
-                Attempt::Refused => {}
-                Attempt::Undecided if self.budget.is_exhausted => return Attempt::Undecided,
-                Attempt::Undecided => unknown = true,
-                yes => return yes,
+                AttemptResult::Refused => {}
+                AttemptResult::Undecided if self.budget.is_exhausted => return AttemptResult::Undecided,
+                AttemptResult::Undecided => is_any_undecided = true,
+                allowed => return allowed,
             }
             if !self.budget.charge_step() {
-                return Attempt::Undecided;
+                return AttemptResult::Undecided;
             }
             // The next combination, as an odometer counts.
             let Some(digit) = ambiguous.iter().rposition(|(_, choices, chosen)| chosen + 1 < choices.len()) else {
-                return if unknown { Attempt::Undecided } else { Attempt::Refused };
+                return if is_any_undecided { AttemptResult::Undecided } else { AttemptResult::Refused };
             };
             for (index, (operation, choices, chosen)) in ambiguous.iter_mut().enumerate().skip(digit) {
                 *chosen = if index == digit { *chosen + 1 } else { 0 };
@@ -419,57 +426,61 @@ impl Checker<'_> {
         }
     }
 
-    fn find_views(&mut self, guarantees: SessionGuarantees, known_answers: u32, sources: &[Vec<u32>]) -> Attempt {
-        let clients = self.history.clients.len();
+    fn find_views(&mut self, guarantees: SessionGuarantees, known_answers: u32, sources: &[Vec<u32>]) -> AttemptResult {
+        let client_count = self.history.clients.len();
         let mut views = Vec::new();
-        let mut unknown = false;
-        for client in 0..clients as u32 {
+        let mut is_any_undecided = false;
+        for client in 0..client_count as u32 {
             if !self.budget.charge(1 + self.indexed.operations.len() as u64 / OPERATIONS_PER_STEP) {
-                return Attempt::Undecided;
+                return AttemptResult::Undecided;
             }
-            let (items, order) = client_view(&self.indexed, client, clients, guarantees, known_answers, sources);
+            let (items, order) = client_view(&self.indexed, client, client_count, guarantees, known_answers, sources);
             if !order.is_acyclic() {
-                return Attempt::Refused;
+                return AttemptResult::Refused;
             }
             match self.search(&items, order, None) {
                 OrderSearchResult::Order(order) => views.push(ClientView { client: Some(client), order }),
-                OrderSearchResult::NoOrder { .. } => return Attempt::Refused,
-                OrderSearchResult::Undecided => unknown = true,
+                OrderSearchResult::NoOrder { .. } => return AttemptResult::Refused,
+                OrderSearchResult::Undecided => is_any_undecided = true,
             }
         }
-        if unknown { Attempt::Undecided } else { Attempt::Allowed(views) }
+        if is_any_undecided { AttemptResult::Undecided } else { AttemptResult::Allowed(views) }
     }
 
     /// Runs `attempt` on all operations, then on each object's alone, in rounds with ever more steps. A refusal of one
     /// object refuses the whole history.
-    fn check_without_real_time(&mut self, attempt: &dyn Fn(&mut Self, u32) -> Attempt, rule: &str) -> HistoryVerdict {
-        let objects = u64::from(self.indexed.object_count);
-        let mut round_steps = if objects > 1 { FIRST_ROUND_STEPS } else { u64::MAX };
+    fn check_without_real_time(
+        &mut self,
+        attempt: &dyn Fn(&mut Self, u32) -> AttemptResult,
+        rule: &str,
+    ) -> HistoryVerdict {
+        let object_count = u64::from(self.indexed.object_count);
+        let mut round_steps = if object_count > 1 { FIRST_ROUND_STEPS } else { u64::MAX };
         loop {
             self.clear_states_if_full();
-            self.budget.set_limit(self.budget.steps.saturating_add(round_steps));
+            self.budget.set_limit(self.budget.steps_taken.saturating_add(round_steps));
             let found = attempt(self, u32::MAX);
             self.budget.set_limit(u64::MAX);
             match found {
-                Attempt::Allowed(views) => return HistoryVerdict::Allowed(views),
-                Attempt::Refused => return HistoryVerdict::Refused(self.fewest_refused_answers(attempt, rule)),
-                Attempt::Undecided if self.budget.is_exhausted || round_steps >= self.budget.max_steps => {
+                AttemptResult::Allowed(views) => return HistoryVerdict::Allowed(views),
+                AttemptResult::Refused => return HistoryVerdict::Refused(self.fewest_refused_answers(attempt, rule)),
+                AttemptResult::Undecided if self.budget.is_exhausted || round_steps >= self.budget.max_steps => {
                     return HistoryVerdict::Undecided;
                 }
-                Attempt::Undecided => {}
+                AttemptResult::Undecided => {}
             }
-            let all = self.indexed.operations.clone();
+            let all_operations = self.indexed.operations.clone();
             for object in 0..self.indexed.object_count {
-                self.budget.set_limit(self.budget.steps + round_steps / objects);
-                if !self.budget.charge(all.len() as u64 / OPERATIONS_PER_STEP) {
+                self.budget.set_limit(self.budget.steps_taken + round_steps / object_count);
+                if !self.budget.charge(all_operations.len() as u64 / OPERATIONS_PER_STEP) {
                     break;
                 }
                 self.clear_states_if_full();
-                let only = |invocation: &Option<ClientOperation>| {
+                let keep_if_on_object = |invocation: &Option<ClientOperation>| {
                     invocation.clone().filter(|invocation| invocation.object == object)
                 };
-                self.indexed.operations = all.iter().map(only).collect();
-                if matches!(attempt(self, u32::MAX), Attempt::Refused) {
+                self.indexed.operations = all_operations.iter().map(keep_if_on_object).collect();
+                if matches!(attempt(self, u32::MAX), AttemptResult::Refused) {
                     self.budget.set_limit(u64::MAX);
                     return HistoryVerdict::Refused(Inconsistency {
                         shortest: false,
@@ -477,23 +488,27 @@ impl Checker<'_> {
                     });
                 }
             }
-            self.indexed.operations = all;
+            self.indexed.operations = all_operations;
             round_steps = round_steps.saturating_mul(ROUND_GROWTH);
         }
     }
 
     /// Smallest refused prefix: a refused history is checked again with ever fewer answers, because fewer are easier to
     /// explain.
-    fn fewest_refused_answers(&mut self, attempt: &dyn Fn(&mut Self, u32) -> Attempt, rule: &str) -> Inconsistency {
+    fn fewest_refused_answers(
+        &mut self,
+        attempt: &dyn Fn(&mut Self, u32) -> AttemptResult,
+        rule: &str,
+    ) -> Inconsistency {
         // With `low` answers it is allowed, with `high` it is refused.
-        let (mut low, mut high, mut shortest) = (0, self.indexed.answer_order.len(), true);
+        let (mut low, mut high, mut is_shortest) = (0, self.indexed.answer_order.len(), true);
         while low + 1 < high {
             let middle = low + (high - low) / 2;
             match attempt(self, middle as u32) {
-                Attempt::Allowed(_) => low = middle,
-                Attempt::Refused => high = middle,
-                Attempt::Undecided => {
-                    shortest = false;
+                AttemptResult::Allowed(_) => low = middle,
+                AttemptResult::Refused => high = middle,
+                AttemptResult::Undecided => {
+                    is_shortest = false;
                     break;
                 }
             }
@@ -503,15 +518,15 @@ impl Checker<'_> {
             "{}: with the answers before it, no way to see the operations {rule} explains it.",
             self.describe(operation)
         );
-        self.refusal(operation, shortest, why)
+        self.refusal(operation, is_shortest, why)
     }
 }
 
 /// Search item of an operation in a prefix of a history. One without an answer there is open: it may have happened or
 /// not.
 fn item_in_prefix(indexed: &IndexedHistory, operation: u32, answered: bool) -> Option<SearchItem> {
-    let could_change = indexed.operation(operation)?.on_object.could_update();
-    (answered || could_change).then_some(SearchItem { operation, required: answered, checks_answer: answered })
+    let could_change = indexed.operation(operation)?.action.could_update();
+    (answered || could_change).then_some(SearchItem { operation, is_required: answered, checks_answer: answered })
 }
 
 /// Search items of one object with their real-time order: an operation that was answered before another was called
@@ -521,28 +536,28 @@ fn real_time_order(
     events: &[HistoryEvent],
     item_of: &dyn Fn(u32, bool) -> Option<SearchItem>,
 ) -> (Vec<SearchItem>, PartialOrder) {
-    let mut numbers = vec![None; indexed.operations.len()];
+    let mut item_of_operation = vec![None; indexed.operations.len()];
     let mut items = Vec::new();
     // First those whose answer comes first: an order is found sooner.
     for answered in [true, false] {
-        for (operation, _) in events.iter().filter(|(_, answer)| *answer == answered) {
-            let number = &mut numbers[*operation as usize];
-            if number.is_none()
+        for (operation, _) in events.iter().filter(|(_, is_answer)| *is_answer == answered) {
+            let item_index = &mut item_of_operation[*operation as usize];
+            if item_index.is_none()
                 && let Some(item) = item_of(*operation, answered)
             {
-                *number = Some(items.len() as u32);
+                *item_index = Some(items.len() as u32);
                 items.push(item);
             }
         }
     }
     let mut order = PartialOrder::new(items.len());
-    let mut last = None;
-    for (operation, answer) in events {
-        let Some(number) = numbers[*operation as usize] else { continue };
-        if *answer {
-            last = Some(order.add_barrier([number].into_iter().chain(last)));
-        } else if let Some(last) = last {
-            order.add_edge(last, number);
+    let mut last_barrier = None;
+    for (operation, is_answer) in events {
+        let Some(item_index) = item_of_operation[*operation as usize] else { continue };
+        if *is_answer {
+            last_barrier = Some(order.add_barrier([item_index].into_iter().chain(last_barrier)));
+        } else if let Some(last_barrier) = last_barrier {
+            order.add_edge(last_barrier, item_index);
         }
     }
     (items, order)
@@ -554,7 +569,7 @@ fn rule_text(guarantees: SessionGuarantees) -> String {
         SessionGuarantees::CAUSAL => "in causal order".to_owned(),
         SessionGuarantees::PRAM => "each client's in its own order".to_owned(),
         _ => {
-            let names = SessionGuarantees::EACH.into_iter().filter(|(one, ..)| guarantees.has(*one));
+            let names = SessionGuarantees::EACH.into_iter().filter(|(guarantee, ..)| guarantees.has(*guarantee));
             format!("with {}", names.map(|(.., name)| name).collect::<Vec<_>>().join(" and "))
         }
     }

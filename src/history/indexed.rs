@@ -20,18 +20,18 @@ pub type HistoryEvent = (u32, bool);
 /// Operation of a client on an object. A history has `None` in its place if it did nothing and tells nothing.
 #[derive(Clone)]
 pub struct ClientOperation {
-    pub on_object: ObjectOperation,
+    pub action: ObjectOperation,
     pub client: u32,
     pub object: u32,
 }
 
 /// History in the form that a check needs. Numbers of operations are indices into [`History::operations`].
 pub struct IndexedHistory {
-    pub model: SequentialSpec,
+    pub spec: SequentialSpec,
     pub operations: Vec<Option<ClientOperation>>,
     pub object_count: u32,
     pub values: Vec<Datum>,
-    pub initial: Vec<u32>,
+    pub initial_state: Vec<u32>,
     /// In the order in which they happened.
     pub events: Vec<HistoryEvent>,
     /// Operations in the order of their answers.
@@ -45,24 +45,23 @@ pub struct IndexedHistory {
 impl IndexedHistory {
     pub fn new(
         history: &History,
-        model: SequentialSpec,
+        spec: SequentialSpec,
         initial: Option<&Datum>,
     ) -> Result<IndexedHistory, HistoryError> {
         let mut values = ValueTable::default();
         values.intern(&Datum::Nil);
         values.intern(&Datum::Text(String::new()));
-        let initial = initial_state(model, initial, &mut values)?;
-        let mut on_objects = Vec::with_capacity(history.operations.len());
+        let initial = initial_state(spec, initial, &mut values)?;
+        let mut actions = Vec::with_capacity(history.operations.len());
         for operation in &history.operations {
-            on_objects.push(object_operation(model, operation, &mut values)?);
+            actions.push(object_operation(spec, operation, &mut values)?);
         }
         // A set is one object for each element, unless somebody asks for all of them.
-        let reads_whole_set =
-            on_objects.iter().flatten().any(|on_object| matches!(on_object, ObjectOperation::ReadSet(_)));
+        let reads_whole_set = actions.iter().flatten().any(|action| matches!(action, ObjectOperation::ReadSet(_)));
         let mut objects = ValueTable::default();
-        let each = history.operations.iter().zip(on_objects).map(|(operation, on_object)| {
-            let on_object = on_object?;
-            let element = match on_object {
+        let client_operations = history.operations.iter().zip(actions).map(|(operation, action)| {
+            let action = action?;
+            let element = match action {
                 ObjectOperation::Add(value, _)
                 | ObjectOperation::Remove(value, _)
                 | ObjectOperation::Contains(value, _)
@@ -74,36 +73,36 @@ impl IndexedHistory {
             };
             let key = operation.key.clone().unwrap_or(Datum::Nil);
             let object = objects.intern(&Datum::List(vec![key, Datum::Number(element.into())]));
-            Some(ClientOperation { on_object, client: operation.client, object })
+            Some(ClientOperation { action, client: operation.client, object })
         });
-        let operations: Vec<Option<ClientOperation>> = each.collect();
+        let operations: Vec<Option<ClientOperation>> = client_operations.collect();
         let mut events = vec![(0, false); history.events as usize];
-        for (number, operation) in history.operations.iter().enumerate() {
-            events[operation.call as usize] = (number as u32, false);
+        for (operation_index, operation) in history.operations.iter().enumerate() {
+            events[operation.call as usize] = (operation_index as u32, false);
             if let Some(answer) = operation.answer {
-                events[answer as usize] = (number as u32, true);
+                events[answer as usize] = (operation_index as u32, true);
             }
         }
-        let answer_order: Vec<u32> = events.iter().filter(|(_, answer)| *answer).map(|(number, _)| *number).collect();
+        let answer_order: Vec<u32> =
+            events.iter().filter(|(_, answer)| *answer).map(|(operation_index, _)| *operation_index).collect();
         let mut answer_rank = vec![None; operations.len()];
-        for (index, number) in answer_order.iter().enumerate() {
-            answer_rank[*number as usize] = Some(index as u32);
+        for (index, operation_index) in answer_order.iter().enumerate() {
+            answer_rank[*operation_index as usize] = Some(index as u32);
         }
-        let objects = objects.all.len() as u32;
-        let mut writers = vec![Vec::new(); values.all.len()];
-        for (number, invocation) in (0..).zip(&operations) {
-            let on_object =
-                invocation.as_ref().map(|invocation| &invocation.on_object).filter(|on_object| on_object.is_update());
-            if let Some(value) = on_object.and_then(ObjectOperation::written_value) {
-                writers[value as usize].push(number);
+        let objects = objects.by_id.len() as u32;
+        let mut writers = vec![Vec::new(); values.by_id.len()];
+        for (operation_index, invocation) in (0..).zip(&operations) {
+            let action = invocation.as_ref().map(|invocation| &invocation.action).filter(|action| action.is_update());
+            if let Some(value) = action.and_then(ObjectOperation::written_value) {
+                writers[value as usize].push(operation_index);
             }
         }
         Ok(IndexedHistory {
-            model,
+            spec,
             operations,
             object_count: objects,
-            values: values.all,
-            initial,
+            values: values.by_id,
+            initial_state: initial,
             events,
             answer_order,
             answer_rank,
@@ -117,20 +116,20 @@ impl IndexedHistory {
 
     /// The events of each object.
     pub fn events_of_objects(&self) -> Vec<Vec<HistoryEvent>> {
-        let mut parts = vec![Vec::new(); self.object_count as usize];
+        let mut events_by_object = vec![Vec::new(); self.object_count as usize];
         for event in &self.events {
             if let Some(invocation) = self.operation(event.0) {
-                parts[invocation.object as usize].push(*event);
+                events_by_object[invocation.object as usize].push(*event);
             }
         }
-        parts
+        events_by_object
     }
 
     /// A state in words.
-    pub fn describe(&self, state: &[u32], clients: &[String]) -> String {
+    pub fn describe_state(&self, state: &[u32], clients: &[String]) -> String {
         let value = |value: &ValueId| self.values[*value as usize].to_string();
         let list = || format!("[{}]", state.iter().map(value).collect::<Vec<_>>().join(" "));
-        let mut description = match self.model {
+        let mut description = match self.spec {
             SequentialSpec::Register | SequentialSpec::CasRegister => value(&state[0]),
             SequentialSpec::Kv => {
                 let pieces = state.iter().map(|piece| match &self.values[*piece as usize] {
@@ -157,18 +156,18 @@ impl IndexedHistory {
 /// Values by number.
 #[derive(Default)]
 struct ValueTable {
-    all: Vec<Datum>,
+    by_id: Vec<Datum>,
     index: Interner,
 }
 
 impl ValueTable {
     fn intern(&mut self, value: &Datum) -> ValueId {
-        let ValueTable { all, index } = self;
-        let number = index.intern(digest_of(value), all.len() as u32, |known| all[known as usize] == *value);
-        if number as usize == all.len() {
-            all.push(value.clone());
+        let ValueTable { by_id, index } = self;
+        let id = index.intern(digest_of(value), by_id.len() as u32, |known| by_id[known as usize] == *value);
+        if id as usize == by_id.len() {
+            by_id.push(value.clone());
         }
-        number
+        id
     }
 
     fn intern_all(&mut self, list: &[Datum]) -> Vec<ValueId> {
@@ -177,12 +176,12 @@ impl ValueTable {
 }
 
 fn initial_state(
-    model: SequentialSpec,
+    spec: SequentialSpec,
     given: Option<&Datum>,
     values: &mut ValueTable,
 ) -> Result<Vec<u32>, HistoryError> {
-    let refused = |wanted| Err(HistoryError::Initial { model: model.name(), wanted });
-    Ok(match (model, given) {
+    let refused = |wanted| Err(HistoryError::Initial { model: spec.name(), wanted });
+    Ok(match (spec, given) {
         (SequentialSpec::Register | SequentialSpec::CasRegister, given) => {
             vec![values.intern(given.unwrap_or(&Datum::Nil))]
         }
@@ -205,23 +204,23 @@ fn initial_state(
     })
 }
 
-fn answers_nothing(model: SequentialSpec, function: OperationKind) -> bool {
+fn answers_nothing(spec: SequentialSpec, function: OperationKind) -> bool {
     match function {
         OperationKind::Write | OperationKind::Put | OperationKind::Enqueue | OperationKind::Push => true,
         OperationKind::Acquire | OperationKind::Release => true,
-        OperationKind::Append => model == SequentialSpec::Kv,
-        OperationKind::Add => model == SequentialSpec::Counter,
+        OperationKind::Append => spec == SequentialSpec::Kv,
+        OperationKind::Add => spec == SequentialSpec::Counter,
         _ => false,
     }
 }
 
 /// Checks that the model has the operation's function, and that an update which answers nothing has no answer.
-fn check_against_model(model: SequentialSpec, operation: &Operation) -> Result<(), HistoryError> {
+fn check_against_model(spec: SequentialSpec, operation: &Operation) -> Result<(), HistoryError> {
     let Operation { function, argument, outcome, line, answer_line, .. } = operation;
-    if !model.functions().contains(function) {
-        let known: Vec<&str> = model.functions().iter().map(|function| function.name()).collect();
+    if !spec.functions().contains(function) {
+        let known: Vec<&str> = spec.functions().iter().map(|function| function.name()).collect();
         let (line, known) = (*line, known.join(", "));
-        return Err(HistoryError::Foreign { line, model: model.name(), function: function.name(), known });
+        return Err(HistoryError::Foreign { line, model: spec.name(), function: function.name(), known });
     }
     let OperationOutcome::Ok(Some(answer)) = outcome else { return Ok(()) };
     // An update that answers nothing may repeat what it was asked for; some files write nil, or that it was done.
@@ -230,7 +229,7 @@ fn check_against_model(model: SequentialSpec, operation: &Operation) -> Result<(
         Datum::Truth(true) => !matches!(argument, Datum::Truth(_)),
         other => other == argument,
     };
-    if answers_nothing(model, *function) && !only_confirms {
+    if answers_nothing(spec, *function) && !only_confirms {
         let wanted = "nothing, or with what it was called with";
         return Err(HistoryError::Answer { line: *answer_line, function: function.name(), wanted });
     }
@@ -249,15 +248,15 @@ fn set_elements(answer: &Datum, values: &mut ValueTable) -> Result<Vec<ValueId>,
 
 /// Operation in the terms of the model. `None` if it failed: then it did not happen, and says nothing of its object.
 fn object_operation(
-    model: SequentialSpec,
+    spec: SequentialSpec,
     operation: &Operation,
     values: &mut ValueTable,
 ) -> Result<Option<ObjectOperation>, HistoryError> {
-    check_against_model(model, operation)?;
+    check_against_model(spec, operation)?;
     let Operation { function, argument, outcome, line, answer_line, .. } = operation;
     let bad_argument = |wanted| HistoryError::Argument { line: *line, function: function.name(), wanted };
     let bad_answer = |wanted| HistoryError::Answer { line: *answer_line, function: function.name(), wanted };
-    let failed = *outcome == OperationOutcome::Fail;
+    let has_failed = *outcome == OperationOutcome::Fail;
     let answer = match outcome {
         OperationOutcome::Ok(answer) => answer.as_ref(),
         OperationOutcome::Fail | OperationOutcome::Open => None,
@@ -277,7 +276,7 @@ fn object_operation(
         Some(other) if other == argument => Ok(None),
         Some(_) => Err(bad_answer("true or false")),
     };
-    let on_object = match (model, function) {
+    let action = match (spec, function) {
         (SequentialSpec::Register | SequentialSpec::CasRegister, OperationKind::Read) => {
             expect_no_argument()?;
             ObjectOperation::Read(answer.map(|value| values.intern(value)))
@@ -356,7 +355,7 @@ fn object_operation(
             _ => return Err(bad_argument("nothing, or a place from 0")),
         },
     };
-    Ok((!failed).then_some(on_object))
+    Ok((!has_failed).then_some(action))
 }
 
 /// States by number.
@@ -387,7 +386,7 @@ impl StateTable {
     }
 
     /// The state after an operation, if its answer fits.
-    pub fn step(
+    pub fn apply(
         &mut self,
         invocation: &ClientOperation,
         checks_answer: bool,
@@ -396,10 +395,10 @@ impl StateTable {
     ) -> Option<u32> {
         let mut next = std::mem::take(&mut self.scratch);
         let before = self.get(state);
-        let fits = invocation.on_object.step(invocation.client, checks_answer, values, before, &mut next);
-        let same = next == before;
+        let fits = invocation.action.apply(invocation.client, checks_answer, values, before, &mut next);
+        let is_unchanged = next == before;
         self.scratch = next;
-        match (fits, same) {
+        match (fits, is_unchanged) {
             (false, _) => None,
             (true, true) => Some(state),
             (true, false) => Some(self.intern_scratch()),
@@ -409,14 +408,14 @@ impl StateTable {
     /// The number of the state in `scratch`.
     fn intern_scratch(&mut self) -> u32 {
         let StateTable { offsets, words, index, scratch } = self;
-        let same =
+        let equals_scratch =
             |known: u32| words[offsets[known as usize] as usize..offsets[known as usize + 1] as usize] == **scratch;
-        let fresh = offsets.len() as u32 - 1;
-        let number = index.intern(digest_of(scratch.as_slice()), fresh, same);
-        if number == fresh {
+        let next_id = offsets.len() as u32 - 1;
+        let id = index.intern(digest_of(scratch.as_slice()), next_id, equals_scratch);
+        if id == next_id {
             words.extend_from_slice(scratch);
             offsets.push(words.len() as u32);
         }
-        number
+        id
     }
 }

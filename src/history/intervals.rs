@@ -11,9 +11,9 @@ use super::time::{BILLION, parse_time};
 
 pub fn read_intervals(operations: &[Form]) -> Result<History, HistoryError> {
     // Intervals are closed: at the same time calls come before answers, each in the order of the file.
-    let (mut moments, count) = (Vec::with_capacity(operations.len() * 2), operations.len() as u32);
+    let (mut moments, operation_count) = (Vec::with_capacity(operations.len() * 2), operations.len() as u32);
     let mut all_integers = true;
-    for (number, operation) in (0..).zip(operations) {
+    for (index, operation) in (0..).zip(operations) {
         let line = operation.line;
         if !matches!(operation.kind, FormKind::Map(_)) {
             return Err(HistoryError::Syntax { line, what: "an operation should be a map" });
@@ -23,23 +23,23 @@ pub fn read_intervals(operations: &[Form]) -> Result<History, HistoryError> {
             return Err(HistoryError::Syntax { line, what });
         }
         let call = time_field(operation, "call")?.ok_or(HistoryError::Missing { line, field: "call" })?;
-        moments.push((call, number));
+        moments.push((call, index));
         all_integers &= call % BILLION == 0;
         if let Some(answer) = time_field(operation, "return")? {
             if answer < call {
                 return Err(HistoryError::Backwards { line });
             }
-            moments.push((answer, count + number));
+            moments.push((answer, operation_count + index));
             all_integers &= answer % BILLION == 0;
         }
     }
     let mut builder = HistoryBuilder::new();
     for moment in indices_by_key(moments) {
-        let answer = moment >= count;
-        let operation = &operations[(moment % count) as usize];
+        let answer = moment >= operation_count;
+        let operation = &operations[(moment % operation_count) as usize];
         // Times with a fraction only say in which order all happened.
-        let at = time_field(operation, if answer { "return" } else { "call" })?;
-        let at = at.filter(|_| all_integers).and_then(|at| i64::try_from(at / BILLION).ok());
+        let time = time_field(operation, if answer { "return" } else { "call" })?;
+        let time = time.filter(|_| all_integers).and_then(|time| i64::try_from(time / BILLION).ok());
         let line = operation.line;
         let client = client_name(operation.get("process").ok_or(HistoryError::Missing { line, field: "process" })?)?;
         let datum = |name| operation.get(name).map(Form::to_datum);
@@ -51,14 +51,14 @@ pub fn read_intervals(operations: &[Form]) -> Result<History, HistoryError> {
                 Some(form) if form.is_word("info") => OperationOutcome::Open,
                 Some(_) => return Err(HistoryError::Field { line, field: "outcome", wanted: "ok, fail or info" }),
             };
-            builder.answer(&client, outcome, at, line)?;
+            builder.answer(&client, outcome, time, line)?;
         } else {
             let name = operation.get("function").ok_or(HistoryError::Missing { line, field: "function" })?;
             let (function, argument) = (operation_kind(name)?, datum("argument"));
             if function == OperationKind::Write && argument.is_none() {
                 return Err(HistoryError::Missing { line, field: "argument" });
             }
-            builder.call(&client, function, datum("key"), argument.unwrap_or(Datum::Nil), at, line)?;
+            builder.call(&client, function, datum("key"), argument.unwrap_or(Datum::Nil), time, line)?;
         }
     }
     Ok(builder.finish())

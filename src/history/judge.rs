@@ -23,47 +23,47 @@ pub enum OrderError {
 /// time. The inner error names the first operation that does not fit.
 pub fn check_order(
     history: &History,
-    model: SequentialSpec,
+    spec: SequentialSpec,
     initial: Option<&Datum>,
     order: &[u32],
 ) -> Result<Result<(), OrderError>, HistoryError> {
-    let indexed = IndexedHistory::new(history, model, initial)?;
+    let indexed = IndexedHistory::new(history, spec, initial)?;
     Ok(replay_order(history, &indexed, order))
 }
 
 fn replay_order(history: &History, indexed: &IndexedHistory, order: &[u32]) -> Result<(), OrderError> {
-    let mut states = StateTable::new(&indexed.initial);
+    let mut states = StateTable::new(&indexed.initial_state);
     let mut object_states = vec![0; indexed.object_count as usize];
     let mut seen = vec![false; indexed.operations.len()];
     // The operation with the latest call so far.
-    let mut latest: Option<u32> = None;
+    let mut latest_called: Option<u32> = None;
     for operation in order.iter().copied() {
         match seen.get_mut(operation as usize) {
             Some(seen @ false) => *seen = true,
             _ => return Err(OrderError::Twice { operation }),
         }
         let entry = &history.operations[operation as usize];
-        if let Some(after) = latest
+        if let Some(after) = latest_called
             && entry.answer.is_some_and(|answer| answer < history.operations[after as usize].call)
         {
             return Err(OrderError::TooLate { operation, after });
         }
-        if latest.is_none_or(|latest| latest < operation) {
-            latest = Some(operation);
+        if latest_called.is_none_or(|latest_called| latest_called < operation) {
+            latest_called = Some(operation);
         }
         let Some(invocation) = indexed.operation(operation) else { continue };
-        let object = &mut object_states[invocation.object as usize];
-        let Some(next) = states.step(invocation, entry.answer.is_some(), &indexed.values, *object) else {
-            let state = indexed.describe(states.get(*object), &history.clients);
+        let object_state = &mut object_states[invocation.object as usize];
+        let Some(next) = states.apply(invocation, entry.answer.is_some(), &indexed.values, *object_state) else {
+            let state = indexed.describe_state(states.get(*object_state), &history.clients);
             return Err(OrderError::Answer { operation, state });
         };
-        *object = next;
+        *object_state = next;
     }
-    let missing = |operation: &u32| {
+    let is_missing = |operation: &u32| {
         let answered = history.operations[*operation as usize].answer.is_some();
         answered && indexed.operation(*operation).is_some() && !seen[*operation as usize]
     };
-    match (0..indexed.operations.len() as u32).find(missing) {
+    match (0..indexed.operations.len() as u32).find(is_missing) {
         Some(operation) => Err(OrderError::Missing { operation }),
         None => Ok(()),
     }

@@ -1,7 +1,7 @@
 //! Jepsen's logs: `jepsen.log`, what it prints on a console, and `history.txt`. However a line begins, an operation is the same
 //! columns: `PROCESS  :type  :f  value`, and sometimes an error.
 
-use super::calls::{Callers, EntryType, HistoryEntry, history};
+use super::calls::{Callers, EntryType, HistoryEntry, build_history};
 use super::error::HistoryError;
 use super::operation::History;
 use super::parser::FormReader;
@@ -9,58 +9,58 @@ use crate::model::parse_timestamp;
 
 /// The columns of an operation in a line, if it has any.
 pub fn operation_columns(line: &str) -> Option<&str> {
-    let mut before = None::<&str>;
+    let mut previous_word = None::<&str>;
     let mut words = line.split_whitespace().peekable();
     while let Some(word) = words.next() {
         let is_type = EntryType::from_name(word).is_some() && word.starts_with(':');
         let function_follows = words.peek().is_some_and(|next| next.starts_with(':'));
-        if let Some(process) = before.filter(|_| word.starts_with(':')) {
-            let numbered = process.parse::<i64>().is_ok();
-            if (numbered && (is_type || function_follows)) || (is_type && function_follows) {
+        if let Some(process) = previous_word.filter(|_| word.starts_with(':')) {
+            let is_numeric = process.parse::<i64>().is_ok();
+            if (is_numeric && (is_type || function_follows)) || (is_type && function_follows) {
                 // `process` is a subslice of `line`, so the difference of the pointers is its offset.
                 return Some(&line[process.as_ptr() as usize - line.as_ptr() as usize..]);
             }
         }
-        before = Some(word);
+        previous_word = Some(word);
     }
     None
 }
 
 /// Timestamp in front of the columns. A time of day without a date is ignored, because the log may pass midnight.
 fn time_before(columns: &str, line: &str) -> Option<i128> {
-    let begin = &line[..line.len() - columns.len()];
-    begin.split(|letter: char| !letter.is_ascii_digit() && !"-: T.,+Z".contains(letter)).find_map(parse_timestamp)
+    let prefix = &line[..line.len() - columns.len()];
+    prefix.split(|letter: char| !letter.is_ascii_digit() && !"-: T.,+Z".contains(letter)).find_map(parse_timestamp)
 }
 
 /// Reads lines, each with its time if that stands beside it.
 pub fn read_log<'a>(lines: impl Iterator<Item = (Option<i128>, &'a str)>) -> Result<History, HistoryError> {
-    let (mut found, mut callers, mut skipped) = (Vec::new(), Callers::default(), 0);
+    let (mut operation_lines, mut callers, mut skipped) = (Vec::new(), Callers::default(), 0);
     for (line, (time, text)) in (1..).zip(lines) {
         let Some(fields) = operation_columns(text) else {
             skipped += u32::from(!text.trim().is_empty());
             continue;
         };
         let mut reader = FormReader::new(fields, line);
-        let mut next = |field| reader.next_form()?.ok_or(HistoryError::Missing { line, field });
-        let (process, kind) = (next("process")?, next("type")?);
+        let mut next_field = |field| reader.next_form()?.ok_or(HistoryError::Missing { line, field });
+        let (process, kind) = (next_field("process")?, next_field("type")?);
         callers.note_entry(&process, &kind);
-        found.push((process, kind, reader, time.or_else(|| time_before(fields, text))));
+        operation_lines.push((process, kind, reader, time.or_else(|| time_before(fields, text))));
     }
-    let mut calls = Vec::with_capacity(found.len());
-    for (process, kind, mut reader, time) in found {
+    let mut entries = Vec::with_capacity(operation_lines.len());
+    for (process, kind, mut reader, time) in operation_lines {
         let line = process.line;
         let Some(client) = callers.client(&process)? else {
             skipped += 1;
             continue;
         };
         let kind = EntryType::from_form(&kind)?;
-        let mut next = |field| reader.next_form()?.ok_or(HistoryError::Missing { line, field });
-        let (function, value) = (next("f")?, next("value")?);
-        let mut call = HistoryEntry::new(line, client, kind, Some(&function), Some(&value))?;
-        call.time = time;
-        calls.push(call);
+        let mut next_field = |field| reader.next_form()?.ok_or(HistoryError::Missing { line, field });
+        let (function, value) = (next_field("f")?, next_field("value")?);
+        let mut entry = HistoryEntry::new(line, client, kind, Some(&function), Some(&value))?;
+        entry.time = time;
+        entries.push(entry);
     }
-    history(calls, skipped)
+    build_history(entries, skipped)
 }
 
 #[cfg(test)]
@@ -69,22 +69,22 @@ mod tests {
 
     #[test]
     fn the_time_of_a_line_is_found() {
-        for (begin, dated) in [
+        for (prefix, has_date) in [
             ("2026-03-14 09:26:10,250{GMT}\tINFO\t[jepsen worker 0] jepsen.print: ", true),
             ("INFO [2026-03-14T09:26:10.250Z] jepsen worker 4 - jepsen.util ", true),
             ("2026-03-14 09:26:10.250 ", true),
             ("control-1  | 09:26:10 INFO jepsen.util - ", false),
             ("", false),
         ] {
-            let time = time_before("0 :ok", &format!("{begin}0 :ok"));
-            assert_eq!(time, dated.then_some(1_773_480_370_250_000_000), "{begin}");
+            let time = time_before("0 :ok", &format!("{prefix}0 :ok"));
+            assert_eq!(time, has_date.then_some(1_773_480_370_250_000_000), "{prefix}");
         }
     }
 
     #[test]
     fn an_operation_is_found_however_its_line_begins() {
-        let said = "0\t:invoke\t:cas\t[3 1]";
-        for begin in [
+        let columns = "0\t:invoke\t:cas\t[3 1]";
+        for prefix in [
             "",
             "INFO  jepsen.util - ",
             "INFO\t[jepsen worker 0] jepsen.util: ",
@@ -92,7 +92,7 @@ mod tests {
             "INFO [2026-03-14 09:26:10,000] jepsen worker 4 - jepsen.util ",
             "control-1  | 09:26:10 INFO jepsen.util - ",
         ] {
-            assert_eq!(operation_columns(&format!("{begin}{said}")), Some(said), "{begin}");
+            assert_eq!(operation_columns(&format!("{prefix}{columns}")), Some(columns), "{prefix}");
         }
         assert_eq!(operation_columns("jepsen.util: ann :ok :read 3"), Some("ann :ok :read 3"));
         for other in [

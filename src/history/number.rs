@@ -23,28 +23,28 @@ pub fn parse_number(word: &str) -> Option<Number> {
     };
     // Clojure's suffixes for big integers and big decimals.
     let digits = digits.strip_suffix(['N', 'M']).unwrap_or(digits);
-    let (digits, power) = digits.split_once(['e', 'E']).unwrap_or((digits, "0"));
+    let (digits, exponent) = digits.split_once(['e', 'E']).unwrap_or((digits, "0"));
     let (whole, fraction) = digits.split_once('.').unwrap_or((digits, ""));
-    let power = power.parse::<i32>().ok().filter(|power| power.abs() <= MAX_EXPONENT)?;
+    let exponent = exponent.parse::<i32>().ok().filter(|exponent| exponent.abs() <= MAX_EXPONENT)?;
     if whole.is_empty() || !(whole.bytes().chain(fraction.bytes())).all(|byte| byte.is_ascii_digit()) {
         return None;
     }
-    let mut all = format!("{whole}{fraction}");
-    let mut point = whole.len() as i32 + power;
-    while point < 1 {
-        all.insert(0, '0');
-        point += 1;
+    let mut all_digits = format!("{whole}{fraction}");
+    let mut point_index = whole.len() as i32 + exponent;
+    while point_index < 1 {
+        all_digits.insert(0, '0');
+        point_index += 1;
     }
-    while (all.len() as i32) < point {
-        all.push('0');
+    while (all_digits.len() as i32) < point_index {
+        all_digits.push('0');
     }
-    let (whole, fraction) = all.split_at(point as usize);
+    let (whole, fraction) = all_digits.split_at(point_index as usize);
     let (whole, fraction) = (whole.trim_start_matches('0'), fraction.trim_end_matches('0'));
     let whole = if whole.is_empty() { "0" } else { whole };
     Some(match fraction {
         "" => {
-            let all = format!("{sign}{whole}");
-            all.parse().map_or(Number::Decimal(all), Number::Whole)
+            let all_digits = format!("{sign}{whole}");
+            all_digits.parse().map_or(Number::Decimal(all_digits), Number::Whole)
         }
         fraction => Number::Decimal(format!("{sign}{whole}.{fraction}")),
     })
@@ -52,8 +52,8 @@ pub fn parse_number(word: &str) -> Option<Number> {
 
 /// Whether a text is what [`parse_number`] makes of a number that is no [`Number::Whole`].
 pub fn is_canonical_decimal(text: &str) -> bool {
-    let begins = text.trim_start_matches('-').starts_with(|letter: char| letter.is_ascii_digit());
-    begins && parse_number(text) == Some(Number::Decimal(text.to_owned()))
+    let starts_with_digit = text.trim_start_matches('-').starts_with(|letter: char| letter.is_ascii_digit());
+    starts_with_digit && parse_number(text) == Some(Number::Decimal(text.to_owned()))
 }
 
 #[cfg(test)]
@@ -63,7 +63,7 @@ mod tests {
     #[test]
     fn equal_numbers_are_equal_values() {
         let text = |text: &str| Some(Number::Decimal(text.to_owned()));
-        for (word, found) in [
+        for (word, expected) in [
             ("+7", Some(Number::Whole(7))),
             ("2.0", Some(Number::Whole(2))),
             ("-0.0", Some(Number::Whole(0))),
@@ -80,7 +80,7 @@ mod tests {
             ("1e999", None),
             ("N", None),
         ] {
-            assert_eq!(parse_number(word), found, "{word}");
+            assert_eq!(parse_number(word), expected, "{word}");
         }
         assert!(is_canonical_decimal("1.5") && is_canonical_decimal("18446744073709551615"));
         assert!(

@@ -78,9 +78,9 @@ pub struct History {
 #[derive(Default)]
 pub struct HistoryBuilder {
     history: History,
-    clients: Map<String, u32>,
+    client_indices: Map<String, u32>,
     /// Open operation of each client, and whether it has been given up with an unknown outcome.
-    open: Vec<Option<(u32, bool)>>,
+    pending_by_client: Vec<Option<(u32, bool)>>,
 }
 
 impl HistoryBuilder {
@@ -97,28 +97,28 @@ impl HistoryBuilder {
         at: Option<i64>,
         line: u32,
     ) -> Result<(), HistoryError> {
-        let index = match self.clients.get(client) {
+        let index = match self.client_indices.get(client) {
             Some(index) => *index,
             None => {
-                if self.open.len() >= MAX_CLIENTS {
+                if self.pending_by_client.len() >= MAX_CLIENTS {
                     return Err(HistoryError::ManyClients { line, limit: MAX_CLIENTS });
                 }
-                self.open.push(None);
+                self.pending_by_client.push(None);
                 self.history.clients.push(client.to_owned());
-                let index = self.open.len() as u32 - 1;
-                self.clients.insert(client.to_owned(), index);
+                let index = self.pending_by_client.len() as u32 - 1;
+                self.client_indices.insert(client.to_owned(), index);
                 index
             }
         };
         let operations = &mut self.history.operations;
-        if let Some((open, _)) = self.open[index as usize] {
+        if let Some((open, _)) = self.pending_by_client[index as usize] {
             let open = operations[open as usize].line;
             return Err(HistoryError::Overlap { line, client: client.to_owned(), open });
         }
         if operations.len() >= MAX_OPERATIONS {
             return Err(HistoryError::ManyOperations { line, limit: MAX_OPERATIONS });
         }
-        self.open[index as usize] = Some((operations.len() as u32, false));
+        self.pending_by_client[index as usize] = Some((operations.len() as u32, false));
         let call = self.history.events;
         self.history.events += 1;
         operations.push(Operation {
@@ -139,10 +139,10 @@ impl HistoryBuilder {
 
     /// The operation that this client has open.
     pub fn pending(&self, client: &str, line: u32) -> Result<&Operation, HistoryError> {
-        let open = self.clients.get(client).and_then(|index| self.open[*index as usize]);
+        let pending = self.client_indices.get(client).and_then(|index| self.pending_by_client[*index as usize]);
         let unmatched = || HistoryError::Unmatched { line, client: client.to_owned() };
-        let open = open.filter(|(_, given_up)| !given_up);
-        open.map(|(index, _)| &self.history.operations[index as usize]).ok_or_else(unmatched)
+        let pending = pending.filter(|(_, given_up)| !given_up);
+        pending.map(|(index, _)| &self.history.operations[index as usize]).ok_or_else(unmatched)
     }
 
     /// The client's open operation ends. One that ends as [`OperationOutcome::Open`] stays open, and its client calls no more.
@@ -154,9 +154,9 @@ impl HistoryBuilder {
         line: u32,
     ) -> Result<(), HistoryError> {
         let client_index = self.pending(client, line)?.client as usize;
-        let Some((index, _)) = self.open[client_index].take() else { return Ok(()) };
+        let Some((index, _)) = self.pending_by_client[client_index].take() else { return Ok(()) };
         if outcome == OperationOutcome::Open {
-            self.open[client_index] = Some((index, true));
+            self.pending_by_client[client_index] = Some((index, true));
             return Ok(());
         }
         let operation = &mut self.history.operations[index as usize];

@@ -32,18 +32,18 @@ impl PartialOrder {
     /// Whether the order has no cycle.
     pub fn is_acyclic(&self) -> bool {
         let mut in_degree = self.in_degree.clone();
-        let mut free: Vec<u32> = (0..in_degree.len() as u32).filter(|node| in_degree[*node as usize] == 0).collect();
-        let mut seen = 0;
-        while let Some(node) = free.pop() {
-            seen += 1;
+        let mut ready: Vec<u32> = (0..in_degree.len() as u32).filter(|node| in_degree[*node as usize] == 0).collect();
+        let mut visited_count = 0;
+        while let Some(node) = ready.pop() {
+            visited_count += 1;
             for after in &self.successors[node as usize] {
                 in_degree[*after as usize] -= 1;
                 if in_degree[*after as usize] == 0 {
-                    free.push(*after);
+                    ready.push(*after);
                 }
             }
         }
-        seen == in_degree.len()
+        visited_count == in_degree.len()
     }
 }
 
@@ -69,7 +69,7 @@ impl ReadySet {
         self.ready.len()
     }
 
-    pub fn at(&self, index: usize) -> u32 {
+    pub fn item_at(&self, index: usize) -> u32 {
         self.ready[index]
     }
 
@@ -163,11 +163,11 @@ mod tests {
     }
 
     #[test]
-    fn a_circle_is_seen() {
+    fn a_cycle_is_detected() {
         let mut order = PartialOrder::new(2);
         order.add_edge(0, 1);
-        let silent = order.add_barrier([1]);
-        order.add_edge(silent, 0);
+        let barrier = order.add_barrier([1]);
+        order.add_edge(barrier, 0);
         assert!(!order.is_acyclic());
     }
 }

@@ -79,11 +79,11 @@ impl Form {
 /// Sorts values canonically: numbers ascending, then all others by digest.
 fn sorted(items: Vec<Datum>) -> Vec<Datum> {
     let sort_key = |item: &Datum| match item {
-        Datum::Number(number) => i128::from(*number),
+        Datum::Number(index) => i128::from(*index),
         other => i128::from(digest_of(other)) + (1 << 64),
     };
-    let order = indices_by_key((0..).zip(&items).map(|(number, item)| (sort_key(item), number)).collect());
-    order.into_iter().map(|number| items[number as usize].clone()).collect()
+    let order = indices_by_key((0..).zip(&items).map(|(index, item)| (sort_key(item), index)).collect());
+    order.into_iter().map(|index| items[index as usize].clone()).collect()
 }
 
 /// Reader of forms, with its byte offset in the text.
@@ -160,10 +160,10 @@ impl<'a> FormReader<'a> {
         let kind = match self.rest() {
             [] => return self.syntax_error("the text ends in the middle of a form"),
             [quote @ (b'"' | b'\''), ..] => FormKind::Text(self.read_string(*quote)?),
-            [b'[', ..] => FormKind::List(self.forms_until(b']', depth)?),
-            [b'(', ..] => FormKind::List(self.forms_until(b')', depth)?),
+            [b'[', ..] => FormKind::List(self.read_forms_until(b']', depth)?),
+            [b'(', ..] => FormKind::List(self.read_forms_until(b')', depth)?),
             [b'{', ..] => {
-                let forms = self.forms_until(b'}', depth)?;
+                let forms = self.read_forms_until(b'}', depth)?;
                 if forms.len() % 2 == 1 {
                     return Err(HistoryError::Syntax { line, what: "a map has a name without a value" });
                 }
@@ -176,7 +176,7 @@ impl<'a> FormReader<'a> {
             }
             [b'#', b'{', ..] => {
                 self.offset += 1;
-                FormKind::Set(self.forms_until(b'}', depth)?)
+                FormKind::Set(self.read_forms_until(b'}', depth)?)
             }
             // A regular expression.
             [b'#', b'"', ..] => {
@@ -205,12 +205,12 @@ impl<'a> FormReader<'a> {
     }
 
     /// Forms up to the closing bracket.
-    fn forms_until(&mut self, end: u8, depth: u32) -> Result<Vec<Form>, HistoryError> {
+    fn read_forms_until(&mut self, closing_bracket: u8, depth: u32) -> Result<Vec<Form>, HistoryError> {
         self.offset += 1;
         let mut forms = Vec::new();
         loop {
             self.skip_blanks(depth)?;
-            if self.peek_byte() == Some(end) {
+            if self.peek_byte() == Some(closing_bracket) {
                 self.offset += 1;
                 return Ok(forms);
             }
@@ -223,21 +223,22 @@ impl<'a> FormReader<'a> {
         let rest = &self.text[self.offset..];
         let escaped =
             rest.strip_prefix('\\').and_then(|rest| rest.chars().next()).map_or(0, |escaped| 1 + escaped.len_utf8());
-        let ends = |byte: &u8| byte.is_ascii_whitespace() || b",\"[](){}".contains(byte);
-        let length = rest.as_bytes()[escaped..].iter().position(ends).map_or(rest.len(), |length| escaped + length);
+        let is_delimiter = |byte: &u8| byte.is_ascii_whitespace() || b",\"[](){}".contains(byte);
+        let length =
+            rest.as_bytes()[escaped..].iter().position(is_delimiter).map_or(rest.len(), |length| escaped + length);
         self.offset += length;
         &rest[..length]
     }
 
     /// `#<…>`, with whatever is between.
     fn read_object(&mut self) -> Result<String, HistoryError> {
-        let (start, mut open) = (self.offset, 0);
+        let (start, mut depth) = (self.offset, 0);
         while let Some(byte) = self.peek_byte() {
             self.offset += 1;
             match byte {
-                b'<' => open += 1,
-                b'>' if open == 1 => return Ok(self.text[start..self.offset].to_owned()),
-                b'>' => open -= 1,
+                b'<' => depth += 1,
+                b'>' if depth == 1 => return Ok(self.text[start..self.offset].to_owned()),
+                b'>' => depth -= 1,
                 b'\n' => self.line += 1,
                 _ => {}
             }
@@ -287,15 +288,15 @@ impl<'a> FormReader<'a> {
                     Some(letter @ ('"' | '\'' | '\\' | '/')) => letter,
                     Some(kind @ ('u' | 'x')) => {
                         let digits = if kind == 'u' { 4 } else { 2 };
-                        let mut unit =
+                        let mut read_code_unit =
                             || (0..digits).try_fold(0, |code, _| Some(code * 16 + rest.next()?.1.to_digit(16)?));
-                        let mut code: Option<u32> = unit();
+                        let mut code: Option<u32> = read_code_unit();
                         if let Some(high @ 0xD800..0xDC00) = code {
                             // The high half of a surrogate pair.
                             let pair = (rest.next(), rest.next());
-                            let mut unit =
+                            let mut read_code_unit =
                                 || (0..4).try_fold(0, |code, _| Some(code * 16 + rest.next()?.1.to_digit(16)?));
-                            code = match (pair, unit()) {
+                            code = match (pair, read_code_unit()) {
                                 ((Some((_, '\\')), Some((_, 'u'))), Some(low @ 0xDC00..0xE000)) => {
                                     Some(0x10000 + ((high - 0xD800) << 10) + (low - 0xDC00))
                                 }
@@ -321,7 +322,7 @@ impl<'a> FormReader<'a> {
 mod tests {
     use super::*;
 
-    fn one(text: &str) -> Result<Datum, HistoryError> {
+    fn parse_one(text: &str) -> Result<Datum, HistoryError> {
         Ok(FormReader::new(text, 1).next_form()?.expect("a form").to_datum())
     }
 
@@ -343,9 +344,9 @@ mod tests {
             (r#""a\n\u00e9\ud83d\ude00\x21""#, text("a\né😀!")),
             ("[\\] \\a]", Datum::List(vec![text("\\]"), text("\\a")])),
             ("#<Thing a<b> [>", text("#<Thing a<b> [>")),
-            ("{:b 1, \"a\" nil}", one("{\"a\": null, \"b\": 1}").expect("a map")),
+            ("{:b 1, \"a\" nil}", parse_one("{\"a\": null, \"b\": 1}").expect("a map")),
         ] {
-            assert_eq!(one(written), Ok(value), "{written}");
+            assert_eq!(parse_one(written), Ok(value), "{written}");
         }
         let map = FormReader::new("{\"a\":1,\n\"b\" : [true]}", 4).next_form().unwrap().unwrap();
         assert_eq!(map.get("b").map(|form| form.line), Some(5));
@@ -353,22 +354,22 @@ mod tests {
     }
 
     #[test]
-    fn what_is_wrong_is_said_with_its_line() {
-        let refused = |text: &str| match one(text) {
+    fn syntax_errors_name_their_line() {
+        let error_of = |text: &str| match parse_one(text) {
             Err(HistoryError::Syntax { line, what }) => (line, what),
             other => panic!("{text}: {other:?}"),
         };
-        assert_eq!(refused("[1\n2"), (2, "the text ends in the middle of a form"));
-        assert_eq!(refused("\n\n]"), (3, "a bracket is closed that was not opened"));
-        assert_eq!(refused("\"a\nb"), (2, "a string does not end"));
-        assert_eq!(refused("#<a\nb"), (2, "an object does not end"));
-        assert_eq!(refused("{1}"), (1, "a map has a name without a value"));
-        assert_eq!(refused("#"), (1, "a tag has no name"));
-        assert_eq!(refused(r#""\ud800x""#), (1, "a string has an escape that is no letter"));
+        assert_eq!(error_of("[1\n2"), (2, "the text ends in the middle of a form"));
+        assert_eq!(error_of("\n\n]"), (3, "a bracket is closed that was not opened"));
+        assert_eq!(error_of("\"a\nb"), (2, "a string does not end"));
+        assert_eq!(error_of("#<a\nb"), (2, "an object does not end"));
+        assert_eq!(error_of("{1}"), (1, "a map has a name without a value"));
+        assert_eq!(error_of("#"), (1, "a tag has no name"));
+        assert_eq!(error_of(r#""\ud800x""#), (1, "a string has an escape that is no letter"));
         // What a spreadsheet makes of “a” in a column.
-        assert_eq!(refused("\"\"\"a\"\"\""), (1, "a string begins where another ends; spreadsheets double quotes so"));
+        assert_eq!(error_of("\"\"\"a\"\"\""), (1, "a string begins where another ends; spreadsheets double quotes so"));
         for deep in ["[", "#a ", "#_", "^", "#_#a "] {
-            assert_eq!(refused(&deep.repeat(1_000_000)), (1, "forms are nested too deeply"), "{deep}");
+            assert_eq!(error_of(&deep.repeat(1_000_000)), (1, "forms are nested too deeply"), "{deep}");
         }
     }
 }

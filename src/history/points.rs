@@ -14,19 +14,21 @@ impl LinearizationPoints {
     /// distances. There are none if the order is not in real time.
     pub fn new(history: &History, order: &[u32]) -> Option<LinearizationPoints> {
         let mut points = vec![None; history.operations.len()];
-        let mut first = 0;
-        while let Some(call) = order.get(first).map(|operation| history.operations[*operation as usize].call) {
-            let same =
-                order[first..].iter().take_while(|other| history.operations[**other as usize].call <= call).count();
-            let late =
+        let mut group_start = 0;
+        while let Some(call) = order.get(group_start).map(|operation| history.operations[*operation as usize].call) {
+            let group_len = order[group_start..]
+                .iter()
+                .take_while(|other| history.operations[**other as usize].call <= call)
+                .count();
+            let is_too_late =
                 |operation: &u32| history.operations[*operation as usize].answer.is_some_and(|answer| answer < call);
-            if order[first..first + same].iter().any(late) {
+            if order[group_start..group_start + group_len].iter().any(is_too_late) {
                 return None;
             }
-            for (index, operation) in order[first..first + same].iter().enumerate() {
-                points[*operation as usize] = Some(call as f32 + (index + 1) as f32 / (same + 1) as f32);
+            for (index, operation) in order[group_start..group_start + group_len].iter().enumerate() {
+                points[*operation as usize] = Some(call as f32 + (index + 1) as f32 / (group_len + 1) as f32);
             }
-            first += same;
+            group_start += group_len;
         }
         Some(LinearizationPoints(points))
     }
@@ -34,10 +36,10 @@ impl LinearizationPoints {
     /// Initial points for a search by hand: every answered operation takes effect in the order of the answers.
     pub fn by_answer(history: &History) -> LinearizationPoints {
         let mut answered = vec![None; history.events as usize];
-        for (number, operation) in (0..).zip(&history.operations) {
+        for (index, operation) in (0..).zip(&history.operations) {
             // What failed did not happen.
             if let Some(answer) = operation.answer.filter(|_| operation.outcome != OperationOutcome::Fail) {
-                answered[answer as usize] = Some(number);
+                answered[answer as usize] = Some(index);
             }
         }
         let order: Vec<u32> = answered.into_iter().flatten().collect();
@@ -51,38 +53,38 @@ impl LinearizationPoints {
     /// Moves a point, at most to the ends of its operation's interval.
     pub fn slide(&mut self, history: &History, operation: u32, to: f32) {
         let Some(interval) = history.operations.get(operation as usize) else { return };
-        let last = interval.answer.unwrap_or(history.events);
-        self.0[operation as usize] = Some(to.max(interval.call as f32).min(last as f32));
+        let interval_end = interval.answer.unwrap_or(history.events);
+        self.0[operation as usize] = Some(to.max(interval.call as f32).min(interval_end as f32));
     }
 
     /// Moves a point past the next one, or past the one before. Returns false if its operation's interval does not
     /// allow that.
-    pub fn move_past_neighbour(&mut self, history: &History, operation: u32, later: bool) -> bool {
+    pub fn move_past_neighbour(&mut self, history: &History, operation: u32, moves_later: bool) -> bool {
         let mut order = self.order();
         let Some(index) = order.iter().position(|other| *other == operation) else { return false };
         let neighbour =
-            |by: usize| if later { order.get(index + by) } else { index.checked_sub(by).map(|at| &order[at]) };
+            |by: usize| if moves_later { order.get(index + by) } else { index.checked_sub(by).map(|at| &order[at]) };
         let at = |other: &u32| self.0[*other as usize];
         let Some(next) = neighbour(1) else { return false };
-        let (Some(passed), beyond) = (at(next), neighbour(2).and_then(at)) else { return false };
+        let (Some(neighbour_position), beyond) = (at(next), neighbour(2).and_then(at)) else { return false };
         let interval = &history.operations[operation as usize];
-        let end = if later { interval.answer.unwrap_or(history.events) } else { interval.call } as f32;
-        if (passed >= end) == later || passed == end {
+        let end = if moves_later { interval.answer.unwrap_or(history.events) } else { interval.call } as f32;
+        if (neighbour_position >= end) == moves_later || neighbour_position == end {
             return false;
         }
         let limit = match beyond {
-            Some(beyond) if (beyond < end) == later => beyond,
+            Some(beyond) if (beyond < end) == moves_later => beyond,
             _ => end,
         };
-        let between = (passed + limit) / 2.0;
-        if between == passed || between == limit {
+        let midpoint = (neighbour_position + limit) / 2.0;
+        if midpoint == neighbour_position || midpoint == limit {
             // They stand too close to have anything between them.
-            let next = if later { index + 1 } else { index - 1 };
+            let next = if moves_later { index + 1 } else { index - 1 };
             order.swap(index, next);
-            let apart = LinearizationPoints::new(history, &order);
-            return apart.map(|points| *self = points).is_some();
+            let respaced = LinearizationPoints::new(history, &order);
+            return respaced.map(|points| *self = points).is_some();
         }
-        self.0[operation as usize] = Some(between);
+        self.0[operation as usize] = Some(midpoint);
         true
     }
 
@@ -101,7 +103,7 @@ impl LinearizationPoints {
     /// The order in which they stand, for [`super::check_order`].
     pub fn order(&self) -> Vec<u32> {
         // Positions are never negative, so their bits compare as the floats do.
-        let keyed = (0..).zip(&self.0).filter_map(|(number, at)| Some((i128::from((*at)?.to_bits()), number)));
+        let keyed = (0..).zip(&self.0).filter_map(|(index, at)| Some((i128::from((*at)?.to_bits()), index)));
         indices_by_key(keyed.collect())
     }
 }
@@ -109,5 +111,5 @@ impl LinearizationPoints {
 /// Sorts pairs of key and index, and returns the indices. A heap is less code in the page than a sort.
 pub(super) fn indices_by_key(keyed: Vec<(i128, u32)>) -> Vec<u32> {
     let mut heap: BinaryHeap<Reverse<(i128, u32)>> = keyed.into_iter().map(Reverse).collect();
-    std::iter::from_fn(|| heap.pop()).map(|Reverse((_, number))| number).collect()
+    std::iter::from_fn(|| heap.pop()).map(|Reverse((_, index))| index).collect()
 }

@@ -98,23 +98,23 @@ pub fn parse_value(text: &str) -> Result<Datum, HistoryError> {
     let value = reader.next_form()?.map_or(Datum::Text(String::new()), |form| form.to_datum());
     match reader.next_form()? {
         None => Ok(value),
-        Some(more) => Err(trailing_text_error(&more)),
+        Some(trailing) => Err(trailing_text_error(&trailing)),
     }
 }
 
-fn trailing_text_error(more: &Form) -> HistoryError {
-    HistoryError::Syntax { line: more.line, what: "the text goes on after its end" }
+fn trailing_text_error(trailing: &Form) -> HistoryError {
+    HistoryError::Syntax { line: trailing.line, what: "the text goes on after its end" }
 }
 
 /// Maps in a list, one after the other, or as the `operations` of a map that says more of them.
-fn read_forms(text: &str, keyed: bool) -> Result<History, HistoryError> {
+fn read_forms(text: &str, requires_key: bool) -> Result<History, HistoryError> {
     let forms = FormReader::new(text, 1).read_all()?;
-    let top = forms.first().ok_or(HistoryError::Empty { skipped: 0 })?;
-    if let Some(whole) = top.get("operations").or_else(|| top.get("history")) {
-        return match (&whole.kind, forms.get(1)) {
-            (_, Some(more)) => Err(trailing_text_error(more)),
-            (FormKind::List(operations), None) => read_operations(Some(top), operations, keyed),
-            _ => Err(HistoryError::Field { line: whole.line, field: "operations", wanted: "a list" }),
+    let root = forms.first().ok_or(HistoryError::Empty { skipped: 0 })?;
+    if let Some(operations_field) = root.get("operations").or_else(|| root.get("history")) {
+        return match (&operations_field.kind, forms.get(1)) {
+            (_, Some(trailing)) => Err(trailing_text_error(trailing)),
+            (FormKind::List(operations), None) => read_operations(Some(root), operations, requires_key),
+            _ => Err(HistoryError::Field { line: operations_field.line, field: "operations", wanted: "a list" }),
         };
     }
     let mut operations = Vec::new();
@@ -126,9 +126,9 @@ fn read_forms(text: &str, keyed: bool) -> Result<History, HistoryError> {
     }
     if operations.first().is_some_and(|entry| log_message(entry).is_some()) {
         let line = |entry| log_message(entry).and_then(|text| text.lines().next()).unwrap_or_default();
-        return read_log(operations.iter().map(|entry| (time_of(entry), line(entry))));
+        return read_log(operations.iter().map(|entry| (log_time(entry), line(entry))));
     }
-    read_operations(None, &operations, keyed)
+    read_operations(None, &operations, requires_key)
 }
 
 /// A log may be kept as JSON, with what would be its line as the message.
@@ -137,17 +137,17 @@ fn log_message(entry: &Form) -> Option<&str> {
 }
 
 /// The time that a log has beside a message.
-fn time_of(entry: &Form) -> Option<i128> {
+fn log_time(entry: &Form) -> Option<i128> {
     ["time", "timestamp", "@timestamp", "ts", "date"].iter().find_map(|name| parse_time(&entry.get(name)?.kind))
 }
 
-fn read_operations(top: Option<&Form>, operations: &[Form], keyed: bool) -> Result<History, HistoryError> {
-    let mut history = match keyed || operations.iter().any(|operation| operation.get("type").is_some()) {
-        true => read_maps(operations, keyed)?,
+fn read_operations(root: Option<&Form>, operations: &[Form], requires_key: bool) -> Result<History, HistoryError> {
+    let mut history = match requires_key || operations.iter().any(|operation| operation.get("type").is_some()) {
+        true => read_maps(operations, requires_key)?,
         false => read_intervals(operations)?,
     };
-    let Some(top) = top else { return Ok(history) };
-    if let Some(form) = top.get("model") {
+    let Some(root) = root else { return Ok(history) };
+    if let Some(form) = root.get("model") {
         let unknown = || HistoryError::UnknownModel {
             line: form.line,
             name: form.text().unwrap_or_default().to_owned(),
@@ -156,6 +156,6 @@ fn read_operations(top: Option<&Form>, operations: &[Form], keyed: bool) -> Resu
         history.model =
             Some(SequentialSpec::ALL.into_iter().find(|model| form.is_word(model.name())).ok_or_else(unknown)?);
     }
-    history.initial = top.get("initial").map(Form::to_datum);
+    history.initial = root.get("initial").map(Form::to_datum);
     Ok(history)
 }

@@ -18,13 +18,13 @@ pub type ReadsFromChoices = Vec<Vec<u32>>;
 
 /// Possible origins of an operation's answer; `None` if there are too many.
 pub fn reads_from_choices(indexed: &IndexedHistory, operation: u32) -> Option<ReadsFromChoices> {
-    let none = Some(vec![Vec::new()]);
-    let Some(invocation) = indexed.operation(operation) else { return none };
+    let no_sources = Some(vec![Vec::new()]);
+    let Some(invocation) = indexed.operation(operation) else { return no_sources };
     let finder = SourceFinder { indexed, operation, invocation };
-    match &invocation.on_object {
+    match &invocation.action {
         ObjectOperation::Read(Some(value)) | ObjectOperation::Cas { from: value, succeeded: Some(true), .. } => {
-            let initial = indexed.initial.first() == Some(value);
-            finder.sources_of_values(&[*value], initial)
+            let is_initial_value = indexed.initial_state.first() == Some(value);
+            finder.sources_of_values(&[*value], is_initial_value)
         }
         ObjectOperation::TakeFirst(Some(value))
         | ObjectOperation::TakeLast(Some(value))
@@ -41,14 +41,14 @@ pub fn reads_from_choices(indexed: &IndexedHistory, operation: u32) -> Option<Re
         }
         ObjectOperation::Get(Some(value)) => finder.sources_of_text(*value),
         ObjectOperation::ReadCounter(Some(total)) => {
-            finder.sources_of_total(total.wrapping_sub(decode_counter(&indexed.initial)))
+            finder.sources_of_total(total.wrapping_sub(decode_counter(&indexed.initial_state)))
         }
         ObjectOperation::Acquire => {
-            let releases = finder.candidates(|on_object| *on_object == ObjectOperation::Release);
+            let releases = finder.candidates(|action| *action == ObjectOperation::Release);
             let choices = [Vec::new()].into_iter().chain(releases.into_iter().map(|release| vec![release]));
             Some(choices.collect())
         }
-        _ => none,
+        _ => no_sources,
     }
     .filter(|choices| choices.len() <= MAX_CHOICES)
 }
@@ -62,47 +62,47 @@ struct SourceFinder<'a> {
 impl SourceFinder<'_> {
     /// Updates of the same object, the likeliest first: those called latest before the answer, then what came after.
     fn candidates(&self, fits: impl Fn(&ObjectOperation) -> bool) -> Vec<u32> {
-        let all = self.indexed.operations.len() as u32;
+        let operation_count = self.indexed.operations.len() as u32;
         (0..self.operation)
             .rev()
-            .chain(self.operation + 1..all)
-            .filter(|number| self.is_source(*number, &fits))
+            .chain(self.operation + 1..operation_count)
+            .filter(|update| self.is_source(*update, &fits))
             .collect()
     }
 
     /// Possible sources among the updates that put this value, in the order of `candidates`.
     fn writers_of(&self, value: ValueId) -> Vec<u32> {
-        let all = self.indexed.writers[value as usize].as_slice();
-        let (early, late) = all.split_at(all.partition_point(|number| *number < self.operation));
-        early.iter().rev().chain(late).copied().filter(|number| self.is_source(*number, &|_| true)).collect()
+        let writers = self.indexed.writers[value as usize].as_slice();
+        let (early, late) = writers.split_at(writers.partition_point(|update| *update < self.operation));
+        early.iter().rev().chain(late).copied().filter(|update| self.is_source(*update, &|_| true)).collect()
     }
 
-    fn is_source(&self, number: u32, fits: &dyn Fn(&ObjectOperation) -> bool) -> bool {
+    fn is_source(&self, update: u32, fits: &dyn Fn(&ObjectOperation) -> bool) -> bool {
         let invocation = self
             .indexed
-            .operation(number)
-            .filter(|invocation| invocation.object == self.invocation.object && invocation.on_object.is_update());
-        number != self.operation && invocation.is_some_and(|invocation| fits(&invocation.on_object))
+            .operation(update)
+            .filter(|invocation| invocation.object == self.invocation.object && invocation.action.is_update());
+        update != self.operation && invocation.is_some_and(|invocation| fits(&invocation.action))
     }
 
-    /// All choices of one update for each of these values; also the empty choice if the `initial` value explains the
+    /// All choices of one update for each of these values; also the empty choice if the initial value explains the
     /// answer.
-    fn sources_of_values(&self, values: &[ValueId], initial: bool) -> Option<ReadsFromChoices> {
+    fn sources_of_values(&self, values: &[ValueId], is_initial_value: bool) -> Option<ReadsFromChoices> {
         let mut choices: ReadsFromChoices = vec![Vec::new()];
         for value in values {
-            let found = self.writers_of(*value);
-            let mut longer = Vec::new();
+            let writers = self.writers_of(*value);
+            let mut extended = Vec::new();
             for sources in &choices {
-                for update in found.iter().filter(|update| !sources.contains(update)) {
-                    longer.push(sources.iter().copied().chain([*update]).collect());
-                    if longer.len() > MAX_CHOICES {
+                for update in writers.iter().filter(|update| !sources.contains(update)) {
+                    extended.push(sources.iter().copied().chain([*update]).collect());
+                    if extended.len() > MAX_CHOICES {
                         return None;
                     }
                 }
             }
-            choices = longer;
+            choices = extended;
         }
-        if initial {
+        if is_initial_value {
             choices.push(Vec::new());
         }
         Some(choices)
@@ -110,19 +110,19 @@ impl SourceFinder<'_> {
 
     /// All choices of a put, or the initial value, and of appends after it that spell this text.
     fn sources_of_text(&self, value: ValueId) -> Option<ReadsFromChoices> {
-        let whole =
-            self.candidates(|on_object| *on_object == ObjectOperation::Put(value)).into_iter().map(|put| vec![put]);
-        let mut choices: ReadsFromChoices = whole.collect();
-        if self.indexed.initial == [value] || (value == EMPTY_TEXT && self.indexed.initial.is_empty()) {
+        let exact_puts =
+            self.candidates(|action| *action == ObjectOperation::Put(value)).into_iter().map(|put| vec![put]);
+        let mut choices: ReadsFromChoices = exact_puts.collect();
+        if self.indexed.initial_state == [value] || (value == EMPTY_TEXT && self.indexed.initial_state.is_empty()) {
             choices.push(Vec::new());
         }
         let Some(text) = self.text(value).filter(|text| !text.is_empty()) else { return Some(choices) };
         let mut tries = 0;
-        let first = self.indexed.initial.first().map_or(Some(""), |first| self.text(*first));
-        let appends = self.candidates(|on_object| matches!(on_object, ObjectOperation::Append(_)));
-        let mut grow = |rest: &str, first: Vec<u32>| -> Option<()> {
-            let mut open = vec![(rest.len(), first)];
-            while let Some((left, sources)) = open.pop() {
+        let first = self.indexed.initial_state.first().map_or(Some(""), |first| self.text(*first));
+        let appends = self.candidates(|action| matches!(action, ObjectOperation::Append(_)));
+        let mut match_appends = |rest: &str, first: Vec<u32>| -> Option<()> {
+            let mut stack = vec![(rest.len(), first)];
+            while let Some((remaining, sources)) = stack.pop() {
                 for append in &appends {
                     tries += 1;
                     if tries > MAX_TRIES || choices.len() > MAX_CHOICES {
@@ -130,24 +130,24 @@ impl SourceFinder<'_> {
                     }
                     let piece = self.written_text(*append).filter(|piece| !piece.is_empty());
                     let Some(piece) = piece else { continue };
-                    if sources.contains(append) || !rest[rest.len() - left..].starts_with(piece) {
+                    if sources.contains(append) || !rest[rest.len() - remaining..].starts_with(piece) {
                         continue;
                     }
-                    let longer: Vec<u32> = sources.iter().copied().chain([*append]).collect();
-                    match left - piece.len() {
-                        0 => choices.push(longer),
-                        left => open.push((left, longer)),
+                    let extended: Vec<u32> = sources.iter().copied().chain([*append]).collect();
+                    match remaining - piece.len() {
+                        0 => choices.push(extended),
+                        remaining => stack.push((remaining, extended)),
                     }
                 }
             }
             Some(())
         };
         if let Some(rest) = first.and_then(|first| text.strip_prefix(first)) {
-            grow(rest, Vec::new())?;
+            match_appends(rest, Vec::new())?;
         }
-        for put in self.candidates(|on_object| matches!(on_object, ObjectOperation::Put(_))) {
+        for put in self.candidates(|action| matches!(action, ObjectOperation::Put(_))) {
             if let Some(rest) = self.written_text(put).and_then(|piece| text.strip_prefix(piece)) {
-                grow(rest, vec![put])?;
+                match_appends(rest, vec![put])?;
             }
         }
         Some(choices)
@@ -155,29 +155,29 @@ impl SourceFinder<'_> {
 
     /// Additions that make up a total.
     fn sources_of_total(&self, total: i64) -> Option<ReadsFromChoices> {
-        let added = self.candidates(|on_object| matches!(on_object, ObjectOperation::AddToCounter(by) if *by != 0));
+        let additions = self.candidates(|action| matches!(action, ObjectOperation::AddToCounter(by) if *by != 0));
         let mut choices = Vec::new();
-        let mut open = vec![(0, total, Vec::new())];
+        let mut stack = vec![(0, total, Vec::new())];
         let mut tries = 0;
-        while let Some((index, left, sources)) = open.pop() {
+        while let Some((index, remaining, sources)) = stack.pop() {
             tries += 1;
             if tries > MAX_TRIES {
                 return None;
             }
-            let Some(update) = added.get(index) else {
-                if left == 0 {
+            let Some(update) = additions.get(index) else {
+                if remaining == 0 {
                     choices.push(sources);
                 }
                 continue;
             };
-            let Some(ClientOperation { on_object: ObjectOperation::AddToCounter(by), .. }) =
+            let Some(ClientOperation { action: ObjectOperation::AddToCounter(by), .. }) =
                 self.indexed.operation(*update)
             else {
                 continue;
             };
-            let longer = sources.iter().copied().chain([*update]).collect();
-            open.push((index + 1, left, sources));
-            open.push((index + 1, left.wrapping_sub(*by), longer));
+            let extended = sources.iter().copied().chain([*update]).collect();
+            stack.push((index + 1, remaining, sources));
+            stack.push((index + 1, remaining.wrapping_sub(*by), extended));
         }
         Some(choices)
     }
@@ -190,7 +190,7 @@ impl SourceFinder<'_> {
     }
 
     fn written_text(&self, update: u32) -> Option<&str> {
-        match self.indexed.operation(update)?.on_object {
+        match self.indexed.operation(update)?.action {
             ObjectOperation::Put(value) | ObjectOperation::Append(value) => self.text(value),
             _ => None,
         }

@@ -15,7 +15,7 @@ use crate::model::digest_of;
 pub struct SearchItem {
     pub operation: u32,
     /// Whether it must happen.
-    pub required: bool,
+    pub is_required: bool,
     /// Whether its answer must fit.
     pub checks_answer: bool,
 }
@@ -25,25 +25,29 @@ const STEPS_BETWEEN_POLLS: u64 = 8192;
 
 /// Budget of a check, and the steps that it has taken.
 pub struct SearchBudget<'a> {
-    pub steps: u64,
+    pub steps_taken: u64,
     pub max_steps: u64,
-    pub max_memory: usize,
+    pub max_configurations: usize,
     /// Asked now and then whether to go on.
     should_continue: &'a mut dyn FnMut() -> bool,
-    stopped: bool,
+    is_cancelled: bool,
     /// Limit of the present part of the check, in steps from its beginning.
     step_limit: u64,
     pub is_exhausted: bool,
 }
 
 impl<'a> SearchBudget<'a> {
-    pub fn new(max_steps: u64, max_memory: usize, should_continue: &'a mut dyn FnMut() -> bool) -> SearchBudget<'a> {
+    pub fn new(
+        max_steps: u64,
+        max_configurations: usize,
+        should_continue: &'a mut dyn FnMut() -> bool,
+    ) -> SearchBudget<'a> {
         SearchBudget {
-            steps: 0,
+            steps_taken: 0,
             max_steps,
-            max_memory,
+            max_configurations,
             should_continue,
-            stopped: false,
+            is_cancelled: false,
             step_limit: max_steps,
             is_exhausted: false,
         }
@@ -56,24 +60,24 @@ impl<'a> SearchBudget<'a> {
 
     /// Counts work that costs `steps` steps. Returns whether there may be more.
     pub fn charge(&mut self, steps: u64) -> bool {
-        let before = self.steps / STEPS_BETWEEN_POLLS;
-        self.steps += steps;
-        self.stopped |= self.steps / STEPS_BETWEEN_POLLS > before && !(self.should_continue)();
-        self.is_exhausted |= self.stopped || self.steps >= self.step_limit;
+        let polls_before = self.steps_taken / STEPS_BETWEEN_POLLS;
+        self.steps_taken += steps;
+        self.is_cancelled |= self.steps_taken / STEPS_BETWEEN_POLLS > polls_before && !(self.should_continue)();
+        self.is_exhausted |= self.is_cancelled || self.steps_taken >= self.step_limit;
         !self.is_exhausted
     }
 
     /// Limits the next part of the check to the remaining steps divided by `divisor`. Returns the previous limit.
     pub fn limit_to_fraction(&mut self, divisor: u64) -> u64 {
-        self.set_limit(self.steps + self.step_limit.saturating_sub(self.steps) / divisor)
+        self.set_limit(self.steps_taken + self.step_limit.saturating_sub(self.steps_taken) / divisor)
     }
 
     /// Limits the next part of the check to this number of steps, counted from the beginning of all. Returns the limit
     /// before.
     pub fn set_limit(&mut self, until: u64) -> u64 {
-        let before = std::mem::replace(&mut self.step_limit, until.min(self.max_steps));
-        self.is_exhausted = self.stopped || self.steps >= self.step_limit;
-        before
+        let previous_limit = std::mem::replace(&mut self.step_limit, until.min(self.max_steps));
+        self.is_exhausted = self.is_cancelled || self.steps_taken >= self.step_limit;
+        previous_limit
     }
 }
 
@@ -95,7 +99,7 @@ pub enum OrderSearchResult {
 pub struct AnswerProbe {
     pub operation: u32,
     /// Whether its answer fitted anywhere.
-    pub fitted: bool,
+    pub has_fitted: bool,
     /// The states in which it did not, up to a few.
     pub rejecting_states: Vec<u32>,
 }
@@ -128,8 +132,8 @@ fn state_hash(object: u32, state: u32) -> [u64; 2] {
     hash(1 << 63 | u64::from(object) << 32 | u64::from(state))
 }
 
-fn hash(what: u64) -> [u64; 2] {
-    [digest_of(&(1u8, what)), digest_of(&(2u8, what))]
+fn hash(value: u64) -> [u64; 2] {
+    [digest_of(&(1u8, value)), digest_of(&(2u8, value))]
 }
 
 /// Key of the configuration after an item has happened.
@@ -145,22 +149,25 @@ const EQUIVALENCE_WINDOW: u32 = 64;
 
 impl EquivalentCalls {
     fn new(indexed: &IndexedHistory, items: &[SearchItem], ready: &ReadySet) -> EquivalentCalls {
-        let open = |number: u32| !items[number as usize].required && !ready.has_successor(number);
-        let operation_of = |number: u32| indexed.operation(items[number as usize].operation);
-        let same = |one: u32, other: u32| match (operation_of(one), operation_of(other)) {
+        let is_optional_leaf =
+            |item_index: u32| !items[item_index as usize].is_required && !ready.has_successor(item_index);
+        let operation_of = |item_index: u32| indexed.operation(items[item_index as usize].operation);
+        let are_equivalent = |one: u32, other: u32| match (operation_of(one), operation_of(other)) {
             // The client matters only for a lock.
             (Some(one), Some(other)) => {
                 one.object == other.object
-                    && one.on_object == other.on_object
-                    && (one.client == other.client || !one.on_object.depends_on_client())
+                    && one.action == other.action
+                    && (one.client == other.client || !one.action.depends_on_client())
             }
             _ => false,
         };
-        let before = |number: u32| {
-            let mut near = (number.saturating_sub(EQUIVALENCE_WINDOW)..number).rev();
-            open(number).then(|| near.find(|other| open(*other) && same(*other, number))).flatten()
+        let earlier_equivalent = |item_index: u32| {
+            let mut window = (item_index.saturating_sub(EQUIVALENCE_WINDOW)..item_index).rev();
+            is_optional_leaf(item_index)
+                .then(|| window.find(|other| is_optional_leaf(*other) && are_equivalent(*other, item_index)))
+                .flatten()
         };
-        EquivalentCalls((0..items.len() as u32).map(before).collect())
+        EquivalentCalls((0..items.len() as u32).map(earlier_equivalent).collect())
     }
 
     /// Whether an equivalent operation that was called earlier could happen as well.
@@ -186,49 +193,49 @@ pub fn search_order(
 ) -> OrderSearchResult {
     let mut ready = ReadySet::new(order);
     let mut object_states = vec![0; indexed.object_count as usize];
-    let mut visited = ConfigurationSet::new(budget.max_memory);
+    let mut visited = ConfigurationSet::new(budget.max_configurations);
     let mut key = ConfigurationKey::default();
-    let mut required_left = items.iter().filter(|item| item.required).count();
+    let mut required_left = items.iter().filter(|item| item.is_required).count();
     let mut path: Vec<PathEntry> = Vec::new();
     let equivalent = EquivalentCalls::new(indexed, items, &ready);
-    let mut from = 0;
+    let mut first_index = 0;
     loop {
         if required_left == 0 {
             return OrderSearchResult::Order(path.iter().map(|taken| items[taken.item as usize].operation).collect());
         }
         let mut chosen = None;
-        if from == 0 {
+        if first_index == 0 {
             // A ready operation that fits and changes nothing is taken at once, without alternatives.
             for index in 0..ready.len() {
-                let item = items[ready.at(index) as usize];
+                let item = items[ready.item_at(index) as usize];
                 let Some(invocation) = indexed.operation(item.operation) else { continue };
-                if !item.checks_answer || invocation.on_object.is_update() {
+                if !item.checks_answer || invocation.action.is_update() {
                     continue;
                 }
                 let state = object_states[invocation.object as usize];
                 if !budget.charge_step() {
                     return OrderSearchResult::Undecided;
                 }
-                if states.step(invocation, true, &indexed.values, state).is_some() {
+                if states.apply(invocation, true, &indexed.values, state).is_some() {
                     chosen = Some((index, usize::MAX, state));
                     break;
                 }
             }
         }
-        let mut index = from;
+        let mut index = first_index;
         while chosen.is_none() && index < ready.len() {
             if !budget.charge_step() || states.is_full() {
                 return OrderSearchResult::Undecided;
             }
-            let number = ready.at(index);
-            let item = items[number as usize];
+            let item_index = ready.item_at(index);
+            let item = items[item_index as usize];
             if let Some(invocation) =
-                indexed.operation(item.operation).filter(|_| !equivalent.has_earlier_ready(number, &ready))
+                indexed.operation(item.operation).filter(|_| !equivalent.has_earlier_ready(item_index, &ready))
             {
                 let state = object_states[invocation.object as usize];
-                let next = states.step(invocation, item.checks_answer, &indexed.values, state);
+                let next = states.apply(invocation, item.checks_answer, &indexed.values, state);
                 if let Some(probe) = probe.as_deref_mut().filter(|probe| probe.operation == item.operation) {
-                    probe.fitted |= next.is_some();
+                    probe.has_fitted |= next.is_some();
                     if next.is_none()
                         && probe.rejecting_states.len() < MAX_PROBED_STATES
                         && !probe.rejecting_states.contains(&state)
@@ -237,9 +244,9 @@ pub fn search_order(
                     }
                 }
                 // What may be left out and changes nothing here is left for later.
-                let idle = next == Some(state) && !item.required && !ready.has_successor(number);
-                if let Some(next) = next.filter(|_| !idle)
-                    && visited.insert(key_after(key, number, invocation.object, state, next).0)
+                let is_no_op = next == Some(state) && !item.is_required && !ready.has_successor(item_index);
+                if let Some(next) = next.filter(|_| !is_no_op)
+                    && visited.insert(key_after(key, item_index, invocation.object, state, next).0)
                 {
                     chosen = Some((index, index + 1, next));
                 }
@@ -248,31 +255,31 @@ pub fn search_order(
         }
         match chosen {
             Some((index, resume_index, next)) => {
-                let item = ready.at(index);
-                let SearchItem { operation, required, .. } = items[item as usize];
+                let item = ready.item_at(index);
+                let SearchItem { operation, is_required, .. } = items[item as usize];
                 let Some(invocation) = indexed.operation(operation) else { continue };
-                let object = &mut object_states[invocation.object as usize];
-                let state_before = std::mem::replace(object, next);
+                let object_state = &mut object_states[invocation.object as usize];
+                let state_before = std::mem::replace(object_state, next);
                 key = key_after(key, item, invocation.object, state_before, next);
-                required_left -= usize::from(required);
+                required_left -= usize::from(is_required);
                 ready.take(index);
                 path.push(PathEntry { item, resume_index, state_before });
-                from = 0;
+                first_index = 0;
             }
             None => {
                 let Some(PathEntry { item, resume_index, state_before }) = path.pop() else {
                     return OrderSearchResult::NoOrder { barriers_passed: ready.max_barriers_passed() };
                 };
-                let SearchItem { operation, required, .. } = items[item as usize];
+                let SearchItem { operation, is_required, .. } = items[item as usize];
                 let Some(invocation) = indexed.operation(operation) else { continue };
                 let after = std::mem::replace(&mut object_states[invocation.object as usize], state_before);
                 key = key
                     .without(item_hash(item))
                     .without(state_hash(invocation.object, after))
                     .with(state_hash(invocation.object, state_before));
-                required_left += usize::from(required);
+                required_left += usize::from(is_required);
                 ready.put_back(item);
-                from = resume_index;
+                first_index = resume_index;
             }
         }
     }
@@ -285,7 +292,7 @@ mod tests {
     /// Keys of configurations differ if the same states are held by other objects. A random history rarely tells these
     /// apart.
     #[test]
-    fn a_key_tells_who_is_in_which_state() {
+    fn a_key_depends_on_which_object_has_which_state() {
         let one = key_after(key_after(ConfigurationKey::default(), 0, 0, 0, 1), 1, 1, 0, 2);
         let other = key_after(key_after(ConfigurationKey::default(), 0, 0, 0, 2), 1, 1, 0, 1);
         assert_ne!(one.0, other.0);

@@ -39,13 +39,17 @@ impl SessionGuarantees {
         (SessionGuarantees::WRITES_FOLLOW_READS, "writes-follow-reads", "writes follow reads"),
     ];
 
-    pub fn has(self, all: SessionGuarantees) -> bool {
-        self.0 & all.0 == all.0
+    pub fn has(self, subset: SessionGuarantees) -> bool {
+        self.0 & subset.0 == subset.0
     }
 
     /// The names of those in the set.
     pub fn names(self) -> Vec<&'static str> {
-        SessionGuarantees::EACH.into_iter().filter(|(one, ..)| self.has(*one)).map(|(_, name, _)| name).collect()
+        SessionGuarantees::EACH
+            .into_iter()
+            .filter(|(guarantee, ..)| self.has(*guarantee))
+            .map(|(_, name, _)| name)
+            .collect()
     }
 
     /// All sets but the empty one, small ones first.
@@ -64,28 +68,32 @@ impl BitOr for SessionGuarantees {
 
 /// Search item of an operation for models without real time. Only the first `known_answers` answers are checked; of the
 /// others it is only known whether they changed anything.
-pub fn search_item(indexed: &IndexedHistory, operation: u32, mine: bool, known_answers: u32) -> Option<SearchItem> {
-    let on_object = &indexed.operation(operation)?.on_object;
+pub fn search_item(indexed: &IndexedHistory, operation: u32, is_own: bool, known_answers: u32) -> Option<SearchItem> {
+    let action = &indexed.operation(operation)?.action;
     let rank = indexed.answer_rank[operation as usize];
-    let checks_answer = mine && rank.is_some_and(|rank| rank < known_answers) && on_object.observes();
-    (checks_answer || on_object.is_update()).then_some(SearchItem {
+    let checks_answer = is_own && rank.is_some_and(|rank| rank < known_answers) && action.observes();
+    (checks_answer || action.is_update()).then_some(SearchItem {
         operation,
-        required: rank.is_some(),
+        is_required: rank.is_some(),
         checks_answer,
     })
 }
 
 /// All operations, each client's in its own order: sequential consistency.
-pub fn program_order(indexed: &IndexedHistory, clients: usize, known_answers: u32) -> (Vec<SearchItem>, PartialOrder) {
+pub fn program_order(
+    indexed: &IndexedHistory,
+    client_count: usize,
+    known_answers: u32,
+) -> (Vec<SearchItem>, PartialOrder) {
     let all = 0..indexed.operations.len() as u32;
     let items: Vec<SearchItem> =
         all.filter_map(|operation| search_item(indexed, operation, true, known_answers)).collect();
     let mut order = PartialOrder::new(items.len());
-    let mut last: Vec<Option<u32>> = vec![None; clients];
-    for (number, item) in items.iter().enumerate() {
+    let mut last_of_client: Vec<Option<u32>> = vec![None; client_count];
+    for (item_index, item) in items.iter().enumerate() {
         let Some(invocation) = indexed.operation(item.operation) else { continue };
-        if let Some(before) = last[invocation.client as usize].replace(number as u32) {
-            order.add_edge(before, number as u32);
+        if let Some(before) = last_of_client[invocation.client as usize].replace(item_index as u32) {
+            order.add_edge(before, item_index as u32);
         }
     }
     (items, order)
@@ -96,56 +104,58 @@ pub fn program_order(indexed: &IndexedHistory, clients: usize, known_answers: u3
 pub fn client_view(
     indexed: &IndexedHistory,
     client: u32,
-    clients: usize,
+    client_count: usize,
     guarantees: SessionGuarantees,
     known_answers: u32,
     sources: &[Vec<u32>],
 ) -> (Vec<SearchItem>, PartialOrder) {
     let mut items = Vec::new();
     // The item of each operation.
-    let mut numbers = vec![None; indexed.operations.len()];
+    let mut item_of_operation = vec![None; indexed.operations.len()];
     for operation in 0..indexed.operations.len() as u32 {
         let Some(invocation) = indexed.operation(operation) else { continue };
         if let Some(item) = search_item(indexed, operation, invocation.client == client, known_answers) {
-            numbers[operation as usize] = Some(items.len() as u32);
+            item_of_operation[operation as usize] = Some(items.len() as u32);
             items.push(item);
         }
     }
     let mut order = PartialOrder::new(items.len());
     // Barriers: after all earlier updates, answers, and sources of answers, of each client.
-    let mut updates: Vec<Option<u32>> = vec![None; clients];
-    let mut answers: Option<u32> = None;
-    let mut read_sources: Vec<Option<u32>> = vec![None; clients];
+    let mut update_barriers: Vec<Option<u32>> = vec![None; client_count];
+    let mut answer_barrier: Option<u32> = None;
+    let mut source_barriers: Vec<Option<u32>> = vec![None; client_count];
     for operation in 0..indexed.operations.len() as u32 {
         let Some(invocation) = indexed.operation(operation) else { continue };
-        let (mine, caller) = (invocation.client == client, invocation.client as usize);
-        let number = numbers[operation as usize];
-        let from = &sources[operation as usize];
-        if !from.is_empty() {
-            let from = from.iter().filter_map(|source| numbers[*source as usize]);
-            read_sources[caller] = Some(order.add_barrier(read_sources[caller].into_iter().chain(from)));
+        let (is_own, caller) = (invocation.client == client, invocation.client as usize);
+        let item_index = item_of_operation[operation as usize];
+        let answer_sources = &sources[operation as usize];
+        if !answer_sources.is_empty() {
+            let answer_sources = answer_sources.iter().filter_map(|source| item_of_operation[*source as usize]);
+            source_barriers[caller] =
+                Some(order.add_barrier(source_barriers[caller].into_iter().chain(answer_sources)));
         }
-        if let Some(number) = number {
-            let item = items[number as usize];
-            let (observes, changes) = (item.checks_answer, invocation.on_object.is_update());
-            let mut order_after = |node: Option<u32>, when: bool| {
-                if let Some(node) = node.filter(|_| when) {
-                    order.add_edge(node, number);
+        if let Some(item_index) = item_index {
+            let item = items[item_index as usize];
+            let (observes, is_update) = (item.checks_answer, invocation.action.is_update());
+            let mut order_after = |node: Option<u32>, applies: bool| {
+                if let Some(node) = node.filter(|_| applies) {
+                    order.add_edge(node, item_index);
                 }
             };
-            order_after(updates[caller], changes && guarantees.has(SessionGuarantees::MONOTONIC_WRITES));
-            order_after(updates[caller], observes && guarantees.has(SessionGuarantees::READ_YOUR_WRITES));
-            order_after(answers, mine && observes && guarantees.has(SessionGuarantees::MONOTONIC_READS));
-            order_after(answers, mine && changes);
-            order_after(read_sources[caller], changes);
+            order_after(update_barriers[caller], is_update && guarantees.has(SessionGuarantees::MONOTONIC_WRITES));
+            order_after(update_barriers[caller], observes && guarantees.has(SessionGuarantees::READ_YOUR_WRITES));
+            order_after(answer_barrier, is_own && observes && guarantees.has(SessionGuarantees::MONOTONIC_READS));
+            order_after(answer_barrier, is_own && is_update);
+            order_after(source_barriers[caller], is_update);
             if observes {
-                for source in from.iter().filter_map(|source| numbers[*source as usize]) {
-                    order.add_edge(source, number);
+                for source in answer_sources.iter().filter_map(|source| item_of_operation[*source as usize]) {
+                    order.add_edge(source, item_index);
                 }
-                answers = Some(order.add_barrier(answers.into_iter().chain([number])));
+                answer_barrier = Some(order.add_barrier(answer_barrier.into_iter().chain([item_index])));
             }
-            if changes {
-                updates[caller] = Some(order.add_barrier(updates[caller].into_iter().chain([number])));
+            if is_update {
+                update_barriers[caller] =
+                    Some(order.add_barrier(update_barriers[caller].into_iter().chain([item_index])));
             }
         }
     }

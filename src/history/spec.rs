@@ -231,10 +231,10 @@ impl ObjectOperation {
             | ObjectOperation::Insert(_)
             | ObjectOperation::AddToCounter(_) => false,
             ObjectOperation::Acquire | ObjectOperation::Release => true,
-            ObjectOperation::Cas { succeeded: known, .. }
-            | ObjectOperation::Add(_, known)
-            | ObjectOperation::Remove(_, known)
-            | ObjectOperation::Contains(_, known) => known.is_some(),
+            ObjectOperation::Cas { succeeded: answer, .. }
+            | ObjectOperation::Add(_, answer)
+            | ObjectOperation::Remove(_, answer)
+            | ObjectOperation::Contains(_, answer) => answer.is_some(),
             ObjectOperation::Read(value)
             | ObjectOperation::Get(value)
             | ObjectOperation::TakeFirst(value)
@@ -258,7 +258,14 @@ impl ObjectOperation {
 
     /// Applies the operation: writes the state after it, and returns whether the answer fits. With `checks_answer` off the
     /// answer is ignored.
-    pub fn step(&self, client: u32, checks_answer: bool, values: &[Datum], state: &[u32], next: &mut Vec<u32>) -> bool {
+    pub fn apply(
+        &self,
+        client: u32,
+        checks_answer: bool,
+        values: &[Datum],
+        state: &[u32],
+        next: &mut Vec<u32>,
+    ) -> bool {
         fn fits<T: PartialEq>(checks_answer: bool, answer: &Option<T>, is: T) -> bool {
             !checks_answer || answer.as_ref().is_none_or(|answer| *answer == is)
         }
@@ -299,23 +306,23 @@ impl ObjectOperation {
                 let taken = next.pop();
                 fits(checks_answer, value, taken.unwrap_or(NIL))
             }
-            ObjectOperation::Add(value, new) => {
+            ObjectOperation::Add(value, was_new) => {
                 let index = state.binary_search(value);
                 if let Err(index) = index {
                     next.insert(index, *value);
                 }
-                fits(checks_answer, new, index.is_err())
+                fits(checks_answer, was_new, index.is_err())
             }
-            ObjectOperation::Remove(value, was) => {
+            ObjectOperation::Remove(value, was_present) => {
                 let index = state.binary_search(value);
                 if let Ok(index) = index {
                     next.remove(index);
                 }
-                fits(checks_answer, was, index.is_ok())
+                fits(checks_answer, was_present, index.is_ok())
             }
             ObjectOperation::Contains(value, is) => fits(checks_answer, is, state.binary_search(value).is_ok()),
-            ObjectOperation::ReadSet(all) | ObjectOperation::ReadLog(all) => {
-                !checks_answer || all.as_ref().is_none_or(|all| *all == state)
+            ObjectOperation::ReadSet(elements) | ObjectOperation::ReadLog(elements) => {
+                !checks_answer || elements.as_ref().is_none_or(|elements| *elements == state)
             }
             ObjectOperation::AddToCounter(by) => {
                 encode_counter(decode_counter(state).wrapping_add(*by), next);
@@ -323,18 +330,18 @@ impl ObjectOperation {
             }
             ObjectOperation::ReadCounter(number) => fits(checks_answer, number, decode_counter(state)),
             ObjectOperation::Acquire => {
-                let free = state[0] == 0;
-                if free {
+                let is_free = state[0] == 0;
+                if is_free {
                     next[0] = client + 1;
                 }
-                !checks_answer || free
+                !checks_answer || is_free
             }
             ObjectOperation::Release => {
-                let holds = state[0] == client + 1;
-                if holds {
+                let is_holder = state[0] == client + 1;
+                if is_holder {
                     next[0] = 0;
                 }
-                !checks_answer || holds
+                !checks_answer || is_holder
             }
             ObjectOperation::AppendToLog(value, index) => {
                 next.push(*value);

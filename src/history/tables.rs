@@ -8,12 +8,12 @@
 pub struct ConfigurationSet {
     buckets: Vec<[u64; 2]>,
     len: usize,
-    limit: usize,
+    max_len: usize,
 }
 
 impl ConfigurationSet {
-    pub fn new(limit: usize) -> ConfigurationSet {
-        ConfigurationSet { buckets: vec![[0; 2]; 64], len: 0, limit }
+    pub fn new(max_len: usize) -> ConfigurationSet {
+        ConfigurationSet { buckets: vec![[0; 2]; 64], len: 0, max_len }
     }
 
     /// Inserts a key, and returns whether it was new. A full set stores no further keys.
@@ -23,13 +23,13 @@ impl ConfigurationSet {
         if self.buckets[index] == key {
             return false;
         }
-        if self.len < self.limit {
+        if self.len < self.max_len {
             self.buckets[index] = key;
             self.len += 1;
             if self.len * 2 > self.buckets.len() {
-                let all = std::mem::take(&mut self.buckets);
-                self.buckets = vec![[0; 2]; all.len() * 2];
-                for key in all.into_iter().filter(|key| *key != [0; 2]) {
+                let old_buckets = std::mem::take(&mut self.buckets);
+                self.buckets = vec![[0; 2]; old_buckets.len() * 2];
+                for key in old_buckets.into_iter().filter(|key| *key != [0; 2]) {
                     let index = self.find_bucket(key);
                     self.buckets[index] = key;
                 }
@@ -56,30 +56,30 @@ pub struct Interner {
 }
 
 impl Interner {
-    /// Number of the value with this digest for which `equals` is true. If there is none, `next` is registered and
+    /// Number of the value with this digest for which `equals` is true. If there is none, `next_id` is registered and
     /// returned.
-    pub fn intern(&mut self, digest: u64, next: u32, equals: impl Fn(u32) -> bool) -> u32 {
+    pub fn intern(&mut self, digest: u64, next_id: u32, equals: impl Fn(u32) -> bool) -> u32 {
         if self.len * 2 >= self.buckets.len() {
-            let all = std::mem::take(&mut self.buckets);
-            self.buckets = vec![None; (all.len() * 2).max(64)];
-            for (digest, number) in all.into_iter().flatten() {
+            let old_buckets = std::mem::take(&mut self.buckets);
+            self.buckets = vec![None; (old_buckets.len() * 2).max(64)];
+            for (digest, id) in old_buckets.into_iter().flatten() {
                 let mut index = digest as usize & (self.buckets.len() - 1);
                 while self.buckets[index].is_some() {
                     index = (index + 1) & (self.buckets.len() - 1);
                 }
-                self.buckets[index] = Some((digest, number));
+                self.buckets[index] = Some((digest, id));
             }
         }
         let mask = self.buckets.len() - 1;
         let mut index = digest as usize & mask;
-        while let Some((known, number)) = self.buckets[index] {
-            if known == digest && equals(number) {
-                return number;
+        while let Some((known_digest, id)) = self.buckets[index] {
+            if known_digest == digest && equals(id) {
+                return id;
             }
             index = (index + 1) & mask;
         }
-        self.buckets[index] = Some((digest, next));
+        self.buckets[index] = Some((digest, next_id));
         self.len += 1;
-        next
+        next_id
     }
 }

@@ -32,28 +32,28 @@ fn to_billionths(whole: &str, fraction: &str) -> Option<i128> {
 mod tests {
     use super::*;
 
-    fn at(word: &str) -> Option<i128> {
+    fn time_of(word: &str) -> Option<i128> {
         parse_time(&FormKind::Text(word.to_owned()))
     }
 
     #[test]
     fn times_are_compared_exactly() {
-        assert_eq!(at("0.625"), Some(625_000_000));
-        assert_eq!(at("-1.5"), Some(-1_500_000_000));
-        assert!(at("1773480370000000100") < at("1773480370000000100.5"));
-        assert_eq!(at("1773480370.12345678912"), Some(1_773_480_370_123_456_789));
-        assert_eq!((at("soon"), parse_time(&FormKind::Nil)), (None, None));
+        assert_eq!(time_of("0.625"), Some(625_000_000));
+        assert_eq!(time_of("-1.5"), Some(-1_500_000_000));
+        assert!(time_of("1773480370000000100") < time_of("1773480370000000100.5"));
+        assert_eq!(time_of("1773480370.12345678912"), Some(1_773_480_370_123_456_789));
+        assert_eq!((time_of("soon"), parse_time(&FormKind::Nil)), (None, None));
     }
 
     #[test]
     fn dates_are_times() {
-        assert_eq!(at("1970-01-01T00:00:00Z"), Some(0));
-        assert_eq!(at("2026-03-14T09:26:10.25Z"), Some(1_773_480_370_250_000_000));
-        assert_eq!(at("2026-03-14 10:26:10,250+01:00"), at("2026-03-14T09:26:10.25Z"));
+        assert_eq!(time_of("1970-01-01T00:00:00Z"), Some(0));
+        assert_eq!(time_of("2026-03-14T09:26:10.25Z"), Some(1_773_480_370_250_000_000));
+        assert_eq!(time_of("2026-03-14 10:26:10,250+01:00"), time_of("2026-03-14T09:26:10.25Z"));
         assert_eq!(
-            at("2024-03-01T00:00:00").zip(at("2024-02-29T00:00:00")).map(|(after, before)| after - before),
+            time_of("2024-03-01T00:00:00").zip(time_of("2024-02-29T00:00:00")).map(|(after, before)| after - before),
             Some(86_400 * BILLION)
         );
-        assert_eq!(at("2026-03-14"), None);
+        assert_eq!(time_of("2026-03-14"), None);
     }
 }

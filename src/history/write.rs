@@ -35,7 +35,7 @@ impl History {
         *text += &format!(", \"function\": \"{}\"", function.name());
         // A write says what it writes, also if that is nil.
         let argument = Some(argument).filter(|content| **content != Datum::Nil || *function == OperationKind::Write);
-        let (ended, result) = match outcome {
+        let (outcome_name, result) = match outcome {
             OperationOutcome::Ok(result) => ("ok", result.as_ref()),
             OperationOutcome::Fail => ("fail", None),
             OperationOutcome::Open => ("info", None),
@@ -50,7 +50,7 @@ impl History {
         if let Some(answered_at) = answered_at {
             *text += &format!(", \"return\": {answered_at}");
         }
-        *text += &format!(", \"outcome\": \"{ended}\"}}");
+        *text += &format!(", \"outcome\": \"{outcome_name}\"}}");
     }
 }
 

@@ -73,20 +73,22 @@ impl DelayDistribution {
     }
 
     /// Delay for these random bits, at most [`MAX_DELAY`].
-    pub(super) fn sample_micros(&self, bits: impl FnOnce() -> u64) -> u64 {
+    pub(super) fn sample_micros(&self, random_bits: impl FnOnce() -> u64) -> u64 {
         // By inversion, from u in (0, 1]. `libm` because the platform's functions differ in the last bit.
-        let uniform = |bits: u64| ((bits >> 11) + 1) as f64 / (1u64 << 53) as f64;
+        let uniform = |random_bits: u64| ((random_bits >> 11) + 1) as f64 / (1u64 << 53) as f64;
         let micros = match *self {
             DelayDistribution::Constant { micros } => micros,
-            DelayDistribution::Uniform { min, max } => min + scale_below(bits(), max.saturating_sub(min) + 1),
-            DelayDistribution::Exponential { min, mean } => min + (-libm::log(uniform(bits())) * mean as f64) as u64,
+            DelayDistribution::Uniform { min, max } => min + scale_below(random_bits(), max.saturating_sub(min) + 1),
+            DelayDistribution::Exponential { min, mean } => {
+                min + (-libm::log(uniform(random_bits())) * mean as f64) as u64
+            }
             DelayDistribution::LogNormal { min, median, sigma } => {
-                let spread = libm::exp(normal_quantile(uniform(bits())) * f64::from(sigma) / 100.0);
-                min.saturating_add((median as f64 * spread) as u64)
+                let factor = libm::exp(normal_quantile(uniform(random_bits())) * f64::from(sigma) / 100.0);
+                min.saturating_add((median as f64 * factor) as u64)
             }
             DelayDistribution::Pareto { min, alpha, max } => {
-                let spread = libm::exp(-libm::log(uniform(bits())) * 100.0 / f64::from(alpha.max(1)));
-                ((min as f64 * spread) as u64).min(max)
+                let factor = libm::exp(-libm::log(uniform(random_bits())) * 100.0 / f64::from(alpha.max(1)));
+                ((min as f64 * factor) as u64).min(max)
             }
         };
         micros.min(MAX_DELAY)

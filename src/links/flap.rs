@@ -70,22 +70,22 @@ impl FlapSchedule {
 
     /// Arrival time of a message that leaves at `departure` and travels for `micros`; `None` when it is lost.
     pub fn arrival_time(&self, departure: Time, micros: u64) -> Option<Time> {
-        let (offset, up) = (self.offset_in_period(departure), self.up_micros());
-        let lost = match self.in_transit {
-            CutPolicy::Lose => offset.saturating_add(micros) >= up,
-            CutPolicy::Arrive => offset >= up,
+        let (offset, up_micros) = (self.offset_in_period(departure), self.up_micros());
+        let is_lost = match self.in_transit {
+            CutPolicy::Lose => offset.saturating_add(micros) >= up_micros,
+            CutPolicy::Arrive => offset >= up_micros,
             CutPolicy::Wait => false,
         };
-        if lost {
+        if is_lost {
             return None;
         }
-        if self.in_transit == CutPolicy::Arrive || offset.saturating_add(micros) < up {
+        if self.in_transit == CutPolicy::Arrive || offset.saturating_add(micros) < up_micros {
             return Some(departure.after(micros));
         }
         // The message travels only while the link is up. Count as if it had left at the start of the period, `offset`
         // ago.
-        let travelled = offset.min(up) + micros;
-        let arrival_offset = (travelled / up) * self.period + travelled % up;
+        let travelled = offset.min(up_micros) + micros;
+        let arrival_offset = (travelled / up_micros) * self.period + travelled % up_micros;
         Some(departure.after(arrival_offset - offset))
     }
 }

@@ -238,25 +238,27 @@ mod tests {
     }
 
     #[test]
-    fn delays_follow_their_law() {
+    fn delays_follow_their_distribution() {
         let uniform = network(DelayDistribution::Uniform { min: 100, max: 200 }, 0, 0, false);
         let exponential = network(DelayDistribution::Exponential { min: 1_000, mean: 500 }, 0, 0, false);
         let count = 20_000u64;
-        let mean = |law: &Network| (0..count as u32).map(|nth| law.delay_of(9, message(nth))).sum::<u64>() / count;
+        let mean = |sampled_network: &Network| {
+            (0..count as u32).map(|nth| sampled_network.delay_of(9, message(nth))).sum::<u64>() / count
+        };
         assert!((0..1000).all(|nth| (100..=200).contains(&uniform.delay_of(9, message(nth)))));
         assert!((148..=152).contains(&mean(&uniform)));
         assert!((1_485..=1_515).contains(&mean(&exponential)));
     }
 
     #[test]
-    fn loss_is_the_stated_share() {
+    fn messages_are_lost_at_the_configured_rate() {
         let lossy = network(DelayDistribution::Constant { micros: 1 }, 100, 0, false);
         let lost = (0..100_000).filter(|&nth| lossy.loses(3, message(nth))).count();
         assert!((9_600..10_400).contains(&lost), "{lost}");
     }
 
     #[test]
-    fn nonsense_is_refused_with_a_sentence() {
+    fn an_invalid_network_is_refused_with_a_reason() {
         let refused = network(DelayDistribution::Uniform { min: 5, max: 1 }, 0, 0, false).validate();
         assert_eq!(
             refused.unwrap_err().to_string(),

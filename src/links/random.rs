@@ -53,7 +53,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn numbers_belong_to_identities() {
+    fn a_number_depends_on_seed_purpose_and_message() {
         let id = |nth| MessageId { from: ProcessId(0), to: ProcessId(1), nth, copy: 0 };
         assert_eq!(keyed_random(1, RandomPurpose::Delay, id(0)), keyed_random(1, RandomPurpose::Delay, id(0)));
         assert_ne!(keyed_random(1, RandomPurpose::Delay, id(0)), keyed_random(1, RandomPurpose::Delay, id(1)));

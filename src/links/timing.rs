@@ -59,9 +59,9 @@ impl TimingModel {
     }
 
     /// Delay in microseconds after the stretching before GST.
-    pub fn stretched_delay(&self, sent: Time, micros: u64) -> u64 {
+    pub fn stretched_delay(&self, sent_at: Time, micros: u64) -> u64 {
         match *self {
-            TimingModel::PartiallySynchronous { gst, before, .. } if sent < gst => {
+            TimingModel::PartiallySynchronous { gst, before, .. } if sent_at < gst => {
                 (micros * u64::from(before) / 100).min(MAX_DELAY)
             }
             _ => micros,
@@ -69,11 +69,11 @@ impl TimingModel {
     }
 
     /// Latest arrival of a message that is sent at this time; `None` if there is no bound.
-    pub fn latest_arrival(&self, sent: Time) -> Option<Time> {
+    pub fn latest_arrival(&self, sent_at: Time) -> Option<Time> {
         match *self {
             TimingModel::Asynchronous => None,
-            TimingModel::PartiallySynchronous { gst, bound, .. } => Some(sent.max(gst).after(bound)),
-            TimingModel::Synchronous { bound } => Some(sent.after(bound)),
+            TimingModel::PartiallySynchronous { gst, bound, .. } => Some(sent_at.max(gst).after(bound)),
+            TimingModel::Synchronous { bound } => Some(sent_at.after(bound)),
         }
     }
 }

@@ -61,7 +61,7 @@ mod tests {
     use crate::model::digest_of;
 
     #[test]
-    fn what_was_added_shows_in_a_digest_only_once_it_is_used() {
+    fn an_added_field_is_hashed_only_if_not_default() {
         assert_eq!(digest_of(&(7u32, Added(false))), digest_of(&(7u32,)));
         assert_ne!(digest_of(&(7u32, Added(true))), digest_of(&(7u32,)));
         assert_eq!(digest_of(&(7u32, Unhashed(9u32))), digest_of(&(7u32,)));

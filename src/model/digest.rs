@@ -54,7 +54,7 @@ impl Default for Digest {
 pub struct StateHasher<'a> {
     digest: Digest,
     /// New name of each process, by its index; `None` for no renaming.
-    names: Option<&'a [u64]>,
+    renaming: Option<&'a [u64]>,
     /// Stack of the collections being hashed: the digest before each began, and the sum of its elements' digests.
     open_collections: Vec<(Digest, u64)>,
     /// Set while the next slice holds one number for each process.
@@ -83,10 +83,10 @@ pub(super) const TOGGLE_COMPACT: u128 = MARKER_PREFIX | 4;
 pub(super) const PROCESS_MARKER: u128 = MARKER_PREFIX | 1 << 16;
 
 impl<'a> StateHasher<'a> {
-    pub fn new(names: Option<&'a [u64]>) -> Self {
+    pub fn new(renaming: Option<&'a [u64]>) -> Self {
         StateHasher {
             digest: Digest::new(),
-            names,
+            renaming,
             open_collections: Vec::new(),
             is_per_process: false,
             hashed_words: 0,
@@ -117,7 +117,7 @@ impl<'a> StateHasher<'a> {
             }
             return;
         }
-        if self.names.is_none() {
+        if self.renaming.is_none() {
             return;
         }
         match marker {
@@ -129,8 +129,8 @@ impl<'a> StateHasher<'a> {
                 }
             }
             END_UNORDERED => {
-                let (before, sum) = self.open_collections.pop().unwrap_or_default();
-                self.digest = before;
+                let (outer_digest, sum) = self.open_collections.pop().unwrap_or_default();
+                self.digest = outer_digest;
                 self.mix(sum);
             }
             _ => self.is_per_process = true,
@@ -139,13 +139,13 @@ impl<'a> StateHasher<'a> {
 
     /// Name of a process under the names of this hasher.
     pub fn name(&self, process: u16) -> u64 {
-        renamed_process(self.names, process)
+        renamed_process(self.renaming, process)
     }
 }
 
-/// Name of a process under the renaming `names`; its number if there is none.
-pub fn renamed_process(names: Option<&[u64]>, process: u16) -> u64 {
-    names.and_then(|names| names.get(usize::from(process))).map_or(u64::from(process), |name| *name)
+/// Name of a process under the renaming `renaming`; its number if there is none.
+pub fn renamed_process(renaming: Option<&[u64]>, process: u16) -> u64 {
+    renaming.and_then(|renaming| renaming.get(usize::from(process))).map_or(u64::from(process), |name| *name)
 }
 
 impl Hasher for StateHasher<'_> {
@@ -154,9 +154,9 @@ impl Hasher for StateHasher<'_> {
     }
 
     fn write(&mut self, bytes: &[u8]) {
-        if let (true, Some(names)) = (std::mem::take(&mut self.is_per_process), self.names) {
-            let size = (bytes.len() / names.len().max(1)).max(1);
-            let sum = names.iter().zip(bytes.chunks(size)).fold(0u64, |sum, (name, bytes)| {
+        if let (true, Some(renaming)) = (std::mem::take(&mut self.is_per_process), self.renaming) {
+            let element_size = (bytes.len() / renaming.len().max(1)).max(1);
+            let sum = renaming.iter().zip(bytes.chunks(element_size)).fold(0u64, |sum, (name, bytes)| {
                 let mut element = Digest::new();
                 element.mix(*name);
                 element.mix_bytes(bytes);

@@ -39,13 +39,13 @@ impl ProcessId {
 }
 
 thread_local! {
-    static NAMES: RefCell<Rc<[String]>> = RefCell::default();
+    static PROCESS_NAMES: RefCell<Rc<[String]>> = RefCell::default();
 }
 
 /// Names the processes of the run that is shown, in their order; without names they are letters. Names are only ever written for
 /// people: nothing that decides a run reads them.
 pub fn name_processes(names: Rc<[String]>) {
-    NAMES.set(names);
+    PROCESS_NAMES.set(names);
 }
 
 impl ProcessId {
@@ -60,7 +60,7 @@ impl ProcessId {
 
 impl fmt::Display for ProcessId {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        NAMES.with_borrow(|names| match names.get(self.index()) {
+        PROCESS_NAMES.with_borrow(|names| match names.get(self.index()) {
             Some(name) => f.pad(name),
             None => f.pad(&self.letter()),
         })

@@ -62,8 +62,8 @@ impl Log {
     }
 
     pub fn push(&mut self, entry: LogEntry) {
-        let prefix = digest_of(&(self.prefix_digest(self.last_index()), entry));
-        make_unique(&mut self.tail).push((entry, prefix));
+        let prefix_digest = digest_of(&(self.prefix_digest(self.last_index()), entry));
+        make_unique(&mut self.tail).push((entry, prefix_digest));
         if self.tail.len() == CHUNK_LEN {
             let chunk = std::mem::take(&mut self.tail);
             Rc::make_mut(&mut self.full_chunks).push(chunk);
@@ -76,11 +76,11 @@ impl Log {
         if length >= self.last_index() as usize {
             return;
         }
-        let chunks = length / CHUNK_LEN;
-        if chunks < self.full_chunks.len() {
-            let full = Rc::make_mut(&mut self.full_chunks);
-            self.tail = full[chunks].clone();
-            full.truncate(chunks);
+        let full_chunk_count = length / CHUNK_LEN;
+        if full_chunk_count < self.full_chunks.len() {
+            let full_chunks = Rc::make_mut(&mut self.full_chunks);
+            self.tail = full_chunks[full_chunk_count].clone();
+            full_chunks.truncate(full_chunk_count);
         }
         make_unique(&mut self.tail).truncate(length % CHUNK_LEN);
     }
@@ -97,11 +97,11 @@ impl Log {
     /// Greatest index at which the two logs have the same term but differ there or before. `None` means that the
     /// log-matching property holds.
     pub fn mismatch(&self, other: &Log) -> Option<u32> {
-        let shorter = self.last_index().min(other.last_index());
-        if self.prefix_digest(shorter) == other.prefix_digest(shorter) {
+        let common_length = self.last_index().min(other.last_index());
+        if self.prefix_digest(common_length) == other.prefix_digest(common_length) {
             return None; // Nearly always, and one comparison.
         }
-        let same_term_index = (1..=shorter).rev().find(|&index| self.term_at(index) == other.term_at(index))?;
+        let same_term_index = (1..=common_length).rev().find(|&index| self.term_at(index) == other.term_at(index))?;
         (self.prefix_digest(same_term_index) != other.prefix_digest(same_term_index)).then_some(same_term_index)
     }
 
@@ -153,38 +153,38 @@ impl FromIterator<LogEntry> for Log {
 mod tests {
     use super::*;
 
-    fn log(terms: &[u32]) -> Log {
+    fn log_with_terms(terms: &[u32]) -> Log {
         terms.iter().enumerate().map(|(at, &term)| LogEntry { term, command: at as u32 }).collect()
     }
 
     #[test]
     fn a_long_log_behaves_like_a_vector() {
-        let mut long = log(&[1; 200]);
+        let mut long = log_with_terms(&[1; 200]);
         assert_eq!(long.last_index(), 200);
         assert_eq!(long.get(64).map(|entry| entry.command), Some(63));
         assert_eq!(long.get(0), None);
         assert_eq!(long.get(201), None);
         for length in [150, 128, 64, 63, 1, 0] {
             long.truncate(length);
-            assert_eq!(long, log(&vec![1; length as usize]));
-            assert_eq!(long.prefix_digest(length), log(&vec![1; length as usize]).prefix_digest(length));
+            assert_eq!(long, log_with_terms(&vec![1; length as usize]));
+            assert_eq!(long.prefix_digest(length), log_with_terms(&vec![1; length as usize]).prefix_digest(length));
         }
     }
 
     #[test]
     fn copies_do_not_see_later_changes() {
-        let mut first = log(&[1; 70]);
+        let mut first = log_with_terms(&[1; 70]);
         let copy = first.clone();
         first.truncate(10);
         first.push(LogEntry { term: 9, command: 9 });
-        assert_eq!(copy, log(&[1; 70]));
+        assert_eq!(copy, log_with_terms(&[1; 70]));
     }
 
     #[test]
     fn a_mismatch_is_an_equal_term_over_unequal_histories() {
-        assert_eq!(log(&[1, 1, 2]).mismatch(&log(&[1, 1, 3])), None);
+        assert_eq!(log_with_terms(&[1, 1, 2]).mismatch(&log_with_terms(&[1, 1, 3])), None);
         let other: Log =
             [(1, 0), (1, 7), (2, 2)].into_iter().map(|(term, command)| LogEntry { term, command }).collect();
-        assert_eq!(log(&[1, 1, 2]).mismatch(&other), Some(3));
+        assert_eq!(log_with_terms(&[1, 1, 2]).mismatch(&other), Some(3));
     }
 }

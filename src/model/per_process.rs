@@ -11,8 +11,8 @@ use super::digest::PER_PROCESS_MARKER;
 pub struct PerProcess(pub Vec<u32>);
 
 impl PerProcess {
-    pub fn zero(processes: u16) -> PerProcess {
-        PerProcess(vec![0; usize::from(processes)])
+    pub fn zero(process_count: u16) -> PerProcess {
+        PerProcess(vec![0; usize::from(process_count)])
     }
 }
 

@@ -22,11 +22,11 @@ impl RangeSet {
 
     /// Adds a pair. Returns whether it was new.
     pub fn insert(&mut self, pair: (ProcessId, u32)) -> bool {
-        let new = !self.contains(&pair);
-        if new {
+        let is_new = !self.contains(&pair);
+        if is_new {
             self.insert_range(pair.0, pair.1, pair.1);
         }
-        new
+        is_new
     }
 
     /// Adds all pairs of the other set.
@@ -98,7 +98,7 @@ mod tests {
     use crate::model::{Set, StateHasher, digest_of};
 
     /// A range set and an ordinary set after the same inserts, from a generator with a fixed seed.
-    fn both(seed: u64) -> (RangeSet, Set<(ProcessId, u32)>) {
+    fn random_sets(seed: u64) -> (RangeSet, Set<(ProcessId, u32)>) {
         let (mut ranges, mut set, mut random) = (RangeSet::new(), Set::new(), seed);
         for _ in 0..60 {
             random = random.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
@@ -109,28 +109,31 @@ mod tests {
     }
 
     #[test]
-    fn it_is_a_set_with_its_order_and_its_digest() {
+    fn a_range_set_iterates_and_hashes_like_a_set() {
         let names = [7, 3, 5];
         for seed in 0..50 {
-            let ((ranges, set), (other, others)) = (both(seed), both(seed + 1_000));
+            let ((ranges, set), (other_ranges, other_set)) = (random_sets(seed), random_sets(seed + 1_000));
             assert!(ranges.iter().eq(set.iter().copied()));
             assert_eq!(digest_of(&ranges), digest_of(&set));
-            let renamed = |value: &dyn Fn(&mut StateHasher<'_>)| {
-                let mut print = StateHasher::new(Some(&names));
-                value(&mut print);
-                print.finish()
+            let renamed_digest = |hash_into: &dyn Fn(&mut StateHasher<'_>)| {
+                let mut hasher = StateHasher::new(Some(&names));
+                hash_into(&mut hasher);
+                hasher.finish()
             };
-            assert_eq!(renamed(&|print| ranges.hash(print)), renamed(&|print| set.hash(print)));
-            assert_eq!(ranges.first_missing_in(&other), set.iter().find(|pair| !others.contains(*pair)).copied());
-            let (mut union, mut all) = (ranges.clone(), set.clone());
-            union.extend(&other);
-            all.extend(others.iter().copied());
-            assert!(union.iter().eq(all.iter().copied()));
+            assert_eq!(renamed_digest(&|hasher| ranges.hash(hasher)), renamed_digest(&|hasher| set.hash(hasher)));
+            assert_eq!(
+                ranges.first_missing_in(&other_ranges),
+                set.iter().find(|pair| !other_set.contains(*pair)).copied()
+            );
+            let (mut union, mut expected_union) = (ranges.clone(), set.clone());
+            union.extend(&other_ranges);
+            expected_union.extend(other_set.iter().copied());
+            assert!(union.iter().eq(expected_union.iter().copied()));
         }
     }
 
     #[test]
-    fn what_has_no_gap_is_one_range() {
+    fn consecutive_numbers_merge_into_one_range() {
         let mut set = RangeSet::new();
         for number in [5, 1, 3, 2, 4, u32::MAX, u32::MAX - 1] {
             assert!(set.insert((ProcessId(1), number)));

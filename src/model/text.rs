@@ -38,8 +38,8 @@ pub fn decode_text(bytes: Vec<u8>) -> Result<String, NotText> {
         // An odd last byte becomes a lone surrogate, which fails to decode.
         _ => 0xdc00,
     });
-    for letter in char::decode_utf16(units) {
-        text.push(letter.map_err(|_| NotText { line: 1 + text.matches('\n').count() })?);
+    for character in char::decode_utf16(units) {
+        text.push(character.map_err(|_| NotText { line: 1 + text.matches('\n').count() })?);
     }
     Ok(normalise(text))
 }
@@ -79,23 +79,23 @@ pub fn interned(text: &str) -> &'static str {
 
 /// Whether a character acts on the terminal instead of being seen: control characters, and those that reverse the order
 /// of others.
-pub fn is_control_or_bidi(letter: char) -> bool {
-    letter.is_control() || matches!(letter, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}')
+pub fn is_control_or_bidi(character: char) -> bool {
+    character.is_control() || matches!(character, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}')
 }
 
 /// Escapes control and bidirectional characters as JSON does, so that a terminal shows them and does not act on them.
 pub fn escape_controls(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
-    for letter in text.chars() {
-        match letter {
+    for character in text.chars() {
+        match character {
             '\n' => out.push_str("\\n"),
             '\r' => out.push_str("\\r"),
             '\t' => out.push_str("\\t"),
-            letter if is_control_or_bidi(letter) => {
+            character if is_control_or_bidi(character) => {
                 // A string takes everything that is written to it.
-                let _always_fits = write!(out, "\\u{:04x}", letter as u32);
+                let _infallible = write!(out, "\\u{:04x}", character as u32);
             }
-            letter => out.push(letter),
+            character => out.push(character),
         }
     }
     out
@@ -108,15 +108,16 @@ mod tests {
     #[test]
     fn files_are_read_however_they_were_saved() {
         let text = "{\"title\": \"Gleich – 😀\"}\r\n";
-        let wide = |unit: fn(u16) -> [u8; 2], text: &str| text.encode_utf16().flat_map(unit).collect::<Vec<u8>>();
-        let marked = format!("{BOM}{text}");
+        let to_utf16 =
+            |to_bytes: fn(u16) -> [u8; 2], text: &str| text.encode_utf16().flat_map(to_bytes).collect::<Vec<u8>>();
+        let with_bom = format!("{BOM}{text}");
         for bytes in [
             text.as_bytes().to_vec(),
-            marked.as_bytes().to_vec(),
-            wide(u16::to_le_bytes, &marked),
-            wide(u16::to_be_bytes, &marked),
-            wide(u16::to_le_bytes, text),
-            wide(u16::to_be_bytes, text),
+            with_bom.as_bytes().to_vec(),
+            to_utf16(u16::to_le_bytes, &with_bom),
+            to_utf16(u16::to_be_bytes, &with_bom),
+            to_utf16(u16::to_le_bytes, text),
+            to_utf16(u16::to_be_bytes, text),
         ] {
             assert_eq!(decode_text(bytes).as_deref(), Ok(text));
         }
@@ -126,7 +127,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_text_is_refused_with_its_line() {
+    fn invalid_encoding_is_refused_with_its_line() {
         // Windows-1252, half a letter of UTF-16, UTF-32.
         assert_eq!(decode_text(b"a\nb\n\xe9t\xe9".to_vec()), Err(NotText { line: 3 }));
         assert_eq!(decode_text(vec![0xff, 0xfe, b'a', 0, b'\n', 0, b'b']), Err(NotText { line: 2 }));
@@ -134,7 +135,7 @@ mod tests {
     }
 
     #[test]
-    fn hidden_characters_are_written_out() {
+    fn control_characters_are_escaped() {
         assert_eq!(escape_controls("\u{1b}[2Jred\u{7}\u{9b}1m\u{202e}"), "\\u001b[2Jred\\u0007\\u009b1m\\u202e");
         assert_eq!(escape_controls("a\r\n\tété 😀"), "a\\r\\n\\tété 😀");
     }

@@ -8,8 +8,9 @@ pub fn parse_timestamp(text: &str) -> Option<i128> {
     let mut date = date.split('-').map(str::parse::<i64>);
     let (year, month, day) = (date.next()?.ok()?, date.next()?.ok()?, date.next()?.ok()?);
     let time = time.trim();
-    let end = time.find(|letter: char| !letter.is_ascii_digit() && !":.,".contains(letter)).unwrap_or(time.len());
-    let (clock, offset) = time.split_at(end);
+    let offset_start =
+        time.find(|character: char| !character.is_ascii_digit() && !":.,".contains(character)).unwrap_or(time.len());
+    let (clock, offset) = time.split_at(offset_start);
     let (clock, fraction) = clock.split_once(['.', ',']).unwrap_or((clock, ""));
     let mut clock = clock.split(':').map(str::parse::<i64>);
     let (hours, minutes) = (clock.next()?.ok()?, clock.next()?.ok()?);

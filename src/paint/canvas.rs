@@ -45,26 +45,26 @@ impl From<JsValue> for CanvasError {
 pub struct CanvasPainter {
     canvas: HtmlCanvasElement,
     context: CanvasRenderingContext2d,
-    opaque: bool,
+    is_opaque: bool,
     pixel_ratio: f64,
     colours: Rc<Colours>,
-    glyphs: Map<(GlyphKind, bool), Vec<Path2d>>,
-    hatches: Map<(Hatch, Tone), CanvasPattern>,
-    style: Style,
+    glyph_paths: Map<(GlyphKind, bool), Vec<Path2d>>,
+    hatch_patterns: Map<(Hatch, Tone), CanvasPattern>,
+    style: ContextStyle,
     /// Current path that is not drawn yet: its fill, its stroke, and its number of segments.
-    pending: Option<(Option<Fill>, Option<Stroke>, usize)>,
+    pending_batch: Option<(Option<Fill>, Option<Stroke>, usize)>,
     /// Origin and opacity of the open groups, innermost last.
     groups: Vec<(Point, f64)>,
 }
 
 /// Style that the context is set to, as far as we know; nothing after a restore.
 #[derive(Default)]
-struct Style {
+struct ContextStyle {
     fill: Option<Fill>,
     stroke: Option<Tone>,
-    width: Option<f64>,
+    line_width: Option<f64>,
     dash: Option<Dash>,
-    round: Option<bool>,
+    has_round_caps: Option<bool>,
     font: Option<Font>,
     anchor: Option<Anchor>,
 }
@@ -79,21 +79,21 @@ impl CanvasPainter {
         Ok(CanvasPainter {
             canvas,
             context,
-            opaque,
+            is_opaque: opaque,
             pixel_ratio: 1.0,
             colours: Rc::new(Colours::of(Theme::Light)),
-            glyphs: Map::new(),
-            hatches: Map::new(),
-            style: Style::default(),
-            pending: None,
+            glyph_paths: Map::new(),
+            hatch_patterns: Map::new(),
+            style: ContextStyle::default(),
+            pending_batch: None,
             groups: Vec::new(),
         })
     }
 
     /// Forgets what the browser may have lost with the canvas's memory.
     pub fn clear_caches(&mut self) {
-        self.hatches.clear();
-        self.glyphs.clear();
+        self.hatch_patterns.clear();
+        self.glyph_paths.clear();
     }
 
     /// `ratio`: device pixels per CSS pixel. Clears the canvas if anything changed.
@@ -105,7 +105,7 @@ impl CanvasPainter {
         }
         if self.pixel_ratio != ratio {
             self.pixel_ratio = ratio;
-            self.hatches.clear();
+            self.hatch_patterns.clear();
         }
     }
 
@@ -118,7 +118,7 @@ impl CanvasPainter {
     ) -> Result<(), CanvasError> {
         if !Rc::ptr_eq(&self.colours, colours) {
             self.colours = colours.clone();
-            self.hatches.clear();
+            self.hatch_patterns.clear();
         }
         self.begin_frame(background)?;
         let mut result = Ok(());
@@ -139,8 +139,8 @@ impl CanvasPainter {
     }
 
     fn begin_frame(&mut self, background: Option<Tone>) -> Result<(), CanvasError> {
-        self.style = Style::default();
-        self.pending = None;
+        self.style = ContextStyle::default();
+        self.pending_batch = None;
         self.groups = vec![(Point::default(), 1.0)];
         let context = &self.context;
         context.reset_transform()?;
@@ -148,7 +148,7 @@ impl CanvasPainter {
         // The layout measured without kerning (this property has no binding of its own).
         js_sys::Reflect::set(context, &"fontKerning".into(), &"none".into())?;
         let (w, h) = (f64::from(self.canvas.width()), f64::from(self.canvas.height()));
-        match background.or(self.opaque.then_some(Tone::Canvas)) {
+        match background.or(self.is_opaque.then_some(Tone::Canvas)) {
             Some(tone) => {
                 context.set_fill_style_str(self.colours.get(tone));
                 context.fill_rect(0.0, 0.0, w, h);
@@ -161,8 +161,8 @@ impl CanvasPainter {
     /// Sets the context's transform to that of the innermost group.
     fn set_group_transform(&self) -> Result<(), CanvasError> {
         let origin = self.origin();
-        let (r, x, y) = (self.pixel_ratio, f64::from(origin.x), f64::from(origin.y));
-        Ok(self.context.set_transform(r, 0.0, 0.0, r, x * r, y * r)?)
+        let (ratio, x, y) = (self.pixel_ratio, f64::from(origin.x), f64::from(origin.y));
+        Ok(self.context.set_transform(ratio, 0.0, 0.0, ratio, x * ratio, y * ratio)?)
     }
 
     fn origin(&self) -> Point {
@@ -177,21 +177,21 @@ impl CanvasPainter {
             }
             DrawItem::Polyline { points, stroke } => self.draw_polyline(points, stroke)?,
             DrawItem::Circle { centre, radius, fill, stroke } => {
-                let (mut radius, mut edge) = (*radius, *stroke);
+                let (mut radius, mut outline) = (*radius, *stroke);
                 // A disc with an outline of its own colour is drawn as a larger disc, for half the work.
                 if let (Some(Fill::Solid(tone)), Some(stroke)) = (fill, stroke)
                     && (stroke.tone, stroke.dash) == (*tone, Dash::None)
                 {
-                    (radius, edge) = (radius + stroke.width * self.colours.stroke / 2.0, None);
+                    (radius, outline) = (radius + stroke.width * self.colours.stroke / 2.0, None);
                 }
-                self.join_batch(*fill, edge, SEGMENTS_PER_DISC)?;
+                self.join_batch(*fill, outline, SEGMENTS_PER_DISC)?;
                 let (x, y, r) = (f64::from(centre.x), f64::from(centre.y), f64::from(radius.max(0.0)));
                 self.context.move_to(x + r, y);
                 self.context.arc(x, y, r, 0.0, TAU)?;
             }
             DrawItem::Rect { rect, radius, fill, stroke } => {
-                let plain = *radius == 0.0 && stroke.is_none();
-                if !plain {
+                let is_batchable = *radius == 0.0 && stroke.is_none();
+                if !is_batchable {
                     self.flush()?;
                 }
                 self.join_batch(*fill, *stroke, 1)?;
@@ -202,7 +202,7 @@ impl CanvasPainter {
                 } else {
                     self.trace_rect(rect);
                 }
-                if !plain {
+                if !is_batchable {
                     self.flush()?;
                 }
             }
@@ -246,7 +246,7 @@ impl CanvasPainter {
                 alpha *= f64::from(*opacity);
                 self.context.set_global_alpha(alpha);
             }
-            ItemGroup::Shift(by) => origin = origin + *by,
+            ItemGroup::Shift(offset) => origin = origin + *offset,
         }
         self.groups.push((origin, alpha));
         self.set_group_transform()
@@ -257,7 +257,7 @@ impl CanvasPainter {
             self.groups.pop();
             self.context.restore();
             // What was set since the push is forgotten.
-            self.style = Style::default();
+            self.style = ContextStyle::default();
         }
     }
 
@@ -265,13 +265,14 @@ impl CanvasPainter {
     /// is not blurred.
     fn snap_to_pixels(&self, from: Point, to: Point, stroke: &Stroke) -> (Point, Point) {
         let device_width = f64::from(stroke.width * self.colours.stroke) * self.pixel_ratio;
-        let odd = (device_width - device_width.round()).abs() < 0.1 && device_width.round() as i64 % 2 == 1;
-        if !odd {
+        let has_odd_width = (device_width - device_width.round()).abs() < 0.1 && device_width.round() as i64 % 2 == 1;
+        if !has_odd_width {
             return (from, to);
         }
         let origin = self.origin();
-        let snap =
-            |v: f32, by: f32| (((f64::from(v + by) * self.pixel_ratio).floor() + 0.5) / self.pixel_ratio) as f32 - by;
+        let snap = |coordinate: f32, offset: f32| {
+            (((f64::from(coordinate + offset) * self.pixel_ratio).floor() + 0.5) / self.pixel_ratio) as f32 - offset
+        };
         let (mut from, mut to) = (from, to);
         if from.x == to.x {
             from.x = snap(from.x, origin.x);
@@ -295,19 +296,23 @@ impl CanvasPainter {
 
     /// Counts `segments` into the pending path, after beginning a new one if its style differs or it is full.
     fn join_batch(&mut self, fill: Option<Fill>, stroke: Option<Stroke>, segments: usize) -> Result<(), CanvasError> {
-        match &mut self.pending {
-            Some((f, s, count)) if (*f, *s) == (fill, stroke) && *count < BATCH_SEGMENTS => *count += segments,
+        match &mut self.pending_batch {
+            Some((batch_fill, batch_stroke, count))
+                if (*batch_fill, *batch_stroke) == (fill, stroke) && *count < BATCH_SEGMENTS =>
+            {
+                *count += segments
+            }
             _ => {
                 self.flush()?;
                 self.context.begin_path();
-                self.pending = Some((fill, stroke, segments));
+                self.pending_batch = Some((fill, stroke, segments));
             }
         }
         Ok(())
     }
 
     fn flush(&mut self) -> Result<(), CanvasError> {
-        match self.pending.take() {
+        match self.pending_batch.take() {
             Some((fill, stroke, _)) => self.fill_and_stroke(fill, stroke.as_ref()),
             None => Ok(()),
         }
@@ -360,11 +365,11 @@ impl CanvasPainter {
         match fill {
             Fill::Solid(tone) => self.context.set_fill_style_str(self.colours.get(tone)),
             Fill::Hatch(hatch, tone) => {
-                let pattern = match self.hatches.get(&(hatch, tone)) {
+                let pattern = match self.hatch_patterns.get(&(hatch, tone)) {
                     Some(pattern) => pattern.clone(),
                     None => {
                         let pattern = self.hatch_pattern(hatch, tone)?;
-                        self.hatches.insert((hatch, tone), pattern.clone());
+                        self.hatch_patterns.insert((hatch, tone), pattern.clone());
                         pattern
                     }
                 };
@@ -384,19 +389,19 @@ impl CanvasPainter {
         }
     }
 
-    fn set_pen(&mut self, tone: Tone, width: f64, round: bool) {
+    fn set_pen(&mut self, tone: Tone, width: f64, has_round_caps: bool) {
         if self.style.stroke != Some(tone) {
             self.style.stroke = Some(tone);
             self.context.set_stroke_style_str(self.colours.get(tone));
         }
-        if self.style.width != Some(width) {
-            self.style.width = Some(width);
+        if self.style.line_width != Some(width) {
+            self.style.line_width = Some(width);
             self.context.set_line_width(width);
         }
-        if self.style.round != Some(round) {
-            self.style.round = Some(round);
-            self.context.set_line_cap(if round { "round" } else { "butt" });
-            self.context.set_line_join(if round { "round" } else { "miter" });
+        if self.style.has_round_caps != Some(has_round_caps) {
+            self.style.has_round_caps = Some(has_round_caps);
+            self.context.set_line_cap(if has_round_caps { "round" } else { "butt" });
+            self.context.set_line_join(if has_round_caps { "round" } else { "miter" });
             // SVG's limit; the canvas starts with 10, which gives sharp corners long spikes.
             self.context.set_miter_limit(4.0);
         }
@@ -413,20 +418,20 @@ impl CanvasPainter {
         let Glyph { kind, centre, size, tone, ground: background, flip, turn, hollow } = *glyph;
         let layers = glyph.layers();
         let key = (kind, hollow);
-        if !self.glyphs.contains_key(&key) {
+        if !self.glyph_paths.contains_key(&key) {
             let parse = |layer: &GlyphLayer| Path2d::new_with_path_string(&path_data(&layer.path));
-            self.glyphs.insert(key, layers.iter().map(parse).collect::<Result<Vec<Path2d>, JsValue>>()?);
+            self.glyph_paths.insert(key, layers.iter().map(parse).collect::<Result<Vec<Path2d>, JsValue>>()?);
         }
         let at = centre + self.origin();
         let scale = self.pixel_ratio * f64::from(size / GLYPH_SIZE);
         // Few glyphs are rotated, and a general sine would add much code to the page.
         let direction = Point::at_turn(turn);
         let (sin, cos) = (f64::from(direction.x), f64::from(-direction.y));
-        let mirror = if flip { -scale } else { scale };
+        let y_scale = if flip { -scale } else { scale };
         let (x, y) = (f64::from(at.x) * self.pixel_ratio, f64::from(at.y) * self.pixel_ratio);
-        self.context.set_transform(scale * cos, scale * sin, -mirror * sin, mirror * cos, x, y)?;
+        self.context.set_transform(scale * cos, scale * sin, -y_scale * sin, y_scale * cos, x, y)?;
         for (i, layer) in layers.iter().enumerate() {
-            let Some(path) = self.glyphs.get(&key).and_then(|paths| paths.get(i)).cloned() else { continue };
+            let Some(path) = self.glyph_paths.get(&key).and_then(|paths| paths.get(i)).cloned() else { continue };
             if let Some(ink) = layer.fill {
                 self.set_fill(Fill::Solid(ink.tone(tone, background)))?;
                 self.context.fill_with_path_2d(&path);

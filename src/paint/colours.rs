@@ -8,12 +8,12 @@ pub struct Colours {
     /// Line widths and dashes are multiplied by this.
     pub stroke: f32,
     /// By [`Tone::index`].
-    table: Vec<String>,
+    by_tone: Vec<String>,
 }
 
 impl Colours {
-    fn new(stroke: f32, colour: impl Fn(Tone) -> String) -> Colours {
-        Colours { stroke, table: Tone::all().map(colour).collect() }
+    fn new(stroke_scale: f32, colour: impl Fn(Tone) -> String) -> Colours {
+        Colours { stroke: stroke_scale, by_tone: Tone::all().map(colour).collect() }
     }
 
     pub fn of(theme: Theme) -> Colours {
@@ -44,13 +44,15 @@ impl Colours {
     }
 
     pub fn get(&self, tone: Tone) -> &str {
-        self.table.get(tone.index()).map_or("#000000", String::as_str)
+        self.by_tone.get(tone.index()).map_or("#000000", String::as_str)
     }
 }
 
 /// The parts of a colour as themes write it: `#1A2B3C`.
 pub(super) fn parse_rgb(colour: &str) -> [u8; 3] {
-    [1, 3, 5].map(|at| colour.get(at..at + 2).and_then(|digits| u8::from_str_radix(digits, 16).ok()).unwrap_or(0))
+    [1, 3, 5].map(|offset| {
+        colour.get(offset..offset + 2).and_then(|digits| u8::from_str_radix(digits, 16).ok()).unwrap_or(0)
+    })
 }
 
 /// Grey of the same luma as the colour.

@@ -27,7 +27,7 @@ pub struct LineStyle {
     /// Dash, then gap.
     pub dash: Option<[f32; 2]>,
     /// Round ends and corners.
-    pub round: bool,
+    pub has_round_caps: bool,
 }
 
 /// What outlines are painted on. Coordinates are pixels of the picture, from its upper left corner.
@@ -46,7 +46,7 @@ pub trait Surface {
 /// Paints a picture, on its background if it has one.
 pub fn paint(list: &DisplayList, colours: &Colours, background: Option<Tone>, surface: &mut impl Surface) {
     let mut painter =
-        Painter { colours, surface, groups: vec![Group { origin: pt(0.0, 0.0), opacity: 1.0, clips: false }] };
+        Painter { colours, surface, groups: vec![GroupState { origin: pt(0.0, 0.0), opacity: 1.0, has_clip: false }] };
     if let Some(tone) = background {
         painter.fill(&Path::boxes(&[Rect::new(0.0, 0.0, list.width, list.height)]), Fill::Solid(tone));
     }
@@ -58,21 +58,21 @@ pub fn paint(list: &DisplayList, colours: &Colours, background: Option<Tone>, su
 
 /// What the groups around an item do to it.
 #[derive(Clone, Copy)]
-struct Group {
+struct GroupState {
     origin: Point,
     /// Each item is faded for itself, as on the screen.
     opacity: f32,
-    clips: bool,
+    has_clip: bool,
 }
 
 struct Painter<'a, S> {
     colours: &'a Colours,
     surface: &'a mut S,
-    groups: Vec<Group>,
+    groups: Vec<GroupState>,
 }
 
 impl<S: Surface> Painter<'_, S> {
-    fn current_group(&self) -> Group {
+    fn current_group(&self) -> GroupState {
         self.groups[self.groups.len() - 1]
     }
 
@@ -111,21 +111,21 @@ impl<S: Surface> Painter<'_, S> {
     }
 
     fn push_group(&mut self, group: &ItemGroup) {
-        let mut inner = Group { clips: false, ..self.current_group() };
+        let mut inner = GroupState { has_clip: false, ..self.current_group() };
         match group {
             ItemGroup::Clip(rect) => {
                 let path = self.to_absolute(&Path::boxes(&[*rect]));
                 self.surface.push_clip(&path);
-                inner.clips = true;
+                inner.has_clip = true;
             }
             ItemGroup::Opacity(opacity) => inner.opacity *= opacity.clamp(0.0, 1.0),
-            ItemGroup::Shift(by) => inner.origin = inner.origin + *by,
+            ItemGroup::Shift(offset) => inner.origin = inner.origin + *offset,
         }
         self.groups.push(inner);
     }
 
     fn pop_group(&mut self) {
-        if self.groups.len() > 1 && self.groups.pop().is_some_and(|group| group.clips) {
+        if self.groups.len() > 1 && self.groups.pop().is_some_and(|group| group.has_clip) {
             self.surface.pop_clip();
         }
     }
@@ -153,40 +153,44 @@ impl<S: Surface> Painter<'_, S> {
     fn stroke(&mut self, path: &Path, stroke: &Stroke) {
         let (path, ink, stroke_scale) = (self.to_absolute(path), self.ink(stroke.tone), self.colours.stroke);
         let dash = stroke.dash.pattern().map(|lengths| lengths.map(|length| length * stroke_scale));
-        self.surface.stroke(&path, LineStyle { width: stroke.width * stroke_scale, dash, round: stroke.round }, ink);
+        self.surface.stroke(
+            &path,
+            LineStyle { width: stroke.width * stroke_scale, dash, has_round_caps: stroke.round },
+            ink,
+        );
     }
 
     /// Lines or dots within an outline. They continue from one shape of a group to the next.
     fn draw_hatch(&mut self, path: &Path, hatch: Hatch, tone: Tone) {
         let (origin, ink, pitch) = (self.current_group().origin, self.ink(tone), hatch.pitch());
-        let turn = if hatch.is_turned() { TAU / 8.0 } else { 0.0 };
-        let area = path.map(|point| (point - origin).rotated(-turn)).bounds();
-        let steps = |from: f32, to: f32| {
+        let angle = if hatch.is_turned() { TAU / 8.0 } else { 0.0 };
+        let area = path.map(|point| (point - origin).rotated(-angle)).bounds();
+        let grid_positions = |from: f32, to: f32| {
             let (first, last) = ((from / pitch).floor() as i32, (to / pitch).ceil() as i32);
             (first..=last).map(move |step| (step as f32 + 0.5) * pitch)
         };
-        let (across, down) = (steps(area.x, area.right()), steps(area.y, area.bottom()));
+        let (xs, ys) = (grid_positions(area.x, area.right()), grid_positions(area.y, area.bottom()));
         let mut lines = Path::default();
-        let mut line = |from: Point, to: Point| lines.0.extend([PathSegment::Move(from), PathSegment::Line(to)]);
+        let mut add_line = |from: Point, to: Point| lines.0.extend([PathSegment::Move(from), PathSegment::Line(to)]);
         match hatch {
             Hatch::Dots => {
-                for x in across {
-                    down.clone().for_each(|y| lines.0.extend(Path::circle(pt(x, y), hatch.weight()).0));
+                for x in xs {
+                    ys.clone().for_each(|y| lines.0.extend(Path::circle(pt(x, y), hatch.weight()).0));
                 }
             }
             Hatch::Diagonal | Hatch::Cross => {
-                across.for_each(|x| line(pt(x, area.y), pt(x, area.bottom())));
+                xs.for_each(|x| add_line(pt(x, area.y), pt(x, area.bottom())));
                 if hatch == Hatch::Cross {
-                    down.for_each(|y| line(pt(area.x, y), pt(area.right(), y)));
+                    ys.for_each(|y| add_line(pt(area.x, y), pt(area.right(), y)));
                 }
             }
         }
-        let lines = lines.map(|point| point.rotated(turn) + origin);
+        let lines = lines.map(|point| point.rotated(angle) + origin);
         self.surface.push_clip(path);
         if hatch == Hatch::Dots {
             self.surface.fill(&lines, ink);
         } else {
-            self.surface.stroke(&lines, LineStyle { width: hatch.weight(), dash: None, round: false }, ink);
+            self.surface.stroke(&lines, LineStyle { width: hatch.weight(), dash: None, has_round_caps: false }, ink);
         }
         self.surface.pop_clip();
     }
@@ -207,7 +211,11 @@ impl<S: Surface> Painter<'_, S> {
             if let Some(edge) = layer.edge {
                 let ink = self.ink(edge.ink.tone(tone, background));
                 let dash = edge.dashed.then(|| EDGE_DASH.map(|length| length * scale));
-                self.surface.stroke(&path, LineStyle { width: edge.width * scale, dash, round: edge.round }, ink);
+                self.surface.stroke(
+                    &path,
+                    LineStyle { width: edge.width * scale, dash, has_round_caps: edge.round },
+                    ink,
+                );
             }
         }
     }
@@ -225,7 +233,7 @@ impl<S: Surface> Painter<'_, S> {
             let ink = self.ink(*background);
             self.surface.stroke(
                 &text_outline(text, *face, at),
-                LineStyle { width: HALO_WIDTH, dash: None, round: true },
+                LineStyle { width: HALO_WIDTH, dash: None, has_round_caps: true },
                 ink,
             );
         }

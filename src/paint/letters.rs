@@ -66,7 +66,7 @@ pub fn letter_outline(letter: char, font: Font, at: Point) -> Path {
     let Some((face, glyph)) = known else {
         return if letter.is_whitespace() { Path::default() } else { fallback_box(letter, font, at) };
     };
-    let mut pen = Pen { path: Path::default(), origin: at, scale: font.size / f32::from(face.units_per_em()) };
+    let mut pen = OutlinePen { path: Path::default(), origin: at, scale: font.size / f32::from(face.units_per_em()) };
     // A space has no outline.
     let _ = face.outline_glyph(glyph, &mut pen);
     pen.path
@@ -74,30 +74,30 @@ pub fn letter_outline(letter: char, font: Font, at: Point) -> Path {
 
 /// Box for a letter that no font has.
 fn fallback_box(letter: char, font: Font, at: Point) -> Path {
-    let (width, height, line) =
+    let (width, height, line_width) =
         (FontTable.width(letter.encode_utf8(&mut [0; 4]), font), font.size * 0.72, font.size * 0.07);
-    let outer = Rect::new(at.x + line, at.y - height, width - 2.0 * line, height);
-    let inner = outer.inflate(-line);
+    let outer = Rect::new(at.x + line_width, at.y - height, width - 2.0 * line_width, height);
+    let inner = outer.inflate(-line_width);
     let (left, right, top, bottom) = (inner.x, inner.right(), inner.y, inner.bottom());
     // Opposite winding, so that the inside is not filled.
     let hole = Path::polygon(&[pt(left, top), pt(left, bottom), pt(right, bottom), pt(right, top)]);
     Path([Path::boxes(&[outer]).0, hole.0].concat())
 }
 
-struct Pen {
+struct OutlinePen {
     path: Path,
     origin: Point,
     scale: f32,
 }
 
-impl Pen {
+impl OutlinePen {
     fn to_picture(&self, x: f32, y: f32) -> Point {
         // The y axis of fonts points up.
         pt(self.origin.x + x * self.scale, self.origin.y - y * self.scale)
     }
 }
 
-impl OutlineBuilder for Pen {
+impl OutlineBuilder for OutlinePen {
     fn move_to(&mut self, x: f32, y: f32) {
         self.path.0.push(PathSegment::Move(self.to_picture(x, y)));
     }
@@ -135,15 +135,15 @@ mod tests {
             for letter in "AgW1→·éφЖ".chars() {
                 let glyph = face.glyph_index(letter).expect("a letter of the page");
                 let advance = f32::from(face.glyph_hor_advance(glyph).unwrap_or(0));
-                let (is, told) =
+                let (actual, expected) =
                     (advance * 1000.0 / f32::from(face.units_per_em()), FontTable.width(&letter.to_string(), font));
-                assert!((is - told).abs() < 1.0, "{letter} {font:?}: {is} {told}");
+                assert!((actual - expected).abs() < 1.0, "{letter} {font:?}: {actual} {expected}");
             }
         }
     }
 
     #[test]
-    fn what_no_font_has_is_a_box_and_is_named() {
+    fn a_missing_letter_is_drawn_as_a_box_and_detected() {
         assert!(text_outline("A", Font::BODY, pt(0.0, 0.0)).0.len() > 5);
         assert!(text_outline("漢", Font::BODY, pt(0.0, 0.0)).0.len() == 10);
         assert!(has_letter('é', Font::BODY) && !has_letter('漢', Font::BODY));

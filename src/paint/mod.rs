@@ -46,11 +46,11 @@ pub fn svg_number(value: f32) -> String {
     }
     // By hand: nothing else formats a fraction, and the standard library's way of doing it is large.
     let sign = if hundredths < 0.0 { "-" } else { "" };
-    let (whole, rest) = (hundredths.abs() as u64 / 100, hundredths.abs() as u64 % 100);
-    match rest {
+    let (whole, decimals) = (hundredths.abs() as u64 / 100, hundredths.abs() as u64 % 100);
+    match decimals {
         0 => format!("{sign}{whole}"),
-        _ if rest % 10 == 0 => format!("{sign}{whole}.{}", rest / 10),
-        _ => format!("{sign}{whole}.{rest:02}"),
+        _ if decimals % 10 == 0 => format!("{sign}{whole}.{}", decimals / 10),
+        _ => format!("{sign}{whole}.{decimals:02}"),
     }
 }
 

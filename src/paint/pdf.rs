@@ -37,28 +37,28 @@ pub fn pdf(list: &DisplayList, colours: &Colours, background: Option<Tone>, titl
 struct Page {
     content: Content,
     /// Letters in use, by their font, in the order in which they were first written.
-    letters: Vec<(Font, Vec<char>)>,
+    fonts: Vec<(Font, Vec<char>)>,
     /// Opacities in use, in thousandths, by their number in the file.
     opacities: Map<u16, usize>,
 }
 
 fn trace_path(content: &mut Content, path: &Path) {
-    let mut here = Point::default();
+    let mut current_point = Point::default();
     for segment in &path.0 {
         match *segment {
             PathSegment::Move(p) => _ = content.move_to(p.x, p.y),
             PathSegment::Line(p) => _ = content.line_to(p.x, p.y),
             // PDF has no quadratic curves: write the equivalent cubic.
             PathSegment::Quad(a, p) => {
-                let (first, second) = (here.lerp(a, 2.0 / 3.0), p.lerp(a, 2.0 / 3.0));
-                content.cubic_to(first.x, first.y, second.x, second.y, p.x, p.y);
+                let (control_1, control_2) = (current_point.lerp(a, 2.0 / 3.0), p.lerp(a, 2.0 / 3.0));
+                content.cubic_to(control_1.x, control_1.y, control_2.x, control_2.y, p.x, p.y);
             }
             PathSegment::Cubic(a, b, p) => _ = content.cubic_to(a.x, a.y, b.x, b.y, p.x, p.y),
             PathSegment::Close => _ = content.close_path(),
         }
         match *segment {
             PathSegment::Move(p) | PathSegment::Line(p) | PathSegment::Quad(_, p) | PathSegment::Cubic(_, _, p) => {
-                here = p
+                current_point = p
             }
             PathSegment::Close => {}
         }
@@ -67,7 +67,7 @@ fn trace_path(content: &mut Content, path: &Path) {
 
 impl Page {
     fn new() -> Page {
-        Page { content: Content::new(), letters: Vec::new(), opacities: Map::new() }
+        Page { content: Content::new(), fonts: Vec::new(), opacities: Map::new() }
     }
 
     /// Paints with an ink, and forgets it afterwards.
@@ -76,9 +76,9 @@ impl Page {
         self.content.save_state();
         let thousandths = (ink.opacity * 1000.0).round() as u16;
         if thousandths < 1000 {
-            let next = self.opacities.len();
-            let number = *self.opacities.get_or_insert_with(thousandths, || next);
-            self.content.set_parameters(Name(format!("O{number}").as_bytes()));
+            let next_index = self.opacities.len();
+            let index = *self.opacities.get_or_insert_with(thousandths, || next_index);
+            self.content.set_parameters(Name(format!("O{index}").as_bytes()));
         }
         self.content.set_fill_rgb(red, green, blue).set_stroke_rgb(red, green, blue);
         draw(&mut self.content);
@@ -88,17 +88,18 @@ impl Page {
     /// Index of a letter's font in the file, and its byte in that font. A new letter is added.
     fn encode_letter(&mut self, letter: char, font: Font) -> (usize, u8) {
         let is_same_font = |entry: &(Font, Vec<char>)| font_file_index(entry.0) == font_file_index(font);
-        for (font_index, entry) in self.letters.iter().enumerate().filter(|(_, entry)| is_same_font(entry)) {
-            if let Some(at) = entry.1.iter().position(|known| *known == letter) {
-                return (font_index, at as u8 + 1);
+        for (font_index, entry) in self.fonts.iter().enumerate().filter(|(_, entry)| is_same_font(entry)) {
+            if let Some(index) = entry.1.iter().position(|known| *known == letter) {
+                return (font_index, index as u8 + 1);
             }
         }
-        let open = self.letters.iter().position(|entry| is_same_font(entry) && entry.1.len() < LETTERS_PER_FONT);
-        let font_index = open.unwrap_or_else(|| {
-            self.letters.push((Font { size: EM, ..font }, Vec::new()));
-            self.letters.len() - 1
+        let font_with_space =
+            self.fonts.iter().position(|entry| is_same_font(entry) && entry.1.len() < LETTERS_PER_FONT);
+        let font_index = font_with_space.unwrap_or_else(|| {
+            self.fonts.push((Font { size: EM, ..font }, Vec::new()));
+            self.fonts.len() - 1
         });
-        let letters = &mut self.letters[font_index].1;
+        let letters = &mut self.fonts[font_index].1;
         letters.push(letter);
         (font_index, letters.len() as u8)
     }
@@ -110,28 +111,28 @@ impl Page {
         let mut pdf = Pdf::new();
         pdf.catalog(catalog).pages(pages);
         pdf.pages(pages).kids([page]).count(1);
-        let fonts: Vec<Ref> = self.letters.iter().map(|_| next_ref()).collect();
-        let mut sheet = pdf.page(page);
-        sheet.media_box(Rect::new(0.0, 0.0, width, height)).parent(pages).contents(content);
-        let mut resources = sheet.resources();
-        let mut list = resources.fonts();
-        for (number, font) in fonts.iter().enumerate() {
-            list.pair(Name(format!("F{number}").as_bytes()), *font);
+        let fonts: Vec<Ref> = self.fonts.iter().map(|_| next_ref()).collect();
+        let mut page_writer = pdf.page(page);
+        page_writer.media_box(Rect::new(0.0, 0.0, width, height)).parent(pages).contents(content);
+        let mut resources = page_writer.resources();
+        let mut dictionary = resources.fonts();
+        for (index, font) in fonts.iter().enumerate() {
+            dictionary.pair(Name(format!("F{index}").as_bytes()), *font);
         }
-        list.finish();
-        let mut list = resources.ext_g_states();
-        for (thousandths, number) in self.opacities.iter() {
+        dictionary.finish();
+        let mut dictionary = resources.ext_g_states();
+        for (thousandths, index) in self.opacities.iter() {
             let alpha = f32::from(*thousandths) / 1000.0;
-            let name = format!("O{number}");
-            let mut state = list.insert(Name(name.as_bytes())).start::<pdf_writer::writers::ExtGraphicsState>();
+            let name = format!("O{index}");
+            let mut state = dictionary.insert(Name(name.as_bytes())).start::<pdf_writer::writers::ExtGraphicsState>();
             state.stroking_alpha(alpha).non_stroking_alpha(alpha);
         }
-        list.finish();
+        dictionary.finish();
         resources.finish();
-        sheet.finish();
-        let text = compress_to_vec_zlib(&self.content.finish(), COMPRESSION_LEVEL);
-        pdf.stream(content, &text).filter(Filter::FlateDecode);
-        for ((font, letters), id) in self.letters.iter().zip(fonts) {
+        page_writer.finish();
+        let compressed = compress_to_vec_zlib(&self.content.finish(), COMPRESSION_LEVEL);
+        pdf.stream(content, &compressed).filter(Filter::FlateDecode);
+        for ((font, letters), id) in self.fonts.iter().zip(fonts) {
             write_font(&mut pdf, id, *font, letters, &mut next_ref);
         }
         pdf.document_info(info).title(TextStr(title)).creator(TextStr("Orrery"));
@@ -141,25 +142,26 @@ impl Page {
 
 /// Writes the drawings of some letters as a font of the file.
 fn write_font(pdf: &mut Pdf, id: Ref, font: Font, letters: &[char], next_ref: &mut impl FnMut() -> Ref) {
-    let (last, width) = (letters.len() as u8, |letter: &char| FontTable.width(letter.encode_utf8(&mut [0; 4]), font));
-    let names: Vec<String> = (1..=last).map(|number| format!("g{number}")).collect();
+    let (last_code, width) =
+        (letters.len() as u8, |letter: &char| FontTable.width(letter.encode_utf8(&mut [0; 4]), font));
+    let names: Vec<String> = (1..=last_code).map(|code| format!("g{code}")).collect();
     let drawings: Vec<Ref> = letters.iter().map(|_| next_ref()).collect();
     let cmap_ref = next_ref();
-    let mut entry = pdf.type3_font(id);
-    entry.bbox(Rect::new(0.0, -EM / 2.0, 2.0 * EM, 1.5 * EM)).matrix([1.0 / EM, 0.0, 0.0, 1.0 / EM, 0.0, 0.0]);
-    let mut list = entry.char_procs();
+    let mut font_writer = pdf.type3_font(id);
+    font_writer.bbox(Rect::new(0.0, -EM / 2.0, 2.0 * EM, 1.5 * EM)).matrix([1.0 / EM, 0.0, 0.0, 1.0 / EM, 0.0, 0.0]);
+    let mut char_procs = font_writer.char_procs();
     for (name, drawing) in names.iter().zip(&drawings) {
-        list.pair(Name(name.as_bytes()), *drawing);
+        char_procs.pair(Name(name.as_bytes()), *drawing);
     }
-    list.finish();
-    entry.encoding_custom().differences().consecutive(1, names.iter().map(|name| Name(name.as_bytes())));
-    entry.first_char(1).last_char(last).widths(letters.iter().map(width)).to_unicode(cmap_ref);
-    entry.resources().finish();
-    entry.finish();
+    char_procs.finish();
+    font_writer.encoding_custom().differences().consecutive(1, names.iter().map(|name| Name(name.as_bytes())));
+    font_writer.first_char(1).last_char(last_code).widths(letters.iter().map(width)).to_unicode(cmap_ref);
+    font_writer.resources().finish();
+    font_writer.finish();
     let system = SystemInfo { registry: Str(b"Adobe"), ordering: Str(b"UCS"), supplement: 0 };
     let mut cmap = UnicodeCmap::<u8>::new(Name(b"Letters"), system);
-    for ((number, letter), drawing) in (1..=last).zip(letters).zip(drawings) {
-        cmap.pair(number, *letter);
+    for ((code, letter), drawing) in (1..=last_code).zip(letters).zip(drawings) {
+        cmap.pair(code, *letter);
         let path = letter_outline(*letter, font, pt(0.0, 0.0)).map(|point| pt(point.x, -point.y));
         let area = path.bounds();
         let mut shape = Content::new();
@@ -189,7 +191,7 @@ impl Surface for Page {
         }
         self.with_ink(ink, |content| {
             content.set_line_width(line.width);
-            if line.round {
+            if line.has_round_caps {
                 content.set_line_cap(LineCapStyle::RoundCap).set_line_join(LineJoinStyle::RoundJoin);
             }
             if let Some(lengths) = line.dash {
@@ -215,18 +217,18 @@ impl Surface for Page {
     }
 
     fn draw_text(&mut self, text: &str, font: Font, at: Point, ink: Ink) {
-        let (mut parts, mut x): (Vec<(usize, f32, Vec<u8>)>, f32) = (Vec::new(), at.x);
+        let (mut spans, mut x): (Vec<(usize, f32, Vec<u8>)>, f32) = (Vec::new(), at.x);
         for letter in text.chars() {
             let (font_index, byte) = self.encode_letter(letter, font);
-            match parts.last_mut().filter(|(last, ..)| *last == font_index) {
+            match spans.last_mut().filter(|(last, ..)| *last == font_index) {
                 Some((.., bytes)) => bytes.push(byte),
-                None => parts.push((font_index, x, vec![byte])),
+                None => spans.push((font_index, x, vec![byte])),
             }
             x += FontTable.width(letter.encode_utf8(&mut [0; 4]), font);
         }
         self.with_ink(ink, |content| {
             content.begin_text();
-            for (font_index, x, bytes) in &parts {
+            for (font_index, x, bytes) in &spans {
                 content.set_font(Name(format!("F{font_index}").as_bytes()), font.size);
                 content.set_text_matrix([1.0, 0.0, 0.0, -1.0, *x, at.y]).show(Str(bytes));
             }
@@ -242,7 +244,7 @@ mod tests {
     use crate::scene::draw::theme::Theme;
 
     #[test]
-    fn letters_are_drawn_once_and_keep_their_meaning() {
+    fn letters_are_defined_once_and_map_to_unicode() {
         let mut list = DisplayList::new(100.0, 50.0);
         for y in [20.0, 40.0] {
             list.text(Text::new("write x=1", pt(4.0, y), Font::BODY, Tone::Ink0));

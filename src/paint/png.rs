@@ -74,15 +74,16 @@ impl Surface for PixelSurface {
     fn stroke(&mut self, path: &Path, line: LineStyle, ink: Ink) {
         let Some(path) = PixelSurface::to_skia_path(path) else { return };
         let (line_cap, line_join) =
-            if line.round { (LineCap::Round, LineJoin::Round) } else { (LineCap::Butt, LineJoin::Miter) };
+            if line.has_round_caps { (LineCap::Round, LineJoin::Round) } else { (LineCap::Butt, LineJoin::Miter) };
         let dash = line.dash.and_then(|lengths| StrokeDash::new(lengths.to_vec(), 0.0));
         let stroke = Stroke { width: line.width, line_cap, line_join, dash, ..Stroke::default() };
         self.pixels.stroke_path(&path, &to_paint(ink), &stroke, self.scale, self.clips.last());
     }
 
     fn push_clip(&mut self, path: &Path) {
-        let (path, all) = (PixelSurface::to_skia_path(path), Mask::new(self.pixels.width(), self.pixels.height()));
-        let Some(mut mask) = all else { return };
+        let (path, empty_mask) =
+            (PixelSurface::to_skia_path(path), Mask::new(self.pixels.width(), self.pixels.height()));
+        let Some(mut mask) = empty_mask else { return };
         // Without an outline nothing is inside.
         if let Some(path) = path {
             match self.clips.last() {
@@ -102,28 +103,28 @@ impl Surface for PixelSurface {
 }
 
 /// Encodes pixels as a PNG file: the signature, and the chunks IHDR, pHYs, IDAT and IEND.
-fn encode_png(pixels: &Pixmap, transparent: bool, pixel_ratio: u32) -> Vec<u8> {
+fn encode_png(pixels: &Pixmap, has_alpha: bool, pixel_ratio: u32) -> Vec<u8> {
     let (width, height) = (pixels.width(), pixels.height());
-    let channels = if transparent { 4 } else { 3 };
+    let channels = if has_alpha { 4 } else { 3 };
     let row_bytes = width as usize * channels;
     let mut raw = Vec::with_capacity((row_bytes + 1) * height as usize);
     let mut above = vec![0u8; row_bytes];
     for line in pixels.pixels().chunks(width as usize) {
-        let mut here = Vec::with_capacity(row_bytes);
+        let mut row = Vec::with_capacity(row_bytes);
         for pixel in line {
             let pixel = pixel.demultiply();
-            let all = [pixel.red(), pixel.green(), pixel.blue(), pixel.alpha()];
-            here.extend_from_slice(&all[..channels]);
+            let rgba = [pixel.red(), pixel.green(), pixel.blue(), pixel.alpha()];
+            row.extend_from_slice(&rgba[..channels]);
         }
         // Filter type 2, "Up": each byte as its difference from the one above, which is mostly 0.
         raw.push(2);
-        raw.extend(here.iter().zip(&above).map(|(byte, above)| byte.wrapping_sub(*above)));
-        above = here;
+        raw.extend(row.iter().zip(&above).map(|(byte, above)| byte.wrapping_sub(*above)));
+        above = row;
     }
     let mut header = [width.to_be_bytes(), height.to_be_bytes()].concat();
-    header.extend([8, if transparent { 6 } else { 2 }, 0, 0, 0]);
-    let side = (PIXELS_PER_METRE * pixel_ratio).to_be_bytes();
-    let density = [&side[..], &side[..], &[1]].concat();
+    header.extend([8, if has_alpha { 6 } else { 2 }, 0, 0, 0]);
+    let pixels_per_metre = (PIXELS_PER_METRE * pixel_ratio).to_be_bytes();
+    let density = [&pixels_per_metre[..], &pixels_per_metre[..], &[1]].concat();
     let mut out = b"\x89PNG\r\n\x1a\n".to_vec();
     for (name, data) in [
         (b"IHDR", header),
@@ -132,11 +133,11 @@ fn encode_png(pixels: &Pixmap, transparent: bool, pixel_ratio: u32) -> Vec<u8> {
         (b"IEND", Vec::new()),
     ] {
         out.extend((data.len() as u32).to_be_bytes());
-        let begin = out.len();
+        let chunk_start = out.len();
         out.extend(name);
         out.extend(data);
-        let sum = crc32(&out[begin..]);
-        out.extend(sum.to_be_bytes());
+        let checksum = crc32(&out[chunk_start..]);
+        out.extend(checksum.to_be_bytes());
     }
     out
 }

@@ -41,19 +41,19 @@ fn encode(max_version: u8, text: &str) -> Option<Code> {
         true,
     )
     .ok()?;
-    let mut rows = Vec::new();
+    let mut dark_runs = Vec::new();
     for y in 0..code.size() {
         let mut x = 0;
         while x < code.size() {
             // Modules beside one another are one box, so that no hairline shows between them.
             let length = (x..code.size()).take_while(|x| code.get_module(*x, y)).count() as i32;
             if length > 0 {
-                rows.push(Rect::new((x + QUIET_ZONE) as f32, (y + QUIET_ZONE) as f32, length as f32, 1.0));
+                dark_runs.push(Rect::new((x + QUIET_ZONE) as f32, (y + QUIET_ZONE) as f32, length as f32, 1.0));
             }
             x += length.max(1);
         }
     }
-    Some(Code { side: (code.size() + 2 * QUIET_ZONE) as u16, dark: Path::boxes(&rows) })
+    Some(Code { side: (code.size() + 2 * QUIET_ZONE) as u16, dark: Path::boxes(&dark_runs) })
 }
 
 #[cfg(test)]
@@ -70,7 +70,7 @@ mod tests {
     }
 
     #[test]
-    fn what_no_room_could_read_has_none() {
+    fn a_text_beyond_the_largest_version_has_no_code() {
         assert!(qr_code(&"a".repeat(858)).is_some());
         assert!(qr_code(&"a".repeat(859)).is_none());
     }

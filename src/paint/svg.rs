@@ -47,7 +47,7 @@ const ID_SUFFIX: char = '\u{1}';
 /// SVG document of a picture in the given colours.
 pub fn svg_in(list: &DisplayList, colours: &Colours, options: &SvgOptions) -> String {
     let mut painter =
-        Painter { colours, body: String::new(), glyphs: Set::new(), hatches: Set::new(), clips: Map::new() };
+        Painter { colours, body: String::new(), glyphs: Set::new(), hatches: Set::new(), clip_ids: Map::new() };
     painter.write_items(&list.items);
     if options.tooltips {
         painter.write_tooltips(list);
@@ -100,7 +100,7 @@ struct Painter<'a> {
     /// Glyphs in use: each is defined once, by kind, background and hollowness.
     glyphs: Set<(GlyphKind, Tone, bool)>,
     hatches: Set<(Hatch, Tone)>,
-    clips: Map<String, usize>,
+    clip_ids: Map<String, usize>,
 }
 
 impl Painter<'_> {
@@ -120,8 +120,9 @@ impl Painter<'_> {
                     self.write_shape(&format!("path d=\"{}\"", path_data(path)), *fill, stroke.as_ref());
                 }
                 DrawItem::Rect { rect, radius, fill, stroke } => {
-                    let round = if *radius > 0.0 { format!(" rx=\"{}\"", svg_number(*radius)) } else { String::new() };
-                    self.write_shape(&format!("{}{round}", rect_tag(rect)), *fill, stroke.as_ref());
+                    let radius_attribute =
+                        if *radius > 0.0 { format!(" rx=\"{}\"", svg_number(*radius)) } else { String::new() };
+                    self.write_shape(&format!("{}{radius_attribute}", rect_tag(rect)), *fill, stroke.as_ref());
                 }
                 DrawItem::Boxes { rects, ground: background, fill } => {
                     for fill in background.iter().chain([fill]) {
@@ -132,8 +133,8 @@ impl Painter<'_> {
                     let (x, y, r) = (svg_number(centre.x), svg_number(centre.y), svg_number(*radius));
                     self.write_shape(&format!("circle cx=\"{x}\" cy=\"{y}\" r=\"{r}\""), *fill, stroke.as_ref());
                 }
-                DrawItem::Arc { centre, radius, start, sweep, stroke } => {
-                    let data = path_data(&Path::arc(*centre, *radius, *start, *sweep));
+                DrawItem::Arc { centre, radius, start: tag_start, sweep, stroke } => {
+                    let data = path_data(&Path::arc(*centre, *radius, *tag_start, *sweep));
                     self.write_shape(&format!("path d=\"{data}\""), None, Some(stroke));
                 }
                 DrawItem::Glyph(glyph) => self.write_glyph(glyph),
@@ -159,18 +160,18 @@ impl Painter<'_> {
     fn open_group(&mut self, group: &ItemGroup) {
         let _ = match group {
             ItemGroup::Clip(rect) => {
-                let next = self.clips.len();
-                let id = *self.clips.get_or_insert_with(rect_tag(rect), || next);
+                let next_id = self.clip_ids.len();
+                let id = *self.clip_ids.get_or_insert_with(rect_tag(rect), || next_id);
                 writeln!(self.body, "<g clip-path=\"url(#clip-{id}{ID_SUFFIX})\">")
             }
             ItemGroup::Opacity(opacity) => writeln!(self.body, "<g opacity=\"{}\">", svg_number(*opacity)),
-            ItemGroup::Shift(by) => {
-                writeln!(self.body, "<g transform=\"translate({} {})\">", svg_number(by.x), svg_number(by.y))
+            ItemGroup::Shift(offset) => {
+                writeln!(self.body, "<g transform=\"translate({} {})\">", svg_number(offset.x), svg_number(offset.y))
             }
         };
     }
 
-    fn write_shape(&mut self, start: &str, fill: Option<Fill>, stroke: Option<&Stroke>) {
+    fn write_shape(&mut self, tag_start: &str, fill: Option<Fill>, stroke: Option<&Stroke>) {
         let fill = match fill {
             None => "none".into(),
             Some(Fill::Solid(tone)) => self.colours.get(tone).to_owned(),
@@ -179,7 +180,7 @@ impl Painter<'_> {
                 format!("url(#{})", hatch_id(hatch, tone))
             }
         };
-        let _ = write!(self.body, "<{start} fill=\"{fill}\"");
+        let _ = write!(self.body, "<{tag_start} fill=\"{fill}\"");
         if let Some(stroke) = stroke {
             let stroke_scale = self.colours.stroke;
             let (colour, width) = (self.colours.get(stroke.tone), svg_number(stroke.width * stroke_scale));
@@ -234,16 +235,16 @@ impl Painter<'_> {
             Anchor::End => " text-anchor=\"end\"",
         });
         let strike = if *strike { " text-decoration=\"line-through\"" } else { "" };
-        let start = format!("<text x=\"{}\" y=\"{}\"{strike}", svg_number(at.x), svg_number(at.y));
+        let tag_start = format!("<text x=\"{}\" y=\"{}\"{strike}", svg_number(at.x), svg_number(at.y));
         let (fill, escaped) = (self.colours.get(*tone), escape(text));
         let _ = match halo {
-            None => writeln!(self.body, "{start}{face} fill=\"{fill}\">{escaped}</text>"),
+            None => writeln!(self.body, "{tag_start}{face} fill=\"{fill}\">{escaped}</text>"),
             Some(background) => {
                 let (colour, width) = (self.colours.get(*background), svg_number(HALO_WIDTH));
                 writeln!(
                     self.body,
-                    "<g{face}>{start} fill=\"none\" stroke=\"{colour}\" stroke-width=\"{width}\" stroke-linejoin=\"round\">{escaped}</text>\
-                     {start} fill=\"{fill}\">{escaped}</text></g>"
+                    "<g{face}>{tag_start} fill=\"none\" stroke=\"{colour}\" stroke-width=\"{width}\" stroke-linejoin=\"round\">{escaped}</text>\
+                     {tag_start} fill=\"{fill}\">{escaped}</text></g>"
                 )
             }
         };
@@ -268,14 +269,14 @@ impl Painter<'_> {
     }
 
     fn write_definitions(&self, out: &mut String) {
-        if self.glyphs.is_empty() && self.hatches.is_empty() && self.clips.is_empty() {
+        if self.glyphs.is_empty() && self.hatches.is_empty() && self.clip_ids.is_empty() {
             return;
         }
         out.push_str("<defs>\n");
         for &(hatch, tone) in &self.hatches {
             self.define_hatch(out, hatch, tone);
         }
-        for (rect, id) in self.clips.iter() {
+        for (rect, id) in self.clip_ids.iter() {
             let _ = writeln!(out, "<clipPath id=\"clip-{id}{ID_SUFFIX}\"><{rect}/></clipPath>");
         }
         for &(kind, background, hollow) in &self.glyphs {
@@ -286,7 +287,7 @@ impl Painter<'_> {
 
     fn define_hatch(&self, out: &mut String, hatch: Hatch, tone: Tone) {
         let (id, side, colour) = (hatch_id(hatch, tone), svg_number(hatch.pitch()), self.colours.get(tone));
-        let turn = if hatch.is_turned() { " patternTransform=\"rotate(45)\"" } else { "" };
+        let rotation = if hatch.is_turned() { " patternTransform=\"rotate(45)\"" } else { "" };
         let paint = match hatch {
             Hatch::Dots => format!("fill=\"{colour}\""),
             Hatch::Diagonal | Hatch::Cross => {
@@ -296,7 +297,7 @@ impl Painter<'_> {
         let data = path_data(&hatch.tile());
         let _ = writeln!(
             out,
-            "<pattern id=\"{id}\" width=\"{side}\" height=\"{side}\" patternUnits=\"userSpaceOnUse\"{turn}>\
+            "<pattern id=\"{id}\" width=\"{side}\" height=\"{side}\" patternUnits=\"userSpaceOnUse\"{rotation}>\
              <path d=\"{data}\" {paint}/></pattern>"
         );
     }
@@ -385,7 +386,7 @@ mod tests {
     }
 
     #[test]
-    fn pictures_in_one_page_share_no_names() {
+    fn pictures_in_one_page_share_no_ids() {
         let picture = |side: f32| {
             let mut list = DisplayList::new(side, side);
             list.group(ItemGroup::Clip(Rect::new(0.0, 0.0, side, side)), |list| {
@@ -396,12 +397,12 @@ mod tests {
         };
         let text = |side, theme| svg(&picture(side), theme, &SvgOptions::default());
         let names = |text: &str| -> Set<String> {
-            let names = |mark: &str, end: char| -> Vec<String> {
-                text.split(mark).skip(1).map(|rest| rest.split(end).next().unwrap_or_default().to_owned()).collect()
+            let names = |prefix: &str, end: char| -> Vec<String> {
+                text.split(prefix).skip(1).map(|rest| rest.split(end).next().unwrap_or_default().to_owned()).collect()
             };
-            let (own, used) = (names(" id=\"", '"'), [names("url(#", ')'), names("href=\"#", '"')].concat());
-            assert!(own.len() == 3 && used.iter().all(|name| own.contains(name)), "{own:?} {used:?}");
-            own.into_iter().collect()
+            let (defined, used) = (names(" id=\"", '"'), [names("url(#", ')'), names("href=\"#", '"')].concat());
+            assert!(defined.len() == 3 && used.iter().all(|name| defined.contains(name)), "{defined:?} {used:?}");
+            defined.into_iter().collect()
         };
         let all =
             [text(10.0, Theme::Light), text(20.0, Theme::Light), text(10.0, Theme::Dark)].map(|text| names(&text));
@@ -411,7 +412,7 @@ mod tests {
     }
 
     #[test]
-    fn lines_are_heavier_in_the_hall() {
+    fn lines_are_heavier_in_the_projector_theme() {
         let mut list = DisplayList::new(10.0, 10.0);
         list.line(pt(0.0, 0.0), pt(1.0, 1.0), Stroke::new(Tone::Ink0, 2.0));
         assert!(svg(&list, Theme::Projector, &SvgOptions::default()).contains("stroke-width=\"3\""));

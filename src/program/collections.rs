@@ -2,50 +2,55 @@
 
 use super::datum::Datum;
 use super::keywords::Operator;
-use super::mistake::Problem;
+use super::mistake::ErrorKind;
 use crate::model::Map;
 
 /// Offset of an element in a list of this length; a negative index counts from the end.
-fn list_offset(length: usize, index: &Datum, word_table: &[String]) -> Result<usize, Problem> {
+fn list_offset(length: usize, index: &Datum, symbol_names: &[String]) -> Result<usize, ErrorKind> {
     let Datum::Number(index) = *index else {
-        return Err(Problem::WrongType { wanted: "a number", found: index.describe(word_table) });
+        return Err(ErrorKind::WrongType { wanted: "a number", found: index.describe(symbol_names) });
     };
     let from_end = || length.checked_sub(usize::try_from(index.unsigned_abs()).ok()?);
     let offset = if index < 0 { from_end() } else { usize::try_from(index).ok().filter(|offset| *offset < length) };
-    offset.ok_or(Problem::NoElement { length: length as u64, index })
+    offset.ok_or(ErrorKind::IndexOutOfRange { length: length as u64, index })
 }
 
 /// Element of a list, or entry of a map.
-pub fn get_item(object: &Datum, index: &Datum, word_table: &[String]) -> Result<Datum, Problem> {
+pub fn get_item(object: &Datum, index: &Datum, symbol_names: &[String]) -> Result<Datum, ErrorKind> {
     match object {
         Datum::List(list) => {
-            let offset = list_offset(list.items.len(), index, word_table)?;
-            list.items.get(offset).cloned().ok_or(Problem::EmptyCollection { what: "elements" })
+            let offset = list_offset(list.items.len(), index, symbol_names)?;
+            list.items.get(offset).cloned().ok_or(ErrorKind::EmptyCollection { what: "elements" })
         }
         Datum::Map(map) => {
-            map.items.get(index).cloned().ok_or_else(|| Problem::NoEntry { key: index.to_source(word_table) })
+            map.items.get(index).cloned().ok_or_else(|| ErrorKind::NoEntry { key: index.to_source(symbol_names) })
         }
-        Datum::Set(set) if set.items.is_empty() => Err(Problem::NoEntry { key: index.to_source(word_table) }),
-        other => Err(Problem::WrongType { wanted: "a list or a map", found: other.describe(word_table) }),
+        Datum::Set(set) if set.items.is_empty() => Err(ErrorKind::NoEntry { key: index.to_source(symbol_names) }),
+        other => Err(ErrorKind::WrongType { wanted: "a list or a map", found: other.describe(symbol_names) }),
     }
 }
 
 /// Slice `from..to` of a list. Negative bounds count from the end, and bounds beyond the ends are clamped.
-pub fn slice_list(object: &Datum, from: Option<i64>, to: Option<i64>, word_table: &[String]) -> Result<Datum, Problem> {
+pub fn slice_list(
+    object: &Datum,
+    from: Option<i64>,
+    to: Option<i64>,
+    symbol_names: &[String],
+) -> Result<Datum, ErrorKind> {
     let Datum::List(list) = object else {
-        return Err(Problem::WrongType { wanted: "a list", found: object.describe(word_table) });
+        return Err(ErrorKind::WrongType { wanted: "a list", found: object.describe(symbol_names) });
     };
     let length = list.items.len();
-    let bound = |bound: i64| {
-        let distance = usize::try_from(bound.unsigned_abs()).unwrap_or(usize::MAX);
-        if bound < 0 { length.saturating_sub(distance) } else { distance.min(length) }
+    let clamp_bound = |clamp_bound: i64| {
+        let distance = usize::try_from(clamp_bound.unsigned_abs()).unwrap_or(usize::MAX);
+        if clamp_bound < 0 { length.saturating_sub(distance) } else { distance.min(length) }
     };
-    let (from, to) = (from.map_or(0, bound), to.map_or(length, bound));
+    let (from, to) = (from.map_or(0, clamp_bound), to.map_or(length, clamp_bound));
     Datum::list(list.items.get(from..to).unwrap_or_default().to_vec())
 }
 
 /// Applies a binary operator to two collections; `None` if it is not defined for them.
-pub fn combine_collections(operator: Operator, left: &Datum, right: &Datum) -> Option<Result<Datum, Problem>> {
+pub fn combine_collections(operator: Operator, left: &Datum, right: &Datum) -> Option<Result<Datum, ErrorKind>> {
     Some(match (operator, left, right) {
         (Operator::Plus, Datum::List(a), Datum::List(b)) => {
             Datum::list(a.items.iter().chain(&b.items).cloned().collect())
@@ -70,28 +75,28 @@ pub fn combine_collections(operator: Operator, left: &Datum, right: &Datum) -> O
 }
 
 /// Mutation of a collection. It returns the value of the call, such as the element that `pop` removes.
-pub type Mutation<'c> = &'c mut dyn FnMut(&mut Datum) -> Result<Datum, Problem>;
+pub type Mutation<'c> = &'c mut dyn FnMut(&mut Datum) -> Result<Datum, ErrorKind>;
 
 /// Mutates the nested value that the indices of `path` lead to.
 pub fn mutate_at(
     object: &mut Datum,
     path: &[Datum],
-    word_table: &[String],
+    symbol_names: &[String],
     change: Mutation<'_>,
-) -> Result<Datum, Problem> {
+) -> Result<Datum, ErrorKind> {
     let Some((index, rest)) = path.split_first() else { return change(object) };
-    let mut inner = get_item(object, index, word_table)?;
+    let mut inner = get_item(object, index, symbol_names)?;
     // Drop the collection's reference to the inner value, so that it is mutated in place and not copied.
-    set_entry(object, index, Datum::Nothing, word_table)?;
-    let result = mutate_at(&mut inner, rest, word_table, change);
-    set_entry(object, index, inner, word_table)?;
+    set_entry(object, index, Datum::Nothing, symbol_names)?;
+    let result = mutate_at(&mut inner, rest, symbol_names, change);
+    set_entry(object, index, inner, symbol_names)?;
     result
 }
 
 /// Sets an element of a list, or an entry of a map.
-pub fn set_entry(object: &mut Datum, index: &Datum, value: Datum, word_table: &[String]) -> Result<(), Problem> {
+pub fn set_entry(object: &mut Datum, index: &Datum, value: Datum, symbol_names: &[String]) -> Result<(), ErrorKind> {
     if let Datum::List(list) = object {
-        let offset = list_offset(list.items.len(), index, word_table)?;
+        let offset = list_offset(list.items.len(), index, symbol_names)?;
         let set = |items: &mut Vec<Datum>| {
             if let Some(item) = items.get_mut(offset) {
                 *item = value;
@@ -105,5 +110,7 @@ pub fn set_entry(object: &mut Datum, index: &Datum, value: Datum, word_table: &[
         Ok(())
     };
     let changed = object.mutate_map(set);
-    changed.unwrap_or_else(|| Err(Problem::WrongType { wanted: "a list or a map", found: object.describe(word_table) }))
+    changed.unwrap_or_else(|| {
+        Err(ErrorKind::WrongType { wanted: "a list or a map", found: object.describe(symbol_names) })
+    })
 }

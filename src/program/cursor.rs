@@ -2,11 +2,11 @@
 
 use super::lexer::Token;
 use super::limits::MAX_EXPR_DEPTH;
-use super::mistake::{Mistake, Problem, SourceLocation, fail};
+use super::mistake::{ErrorKind, ProgramError, SourceLocation, fail};
 use super::syntax::Name;
 
 /// Result of parsing, or of resolving names.
-pub type ParseResult<T> = Result<T, Box<Mistake>>;
+pub type ParseResult<T> = Result<T, Box<ProgramError>>;
 
 /// Tokens of one line, and how far they are read.
 pub struct Cursor<'l, 'a> {
@@ -48,7 +48,7 @@ impl<'l, 'a> Cursor<'l, 'a> {
     pub fn eat(&mut self, wanted: &str) -> bool {
         let found = match self.peek() {
             Some(Token::Name(name)) => name == wanted,
-            Some(Token::Punct(sign)) => sign == wanted,
+            Some(Token::Punct(punct)) => punct == wanted,
             _ => false,
         };
         self.next_index += usize::from(found);
@@ -59,20 +59,20 @@ impl<'l, 'a> Cursor<'l, 'a> {
     pub fn fail_expected<T>(&self, wanted: &str) -> ParseResult<T> {
         let wanted = wanted.to_owned();
         let found = match self.peek() {
-            None => return fail(self.location(), Problem::Missing { wanted }),
-            Some(Token::Punct("=")) => return fail(self.location(), Problem::OneEqualsSign),
+            None => return fail(self.location(), ErrorKind::Missing { wanted }),
+            Some(Token::Punct("=")) => return fail(self.location(), ErrorKind::OneEqualsSign),
             Some(Token::Name("is")) => {
                 return fail(
                     self.location(),
-                    Problem::ForeignWord { word: "is".to_owned(), instead: "write == or !=" },
+                    ErrorKind::ForeignWord { word: "is".to_owned(), instead: "write == or !=" },
                 );
             }
             Some(Token::Name(name)) => name.to_owned(),
-            Some(Token::Punct(sign)) => sign.to_owned(),
-            Some(Token::Text(text)) => text.to_owned(),
+            Some(Token::Punct(punct)) => punct.to_owned(),
+            Some(Token::Quoted(text)) => text.to_owned(),
             Some(Token::Number { number, .. }) => number.to_string(),
         };
-        fail(self.location(), Problem::Expected { wanted, found })
+        fail(self.location(), ErrorKind::Expected { wanted, found })
     }
 
     pub fn expect(&mut self, wanted: &'static str) -> ParseResult<()> {
@@ -88,18 +88,18 @@ impl<'l, 'a> Cursor<'l, 'a> {
 
     /// Consumes a number with an optional minus. Returns it, and whether it has a unit of time.
     pub fn expect_number(&mut self) -> ParseResult<(i64, bool)> {
-        let sign = if self.eat("-") { -1 } else { 1 };
+        let punct = if self.eat("-") { -1 } else { 1 };
         let Some(Token::Number { number, has_unit }) = self.peek() else { return self.fail_expected("a number") };
         self.next_index += 1;
-        Ok((sign * number, has_unit))
+        Ok((punct * number, has_unit))
     }
 
     /// Fails unless all tokens are consumed.
     pub fn expect_end(&self) -> ParseResult<()> {
         match self.peek() {
             None => Ok(()),
-            Some(Token::Punct("=")) => fail(self.location(), Problem::OneEqualsSign),
-            Some(_) => fail(self.location(), Problem::TrailingTokens),
+            Some(Token::Punct("=")) => fail(self.location(), ErrorKind::OneEqualsSign),
+            Some(_) => fail(self.location(), ErrorKind::TrailingTokens),
         }
     }
 
@@ -109,7 +109,7 @@ impl<'l, 'a> Cursor<'l, 'a> {
             return Ok(());
         }
         match self.peek() {
-            None => fail(self.location(), Problem::NoColon),
+            None => fail(self.location(), ErrorKind::NoColon),
             Some(_) => self.fail_expected("“:”"),
         }
     }
@@ -117,7 +117,7 @@ impl<'l, 'a> Cursor<'l, 'a> {
     /// Calls `parse` one level deeper; fails beyond the limit of nesting.
     pub fn parse_nested<T>(&mut self, parse: impl FnOnce(&mut Self) -> ParseResult<T>) -> ParseResult<T> {
         if self.nesting >= MAX_EXPR_DEPTH {
-            return fail(self.location(), Problem::NestedTooDeeply);
+            return fail(self.location(), ErrorKind::NestedTooDeeply);
         }
         self.nesting += 1;
         let result = parse(self);

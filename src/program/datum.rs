@@ -7,7 +7,7 @@ use std::cmp::Ordering;
 use std::rc::Rc;
 
 use super::limits::{MAX_VALUE_DEPTH, MAX_VALUE_SIZE};
-use super::mistake::Problem;
+use super::mistake::ErrorKind;
 use crate::model::{Map, ProcessId, Set, Value};
 
 /// Value of a program. Equal values have equal forms: an empty map is the empty set.
@@ -17,8 +17,8 @@ pub enum Datum {
     Bool(bool),
     Number(i64),
     Process(ProcessId),
-    /// Symbolic constant such as `idle`, by its index in [`Program::word_table`](super::Program::word_table).
-    Word(u16),
+    /// Symbolic constant such as `idle`, by its index in [`Program::symbol_names`](super::Program::symbol_names).
+    Symbol(u16),
     List(Rc<Measured<Vec<Datum>>>),
     Set(Rc<Measured<Set<Datum>>>),
     Map(Rc<Measured<Map<Datum, Datum>>>),
@@ -35,27 +35,27 @@ pub struct Measured<T> {
 }
 
 /// Size and depth of a collection of these values; an error if either exceeds its limit.
-fn measure<'a>(parts: impl Iterator<Item = &'a Datum>) -> Result<(u32, u8), Problem> {
+fn measure<'a>(parts: impl Iterator<Item = &'a Datum>) -> Result<(u32, u8), ErrorKind> {
     let (mut size, mut depth) = (1_u32, 1);
     for part in parts {
         let (size_of_part, depth_of_part) = part.size_and_depth();
         (size, depth) = (size.saturating_add(size_of_part), depth.max(depth_of_part + 1));
     }
-    if size > MAX_VALUE_SIZE || depth > MAX_VALUE_DEPTH { Err(Problem::ValueTooLarge) } else { Ok((size, depth)) }
+    if size > MAX_VALUE_SIZE || depth > MAX_VALUE_DEPTH { Err(ErrorKind::ValueTooLarge) } else { Ok((size, depth)) }
 }
 
 impl Datum {
-    pub fn list(items: Vec<Datum>) -> Result<Datum, Problem> {
+    pub fn list(items: Vec<Datum>) -> Result<Datum, ErrorKind> {
         let (size, depth) = measure(items.iter())?;
         Ok(Datum::List(Rc::new(Measured { items, size, depth })))
     }
 
-    pub fn set(items: Set<Datum>) -> Result<Datum, Problem> {
+    pub fn set(items: Set<Datum>) -> Result<Datum, ErrorKind> {
         let (size, depth) = measure(items.iter())?;
         Ok(Datum::Set(Rc::new(Measured { items, size, depth })))
     }
 
-    pub fn map(items: Map<Datum, Datum>) -> Result<Datum, Problem> {
+    pub fn map(items: Map<Datum, Datum>) -> Result<Datum, ErrorKind> {
         if items.is_empty() {
             return Datum::set(Set::new());
         }
@@ -69,15 +69,15 @@ impl Datum {
     }
 
     /// Set of processes. A run has too few of them to exceed the limit of size.
-    pub fn processes(processes: impl Iterator<Item = ProcessId>) -> Datum {
+    pub fn process_set(processes: impl Iterator<Item = ProcessId>) -> Datum {
         Datum::set(processes.map(Datum::Process).collect()).unwrap_or(Datum::Nothing)
     }
 
     /// Mutates a list in place, copying it first if it is shared. `None` if the value is no list.
     pub fn mutate_list<T>(
         &mut self,
-        change: impl FnOnce(&mut Vec<Datum>) -> Result<T, Problem>,
-    ) -> Option<Result<T, Problem>> {
+        change: impl FnOnce(&mut Vec<Datum>) -> Result<T, ErrorKind>,
+    ) -> Option<Result<T, ErrorKind>> {
         let Datum::List(list) = self else { return None };
         let list = Rc::make_mut(list);
         let result = change(&mut list.items);
@@ -90,8 +90,8 @@ impl Datum {
     /// Mutates a set in place, copying it first if it is shared. `None` if the value is no set.
     pub fn mutate_set<T>(
         &mut self,
-        change: impl FnOnce(&mut Set<Datum>) -> Result<T, Problem>,
-    ) -> Option<Result<T, Problem>> {
+        change: impl FnOnce(&mut Set<Datum>) -> Result<T, ErrorKind>,
+    ) -> Option<Result<T, ErrorKind>> {
         let Datum::Set(set) = self else { return None };
         let set = Rc::make_mut(set);
         let result = change(&mut set.items);
@@ -105,8 +105,8 @@ impl Datum {
     /// values.
     pub fn mutate_map<T>(
         &mut self,
-        change: impl FnOnce(&mut Map<Datum, Datum>) -> Result<T, Problem>,
-    ) -> Option<Result<T, Problem>> {
+        change: impl FnOnce(&mut Map<Datum, Datum>) -> Result<T, ErrorKind>,
+    ) -> Option<Result<T, ErrorKind>> {
         if matches!(self, Datum::Set(set) if set.items.is_empty()) {
             *self = Datum::Map(Rc::new(Measured { items: Map::new(), size: 1, depth: 1 }));
         }
@@ -193,13 +193,13 @@ impl Datum {
     }
 
     /// The value in a sentence: “a number (1)”, “a set”.
-    pub fn describe(&self, word_table: &[String]) -> String {
+    pub fn describe(&self, symbol_names: &[String]) -> String {
         match self {
             Datum::Nothing => "None".to_owned(),
             Datum::Bool(truth) => if *truth { "True" } else { "False" }.to_owned(),
             Datum::Number(number) => format!("a number ({number})"),
             Datum::Process(process) => format!("a process ({})", process.letter()),
-            Datum::Word(_) => format!("a word ({})", self.to_source(word_table)),
+            Datum::Symbol(_) => format!("a word ({})", self.to_source(symbol_names)),
             Datum::List(_) => "a list".to_owned(),
             Datum::Set(_) => "a set".to_owned(),
             Datum::Map(_) => "a map".to_owned(),
@@ -207,26 +207,30 @@ impl Datum {
     }
 
     /// The value as a program writes it.
-    pub fn to_source(&self, word_table: &[String]) -> String {
+    pub fn to_source(&self, symbol_names: &[String]) -> String {
         let joined = |parts: &mut dyn Iterator<Item = String>| parts.collect::<Vec<_>>().join(", ");
         match self {
             Datum::Number(number) => number.to_string(),
             Datum::Process(process) => process.to_string(),
-            Datum::Word(word) => word_table.get(usize::from(*word)).cloned().unwrap_or_default(),
-            Datum::List(list) => format!("[{}]", joined(&mut list.items.iter().map(|item| item.to_source(word_table)))),
-            Datum::Set(set) => format!("{{{}}}", joined(&mut set.items.iter().map(|item| item.to_source(word_table)))),
+            Datum::Symbol(symbol) => symbol_names.get(usize::from(*symbol)).cloned().unwrap_or_default(),
+            Datum::List(list) => {
+                format!("[{}]", joined(&mut list.items.iter().map(|item| item.to_source(symbol_names))))
+            }
+            Datum::Set(set) => {
+                format!("{{{}}}", joined(&mut set.items.iter().map(|item| item.to_source(symbol_names))))
+            }
             Datum::Map(map) => {
                 let entry = |(key, value): (&Datum, &Datum)| {
-                    format!("{}: {}", key.to_source(word_table), value.to_source(word_table))
+                    format!("{}: {}", key.to_source(symbol_names), value.to_source(symbol_names))
                 };
                 format!("{{{}}}", joined(&mut map.items.iter().map(entry)))
             }
-            _ => self.describe(word_table),
+            _ => self.describe(symbol_names),
         }
     }
 
     /// The value as the inspector and the pictures know it.
-    pub fn to_value(&self, word_table: &[String]) -> Value {
+    pub fn to_value(&self, symbol_names: &[String]) -> Value {
         match self {
             Datum::Nothing => Value::Nothing,
             Datum::Bool(truth) => Value::Truth(*truth),
@@ -236,14 +240,14 @@ impl Datum {
                 &[Datum::Number(clock), Datum::Process(process)] if clock >= 0 => {
                     Value::Stamp { clock: clock.unsigned_abs(), process }
                 }
-                items => Value::List(items.iter().map(|item| item.to_value(word_table)).collect()),
+                items => Value::List(items.iter().map(|item| item.to_value(symbol_names)).collect()),
             },
             Datum::Set(set) => {
                 let process = |item: &Datum| if let Datum::Process(process) = item { Some(*process) } else { None };
                 let processes: Option<Vec<ProcessId>> = set.items.iter().map(process).collect();
-                processes.map_or_else(|| Value::text(self.to_source(word_table)), Value::Processes)
+                processes.map_or_else(|| Value::text(self.to_source(symbol_names)), Value::Processes)
             }
-            Datum::Word(_) | Datum::Map(_) => Value::text(self.to_source(word_table)),
+            Datum::Symbol(_) | Datum::Map(_) => Value::text(self.to_source(symbol_names)),
         }
     }
 }
@@ -263,7 +267,7 @@ mod tests {
 
     #[test]
     fn no_value_outgrows_the_limits_by_holding_itself() {
-        assert!(Datum::list(numbers(4_999)).is_ok() && Datum::list(numbers(5_000)) == Err(Problem::ValueTooLarge));
+        assert!(Datum::list(numbers(4_999)).is_ok() && Datum::list(numbers(5_000)) == Err(ErrorKind::ValueTooLarge));
         // Twice the same part, again and again: 4,096 numbers, then too many.
         let mut doubled = Datum::Number(1);
         let doublings = (0..99).take_while(|_| {

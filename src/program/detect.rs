@@ -22,7 +22,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn programs_are_told_from_records() {
+    fn programs_are_distinguished_from_other_texts() {
         for program in
             ["# Mine\n\nalgorithm \"Lock\": \"One at a time.\"", "state:  # of each\n    n = 0", "on start:\n    pass"]
         {

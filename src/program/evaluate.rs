@@ -4,7 +4,7 @@ use super::collections::{combine_collections, get_item, slice_list};
 use super::datum::Datum;
 use super::interpreter::{EvalResult, Interpreter};
 use super::keywords::{BuiltinName, Comparison, Operator};
-use super::mistake::{Problem, SourceLocation, fail};
+use super::mistake::{ErrorKind, SourceLocation, fail};
 use super::syntax::{CollectionForm, Comprehension, Expr, ExprKind, Name, Storage};
 use crate::model::{Map, ProcessId};
 
@@ -22,11 +22,12 @@ impl<'p> Interpreter<'p, '_> {
         let location = expr.location;
         match &expr.kind {
             ExprKind::Constant(datum) => Ok(datum.clone()),
-            ExprKind::Name(name) => fail(location, Problem::UnsetVariable { name: name.clone() }),
+            ExprKind::Name(name) => fail(location, ErrorKind::UnsetVariable { name: name.clone() }),
             ExprKind::Variable(storage) => self.read_variable(*storage, location, ""),
             ExprKind::Parameter(parameter) => {
                 let value = self.environment.parameters().get(usize::from(*parameter)).copied();
-                let default = || self.program.parameters.get(usize::from(*parameter)).map(|known| known.default);
+                let default =
+                    || self.program.parameters.get(usize::from(*parameter)).map(|declaration| declaration.default);
                 Ok(Datum::Number(value.or_else(default).unwrap_or_default()))
             }
             ExprKind::BuiltinName(builtin_name) => Ok(self.eval_builtin_name(*builtin_name)),
@@ -34,7 +35,9 @@ impl<'p> Interpreter<'p, '_> {
             ExprKind::Not(inner) => Ok(Datum::Bool(!self.eval_bool(inner)?)),
             ExprKind::Negate(inner) => {
                 let value = self.eval_number(inner)?;
-                value.checked_neg().map_or_else(|| fail(location, Problem::Overflow), |value| Ok(Datum::Number(value)))
+                value
+                    .checked_neg()
+                    .map_or_else(|| fail(location, ErrorKind::Overflow), |value| Ok(Datum::Number(value)))
             }
             ExprKind::And(parts) => self.eval_short_circuit(parts, false),
             ExprKind::Or(parts) => self.eval_short_circuit(parts, true),
@@ -73,7 +76,7 @@ impl<'p> Interpreter<'p, '_> {
                 let from = from.as_ref().map(|from| self.eval_number(from)).transpose()?;
                 let to = to.as_ref().map(|to| self.eval_number(to)).transpose()?;
                 self.spend_fuel(location, object.size() / 8)?;
-                with_location(location, slice_list(&object, from, to, &self.program.word_table))
+                with_location(location, slice_list(&object, from, to, &self.program.symbol_names))
             }
             ExprKind::BuiltinCall(builtin, arguments) => self.call_builtin(location, *builtin, arguments),
             ExprKind::Call(_, function, arguments) => self.call_function(location, *function, arguments),
@@ -98,13 +101,13 @@ impl<'p> Interpreter<'p, '_> {
         };
         value.cloned().map_or_else(
             || {
-                let text =
+                let line_text =
                     self.program.text.lines().nth(usize::from(location.line.saturating_sub(1))).unwrap_or_default();
                 let from = usize::from(location.column.saturating_sub(1));
-                let source_name = text.chars().skip(from).take(usize::from(location.length)).collect();
+                let source_name = line_text.chars().skip(from).take(usize::from(location.length)).collect();
                 fail(
                     location,
-                    Problem::UnsetVariable { name: if name.is_empty() { source_name } else { name.to_owned() } },
+                    ErrorKind::UnsetVariable { name: if name.is_empty() { source_name } else { name.to_owned() } },
                 )
             },
             Ok,
@@ -117,8 +120,8 @@ impl<'p> Interpreter<'p, '_> {
         let all = ProcessId::all(self.environment.process_count()).filter(is_up);
         match name {
             BuiltinName::Me => me.map_or(Datum::Nothing, Datum::Process),
-            BuiltinName::Others => Datum::processes(all.filter(|process| Some(*process) != me)),
-            BuiltinName::Processes => Datum::processes(all),
+            BuiltinName::Others => Datum::process_set(all.filter(|process| Some(*process) != me)),
+            BuiltinName::Processes => Datum::process_set(all),
             BuiltinName::Majority => Datum::Number(i64::from(self.environment.process_count() / 2 + 1)),
             BuiltinName::Now => Datum::Number(self.environment.now()),
         }
@@ -131,17 +134,17 @@ impl<'p> Interpreter<'p, '_> {
             other => {
                 return fail(
                     process.location,
-                    Problem::WrongType { wanted: "a process", found: self.describe(&other) },
+                    ErrorKind::WrongType { wanted: "a process", found: self.describe(&other) },
                 );
             }
         };
         if process.0 >= self.environment.process_count() {
-            return fail(name.location, Problem::NoProcess { process: process.letter() });
+            return fail(name.location, ErrorKind::NoProcess { process: process.letter() });
         }
         let variables = self.environment.variables(process);
         match variables.and_then(|variables| variables.get(usize::from(variable))) {
             Some(value) => Ok(value.clone()),
-            None => fail(name.location, Problem::ProcessDown { process: process.letter() }),
+            None => fail(name.location, ErrorKind::ProcessDown { process: process.letter() }),
         }
     }
 
@@ -162,7 +165,7 @@ impl<'p> Interpreter<'p, '_> {
     pub fn eval_number(&mut self, expr: &'p Expr) -> EvalResult<i64> {
         match self.eval(expr)? {
             Datum::Number(number) => Ok(number),
-            other => fail(expr.location, Problem::WrongType { wanted: "a number", found: self.describe(&other) }),
+            other => fail(expr.location, ErrorKind::WrongType { wanted: "a number", found: self.describe(&other) }),
         }
     }
 
@@ -171,7 +174,7 @@ impl<'p> Interpreter<'p, '_> {
         let value = self.eval(expr)?;
         self.spend_fuel(expr.location, value.size() / 8)?;
         value.elements().map_or_else(
-            || fail(expr.location, Problem::WrongType { wanted: "a list, set or map", found: self.describe(&value) }),
+            || fail(expr.location, ErrorKind::WrongType { wanted: "a list, set or map", found: self.describe(&value) }),
             Ok,
         )
     }
@@ -203,7 +206,7 @@ impl<'p> Interpreter<'p, '_> {
         let result = match comparison {
             Comparison::Equal | Comparison::Unequal if !left.is_comparable(right) => {
                 let (left, right) = (self.describe(left), self.describe(right));
-                return fail(location, Problem::NeverEqual { left, right });
+                return fail(location, ErrorKind::NeverEqual { left, right });
             }
             Comparison::Equal => Some(left == right),
             Comparison::Unequal => Some(left != right),
@@ -220,13 +223,13 @@ impl<'p> Interpreter<'p, '_> {
     /// Fails because an operator is not defined for these operands.
     fn operand_error<T>(
         &self,
-        sign: &'static str,
+        operator: &'static str,
         left: &Datum,
         right: &Datum,
         location: SourceLocation,
     ) -> EvalResult<T> {
         let (left, right) = (self.describe(left), self.describe(right));
-        fail(location, Problem::InvalidOperands { sign, left, right })
+        fail(location, ErrorKind::InvalidOperands { sign: operator, left, right })
     }
 
     pub fn apply_operator(
@@ -243,7 +246,7 @@ impl<'p> Interpreter<'p, '_> {
                 Operator::Minus => a.checked_sub(b),
                 Operator::Times => a.checked_mul(b),
                 Operator::Quotient | Operator::Remainder if b == 0 => {
-                    return fail(location, Problem::DivisionByZero);
+                    return fail(location, ErrorKind::DivisionByZero);
                 }
                 // As in Python, the quotient is rounded down, and the remainder has the sign of the divisor.
                 Operator::Quotient => {
@@ -256,7 +259,7 @@ impl<'p> Interpreter<'p, '_> {
                     return self.operand_error(operator.symbol(), left, right, location);
                 }
             };
-            return result.map_or_else(|| fail(location, Problem::Overflow), |number| Ok(Datum::Number(number)));
+            return result.map_or_else(|| fail(location, ErrorKind::Overflow), |number| Ok(Datum::Number(number)));
         }
         self.spend_fuel(location, left.size().saturating_add(right.size()) / 8)?;
         match combine_collections(operator, left, right) {
@@ -267,7 +270,7 @@ impl<'p> Interpreter<'p, '_> {
 
     /// Element of a list or entry of a map.
     pub fn get_item(&self, object: &Datum, index: &Datum, location: SourceLocation) -> EvalResult<Datum> {
-        with_location(location, get_item(object, index, &self.program.word_table))
+        with_location(location, get_item(object, index, &self.program.symbol_names))
     }
 
     fn eval_comprehension(&mut self, location: SourceLocation, comprehension: &'p Comprehension) -> EvalResult<Datum> {
@@ -309,6 +312,6 @@ impl<'p> Interpreter<'p, '_> {
 }
 
 /// Attaches a source location to the error of a result.
-pub fn with_location<T>(location: SourceLocation, result: Result<T, Problem>) -> EvalResult<T> {
+pub fn with_location<T>(location: SourceLocation, result: Result<T, ErrorKind>) -> EvalResult<T> {
     result.or_else(|problem| fail(location, problem))
 }

@@ -5,8 +5,8 @@ use std::rc::Rc;
 use super::collections::{mutate_at, set_entry};
 use super::datum::Datum;
 use super::interpreter::{EvalResult, Interpreter, ProgramEffect, TaggedValues};
-use super::mistake::{Problem, SourceLocation, fail};
-use super::syntax::{Expr, Local, Statement, StatementKind, Storage, Target};
+use super::mistake::{ErrorKind, SourceLocation, fail};
+use super::syntax::{AssignTarget, Expr, Local, Statement, StatementKind, Storage};
 use crate::model::ProcessId;
 
 /// How a block ends.
@@ -104,9 +104,9 @@ impl<'p> Interpreter<'p, '_> {
 
     /// Evaluates the condition of an `if` or a `while`, and traces its result.
     fn eval_traced_condition(&mut self, condition: &'p Expr) -> EvalResult<bool> {
-        let holds = self.eval_bool(condition)?;
-        self.trace_line(condition.location, |_| if holds { "true" } else { "false" }.to_owned());
-        Ok(holds)
+        let is_true = self.eval_bool(condition)?;
+        self.trace_line(condition.location, |_| if is_true { "true" } else { "false" }.to_owned());
+        Ok(is_true)
     }
 
     fn eval_optional(&mut self, value: Option<&'p Expr>) -> EvalResult<Datum> {
@@ -145,13 +145,18 @@ impl<'p> Interpreter<'p, '_> {
             Datum::List(list) if list.items.len() == wanted => Ok(list.items.clone()),
             Datum::List(list) => {
                 let (wanted, given) = (wanted as u64, list.items.len() as u64);
-                fail(location, Problem::Unpacking { wanted, given })
+                fail(location, ErrorKind::UnpackMismatch { wanted, given })
             }
-            other => fail(location, Problem::WrongType { wanted: "a list", found: self.describe(other) }),
+            other => fail(location, ErrorKind::WrongType { wanted: "a list", found: self.describe(other) }),
         }
     }
 
-    fn exec_assignment(&mut self, location: SourceLocation, targets: &'p [Target], value: &'p Expr) -> EvalResult<()> {
+    fn exec_assignment(
+        &mut self,
+        location: SourceLocation,
+        targets: &'p [AssignTarget],
+        value: &'p Expr,
+    ) -> EvalResult<()> {
         let value = self.eval(value)?;
         let values = if targets.len() == 1 { vec![value] } else { self.unpack(location, targets.len(), &value)? };
         for (target, value) in targets.iter().zip(values) {
@@ -165,19 +170,20 @@ impl<'p> Interpreter<'p, '_> {
     }
 
     /// Evaluates the indices of an assignment's target.
-    pub fn eval_path(&mut self, target: &'p Target) -> EvalResult<Vec<Datum>> {
+    pub fn eval_path(&mut self, target: &'p AssignTarget) -> EvalResult<Vec<Datum>> {
         target.path.iter().map(|index| self.eval(index)).collect()
     }
 
-    fn assign(&mut self, target: &Target, path: &[Datum], value: Datum) -> EvalResult<()> {
-        let Some((last, before)) = path.split_last() else {
+    fn assign(&mut self, target: &AssignTarget, path: &[Datum], value: Datum) -> EvalResult<()> {
+        let Some((last_index, parent_path)) = path.split_last() else {
             return self.write_variable(target.storage, target.name.location, value);
         };
-        let word_table = &self.program.word_table;
+        let word_table = &self.program.symbol_names;
         let mut value = Some(value);
         self.mutate_variable(target, |root| {
-            mutate_at(root, before, word_table, &mut |object| {
-                set_entry(object, last, value.take().unwrap_or(Datum::Nothing), word_table).map(|()| Datum::Nothing)
+            mutate_at(root, parent_path, word_table, &mut |object| {
+                set_entry(object, last_index, value.take().unwrap_or(Datum::Nothing), word_table)
+                    .map(|()| Datum::Nothing)
             })
         })?;
         Ok(())
@@ -192,9 +198,9 @@ impl<'p> Interpreter<'p, '_> {
                 *local = Some(value);
             }
         } else if let Some(variable) = self.variable_mut(storage) {
-            let is_new = is_durable && *variable != value;
+            let needs_saving = is_durable && *variable != value;
             *variable = value;
-            self.has_unsaved_changes |= is_new;
+            self.has_unsaved_changes |= needs_saving;
         }
         Ok(())
     }
@@ -202,8 +208,8 @@ impl<'p> Interpreter<'p, '_> {
     /// Mutates a variable in place. The value is moved out meanwhile, so that copy-on-write does not copy it.
     pub fn mutate_variable(
         &mut self,
-        target: &Target,
-        change: impl FnOnce(&mut Datum) -> Result<Datum, Problem>,
+        target: &AssignTarget,
+        change: impl FnOnce(&mut Datum) -> Result<Datum, ErrorKind>,
     ) -> EvalResult<Datum> {
         let (location, storage) = (target.name.location, target.storage);
         let mut value = self.read_variable(storage, location, &target.name.name)?;
@@ -232,11 +238,11 @@ impl<'p> Interpreter<'p, '_> {
 
     fn is_durable(&self, storage: Storage) -> bool {
         let Storage::Process(variable) = storage else { return false };
-        self.program.variables.get(usize::from(variable)).is_some_and(|declaration| declaration.durable)
+        self.program.variables.get(usize::from(variable)).is_some_and(|declaration| declaration.is_durable)
     }
 
     /// Text `name = value` of a variable, for the trace of a line.
-    fn target_trace_text(&self, target: &Target) -> String {
+    fn target_trace_text(&self, target: &AssignTarget) -> String {
         let value = self.read_variable(target.storage, target.name.location, &target.name.name);
         value.map_or(String::new(), |value| format!("{} = {}", target.name.name, self.source_text(&value)))
     }
@@ -275,18 +281,18 @@ impl<'p> Interpreter<'p, '_> {
                 }
                 Ok(())
             }
-            StatementKind::SetTimer { key, after, .. } => {
+            StatementKind::SetTimer { timer_index: key, delay: after, .. } => {
                 let micros = match self.eval(after)? {
                     Datum::Number(micros @ 0..) => micros.unsigned_abs(),
                     other => {
                         let found = self.describe(&other);
-                        return fail(after.location, Problem::WrongType { wanted: "a time, such as 20 ms,", found });
+                        return fail(after.location, ErrorKind::WrongType { wanted: "a time, such as 20 ms,", found });
                     }
                 };
                 self.trace_line(location, |_| format!("{} ms", micros / crate::model::MILLISECOND));
                 self.push_effect(location, ProgramEffect::SetTimer { timer: *key, micros })
             }
-            StatementKind::CancelTimer { key, .. } => {
+            StatementKind::CancelTimer { timer_index: key, .. } => {
                 self.trace_line(location, |_| String::new());
                 self.push_effect(location, ProgramEffect::CancelTimer { timer: *key })
             }
@@ -311,7 +317,7 @@ impl<'p> Interpreter<'p, '_> {
     /// Processes that get a message: all that are named, but for the sender.
     fn eval_receivers(&mut self, to: &'p Expr) -> EvalResult<Vec<ProcessId>> {
         let value = self.eval(to)?;
-        let named = match &value {
+        let addressees = match &value {
             Datum::Process(_) => vec![value],
             _ => match value.elements() {
                 Some(elements) => elements,
@@ -319,21 +325,24 @@ impl<'p> Interpreter<'p, '_> {
                     let found = self.describe(&value);
                     return fail(
                         to.location,
-                        Problem::WrongType { wanted: "a process, or a set of processes,", found },
+                        ErrorKind::WrongType { wanted: "a process, or a set of processes,", found },
                     );
                 }
             },
         };
-        let mut receivers = Vec::with_capacity(named.len());
-        for receiver in &named {
+        let mut receivers = Vec::with_capacity(addressees.len());
+        for receiver in &addressees {
             match receiver {
                 Datum::Process(process) if process.0 >= self.environment.process_count() => {
-                    return fail(to.location, Problem::NoProcess { process: process.letter() });
+                    return fail(to.location, ErrorKind::NoProcess { process: process.letter() });
                 }
                 Datum::Process(process) if Some(*process) == self.environment.me() => {}
                 Datum::Process(process) => receivers.push(*process),
                 other => {
-                    return fail(to.location, Problem::WrongType { wanted: "a process", found: self.describe(other) });
+                    return fail(
+                        to.location,
+                        ErrorKind::WrongType { wanted: "a process", found: self.describe(other) },
+                    );
                 }
             }
         }

@@ -5,9 +5,9 @@ use std::cmp::Ordering;
 use super::datum::Datum;
 use super::evaluate::with_location;
 use super::interpreter::{EvalResult, Interpreter};
-use super::keywords::Builtin;
+use super::keywords::BuiltinFunction;
 use super::limits::{MAX_CALL_DEPTH, MAX_VALUE_SIZE};
-use super::mistake::{Problem, SourceLocation, fail};
+use super::mistake::{ErrorKind, SourceLocation, fail};
 use super::syntax::Expr;
 
 impl<'p> Interpreter<'p, '_> {
@@ -21,7 +21,7 @@ impl<'p> Interpreter<'p, '_> {
         let arguments = self.eval_all(arguments)?;
         let Some(function) = self.program.functions.get(usize::from(function)) else { return Ok(Datum::Nothing) };
         if self.call_depth >= MAX_CALL_DEPTH {
-            return fail(location, Problem::RecursionLimit);
+            return fail(location, ErrorKind::RecursionLimit);
         }
         self.call_depth += 1;
         let result = self.run_body(&function.handler, &arguments);
@@ -32,52 +32,60 @@ impl<'p> Interpreter<'p, '_> {
     pub fn call_builtin(
         &mut self,
         location: SourceLocation,
-        builtin: Builtin,
+        builtin: BuiltinFunction,
         arguments: &'p [Expr],
     ) -> EvalResult<Datum> {
-        let Some(first) = arguments.first() else { return Ok(empty_collection(builtin)) };
+        let Some(first_argument) = arguments.first() else { return Ok(empty_collection(builtin)) };
         match builtin {
-            Builtin::Len => {
-                let value = self.eval(first)?;
-                let wrong_type = Problem::WrongType { wanted: "a list, set or map", found: self.describe(&value) };
+            BuiltinFunction::Len => {
+                let value = self.eval(first_argument)?;
+                let wrong_type = ErrorKind::WrongType { wanted: "a list, set or map", found: self.describe(&value) };
                 value
                     .element_count()
-                    .map_or_else(|| fail(first.location, wrong_type), |len| Ok(Datum::Number(i64::from(len))))
+                    .map_or_else(|| fail(first_argument.location, wrong_type), |len| Ok(Datum::Number(i64::from(len))))
             }
-            Builtin::Abs => {
-                let number = self.eval_number(first)?.checked_abs();
-                number.map_or_else(|| fail(location, Problem::Overflow), |number| Ok(Datum::Number(number)))
+            BuiltinFunction::Abs => {
+                let number = self.eval_number(first_argument)?.checked_abs();
+                number.map_or_else(|| fail(location, ErrorKind::Overflow), |number| Ok(Datum::Number(number)))
             }
-            Builtin::Min => self.eval_min_or_max(arguments, Ordering::Less, "least element"),
-            Builtin::Max => self.eval_min_or_max(arguments, Ordering::Greater, "greatest element"),
-            Builtin::Sum => {
+            BuiltinFunction::Min => self.eval_min_or_max(arguments, Ordering::Less, "least element"),
+            BuiltinFunction::Max => self.eval_min_or_max(arguments, Ordering::Greater, "greatest element"),
+            BuiltinFunction::Sum => {
                 let mut sum = 0_i64;
-                for item in self.eval_elements(first)? {
+                for item in self.eval_elements(first_argument)? {
                     // As in Python, True counts 1.
                     let item = if let Datum::Bool(truth) = item { Datum::Number(truth.into()) } else { item };
                     let Datum::Number(number) = item else {
                         let found = self.describe(&item);
-                        return fail(first.location, Problem::WrongType { wanted: "a list of numbers", found });
+                        return fail(
+                            first_argument.location,
+                            ErrorKind::WrongType { wanted: "a list of numbers", found },
+                        );
                     };
-                    let Some(next) = sum.checked_add(number) else { return fail(location, Problem::Overflow) };
+                    let Some(next) = sum.checked_add(number) else { return fail(location, ErrorKind::Overflow) };
                     sum = next;
                 }
                 Ok(Datum::Number(sum))
             }
-            Builtin::Sorted => self.eval_sorted(first),
-            Builtin::List => self.eval_elements(first).and_then(|items| with_location(location, Datum::list(items))),
-            Builtin::Set => {
-                let items = self.eval_elements(first)?.into_iter().collect();
+            BuiltinFunction::Sorted => self.eval_sorted(first_argument),
+            BuiltinFunction::List => {
+                self.eval_elements(first_argument).and_then(|items| with_location(location, Datum::list(items)))
+            }
+            BuiltinFunction::Set => {
+                let items = self.eval_elements(first_argument)?.into_iter().collect();
                 with_location(location, Datum::set(items))
             }
-            Builtin::Range => self.eval_range(location, arguments),
-            Builtin::Any => self.count_true(first).map(|(true_count, _)| Datum::Bool(true_count > 0)),
-            Builtin::All => self.count_true(first).map(|(true_count, total)| Datum::Bool(true_count == total)),
-            Builtin::Count => self.count_true(first).map(|(true_count, _)| Datum::Number(true_count)),
-            Builtin::Random => {
-                let (from, to) = (self.eval_number(first)?, self.eval_number(arguments.get(1).unwrap_or(first))?);
+            BuiltinFunction::Range => self.eval_range(location, arguments),
+            BuiltinFunction::Any => self.count_true(first_argument).map(|(true_count, _)| Datum::Bool(true_count > 0)),
+            BuiltinFunction::All => {
+                self.count_true(first_argument).map(|(true_count, total)| Datum::Bool(true_count == total))
+            }
+            BuiltinFunction::Count => self.count_true(first_argument).map(|(true_count, _)| Datum::Number(true_count)),
+            BuiltinFunction::Random => {
+                let (from, to) =
+                    (self.eval_number(first_argument)?, self.eval_number(arguments.get(1).unwrap_or(first_argument))?);
                 let span = to.checked_sub(from).and_then(|span| u64::try_from(span).ok());
-                let Some(span) = span else { return fail(location, Problem::DescendingRange) };
+                let Some(span) = span else { return fail(location, ErrorKind::DescendingRange) };
                 let drawn = self.environment.random_below(span.saturating_add(1));
                 Ok(Datum::Number(from.saturating_add_unsigned(drawn)))
             }
@@ -89,7 +97,7 @@ impl<'p> Interpreter<'p, '_> {
         let (mut true_count, mut total) = (0, 0);
         for item in self.eval_elements(expr)? {
             let Datum::Bool(truth) = item else {
-                return fail(expr.location, Problem::NotBool { found: self.describe(&item) });
+                return fail(expr.location, ErrorKind::NotBool { found: self.describe(&item) });
             };
             (true_count, total) = (true_count + i64::from(truth), total + 1);
         }
@@ -97,14 +105,21 @@ impl<'p> Interpreter<'p, '_> {
     }
 
     /// Least or greatest of several values, or of the elements of one.
-    fn eval_min_or_max(&mut self, arguments: &'p [Expr], wanted: Ordering, what: &'static str) -> EvalResult<Datum> {
+    fn eval_min_or_max(
+        &mut self,
+        arguments: &'p [Expr],
+        wanted: Ordering,
+        result_name: &'static str,
+    ) -> EvalResult<Datum> {
         let location = arguments.first().map(|expr| expr.location).unwrap_or_default();
         let items = match arguments {
             [only] => self.eval_elements(only)?,
             several => self.eval_all(several)?,
         };
         let mut items = items.into_iter();
-        let Some(mut best) = items.next() else { return fail(location, Problem::EmptyCollection { what }) };
+        let Some(mut best) = items.next() else {
+            return fail(location, ErrorKind::EmptyCollection { what: result_name });
+        };
         for item in items {
             match item.compare(&best) {
                 Some(order) if order == wanted => best = item,
@@ -117,7 +132,7 @@ impl<'p> Interpreter<'p, '_> {
 
     fn ordering_error<T>(&self, left: &Datum, right: &Datum, location: SourceLocation) -> EvalResult<T> {
         let (left, right) = (self.describe(left), self.describe(right));
-        fail(location, Problem::InvalidOperands { sign: "<", left, right })
+        fail(location, ErrorKind::InvalidOperands { sign: "<", left, right })
     }
 
     fn eval_sorted(&mut self, expr: &'p Expr) -> EvalResult<Datum> {
@@ -139,13 +154,13 @@ impl<'p> Interpreter<'p, '_> {
             _ => return Ok(Datum::empty()),
         };
         if step == 0 {
-            return fail(location, Problem::DivisionByZero);
+            return fail(location, ErrorKind::DivisionByZero);
         }
         let mut items = Vec::new();
         let mut next = Some(from);
         while let Some(number) = next.filter(|next| if step > 0 { *next < to } else { *next > to }) {
             if items.len() >= MAX_VALUE_SIZE as usize {
-                return fail(location, Problem::ValueTooLarge);
+                return fail(location, ErrorKind::ValueTooLarge);
             }
             items.push(Datum::Number(number));
             next = number.checked_add(step);
@@ -156,9 +171,9 @@ impl<'p> Interpreter<'p, '_> {
 }
 
 /// Result of `list()` or `set()` without arguments.
-fn empty_collection(builtin: Builtin) -> Datum {
+fn empty_collection(builtin: BuiltinFunction) -> Datum {
     match builtin {
-        Builtin::List => Datum::list(Vec::new()).unwrap_or(Datum::Nothing),
+        BuiltinFunction::List => Datum::list(Vec::new()).unwrap_or(Datum::Nothing),
         _ => Datum::empty(),
     }
 }

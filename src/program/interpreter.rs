@@ -4,12 +4,12 @@ use std::rc::Rc;
 
 use super::datum::Datum;
 use super::limits::{MAX_EFFECTS, MAX_EVAL_DEPTH, MAX_FUEL, MAX_RULE_ROUNDS};
-use super::mistake::{Mistake, Problem, SourceLocation, fail};
+use super::mistake::{ErrorKind, ProgramError, SourceLocation, fail};
 use super::syntax::{Expr, Handler, Local, Program, PropertyDeclaration, VariableDeclaration};
 use crate::model::ProcessId;
 
 /// Result of running a part of a program.
-pub type EvalResult<T> = Result<T, Box<Mistake>>;
+pub type EvalResult<T> = Result<T, Box<ProgramError>>;
 
 /// What a program can read of the run: identity, time, randomness, parameters, and other processes.
 pub trait Environment {
@@ -63,7 +63,7 @@ pub struct LineTrace {
     /// What the variable was afterwards, whether the condition was true, to whom a message went; empty for other lines.
     pub value: String,
     /// How often the event went through the line. The value is that of the last time.
-    pub times: u32,
+    pub run_count: u32,
 }
 
 /// Interpreter for one event, one condition or one property.
@@ -125,12 +125,15 @@ impl<'p, 's> Interpreter<'p, 's> {
         let program = self.program;
         *self.variables = self.eval_initial_values(&program.variables)?;
         if let Some(stored) = stored {
-            let durable =
-                program.variables.iter().zip(self.variables.iter_mut()).filter(|(declaration, _)| declaration.durable);
+            let durable = program
+                .variables
+                .iter()
+                .zip(self.variables.iter_mut())
+                .filter(|(declaration, _)| declaration.is_durable);
             durable.zip(stored).for_each(|((_, variable), stored)| variable.clone_from(stored));
         }
-        let recovery = program.recover.as_ref().filter(|_| stored.is_some());
-        match recovery.or(program.start.as_ref()) {
+        let recovery = program.on_recover.as_ref().filter(|_| stored.is_some());
+        match recovery.or(program.on_start.as_ref()) {
             Some(handler) => self.handle(handler, &[]).map(|_| ()),
             None => self.run_rules_and_save(),
         }
@@ -163,8 +166,9 @@ impl<'p, 's> Interpreter<'p, 's> {
     /// Runs the lines of a handler or a function. Returns what a function returns.
     pub(super) fn run_body(&mut self, handler: &'p Handler, arguments: &[Datum]) -> EvalResult<Datum> {
         self.trace_line(handler.location, |this| {
-            let named = |(local, value): (&Local, &Datum)| format!("{} = {}", local.name, this.source_text(value));
-            handler.parameters.iter().zip(arguments).map(named).collect::<Vec<_>>().join(", ")
+            let binding_text =
+                |(local, value): (&Local, &Datum)| format!("{} = {}", local.name, this.source_text(value));
+            handler.parameters.iter().zip(arguments).map(binding_text).collect::<Vec<_>>().join(", ")
         });
         self.with_frame(handler.local_count, arguments, |this| this.exec_block(&handler.body))
             .map(|flow| flow.into_return_value())
@@ -190,16 +194,16 @@ impl<'p, 's> Interpreter<'p, 's> {
     fn run_rules_and_save(&mut self) -> EvalResult<()> {
         let rules = &self.program.rules;
         for round in 0.. {
-            let mut last = None;
+            let mut last_fired = None;
             for rule in rules {
                 if self.guard_holds(rule, &[])? {
                     self.run_body(rule, &[])?;
-                    last = Some(rule);
+                    last_fired = Some(rule);
                 }
             }
-            let Some(rule) = last else { break };
+            let Some(rule) = last_fired else { break };
             if round >= MAX_RULE_ROUNDS {
-                return fail(rule.location, Problem::EndlessRule);
+                return fail(rule.location, ErrorKind::EndlessRule);
             }
         }
         self.save_durable()
@@ -211,7 +215,7 @@ impl<'p, 's> Interpreter<'p, 's> {
             return Ok(());
         }
         let durable =
-            self.program.variables.iter().zip(self.variables.iter()).filter(|(declaration, _)| declaration.durable);
+            self.program.variables.iter().zip(self.variables.iter()).filter(|(declaration, _)| declaration.is_durable);
         let record = durable.map(|(_, value)| value.clone()).collect();
         // A write is no line of its own: it belongs to the one that was run last.
         let location = SourceLocation { line: self.executed_lines.last().copied().unwrap_or(1), column: 1, length: 0 };
@@ -220,7 +224,7 @@ impl<'p, 's> Interpreter<'p, 's> {
 
     pub(super) fn push_effect(&mut self, location: SourceLocation, effect: ProgramEffect) -> EvalResult<()> {
         if self.effects.len() >= MAX_EFFECTS {
-            return fail(location, Problem::TooManyEffects { most: MAX_EFFECTS });
+            return fail(location, ErrorKind::TooManyEffects { most: MAX_EFFECTS });
         }
         self.effects.push(effect);
         Ok(())
@@ -248,23 +252,23 @@ impl<'p, 's> Interpreter<'p, 's> {
         let value = value(self);
         let traces = self.line_traces.get_or_insert_default();
         match traces.iter_mut().find(|trace| trace.line == location.line) {
-            Some(trace) => (trace.value, trace.times) = (value, trace.times.saturating_add(1)),
-            None => traces.push(LineTrace { line: location.line, value, times: 1 }),
+            Some(trace) => (trace.value, trace.run_count) = (value, trace.run_count.saturating_add(1)),
+            None => traces.push(LineTrace { line: location.line, value, run_count: 1 }),
         }
     }
 
     pub(super) fn source_text(&self, value: &Datum) -> String {
-        value.to_source(&self.program.word_table)
+        value.to_source(&self.program.symbol_names)
     }
 
     pub(super) fn describe(&self, value: &Datum) -> String {
-        value.describe(&self.program.word_table)
+        value.describe(&self.program.symbol_names)
     }
 
     /// Spends fuel for `steps` evaluation steps; fails when the event has used up its fuel.
     pub(super) fn spend_fuel(&mut self, location: SourceLocation, steps: u32) -> EvalResult<()> {
         self.fuel_used = self.fuel_used.saturating_add(steps);
-        if self.fuel_used > MAX_FUEL { fail(location, Problem::OutOfFuel) } else { Ok(()) }
+        if self.fuel_used > MAX_FUEL { fail(location, ErrorKind::OutOfFuel) } else { Ok(()) }
     }
 
     /// Runs `body` one level of recursion deeper; fails before the stack could overflow.
@@ -274,7 +278,7 @@ impl<'p, 's> Interpreter<'p, 's> {
         body: impl FnOnce(&mut Self) -> EvalResult<T>,
     ) -> EvalResult<T> {
         if self.eval_depth >= MAX_EVAL_DEPTH {
-            return fail(location, Problem::RecursionLimit);
+            return fail(location, ErrorKind::RecursionLimit);
         }
         self.eval_depth += 1;
         let result = body(self);
@@ -286,7 +290,7 @@ impl<'p, 's> Interpreter<'p, 's> {
     pub(super) fn eval_bool(&mut self, expr: &'p Expr) -> EvalResult<bool> {
         match self.eval(expr)? {
             Datum::Bool(truth) => Ok(truth),
-            other => fail(expr.location, Problem::NotBool { found: self.describe(&other) }),
+            other => fail(expr.location, ErrorKind::NotBool { found: self.describe(&other) }),
         }
     }
 }

@@ -4,20 +4,20 @@ use super::suggestion::nearest_name;
 use crate::model::{FailureModel, LinkGuarantee, RoleStyle, Synchrony};
 
 /// How processes of a role look: the styles of [`RoleStyle`].
-pub type Look = RoleStyle;
+pub type RoleAppearance = RoleStyle;
 
 /// Word with its meaning.
-pub type Phrase<T> = (&'static str, T);
+pub type KeywordEntry<T> = (&'static str, T);
 
 /// Meaning of a word, or the known word that is nearest to it.
-pub fn look_up<T: Copy>(word: &str, known: &[Phrase<T>]) -> Result<T, Option<String>> {
-    let found = known.iter().find(|(name, _)| *name == word).map(|(_, meaning)| *meaning);
-    found.ok_or_else(|| nearest_name(word, known.iter().map(|(name, _)| *name)))
+pub fn look_up<T: Copy>(word: &str, table: &[KeywordEntry<T>]) -> Result<T, Option<String>> {
+    let found = table.iter().find(|(name, _)| *name == word).map(|(_, meaning)| *meaning);
+    found.ok_or_else(|| nearest_name(word, table.iter().map(|(name, _)| *name)))
 }
 
 /// All words of a list, for a sentence.
-pub fn join_names<T>(known: &[Phrase<T>]) -> String {
-    known.iter().map(|(name, _)| *name).collect::<Vec<_>>().join(", ")
+pub fn join_names<T>(table: &[KeywordEntry<T>]) -> String {
+    table.iter().map(|(name, _)| *name).collect::<Vec<_>>().join(", ")
 }
 
 /// Predefined name whose value comes from the environment.
@@ -30,7 +30,7 @@ pub enum BuiltinName {
     Now,
 }
 
-pub const BUILTIN_NAMES: &[Phrase<BuiltinName>] = &[
+pub const BUILTIN_NAMES: &[KeywordEntry<BuiltinName>] = &[
     ("me", BuiltinName::Me),
     ("others", BuiltinName::Others),
     ("processes", BuiltinName::Processes),
@@ -50,7 +50,7 @@ pub enum Comparison {
     NotIn,
 }
 
-pub const COMPARISONS: &[Phrase<Comparison>] = &[
+pub const COMPARISONS: &[KeywordEntry<Comparison>] = &[
     ("==", Comparison::Equal),
     ("!=", Comparison::Unequal),
     ("<=", Comparison::AtMost),
@@ -73,7 +73,7 @@ pub enum Operator {
 }
 
 /// Operators by how strongly they bind, the weakest first.
-pub const OPERATORS: [&[Phrase<Operator>]; 4] = [
+pub const OPERATORS: [&[KeywordEntry<Operator>]; 4] = [
     &[("|", Operator::Union)],
     &[("&", Operator::Intersection)],
     &[("+", Operator::Plus), ("-", Operator::Minus)],
@@ -81,7 +81,7 @@ pub const OPERATORS: [&[Phrase<Operator>]; 4] = [
 ];
 
 /// Compound assignments, with the operator that each applies.
-pub const COMPOUND_ASSIGNMENTS: &[Phrase<Operator>] = &[
+pub const COMPOUND_ASSIGNMENTS: &[KeywordEntry<Operator>] = &[
     ("+=", Operator::Plus),
     ("-=", Operator::Minus),
     ("*=", Operator::Times),
@@ -91,19 +91,19 @@ pub const COMPOUND_ASSIGNMENTS: &[Phrase<Operator>] = &[
 
 impl Operator {
     pub fn symbol(self) -> &'static str {
-        let known = OPERATORS.iter().copied().flatten().find(|(_, operator)| *operator == self);
-        known.map_or("", |(sign, _)| sign)
+        let entry = OPERATORS.iter().copied().flatten().find(|(_, operator)| *operator == self);
+        entry.map_or("", |(symbol, _)| symbol)
     }
 }
 
 impl Comparison {
     pub fn symbol(self) -> &'static str {
-        COMPARISONS.iter().find(|(_, comparison)| *comparison == self).map_or("", |(sign, _)| sign)
+        COMPARISONS.iter().find(|(_, comparison)| *comparison == self).map_or("", |(symbol, _)| symbol)
     }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Builtin {
+pub enum BuiltinFunction {
     Len,
     Min,
     Max,
@@ -119,30 +119,30 @@ pub enum Builtin {
     Random,
 }
 
-pub const BUILTINS: &[Phrase<Builtin>] = &[
-    ("len", Builtin::Len),
-    ("min", Builtin::Min),
-    ("max", Builtin::Max),
-    ("sum", Builtin::Sum),
-    ("abs", Builtin::Abs),
-    ("sorted", Builtin::Sorted),
-    ("list", Builtin::List),
-    ("set", Builtin::Set),
-    ("range", Builtin::Range),
-    ("any", Builtin::Any),
-    ("all", Builtin::All),
-    ("count", Builtin::Count),
-    ("random", Builtin::Random),
+pub const BUILTIN_FUNCTIONS: &[KeywordEntry<BuiltinFunction>] = &[
+    ("len", BuiltinFunction::Len),
+    ("min", BuiltinFunction::Min),
+    ("max", BuiltinFunction::Max),
+    ("sum", BuiltinFunction::Sum),
+    ("abs", BuiltinFunction::Abs),
+    ("sorted", BuiltinFunction::Sorted),
+    ("list", BuiltinFunction::List),
+    ("set", BuiltinFunction::Set),
+    ("range", BuiltinFunction::Range),
+    ("any", BuiltinFunction::Any),
+    ("all", BuiltinFunction::All),
+    ("count", BuiltinFunction::Count),
+    ("random", BuiltinFunction::Random),
 ];
 
-impl Builtin {
+impl BuiltinFunction {
     /// Minimum and maximum number of arguments.
     pub fn arity_range(self) -> (u16, u16) {
         match self {
-            Builtin::Min | Builtin::Max => (1, u16::MAX),
-            Builtin::List | Builtin::Set => (0, 1),
-            Builtin::Range => (1, 3),
-            Builtin::Random => (2, 2),
+            BuiltinFunction::Min | BuiltinFunction::Max => (1, u16::MAX),
+            BuiltinFunction::List | BuiltinFunction::Set => (0, 1),
+            BuiltinFunction::Range => (1, 3),
+            BuiltinFunction::Random => (2, 2),
             _ => (1, 1),
         }
     }
@@ -176,7 +176,7 @@ pub enum Method {
 }
 
 /// Methods, with their minimum and maximum number of arguments.
-pub const METHODS: &[Phrase<(Method, u16, u16)>] = &[
+pub const METHODS: &[KeywordEntry<(Method, u16, u16)>] = &[
     ("get", (Method::Reads(ReadMethod::Get), 1, 2)),
     ("keys", (Method::Reads(ReadMethod::Keys), 0, 0)),
     ("values", (Method::Reads(ReadMethod::Values), 0, 0)),
@@ -190,19 +190,19 @@ pub const METHODS: &[Phrase<(Method, u16, u16)>] = &[
     ("clear", (Method::Mutates(MutatingMethod::Clear), 0, 0)),
 ];
 
-pub const ROLE_STYLES: &[Phrase<Look>] = &[
-    ("plain", Look::Plain),
-    ("leader", Look::Leader),
-    ("candidate", Look::Candidate),
-    ("coordinator", Look::Coordinator),
-    ("holder", Look::Holder),
-    ("informed", Look::Informed),
-    ("retired", Look::Retired),
+pub const ROLE_STYLES: &[KeywordEntry<RoleAppearance>] = &[
+    ("plain", RoleAppearance::Plain),
+    ("leader", RoleAppearance::Leader),
+    ("candidate", RoleAppearance::Candidate),
+    ("coordinator", RoleAppearance::Coordinator),
+    ("holder", RoleAppearance::Holder),
+    ("informed", RoleAppearance::Informed),
+    ("retired", RoleAppearance::Retired),
 ];
 
 /// Object whose operations clients ask for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum ClientsObject {
+pub enum ClientObjectKind {
     Register,
     Counter,
     Queue,
@@ -210,23 +210,23 @@ pub enum ClientsObject {
     Lock,
 }
 
-pub const CLIENT_OBJECTS: &[Phrase<ClientsObject>] = &[
-    ("register", ClientsObject::Register),
-    ("counter", ClientsObject::Counter),
-    ("queue", ClientsObject::Queue),
-    ("stack", ClientsObject::Stack),
-    ("lock", ClientsObject::Lock),
+pub const CLIENT_OBJECTS: &[KeywordEntry<ClientObjectKind>] = &[
+    ("register", ClientObjectKind::Register),
+    ("counter", ClientObjectKind::Counter),
+    ("queue", ClientObjectKind::Queue),
+    ("stack", ClientObjectKind::Stack),
+    ("lock", ClientObjectKind::Lock),
 ];
 
-impl ClientsObject {
+impl ClientObjectKind {
     /// Names of the requests that are its operations.
     pub fn operations(self) -> [&'static str; 2] {
         match self {
-            ClientsObject::Register => ["read", "write"],
-            ClientsObject::Counter => ["read", "add"],
-            ClientsObject::Queue => ["enqueue", "dequeue"],
-            ClientsObject::Stack => ["push", "pop"],
-            ClientsObject::Lock => ["acquire", "release"],
+            ClientObjectKind::Register => ["read", "write"],
+            ClientObjectKind::Counter => ["read", "add"],
+            ClientObjectKind::Queue => ["enqueue", "dequeue"],
+            ClientObjectKind::Stack => ["push", "pop"],
+            ClientObjectKind::Lock => ["acquire", "release"],
         }
     }
 }
@@ -239,7 +239,7 @@ pub enum Assumption {
     Links(LinkGuarantee),
 }
 
-pub const ASSUMPTIONS: &[Phrase<Assumption>] = &[
+pub const ASSUMPTIONS: &[KeywordEntry<Assumption>] = &[
     ("asynchronous", Assumption::Timing(Synchrony::Asynchronous)),
     ("partially synchronous", Assumption::Timing(Synchrony::PartiallySynchronous)),
     ("synchronous", Assumption::Timing(Synchrony::Synchronous)),
@@ -253,7 +253,7 @@ pub const ASSUMPTIONS: &[Phrase<Assumption>] = &[
 ];
 
 /// Words of Python and other languages that are not in this one, with what to write instead.
-pub const FOREIGN_WORDS: &[Phrase<&'static str>] = &[
+pub const FOREIGN_WORDS: &[KeywordEntry<&'static str>] = &[
     ("print", "the page shows every variable after every event"),
     ("import", "a program has all that it needs"),
     ("from", "a program has all that it needs"),

@@ -1,7 +1,7 @@
 //! Lexer: from source text to lines of names, numbers, quoted texts and punctuation.
 
 use super::limits::{MAX_LINE_CHARS, MAX_LINES, MAX_SOURCE_BYTES};
-use super::mistake::{Mistake, Problem, SourceLocation};
+use super::mistake::{ErrorKind, ProgramError, SourceLocation};
 use crate::model::{MILLISECOND, SECOND};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -12,7 +12,7 @@ pub enum Token<'a> {
         number: i64,
         has_unit: bool,
     },
-    Text(&'a str),
+    Quoted(&'a str),
     Punct(&'static str),
 }
 
@@ -74,28 +74,32 @@ pub const SECTION_KEYWORDS: [&str; 15] = [
     "show",
 ];
 
-/// Splits a text into lines of tokens. Invalid input is skipped and reported in `mistakes`.
-pub fn tokenise<'a>(text: &'a str, mistakes: &mut Vec<Mistake>) -> Vec<TokenLine<'a>> {
-    let first = SourceLocation { line: 1, column: 1, length: 0 };
+/// Splits a text into lines of tokens. Invalid input is skipped and reported in `errors`.
+pub fn tokenise<'a>(text: &'a str, errors: &mut Vec<ProgramError>) -> Vec<TokenLine<'a>> {
+    let text_start = SourceLocation { line: 1, column: 1, length: 0 };
     if text.len() > MAX_SOURCE_BYTES {
-        mistakes.push(Mistake { location: first, problem: Problem::TooLong { most: MAX_SOURCE_BYTES, of: "letters" } });
+        errors.push(ProgramError {
+            location: text_start,
+            problem: ErrorKind::TooLong { most: MAX_SOURCE_BYTES, of: "letters" },
+        });
         return Vec::new();
     }
     if text.lines().count() > MAX_LINES {
-        mistakes.push(Mistake { location: first, problem: Problem::TooLong { most: MAX_LINES, of: "lines" } });
+        errors
+            .push(ProgramError { location: text_start, problem: ErrorKind::TooLong { most: MAX_LINES, of: "lines" } });
         return Vec::new();
     }
     let mut lines: Vec<TokenLine<'a>> = Vec::new();
     let mut open_brackets: Vec<(&'static str, SourceLocation)> = Vec::new();
-    for (number, line) in (1..).zip(text.lines()) {
-        let mut lexer = LineLexer { rest: line, line: number, column: 1, tokens: Vec::new() };
+    for (line_number, line) in (1..).zip(text.lines()) {
+        let mut lexer = LineLexer { rest: line, line: line_number, column: 1, tokens: Vec::new() };
         if line.chars().count() > MAX_LINE_CHARS {
-            let problem = Problem::TooLong { most: MAX_LINE_CHARS, of: "letters in this line" };
-            mistakes.push(Mistake { location: lexer.location(1), problem });
+            let problem = ErrorKind::TooLong { most: MAX_LINE_CHARS, of: "letters in this line" };
+            errors.push(ProgramError { location: lexer.location(1), problem });
             continue;
         }
         if let Err(error) = lexer.lex_line() {
-            mistakes.push(*error);
+            errors.push(*error);
         }
         let Some((token, location)) = lexer.tokens.first().copied() else { continue };
         let begins_section =
@@ -104,16 +108,16 @@ pub fn tokenise<'a>(text: &'a str, mistakes: &mut Vec<Mistake>) -> Vec<TokenLine
         let is_variable =
             token == Token::Name("after") && !matches!(lexer.tokens.get(1), Some((Token::Name("every"), _)));
         if begins_section && !is_variable {
-            report_unclosed(&mut lines, &mut open_brackets, mistakes);
+            report_unclosed(&mut lines, &mut open_brackets, errors);
         }
         let is_continuation = !open_brackets.is_empty();
-        match_brackets(&lexer.tokens, &mut open_brackets, mistakes);
+        match_brackets(&lexer.tokens, &mut open_brackets, errors);
         match lines.last_mut().filter(|_| is_continuation) {
             Some(last) => last.tokens.append(&mut lexer.tokens),
             None => lines.push(TokenLine { indent: location.column - 1, tokens: lexer.tokens }),
         }
     }
-    report_unclosed(&mut lines, &mut open_brackets, mistakes);
+    report_unclosed(&mut lines, &mut open_brackets, errors);
     lines
 }
 
@@ -121,10 +125,10 @@ pub fn tokenise<'a>(text: &'a str, mistakes: &mut Vec<Mistake>) -> Vec<TokenLine
 fn report_unclosed(
     lines: &mut [TokenLine<'_>],
     open_brackets: &mut Vec<(&'static str, SourceLocation)>,
-    mistakes: &mut Vec<Mistake>,
+    errors: &mut Vec<ProgramError>,
 ) {
     let Some((sign, location)) = open_brackets.first().copied() else { return };
-    mistakes.push(Mistake { location, problem: Problem::UnclosedBracket { sign } });
+    errors.push(ProgramError { location, problem: ErrorKind::UnclosedBracket { sign } });
     if let Some(last) = lines.last_mut() {
         last.tokens.retain(|(_, token)| token.line <= location.line);
     }
@@ -135,7 +139,7 @@ fn report_unclosed(
 fn match_brackets(
     tokens: &[(Token<'_>, SourceLocation)],
     open_brackets: &mut Vec<(&'static str, SourceLocation)>,
-    mistakes: &mut Vec<Mistake>,
+    errors: &mut Vec<ProgramError>,
 ) {
     for &(token, location) in tokens {
         let Token::Punct(sign) = token else { continue };
@@ -150,7 +154,7 @@ fn match_brackets(
             _ => continue,
         };
         if open_brackets.pop_if(|(sign, _)| *sign == opening).is_none() {
-            mistakes.push(Mistake { location, problem: Problem::StrayBracket { sign } });
+            errors.push(ProgramError { location, problem: ErrorKind::StrayBracket { sign } });
         }
     }
 }
@@ -177,81 +181,83 @@ impl<'a> LineLexer<'a> {
         (taken, location)
     }
 
-    fn take_while(&mut self, belongs: impl Fn(char) -> bool) -> (&'a str, SourceLocation) {
-        self.take(self.rest.find(|letter| !belongs(letter)).unwrap_or(self.rest.len()))
+    fn take_while(&mut self, predicate: impl Fn(char) -> bool) -> (&'a str, SourceLocation) {
+        self.take(self.rest.find(|character| !predicate(character)).unwrap_or(self.rest.len()))
     }
 
-    fn lex_line(&mut self) -> Result<(), Box<Mistake>> {
-        while let Some(letter) = self.rest.chars().next() {
-            let fail = |location, problem| Err(Box::new(Mistake { location, problem }));
-            match letter {
+    fn lex_line(&mut self) -> Result<(), Box<ProgramError>> {
+        while let Some(character) = self.rest.chars().next() {
+            let fail = |location, problem| Err(Box::new(ProgramError { location, problem }));
+            match character {
                 '#' => return Ok(()),
-                '\t' if self.tokens.is_empty() => return fail(self.location(1), Problem::Tab),
-                letter if letter.is_whitespace() => _ = self.take(letter.len_utf8()),
-                letter if letter.is_alphabetic() || letter == '_' => {
-                    let (name, location) = self.take_while(|letter| letter.is_alphanumeric() || letter == '_');
+                '\t' if self.tokens.is_empty() => return fail(self.location(1), ErrorKind::TabIndent),
+                character if character.is_whitespace() => _ = self.take(character.len_utf8()),
+                character if character.is_alphabetic() || character == '_' => {
+                    let (name, location) = self.take_while(|character| character.is_alphanumeric() || character == '_');
                     self.tokens.push((Token::Name(name), location));
                 }
                 '0'..='9' => self.lex_number()?,
                 '"' => {
                     let start = self.take(1).1;
-                    let Some(end) = self.rest.find('"') else { return fail(start, Problem::UnclosedQuote) };
+                    let Some(end) = self.rest.find('"') else { return fail(start, ErrorKind::UnclosedQuote) };
                     let (text, location) = self.take(end);
                     self.take(1);
-                    self.tokens.push((Token::Text(text), SourceLocation { length: location.length + 2, ..start }));
+                    self.tokens.push((Token::Quoted(text), SourceLocation { length: location.length + 2, ..start }));
                 }
-                letter => self.lex_punctuation(letter)?,
+                character => self.lex_punctuation(character)?,
             }
         }
         Ok(())
     }
 
-    fn lex_punctuation(&mut self, letter: char) -> Result<(), Box<Mistake>> {
+    fn lex_punctuation(&mut self, character: char) -> Result<(), Box<ProgramError>> {
         let known = PUNCTUATION.iter().find(|sign| self.rest.starts_with(**sign));
         let foreign = FOREIGN_PUNCTUATION.iter().find(|(sign, _)| self.rest.starts_with(*sign));
         let foreign = foreign.filter(|(sign, _)| known.is_none_or(|known| known.len() < sign.len()));
         let mut length = 1;
         let problem = match (known, foreign) {
-            (_, Some(&(sign, write))) => {
+            (_, Some(&(sign, replacement))) => {
                 length = sign.chars().count();
-                Problem::ForeignPunct { sign: sign.to_owned(), write }
+                ErrorKind::ForeignPunct { sign: sign.to_owned(), write: replacement }
             }
             (Some(sign), None) => {
                 let (_, location) = self.take(sign.len());
                 self.tokens.push((Token::Punct(sign), location));
                 return Ok(());
             }
-            (None, None) => Problem::UnknownCharacter { sign: letter },
+            (None, None) => ErrorKind::UnknownCharacter { sign: character },
         };
-        Err(Box::new(Mistake { location: self.location(length), problem }))
+        Err(Box::new(ProgramError { location: self.location(length), problem }))
     }
 
     /// Reads a number, with its unit if it has one.
-    fn lex_number(&mut self) -> Result<(), Box<Mistake>> {
-        let (digits, location) = self.take_while(|letter| letter.is_ascii_digit() || letter == '_');
-        let fail = |problem| Err(Box::new(Mistake { location, problem }));
+    fn lex_number(&mut self) -> Result<(), Box<ProgramError>> {
+        let (digits, location) = self.take_while(|character| character.is_ascii_digit() || character == '_');
+        let fail = |problem| Err(Box::new(ProgramError { location, problem }));
         let is_fraction =
             self.rest.strip_prefix('.').is_some_and(|rest| rest.starts_with(|next: char| next.is_ascii_digit()));
         if is_fraction {
-            return fail(Problem::Fraction);
+            return fail(ErrorKind::Fraction);
         }
-        let after = self.rest.trim_start();
-        let end = after.find(|letter: char| !letter.is_alphanumeric() && letter != '_').unwrap_or(after.len());
-        let unit = match &after[..end] {
+        let after_digits = self.rest.trim_start();
+        let unit_length = after_digits
+            .find(|character: char| !character.is_alphanumeric() && character != '_')
+            .unwrap_or(after_digits.len());
+        let unit = match &after_digits[..unit_length] {
             "us" | "µs" => Some(1),
             "ms" => Some(MILLISECOND),
             "s" => Some(SECOND),
             _ => None,
         };
         if unit.is_none() && self.rest.starts_with(char::is_alphabetic) {
-            return fail(Problem::NumberInName);
+            return fail(ErrorKind::NumberInName);
         }
         let factor = unit.and_then(|unit| i64::try_from(unit).ok()).unwrap_or(1);
         let number = digits.replace('_', "").parse().ok().and_then(|number: i64| number.checked_mul(factor));
-        let Some(number) = number else { return fail(Problem::LargeNumber) };
+        let Some(number) = number else { return fail(ErrorKind::NumberTooLarge) };
         let mut length = location.length;
         if unit.is_some() {
-            let (_, unit) = self.take(self.rest.len() - after.len() + end);
+            let (_, unit) = self.take(self.rest.len() - after_digits.len() + unit_length);
             length += unit.length;
         }
         self.tokens.push((Token::Number { number, has_unit: unit.is_some() }, SourceLocation { length, ..location }));

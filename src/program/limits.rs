@@ -17,7 +17,7 @@ pub const MAX_BLOCK_DEPTH: u16 = 20;
 /// Declarations of one kind: variables, messages, requests, properties.
 pub const MAX_DECLARATIONS: usize = 100;
 /// Mistakes that are reported at once.
-pub const MAX_MISTAKES: usize = 20;
+pub const MAX_ERRORS: usize = 20;
 
 /// Evaluation steps of one event: one for each expression, each statement, and every eight elements that are processed.
 pub const MAX_FUEL: u32 = 20_000;

@@ -7,14 +7,14 @@ use super::syntax::{Handler, Program, Statement, StatementKind};
 impl Program {
     /// Lines that an event can go through: those of handlers, rules and functions, ascending.
     pub fn lines_of_handlers(&self) -> Vec<u16> {
-        let startup = [&self.start, &self.recover].into_iter().flatten();
+        let startup = [&self.on_start, &self.on_recover].into_iter().flatten();
         let requests = self.requests.iter().map(|request| &request.handler);
         let messages = self.messages.iter().map(|message| &message.handler);
         let timers = self.timers.iter().map(|timer| &timer.handler);
         let functions = self.functions.iter().map(|function| &function.handler);
-        let all = startup.chain(requests).chain(messages).chain(timers).chain(&self.rules).chain(functions);
+        let handlers = startup.chain(requests).chain(messages).chain(timers).chain(&self.rules).chain(functions);
         let mut lines = Vec::new();
-        for Handler { location, body, .. } in all {
+        for Handler { location, body, .. } in handlers {
             lines.push(location.line);
             collect_lines(body, &mut lines);
         }
@@ -25,10 +25,11 @@ impl Program {
 
     /// Lines of a property, by its index in [`Program::properties`].
     pub fn lines_of_property(&self, property: usize) -> Option<RangeInclusive<u16>> {
-        let first = self.properties.get(property)?.name.location.line;
-        let below = self.text.lines().skip(usize::from(first));
-        let inside = below.take_while(|line| line.starts_with(' ') && !line.trim().is_empty()).count();
-        Some(first..=first.saturating_add(u16::try_from(inside).unwrap_or(0)))
+        let first_line = self.properties.get(property)?.name.location.line;
+        let later_lines = self.text.lines().skip(usize::from(first_line));
+        let continuation_count =
+            later_lines.take_while(|line| line.starts_with(' ') && !line.trim().is_empty()).count();
+        Some(first_line..=first_line.saturating_add(u16::try_from(continuation_count).unwrap_or(0)))
     }
 
     /// Names of the variables that a property reads.
@@ -57,7 +58,7 @@ mod tests {
     use crate::program::parse_program;
 
     #[test]
-    fn parts_know_their_lines() {
+    fn handlers_and_properties_report_their_line_numbers() {
         let text = "state:\n    n = 0\n\non start:\n    if n == 0:\n        n = 1\n    else:\n        n = 2\n\nalways \"few\":\n    all(p.n <= 1\n        for p in processes)\n\nalways \"some\": len(processes) > 0\n";
         let program = parse_program(text).unwrap();
         assert_eq!(program.lines_of_handlers(), [4, 5, 6, 8]);

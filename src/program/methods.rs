@@ -5,8 +5,8 @@ use super::datum::Datum;
 use super::evaluate::with_location;
 use super::interpreter::{EvalResult, Interpreter};
 use super::keywords::{MutatingMethod, ReadMethod};
-use super::mistake::{Problem, SourceLocation, fail};
-use super::syntax::{Expr, Target};
+use super::mistake::{ErrorKind, SourceLocation, fail};
+use super::syntax::{AssignTarget, Expr};
 
 impl<'p> Interpreter<'p, '_> {
     /// Calls a method that changes nothing.
@@ -22,7 +22,7 @@ impl<'p> Interpreter<'p, '_> {
             Datum::Map(map) => map.items.iter().collect(),
             Datum::Set(set) if set.items.is_empty() => Vec::new(),
             other => {
-                return fail(location, Problem::WrongType { wanted: "a map", found: self.describe(other) });
+                return fail(location, ErrorKind::WrongType { wanted: "a map", found: self.describe(other) });
             }
         };
         let found = match (method, arguments) {
@@ -43,15 +43,15 @@ impl<'p> Interpreter<'p, '_> {
     /// Calls a method that changes a variable, or what stands inside one.
     pub fn call_mutating_method(
         &mut self,
-        target: &'p Target,
+        target: &'p AssignTarget,
         method: MutatingMethod,
         arguments: &'p [Expr],
     ) -> EvalResult<Datum> {
         let arguments = self.eval_all(arguments)?;
         let path = self.eval_path(target)?;
-        let word_table = &self.program.word_table;
+        let symbol_names = &self.program.symbol_names;
         self.mutate_variable(target, |root| {
-            mutate_at(root, &path, word_table, &mut |object| apply_method(object, method, &arguments, word_table))
+            mutate_at(root, &path, symbol_names, &mut |object| apply_method(object, method, &arguments, symbol_names))
         })
     }
 }
@@ -61,9 +61,9 @@ fn apply_method(
     object: &mut Datum,
     method: MutatingMethod,
     arguments: &[Datum],
-    word_table: &[String],
-) -> Result<Datum, Problem> {
-    let first = || arguments.first().cloned().unwrap_or(Datum::Nothing);
+    symbol_names: &[String],
+) -> Result<Datum, ErrorKind> {
+    let first_argument = || arguments.first().cloned().unwrap_or(Datum::Nothing);
     let wanted = match method {
         MutatingMethod::Clear | MutatingMethod::Remove | MutatingMethod::Pop => "a collection",
         MutatingMethod::Add | MutatingMethod::Discard => "a set",
@@ -79,15 +79,15 @@ fn apply_method(
             return Ok(Datum::Nothing);
         }
         (MutatingMethod::Pop, Datum::Map(_) | Datum::Set(_)) => object.mutate_map(|map| {
-            let found = map.remove(&first()).or_else(|| arguments.get(1).cloned());
-            found.ok_or_else(|| Problem::NoEntry { key: first().to_source(word_table) })
+            let found = map.remove(&first_argument()).or_else(|| arguments.get(1).cloned());
+            found.ok_or_else(|| ErrorKind::NoEntry { key: first_argument().to_source(symbol_names) })
         }),
         (MutatingMethod::Add | MutatingMethod::Discard | MutatingMethod::Remove, Datum::Set(_)) => {
             object.mutate_set(|set| {
                 match method {
-                    MutatingMethod::Add => _ = set.insert(first()),
-                    _ if !set.remove(&first()) && method == MutatingMethod::Remove => {
-                        return Err(Problem::NotIn { key: first().to_source(word_table) });
+                    MutatingMethod::Add => _ = set.insert(first_argument()),
+                    _ if !set.remove(&first_argument()) && method == MutatingMethod::Remove => {
+                        return Err(ErrorKind::ElementNotFound { key: first_argument().to_source(symbol_names) });
                     }
                     _ => {}
                 }
@@ -95,39 +95,39 @@ fn apply_method(
             })
         }
         (MutatingMethod::Add | MutatingMethod::Discard, _) => None,
-        _ => object.mutate_list(|list| apply_list_method(list, method, arguments, word_table)),
+        _ => object.mutate_list(|list| apply_list_method(list, method, arguments, symbol_names)),
     };
-    changed.unwrap_or_else(|| Err(Problem::WrongType { wanted, found: object.describe(word_table) }))
+    changed.unwrap_or_else(|| Err(ErrorKind::WrongType { wanted, found: object.describe(symbol_names) }))
 }
 
 fn apply_list_method(
     list: &mut Vec<Datum>,
     method: MutatingMethod,
     arguments: &[Datum],
-    word_table: &[String],
-) -> Result<Datum, Problem> {
-    let number = |datum: &Datum| match datum {
-        Datum::Number(number) => Ok(*number),
-        other => Err(Problem::WrongType { wanted: "a number", found: other.describe(word_table) }),
+    symbol_names: &[String],
+) -> Result<Datum, ErrorKind> {
+    let expect_number = |datum: &Datum| match datum {
+        Datum::Number(expect_number) => Ok(*expect_number),
+        other => Err(ErrorKind::WrongType { wanted: "a number", found: other.describe(symbol_names) }),
     };
     let length = i64::try_from(list.len()).unwrap_or(i64::MAX);
     match (method, arguments) {
         (MutatingMethod::Insert, [index, value, ..]) => {
-            let index = number(index)?;
+            let index = expect_number(index)?;
             let offset = if index < 0 { index.saturating_add(length).max(0) } else { index.min(length) };
             list.insert(usize::try_from(offset).unwrap_or_default(), value.clone());
         }
         (MutatingMethod::Append, [value, ..]) => list.push(value.clone()),
         (MutatingMethod::Remove, [value, ..]) => {
             let offset = list.iter().position(|item| item == value);
-            list.remove(offset.ok_or_else(|| Problem::NotIn { key: value.to_source(word_table) })?);
+            list.remove(offset.ok_or_else(|| ErrorKind::ElementNotFound { key: value.to_source(symbol_names) })?);
         }
-        (_, []) if list.is_empty() => return Err(Problem::EmptyCollection { what: "element to take" }),
+        (_, []) if list.is_empty() => return Err(ErrorKind::EmptyCollection { what: "element to take" }),
         (_, arguments) => {
-            let index = arguments.first().map_or(Ok(-1), number)?;
+            let index = arguments.first().map_or(Ok(-1), expect_number)?;
             let from_start = if index < 0 { index.saturating_add(length) } else { index };
             let offset = usize::try_from(from_start).ok().filter(|offset| *offset < list.len());
-            return Ok(list.remove(offset.ok_or(Problem::NoElement { length: length.unsigned_abs(), index })?));
+            return Ok(list.remove(offset.ok_or(ErrorKind::IndexOutOfRange { length: length.unsigned_abs(), index })?));
         }
     }
     Ok(Datum::Nothing)

@@ -13,43 +13,43 @@ pub struct SourceLocation {
 /// Mistake in a program.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Error)]
 #[error("line {}, column {}: {problem}", location.line, location.column)]
-pub struct Mistake {
+pub struct ProgramError {
     pub location: SourceLocation,
-    pub problem: Problem,
+    pub problem: ErrorKind,
 }
 
 /// Fails with a mistake, while a program is read or while it runs.
-pub fn fail<T>(location: SourceLocation, problem: Problem) -> Result<T, Box<Mistake>> {
-    Err(Box::new(Mistake { location, problem }))
+pub fn fail<T>(location: SourceLocation, problem: ErrorKind) -> Result<T, Box<ProgramError>> {
+    Err(Box::new(ProgramError { location, problem }))
 }
 
 /// Sorts mistakes by location, and keeps one for each location.
-pub fn sort_and_dedup(mistakes: &mut Vec<Mistake>) {
-    mistakes.sort_by_key(|mistake| mistake.location);
-    mistakes.dedup_by_key(|mistake| mistake.location);
+pub fn sort_and_dedup(errors: &mut Vec<ProgramError>) {
+    errors.sort_by_key(|error| error.location);
+    errors.dedup_by_key(|error| error.location);
 }
 
-impl Mistake {
+impl ProgramError {
     /// Replacement for the text at the mistake's location, if one is known.
     pub fn correction(&self) -> Option<&str> {
         match &self.problem {
-            Problem::UnknownName { near, .. } | Problem::NeverRead { near, .. } => near.as_deref(),
-            Problem::OneEqualsSign => Some("=="),
-            Problem::ForeignPunct { write, .. } => Some(write),
-            Problem::QuotedWord { word } => Some(word),
+            ErrorKind::UnknownName { near, .. } | ErrorKind::NeverRead { near, .. } => near.as_deref(),
+            ErrorKind::OneEqualsSign => Some("=="),
+            ErrorKind::ForeignPunct { write, .. } => Some(write),
+            ErrorKind::QuotedWord { word } => Some(word),
             _ => None,
         }
     }
 }
 
 /// “; did you mean …?”, if there is something near.
-fn did_you_mean(near: Option<&String>) -> String {
-    near.map_or_else(String::new, |near| format!("; did you mean “{near}”?"))
+fn did_you_mean(suggestion: Option<&String>) -> String {
+    suggestion.map_or_else(String::new, |suggestion| format!("; did you mean “{suggestion}”?"))
 }
 
 /// Kind of a mistake. Its sentence says what to write.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Error)]
-pub enum Problem {
+pub enum ErrorKind {
     // The text.
     #[error("this program is in version {given} of the language, which is newer than this Orrery")]
     UnsupportedVersion { given: u8 },
@@ -64,11 +64,11 @@ pub enum Problem {
     #[error("there are no fractions; write a whole number, such as 1500 ms for 1.5 s")]
     Fraction,
     #[error("this number is larger than 64 bits can hold")]
-    LargeNumber,
+    NumberTooLarge,
     #[error("a name cannot begin with a number")]
     NumberInName,
     #[error("indent with spaces, not with tabs")]
-    Tab,
+    TabIndent,
     #[error("this “{sign}” is never closed")]
     UnclosedBracket { sign: &'static str },
     #[error("this “{sign}” closes nothing")]
@@ -108,7 +108,7 @@ pub enum Problem {
     #[error("“{word}” stands inside a loop only")]
     OutsideLoop { word: &'static str },
     #[error("“return” with a value stands inside a function only")]
-    OutsideFunction,
+    ReturnOutsideFunction,
     #[error("a word needs no quotes; write {word}")]
     QuotedWord { word: String },
     #[error("only a variable can be set, or an entry of one")]
@@ -118,13 +118,13 @@ pub enum Problem {
     #[error("a range goes up: the first number is the smallest")]
     DescendingRange,
     #[error("a request takes a number from 0 to 4294967295")]
-    RequestRange,
+    InvalidRequestRange,
     #[error("the three numbers of a parameter have a unit, or none has")]
     MixedUnits,
     #[error("the value at first lies outside the range")]
-    OutOfRange,
+    DefaultOutOfRange,
     #[error("a program runs with 2 to 9 processes")]
-    ProcessCount,
+    InvalidProcessCount,
     #[error("“{phrase}” is no {of}; there are {known}")]
     UnknownPhrase { phrase: String, of: &'static str, known: String },
     #[error("a comprehension has at most two “for”")]
@@ -194,17 +194,17 @@ pub enum Problem {
     #[error("nothing can be divided by 0")]
     DivisionByZero,
     #[error("the list has {length} elements, so there is none at [{index}]")]
-    NoElement { length: u64, index: i64 },
+    IndexOutOfRange { length: u64, index: i64 },
     #[error("there is no entry for {key}")]
     NoEntry { key: String },
     #[error("{key} cannot be removed, because it is not there")]
-    NotIn { key: String },
+    ElementNotFound { key: String },
     #[error("an empty collection has no {what}")]
     EmptyCollection { what: &'static str },
     #[error("“{name}” has no value yet")]
     UnsetVariable { name: String },
     #[error("a list of {wanted} values is needed here, not one of {given}")]
-    Unpacking { wanted: u64, given: u64 },
+    UnpackMismatch { wanted: u64, given: u64 },
     #[error("there is no process {process} in this run")]
     NoProcess { process: String },
     #[error("{process} is down")]

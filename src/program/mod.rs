@@ -40,9 +40,9 @@ mod tests;
 pub use datum::Datum;
 pub use detect::is_program;
 pub use interpreter::{Environment, EvalResult, Interpreter, LineTrace, ProgramEffect, TaggedValues};
-pub use keywords::ClientsObject;
+pub use keywords::ClientObjectKind;
 pub use limits::MAX_SOURCE_BYTES;
-pub use mistake::{Mistake, Problem, SourceLocation};
+pub use mistake::{ErrorKind, ProgramError, SourceLocation};
 pub use suggestion::nearest_name;
 pub use syntax::{
     Handler, MessageHandler, ParameterDeclaration, Program, PropertyDeclaration, RequestHandler, TemporalOperator,
@@ -72,10 +72,10 @@ impl ProgramText {
     }
 
     /// Parses the program and resolves its names. The error lists the mistakes in source order, twenty at most.
-    pub fn parse(&self) -> Result<Program, Vec<Mistake>> {
+    pub fn parse(&self) -> Result<Program, Vec<ProgramError>> {
         if !(1..=LANGUAGE_VERSION).contains(&self.language) {
-            let problem = Problem::UnsupportedVersion { given: self.language };
-            return Err(vec![Mistake { location: SourceLocation::default(), problem }]);
+            let problem = ErrorKind::UnsupportedVersion { given: self.language };
+            return Err(vec![ProgramError { location: SourceLocation::default(), problem }]);
         }
         parse_program(&self.text)
     }
@@ -83,7 +83,7 @@ impl ProgramText {
 
 /// Parses a program in the current version of the language and resolves its names. The error lists the mistakes in
 /// source order, twenty at most.
-pub fn parse_program(text: &str) -> Result<Program, Vec<Mistake>> {
+pub fn parse_program(text: &str) -> Result<Program, Vec<ProgramError>> {
     let mut program = parse_sections::parse(text)?;
     resolve::resolve_names(&mut program)?;
     Ok(program)

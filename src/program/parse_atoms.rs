@@ -2,10 +2,12 @@
 
 use super::cursor::{Cursor, ParseResult};
 use super::datum::Datum;
-use super::keywords::{BUILTINS, METHODS, Method, foreign_word_hint, look_up};
+use super::keywords::{BUILTIN_FUNCTIONS, METHODS, Method, foreign_word_hint, look_up};
 use super::lexer::Token;
-use super::mistake::{Problem, fail};
-use super::syntax::{CollectionForm, Comprehension, ComprehensionLoop, Expr, ExprKind, Local, Name, Storage, Target};
+use super::mistake::{ErrorKind, fail};
+use super::syntax::{
+    AssignTarget, CollectionForm, Comprehension, ComprehensionLoop, Expr, ExprKind, Local, Name, Storage,
+};
 use crate::model::ProcessId;
 
 /// Process of this letter: A to I, as many as a program can have.
@@ -55,22 +57,24 @@ pub fn check_arity(name: &Name, given: usize, min: u16, max: u16) -> ParseResult
         (min, u16::MAX) => format!("{min} or more values"),
         (min, max) => format!("{min} to {max} values"),
     };
-    fail(name.location, Problem::WrongArity { name: name.name.clone(), wanted, given })
+    fail(name.location, ErrorKind::WrongArity { name: name.name.clone(), wanted, given })
 }
 
 /// Converts an expression to the target of an assignment: a variable, or an entry inside one.
-pub fn to_target(value: Expr) -> ParseResult<Target> {
+pub fn to_target(value: Expr) -> ParseResult<AssignTarget> {
     match value.kind {
-        ExprKind::Name(name) => {
-            Ok(Target { name: Name { name, location: value.location }, storage: Storage::Unresolved, path: Vec::new() })
-        }
+        ExprKind::Name(name) => Ok(AssignTarget {
+            name: Name { name, location: value.location },
+            storage: Storage::Unresolved,
+            path: Vec::new(),
+        }),
         ExprKind::Index(inner, index) => {
             let mut target = to_target(*inner)?;
             target.path.push(*index);
             Ok(target)
         }
-        ExprKind::ProcessVariable(..) => fail(value.location, Problem::RemoteVariable),
-        _ => fail(value.location, Problem::NotAssignable),
+        ExprKind::ProcessVariable(..) => fail(value.location, ErrorKind::RemoteVariable),
+        _ => fail(value.location, ErrorKind::NotAssignable),
     }
 }
 
@@ -80,8 +84,8 @@ impl Cursor<'_, '_> {
         let value = Box::new(value);
         let from = if self.peek() == Some(Token::Punct(":")) { None } else { Some(Box::new(self.parse_expr()?)) };
         if self.eat(":") {
-            let is_open = self.peek() == Some(Token::Punct("]"));
-            let to = if is_open { None } else { Some(Box::new(self.parse_expr()?)) };
+            let is_open_ended = self.peek() == Some(Token::Punct("]"));
+            let to = if is_open_ended { None } else { Some(Box::new(self.parse_expr()?)) };
             self.expect("]")?;
             return Ok(ExprKind::Slice(value, from, to));
         }
@@ -102,8 +106,8 @@ impl Cursor<'_, '_> {
                 return fail(
                     location,
                     match foreign_word_hint(&name) {
-                        Some(instead) => Problem::ForeignWord { word: name, instead },
-                        None => Problem::UnknownName { of: "method", name, near },
+                        Some(instead) => ErrorKind::ForeignWord { word: name, instead },
+                        None => ErrorKind::UnknownName { of: "method", name, near },
                     },
                 );
             }
@@ -122,18 +126,18 @@ impl Cursor<'_, '_> {
         Ok(self.parse_bracketed(")", CollectionForm::List)?.into_items())
     }
 
-    fn parse_bracketed(&mut self, end: &'static str, form: CollectionForm) -> ParseResult<BracketContents> {
+    fn parse_bracketed(&mut self, closing_bracket: &'static str, form: CollectionForm) -> ParseResult<BracketContents> {
         let mut items = Vec::new();
-        while !self.eat(end) {
+        while !self.eat(closing_bracket) {
             let value = self.parse_expr()?;
             if items.is_empty() && self.peek() == Some(Token::Name("for")) {
                 let comprehension = self.parse_comprehension(form, None, value)?;
-                self.expect(end)?;
+                self.expect(closing_bracket)?;
                 return Ok(BracketContents::Comprehension(comprehension));
             }
             items.push(value);
-            if !self.eat(",") && self.peek() != Some(Token::Punct(end)) {
-                return self.fail_expected(&format!("“{end}”"));
+            if !self.eat(",") && self.peek() != Some(Token::Punct(closing_bracket)) {
+                return self.fail_expected(&format!("“{closing_bracket}”"));
             }
         }
         Ok(BracketContents::Items(items))
@@ -141,11 +145,13 @@ impl Cursor<'_, '_> {
 
     pub fn parse_atom(&mut self) -> ParseResult<Expr> {
         let location = self.location();
-        let Some(token) = self.peek() else { return fail(location, Problem::Missing { wanted: "a value".to_owned() }) };
+        let Some(token) = self.peek() else {
+            return fail(location, ErrorKind::Missing { wanted: "a value".to_owned() });
+        };
         self.next_index += 1;
         let kind = match token {
             Token::Number { number, .. } => ExprKind::Constant(Datum::Number(number)),
-            Token::Text(text) => return fail(location, Problem::QuotedWord { word: text.to_owned() }),
+            Token::Quoted(text) => return fail(location, ErrorKind::QuotedWord { word: text.to_owned() }),
             Token::Name("True") => ExprKind::Constant(Datum::Bool(true)),
             Token::Name("False") => ExprKind::Constant(Datum::Bool(false)),
             Token::Name("None") => ExprKind::Constant(Datum::Nothing),
@@ -156,11 +162,13 @@ impl Cursor<'_, '_> {
             Token::Name(name) => return self.parse_name_or_call(Name { name: name.to_owned(), location }),
             Token::Punct("(") => {
                 let contents = self.parse_bracketed(")", CollectionForm::List)?;
-                let before = self.tokens.get(self.next_index.saturating_sub(2)).map(|(token, _)| *token);
+                let last_inner_token = self.tokens.get(self.next_index.saturating_sub(2)).map(|(token, _)| *token);
                 match contents {
                     BracketContents::Comprehension(comprehension) => return Ok(comprehension),
                     // A comma before the bracket makes a list of one value.
-                    BracketContents::Items(mut items) if items.len() == 1 && before != Some(Token::Punct(",")) => {
+                    BracketContents::Items(mut items)
+                        if items.len() == 1 && last_inner_token != Some(Token::Punct(",")) =>
+                    {
                         return Ok(items.remove(0));
                     }
                     BracketContents::Items(items) => ExprKind::List(items),
@@ -187,7 +195,7 @@ impl Cursor<'_, '_> {
             return Ok(Expr { location, kind: kind.unwrap_or(ExprKind::Name(name.name)) });
         }
         let arguments = self.parse_arguments()?;
-        let Ok(builtin) = look_up(&name.name, BUILTINS) else {
+        let Ok(builtin) = look_up(&name.name, BUILTIN_FUNCTIONS) else {
             return Ok(Expr { location, kind: ExprKind::Call(name, 0, arguments) });
         };
         let (min, max) = builtin.arity_range();
@@ -242,7 +250,7 @@ impl Cursor<'_, '_> {
         let mut loops = Vec::new();
         while self.peek() == Some(Token::Name("for")) {
             if loops.len() == 2 {
-                return fail(self.location(), Problem::TooManyLoops);
+                return fail(self.location(), ErrorKind::TooManyLoops);
             }
             self.next_index += 1;
             let names = self.parse_locals_until("in")?;

@@ -5,7 +5,7 @@ use super::datum::Datum;
 use super::keywords::{COMPARISONS, Comparison, OPERATORS, foreign_word_hint, look_up};
 use super::lexer::Token;
 use super::limits::MAX_POSTFIX_CHAIN;
-use super::mistake::{Problem, fail};
+use super::mistake::{ErrorKind, fail};
 use super::syntax::{Expr, ExprKind};
 
 impl Cursor<'_, '_> {
@@ -46,19 +46,19 @@ impl Cursor<'_, '_> {
 
     fn parse_chain(
         &mut self,
-        word: &str,
+        keyword: &str,
         parse_operand: fn(&mut Self) -> ParseResult<Expr>,
-        kind: fn(Vec<Expr>) -> ExprKind,
+        make_kind: fn(Vec<Expr>) -> ExprKind,
     ) -> ParseResult<Expr> {
         let first = parse_operand(self)?;
-        if self.peek() != Some(Token::Name(word)) {
+        if self.peek() != Some(Token::Name(keyword)) {
             return Ok(first);
         }
         let (location, mut parts) = (first.location, vec![first]);
-        while self.eat(word) {
+        while self.eat(keyword) {
             parts.push(parse_operand(self)?);
         }
-        Ok(Expr { location, kind: kind(parts) })
+        Ok(Expr { location, kind: make_kind(parts) })
     }
 
     fn parse_not(&mut self) -> ParseResult<Expr> {
@@ -79,7 +79,7 @@ impl Cursor<'_, '_> {
                     self.next_index += 1;
                     Comparison::NotIn
                 }
-                (Some(Token::Name(sign) | Token::Punct(sign)), _) => match look_up(sign, COMPARISONS) {
+                (Some(Token::Name(symbol) | Token::Punct(symbol)), _) => match look_up(symbol, COMPARISONS) {
                     Ok(comparison) => comparison,
                     Err(_) => break,
                 },
@@ -99,8 +99,8 @@ impl Cursor<'_, '_> {
         let Some(operators) = OPERATORS.get(precedence) else { return self.parse_unary_minus() };
         let first = self.parse_binary(precedence + 1)?;
         let mut rest = Vec::new();
-        while let Some(Token::Punct(sign)) = self.peek() {
-            let Ok(operator) = look_up(sign, operators) else { break };
+        while let Some(Token::Punct(symbol)) = self.peek() {
+            let Ok(operator) = look_up(symbol, operators) else { break };
             self.next_index += 1;
             rest.push((operator, self.parse_binary(precedence + 1)?));
         }
@@ -126,7 +126,7 @@ impl Cursor<'_, '_> {
     /// Parses an atom with its subscripts, field accesses and method calls.
     fn parse_postfix(&mut self) -> ParseResult<Expr> {
         let mut value = self.parse_atom()?;
-        let mut count = 0;
+        let mut postfix_count = 0;
         loop {
             let location = self.location();
             if self.eat("[") {
@@ -135,7 +135,7 @@ impl Cursor<'_, '_> {
                 let name = self.expect_name("the name of a variable or a method")?;
                 if matches!(&value.kind, ExprKind::Name(object) if object == "self") {
                     let instead = foreign_word_hint("self").unwrap_or_default();
-                    return fail(value.location, Problem::ForeignWord { word: "self".to_owned(), instead });
+                    return fail(value.location, ErrorKind::ForeignWord { word: "self".to_owned(), instead });
                 }
                 value = if self.eat("(") {
                     self.parse_method_call(value, &name)?
@@ -145,9 +145,9 @@ impl Cursor<'_, '_> {
             } else {
                 return Ok(value);
             }
-            count += 1;
-            if count > MAX_POSTFIX_CHAIN {
-                return fail(location, Problem::NestedTooDeeply);
+            postfix_count += 1;
+            if postfix_count > MAX_POSTFIX_CHAIN {
+                return fail(location, ErrorKind::NestedTooDeeply);
             }
         }
     }

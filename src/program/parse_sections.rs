@@ -4,8 +4,8 @@ use super::cursor::{Cursor, ParseResult};
 use super::datum::Datum;
 use super::keywords::{ASSUMPTIONS, Assumption, CLIENT_OBJECTS, ROLE_STYLES, foreign_word_hint, join_names, look_up};
 use super::lexer::{self, SECTION_KEYWORDS, Token, TokenLine};
-use super::limits::{MAX_DECLARATIONS, MAX_MISTAKES};
-use super::mistake::{Mistake, Problem, SourceLocation, fail, sort_and_dedup};
+use super::limits::{MAX_DECLARATIONS, MAX_ERRORS};
+use super::mistake::{ErrorKind, ProgramError, SourceLocation, fail, sort_and_dedup};
 use super::parse_statements::{BlockParser, start_location};
 use super::suggestion::nearest_name;
 use super::syntax::{
@@ -17,34 +17,34 @@ use super::syntax::{
 const DEFAULT_MAX_ARGUMENT: u32 = 99;
 
 /// Parses all sections of a program.
-pub fn parse(text: &str) -> Result<Program, Vec<Mistake>> {
-    let mut mistakes = Vec::new();
-    let lines = lexer::tokenise(text, &mut mistakes);
-    if mistakes.iter().any(|mistake| matches!(mistake.problem, Problem::TooLong { .. })) {
+pub fn parse(text: &str) -> Result<Program, Vec<ProgramError>> {
+    let mut errors = Vec::new();
+    let lines = lexer::tokenise(text, &mut errors);
+    if errors.iter().any(|error| matches!(error.problem, ErrorKind::TooLong { .. })) {
         // Stop here: the lexer has dropped lines, which would cause spurious mistakes in others.
-        sort_and_dedup(&mut mistakes);
-        mistakes.truncate(MAX_MISTAKES);
-        return Err(mistakes);
+        sort_and_dedup(&mut errors);
+        errors.truncate(MAX_ERRORS);
+        return Err(errors);
     }
     let mut parser = SectionParser {
         source_lines: text.lines().collect(),
-        blocks: BlockParser::new(&lines, mistakes),
+        block_parser: BlockParser::new(&lines, errors),
         program: Program { text: text.to_owned(), ..Program::default() },
     };
-    while let Some(line) = lines.get(parser.blocks.next_index) {
-        parser.blocks.next_index += 1;
+    while let Some(line) = lines.get(parser.block_parser.next_index) {
+        parser.block_parser.next_index += 1;
         let parsed = parser.parse_section(line);
-        parser.blocks.ok_or_recover(parsed, line.indent);
+        parser.block_parser.ok_or_recover(parsed, line.indent);
     }
-    let SectionParser { blocks: BlockParser { mut mistakes, .. }, program, .. } = parser;
-    sort_and_dedup(&mut mistakes);
-    if mistakes.is_empty() { Ok(program) } else { Err(mistakes) }
+    let SectionParser { block_parser: BlockParser { mut errors, .. }, program, .. } = parser;
+    sort_and_dedup(&mut errors);
+    if errors.is_empty() { Ok(program) } else { Err(errors) }
 }
 
 struct SectionParser<'l, 'a> {
     /// Lines of the text, for conditions that are shown as they are written.
     source_lines: Vec<&'a str>,
-    blocks: BlockParser<'l, 'a>,
+    block_parser: BlockParser<'l, 'a>,
     program: Program,
 }
 
@@ -60,7 +60,7 @@ impl SectionParser<'_, '_> {
     fn parse_section(&mut self, line: &TokenLine<'_>) -> ParseResult<()> {
         let location = start_location(line);
         if line.indent > 0 {
-            return fail(location, Problem::StrayIndent);
+            return fail(location, ErrorKind::StrayIndent);
         }
         let mut cursor = Cursor::new(&line.tokens);
         let cursor = &mut cursor;
@@ -72,7 +72,7 @@ impl SectionParser<'_, '_> {
                 let (location, number) = (cursor.location(), cursor.expect_number()?.0);
                 self.program.process_count = match u16::try_from(number) {
                     Ok(number @ 2..=9) => number,
-                    _ => return fail(location, Problem::ProcessCount),
+                    _ => return fail(location, ErrorKind::InvalidProcessCount),
                 };
                 cursor.expect("processes")?;
                 cursor.expect_end()
@@ -107,7 +107,7 @@ impl SectionParser<'_, '_> {
             "show" => self.parse_role_styles(cursor),
             word @ ("processes" | "nodes") => fail(
                 cursor.location(),
-                Problem::ForeignWord { word: format!("{word} …"), instead: "write “run 4 processes”" },
+                ErrorKind::ForeignWord { word: format!("{word} …"), instead: "write “run 4 processes”" },
             ),
             word => self.fail_unknown_section(word, cursor),
         }
@@ -121,14 +121,14 @@ impl SectionParser<'_, '_> {
             (word.to_owned(), cursor.tokens.first().map(|(_, location)| *location).unwrap_or_default());
         let is_assignment = matches!(cursor.peek(), Some(Token::Punct("=" | "+=" | "-=" | "." | "[")));
         if STATEMENT_KEYWORDS.contains(&word.as_str()) || is_assignment && word != "self" {
-            return fail(location, Problem::OutsideHandler);
+            return fail(location, ErrorKind::OutsideHandler);
         }
         if let Some(instead) = foreign_word_hint(&word) {
-            return fail(location, Problem::ForeignWord { word, instead });
+            return fail(location, ErrorKind::ForeignWord { word, instead });
         }
         match nearest_name(&word, SECTION_KEYWORDS) {
-            Some(near) => fail(location, Problem::UnknownName { of: "part", name: word, near: Some(near) }),
-            None => fail(location, Problem::UnknownSection { word }),
+            Some(near) => fail(location, ErrorKind::UnknownName { of: "part", name: word, near: Some(near) }),
+            None => fail(location, ErrorKind::UnknownSection { word }),
         }
     }
 
@@ -161,7 +161,7 @@ impl SectionParser<'_, '_> {
                 Err(_) => {
                     return fail(
                         location,
-                        Problem::UnknownPhrase { phrase, of: "assumption", known: join_names(ASSUMPTIONS) },
+                        ErrorKind::UnknownPhrase { phrase, of: "assumption", known: join_names(ASSUMPTIONS) },
                     );
                 }
             }
@@ -180,10 +180,10 @@ impl SectionParser<'_, '_> {
         cursor.expect_colon()?;
         cursor.expect_end()?;
         let mut block_indent = None;
-        while let Some(line) = self.blocks.next_in_block(0, &mut block_indent) {
+        while let Some(line) = self.block_parser.next_in_block(0, &mut block_indent) {
             let mut cursor = Cursor::new(&line.tokens);
             let parsed = declare(&mut self.program, &mut cursor).and_then(|()| cursor.expect_end());
-            self.blocks.ok_or_recover(parsed, line.indent);
+            self.block_parser.ok_or_recover(parsed, line.indent);
         }
         Ok(())
     }
@@ -199,11 +199,11 @@ impl SectionParser<'_, '_> {
             cursor.expect("..")?;
             let (max, max_has_unit) = cursor.expect_number()?;
             let problem = if min_has_unit != has_unit || max_has_unit != has_unit {
-                Problem::MixedUnits
+                ErrorKind::MixedUnits
             } else if min > max {
-                Problem::DescendingRange
+                ErrorKind::DescendingRange
             } else if !(min..=max).contains(&default) {
-                Problem::OutOfRange
+                ErrorKind::DefaultOutOfRange
             } else {
                 let location = name.location;
                 let parameter = ParameterDeclaration { name, default, min, max, has_unit };
@@ -217,30 +217,30 @@ impl SectionParser<'_, '_> {
         self.parse_declarations(cursor, |program, cursor| {
             let name = cursor.expect_name("the name of a variable")?;
             let location = name.location;
-            let mut allowed_words = Vec::new();
+            let mut allowed_symbols = Vec::new();
             let initial = if cursor.eat(":") {
                 loop {
-                    let word = cursor.expect_name("a word")?;
-                    let known = program.word_table.iter().position(|known| *known == word.name);
-                    let number = known.unwrap_or(program.word_table.len());
+                    let symbol = cursor.expect_name("a word")?;
+                    let known = program.symbol_names.iter().position(|known| *known == symbol.name);
+                    let symbol_index = known.unwrap_or(program.symbol_names.len());
                     if known.is_none() {
-                        push_bounded(&mut program.word_table, word.name, word.location)?;
+                        push_bounded(&mut program.symbol_names, symbol.name, symbol.location)?;
                     }
-                    allowed_words.push(u16::try_from(number).unwrap_or(u16::MAX));
+                    allowed_symbols.push(u16::try_from(symbol_index).unwrap_or(u16::MAX));
                     if !cursor.eat("|") {
                         break;
                     }
                 }
-                let initial = allowed_words.first().copied().unwrap_or_default();
-                Expr { location, kind: ExprKind::Constant(Datum::Word(initial)) }
+                let initial = allowed_symbols.first().copied().unwrap_or_default();
+                Expr { location, kind: ExprKind::Constant(Datum::Symbol(initial)) }
             } else {
                 if !cursor.eat("=") {
                     return cursor.fail_expected("“= value” or “: word | word”");
                 }
                 cursor.parse_expr_list()?
             };
-            let durable = section == VariableSection::Durable;
-            let variable = VariableDeclaration { name, durable, allowed_words, initial, local_count: 0 };
+            let is_durable = section == VariableSection::Durable;
+            let variable = VariableDeclaration { name, is_durable, allowed_symbols, initial, local_count: 0 };
             let variables = if section == VariableSection::Observer {
                 &mut program.observer_variables
             } else {
@@ -259,7 +259,7 @@ impl SectionParser<'_, '_> {
         condition: Option<Expr>,
     ) -> ParseResult<Handler> {
         cursor.expect_colon()?;
-        let body = self.blocks.parse_block(cursor, 0);
+        let body = self.block_parser.parse_block(cursor, 0);
         Ok(Handler { location, parameters, condition, body, local_count: 0 })
     }
 
@@ -293,11 +293,11 @@ impl SectionParser<'_, '_> {
         match (name.name.as_str(), cursor.peek()) {
             ("start", Some(Token::Punct(":"))) => {
                 let handler = self.parse_handler(cursor, location, Vec::new(), None)?;
-                self.set_once(|program| &mut program.start, handler, "on start")
+                self.set_once(|program| &mut program.on_start, handler, "on start")
             }
             ("recover", Some(Token::Punct(":"))) => {
                 let handler = self.parse_handler(cursor, location, Vec::new(), None)?;
-                self.set_once(|program| &mut program.recover, handler, "on recover")
+                self.set_once(|program| &mut program.on_recover, handler, "on recover")
             }
             ("timer", Some(Token::Name(_))) => {
                 let name = cursor.expect_name("the name of a timer")?;
@@ -307,7 +307,7 @@ impl SectionParser<'_, '_> {
             ("request", Some(Token::Name(_))) => self.parse_request_handler(cursor, location),
             ("message" | "receive", Some(Token::Name(_))) => {
                 let instead = "write the name of the message alone, as in “on HELLO from q:”";
-                fail(name.location, Problem::ForeignWord { word: name.name, instead })
+                fail(name.location, ErrorKind::ForeignWord { word: name.name, instead })
             }
             _ => self.parse_message_handler(cursor, name, location),
         }
@@ -315,7 +315,7 @@ impl SectionParser<'_, '_> {
 
     fn parse_request_handler(&mut self, cursor: &mut Cursor<'_, '_>, location: SourceLocation) -> ParseResult<()> {
         let name = cursor.expect_name("the name of a request")?;
-        let (mut parameters, mut argument) = (Vec::new(), None);
+        let (mut parameters, mut argument_range) = (Vec::new(), None);
         if cursor.eat("(") {
             let Name { name, location } = cursor.expect_name("a name for the number")?;
             let (mut min, mut max) = (0, DEFAULT_MAX_ARGUMENT);
@@ -325,20 +325,20 @@ impl SectionParser<'_, '_> {
                 cursor.expect("..")?;
                 let to = cursor.expect_number()?.0;
                 let (Ok(from), Ok(to)) = (u32::try_from(from), u32::try_from(to)) else {
-                    return fail(location, Problem::RequestRange);
+                    return fail(location, ErrorKind::InvalidRequestRange);
                 };
                 if from > to {
-                    return fail(location, Problem::DescendingRange);
+                    return fail(location, ErrorKind::DescendingRange);
                 }
                 (min, max) = (from, to);
             }
             cursor.expect(")")?;
-            argument = Some((name.clone(), min, max));
+            argument_range = Some((name.clone(), min, max));
             parameters.push(Local { name, location, slot: 0 });
         }
         let (condition, guard_text) = self.parse_guard(cursor)?;
         let handler = self.parse_handler(cursor, location, parameters, condition)?;
-        push_bounded(&mut self.program.requests, RequestHandler { name, argument, guard_text, handler }, location)
+        push_bounded(&mut self.program.requests, RequestHandler { name, argument_range, guard_text, handler }, location)
     }
 
     fn parse_message_handler(
@@ -371,7 +371,9 @@ impl SectionParser<'_, '_> {
     ) -> ParseResult<()> {
         let location = handler.location;
         match field(&mut self.program) {
-            Some(first) => fail(location, Problem::DuplicateName { name: name.to_owned(), line: first.location.line }),
+            Some(first) => {
+                fail(location, ErrorKind::DuplicateName { name: name.to_owned(), line: first.location.line })
+            }
             field => {
                 *field = Some(handler);
                 Ok(())
@@ -385,8 +387,8 @@ impl SectionParser<'_, '_> {
         let location = name.location;
         let (condition, condition_text) = if cursor.is_at_end() {
             let mut block_indent = None;
-            let Some(line) = self.blocks.next_in_block(0, &mut block_indent) else {
-                return fail(cursor.location(), Problem::Missing { wanted: "a condition".to_owned() });
+            let Some(line) = self.block_parser.next_in_block(0, &mut block_indent) else {
+                return fail(cursor.location(), ErrorKind::Missing { wanted: "a condition".to_owned() });
             };
             self.parse_condition(&mut Cursor::new(&line.tokens))?
         } else {
@@ -409,10 +411,10 @@ impl SectionParser<'_, '_> {
         let name = cursor.expect_name("an object, such as “register”")?;
         let Ok(object) = look_up(&name.name, CLIENT_OBJECTS) else {
             let known = join_names(CLIENT_OBJECTS);
-            return fail(name.location, Problem::UnknownPhrase { phrase: name.name, of: "object of clients", known });
+            return fail(name.location, ErrorKind::UnknownPhrase { phrase: name.name, of: "object of clients", known });
         };
         let initial = if cursor.eat("=") { Some(cursor.expect_number()?.0) } else { None };
-        self.program.clients_object = Some((object, initial, location));
+        self.program.client_object = Some((object, initial, location));
         cursor.expect_end()
     }
 
@@ -420,12 +422,15 @@ impl SectionParser<'_, '_> {
         loop {
             let word = cursor.expect_name("a word")?;
             cursor.expect("as")?;
-            let look = cursor.expect_name("a look, such as “leader”")?;
-            let Ok(style) = look_up(&look.name, ROLE_STYLES) else {
+            let style_name = cursor.expect_name("a look, such as “leader”")?;
+            let Ok(style) = look_up(&style_name.name, ROLE_STYLES) else {
                 let known = join_names(ROLE_STYLES);
-                return fail(look.location, Problem::UnknownPhrase { phrase: look.name, of: "look", known });
+                return fail(
+                    style_name.location,
+                    ErrorKind::UnknownPhrase { phrase: style_name.name, of: "look", known },
+                );
             };
-            push_bounded(&mut self.program.role_styles, (word, style), look.location)?;
+            push_bounded(&mut self.program.role_styles, (word, style), style_name.location)?;
             if !cursor.eat(",") {
                 return cursor.expect_end();
             }
@@ -434,17 +439,17 @@ impl SectionParser<'_, '_> {
 }
 
 /// Adds a declaration, unless there are too many of its kind.
-fn push_bounded<T>(parts: &mut Vec<T>, part: T, location: SourceLocation) -> ParseResult<()> {
-    if parts.len() >= MAX_DECLARATIONS {
-        return fail(location, Problem::TooLong { most: MAX_DECLARATIONS, of: "parts of this kind" });
+fn push_bounded<T>(declarations: &mut Vec<T>, declaration: T, location: SourceLocation) -> ParseResult<()> {
+    if declarations.len() >= MAX_DECLARATIONS {
+        return fail(location, ErrorKind::TooLong { most: MAX_DECLARATIONS, of: "parts of this kind" });
     }
-    parts.push(part);
+    declarations.push(declaration);
     Ok(())
 }
 
 /// Reads a text in quotes.
 fn expect_quoted(cursor: &mut Cursor<'_, '_>) -> ParseResult<Name> {
-    let Some(Token::Text(text)) = cursor.peek() else { return cursor.fail_expected("a text in quotes") };
+    let Some(Token::Quoted(text)) = cursor.peek() else { return cursor.fail_expected("a text in quotes") };
     let location = cursor.location();
     cursor.next_index += 1;
     Ok(Name { name: text.to_owned(), location })

@@ -3,10 +3,10 @@
 use super::cursor::{Cursor, ParseResult};
 use super::keywords::{COMPOUND_ASSIGNMENTS, foreign_word_hint, look_up};
 use super::lexer::{Token, TokenLine};
-use super::limits::{MAX_BLOCK_DEPTH, MAX_MISTAKES};
-use super::mistake::{Mistake, Problem, SourceLocation, fail};
+use super::limits::{MAX_BLOCK_DEPTH, MAX_ERRORS};
+use super::mistake::{ErrorKind, ProgramError, SourceLocation, fail};
 use super::parse_atoms::{is_keyword, to_target};
-use super::syntax::{Expr, ExprKind, Statement, StatementKind, Target};
+use super::syntax::{AssignTarget, Expr, ExprKind, Statement, StatementKind};
 
 /// Keywords that are reported when indented, unless the line assigns to a variable of that name. Those of the other
 /// sections may begin a statement, as in `state.add(x)`.
@@ -16,21 +16,21 @@ const CODE_SECTION_KEYWORDS: [&str; 5] = ["on", "when", "def", "always", "eventu
 pub struct BlockParser<'l, 'a> {
     pub lines: &'l [TokenLine<'a>],
     pub next_index: usize,
-    pub mistakes: Vec<Mistake>,
+    pub errors: Vec<ProgramError>,
     /// Number of blocks around the line.
     depth: u16,
 }
 
 impl<'l, 'a> BlockParser<'l, 'a> {
-    pub fn new(lines: &'l [TokenLine<'a>], mistakes: Vec<Mistake>) -> BlockParser<'l, 'a> {
-        BlockParser { lines, next_index: 0, mistakes, depth: 0 }
+    pub fn new(lines: &'l [TokenLine<'a>], errors: Vec<ProgramError>) -> BlockParser<'l, 'a> {
+        BlockParser { lines, next_index: 0, errors, depth: 0 }
     }
 
-    pub fn report(&mut self, location: SourceLocation, problem: Problem) {
+    pub fn report(&mut self, location: SourceLocation, problem: ErrorKind) {
         // One mistake often makes the rest of its line wrong.
-        if self.mistakes.len() < MAX_MISTAKES && self.mistakes.iter().all(|known| known.location.line != location.line)
+        if self.errors.len() < MAX_ERRORS && self.errors.iter().all(|reported| reported.location.line != location.line)
         {
-            self.mistakes.push(Mistake { location, problem });
+            self.errors.push(ProgramError { location, problem });
         }
     }
 
@@ -38,8 +38,8 @@ impl<'l, 'a> BlockParser<'l, 'a> {
     /// `indent`.
     pub fn ok_or_recover<T>(&mut self, parsed: ParseResult<T>, indent: u16) -> Option<T> {
         parsed
-            .map_err(|mistake| {
-                self.report(mistake.location, mistake.problem);
+            .map_err(|error| {
+                self.report(error.location, error.problem);
                 while self.lines.get(self.next_index).is_some_and(|line| line.indent > indent) {
                     self.next_index += 1;
                 }
@@ -55,8 +55,8 @@ impl<'l, 'a> BlockParser<'l, 'a> {
             self.next_index += 1;
             match line.indent.cmp(block_indent.get_or_insert(line.indent)) {
                 std::cmp::Ordering::Equal => return Some(line),
-                std::cmp::Ordering::Less => self.report(start_location(line), Problem::UnevenIndent),
-                std::cmp::Ordering::Greater => self.report(start_location(line), Problem::StrayIndent),
+                std::cmp::Ordering::Less => self.report(start_location(line), ErrorKind::UnevenIndent),
+                std::cmp::Ordering::Greater => self.report(start_location(line), ErrorKind::StrayIndent),
             }
         }
     }
@@ -65,7 +65,7 @@ impl<'l, 'a> BlockParser<'l, 'a> {
     pub fn parse_block(&mut self, cursor: &mut Cursor<'_, '_>, indent: u16) -> Vec<Statement> {
         let mut block = Vec::new();
         if self.depth >= MAX_BLOCK_DEPTH {
-            self.report(cursor.location(), Problem::NestedTooDeeply);
+            self.report(cursor.location(), ErrorKind::NestedTooDeeply);
             return block;
         }
         self.depth += 1;
@@ -77,7 +77,7 @@ impl<'l, 'a> BlockParser<'l, 'a> {
                 block.extend(self.ok_or_recover(parsed, line.indent));
             }
             if block_indent.is_none() {
-                self.report(cursor.location(), Problem::EmptyBlock);
+                self.report(cursor.location(), ErrorKind::EmptyBlock);
             }
         } else {
             let parsed = parse_simple_statement(cursor);
@@ -106,10 +106,10 @@ impl<'l, 'a> BlockParser<'l, 'a> {
                 StatementKind::For { names, iterable, body: self.parse_block(cursor, indent) }
             }
             Some(Token::Name(word @ ("elif" | "else"))) => {
-                return fail(location, Problem::ElseWithoutIf { word: word.to_owned() });
+                return fail(location, ErrorKind::ElseWithoutIf { word: word.to_owned() });
             }
             Some(Token::Name(word)) if !assigns && CODE_SECTION_KEYWORDS.contains(&word) => {
-                return fail(location, Problem::IndentedSection { word: word.to_owned() });
+                return fail(location, ErrorKind::IndentedSection { word: word.to_owned() });
             }
             _ => return parse_simple_statement(cursor),
         };
@@ -154,13 +154,13 @@ fn is_assignment(cursor: &Cursor<'_, '_>) -> bool {
     }
     let mut depth = 0_u32;
     let after_indices = (1..).map_while(|ahead| cursor.peek_at(ahead)).find(|token| {
-        let before = depth;
+        let depth_before = depth;
         match token {
             Token::Punct("[") => depth += 1,
             Token::Punct("]") => depth = depth.saturating_sub(1),
             _ => {}
         }
-        (before, depth) == (0, 0)
+        (depth_before, depth) == (0, 0)
     });
     matches!(after_indices, Some(Token::Punct(sign)) if AFTER_TARGET.contains(&sign))
 }
@@ -192,7 +192,7 @@ fn parse_keyword_statement(word: &str, cursor: &mut Cursor<'_, '_>) -> Option<Pa
         "timer" => parse_set_timer,
         "cancel" if next_is_name => |cursor| {
             cursor.eat("timer");
-            Ok(StatementKind::CancelTimer { timer: cursor.expect_name("the name of a timer")?, key: 0 })
+            Ok(StatementKind::CancelTimer { timer: cursor.expect_name("the name of a timer")?, timer_index: 0 })
         },
         "indicate" => |cursor| {
             let name = cursor.expect_name("a word, such as “decide”")?;
@@ -200,9 +200,10 @@ fn parse_keyword_statement(word: &str, cursor: &mut Cursor<'_, '_>) -> Option<Pa
             Ok(StatementKind::Indicate { name, kind: 0, fields })
         },
         word => {
-            let follows = matches!(cursor.peek_at(1), Some(Token::Name(_) | Token::Number { .. } | Token::Text(_)));
-            let instead = foreign_word_hint(word).filter(|_| follows)?;
-            return Some(fail(cursor.location(), Problem::ForeignWord { word: word.to_owned(), instead }));
+            let has_operand =
+                matches!(cursor.peek_at(1), Some(Token::Name(_) | Token::Number { .. } | Token::Quoted(_)));
+            let instead = foreign_word_hint(word).filter(|_| has_operand)?;
+            return Some(fail(cursor.location(), ErrorKind::ForeignWord { word: word.to_owned(), instead }));
         }
     };
     cursor.next_index += 1;
@@ -225,9 +226,9 @@ fn parse_set_timer(cursor: &mut Cursor<'_, '_>) -> ParseResult<StatementKind> {
     cursor.expect("in")?;
     let location = cursor.location();
     if let (Some(Token::Number { number: number @ 1.., has_unit: false }), None) = (cursor.peek(), cursor.peek_at(1)) {
-        return fail(location, Problem::NoUnit { number });
+        return fail(location, ErrorKind::NoUnit { number });
     }
-    Ok(StatementKind::SetTimer { timer, key: 0, after: cursor.parse_expr()? })
+    Ok(StatementKind::SetTimer { timer, timer_index: 0, delay: cursor.parse_expr()? })
 }
 
 /// Parses an assignment or a call.
@@ -245,13 +246,13 @@ fn parse_assign_or_call(cursor: &mut Cursor<'_, '_>) -> ParseResult<StatementKin
     }
     match left.kind {
         ExprKind::Call(..) | ExprKind::MutatingMethod(..) => Ok(StatementKind::Call(left)),
-        _ if cursor.is_at_end() => fail(left.location, Problem::UnusedValue),
-        _ => fail(location, Problem::TrailingTokens),
+        _ if cursor.is_at_end() => fail(left.location, ErrorKind::UnusedValue),
+        _ => fail(location, ErrorKind::TrailingTokens),
     }
 }
 
 /// Variables on the left side of `=`.
-fn to_targets(left: Expr) -> ParseResult<Vec<Target>> {
+fn to_targets(left: Expr) -> ParseResult<Vec<AssignTarget>> {
     match left.kind {
         ExprKind::List(items) => items.into_iter().map(to_target).collect(),
         _ => Ok(vec![to_target(left)?]),

@@ -2,12 +2,12 @@
 
 use super::cursor::ParseResult;
 use super::datum::Datum;
-use super::keywords::{BUILTINS, Builtin, Comparison, foreign_word_hint};
-use super::mistake::{Problem, SourceLocation, fail};
+use super::keywords::{BUILTIN_FUNCTIONS, BuiltinFunction, Comparison, foreign_word_hint};
+use super::mistake::{ErrorKind, SourceLocation, fail};
 use super::parse_atoms::check_arity;
-use super::scope::{Region, Scope, index_of};
+use super::scope::{CodeRegion, Scope, index_of};
 use super::suggestion::nearest_name;
-use super::syntax::{Comprehension, Expr, ExprKind, Name, Statement, StatementKind, Storage, Target};
+use super::syntax::{AssignTarget, Comprehension, Expr, ExprKind, Name, Statement, StatementKind, Storage};
 
 impl Scope<'_> {
     pub fn resolve_block(&mut self, block: &mut [Statement]) {
@@ -25,7 +25,7 @@ impl Scope<'_> {
                 self.resolve_expr(value);
                 for target in targets.iter_mut() {
                     self.resolve_target(target, true)?;
-                    self.check_assigned_word(target, value)?;
+                    self.check_assigned_symbol(target, value)?;
                 }
             }
             StatementKind::CompoundAssign(target, _, value) => {
@@ -38,22 +38,22 @@ impl Scope<'_> {
                 self.check_effect_allowed("a message")?;
                 *kind = self.resolve_message(message, fields.len())?;
             }
-            StatementKind::SetTimer { timer, key, after } => {
+            StatementKind::SetTimer { timer, timer_index: key, delay: after } => {
                 self.in_timer_delay = true;
                 self.resolve_expr(after);
                 self.in_timer_delay = false;
                 self.check_effect_allowed("a timer")?;
                 *key = self.resolve_timer(timer)?;
             }
-            StatementKind::CancelTimer { timer, key } => {
+            StatementKind::CancelTimer { timer, timer_index: key } => {
                 self.check_effect_allowed("a timer")?;
                 *key = self.resolve_timer(timer)?;
             }
             StatementKind::Indicate { name, kind, fields } => {
                 self.resolve_exprs(fields.iter_mut());
                 self.check_effect_allowed("an indication")?;
-                let known = index_of(self.indications.iter().map(String::as_str), &name.name);
-                *kind = known.unwrap_or_else(|| {
+                let known_index = index_of(self.indications.iter().map(String::as_str), &name.name);
+                *kind = known_index.unwrap_or_else(|| {
                     self.indications.push(name.name.clone());
                     u16::try_from(self.indications.len() - 1).unwrap_or(u16::MAX)
                 });
@@ -62,7 +62,7 @@ impl Scope<'_> {
                 self.resolve_exprs(value);
                 self.check_effect_allowed("an answer")?;
                 if !self.declared.has_clients {
-                    return fail(location, Problem::AnswerWithoutClients);
+                    return fail(location, ErrorKind::AnswerWithoutClients);
                 }
             }
             StatementKind::Call(value) => self.resolve_expr(value),
@@ -76,8 +76,8 @@ impl Scope<'_> {
             StatementKind::For { names, iterable, body } => {
                 self.resolve_expr(iterable);
                 for name in names {
-                    if let Some(what) = self.declared.taken_as(&name.name) {
-                        return fail(name.location, Problem::NameTaken { name: name.name.clone(), what });
+                    if let Some(what) = self.declared.existing_meaning(&name.name) {
+                        return fail(name.location, ErrorKind::NameTaken { name: name.name.clone(), what });
                     }
                     name.slot = self.find_or_add_local(&Name { name: name.name.clone(), location: name.location });
                 }
@@ -89,15 +89,15 @@ impl Scope<'_> {
             }
             StatementKind::Return(value) => {
                 self.resolve_exprs(value.iter_mut());
-                if value.is_some() && self.region != Region::Function {
-                    return fail(location, Problem::OutsideFunction);
+                if value.is_some() && self.region != CodeRegion::Function {
+                    return fail(location, ErrorKind::ReturnOutsideFunction);
                 }
             }
             StatementKind::Break if self.loop_depth == 0 => {
-                return fail(location, Problem::OutsideLoop { word: "break" });
+                return fail(location, ErrorKind::OutsideLoop { word: "break" });
             }
             StatementKind::Continue if self.loop_depth == 0 => {
-                return fail(location, Problem::OutsideLoop { word: "continue" });
+                return fail(location, ErrorKind::OutsideLoop { word: "continue" });
             }
             StatementKind::Break | StatementKind::Continue | StatementKind::Pass => {}
         }
@@ -114,20 +114,20 @@ impl Scope<'_> {
     fn check_effect_allowed(&mut self, what: &str) -> ParseResult<()> {
         self.needs.effects = true;
         match self.region {
-            Region::Handler | Region::Function => Ok(()),
-            _ => fail(self.location, Problem::EffectNotAllowed { what: what.to_owned() }),
+            CodeRegion::Handler | CodeRegion::Function => Ok(()),
+            _ => fail(self.location, ErrorKind::EffectNotAllowed { what: what.to_owned() }),
         }
     }
 
-    fn resolve_message(&self, message: &Name, given: usize) -> ParseResult<u16> {
+    fn resolve_message(&self, message: &Name, argument_count: usize) -> ParseResult<u16> {
         let messages = self.declared.messages.iter();
         let names = || messages.clone().map(|(name, _)| name.name.as_str());
         let Some(kind) = index_of(names(), &message.name) else {
             let (name, near) = (message.name.clone(), nearest_name(&message.name, names()));
-            return fail(message.location, Problem::UnknownName { of: "“on …:” for the message", name, near });
+            return fail(message.location, ErrorKind::UnknownName { of: "“on …:” for the message", name, near });
         };
         let wanted = self.declared.messages.get(usize::from(kind)).map_or(0, |(_, fields)| *fields);
-        check_arity(message, given, wanted, wanted)?;
+        check_arity(message, argument_count, wanted, wanted)?;
         Ok(kind)
     }
 
@@ -136,7 +136,7 @@ impl Scope<'_> {
         index_of(names(), &timer.name).map_or_else(
             || {
                 let (name, near) = (timer.name.clone(), nearest_name(&timer.name, names()));
-                fail(timer.location, Problem::UnknownName { of: "“on timer …:” for", name, near })
+                fail(timer.location, ErrorKind::UnknownName { of: "“on timer …:” for", name, near })
             },
             Ok,
         )
@@ -144,29 +144,29 @@ impl Scope<'_> {
 
     /// Resolves the target of an assignment. `overwrites` means that its old value is not read, so it may be a new
     /// local.
-    fn resolve_target(&mut self, target: &mut Target, overwrites: bool) -> ParseResult<()> {
-        let Target { name, storage, path } = target;
+    fn resolve_target(&mut self, target: &mut AssignTarget, overwrites: bool) -> ParseResult<()> {
+        let AssignTarget { name, storage, path } = target;
         self.resolve_exprs(path.iter_mut());
         let overwrites_variable = overwrites && path.is_empty();
         *storage = match self.declared.resolve_global(&name.name) {
-            None if overwrites_variable => match self.declared.taken_as(&name.name) {
-                Some(what) => return fail(name.location, Problem::NameTaken { name: name.name.clone(), what }),
+            None if overwrites_variable => match self.declared.existing_meaning(&name.name) {
+                Some(what) => return fail(name.location, ErrorKind::NameTaken { name: name.name.clone(), what }),
                 None => Storage::Local(self.find_or_add_local(name)),
             },
             None => match self.resolve_name(&name.name, name.location)? {
                 ExprKind::Variable(storage) => storage,
-                _ => return fail(name.location, Problem::NotAssignable),
+                _ => return fail(name.location, ErrorKind::NotAssignable),
             },
             Some(ExprKind::Variable(storage)) => storage,
             Some(_) => {
-                let what = self.declared.taken_as(&name.name).unwrap_or("a name");
-                return fail(name.location, Problem::NameTaken { name: name.name.clone(), what });
+                let what = self.declared.existing_meaning(&name.name).unwrap_or("a name");
+                return fail(name.location, ErrorKind::NameTaken { name: name.name.clone(), what });
             }
         };
         match (*storage, self.region) {
-            (Storage::Observer(_), Region::Observer) | (Storage::Local(_), _) => Ok(()),
-            (Storage::Process(_), Region::Observer) => fail(name.location, Problem::ObserverSetsState),
-            (Storage::Observer(_), _) => fail(name.location, Problem::ObserverOnly { name: name.name.clone() }),
+            (Storage::Observer(_), CodeRegion::Observer) | (Storage::Local(_), _) => Ok(()),
+            (Storage::Process(_), CodeRegion::Observer) => fail(name.location, ErrorKind::ObserverSetsState),
+            (Storage::Observer(_), _) => fail(name.location, ErrorKind::ObserverOnly { name: name.name.clone() }),
             (Storage::Process(_) | Storage::Unresolved, _) => {
                 self.needs.own_process = true;
                 self.location = name.location;
@@ -176,24 +176,24 @@ impl Scope<'_> {
     }
 
     /// Reports a mistake where a variable is set to a word that it can never be.
-    fn check_assigned_word(&self, target: &Target, value: &Expr) -> ParseResult<()> {
+    fn check_assigned_symbol(&self, target: &AssignTarget, value: &Expr) -> ParseResult<()> {
         match (target.storage, &value.kind) {
-            (Storage::Process(variable), ExprKind::Constant(Datum::Word(word))) if target.path.is_empty() => {
-                self.check_word_allowed(variable, *word, value.location)
+            (Storage::Process(variable), ExprKind::Constant(Datum::Symbol(symbol))) if target.path.is_empty() => {
+                self.check_symbol_allowed(variable, *symbol, value.location)
             }
             _ => Ok(()),
         }
     }
 
-    fn check_word_allowed(&self, variable: u16, word: u16, location: SourceLocation) -> ParseResult<()> {
-        let words = self.declared.allowed_words.get(usize::from(variable)).map_or(&[][..], Vec::as_slice);
-        if words.is_empty() || words.contains(&word) {
+    fn check_symbol_allowed(&self, variable: u16, symbol: u16, location: SourceLocation) -> ParseResult<()> {
+        let allowed = self.declared.allowed_symbols.get(usize::from(variable)).map_or(&[][..], Vec::as_slice);
+        if allowed.is_empty() || allowed.contains(&symbol) {
             return Ok(());
         }
-        let name_of = |word: &u16| self.declared.word_table.get(usize::from(*word)).cloned().unwrap_or_default();
-        let known = words.iter().map(name_of).collect::<Vec<_>>().join(" or ");
+        let name_of = |symbol: &u16| self.declared.symbol_names.get(usize::from(*symbol)).cloned().unwrap_or_default();
+        let known = allowed.iter().map(name_of).collect::<Vec<_>>().join(" or ");
         let variable = self.declared.variables.get(usize::from(variable)).map_or(String::new(), |it| it.name.clone());
-        fail(location, Problem::WordNotAllowed { variable, word: name_of(&word), known })
+        fail(location, ErrorKind::WordNotAllowed { variable, word: name_of(&symbol), known })
     }
 
     pub fn resolve_exprs<'n>(&mut self, exprs: impl IntoIterator<Item = &'n mut Expr>) {
@@ -216,13 +216,13 @@ impl Scope<'_> {
             ExprKind::ProcessVariable(process, name, variable) => {
                 self.resolve_expr(process);
                 self.needs.all_processes = true;
-                if !self.region.sees_all_processes() && self.region != Region::Function {
-                    return fail(name.location, Problem::RemoteVariable);
+                if !self.region.sees_all_processes() && self.region != CodeRegion::Function {
+                    return fail(name.location, ErrorKind::RemoteVariable);
                 }
                 let names = || self.declared.variables.iter().map(|variable| variable.name.as_str());
                 let Some(found) = index_of(names(), &name.name) else {
                     let (name, near, location) = (name.name.clone(), nearest_name(&name.name, names()), name.location);
-                    return fail(location, Problem::UnknownName { of: "variable", name, near });
+                    return fail(location, ErrorKind::UnknownName { of: "variable", name, near });
                 };
                 *variable = found;
                 self.record_read(found);
@@ -250,7 +250,7 @@ impl Scope<'_> {
             }
             ExprKind::BuiltinCall(builtin, arguments) => {
                 self.resolve_exprs(arguments);
-                if *builtin == Builtin::Random {
+                if *builtin == BuiltinFunction::Random {
                     self.random_reaches_state |= !self.in_timer_delay;
                     self.location = location;
                     return self.check_effect_allowed("chance");
@@ -286,31 +286,31 @@ impl Scope<'_> {
         self.truncate_bindings(outer_count);
     }
 
-    fn resolve_function(&self, name: &Name, given: usize) -> ParseResult<u16> {
+    fn resolve_function(&self, name: &Name, argument_count: usize) -> ParseResult<u16> {
         let names = || self.declared.functions.iter().map(|(name, _)| name.name.as_str());
         let Some(function) = index_of(names(), &name.name) else {
             if let Some(instead) = foreign_word_hint(&name.name) {
-                return fail(name.location, Problem::ForeignWord { word: name.name.clone(), instead });
+                return fail(name.location, ErrorKind::ForeignWord { word: name.name.clone(), instead });
             }
-            let near = nearest_name(&name.name, names().chain(BUILTINS.iter().map(|(name, _)| *name)));
-            return fail(name.location, Problem::UnknownName { of: "function", name: name.name.clone(), near });
+            let near = nearest_name(&name.name, names().chain(BUILTIN_FUNCTIONS.iter().map(|(name, _)| *name)));
+            return fail(name.location, ErrorKind::UnknownName { of: "function", name: name.name.clone(), near });
         };
         let wanted = self.declared.functions.get(usize::from(function)).map_or(0, |(_, arity)| *arity);
-        check_arity(name, given, wanted, wanted)?;
+        check_arity(name, argument_count, wanted, wanted)?;
         Ok(function)
     }
 
     /// Reports a mistake where a variable is compared with a word that it can never be.
     fn check_comparison(&self, first: &Expr, rest: &[(Comparison, Expr)]) -> ParseResult<()> {
         let [(Comparison::Equal | Comparison::Unequal, second)] = rest else { return Ok(()) };
-        let (variable, word) = match (&first.kind, &second.kind) {
-            (variable, ExprKind::Constant(Datum::Word(word))) => (variable, *word),
-            (ExprKind::Constant(Datum::Word(word)), variable) => (variable, *word),
+        let (variable, symbol) = match (&first.kind, &second.kind) {
+            (variable, ExprKind::Constant(Datum::Symbol(symbol))) => (variable, *symbol),
+            (ExprKind::Constant(Datum::Symbol(symbol)), variable) => (variable, *symbol),
             _ => return Ok(()),
         };
         match variable {
             ExprKind::Variable(Storage::Process(variable)) | ExprKind::ProcessVariable(_, _, variable) => {
-                self.check_word_allowed(*variable, word, second.location)
+                self.check_symbol_allowed(*variable, symbol, second.location)
             }
             _ => Ok(()),
         }

@@ -2,7 +2,7 @@
 
 use super::cursor::ParseResult;
 use super::keywords::{BUILTIN_NAMES, BuiltinName, foreign_word_hint, look_up};
-use super::mistake::{Mistake, Problem, SourceLocation, fail};
+use super::mistake::{ErrorKind, ProgramError, SourceLocation, fail};
 use super::parse_atoms::{is_keyword, process_named};
 use super::suggestion::nearest_name;
 use super::syntax::{ExprKind, Local, Name, Program, Storage};
@@ -13,10 +13,10 @@ use crate::program::Datum;
 pub struct Declarations {
     pub variables: Vec<Name>,
     /// Words that each variable can be.
-    pub allowed_words: Vec<Vec<u16>>,
+    pub allowed_symbols: Vec<Vec<u16>>,
     pub observer_variables: Vec<Name>,
     pub parameters: Vec<Name>,
-    pub word_table: Vec<String>,
+    pub symbol_names: Vec<String>,
     /// Messages and functions, with how many values they take.
     pub messages: Vec<(Name, u16)>,
     pub functions: Vec<(Name, u16)>,
@@ -30,18 +30,22 @@ impl Declarations {
         let count = |len: usize| u16::try_from(len).unwrap_or(u16::MAX);
         Declarations {
             variables: program.variables.iter().map(|variable| variable.name.clone()).collect(),
-            allowed_words: program.variables.iter().map(|variable| variable.allowed_words.clone()).collect(),
+            allowed_symbols: program.variables.iter().map(|variable| variable.allowed_symbols.clone()).collect(),
             observer_variables: program.observer_variables.iter().map(|variable| variable.name.clone()).collect(),
             parameters: program.parameters.iter().map(|parameter| parameter.name.clone()).collect(),
-            word_table: program.word_table.clone(),
-            messages: program.messages.iter().map(|on| (on.name.clone(), count(on.fields.len()))).collect(),
+            symbol_names: program.symbol_names.clone(),
+            messages: program
+                .messages
+                .iter()
+                .map(|message| (message.name.clone(), count(message.fields.len())))
+                .collect(),
             functions: program
                 .functions
                 .iter()
-                .map(|def| (def.name.clone(), count(def.handler.parameters.len())))
+                .map(|function| (function.name.clone(), count(function.handler.parameters.len())))
                 .collect(),
             timers: program.timers.iter().map(|timer| timer.name.clone()).collect(),
-            has_clients: program.clients_object.is_some(),
+            has_clients: program.client_object.is_some(),
         }
     }
 
@@ -57,14 +61,14 @@ impl Declarations {
         if let Some(parameter) = index_in(&self.parameters) {
             return Some(ExprKind::Parameter(parameter));
         }
-        if let Some(word) = index_of(self.word_table.iter().map(String::as_str), name) {
-            return Some(ExprKind::Constant(Datum::Word(word)));
+        if let Some(symbol) = index_of(self.symbol_names.iter().map(String::as_str), name) {
+            return Some(ExprKind::Constant(Datum::Symbol(symbol)));
         }
         look_up(name, BUILTIN_NAMES).ok().map(ExprKind::BuiltinName)
     }
 
     /// What a name already denotes, as text for an error; `None` if it is free.
-    pub fn taken_as(&self, name: &str) -> Option<&'static str> {
+    pub fn existing_meaning(&self, name: &str) -> Option<&'static str> {
         Some(match self.resolve_global(name) {
             Some(ExprKind::Variable(Storage::Observer(_))) => "a variable of the observer",
             Some(ExprKind::Variable(_)) => "a variable",
@@ -80,7 +84,7 @@ impl Declarations {
     /// All names that a value can begin with.
     fn names(&self) -> impl Iterator<Item = &str> {
         let declared = self.variables.iter().chain(&self.observer_variables).chain(&self.parameters);
-        let declared = declared.map(|name| name.name.as_str()).chain(self.word_table.iter().map(String::as_str));
+        let declared = declared.map(|name| name.name.as_str()).chain(self.symbol_names.iter().map(String::as_str));
         declared.chain(BUILTIN_NAMES.iter().map(|(name, _)| *name))
     }
 }
@@ -92,7 +96,7 @@ pub fn index_of<'a>(mut names: impl Iterator<Item = &'a str>, name: &str) -> Opt
 
 /// Kind of code that is being resolved. It decides what the code may read and do.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Region {
+pub enum CodeRegion {
     /// Handler of an event, or lines after `when`.
     Handler,
     Function,
@@ -106,16 +110,16 @@ pub enum Region {
     Observer,
 }
 
-impl Region {
+impl CodeRegion {
     /// Whether it is about all processes instead of one.
     pub fn sees_all_processes(self) -> bool {
-        matches!(self, Region::Property | Region::Observer)
+        matches!(self, CodeRegion::Property | CodeRegion::Observer)
     }
 }
 
 /// What a region of code needs of its environment. A function inherits the needs of those that it calls.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct Needs {
+pub struct RegionNeeds {
     /// It reads variables of its process, or its name.
     pub own_process: bool,
     /// It reads variables of other processes.
@@ -135,13 +139,13 @@ struct Binding {
 /// Names that are visible in one region of code, and what resolving it has found so far.
 pub struct Scope<'d> {
     pub declared: &'d Declarations,
-    pub region: Region,
+    pub region: CodeRegion,
     locals: Vec<Binding>,
     /// Number of local names so far.
     pub slot_count: u16,
-    pub mistakes: Vec<Mistake>,
-    pub warnings: Vec<Mistake>,
-    pub needs: Needs,
+    pub errors: Vec<ProgramError>,
+    pub warnings: Vec<ProgramError>,
+    pub needs: RegionNeeds,
     /// Calls: the index of the function, and the location.
     pub calls: Vec<(u16, SourceLocation)>,
     /// Variables of processes that are read.
@@ -158,15 +162,15 @@ pub struct Scope<'d> {
 }
 
 impl<'d> Scope<'d> {
-    pub fn new(declared: &'d Declarations, region: Region) -> Scope<'d> {
+    pub fn new(declared: &'d Declarations, region: CodeRegion) -> Scope<'d> {
         Scope {
             declared,
             region,
             locals: Vec::new(),
             slot_count: 0,
-            mistakes: Vec::new(),
+            errors: Vec::new(),
             warnings: Vec::new(),
-            needs: Needs::default(),
+            needs: RegionNeeds::default(),
             calls: Vec::new(),
             variables_read: Vec::new(),
             random_reaches_state: false,
@@ -179,19 +183,19 @@ impl<'d> Scope<'d> {
 
     /// Records the mistake, if the result is one.
     pub fn report_if_err(&mut self, result: ParseResult<()>) {
-        if let Err(mistake) = result {
-            self.mistakes.push(*mistake);
+        if let Err(error) = result {
+            self.errors.push(*error);
         }
     }
 
-    pub fn report(&mut self, location: SourceLocation, problem: Problem) {
-        self.mistakes.push(Mistake { location, problem });
+    pub fn report(&mut self, location: SourceLocation, problem: ErrorKind) {
+        self.errors.push(ProgramError { location, problem });
     }
 
     /// Makes a name known from here on.
     pub fn declare(&mut self, local: &mut Local) {
-        if let Some(what) = self.declared.taken_as(&local.name) {
-            self.report(local.location, Problem::NameTaken { name: local.name.clone(), what });
+        if let Some(what) = self.declared.existing_meaning(&local.name) {
+            self.report(local.location, ErrorKind::NameTaken { name: local.name.clone(), what });
         }
         local.slot = self.slot_count;
         self.slot_count = self.slot_count.saturating_add(1);
@@ -239,26 +243,26 @@ impl<'d> Scope<'d> {
                 self.needs.own_process = true;
                 self.record_read(variable);
                 match self.region {
-                    Region::Initialiser => return fail(location, Problem::VariableInInitialiser { name }),
+                    CodeRegion::Initialiser => return fail(location, ErrorKind::VariableInInitialiser { name }),
                     region if region.sees_all_processes() => {
-                        return fail(location, Problem::VariableNeedsProcess { name });
+                        return fail(location, ErrorKind::VariableNeedsProcess { name });
                     }
                     _ => {}
                 }
             }
             ExprKind::Variable(Storage::Observer(_)) if !self.region.sees_all_processes() => {
-                return fail(location, Problem::ObserverOnly { name });
+                return fail(location, ErrorKind::ObserverOnly { name });
             }
             ExprKind::BuiltinName(BuiltinName::Me | BuiltinName::Others) => {
                 self.needs.own_process = true;
                 if self.region.sees_all_processes() {
-                    return fail(location, Problem::NoCurrentProcess { name });
+                    return fail(location, ErrorKind::NoCurrentProcess { name });
                 }
             }
             ExprKind::BuiltinName(BuiltinName::Now) => {
                 self.needs.clock = true;
-                if self.region == Region::Condition {
-                    return fail(location, Problem::ClockInCondition);
+                if self.region == CodeRegion::Condition {
+                    return fail(location, ErrorKind::ClockInCondition);
                 }
             }
             _ => {}
@@ -270,17 +274,17 @@ impl<'d> Scope<'d> {
         let locals = self.locals.iter().map(|binding| binding.local.name.as_str());
         let near = nearest_name(name, locals.chain(self.declared.names()));
         match foreign_word_hint(name) {
-            Some(instead) => fail(location, Problem::ForeignWord { word: name.to_owned(), instead }),
-            None => fail(location, Problem::UnknownName { of: "variable or word", name: name.to_owned(), near }),
+            Some(instead) => fail(location, ErrorKind::ForeignWord { word: name.to_owned(), instead }),
+            None => fail(location, ErrorKind::UnknownName { of: "variable or word", name: name.to_owned(), near }),
         }
     }
 
     /// Warns of locals that are set and never read: often a variable is misspelt.
     pub fn warn_unread(&mut self) {
-        for Binding { local, .. } in self.locals.iter().filter(|known| !known.is_read) {
-            let near = nearest_name(&local.name, self.declared.variables.iter().map(|known| known.name.as_str()));
-            let problem = Problem::NeverRead { name: local.name.clone(), near };
-            self.warnings.push(Mistake { location: local.location, problem });
+        for Binding { local, .. } in self.locals.iter().filter(|entry| !entry.is_read) {
+            let near = nearest_name(&local.name, self.declared.variables.iter().map(|entry| entry.name.as_str()));
+            let problem = ErrorKind::NeverRead { name: local.name.clone(), near };
+            self.warnings.push(ProgramError { location: local.location, problem });
         }
     }
 }

@@ -17,23 +17,23 @@ pub fn nearest_name<'a>(name: &str, known: impl IntoIterator<Item = &'a str>) ->
 /// Number of letters that are added, removed, replaced, or swapped with their neighbour, to get from one word to the other.
 fn edit_distance(from: &str, to: &str) -> usize {
     let to: Vec<char> = to.chars().take(40).collect();
-    let mut before_last = Vec::new();
-    let mut last: Vec<usize> = (0..=to.len()).collect();
-    let mut previous = None;
+    let mut row_before_last = Vec::new();
+    let mut last_row: Vec<usize> = (0..=to.len()).collect();
+    let mut previous_letter = None;
     for (row, letter) in from.chars().take(40).enumerate() {
-        let mut next = vec![row + 1];
+        let mut next_row = vec![row + 1];
         for (column, &other) in to.iter().enumerate() {
-            let replaced = last[column] + usize::from(letter != other);
-            let mut least = replaced.min(last[column + 1] + 1).min(next[column] + 1);
-            if column > 0 && previous == Some(other) && to[column - 1] == letter {
-                least = least.min(before_last[column - 1] + 1);
+            let replace_cost = last_row[column] + usize::from(letter != other);
+            let mut min_cost = replace_cost.min(last_row[column + 1] + 1).min(next_row[column] + 1);
+            if column > 0 && previous_letter == Some(other) && to[column - 1] == letter {
+                min_cost = min_cost.min(row_before_last[column - 1] + 1);
             }
-            next.push(least);
+            next_row.push(min_cost);
         }
-        previous = Some(letter);
-        before_last = std::mem::replace(&mut last, next);
+        previous_letter = Some(letter);
+        row_before_last = std::mem::replace(&mut last_row, next_row);
     }
-    last.last().copied().unwrap_or_default()
+    last_row.last().copied().unwrap_or_default()
 }
 
 #[cfg(test)]

@@ -4,8 +4,10 @@
 //! slot.
 
 use super::datum::Datum;
-use super::keywords::{Builtin, BuiltinName, ClientsObject, Comparison, Look, MutatingMethod, Operator, ReadMethod};
-use super::mistake::{Mistake, SourceLocation};
+use super::keywords::{
+    BuiltinFunction, BuiltinName, ClientObjectKind, Comparison, MutatingMethod, Operator, ReadMethod, RoleAppearance,
+};
+use super::mistake::{ProgramError, SourceLocation};
 use crate::model::{FailureModel, LinkGuarantee, Synchrony};
 
 /// Program whose names are all known.
@@ -22,11 +24,11 @@ pub struct Program {
     pub variables: Vec<VariableDeclaration>,
     /// Variables of the observer.
     pub observer_variables: Vec<VariableDeclaration>,
-    /// Names of the words: symbolic constants, as in `phase: idle | held`. A [`Datum::Word`] is an index into this
+    /// Names of the words: symbolic constants, as in `phase: idle | held`. A [`Datum::Symbol`] is an index into this
     /// list.
-    pub word_table: Vec<String>,
-    pub start: Option<Handler>,
-    pub recover: Option<Handler>,
+    pub symbol_names: Vec<String>,
+    pub on_start: Option<Handler>,
+    pub on_recover: Option<Handler>,
     pub requests: Vec<RequestHandler>,
     pub messages: Vec<MessageHandler>,
     pub timers: Vec<TimerHandler>,
@@ -35,9 +37,9 @@ pub struct Program {
     pub observer: Option<Handler>,
     pub properties: Vec<PropertyDeclaration>,
     /// Object declared by `clients see`, with its initial value and the location of the declaration.
-    pub clients_object: Option<(ClientsObject, Option<i64>, SourceLocation)>,
+    pub client_object: Option<(ClientObjectKind, Option<i64>, SourceLocation)>,
     /// Words with the style in which a process in that role is drawn, from `show … as …`.
-    pub role_styles: Vec<(Name, Look)>,
+    pub role_styles: Vec<(Name, RoleAppearance)>,
     /// Names of what the program indicates.
     pub indications: Vec<String>,
     /// Whether a process reads its clock.
@@ -45,7 +47,7 @@ pub struct Program {
     /// Whether a random number can reach more than the time of a timer.
     pub random_reaches_state: bool,
     /// Likely mistakes that do not stop the program from running, such as a name that is never used.
-    pub warnings: Vec<Mistake>,
+    pub warnings: Vec<ProgramError>,
 }
 
 /// What an algorithm takes for granted; `None` where its program does not say.
@@ -83,9 +85,9 @@ impl ParameterDeclaration {
 #[derive(Clone, Debug)]
 pub struct VariableDeclaration {
     pub name: Name,
-    pub durable: bool,
-    /// Words that it can be, as indices into [`Program::word_table`]; empty if it can be anything.
-    pub allowed_words: Vec<u16>,
+    pub is_durable: bool,
+    /// Words that it can be, as indices into [`Program::symbol_names`]; empty if it can be anything.
+    pub allowed_symbols: Vec<u16>,
     pub initial: Expr,
     /// Number of local slots that the initial value needs.
     pub local_count: u16,
@@ -108,7 +110,7 @@ pub struct Handler {
 pub struct RequestHandler {
     pub name: Name,
     /// Name, minimum and maximum of the numeric argument.
-    pub argument: Option<(String, u32, u32)>,
+    pub argument_range: Option<(String, u32, u32)>,
     /// Condition as it is written; empty if there is none.
     pub guard_text: String,
     pub handler: Handler,
@@ -174,11 +176,11 @@ pub struct Statement {
 
 #[derive(Clone, Debug)]
 pub enum StatementKind {
-    Assign(Vec<Target>, Expr),
-    CompoundAssign(Target, Operator, Expr),
+    Assign(Vec<AssignTarget>, Expr),
+    CompoundAssign(AssignTarget, Operator, Expr),
     Send { message: Name, kind: u16, fields: Vec<Expr>, to: Expr },
-    SetTimer { timer: Name, key: u16, after: Expr },
-    CancelTimer { timer: Name, key: u16 },
+    SetTimer { timer: Name, timer_index: u16, delay: Expr },
+    CancelTimer { timer: Name, timer_index: u16 },
     Indicate { name: Name, kind: u16, fields: Vec<Expr> },
     Answer(Option<Expr>),
     Call(Expr),
@@ -193,7 +195,7 @@ pub enum StatementKind {
 
 /// What can be set: a variable, or an entry inside one.
 #[derive(Clone, Debug)]
-pub struct Target {
+pub struct AssignTarget {
     pub name: Name,
     pub storage: Storage,
     /// Indices, from the outside in.
@@ -240,10 +242,10 @@ pub enum ExprKind {
     Comprehension(Box<Comprehension>),
     Index(Box<Expr>, Box<Expr>),
     Slice(Box<Expr>, Option<Box<Expr>>, Option<Box<Expr>>),
-    BuiltinCall(Builtin, Vec<Expr>),
+    BuiltinCall(BuiltinFunction, Vec<Expr>),
     Call(Name, u16, Vec<Expr>),
     ReadMethod(Box<Expr>, ReadMethod, Vec<Expr>),
-    MutatingMethod(Box<Target>, MutatingMethod, Vec<Expr>),
+    MutatingMethod(Box<AssignTarget>, MutatingMethod, Vec<Expr>),
 }
 
 /// Comprehension, or what stands alone in the brackets of `any`, `all`, `count` and the like.

@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use super::facts::{ProgramWithFacts, line_label};
 use super::interning::intern_bounded;
-use super::process::{ObserverState, ProcessState, ProcessSurroundings, env_at_start};
+use super::process::{ObserverState, ProcessEnvironment, ProcessState, env_at_start};
 use super::settings::parameter_values;
 use super::words::{InternedNames, ProgramIndication};
 use crate::history::OperationKind;
@@ -59,14 +59,14 @@ impl ProgramAlgorithm {
     fn new(program: Rc<Program>, parameters: Vec<i64>) -> ProgramAlgorithm {
         let labels = (1..).zip(program.text.lines()).map(|(number, text)| line_label(number, text)).collect();
         let names = InternedNames::new(&program);
-        let observed = super::properties::initial_observer_state(&program, &parameters);
+        let initial_observer = super::properties::initial_observer_state(&program, &parameters);
         let program_with_facts = ProgramWithFacts::from_program(program);
         ProgramAlgorithm {
             program_with_facts,
             parameters,
             names,
             line_labels: labels,
-            initial_observer: observed,
+            initial_observer,
             rust_location: Location::caller(),
         }
     }
@@ -92,17 +92,21 @@ impl ProgramAlgorithm {
             return;
         }
         let program = self.program();
-        let mut surroundings = ProcessSurroundings { env, parameters: &self.parameters, draws: effects.draws };
-        let mut observed = Vec::new();
-        let mut interpreter = Interpreter::new(program, &mut surroundings, &mut state.variables, &mut observed);
+        let mut environment = ProcessEnvironment { env, parameters: &self.parameters, draw_count: effects.draws };
+        let mut observer_variables = Vec::new();
+        let mut interpreter =
+            Interpreter::new(program, &mut environment, &mut state.variables, &mut observer_variables);
         let outcome = call_handler(program, event, &mut interpreter);
         let (program_effects, lines) =
             (std::mem::take(&mut interpreter.effects), std::mem::take(&mut interpreter.executed_lines));
         add_fuel_used(interpreter.fuel_used);
-        effects.draws = surroundings.draws;
-        let step = |line: u16| self.line_labels.get(usize::from(line).checked_sub(1)?).copied();
-        let steps =
-            lines.into_iter().filter_map(step).map(|label| ExecutedStep { label, at: self.rust_location, layer: 0 });
+        effects.draws = environment.draw_count;
+        let label_of = |line: u16| self.line_labels.get(usize::from(line).checked_sub(1)?).copied();
+        let steps = lines.into_iter().filter_map(label_of).map(|label| ExecutedStep {
+            label,
+            at: self.rust_location,
+            layer: 0,
+        });
         effects.steps.extend(steps);
         match outcome {
             Ok(true) => {}
@@ -110,7 +114,7 @@ impl ProgramAlgorithm {
                 let reason = intern_bounded(&format!("only when {}", condition_text(program, event)));
                 effects.ignored = Some(IgnoredEvent { reason, at: self.rust_location, layer: 0 });
             }
-            Err(mistake) => state.error = Some(Rc::new(*mistake)),
+            Err(error) => state.error = Some(Rc::new(*error)),
         }
         program_effects.into_iter().for_each(|effect| effects.push(self.convert_effect(effect)));
     }
@@ -124,9 +128,9 @@ impl ProgramAlgorithm {
             ProgramEffect::SetTimer { timer, micros } => Effect::SetTimer { timer: u32::from(timer), micros },
             ProgramEffect::CancelTimer { timer } => Effect::CancelTimer { timer: u32::from(timer) },
             ProgramEffect::Store(record) => Effect::Store(Rc::new(record)),
-            ProgramEffect::Indicate(note) => Effect::Indicate {
-                mark: self.names.indication_kind(note.kind),
-                indication: Rc::new(ProgramIndication::Indicated(note)),
+            ProgramEffect::Indicate(indication) => Effect::Indicate {
+                mark: self.names.indication_kind(indication.kind),
+                indication: Rc::new(ProgramIndication::Indicated(indication)),
             },
             ProgramEffect::Answer(value) => {
                 Effect::Indicate { mark: IndicationKind::Note, indication: Rc::new(ProgramIndication::Answered(value)) }
@@ -136,13 +140,14 @@ impl ProgramAlgorithm {
 
     /// Verdict of an answer that says nothing but yes or no.
     fn verdict_of(&self, message: &TaggedValues) -> Option<ReplyVerdict> {
-        let is_answer = self.program().messages.get(usize::from(message.kind)).is_some_and(|known| known.is_reply);
-        let mut truths = message.fields.iter().filter_map(|field| match field {
+        let is_reply =
+            self.program().messages.get(usize::from(message.kind)).is_some_and(|declaration| declaration.is_reply);
+        let mut bool_fields = message.fields.iter().filter_map(|field| match field {
             Datum::Bool(truth) => Some(*truth),
             _ => None,
         });
-        let verdict = truths.next().filter(|_| is_answer)?;
-        truths.next().is_none().then(|| verdict.into())
+        let verdict = bool_fields.next().filter(|_| is_reply)?;
+        bool_fields.next().is_none().then(|| verdict.into())
     }
 }
 
@@ -154,9 +159,9 @@ fn call_handler<'p>(
 ) -> EvalResult<bool> {
     match event {
         HandlerCall::StartOrRecover(stored) => interpreter.start_or_recover(*stored).map(|()| true),
-        HandlerCall::Message(from, note) => match program.messages.get(usize::from(note.kind)) {
+        HandlerCall::Message(from, payload) => match program.messages.get(usize::from(payload.kind)) {
             Some(message) => {
-                let mut arguments = note.fields.clone();
+                let mut arguments = payload.fields.clone();
                 if message.handler.parameters.len() > arguments.len() {
                     arguments.push(Datum::Process(*from));
                 }
@@ -170,7 +175,7 @@ fn call_handler<'p>(
         }
         HandlerCall::Request(offer, argument) => match program.requests.get(usize::from(*offer)) {
             Some(request) => {
-                interpreter.handle(&request.handler, &request_arguments(request.argument.is_some(), *argument))
+                interpreter.handle(&request.handler, &request_arguments(request.argument_range.is_some(), *argument))
             }
             None => Ok(true),
         },
@@ -185,8 +190,12 @@ fn request_arguments(has_argument: bool, argument: u32) -> Vec<Datum> {
 /// Condition of an event's handler, as it is written.
 fn condition_text<'p>(program: &'p Program, event: &HandlerCall<'_>) -> &'p str {
     match event {
-        HandlerCall::Message(_, note) => program.messages.get(usize::from(note.kind)).map_or("", |on| &on.guard_text),
-        HandlerCall::Request(offer, _) => program.requests.get(usize::from(*offer)).map_or("", |on| &on.guard_text),
+        HandlerCall::Message(_, payload) => {
+            program.messages.get(usize::from(payload.kind)).map_or("", |declaration| &declaration.guard_text)
+        }
+        HandlerCall::Request(offer, _) => {
+            program.requests.get(usize::from(*offer)).map_or("", |declaration| &declaration.guard_text)
+        }
         _ => "",
     }
 }
@@ -199,13 +208,13 @@ pub fn trace_lines(program: &Program, plan: &Plan, step: &ProcessStep<'_>) -> Ve
     // Approximates the stored record by the durable variables after the step; they differ only if the step changed
     // them.
     let after = ProcessState::downcast(step.after).map_or(&[][..], |state| &state.variables);
-    let durable = program.variables.iter().zip(after).filter(|(declaration, _)| declaration.durable);
+    let durable = program.variables.iter().zip(after).filter(|(declaration, _)| declaration.is_durable);
     let stored: Vec<Datum> = durable.map(|(_, value)| value.clone()).collect();
     let event = match step.cause {
         ProcessStepCause::Start => HandlerCall::StartOrRecover(None),
         ProcessStepCause::Recovery => HandlerCall::StartOrRecover(Some(&stored)),
         ProcessStepCause::Message { from, message } => match message.as_any().downcast_ref() {
-            Some(note) => HandlerCall::Message(from, note),
+            Some(payload) => HandlerCall::Message(from, payload),
             None => return Vec::new(),
         },
         ProcessStepCause::Timer { timer, .. } => HandlerCall::Timer(timer),
@@ -213,31 +222,31 @@ pub fn trace_lines(program: &Program, plan: &Plan, step: &ProcessStep<'_>) -> Ve
     };
     let env = HandlerEnv {
         me: step.process,
-        count: step.processes,
+        count: step.process_count,
         now: step.step.row.at,
         seed: plan.seed,
         has_legacy_rules: false,
     };
     let parameters = parameter_values(program, plan);
     let draws_after = step.step.effects.draws;
-    let (mut found, mut draws) = (Vec::new(), 0);
+    let (mut traces, mut draws) = (Vec::new(), 0);
     // The first pass counts the step's random draws; the second starts at the right one.
     for _ in 0..2 {
         let mut variables = before.map_or_else(Vec::new, |state| state.variables.clone());
-        let mut observed = Vec::new();
+        let mut observer_variables = Vec::new();
         let draws_before = draws_after.saturating_sub(draws);
-        let mut surroundings = ProcessSurroundings { env: &env, parameters: &parameters, draws: draws_before };
-        let mut interpreter = Interpreter::new(program, &mut surroundings, &mut variables, &mut observed);
+        let mut environment = ProcessEnvironment { env: &env, parameters: &parameters, draw_count: draws_before };
+        let mut interpreter = Interpreter::new(program, &mut environment, &mut variables, &mut observer_variables);
         interpreter.enable_tracing();
         // A mistake ends the step where it ended before.
-        let _as_before = call_handler(program, &event, &mut interpreter);
-        found = interpreter.line_traces.take().unwrap_or_default();
-        draws = surroundings.draws - draws_before;
+        let _same_outcome = call_handler(program, &event, &mut interpreter);
+        traces = interpreter.line_traces.take().unwrap_or_default();
+        draws = environment.draw_count - draws_before;
         if draws == 0 {
             break;
         }
     }
-    found
+    traces
 }
 
 impl DynAlgorithm for ProgramAlgorithm {
@@ -272,8 +281,8 @@ impl DynAlgorithm for ProgramAlgorithm {
         env: &HandlerEnv,
         effects: &mut HandlerEffects,
     ) {
-        if let (Some(state), Some(note)) = (ProcessState::downcast_mut(state), (*message).as_any().downcast_ref()) {
-            self.run_handler(state, &HandlerCall::Message(from, note), env, effects);
+        if let (Some(state), Some(payload)) = (ProcessState::downcast_mut(state), (*message).as_any().downcast_ref()) {
+            self.run_handler(state, &HandlerCall::Message(from, payload), env, effects);
         }
     }
 
@@ -301,12 +310,12 @@ impl DynAlgorithm for ProgramAlgorithm {
         let request = program.requests.get(usize::from(offer))?;
         request.handler.condition.as_ref()?;
         let env = env_at_start(state.me, state.process_count);
-        let mut surroundings = ProcessSurroundings { env: &env, parameters: &self.parameters, draws: 0 };
-        let (mut variables, mut observed) = (state.variables.clone(), Vec::new());
-        let mut interpreter = Interpreter::new(program, &mut surroundings, &mut variables, &mut observed);
+        let mut environment = ProcessEnvironment { env: &env, parameters: &self.parameters, draw_count: 0 };
+        let (mut variables, mut observer_variables) = (state.variables.clone(), Vec::new());
+        let mut interpreter = Interpreter::new(program, &mut environment, &mut variables, &mut observer_variables);
         // A mistake in the condition shows when the request is made.
         let is_allowed = interpreter
-            .guard_holds(&request.handler, &request_arguments(request.argument.is_some(), argument))
+            .guard_holds(&request.handler, &request_arguments(request.argument_range.is_some(), argument))
             .unwrap_or(true);
         (!is_allowed).then(|| intern_bounded(&format!("only when {}", request.guard_text)))
     }
@@ -316,7 +325,7 @@ impl DynAlgorithm for ProgramAlgorithm {
     }
 
     fn watch(&self, global: &DynGlobalState<'_>) -> Option<Rc<dyn DynValue>> {
-        self.run_observer(global).map(|observed| Rc::new(observed) as Rc<dyn DynValue>)
+        self.run_observer(global).map(|observer| Rc::new(observer) as Rc<dyn DynValue>)
     }
 
     fn check(&self, global: &DynGlobalState<'_>, event: u32, violations: &mut Rc<Vec<FirstViolation>>) {
@@ -354,8 +363,8 @@ impl DynAlgorithm for ProgramAlgorithm {
     }
 
     fn fields(&self, message: &dyn DynValue) -> Vec<(&'static str, Value)> {
-        let note = message.as_any().downcast_ref();
-        note.map_or_else(Vec::new, |note| self.names.fields(self.program(), note))
+        let payload = message.as_any().downcast_ref();
+        payload.map_or_else(Vec::new, |payload| self.names.fields(self.program(), payload))
     }
 
     fn timer_name(&self, timer: u32) -> &str {
@@ -372,11 +381,11 @@ impl DynAlgorithm for ProgramAlgorithm {
 
     fn call(&self, offer: u8, argument: u32) -> Option<(OperationKind, Option<i64>)> {
         let (program, request) = (self.program(), self.program().requests.get(usize::from(offer))?);
-        let (object, ..) = program.clients_object?;
+        let (object, ..) = program.client_object?;
         let name = request.name.name.as_str();
         let is_operation = object.operations().contains(&name);
         let kind = OperationKind::ALL.into_iter().find(|kind| is_operation && kind.name() == name)?;
-        Some((kind, request.argument.is_some().then_some(i64::from(argument))))
+        Some((kind, request.argument_range.is_some().then_some(i64::from(argument))))
     }
 
     fn answer(&self, indication: &dyn DynValue) -> Option<ClientResponse> {

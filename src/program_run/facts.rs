@@ -11,12 +11,12 @@ use crate::model::{
     CardOf, FailureModel, IndicationKind, LinkGuarantee, MessageFamily, MessageKind, Parameter, ProcessRange,
     PseudocodeLine, RoleStyle, Synchrony,
 };
-use crate::program::{ClientsObject, Program, TemporalOperator};
+use crate::program::{ClientObjectKind, Program, TemporalOperator};
 use crate::sim::prelude::{ClientObject, Hints};
 use crate::sim::{AlgorithmFacts, PropertyInfo, PropertyKind, RequestArgument, RequestKind};
 
 /// Property that every program has, as the first of its list.
-pub const NO_MISTAKE: PropertyInfo = PropertyInfo {
+pub const NO_ERROR_PROPERTY: PropertyInfo = PropertyInfo {
     name: "no mistake in the program",
     promise: "Every line can be carried out.",
     kind: PropertyKind::Always,
@@ -53,9 +53,9 @@ self_cell! {
 impl ProgramWithFacts {
     pub fn from_program(program: Rc<Program>) -> ProgramWithFacts {
         let clients_see =
-            program.clients_object.map(|(object, initial, _)| ClientObject { spec: sequential_spec(object), initial });
-        ProgramWithFacts::new(ProgramWithLists::new(program, |program| card_lists(program)), |listing| {
-            facts(listing, clients_see)
+            program.client_object.map(|(object, initial, _)| ClientObject { spec: sequential_spec(object), initial });
+        ProgramWithFacts::new(ProgramWithLists::new(program, |program| card_lists(program)), |program_with_lists| {
+            facts(program_with_lists, clients_see)
         })
     }
 
@@ -82,14 +82,14 @@ pub fn line_label(number: u32, text: &str) -> &'static str {
     if text.trim().is_empty() { "" } else { intern_bounded(&number.to_string()) }
 }
 
-fn facts(listing: &ProgramWithLists, clients_see: Option<ClientObject>) -> AlgorithmFacts<'_> {
-    let program: &Program = listing.borrow_owner();
-    let CardLists { pseudocode, parameters } = listing.borrow_dependent();
+fn facts(program_with_lists: &ProgramWithLists, clients_see: Option<ClientObject>) -> AlgorithmFacts<'_> {
+    let program: &Program = program_with_lists.borrow_owner();
+    let CardLists { pseudocode, parameters } = program_with_lists.borrow_dependent();
     let card = card(program, pseudocode, parameters);
-    let properties = program.properties.iter().map(|promise| PropertyInfo {
-        name: promise.name.name.as_str(),
-        promise: promise.condition_text.as_str(),
-        kind: match promise.kind {
+    let properties = program.properties.iter().map(|declaration| PropertyInfo {
+        name: declaration.name.name.as_str(),
+        promise: declaration.condition_text.as_str(),
+        kind: match declaration.kind {
             TemporalOperator::Always => PropertyKind::Always,
             TemporalOperator::Eventually => PropertyKind::Eventually,
         },
@@ -98,7 +98,7 @@ fn facts(listing: &ProgramWithLists, clients_see: Option<ClientObject>) -> Algor
     });
     let offers = program.requests.iter().map(|request| RequestKind {
         name: request.name.name.as_str(),
-        argument: request.argument.as_ref().map(|(name, min, max)| RequestArgument {
+        argument: request.argument_range.as_ref().map(|(name, min, max)| RequestArgument {
             name: name.as_str(),
             min: *min,
             max: *max,
@@ -114,14 +114,14 @@ fn facts(listing: &ProgramWithLists, clients_see: Option<ClientObject>) -> Algor
         card,
         kinds: kinds.collect(),
         offers: offers.collect(),
-        properties: std::iter::once(NO_MISTAKE).chain(properties).collect(),
+        properties: std::iter::once(NO_ERROR_PROPERTY).chain(properties).collect(),
         hints: Hints {
             reads_clock: program.reads_clock,
             random_reaches_state: program.random_reaches_state,
             clients_see,
         },
         ends_request: vec![IndicationKind::Enter, IndicationKind::Decide, IndicationKind::Elected],
-        has_leader: program.role_styles.iter().any(|(_, look)| *look == RoleStyle::Leader),
+        has_leader: program.role_styles.iter().any(|(_, style)| *style == RoleStyle::Leader),
         ..AlgorithmFacts::NONE
     }
 }
@@ -131,7 +131,7 @@ fn card<'a>(
     pseudocode: &'a [PseudocodeLine<&'a str>],
     parameters: &'a [Parameter<&'a str>],
 ) -> CardOf<'a> {
-    let can_recover = program.recover.is_some() || program.variables.iter().any(|variable| variable.durable);
+    let can_recover = program.on_recover.is_some() || program.variables.iter().any(|variable| variable.is_durable);
     let default_failures = if can_recover { FailureModel::CrashRecovery } else { FailureModel::None };
     let default = if program.process_count == 0 { CARD.processes.default } else { program.process_count };
     CardOf {
@@ -148,12 +148,12 @@ fn card<'a>(
     }
 }
 
-fn sequential_spec(object: ClientsObject) -> SequentialSpec {
+fn sequential_spec(object: ClientObjectKind) -> SequentialSpec {
     match object {
-        ClientsObject::Register => SequentialSpec::Register,
-        ClientsObject::Counter => SequentialSpec::Counter,
-        ClientsObject::Queue => SequentialSpec::Queue,
-        ClientsObject::Stack => SequentialSpec::Stack,
-        ClientsObject::Lock => SequentialSpec::Mutex,
+        ClientObjectKind::Register => SequentialSpec::Register,
+        ClientObjectKind::Counter => SequentialSpec::Counter,
+        ClientObjectKind::Queue => SequentialSpec::Queue,
+        ClientObjectKind::Stack => SequentialSpec::Stack,
+        ClientObjectKind::Lock => SequentialSpec::Mutex,
     }
 }

@@ -11,34 +11,36 @@ use crate::sim::{DynGlobalState, Evidence, HeldCell, Holdings};
 /// Greatest number of variables shown beside a process.
 const MAX_CELLS: usize = 3;
 /// Greatest length of a shown value, in characters.
-const MAX_CELL_LENGTH: usize = 14;
+const MAX_CELL_CHARS: usize = 14;
 
 impl ProgramAlgorithm {
     /// Role of a process, and its variables that no longer have their initial value.
     pub fn holdings_of(&self, state: &ProcessState) -> Holdings {
-        let (program, role) = (self.program(), self.names.role_variable());
+        let (program, role_index) = (self.program(), self.names.role_variable());
         let initial = initial_values(program, &program.variables, &self.parameters, state.me, state.process_count)
             .unwrap_or_default();
         let declared = program.variables.iter().zip(&state.variables).enumerate();
         let changed =
-            declared.filter(|(index, (_, value))| Some(*index) != role && initial.get(*index) != Some(*value));
+            declared.filter(|(index, (_, value))| Some(*index) != role_index && initial.get(*index) != Some(*value));
         // What properties read comes first.
         let is_read = |index: usize| {
             program
                 .properties
                 .iter()
-                .flat_map(|promise| &promise.variables_read)
+                .flat_map(|declaration| &declaration.variables_read)
                 .any(|read| usize::from(*read) == index)
         };
         let (read, others): (Vec<_>, Vec<_>) = changed.partition(|(index, _)| is_read(*index));
         let cells = read
             .into_iter()
             .chain(others)
-            .map(|(_, (declared, value))| HeldCell::new(&declared.name.name, value.to_source(&program.word_table)));
-        let word = role.and_then(|role| state.variables.get(role)).map(|word| word.to_source(&program.word_table));
+            .map(|(_, (declared, value))| HeldCell::new(&declared.name.name, value.to_source(&program.symbol_names)));
+        let role_value = role_index
+            .and_then(|role_index| state.variables.get(role_index))
+            .map(|role_value| role_value.to_source(&program.symbol_names));
         Holdings {
-            label: word.unwrap_or_default(),
-            cells: cells.filter(|cell| cell.value.chars().count() <= MAX_CELL_LENGTH).take(MAX_CELLS).collect(),
+            label: role_value.unwrap_or_default(),
+            cells: cells.filter(|cell| cell.value.chars().count() <= MAX_CELL_CHARS).take(MAX_CELLS).collect(),
             ..Holdings::default()
         }
     }
@@ -47,19 +49,19 @@ impl ProgramAlgorithm {
     /// other than the first, those two conflict: for example, both are in the critical section.
     pub fn evidence_of(&self, property: u8, global: &DynGlobalState<'_>) -> Option<Evidence> {
         let program = self.program();
-        let promise = program.properties.get(usize::from(property.checked_sub(1)?))?;
-        let named = Evidence { label: intern_bounded(&promise.name.name), ..Evidence::default() };
-        let [variable] = promise.variables_read.as_slice() else { return Some(named) };
-        let Some(first) = program.variables.get(usize::from(*variable))?.allowed_words.first() else {
-            return Some(named);
+        let declaration = program.properties.get(usize::from(property.checked_sub(1)?))?;
+        let label_only = Evidence { label: intern_bounded(&declaration.name.name), ..Evidence::default() };
+        let [variable] = declaration.variables_read.as_slice() else { return Some(label_only) };
+        let Some(first_symbol) = program.variables.get(usize::from(*variable))?.allowed_symbols.first() else {
+            return Some(label_only);
         };
         let differs = |process: &ProcessId| {
             let state = global.hosts().get(process.index()).and_then(|host| ProcessState::of_host(host));
             let value = state.and_then(|state| state.variables.get(usize::from(*variable)));
-            matches!(value, Some(Datum::Word(word)) if word != first)
+            matches!(value, Some(Datum::Symbol(word)) if word != first_symbol)
         };
-        let mut others = ProcessId::all(global.hosts().len() as u16).filter(differs);
-        let pair = others.next().zip(others.next()).filter(|_| others.next().is_none());
-        Some(Evidence { label: named.label, ..Evidence::between(pair) })
+        let mut differing = ProcessId::all(global.hosts().len() as u16).filter(differs);
+        let pair = differing.next().zip(differing.next()).filter(|_| differing.next().is_none());
+        Some(Evidence { label: label_only.label, ..Evidence::between(pair) })
     }
 }

@@ -40,7 +40,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn names_are_kept_once_and_not_without_end() {
+    fn names_are_interned_once_up_to_the_size_limit() {
         assert!(std::ptr::eq(intern_bounded("clock"), intern_bounded("clock")));
         let names = (0..200_000).map(|number| format!("name{number}")).collect::<Vec<_>>();
         assert_eq!(names.iter().map(|name| intern_bounded(name)).filter(|name| *name != PLACEHOLDER).count(), 111_110);

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use super::algorithm::algorithm;
 use super::settings::validate;
-use crate::program::{Mistake, Program, ProgramText};
+use crate::program::{Program, ProgramError, ProgramText};
 use crate::sim::{DynAlgorithm, Plan, PlanError};
 
 thread_local! {
@@ -21,8 +21,8 @@ pub fn program_of(plan: &Plan) -> Result<Rc<Program>, PlanError> {
     if let Some(program) = cached {
         return Ok(program);
     }
-    let first = |mistakes: Vec<Mistake>| mistakes.first().map_or_else(String::new, Mistake::to_string);
-    let program = Rc::new(text.parse().map_err(|mistakes| PlanError::Program { mistake: first(mistakes) })?);
+    let first_error_text = |errors: Vec<ProgramError>| errors.first().map_or_else(String::new, ProgramError::to_string);
+    let program = Rc::new(text.parse().map_err(|errors| PlanError::Program { mistake: first_error_text(errors) })?);
     CACHED_PROGRAM.set(Some((text.clone(), program.clone())));
     Ok(program)
 }

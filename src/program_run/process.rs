@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use crate::links::process_random_below;
 use crate::model::{ProcessId, Time};
-use crate::program::{Datum, Environment, EvalResult, Interpreter, Mistake, Program, VariableDeclaration};
+use crate::program::{Datum, Environment, EvalResult, Interpreter, Program, ProgramError, VariableDeclaration};
 use crate::sim::{DynGlobalState, DynValue, HandlerEnv, Host};
 
 /// State of one process.
@@ -16,7 +16,7 @@ pub struct ProcessState {
     pub process_count: u16,
     pub variables: Vec<Datum>,
     /// Mistake that has ended the process: it does nothing any more.
-    pub error: Option<Rc<Mistake>>,
+    pub error: Option<Rc<ProgramError>>,
 }
 
 /// What the observer remembers.
@@ -24,7 +24,7 @@ pub struct ProcessState {
 pub struct ObserverState {
     pub variables: Vec<Datum>,
     /// Mistake that has ended the observer.
-    pub error: Option<Rc<Mistake>>,
+    pub error: Option<Rc<ProgramError>>,
 }
 
 impl ProcessState {
@@ -50,14 +50,14 @@ fn time_as_number(time: Time) -> i64 {
 }
 
 /// Surroundings of a process in one event.
-pub struct ProcessSurroundings<'a> {
+pub struct ProcessEnvironment<'a> {
     pub env: &'a HandlerEnv,
     pub parameters: &'a [i64],
     /// Number of random numbers that the process has drawn.
-    pub draws: u32,
+    pub draw_count: u32,
 }
 
-impl Environment for ProcessSurroundings<'_> {
+impl Environment for ProcessEnvironment<'_> {
     fn me(&self) -> Option<ProcessId> {
         Some(self.env.me)
     }
@@ -71,8 +71,8 @@ impl Environment for ProcessSurroundings<'_> {
     }
 
     fn random_below(&mut self, bound: u64) -> u64 {
-        let number = process_random_below(self.env.seed, self.env.me, self.draws, bound);
-        self.draws = self.draws.wrapping_add(1);
+        let number = process_random_below(self.env.seed, self.env.me, self.draw_count, bound);
+        self.draw_count = self.draw_count.wrapping_add(1);
         number
     }
 
@@ -86,12 +86,12 @@ impl Environment for ProcessSurroundings<'_> {
 }
 
 /// Surroundings of a property: all processes at one moment.
-pub struct PropertySurroundings<'a> {
+pub struct PropertyEnvironment<'a> {
     pub global: &'a DynGlobalState<'a>,
     pub parameters: &'a [i64],
 }
 
-impl Environment for PropertySurroundings<'_> {
+impl Environment for PropertyEnvironment<'_> {
     fn me(&self) -> Option<ProcessId> {
         None
     }
@@ -132,6 +132,6 @@ pub fn initial_values(
     me: ProcessId,
     count: u16,
 ) -> EvalResult<Vec<Datum>> {
-    let mut surroundings = ProcessSurroundings { env: &env_at_start(me, count), parameters, draws: 0 };
-    Interpreter::new(program, &mut surroundings, &mut Vec::new(), &mut Vec::new()).eval_initial_values(declarations)
+    let mut environment = ProcessEnvironment { env: &env_at_start(me, count), parameters, draw_count: 0 };
+    Interpreter::new(program, &mut environment, &mut Vec::new(), &mut Vec::new()).eval_initial_values(declarations)
 }

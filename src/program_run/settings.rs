@@ -1,7 +1,7 @@
 //! Plans for programs.
 
 use super::interning::intern_bounded;
-use super::process::ProcessSurroundings;
+use super::process::ProcessEnvironment;
 use crate::faults::When;
 use crate::model::{Card, FailureModel, MILLISECOND, Map, ProcessId, ProcessRange, Time};
 use crate::program::{self, Datum, Interpreter, ParameterDeclaration, Program, ProgramText};
@@ -23,12 +23,12 @@ const FIRST_REQUEST_TIME: Time = Time(MILLISECOND);
 /// Default plan of a program. So that something happens, its first kind of request, if any, is made at the first two
 /// processes that accept it.
 pub fn default_plan(program: &Program) -> Plan {
-    let processes = if program.process_count == 0 { CARD.processes.default } else { program.process_count };
-    let plan = Plan { program: Some(ProgramText::new(&*program.text)), ..Plan::new(&CARD).processes(processes) };
+    let process_count = if program.process_count == 0 { CARD.processes.default } else { program.process_count };
+    let plan = Plan { program: Some(ProgramText::new(&*program.text)), ..Plan::new(&CARD).processes(process_count) };
     let Some(request) = program.requests.first() else { return plan };
-    let argument = request.argument.as_ref().map_or(0, |(_, min, _)| *min);
-    let takes_it = |process: &ProcessId| takes_request(program, &plan, *process, argument);
-    let requesters: Vec<ProcessId> = ProcessId::all(processes).filter(takes_it).take(2).collect();
+    let argument = request.argument_range.as_ref().map_or(0, |(_, min, _)| *min);
+    let accepts = |process: &ProcessId| accepts_first_request(program, &plan, *process, argument);
+    let requesters: Vec<ProcessId> = ProcessId::all(process_count).filter(accepts).take(2).collect();
     requesters.into_iter().fold(plan, |plan, process| {
         plan.then(When::At(FIRST_REQUEST_TIME), Action::Request { process, offer: 0, argument })
     })
@@ -41,10 +41,12 @@ pub fn plan_title(program: &Program, plan: &Plan) -> String {
         _ => None,
     };
     let requests: Vec<(ProcessId, u8)> = plan.script.iter().filter_map(requests).collect();
-    let first = requests.first().and_then(|(_, offer)| Some((*offer, program.requests.get(usize::from(*offer))?)));
-    let Some((first, request)) = first else { return "It begins by itself".to_owned() };
-    let same = requests.iter().take_while(|(_, offer)| *offer == first).map(|(process, _)| process.to_string());
-    let mut names: Vec<String> = same.collect();
+    let first_offer =
+        requests.first().and_then(|(_, offer)| Some((*offer, program.requests.get(usize::from(*offer))?)));
+    let Some((first_offer, request)) = first_offer else { return "It begins by itself".to_owned() };
+    let requesters =
+        requests.iter().take_while(|(_, offer)| *offer == first_offer).map(|(process, _)| process.to_string());
+    let mut names: Vec<String> = requesters.collect();
     let wants = if names.len() == 1 { "wants" } else { "want" };
     let last = names.pop().unwrap_or_default();
     let names = if names.is_empty() { last } else { format!("{} and {last}", names.join(", ")) };
@@ -52,14 +54,14 @@ pub fn plan_title(program: &Program, plan: &Plan) -> String {
 }
 
 /// Whether a process takes the first request right after its start.
-fn takes_request(program: &Program, plan: &Plan, me: ProcessId, argument: u32) -> bool {
+fn accepts_first_request(program: &Program, plan: &Plan, me: ProcessId, argument: u32) -> bool {
     let env = HandlerEnv { me, count: plan.processes, now: Time::ZERO, seed: plan.seed, has_legacy_rules: false };
     let parameters = parameter_values(program, plan);
-    let mut surroundings = ProcessSurroundings { env: &env, parameters: &parameters, draws: 0 };
-    let (mut variables, mut observed) = (Vec::new(), Vec::new());
-    let mut interpreter = Interpreter::new(program, &mut surroundings, &mut variables, &mut observed);
+    let mut environment = ProcessEnvironment { env: &env, parameters: &parameters, draw_count: 0 };
+    let (mut variables, mut observer_variables) = (Vec::new(), Vec::new());
+    let mut interpreter = Interpreter::new(program, &mut environment, &mut variables, &mut observer_variables);
     let Some(request) = program.requests.first() else { return false };
-    let arguments: Vec<Datum> = request.argument.iter().map(|_| Datum::Number(i64::from(argument))).collect();
+    let arguments: Vec<Datum> = request.argument_range.iter().map(|_| Datum::Number(i64::from(argument))).collect();
     interpreter.start_or_recover(None).is_ok() && interpreter.guard_holds(&request.handler, &arguments).unwrap_or(false)
 }
 

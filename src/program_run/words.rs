@@ -31,15 +31,18 @@ const MAX_NOTES: usize = 3;
 
 impl InternedNames {
     pub fn new(program: &Program) -> InternedNames {
-        let look = |word: &String| {
-            let look = program.role_styles.iter().find(|(name, _)| name.name == *word);
-            Role { name: intern_bounded(word), style: look.map_or(RoleStyle::Plain, |(_, look)| *look) }
+        let styled_role = |symbol: &String| {
+            let styled_role = program.role_styles.iter().find(|(name, _)| name.name == *symbol);
+            Role {
+                name: intern_bounded(symbol),
+                style: styled_role.map_or(RoleStyle::Plain, |(_, styled_role)| *styled_role),
+            }
         };
         let fields = |names: &Vec<String>| names.iter().map(|name| intern_bounded(name)).collect();
         InternedNames {
             variables: program.variables.iter().map(|variable| intern_bounded(&variable.name.name)).collect(),
-            role_variable: program.variables.iter().position(|variable| !variable.allowed_words.is_empty()),
-            roles: program.word_table.iter().map(look).collect(),
+            role_variable: program.variables.iter().position(|variable| !variable.allowed_symbols.is_empty()),
+            roles: program.symbol_names.iter().map(styled_role).collect(),
             fields: program.messages.iter().map(|message| fields(&message.fields)).collect(),
             indications: program
                 .indications
@@ -49,7 +52,7 @@ impl InternedNames {
         }
     }
 
-    pub fn variable(&self, variable: u16) -> &'static str {
+    pub fn variable_name(&self, variable: u16) -> &'static str {
         self.variables.get(usize::from(variable)).copied().unwrap_or_default()
     }
 
@@ -64,9 +67,9 @@ impl InternedNames {
     }
 
     pub fn role(&self, state: Option<&ProcessState>) -> Role {
-        let word = state.zip(self.role_variable).and_then(|(state, role)| state.variables.get(role));
-        let role = match word {
-            Some(Datum::Word(word)) => self.roles.get(usize::from(*word)).copied(),
+        let role_value = state.zip(self.role_variable).and_then(|(state, role)| state.variables.get(role));
+        let role = match role_value {
+            Some(Datum::Symbol(role_value)) => self.roles.get(usize::from(*role_value)).copied(),
             _ => None,
         };
         role.unwrap_or(Role { name: "process", style: RoleStyle::Plain })
@@ -75,34 +78,37 @@ impl InternedNames {
     pub fn variables(&self, program: &Program, state: &ProcessState) -> Vec<Variable> {
         let declared = program.variables.iter().zip(&self.variables).zip(&state.variables);
         let shown = declared.map(|((declared, name), value)| Variable {
-            durable: declared.durable,
-            ..Variable::volatile(name, value.to_value(&program.word_table))
+            durable: declared.is_durable,
+            ..Variable::volatile(name, value.to_value(&program.symbol_names))
         });
-        let failed = state.error.iter().map(|mistake| Variable::volatile("mistake", Value::text(mistake.to_string())));
-        shown.chain(failed).collect()
+        let error_variable =
+            state.error.iter().map(|error| Variable::volatile("mistake", Value::text(error.to_string())));
+        shown.chain(error_variable).collect()
     }
 
     /// Variables of a stored record.
     pub fn stable_variables(&self, program: &Program, record: &[Datum]) -> Vec<Variable> {
-        let durable = program.variables.iter().zip(&self.variables).filter(|(declared, _)| declared.durable);
+        let durable = program.variables.iter().zip(&self.variables).filter(|(declared, _)| declared.is_durable);
         durable
             .zip(record)
-            .map(|((_, name), value)| Variable::durable(name, value.to_value(&program.word_table)))
+            .map(|((_, name), value)| Variable::durable(name, value.to_value(&program.symbol_names)))
             .collect()
     }
 
     /// Summary of a process: its first variables in the order of declaration, without the role.
     pub fn summary(&self, program: &Program, state: &ProcessState) -> ProcessSummary {
         let is_role = |index: usize| Some(index) == self.role_variable;
-        let known = self.variables.iter().zip(&state.variables).enumerate().filter(|(index, _)| !is_role(*index));
-        let notes = known.take(MAX_NOTES).map(|(_, (name, value))| (*name, value.to_value(&program.word_table)));
+        let other_variables =
+            self.variables.iter().zip(&state.variables).enumerate().filter(|(index, _)| !is_role(*index));
+        let notes =
+            other_variables.take(MAX_NOTES).map(|(_, (name, value))| (*name, value.to_value(&program.symbol_names)));
         ProcessSummary { notes: notes.collect(), ..ProcessSummary::default() }
     }
 
     /// Fields of a message with their values.
-    pub fn fields(&self, program: &Program, note: &TaggedValues) -> Vec<(&'static str, Value)> {
-        let names = self.fields.get(usize::from(note.kind)).map_or(&[][..], Vec::as_slice);
-        names.iter().copied().zip(note.fields.iter().map(|field| field.to_value(&program.word_table))).collect()
+    pub fn fields(&self, program: &Program, payload: &TaggedValues) -> Vec<(&'static str, Value)> {
+        let names = self.fields.get(usize::from(payload.kind)).map_or(&[][..], Vec::as_slice);
+        names.iter().copied().zip(payload.fields.iter().map(|field| field.to_value(&program.symbol_names))).collect()
     }
 
     /// Name, kind and sentence of an indication. The sentence follows the name of the process.
@@ -111,21 +117,21 @@ impl InternedNames {
         program: &Program,
         indication: &ProgramIndication,
     ) -> (&'static str, IndicationKind, String) {
-        let written = |fields: &[Datum]| {
-            fields.iter().map(|field| field.to_source(&program.word_table)).collect::<Vec<_>>().join(", ")
+        let format_fields = |fields: &[Datum]| {
+            fields.iter().map(|field| field.to_source(&program.symbol_names)).collect::<Vec<_>>().join(", ")
         };
         let (name, kind, fields) = match indication {
             ProgramIndication::Answered(Datum::Nothing) => {
                 return ("answer", IndicationKind::Note, "tells its client: done".to_owned());
             }
             ProgramIndication::Answered(value) => {
-                let value = written(std::slice::from_ref(value));
+                let value = format_fields(std::slice::from_ref(value));
                 return ("answer", IndicationKind::Note, format!("tells its client {value}"));
             }
-            ProgramIndication::Indicated(note) => {
-                let known = self.indications.get(usize::from(note.kind)).copied();
+            ProgramIndication::Indicated(payload) => {
+                let known = self.indications.get(usize::from(payload.kind)).copied();
                 let (name, kind) = known.unwrap_or(("event", IndicationKind::Note));
-                (name, kind, written(&note.fields))
+                (name, kind, format_fields(&payload.fields))
             }
         };
         let verb = match kind {
@@ -147,8 +153,8 @@ impl InternedNames {
         let me = step.process;
         let cause = match step.cause {
             ProcessStepCause::Message { from, message } => {
-                let note: &TaggedValues = message.as_any().downcast_ref()?;
-                format!("{me} gets {} from {from}", program.messages.get(usize::from(note.kind))?.name.name)
+                let payload: &TaggedValues = message.as_any().downcast_ref()?;
+                format!("{me} gets {} from {from}", program.messages.get(usize::from(payload.kind))?.name.name)
             }
             ProcessStepCause::Timer { timer, .. } => {
                 let timer = program.timers.get(usize::try_from(timer).ok()?)?;
@@ -168,7 +174,7 @@ impl InternedNames {
                 (
                     !is_role,
                     if is_role {
-                        format!("is now {}", after.to_source(&program.word_table))
+                        format!("is now {}", after.to_source(&program.symbol_names))
                     } else {
                         describe_change(program, name, before, after)
                     },
@@ -190,10 +196,10 @@ fn describe_change(program: &Program, name: &str, before: &Datum, after: &Datum)
     if let (Datum::Set(old), Datum::Set(new)) = (before, after) {
         let mut added = new.items.iter().filter(|item| !old.items.contains(*item));
         if let (Some(only), None, true) = (added.next(), added.next(), old.items.is_subset(&new.items)) {
-            return format!("adds {} to “{name}”", only.to_source(&program.word_table));
+            return format!("adds {} to “{name}”", only.to_source(&program.symbol_names));
         }
     }
-    format!("sets “{name}” to {}", after.to_source(&program.word_table))
+    format!("sets “{name}” to {}", after.to_source(&program.symbol_names))
 }
 
 /// Kind of the indication with this name.

@@ -62,8 +62,9 @@ pub fn read_script_entry(
     plan: &Plan,
 ) -> Result<ScriptEntry, ParseActionError> {
     let text = text.trim();
-    let (when, act) = read_when(text).ok_or_else(|| ParseActionError::MissingTime { given: text.to_owned() })?;
-    Ok(ScriptEntry { when, act: read_action(act, algorithm, plan)? })
+    let (when, action_text) =
+        read_when(text).ok_or_else(|| ParseActionError::MissingTime { given: text.to_owned() })?;
+    Ok(ScriptEntry { when, act: read_action(action_text, algorithm, plan)? })
 }
 
 /// Parses a leading `300ms`, `at 300 ms:` or `after event 17,`. Returns it with the rest of the text.
@@ -73,8 +74,8 @@ fn read_when(text: &str) -> Option<(When, &str)> {
         let end = text.find(word).unwrap_or(0) + word.len();
         (word.trim_end_matches([':', ',']).to_owned(), end)
     };
-    let (first, end) = next_word(text);
-    match first.as_str() {
+    let (first_word, end) = next_word(text);
+    match first_word.as_str() {
         "at" => return read_when(&text[end..]),
         "after" => {
             let rest = text[end..].trim_start();
@@ -84,12 +85,12 @@ fn read_when(text: &str) -> Option<(When, &str)> {
         }
         _ => {}
     }
-    if let Some(time) = read_time(&first) {
+    if let Some(time) = read_time(&first_word) {
         return Some((When::At(time), &text[end..]));
     }
     let rest = &text[end..];
     let (unit, unit_end) = next_word(rest);
-    Some((When::At(read_time(&format!("{first}{unit}"))?), &rest[unit_end..]))
+    Some((When::At(read_time(&format!("{first_word}{unit}"))?), &rest[unit_end..]))
 }
 
 /// Reads a fault or a request.
@@ -108,7 +109,7 @@ struct ActionReader<'a> {
 }
 
 /// Words that the parser skips.
-const FILLERS: [&str; 10] = ["the", "link", "links", "between", "and", "from", "to", "network", "network:", "by"];
+const FILLER_WORDS: [&str; 10] = ["the", "link", "links", "between", "and", "from", "to", "network", "network:", "by"];
 
 impl ActionReader<'_> {
     fn given_text(&self) -> String {
@@ -159,8 +160,9 @@ impl ActionReader<'_> {
 
     fn read_fault(&self) -> Result<Option<Fault>, ParseActionError> {
         let spaced = self.text.replace('|', " | ");
-        let words: Vec<&str> = spaced.split(|letter: char| letter.is_whitespace() || letter == ',').collect();
-        let words: Vec<&str> = words.into_iter().filter(|word| !word.is_empty() && !FILLERS.contains(word)).collect();
+        let words: Vec<&str> = spaced.split(|character: char| character.is_whitespace() || character == ',').collect();
+        let words: Vec<&str> =
+            words.into_iter().filter(|word| !word.is_empty() && !FILLER_WORDS.contains(word)).collect();
         let Some((verb, rest)) = words.split_first() else { return Ok(None) };
         let single_process = || match rest {
             [process] => self.read_process(process),
@@ -243,9 +245,9 @@ impl ActionReader<'_> {
                 .map(|_| &self.text[name.len()..]);
             rest.filter(|rest| rest.is_empty() || rest.starts_with([' ', '=']))
         };
-        let offers = (0u8..).zip(self.algorithm.offers());
-        let named = offers.filter_map(|(offer, kind)| Some((offer, kind, strip_name(kind.name)?)));
-        let Some((offer, kind, rest)) = named.max_by_key(|(_, kind, _)| kind.name.len()) else {
+        let request_kinds = (0u8..).zip(self.algorithm.offers());
+        let matching_kinds = request_kinds.filter_map(|(offer, kind)| Some((offer, kind, strip_name(kind.name)?)));
+        let Some((offer, kind, rest)) = matching_kinds.max_by_key(|(_, kind, _)| kind.name.len()) else {
             let requests: Vec<String> =
                 self.algorithm.offers().iter().map(|kind| format!(", {}", example_request(kind))).collect();
             return Err(ParseActionError::Unknown { given: self.given_text(), requests: requests.concat() });

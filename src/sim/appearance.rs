@@ -46,16 +46,16 @@ pub trait Appearance: Algorithm {
     }
 
     /// Summary of the process for the arena. By default its first three variables.
-    fn summary(&self, processes: u16) -> ProcessSummary {
-        let _ = processes;
-        let first = self.variables().into_iter().take(3).map(|variable| (variable.name, variable.value));
-        ProcessSummary { notes: first.collect(), ..ProcessSummary::default() }
+    fn summary(&self, process_count: u16) -> ProcessSummary {
+        let _ = process_count;
+        let first_variables = self.variables().into_iter().take(3).map(|variable| (variable.name, variable.value));
+        ProcessSummary { notes: first_variables.collect(), ..ProcessSummary::default() }
     }
 
     /// What the process holds or waits for, drawn to the right of the playhead in the calm view. By default the view
     /// shows its next timer, and its last quorum or the values of its summary.
-    fn holdings(&self, own: &LocalEnv, options: &Self::Options) -> Option<Holdings> {
-        let _ = (own, options);
+    fn holdings(&self, env: &LocalEnv, options: &Self::Options) -> Option<Holdings> {
+        let _ = (env, options);
         None
     }
 
@@ -125,10 +125,10 @@ pub struct RingShape {
 
 impl RingShape {
     /// All processes in the order of their names, of whom each sends only to the next.
-    pub fn one_way(count: u16, label: impl Fn(ProcessId) -> String) -> RingShape {
+    pub fn one_way(process_count: u16, label: impl Fn(ProcessId) -> String) -> RingShape {
         let node = |process: ProcessId| RingNode { process, position: u32::from(process.0), label: label(process) };
-        let nodes = ProcessId::all(count).map(node).collect();
-        RingShape { position_count: u32::from(count), nodes, one_way: true, ..RingShape::default() }
+        let nodes = ProcessId::all(process_count).map(node).collect();
+        RingShape { position_count: u32::from(process_count), nodes, one_way: true, ..RingShape::default() }
     }
 }
 
@@ -193,8 +193,8 @@ impl World {
     /// State of this process, as drawn to the right of the playhead.
     pub fn holdings(&self, process: ProcessId) -> Option<Holdings> {
         let state = self.host(process)?.state.as_ref()?;
-        let own = LocalEnv { me: process, processes: self.plan().processes, clock: self.clock(process)? };
-        self.algorithm().holdings(&**state, &own)
+        let env = LocalEnv { me: process, process_count: self.plan().processes, clock: self.clock(process)? };
+        self.algorithm().holdings(&**state, &env)
     }
 
     /// Evidence for a property that a step of this process has violated.

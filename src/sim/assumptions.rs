@@ -135,19 +135,21 @@ impl Plan {
     /// stop. Empty if an enabled variant breaks the property, because the variant is then the reason.
     pub fn reasons_not_promised(&self, algorithm: &dyn DynAlgorithm, property: &PropertyInfo<&str>) -> Vec<String> {
         let card = algorithm.card();
-        let breaks = |variant: &Variant<&str>| variant.breaks == property.name && self.variants.contains(variant.id);
-        if card.variants.iter().any(breaks) {
+        let breaks_property =
+            |variant: &Variant<&str>| variant.breaks == property.name && self.variants.contains(variant.id);
+        if card.variants.iter().any(breaks_property) {
             return Vec::new();
         }
-        let missing = self.all_unmet_assumptions(algorithm).into_iter().filter(|missing| missing.concerns(property));
-        missing.map(|missing| format!("{} {missing}", card.name)).collect()
+        let unmet = self.all_unmet_assumptions(algorithm).into_iter().filter(|unmet| unmet.concerns(property));
+        unmet.map(|unmet| format!("{} {unmet}", card.name)).collect()
     }
 
     /// Networks of the plan: the general one, then those of single links.
     fn networks(&self) -> impl Iterator<Item = (AffectedLinks, &Network)> + '_ {
-        let rules = self.links.iter();
-        let single = rules.filter_map(|rule| Some((AffectedLinks(Some((rule.from, rule.to))), rule.network.as_ref()?)));
-        std::iter::once((AffectedLinks(None), &self.network)).chain(single)
+        let overrides = self.links.iter();
+        let override_networks =
+            overrides.filter_map(|rule| Some((AffectedLinks(Some((rule.from, rule.to))), rule.network.as_ref()?)));
+        std::iter::once((AffectedLinks(None), &self.network)).chain(override_networks)
     }
 
     /// Bound on delays: from this time on, every message that nobody interferes with arrives within this many
@@ -187,10 +189,10 @@ impl Plan {
         }
         self.networks().find_map(|(which, network)| {
             let min = network.delay.bounds().0;
-            let waits = network.flap.is_some_and(|flap| flap.in_transit == CutPolicy::Wait);
+            let waits_while_down = network.flap.is_some_and(|flap| flap.in_transit == CutPolicy::Wait);
             match network.bandwidth {
                 _ if min > bound => Some(PlanContradiction::Faster { bound, which, min }),
-                0 => waits.then_some(PlanContradiction::Stands { which, bound }),
+                0 => waits_while_down.then_some(PlanContradiction::Stands { which, bound }),
                 bandwidth => Some(PlanContradiction::Queue { which, bandwidth }),
             }
         })
@@ -198,25 +200,25 @@ impl Plan {
 
     /// Assumptions of this card that the plan does not meet, worst first.
     pub fn unmet_assumptions(&self, card: &CardOf<'_>) -> Vec<UnmetAssumption> {
-        let mut found = Vec::new();
+        let mut unmet = Vec::new();
         for (which, network) in self.networks() {
-            self.add_unmet_by_network(card, which, network, &mut found);
+            self.add_unmet_by_network(card, which, network, &mut unmet);
         }
         if card.timing == Synchrony::Synchronous
             && let TimingModel::PartiallySynchronous { gst, .. } = self.timing
         {
-            found.push(UnmetAssumption::LateBound { gst });
+            unmet.push(UnmetAssumption::LateBound { gst });
         }
         if self.stack.kind == LinkAbstraction::Stubborn && card.links >= LinkGuarantee::Perfect {
-            found.push(UnmetAssumption::Repeated);
+            unmet.push(UnmetAssumption::Repeated);
         }
         if self.sync_every > 0 && card.failures == FailureModel::CrashRecovery {
-            found.push(UnmetAssumption::Settings(
+            unmet.push(UnmetAssumption::Settings(
                 "assumes that what is stored survives a crash; here a crash takes what was written since the last sync",
             ));
         }
-        self.add_unmet_by_script(card, &mut found);
-        found
+        self.add_unmet_by_script(card, &mut unmet);
+        unmet
     }
 
     /// Adds the assumptions that this network does not meet.
@@ -225,79 +227,79 @@ impl Plan {
         card: &CardOf<'_>,
         which: AffectedLinks,
         network: &Network,
-        found: &mut Vec<UnmetAssumption>,
+        unmet: &mut Vec<UnmetAssumption>,
     ) {
         let Network { delay, loss, duplicate, fifo, corrupt, bandwidth, authenticated, flap } = *network;
-        let loses = loss > 0 || corrupt > 0 || flap.is_some();
+        let is_lossy = loss > 0 || corrupt > 0 || flap.is_some();
         // A link layer compensates for some faults of the network.
-        let kind = self.stack.kind;
-        if card.links >= LinkGuarantee::Perfect && kind == LinkAbstraction::FairLoss {
+        let link_layer = self.stack.kind;
+        if card.links >= LinkGuarantee::Perfect && link_layer == LinkAbstraction::FairLoss {
             if loss > 0 {
-                found.push(UnmetAssumption::Loss { which, share: loss });
+                unmet.push(UnmetAssumption::Loss { which, share: loss });
             }
             if corrupt > 0 {
-                found.push(UnmetAssumption::Corruption { which, share: corrupt });
+                unmet.push(UnmetAssumption::Corruption { which, share: corrupt });
             }
             if let Some(flap) = flap.filter(|flap| flap.in_transit != CutPolicy::Wait) {
-                found.push(UnmetAssumption::Flapping { which, share: flap.down });
+                unmet.push(UnmetAssumption::Flapping { which, share: flap.down });
             }
             if duplicate > 0 {
-                found.push(UnmetAssumption::Duplication { which, share: duplicate });
+                unmet.push(UnmetAssumption::Duplication { which, share: duplicate });
             }
         } else if loss == 1000 || corrupt == 1000 {
-            found.push(UnmetAssumption::Unfair { which });
+            unmet.push(UnmetAssumption::Unfair { which });
         }
         // A retransmission can arrive after later messages.
-        let retransmits = loses && kind != LinkAbstraction::FairLoss;
+        let retransmits = is_lossy && link_layer != LinkAbstraction::FairLoss;
         let has_constant_delay =
             matches!(delay, DelayDistribution::Constant { .. }) && duplicate == 0 && flap.is_none();
         if card.links == LinkGuarantee::PerfectFifo
-            && kind != LinkAbstraction::PerfectFifo
+            && link_layer != LinkAbstraction::PerfectFifo
             && (!fifo && !has_constant_delay || retransmits)
         {
-            found.push(UnmetAssumption::Reordering { which });
+            unmet.push(UnmetAssumption::Reordering { which });
         }
         if card.timing > Synchrony::Asynchronous && self.timing.is_asynchronous() {
             if delay.bounds().1.is_none() {
-                found.push(UnmetAssumption::NoBound { which });
+                unmet.push(UnmetAssumption::NoBound { which });
             } else if bandwidth > 0 {
-                found.push(UnmetAssumption::Queue { which });
+                unmet.push(UnmetAssumption::Queue { which });
             }
         }
-        if card.timing > Synchrony::Asynchronous && loses && card.links >= LinkGuarantee::Perfect {
-            found.push(UnmetAssumption::Resent { which });
+        if card.timing > Synchrony::Asynchronous && is_lossy && card.links >= LinkGuarantee::Perfect {
+            unmet.push(UnmetAssumption::Resent { which });
         }
         if card.failures == FailureModel::Byzantine && !authenticated {
-            found.push(UnmetAssumption::Unauthenticated { which });
+            unmet.push(UnmetAssumption::Unauthenticated { which });
         }
     }
 
     /// Adds the assumptions that the script breaks, each with the first entry that does so.
-    fn add_unmet_by_script(&self, card: &CardOf<'_>, found: &mut Vec<UnmetAssumption>) {
+    fn add_unmet_by_script(&self, card: &CardOf<'_>, unmet: &mut Vec<UnmetAssumption>) {
         let faults = (1..).zip(&self.script).filter_map(|(entry, scripted)| match &scripted.act {
             Action::Fault(fault) => Some((entry, fault)),
             _ => None,
         });
         let faults: Vec<(usize, &Fault)> = faults.collect();
         let failure = faults.iter().find(|(_, fault)| fault.failure_model() > card.failures);
-        found.extend(failure.map(|&(entry, fault)| {
+        unmet.extend(failure.map(|&(entry, fault)| {
             let given = fault.failure_model();
             UnmetAssumption::Failure { assumed: card.failures, given, entry }
         }));
         if card.failures == FailureModel::CrashRecovery
             && faults.iter().any(|(_, fault)| matches!(fault, Fault::NewDisk { .. }))
         {
-            found.push(UnmetAssumption::Settings(
+            unmet.push(UnmetAssumption::Settings(
                 "assumes that what is stored survives a crash; here a process comes back with a new disk",
             ));
         }
-        let loss = faults.iter().find_map(|(entry, fault)| Some((*entry, loss_clause(fault)?)));
+        let first_loss = faults.iter().find_map(|(entry, fault)| Some((*entry, loss_clause(fault)?)));
         if card.links >= LinkGuarantee::Perfect && self.stack.is_none() {
-            found.extend(loss.map(|(entry, clause)| UnmetAssumption::LossByHand { entry, deed: clause }));
+            unmet.extend(first_loss.map(|(entry, clause)| UnmetAssumption::LossByHand { entry, deed: clause }));
         }
-        let slow = faults.iter().find_map(|(entry, fault)| Some((*entry, delay_clause(fault)?)));
+        let first_delay = faults.iter().find_map(|(entry, fault)| Some((*entry, delay_clause(fault)?)));
         if card.timing == Synchrony::Synchronous {
-            found.extend(slow.map(|(entry, clause)| UnmetAssumption::Interference { entry, deed: clause }));
+            unmet.extend(first_delay.map(|(entry, clause)| UnmetAssumption::Interference { entry, deed: clause }));
         }
     }
 }

@@ -50,10 +50,10 @@ struct MessageContent {
 
 impl ByzantineRules {
     fn strategy(&self, to: ProcessId, kind: u16) -> ByzantineStrategy {
-        let fits = |rule: &&Rc<Rule>| {
+        let applies = |rule: &&Rc<Rule>| {
             (rule.to.is_empty() || rule.to.contains(&to)) && rule.kind.is_none_or(|only| only == kind)
         };
-        self.rules.iter().rev().find(fits).map_or(ByzantineStrategy::Honest, |rule| rule.strategy)
+        self.rules.iter().rev().find(applies).map_or(ByzantineStrategy::Honest, |rule| rule.strategy)
     }
 
     /// Digest of the rules and of the messages that could be repeated.
@@ -107,7 +107,7 @@ impl World {
         if let Some(unknown) = unknown {
             return Some(Refusal::NoProcess(*unknown));
         }
-        let forgeries = self.algorithm.forgeries().len();
+        let forgery_count = self.algorithm.forgeries().len();
         let has_max_rules = |process: &&ProcessId| {
             let byzantine = self.hosts[process.index()].faults().and_then(|faults| faults.byzantine_rules());
             byzantine.is_some_and(|byzantine| byzantine.rules.len() >= MAX_RULES)
@@ -118,7 +118,7 @@ impl World {
         match strategy {
             _ if processes.is_empty() => Some(Refusal::Nobody),
             _ if kind.is_some_and(|kind| usize::from(kind) >= self.algorithm.kinds().len()) => Some(Refusal::NoKind),
-            ByzantineStrategy::Forge(forgery) if usize::from(forgery) >= forgeries => Some(Refusal::NoForgery),
+            ByzantineStrategy::Forge(forgery) if usize::from(forgery) >= forgery_count => Some(Refusal::NoForgery),
             _ => None,
         }
     }
@@ -167,12 +167,12 @@ impl World {
     pub(super) fn apply_send_faults(&mut self, mut message: InFlight, step: &mut Step) -> Option<InFlight> {
         let (id, seed) = (message.id, self.plan.seed);
         let Some(faults) = self.hosts[id.from.index()].faults() else { return Some(message) };
-        let omitted = is_hit_by_chance(seed, RandomPurpose::OmitSend, id, faults.omission.0);
+        let is_omitted = is_hit_by_chance(seed, RandomPurpose::OmitSend, id, faults.omission.0);
         let strategy = faults.byzantine_rules().map(|byzantine| byzantine.strategy(id.to, message.kind));
         let strategy = match strategy {
             Some(ByzantineStrategy::Arbitrary) => {
-                let forgeries = self.algorithm.forgeries().len() as u64;
-                match keyed_random_below(seed, RandomPurpose::Lie, id, forgeries + 2) {
+                let forgery_count = self.algorithm.forgeries().len() as u64;
+                match keyed_random_below(seed, RandomPurpose::Lie, id, forgery_count + 2) {
                     0 => ByzantineStrategy::Honest,
                     1 => ByzantineStrategy::Silent,
                     other => ByzantineStrategy::Forge((other - 2) as u8),
@@ -194,7 +194,7 @@ impl World {
             (message.payload, message.kind, message.sign) = (payload, kind, sign);
             self.digest.mix(message.payload.digest());
         }
-        if omitted || strategy == ByzantineStrategy::Silent {
+        if is_omitted || strategy == ByzantineStrategy::Silent {
             self.next_serial += 1;
             let InFlight { kind, sign, forged, .. } = message;
             step.sent.push(SentMessage { id, kind, sign, due: self.now, fate: DeliveryStatus::Omitted, forged });

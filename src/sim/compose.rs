@@ -24,17 +24,17 @@ pub trait Uses<L: Algorithm>: Algorithm {
     const DEPTH: u8 = 1;
 
     /// Wraps a message of `L` into a message of this algorithm.
-    fn wrap_message(below: L::Message) -> Self::Message;
+    fn wrap_message(lower_message: L::Message) -> Self::Message;
 
     /// Wraps a timer of `L` into a timer of this algorithm.
-    fn wrap_timer(below: L::Timer) -> Self::Timer;
+    fn wrap_timer(lower_timer: L::Timer) -> Self::Timer;
 
     /// Part of this algorithm's options that belongs to `L`.
-    fn options_below(own: &Self::Options) -> &L::Options;
+    fn options_below(options: &Self::Options) -> &L::Options;
 
     /// Part of the stored record that belongs to `L`; `None` if `L` stores nothing.
-    fn stable_below(own: &mut Self::Stable) -> Option<&mut L::Stable> {
-        let _ = own;
+    fn stable_below(stable: &mut Self::Stable) -> Option<&mut L::Stable> {
+        let _ = stable;
         None
     }
 }
@@ -99,8 +99,8 @@ fn wrap_effects<A: Uses<L>, L: Algorithm>(effects: &mut HandlerEffects, checkpoi
             *message = Rc::new(wrapped);
         }
         Effect::SetTimer { timer, .. } | Effect::CancelTimer { timer } => {
-            let below = L::Timer::from_key(*timer).expect("a timer has the key that it gave");
-            *timer = A::wrap_timer(below).key();
+            let lower_timer = L::Timer::from_key(*timer).expect("a timer has the key that it gave");
+            *timer = A::wrap_timer(lower_timer).key();
         }
         Effect::Store(stable) => {
             let stable = stable.clone();
@@ -121,8 +121,8 @@ fn wrap_effects<A: Uses<L>, L: Algorithm>(effects: &mut HandlerEffects, checkpoi
 fn wrap_stable_update<A: Uses<L>, L: Algorithm>(change: StableUpdate) -> Effect {
     Effect::Amend(Rc::new(move |stable| {
         let mut stable = stable.map(|stable| downcast::<A::Stable>(stable).clone()).unwrap_or_default();
-        let below = A::stable_below(&mut stable).expect("what stands below stores, so it has its place");
-        *below = downcast::<L::Stable>(&*change(Some(below))).clone();
+        let lower_stable = A::stable_below(&mut stable).expect("what stands below stores, so it has its place");
+        *lower_stable = downcast::<L::Stable>(&*change(Some(lower_stable))).clone();
         Rc::new(stable)
     }))
 }

@@ -109,8 +109,8 @@ pub trait Algorithm: Variables + Clone + Eq + Hash + 'static {
     }
 
     /// Forgery at this index of [`Algorithm::FORGERIES`], for a message to `to`; `None` where there is none.
-    fn forge(forgery: u8, message: &Self::Message, to: ProcessId, processes: u16) -> Option<Self::Message> {
-        let _ = (forgery, message, to, processes);
+    fn forge(forgery: u8, message: &Self::Message, to: ProcessId, process_count: u16) -> Option<Self::Message> {
+        let _ = (forgery, message, to, process_count);
         None
     }
 
@@ -390,9 +390,9 @@ impl PlanSettings<'_> {
     /// Value of a parameter, or its default. Panics if the card does not list it: that is a mistake in the algorithm.
     pub fn number(&self, name: &str) -> i64 {
         let parameter_of = |card: &Card| card.parameters.iter().find(|parameter| parameter.name == name).copied();
-        let own = parameter_of(self.card);
-        assert!(own.is_some(), "{} has no parameter {name}", self.card.id);
-        let default = self.top_card.and_then(parameter_of).or(own).map_or(0, |parameter| parameter.default);
+        let declared = parameter_of(self.card);
+        assert!(declared.is_some(), "{} has no parameter {name}", self.card.id);
+        let default = self.top_card.and_then(parameter_of).or(declared).map_or(0, |parameter| parameter.default);
         self.plan.parameters.get(name).copied().unwrap_or(default)
     }
 
@@ -426,19 +426,19 @@ impl PlanSettings<'_> {
     /// clock runs too fast or too slow.
     pub fn max_clock_error(&self) -> Option<u64> {
         let setting_of = |process| self.plan.clocks.iter().rev().find(|clock| clock.process == process).copied();
-        let mut worst = 0;
+        let mut max_error = 0;
         for process in ProcessId::all(self.plan.processes) {
             let (offset, drift) = setting_of(process).map_or((0, 0), |clock| (clock.offset, clock.drift));
             if drift != 0 {
                 return None;
             }
             let mut error = offset;
-            worst = error.unsigned_abs().max(worst);
+            max_error = error.unsigned_abs().max(max_error);
             for entry in &self.plan.script {
                 match entry.act {
                     Action::Fault(Fault::StepClock { process: target, micros }) if target == process => {
                         error = error.saturating_add(micros);
-                        worst = error.unsigned_abs().max(worst);
+                        max_error = error.unsigned_abs().max(max_error);
                     }
                     Action::Fault(Fault::SlewClock { process: target, ppm }) if target == process && ppm != 0 => {
                         return None;
@@ -447,11 +447,11 @@ impl PlanSettings<'_> {
                 }
             }
         }
-        Some(worst)
+        Some(max_error)
     }
 
     /// Whether the same time passes on all clocks and for all timers, whatever time the clocks show.
-    pub fn clocks_run_alike(&self) -> bool {
+    pub fn clocks_have_same_rate(&self) -> bool {
         let changes_clock =
             |fault: &Fault| matches!(fault, Fault::StepClock { .. } | Fault::SlewClock { .. } | Fault::Slow { .. });
         let drift = |process| {
@@ -459,8 +459,8 @@ impl PlanSettings<'_> {
             setting.map_or(0, |clock| clock.drift)
         };
         let mut drifts = ProcessId::all(self.plan.processes).map(drift);
-        let first = drifts.next();
-        drifts.all(|other| Some(other) == first)
+        let first_drift = drifts.next();
+        drifts.all(|other| Some(other) == first_drift)
             && !self.plan.script.iter().any(|entry| matches!(&entry.act, Action::Fault(fault) if changes_clock(fault)))
     }
 

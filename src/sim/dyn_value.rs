@@ -35,8 +35,8 @@ impl dyn DynValue {
     }
 
     /// Digest under a renaming of the processes.
-    pub fn digest_renamed(&self, names: Option<&[u64]>) -> u64 {
-        let mut hasher = StateHasher::new(names);
+    pub fn digest_renamed(&self, renaming: Option<&[u64]>) -> u64 {
+        let mut hasher = StateHasher::new(renaming);
         self.print(&mut hasher);
         hasher.finish()
     }

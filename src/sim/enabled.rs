@@ -27,9 +27,9 @@ impl World {
     pub fn next_up(&self, max_count: usize, max_refused: usize) -> Vec<NextAction> {
         let (mut possible, mut refused) = (Vec::new(), Vec::new());
         for pending in self.pending.iter().rev() {
-            let obstacle = self.pending_refusal(pending);
+            let refusal = self.pending_refusal(pending);
             let (list, max_count) =
-                if obstacle.is_some() { (&mut refused, max_refused) } else { (&mut possible, max_count) };
+                if refusal.is_some() { (&mut refused, max_refused) } else { (&mut possible, max_count) };
             if list.len() >= max_count {
                 continue;
             }
@@ -37,13 +37,13 @@ impl World {
                 PendingEvent::Message(message) => Action::Deliver { message: message.id },
                 PendingEvent::Timer { process, timer } => Action::Fire { process: *process, timer: *timer },
             };
-            list.push(NextAction { action, due: Some(pending.due), refused: obstacle });
+            list.push(NextAction { action, due: Some(pending.due), refused: refusal });
         }
-        let crashed = ProcessId::all(self.plan.processes)
+        let recoveries = ProcessId::all(self.plan.processes)
             .filter(|process| self.hosts[process.index()].status() == ProcessStatus::Crashed)
             .map(|process| Action::Fault(Fault::Recover { process }));
         let remaining = max_count - possible.len();
-        possible.extend(crashed.take(remaining).map(|action| NextAction { action, due: None, refused: None }));
+        possible.extend(recoveries.take(remaining).map(|action| NextAction { action, due: None, refused: None }));
         possible.extend(refused);
         possible
     }
@@ -51,11 +51,11 @@ impl World {
     /// Offers that make sense at a process, each with its index: none that names the process itself, or one that does
     /// not take part.
     pub fn offers_at(&self, process: ProcessId) -> impl Iterator<Item = (u8, &RequestKind<&str>)> + '_ {
-        let makes_sense = move |(offer, _): &(u8, &RequestKind<&str>)| {
+        let is_available = move |(offer, _): &(u8, &RequestKind<&str>)| {
             let receiver = self.algorithm.receiver(*offer);
             receiver.is_none_or(|receiver| receiver != process && receiver.0 < self.plan.processes)
         };
-        (0..).zip(self.algorithm.offers()).filter(makes_sense)
+        (0..).zip(self.algorithm.offers()).filter(is_available)
     }
 
     /// Requests at all processes, each with its default number.
@@ -65,15 +65,15 @@ impl World {
 
     /// First of [`World::requests`]: up to `max_count` that can be made, and up to `max_refused` that cannot.
     pub fn requests_up_to(&self, max_count: usize, max_refused: usize) -> Vec<NextAction> {
-        let (mut choices, mut left, mut left_refused) = (Vec::new(), max_count, max_refused);
+        let (mut choices, mut remaining, mut remaining_refused) = (Vec::new(), max_count, max_refused);
         for process in ProcessId::all(self.plan.processes) {
             for (offer, kind) in self.offers_at(process) {
                 let argument = kind.argument.map_or(0, |argument| argument.default);
                 let action = Action::Request { process, offer, argument };
                 let refused = self.refusal(&action);
-                let left = if refused.is_some() { &mut left_refused } else { &mut left };
-                if *left > 0 {
-                    *left -= 1;
+                let remaining = if refused.is_some() { &mut remaining_refused } else { &mut remaining };
+                if *remaining > 0 {
+                    *remaining -= 1;
                     choices.push(NextAction { action, due: None, refused });
                 }
             }

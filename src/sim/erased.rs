@@ -85,8 +85,8 @@ pub trait DynAlgorithm {
         let _ = (state, offer, argument);
         None
     }
-    fn forge(&self, forgery: u8, message: &dyn DynValue, to: ProcessId, processes: u16) -> Option<ForgedMessage> {
-        let _ = (forgery, message, to, processes);
+    fn forge(&self, forgery: u8, message: &dyn DynValue, to: ProcessId, process_count: u16) -> Option<ForgedMessage> {
+        let _ = (forgery, message, to, process_count);
         None
     }
     /// In a recorded run: when a message arrives, an entry for each copy.
@@ -103,7 +103,7 @@ pub trait DynAlgorithm {
 
     /// Initial state of the omniscient observer.
     fn ghost(&self) -> Rc<dyn DynValue> {
-        self.wrapped().map_or_else(|| Rc::new(()) as Rc<dyn DynValue>, |carried| carried.ghost())
+        self.wrapped().map_or_else(|| Rc::new(()) as Rc<dyn DynValue>, |inner| inner.ghost())
     }
     fn observe(&self, ghost: &mut dyn DynValue, process: ProcessId, state: &dyn DynValue, indication: &dyn DynValue) {
         let _ = (ghost, process, state, indication);
@@ -114,8 +114,8 @@ pub trait DynAlgorithm {
     }
     /// Evaluates every safety property that is not broken yet.
     fn check(&self, global: &DynGlobalState<'_>, event: u32, violations: &mut Rc<Vec<FirstViolation>>) {
-        if let Some(carried) = self.wrapped() {
-            carried.check(global, event, violations);
+        if let Some(inner) = self.wrapped() {
+            inner.check(global, event, violations);
         }
     }
     /// Updates the observer and evaluates the safety properties after an event. Returns the observer's state if it has
@@ -135,19 +135,19 @@ pub trait DynAlgorithm {
         self.wrapped()?.progress(property, global)
     }
     /// Bound of a liveness property: how many microseconds it may take after the last act from outside, on links whose
-    /// longest delay is `delay`; `None` when the algorithm declares no bound.
-    fn bound(&self, property: u8, global: &DynGlobalState<'_>, delay: u64) -> Option<u64> {
-        self.wrapped()?.bound(property, global, delay)
+    /// longest delay is `max_delay`; `None` when the algorithm declares no bound.
+    fn bound(&self, property: u8, global: &DynGlobalState<'_>, max_delay: u64) -> Option<u64> {
+        self.wrapped()?.bound(property, global, max_delay)
     }
 
     fn role_and_badge(&self, state: &dyn DynValue) -> (Role, Option<Badge>);
     fn variables(&self, state: &dyn DynValue) -> Vec<Variable>;
     fn stable_variables(&self, stable: Option<&dyn DynValue>) -> Vec<Variable> {
-        self.wrapped().map_or(Vec::new(), |carried| carried.stable_variables(stable))
+        self.wrapped().map_or(Vec::new(), |inner| inner.stable_variables(stable))
     }
     /// Summary of the process for the pictures.
-    fn summary(&self, state: &dyn DynValue, processes: u16) -> ProcessSummary {
-        let _ = (state, processes);
+    fn summary(&self, state: &dyn DynValue, process_count: u16) -> ProcessSummary {
+        let _ = (state, process_count);
         ProcessSummary::default()
     }
     /// Role by which processes are grouped and counted in a large run.
@@ -155,8 +155,8 @@ pub trait DynAlgorithm {
         self.role_and_badge(state).0
     }
     /// State of the process, as drawn to the right of the playhead.
-    fn holdings(&self, state: &dyn DynValue, own: &LocalEnv) -> Option<Holdings> {
-        let _ = (state, own);
+    fn holdings(&self, state: &dyn DynValue, env: &LocalEnv) -> Option<Holdings> {
+        let _ = (state, env);
         None
     }
     /// Evidence for a violated property: the values that it has read.
@@ -191,14 +191,14 @@ pub trait DynAlgorithm {
     fn fields(&self, message: &dyn DynValue) -> Vec<(&'static str, Value)>;
     /// Word for a verdict in a message of this kind.
     fn verdict(&self, kind: u16, sign: ReplyVerdict) -> &'static str {
-        self.wrapped().map_or(sign.word(), |carried| carried.verdict(kind, sign))
+        self.wrapped().map_or(sign.word(), |inner| inner.verdict(kind, sign))
     }
     fn timer_name(&self, timer: u32) -> &str {
-        self.wrapped().map_or("next", |carried| carried.timer_name(timer))
+        self.wrapped().map_or("next", |inner| inner.timer_name(timer))
     }
     /// Name, kind and sentence of an indication.
     fn indication(&self, indication: &dyn DynValue) -> (&'static str, IndicationKind, String) {
-        self.wrapped().map_or(("event", IndicationKind::Note, String::new()), |carried| carried.indication(indication))
+        self.wrapped().map_or(("event", IndicationKind::Note, String::new()), |inner| inner.indication(indication))
     }
     /// Operation of a client that a request begins.
     fn call(&self, offer: u8, argument: u32) -> Option<(OperationKind, Option<i64>)> {
@@ -220,7 +220,7 @@ pub trait DynAlgorithm {
     /// Fuel that interpreted algorithms have used so far in this thread, in evaluation steps; 0 for compiled ones. A
     /// browser does some millions a second.
     fn fuel_used(&self) -> u64 {
-        self.wrapped().map_or(0, |carried| carried.fuel_used())
+        self.wrapped().map_or(0, |inner| inner.fuel_used())
     }
     /// Reason why this variant changes nothing in this plan ([`Algorithm::idle_variant`]).
     fn idle_variant(&self, id: &str, plan: &Plan) -> Option<&'static str> {
@@ -419,8 +419,8 @@ impl<A: Appearance> DynAlgorithm for AlgorithmAdapter<A> {
         downcast::<A>(state).refusal(&request)
     }
 
-    fn forge(&self, forgery: u8, message: &dyn DynValue, to: ProcessId, processes: u16) -> Option<ForgedMessage> {
-        let message = A::forge(forgery, downcast(message), to, processes)?;
+    fn forge(&self, forgery: u8, message: &dyn DynValue, to: ProcessId, process_count: u16) -> Option<ForgedMessage> {
+        let message = A::forge(forgery, downcast(message), to, process_count)?;
         let (kind, sign) = (message.kind(), message.sign());
         Some(ForgedMessage { payload: Rc::new(message), kind, sign })
     }
@@ -462,15 +462,15 @@ impl<A: Appearance> DynAlgorithm for AlgorithmAdapter<A> {
         match property.check {
             PropertyCheck::Always(_) => property
                 .exemption
-                .and_then(|unless| unless(&self.typed_global_state(global)))
+                .and_then(|exemption| exemption(&self.typed_global_state(global)))
                 .map(LivenessProgress::Blocked),
             PropertyCheck::Eventually(check) => Some(check(&self.typed_global_state(global))),
         }
     }
 
-    fn bound(&self, property: u8, global: &DynGlobalState<'_>, delay: u64) -> Option<u64> {
+    fn bound(&self, property: u8, global: &DynGlobalState<'_>, max_delay: u64) -> Option<u64> {
         let bound = A::properties().get(usize::from(property))?.bound?;
-        Some(bound(&self.typed_global_state(global), delay))
+        Some(bound(&self.typed_global_state(global), max_delay))
     }
 
     fn role_and_badge(&self, state: &dyn DynValue) -> (Role, Option<Badge>) {
@@ -487,16 +487,16 @@ impl<A: Appearance> DynAlgorithm for AlgorithmAdapter<A> {
         (self.stable_variables)(&stable)
     }
 
-    fn summary(&self, state: &dyn DynValue, processes: u16) -> ProcessSummary {
-        downcast::<A>(state).summary(processes)
+    fn summary(&self, state: &dyn DynValue, process_count: u16) -> ProcessSummary {
+        downcast::<A>(state).summary(process_count)
     }
 
     fn group_role(&self, state: &dyn DynValue) -> Role {
         downcast::<A>(state).group_role()
     }
 
-    fn holdings(&self, state: &dyn DynValue, own: &LocalEnv) -> Option<Holdings> {
-        downcast::<A>(state).holdings(own, &self.options)
+    fn holdings(&self, state: &dyn DynValue, env: &LocalEnv) -> Option<Holdings> {
+        downcast::<A>(state).holdings(env, &self.options)
     }
 
     fn evidence(&self, property: u8, global: &DynGlobalState<'_>) -> Option<Evidence> {

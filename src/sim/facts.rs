@@ -114,9 +114,9 @@ impl dyn DynAlgorithm + '_ {
     }
 
     /// Rules that were corrected since documents of this version.
-    pub fn corrections(&self, since: u8) -> Vec<&'static str> {
+    pub fn corrections(&self, since_version: u8) -> Vec<&'static str> {
         let corrections = self.facts().corrections.iter();
-        corrections.filter(|(version, _)| since <= *version).map(|(_, rule)| *rule).collect()
+        corrections.filter(|(version, _)| since_version <= *version).map(|(_, rule)| *rule).collect()
     }
 
     /// Whether the behaviour of a process depends on the time on its clock.

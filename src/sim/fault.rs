@@ -50,18 +50,18 @@ impl World {
             }
             Fault::Crash { .. } | Fault::CrashAfterSends { .. } | Fault::CrashAfterEffects { .. } => None,
             Fault::Cut { from, to, both } => self.link_refusal(*from, *to).or_else(|| {
-                let cut = self.is_cut_by_fault(*from, *to) && (!*both || self.is_cut_by_fault(*to, *from));
-                cut.then_some(Refusal::AlreadyCut(*from, *to))
+                let is_cut = self.is_cut_by_fault(*from, *to) && (!*both || self.is_cut_by_fault(*to, *from));
+                is_cut.then_some(Refusal::AlreadyCut(*from, *to))
             }),
             Fault::Heal { from, to, both } => self.link_refusal(*from, *to).or_else(|| {
-                let cut = self.is_cut_by_fault(*from, *to) || (*both && self.is_cut_by_fault(*to, *from));
-                (!cut).then_some(Refusal::NotCut)
+                let is_cut = self.is_cut_by_fault(*from, *to) || (*both && self.is_cut_by_fault(*to, *from));
+                (!is_cut).then_some(Refusal::NotCut)
             }),
             Fault::Isolate { group } => {
-                let inside = ProcessId::all(self.plan.processes).filter(|process| group.contains(process)).count();
+                let group_size = ProcessId::all(self.plan.processes).filter(|process| group.contains(process)).count();
                 match group.iter().find(|process| process.0 >= self.plan.processes) {
                     Some(unknown) => Some(Refusal::NoProcess(*unknown)),
-                    None if inside == 0 || inside == self.hosts.len() => Some(Refusal::EmptyGroup),
+                    None if group_size == 0 || group_size == self.hosts.len() => Some(Refusal::EmptyGroup),
                     None => None,
                 }
             }
@@ -85,10 +85,10 @@ impl World {
 
     /// Injects a fault. [`World::fault_refusal`] must have allowed it.
     pub(super) fn apply_fault(&mut self, fault: &Fault, cause: Cause, step: &mut Step) {
-        let (kind, at) = (event_kind_of(fault), fault.process().unwrap_or(NO_PROCESS));
-        self.begin_event(kind, at, cause, step);
+        let (kind, event_process) = (event_kind_of(fault), fault.process().unwrap_or(NO_PROCESS));
+        self.begin_event(kind, event_process, cause, step);
         self.digest.mix(digest_of(fault));
-        let mut touched = fault.process();
+        let mut changed_process = fault.process();
         match fault {
             Fault::Crash { process } => self.crash(*process),
             Fault::CrashAfterSends { process, sends, kind } => {
@@ -127,26 +127,26 @@ impl World {
             }
             Fault::Cut { from, to, both } => {
                 (step.row.process, step.row.peer) = (*from, *to);
-                let back = both.then_some((*to, *from));
-                self.cut([(*from, *to)].into_iter().chain(back).collect(), CutPolicy::Lose, step);
+                let reverse_link = both.then_some((*to, *from));
+                self.cut_links([(*from, *to)].into_iter().chain(reverse_link).collect(), CutPolicy::Lose, step);
             }
             Fault::Isolate { group } => {
                 let all = ProcessId::all(self.plan.processes);
                 let sides: Vec<u16> = all.map(|process| if group.contains(&process) { 1 } else { 2 }).collect();
                 let links = self.links_between_sides(&sides, false).collect();
-                self.cut(links, CutPolicy::Lose, step);
+                self.cut_links(links, CutPolicy::Lose, step);
             }
             Fault::Partition { groups, one_way, in_transit } => {
                 let sides = self.partition_sides(groups).unwrap_or_default();
                 let links = self.links_between_sides(&sides, *one_way).collect();
-                self.cut(links, *in_transit, step);
+                self.cut_links(links, *in_transit, step);
             }
             Fault::Heal { from, to, both } => {
                 (step.row.process, step.row.peer) = (*from, *to);
-                let (there, back) = ((*from, *to), (*to, *from));
-                self.heal(|link| link == there || (*both && link == back), step);
+                let (forward_link, reverse_link) = ((*from, *to), (*to, *from));
+                self.heal_links(|link| link == forward_link || (*both && link == reverse_link), step);
             }
-            Fault::HealAll => self.heal(|_| true, step),
+            Fault::HealAll => self.heal_links(|_| true, step),
             Fault::Drop { message }
             | Fault::Hold { message }
             | Fault::Release { message }
@@ -155,14 +155,14 @@ impl World {
             | Fault::Impersonate { message, .. }
             | Fault::Duplicate { message }
             | Fault::Corrupt { message } => {
-                self.note_message(*message, step);
+                self.set_row_message(*message, step);
                 self.apply_message_fault(fault, step);
             }
         }
         if step.row.process == NO_PROCESS || step.row.peer != NO_PROCESS {
-            touched = None;
+            changed_process = None;
         }
-        self.finish_event(touched, step);
+        self.finish_event(changed_process, step);
     }
 
     /// Injects a fault that strikes one message in flight.
@@ -182,7 +182,7 @@ impl World {
                 self.obstacle_count = if held { self.obstacle_count + 1 } else { self.obstacle_count - 1 };
             }
             Fault::Delay { message, micros } => {
-                self.delay(*message, *micros, step);
+                self.delay_message(*message, *micros, step);
             }
             Fault::Corrupt { message } => {
                 if let Some(message) = self.message_mut(*message) {

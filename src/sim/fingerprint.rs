@@ -19,10 +19,10 @@ impl World {
 
     /// Fingerprint of a process under other names of the processes. It needs a world where [`World::uses_randomness`] is
     /// false.
-    pub fn process_fingerprint_renamed(&self, process: ProcessId, names: Option<&[u64]>) -> u64 {
+    pub fn process_fingerprint_renamed(&self, process: ProcessId, renaming: Option<&[u64]>) -> u64 {
         let mut digest = Digest::new();
         let Some(host) = self.host(process) else { return 0 };
-        let object = |object: &Option<Rc<dyn DynValue>>| object.as_ref().map_or(0, |it| it.digest_renamed(names));
+        let object = |object: &Option<Rc<dyn DynValue>>| object.as_ref().map_or(0, |it| it.digest_renamed(renaming));
         digest.mix(object(&host.state));
         digest.mix(object(&host.stable));
         digest.mix(u64::from(host.paused) << 32 | u64::from(host.percent));
@@ -31,7 +31,7 @@ impl World {
             host.timers.iter().fold(host.timers.len() as u64, |sum, armed| sum.wrapping_add(digest_of(&armed.timer))),
         );
         if self.algorithm.random_reaches_state() {
-            digest.mix(u64::from(host.draws));
+            digest.mix(u64::from(host.draw_count));
         }
         if let Some(armed_crash) = host.armed_crash() {
             digest.mix(u64::from(armed_crash.left) << 32 | armed_crash.kind.map_or(u64::from(u32::MAX), u64::from));
@@ -95,16 +95,16 @@ impl World {
 
     /// Violated safety properties, a bit for each.
     fn violated_bits(&self) -> u64 {
-        self.violations.iter().fold(0, |bits, first| bits | 1 << (first.property & 63))
+        self.violations.iter().fold(0, |bits, violation| bits | 1 << (violation.property & 63))
     }
 
     /// Fingerprint of the surroundings under other names of the processes.
-    pub fn surroundings_fingerprint_renamed(&self, names: &[u64]) -> u64 {
-        let name = |process: ProcessId| renamed_process(Some(names), process.0);
-        let cut = |(from, to, _)| digest_of(&(name(from), name(to)));
+    pub fn surroundings_fingerprint_renamed(&self, renaming: &[u64]) -> u64 {
+        let rename = |process: ProcessId| renamed_process(Some(renaming), process.0);
+        let cut_digest = |(from, to, _)| digest_of(&(rename(from), rename(to)));
         let mut digest = Digest::new();
-        digest.mix(self.ghost.digest_renamed(Some(names)));
-        digest.mix(self.cuts().map(cut).fold(0, u64::wrapping_add));
+        digest.mix(self.ghost.digest_renamed(Some(renaming)));
+        digest.mix(self.cuts().map(cut_digest).fold(0, u64::wrapping_add));
         digest.mix(self.violated_bits());
         digest.value()
     }
@@ -148,22 +148,22 @@ impl InFlight {
     /// interchangeable.
     pub fn fingerprint(&self) -> u64 {
         let mut digest = Digest::new();
-        let ends = [self.id.from.0, self.id.to.0, self.claims.0, self.kind];
-        digest.mix(ends.iter().fold(0, |word, end| word << 16 | u64::from(*end)));
+        let header = [self.id.from.0, self.id.to.0, self.claims.0, self.kind];
+        digest.mix(header.iter().fold(0, |word, field| word << 16 | u64::from(*field)));
         digest.mix(u64::from(self.held) | u64::from(self.waits) << 1 | u64::from(self.corrupt) << 2);
         digest.mix(self.payload.digest());
         digest.value()
     }
 
     /// Fingerprint of a message under other names of the processes.
-    pub fn fingerprint_renamed(&self, names: &[u64]) -> u64 {
+    pub fn fingerprint_renamed(&self, renaming: &[u64]) -> u64 {
         let mut digest = Digest::new();
         for process in [self.id.from, self.id.to, self.claims] {
-            digest.mix(renamed_process(Some(names), process.0));
+            digest.mix(renamed_process(Some(renaming), process.0));
         }
         let flags = u64::from(self.held) | u64::from(self.waits) << 1 | u64::from(self.corrupt) << 2;
         digest.mix(u64::from(self.kind) << 8 | flags);
-        digest.mix(self.payload.digest_renamed(Some(names)));
+        digest.mix(self.payload.digest_renamed(Some(renaming)));
         digest.value()
     }
 }

@@ -8,7 +8,7 @@ use crate::model::{ProcessId, ProcessSummary, QuorumProgress, Time};
 #[derive(Clone, Copy, Debug)]
 pub struct LocalEnv {
     pub me: ProcessId,
-    pub processes: u16,
+    pub process_count: u16,
     /// Time on its own clock.
     pub clock: Time,
 }
@@ -57,8 +57,8 @@ impl Holdings {
         let cells: Vec<HeldCell> = if summary.vector.is_empty() { log.collect() } else { vector_cells.collect() };
         let count = HeldCount::from_summary(summary);
         let notes = summary.notes.iter().take(2).map(|(name, value)| format!("{name} {value}").trim().to_owned());
-        let has_more = !cells.is_empty() || count.is_some();
-        let label = if has_more { String::new() } else { notes.collect::<Vec<String>>().join(" · ") };
+        let has_cells_or_count = !cells.is_empty() || count.is_some();
+        let label = if has_cells_or_count { String::new() } else { notes.collect::<Vec<String>>().join(" · ") };
         Holdings { cells, label, count, ..Holdings::default() }
     }
 

@@ -26,11 +26,11 @@ impl World {
     pub(super) fn liveness_excuse(&self) -> Option<String> {
         let card = self.algorithm.card();
         let is_up = |process| self.host(process).is_some_and(|host| host.state.is_some());
-        let missed = self.loss_counts.iter().filter(|((from, to), _)| is_up(*from) && is_up(*to));
-        match missed.map(|(_, count)| *count).sum::<u32>() {
+        let relevant_losses = self.loss_counts.iter().filter(|((from, to), _)| is_up(*from) && is_up(*to));
+        match relevant_losses.map(|(_, count)| *count).sum::<u32>() {
             0 => {
-                let unfair = |unmet: &UnmetAssumption| matches!(unmet, UnmetAssumption::Unfair { .. });
-                let unmet = self.plan.unmet_assumptions(card).into_iter().find(unfair)?;
+                let is_unfair = |unmet: &UnmetAssumption| matches!(unmet, UnmetAssumption::Unfair { .. });
+                let unmet = self.plan.unmet_assumptions(card).into_iter().find(is_unfair)?;
                 Some(format!("{} {unmet}", card.name))
             }
             1 => Some(format!("a message was lost, and {} assumes that none is", card.name)),

@@ -49,7 +49,7 @@ pub struct Host {
     #[doc(hidden)]
     pub quirks: Option<Rc<FaultState>>,
     /// Number of random numbers that the process has drawn.
-    pub(super) draws: u32,
+    pub(super) draw_count: u32,
     /// Ends of links, by receiver in ascending order. Links that were never used have no entry.
     pub(super) links: Vec<LinkEnd>,
     /// Time until which the sender's end of a link of limited bandwidth is busy, by receiver.
@@ -81,7 +81,7 @@ pub struct ArmedCrash {
 
 impl ArmedCrash {
     /// Whether this effect counts.
-    pub(super) fn counts(&self, effect: &Effect) -> bool {
+    pub(super) fn counts_effect(&self, effect: &Effect) -> bool {
         match (effect, self.of) {
             (Effect::Send { kind, .. }, EffectFilter::Sends) => self.kind.is_none_or(|only| only == *kind),
             (_, EffectFilter::All) => effect.outlasts_crash(),
@@ -137,7 +137,7 @@ impl Host {
             timers: Vec::new(),
             doom: None,
             quirks: None,
-            draws: 0,
+            draw_count: 0,
             links: Vec::new(),
             busy_until: Map::new(),
             highest_copies: Map::new(),

@@ -188,13 +188,14 @@ impl Plan {
 
     /// Neighbours of a process: those with which it has a link both ways, in order.
     pub fn neighbours(&self, process: ProcessId) -> Vec<ProcessId> {
-        let exists = |from, to| {
-            let concerns = |rule: &&LinkOverride| {
+        let has_link = |from, to| {
+            let applies = |rule: &&LinkOverride| {
                 (rule.from, rule.to) == (from, to) || rule.both && (rule.to, rule.from) == (from, to)
             };
-            self.links.iter().rev().find(concerns).is_none_or(|rule| rule.network.is_some())
+            self.links.iter().rev().find(applies).is_none_or(|rule| rule.network.is_some())
         };
-        let is_neighbour = |&other: &ProcessId| other != process && exists(process, other) && exists(other, process);
+        let is_neighbour =
+            |&other: &ProcessId| other != process && has_link(process, other) && has_link(other, process);
         ProcessId::all(self.processes).filter(is_neighbour).collect()
     }
 
@@ -395,7 +396,7 @@ pub mod seed {
     pub fn serialize<S: Serializer>(seed: &u64, serializer: S) -> Result<S::Ok, S::Error> {
         match *seed {
             0..=MAX_EXACT_IN_JS => serializer.serialize_u64(*seed),
-            beyond => serializer.serialize_str(&beyond.to_string()),
+            large_seed => serializer.serialize_str(&large_seed.to_string()),
         }
     }
 

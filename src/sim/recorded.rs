@@ -53,7 +53,7 @@ const PROPERTIES: [PropertyInfo; 1] = [PropertyInfo {
 /// Greatest number of message texts that are kinds of their own; the others share the last kind.
 const MAX_KINDS: usize = 200;
 /// Longest name of a kind, in characters.
-const MAX_KIND_NAME: usize = 60;
+const MAX_KIND_NAME_CHARS: usize = 60;
 /// Greatest number of remarks that become violations. Each world keeps all earlier ones, so they cost memory.
 const MAX_VIOLATIONS: usize = 1_000;
 
@@ -79,8 +79,8 @@ impl Plan {
         let mut script = Vec::new();
         for span in run.spans.iter().filter(|span| span.is_down()) {
             let lane = run.lane(span.process);
-            let time_after = |events: u32| {
-                events
+            let time_after = |event_count: u32| {
+                event_count
                     .checked_sub(1)
                     .and_then(|last| lane.get(last as usize))
                     .map_or(Time::ZERO, |event| run.event_time(*event))
@@ -89,8 +89,9 @@ impl Plan {
             // before the next.
             let virtual_time = |time: Option<i64>| time.and_then(|time| run.virtual_time(time));
             let crash_time = virtual_time(span.times.0).unwrap_or_default().max(time_after(span.from).after(1));
-            let recovery_time = |events: u32| {
-                let latest = lane.get(events as usize).map(|event| Time(run.event_time(*event).0.saturating_sub(1)));
+            let recovery_time = |event_count: u32| {
+                let latest =
+                    lane.get(event_count as usize).map(|event| Time(run.event_time(*event).0.saturating_sub(1)));
                 virtual_time(span.times.1).map(|time| time.min(latest.unwrap_or(time))).or(latest)
             };
             let process = span.process;
@@ -105,8 +106,8 @@ impl Plan {
         script.sort_by_key(|(at, _)| *at);
         let entry = |(at, fault)| ScriptEntry { when: When::At(at), act: Action::Fault(fault) };
         let plan = Plan { script: script.into_iter().map(entry).collect(), ..Plan::new(&CARD) };
-        let processes = run.processes.len() as u16;
-        Plan { processes: processes.max(1), recorded: Some(Recorded(run)), ..plan }
+        let process_count = run.processes.len() as u16;
+        Plan { processes: process_count.max(1), recorded: Some(Recorded(run)), ..plan }
     }
 }
 
@@ -124,7 +125,7 @@ pub fn algorithm(plan: &Plan) -> Rc<dyn DynAlgorithm> {
     }
     let states = states_after_events(&run);
     let mut kind_of = Vec::new();
-    let record = Record::new(run, |run| {
+    let record = RunWithFacts::new(run, |run| {
         let (kinds, message_kinds) = collect_kinds(run);
         kind_of = message_kinds;
         // No process draws a number.
@@ -138,18 +139,18 @@ pub fn algorithm(plan: &Plan) -> Rc<dyn DynAlgorithm> {
             ..AlgorithmFacts::NONE
         }
     });
-    Rc::new(Replay { record, message_kinds: kind_of, remarks, states })
+    Rc::new(Replay { run_with_facts: record, message_kinds: kind_of, remarks_by_event: remarks, states })
 }
 
 /// Kinds of message in a record, one for each distinct text, and the index of each message's kind.
 fn collect_kinds(run: &RecordedRun) -> (Vec<MessageKind<&str>>, Vec<u16>) {
     let mut kinds = Vec::new();
-    let mut known: BTreeMap<&str, u16> = BTreeMap::new();
+    let mut kind_by_name: BTreeMap<&str, u16> = BTreeMap::new();
     let kind_of = run.messages.iter().map(|message| {
-        let end = message.text.char_indices().nth(MAX_KIND_NAME).map_or(message.text.len(), |(end, _)| end);
+        let end = message.text.char_indices().nth(MAX_KIND_NAME_CHARS).map_or(message.text.len(), |(end, _)| end);
         let name = &message.text[..end];
-        let name = if name.is_empty() || known.len() >= MAX_KINDS { "message" } else { name };
-        *known.entry(name).or_insert_with(|| {
+        let name = if name.is_empty() || kind_by_name.len() >= MAX_KINDS { "message" } else { name };
+        *kind_by_name.entry(name).or_insert_with(|| {
             // A message without text gets no label at its arrow.
             let short = if name == "message" { "" } else { name };
             kinds.push(MessageKind::new(name, short, MessageFamily::Ask));
@@ -178,24 +179,27 @@ fn states_after_events(run: &RecordedRun) -> Vec<RecordedState> {
     span_starts.sort_unstable();
     let mut span_starts = span_starts.into_iter().peekable();
     for process in ProcessId::all(run.processes.len() as u16) {
-        let mut open: BinaryHeap<u32> = BinaryHeap::new();
+        let mut open_spans: BinaryHeap<u32> = BinaryHeap::new();
         let mut logged = None;
-        for (done, &event) in (1..).zip(run.lane(process)) {
-            while let Some((.., span)) = span_starts.next_if(|(owner, from, _)| (*owner, *from) < (process, done)) {
-                open.push(span);
+        for (events_done, &event) in (1..).zip(run.lane(process)) {
+            while let Some((.., span)) =
+                span_starts.next_if(|(owner, from, _)| (*owner, *from) < (process, events_done))
+            {
+                open_spans.push(span);
             }
             let is_over = |span: &u32| {
                 let span = &run.spans[*span as usize];
-                span.process != process || span.to.is_some_and(|to| to < done)
+                span.process != process || span.to.is_some_and(|to| to < events_done)
             };
-            while open.peek().is_some_and(is_over) {
-                open.pop();
+            while open_spans.peek().is_some_and(is_over) {
+                open_spans.pop();
             }
-            let has_state = |known: &RecordedEvent| known.details.as_ref().is_some_and(|known| known.state.is_some());
+            let has_state =
+                |recorded: &RecordedEvent| recorded.details.as_ref().is_some_and(|recorded| recorded.state.is_some());
             if run.event(event).is_some_and(has_state) {
                 logged = Some(event);
             }
-            states[event as usize] = RecordedState { span: open.peek().copied(), last_logged_event: logged };
+            states[event as usize] = RecordedState { span: open_spans.peek().copied(), last_logged_event: logged };
         }
     }
     states
@@ -203,7 +207,7 @@ fn states_after_events(run: &RecordedRun) -> Vec<RecordedState> {
 
 self_cell! {
     /// Record, with facts that borrow their names from it.
-    struct Record {
+    struct RunWithFacts {
         owner: Arc<RecordedRun>,
         #[covariant]
         dependent: AlgorithmFacts,
@@ -212,11 +216,11 @@ self_cell! {
 
 /// Processes of one recorded run.
 struct Replay {
-    record: Record,
+    run_with_facts: RunWithFacts,
     /// Kind of each message.
     message_kinds: Vec<u16>,
     /// Remarks by event.
-    remarks: BTreeMap<u32, Vec<u32>>,
+    remarks_by_event: BTreeMap<u32, Vec<u32>>,
     states: Vec<RecordedState>,
 }
 
@@ -253,7 +257,7 @@ impl Hash for MessageInTransit {
 
 impl Replay {
     fn run(&self) -> &RecordedRun {
-        self.record.borrow_owner()
+        self.run_with_facts.borrow_owner()
     }
 
     fn next_event(&self, state: &ReplayState) -> Option<u32> {
@@ -280,13 +284,13 @@ impl Replay {
     }
 
     /// Sets the timer of the next event, unless that waits for a message.
-    fn await_next(&self, state: &ReplayState, env: &HandlerEnv, effects: &mut HandlerEffects) {
+    fn schedule_next_event(&self, state: &ReplayState, env: &HandlerEnv, effects: &mut HandlerEffects) {
         if let Some(event) = self.next_event(state).filter(|event| self.can_happen(state, *event)) {
             effects.push(Effect::SetTimer { timer: event, micros: self.run().event_time(event).since(env.now) });
         }
     }
 
-    fn perform(&self, state: &mut ReplayState, event: u32, env: &HandlerEnv, effects: &mut HandlerEffects) {
+    fn perform_event(&self, state: &mut ReplayState, event: u32, env: &HandlerEnv, effects: &mut HandlerEffects) {
         for message in self.awaited_messages(event) {
             if let Some(index) = state.arrived.iter().position(|arrived| *arrived == message) {
                 state.arrived.remove(index);
@@ -299,26 +303,26 @@ impl Replay {
         state.events_digest = digest_of(&(state.events_digest, &recorded.words, details));
         for &message in &recorded.sends {
             let row = self.run().message(message);
-            let text = digest_of(&row.map(|message| &message.text));
+            let text_digest = digest_of(&row.map(|message| &message.text));
             let to = row.and_then(|message| message.to);
             if let Some(to) = to.filter(|to| *to != env.me) {
                 let kind = self.message_kinds.get(message as usize).copied().unwrap_or(0);
                 effects.push(Effect::Send {
                     to,
-                    message: Rc::new(MessageInTransit(message, text)),
+                    message: Rc::new(MessageInTransit(message, text_digest)),
                     kind,
                     sign: None,
                     line: 0,
                 });
             }
         }
-        self.await_next(state, env, effects);
+        self.schedule_next_event(state, env, effects);
     }
 }
 
 impl DynAlgorithm for Replay {
     fn facts(&self) -> &AlgorithmFacts<'_> {
-        self.record.borrow_dependent()
+        self.run_with_facts.borrow_dependent()
     }
 
     fn deliveries(&self, message: &dyn DynValue) -> Vec<Delivery> {
@@ -346,20 +350,16 @@ impl DynAlgorithm for Replay {
             performed_event: None,
             events_digest: 0,
         };
-        self.await_next(&state, env, effects);
+        self.schedule_next_event(&state, env, effects);
         Rc::new(state)
     }
 
     fn recover(&self, _: Option<&dyn DynValue>, env: &HandlerEnv, effects: &mut HandlerEffects) -> Rc<dyn DynValue> {
-        let done = self.run().lane(env.me).partition_point(|event| self.run().event_time(*event) < env.now) as u32;
-        let state = ReplayState {
-            process: env.me,
-            events_done: done,
-            arrived: Vec::new(),
-            performed_event: None,
-            events_digest: 0,
-        };
-        self.await_next(&state, env, effects);
+        let events_done =
+            self.run().lane(env.me).partition_point(|event| self.run().event_time(*event) < env.now) as u32;
+        let state =
+            ReplayState { process: env.me, events_done, arrived: Vec::new(), performed_event: None, events_digest: 0 };
+        self.schedule_next_event(&state, env, effects);
         Rc::new(state)
     }
 
@@ -378,7 +378,7 @@ impl DynAlgorithm for Replay {
         let next = self.next_event(state);
         match next.filter(|event| self.can_happen(state, *event)) {
             Some(event) if self.awaited_messages(event).any(|awaited| awaited == message) => {
-                self.perform(state, event, env, effects)
+                self.perform_event(state, event, env, effects)
             }
             _ => {
                 effects.joined = true;
@@ -392,16 +392,16 @@ impl DynAlgorithm for Replay {
         let state = downcast_mut::<ReplayState>(state);
         state.performed_event = None;
         if self.next_event(state) == Some(timer) {
-            self.perform(state, timer, env, effects);
+            self.perform_event(state, timer, env, effects);
         }
     }
 
     /// Each remark is a violation at its event, so that it is found there, and none hides behind the first.
     fn check(&self, global: &DynGlobalState<'_>, event: u32, violations: &mut Rc<Vec<FirstViolation>>) {
-        let touched = global.touched.filter(|_| !self.remarks.is_empty());
+        let touched = global.touched.filter(|_| !self.remarks_by_event.is_empty());
         let state = touched.and_then(|process| global.hosts().get(process.index())?.state.as_ref());
         let performed = state.and_then(|state| downcast::<ReplayState>(&**state).performed_event);
-        let remarks = performed.and_then(|performed| self.remarks.get(&performed)).into_iter().flatten();
+        let remarks = performed.and_then(|performed| self.remarks_by_event.get(&performed)).into_iter().flatten();
         for remark in remarks.filter_map(|index| self.run().remarks.get(*index as usize)) {
             let violation = Violation { process: touched, variable: "", sentence: remark.to_string() };
             Rc::make_mut(violations).push(FirstViolation { property: 0, event, violation });
@@ -429,7 +429,8 @@ impl DynAlgorithm for Replay {
 
     fn fields(&self, message: &dyn DynValue) -> Vec<(&'static str, Value)> {
         let message = self.run().message(downcast::<MessageInTransit>(message).0);
-        let text = message.map(|message| message.text.to_string()).filter(|text| text.chars().count() > MAX_KIND_NAME);
+        let text =
+            message.map(|message| message.text.to_string()).filter(|text| text.chars().count() > MAX_KIND_NAME_CHARS);
         text.map(|text| ("text", Value::text(text))).into_iter().collect()
     }
 }

@@ -36,7 +36,7 @@ impl World {
         let Plan { processes: count, seed, .. } = *self.plan;
         let has_legacy_rules = self.plan.rules_version() <= 2;
         let env = HandlerEnv { me: process, count, now: host.clock(true_time), seed, has_legacy_rules };
-        step.effects.clear(host.draws);
+        step.effects.clear(host.draw_count);
         match &call {
             // Neither is an event of the process, unless it sends (see `causality`).
             HandlerCall::Start | HandlerCall::Recover => {}
@@ -75,7 +75,7 @@ impl World {
         if is_starting && effects.list.iter().any(|entry| matches!(entry.effect, Effect::Send { .. })) {
             host.lamport += 1;
         }
-        host.draws = effects.draws;
+        host.draw_count = effects.draws;
         step.row.layer = effects.layer();
         if effects.ignored.is_some() {
             step.row.flags |= flags::IGNORED;
@@ -93,7 +93,7 @@ impl World {
         let Plan { processes: count, seed, .. } = *self.plan;
         let (now, has_legacy_rules) = (host.clock(self.true_time()), self.plan.rules_version() <= 2);
         let env = HandlerEnv { me: message.id.to, count, now, seed, has_legacy_rules };
-        let mut effects = HandlerEffects { draws: host.draws, ..HandlerEffects::default() };
+        let mut effects = HandlerEffects { draws: host.draw_count, ..HandlerEffects::default() };
         self.algorithm.message(make_mut(&mut state), message.claims, message.payload.clone(), &env, &mut effects);
         effects.ignored.is_some()
     }
@@ -104,8 +104,8 @@ impl World {
         let list = std::mem::take(list);
         let mut armed_crash = self.hosts[process.index()].armed_crash();
         let mut has_crashed = armed_crash.is_some_and(|armed_crash| armed_crash.left == 0);
-        for LayeredEffect { effect, atomic_with_write: with_write, .. } in &list {
-            if has_crashed && !with_write {
+        for LayeredEffect { effect, atomic_with_write: is_atomic_with_write, .. } in &list {
+            if has_crashed && !is_atomic_with_write {
                 break;
             }
             step.done += 1;
@@ -146,7 +146,7 @@ impl World {
                 }
             }
             if let Some(armed_crash) = armed_crash.as_mut().filter(|_| !has_crashed)
-                && armed_crash.counts(effect)
+                && armed_crash.counts_effect(effect)
             {
                 armed_crash.left -= 1;
                 has_crashed = armed_crash.left == 0;
@@ -164,36 +164,36 @@ impl World {
     /// Writes to the process's stable storage. Where that is synced only now and then, what was written before the last
     /// time is safe.
     fn store(&mut self, process: ProcessId, stable: Rc<dyn DynValue>) {
-        let synced_at = self.synced_at();
+        let synced_at = self.last_sync_time();
         let now = self.now;
         let host = self.host_mut(process);
-        let before = host.stable.replace(stable);
+        let previous_record = host.stable.replace(stable);
         let Some(synced_at) = synced_at else { return };
         let unsynced = &mut host.faults_mut().unsynced;
         match unsynced {
             Some(unsynced) if unsynced.since >= synced_at => {}
-            _ => *unsynced = Some(UnsyncedWrite { since: now, synced: before }),
+            _ => *unsynced = Some(UnsyncedWrite { since: now, synced: previous_record }),
         }
     }
 
     /// Time of the last sync of the disks; `None` where every write is safe at once.
-    fn synced_at(&self) -> Option<Time> {
-        let every = self.plan.sync_every;
-        (every > 0).then(|| Time(self.now.0 - self.now.0 % every))
+    fn last_sync_time(&self) -> Option<Time> {
+        let interval = self.plan.sync_every;
+        (interval > 0).then(|| Time(self.now.0 - self.now.0 % interval))
     }
 
     /// Whether the process has written something that a crash would take back.
     pub fn is_unsynced(&self, process: ProcessId) -> bool {
         let unsynced = self.host(process).and_then(|host| host.faults()?.unsynced.as_ref());
-        unsynced.is_some_and(|unsynced| self.synced_at().is_some_and(|synced_at| unsynced.since >= synced_at))
+        unsynced.is_some_and(|unsynced| self.last_sync_time().is_some_and(|synced_at| unsynced.since >= synced_at))
     }
 
     /// Crashes a process: it loses its volatile state, its timers, and what was written since the disk was last synced.
     /// Messages that it has sent stay in flight.
     pub(super) fn crash(&mut self, process: ProcessId) {
-        let unsynced = self.is_unsynced(process);
+        let is_unsynced = self.is_unsynced(process);
         let host = self.host_mut(process);
-        if unsynced && let Some(lost) = host.faults_mut().unsynced.take() {
+        if is_unsynced && let Some(lost) = host.faults_mut().unsynced.take() {
             host.stable = lost.synced;
         }
         host.state = None;
@@ -227,8 +227,8 @@ impl World {
 
     fn cancel_timer(&mut self, process: ProcessId, timer: u32) {
         let host = Rc::make_mut(&mut self.hosts[process.index()]);
-        let Some(at) = host.timers.iter().position(|armed| armed.timer == timer) else { return };
-        let ArmedTimer { due, tie_break, .. } = host.timers.remove(at);
+        let Some(timer_index) = host.timers.iter().position(|armed| armed.timer == timer) else { return };
+        let ArmedTimer { due, tie_break, .. } = host.timers.remove(timer_index);
         if let Ok(index) = self.search_pending(due, tie_break) {
             self.pending.remove(index);
         }
@@ -257,16 +257,16 @@ impl World {
         let (now, true_time) = (self.now, self.true_time());
         let faults = self.host_mut(process).faults_mut();
         let clock = faults.clock.get_or_insert(PhysicalClock::perfect(true_time));
-        let earlier = *clock;
+        let old_clock = *clock;
         change(clock, true_time);
         let clock = *clock;
         step.row.flags |= flags::CLOCK;
-        if clock.has_same_rate(&earlier) {
+        if clock.has_same_rate(&old_clock) {
             return;
         }
         for ArmedTimer { timer, set, due, .. } in self.hosts[process.index()].timers.clone() {
             self.cancel_timer(process, timer);
-            self.arm_timer(process, timer, set, now.after(clock.rescaled(due.since(now), &earlier)));
+            self.arm_timer(process, timer, set, now.after(clock.rescaled(due.since(now), &old_clock)));
         }
     }
 

@@ -78,11 +78,11 @@ impl PatternWatch {
     }
 
     pub(super) fn new(plan: &Plan) -> Option<Rc<PatternWatch>> {
-        let waits = |(index, entry): (usize, &ScriptEntry)| match entry.when {
+        let waiting_entry = |(index, entry): (usize, &ScriptEntry)| match entry.when {
             When::Once(pattern) => Some((index as u32, pattern.count.max(1))),
             When::At(_) | When::After(_) => None,
         };
-        let waiting: Vec<_> = plan.script.iter().enumerate().filter_map(waits).collect();
+        let waiting: Vec<_> = plan.script.iter().enumerate().filter_map(waiting_entry).collect();
         (!waiting.is_empty()).then(|| Rc::new(PatternWatch { waiting, due: Vec::new() }))
     }
 }
@@ -94,21 +94,22 @@ impl World {
         rest.iter().find(|entry| !matches!(entry.when, When::Once(_)))
     }
 
-    /// Applies the script's next entry if it is due no later than `next`, the time of the earliest pending event. What
+    /// Applies the script's next entry if it is due no later than `next_event_at`, the time of the earliest pending event. What
     /// is refused is skipped. Returns false when nothing of the script happens now.
-    pub(super) fn follow_script(&mut self, next: Option<Time>, step: &mut Step) -> bool {
+    pub(super) fn apply_due_entry(&mut self, next_event_at: Option<Time>, step: &mut Step) -> bool {
         let plan = self.plan.clone();
-        let (mut script_index, mut taken, mut skipped) = (self.script_index, 0, Vec::new());
+        let (mut script_index, mut triggered_count, mut skipped) = (self.script_index, 0, Vec::new());
         loop {
             while plan.script.get(script_index as usize).is_some_and(|entry| matches!(entry.when, When::Once(_))) {
                 script_index += 1;
             }
-            let in_order = plan.script.get(script_index as usize).and_then(|entry| self.due_time(entry.when, next));
-            let triggered = self.pattern_watch.as_ref().and_then(|watch| watch.due.get(taken)).copied();
-            let triggered = triggered.filter(|(at, _)| next.is_none_or(|next| *at <= next));
-            let (at, index) = match (triggered, in_order) {
-                (Some((at, index)), in_order) if in_order.is_none_or(|other| at <= other) => {
-                    taken += 1;
+            let ordered_due_at =
+                plan.script.get(script_index as usize).and_then(|entry| self.due_time(entry.when, next_event_at));
+            let triggered = self.pattern_watch.as_ref().and_then(|watch| watch.due.get(triggered_count)).copied();
+            let triggered = triggered.filter(|(at, _)| next_event_at.is_none_or(|next_event_at| *at <= next_event_at));
+            let (at, index) = match (triggered, ordered_due_at) {
+                (Some((at, index)), ordered_due_at) if ordered_due_at.is_none_or(|other| at <= other) => {
+                    triggered_count += 1;
                     (at, index)
                 }
                 (_, Some(at)) => {
@@ -117,45 +118,46 @@ impl World {
                 }
                 (_, None) => {
                     // Where nothing can happen at all, the world stays as it is.
-                    if next.is_some() {
-                        self.advance_script(script_index, taken, skipped);
+                    if next_event_at.is_some() {
+                        self.advance_script(script_index, triggered_count, skipped);
                     }
                     return false;
                 }
             };
-            let act = &plan.script[index as usize].act;
-            if let Some(refusal) = self.refusal(act) {
+            let action = &plan.script[index as usize].act;
+            if let Some(refusal) = self.refusal(action) {
                 skipped.push(SkippedEntry { index, event: self.events() - 1, refusal });
                 continue;
             }
-            self.advance_script(script_index, taken, skipped);
+            self.advance_script(script_index, triggered_count, skipped);
             self.now = self.now.max(at);
-            return self.apply(act, Cause::Script, step).is_ok();
+            return self.apply(action, Cause::Script, step).is_ok();
         }
     }
 
-    /// Whether an entry could be due no later than `next`. Asked before every event, so it must cost next to nothing.
-    pub(super) fn script_is_due(&self, next: Option<Time>) -> bool {
-        let may_be_due = |when| matches!(when, When::Once(_)) || self.due_time(when, next).is_some();
-        let in_order = self.plan.script.get(self.script_index as usize).is_some_and(|entry| may_be_due(entry.when));
-        in_order || self.pattern_watch.as_ref().is_some_and(|watch| !watch.due.is_empty())
+    /// Whether an entry could be due no later than `next_event_at`. Asked before every event, so it must cost next to nothing.
+    pub(super) fn script_may_be_due(&self, next_event_at: Option<Time>) -> bool {
+        let may_be_due = |when| matches!(when, When::Once(_)) || self.due_time(when, next_event_at).is_some();
+        let is_ordered_due =
+            self.plan.script.get(self.script_index as usize).is_some_and(|entry| may_be_due(entry.when));
+        is_ordered_due || self.pattern_watch.as_ref().is_some_and(|watch| !watch.due.is_empty())
     }
 
-    /// Time at which an entry that is taken in order happens, if that is no later than `next`.
-    fn due_time(&self, when: When, next: Option<Time>) -> Option<Time> {
+    /// Time at which an entry that is taken in order happens, if that is no later than `next_event_at`.
+    fn due_time(&self, when: When, next_event_at: Option<Time>) -> Option<Time> {
         match when {
-            When::At(at) => next.is_none_or(|next| at <= next).then_some(at),
-            When::After(events) => (self.events() > events || next.is_none()).then_some(self.now),
+            When::At(at) => next_event_at.is_none_or(|next_event_at| at <= next_event_at).then_some(at),
+            When::After(events) => (self.events() > events || next_event_at.is_none()).then_some(self.now),
             When::Once(_) => None,
         }
     }
 
-    fn advance_script(&mut self, script_index: u32, taken: usize, skipped: Vec<SkippedEntry>) {
+    fn advance_script(&mut self, script_index: u32, triggered_count: usize, skipped: Vec<SkippedEntry>) {
         self.script_index = script_index;
-        if taken > 0
+        if triggered_count > 0
             && let Some(watch) = &mut self.pattern_watch
         {
-            Rc::make_mut(watch).due.drain(..taken);
+            Rc::make_mut(watch).due.drain(..triggered_count);
         }
         for skipped in skipped {
             self.skipped_entries.push(skipped);
@@ -163,7 +165,7 @@ impl World {
     }
 
     /// Counts the patterns that an event matches, and makes entries due.
-    pub(super) fn update_watch(&mut self, step: &Step) {
+    pub(super) fn update_pattern_watch(&mut self, step: &Step) {
         let Some(watch) = &mut self.pattern_watch else { return };
         if watch.waiting.is_empty() {
             return;
@@ -176,25 +178,25 @@ impl World {
         if watch.waiting.iter().all(|(index, _)| matches_and_delay(*index).0 == 0) {
             return;
         }
-        let PatternWatch { waiting: left, due } = Rc::make_mut(watch);
-        left.retain_mut(|(index, left)| {
+        let PatternWatch { waiting: remaining, due } = Rc::make_mut(watch);
+        remaining.retain_mut(|(index, remaining)| {
             let (count, delay) = matches_and_delay(*index);
-            *left = left.saturating_sub(count);
-            if *left == 0 {
+            *remaining = remaining.saturating_sub(count);
+            if *remaining == 0 {
                 let at = now.after(delay);
                 let insert_at = due.partition_point(|entry| *entry <= (at, *index));
                 due.insert(insert_at, (at, *index));
             }
-            *left > 0
+            *remaining > 0
         });
     }
 
     /// Whether no entry that is left could happen if nothing else ever happens.
     pub(super) fn script_is_over(&self) -> bool {
-        let refused = |index: usize| self.refusal(&self.plan.script[index].act).is_some();
-        let in_order = |index: &usize| !matches!(self.plan.script[*index].when, When::Once(_));
-        (self.script_index as usize..self.plan.script.len()).filter(in_order).all(refused)
-            && self.pattern_watch.iter().flat_map(|watch| &watch.due).all(|(_, index)| refused(*index as usize))
+        let is_refused = |index: usize| self.refusal(&self.plan.script[index].act).is_some();
+        let is_ordered = |index: &usize| !matches!(self.plan.script[*index].when, When::Once(_));
+        (self.script_index as usize..self.plan.script.len()).filter(is_ordered).all(is_refused)
+            && self.pattern_watch.iter().flat_map(|watch| &watch.due).all(|(_, index)| is_refused(*index as usize))
     }
 
     /// The same world under another plan. Its script must agree with the old one about everything that has happened
@@ -210,28 +212,32 @@ impl World {
 
     /// State of each entry of the script at this moment.
     pub fn script_status(&self) -> Vec<ScriptEntryStatus> {
-        let over = self.is_over();
-        let last = self.events() - 1;
-        let state = |(index, entry): (usize, &super::ScriptEntry)| {
+        let is_over = self.is_over();
+        let last_event = self.events() - 1;
+        let status_of = |(index, entry): (usize, &super::ScriptEntry)| {
             let index = index as u32;
             if let Some(SkippedEntry { event, refusal, .. }) = self.skipped_entries.find(index) {
                 return ScriptEntryStatus::Refused { event: *event, refusal: refusal.clone() };
             }
-            let (waits, due) = match entry.when {
+            let (is_waiting, is_scheduled) = match entry.when {
                 When::At(_) | When::After(_) => (index >= self.script_index, index >= self.script_index),
                 When::Once(_) => {
                     let watch = self.pattern_watch.as_deref();
-                    let due = watch.is_some_and(|watch| watch.due.iter().any(|(_, other)| *other == index));
-                    (due || watch.is_some_and(|watch| watch.waiting.iter().any(|(other, _)| *other == index)), due)
+                    let is_scheduled = watch.is_some_and(|watch| watch.due.iter().any(|(_, other)| *other == index));
+                    (
+                        is_scheduled
+                            || watch.is_some_and(|watch| watch.waiting.iter().any(|(other, _)| *other == index)),
+                        is_scheduled,
+                    )
                 }
             };
             match self.refusal(&entry.act) {
-                Some(refusal) if due && over => ScriptEntryStatus::Refused { event: last, refusal },
-                _ if waits => ScriptEntryStatus::Waiting,
+                Some(refusal) if is_scheduled && is_over => ScriptEntryStatus::Refused { event: last_event, refusal },
+                _ if is_waiting => ScriptEntryStatus::Waiting,
                 _ => ScriptEntryStatus::Done,
             }
         };
-        self.plan.script.iter().enumerate().map(state).collect()
+        self.plan.script.iter().enumerate().map(status_of).collect()
     }
 }
 
@@ -240,20 +246,20 @@ fn occurrences(pattern: &EventPattern, step: &Step) -> u32 {
     let row = &step.row;
     let fits = |wanted: Option<ProcessId>, found: ProcessId| wanted.is_none_or(|wanted| wanted == found);
     let process_fits = fits(pattern.process, row.process);
-    let kind = |found: u16| pattern.kind.is_none_or(|wanted| wanted == found);
+    let matches_kind = |found: u16| pattern.kind.is_none_or(|wanted| wanted == found);
     match pattern.what {
         EventPatternKind::Sent => {
-            let sent = step.sent.iter().filter(|sent| sent.id.copy == 0 && kind(sent.kind));
+            let sent = step.sent.iter().filter(|sent| sent.id.copy == 0 && matches_kind(sent.kind));
             sent.filter(|sent| fits(pattern.process, sent.id.from) && fits(pattern.peer, sent.id.to)).count() as u32
         }
         EventPatternKind::Delivered => {
-            let kind_fits = step.about.is_some_and(kind);
+            let kind_fits = step.about.is_some_and(matches_kind);
             u32::from(row.kind == EventKind::Deliver && process_fits && fits(pattern.peer, row.peer) && kind_fits)
         }
         EventPatternKind::Indicated(wanted) if process_fits => {
-            let indicated =
-                |done: &&LayeredEffect| matches!(done.effect, Effect::Indicate { mark, .. } if mark == wanted);
-            step.effects.list.iter().take(step.done).filter(indicated).count() as u32
+            let is_wanted_indication =
+                |entry: &&LayeredEffect| matches!(entry.effect, Effect::Indicate { mark, .. } if mark == wanted);
+            step.effects.list.iter().take(step.done).filter(is_wanted_indication).count() as u32
         }
         EventPatternKind::Indicated(_) => 0,
         EventPatternKind::Timer => u32::from(row.kind == EventKind::Fire && process_fits),

@@ -49,9 +49,9 @@ pub fn with_link_layer(inner: Rc<dyn DynAlgorithm>, stack: LinkStack) -> Rc<dyn 
     let inner_with_facts = InnerWithFacts::new(inner, |inner| {
         let mut facts = inner.facts().clone();
         facts.uses.push(card);
-        let resent = MessageKind::new("Retransmission", "RT", MessageFamily::Control).deeper(depth);
-        let acknowledged = MessageKind::new("Acknowledgement", "ACK", MessageFamily::Answer).deeper(depth);
-        facts.kinds.extend([resent, acknowledged]);
+        let retransmission = MessageKind::new("Retransmission", "RT", MessageFamily::Control).deeper(depth);
+        let acknowledgement = MessageKind::new("Acknowledgement", "ACK", MessageFamily::Answer).deeper(depth);
+        facts.kinds.extend([retransmission, acknowledgement]);
         facts
     });
     Rc::new(LinkLayer { inner_with_facts, stack, depth })
@@ -60,7 +60,7 @@ pub fn with_link_layer(inner: Rc<dyn DynAlgorithm>, stack: LinkStack) -> Rc<dyn 
 /// State of a process with its link layer.
 #[derive(Clone)]
 struct LayeredState {
-    algorithm: Rc<dyn DynValue>,
+    algorithm_state: Rc<dyn DynValue>,
     links: LinkState,
 }
 
@@ -128,7 +128,7 @@ enum Segment {
         session: u32,
         number: u32,
         /// Lowest number that the sender still keeps: everything below has arrived.
-        base: u32,
+        lowest_unacked: u32,
         kind: u16,
         payload: Payload,
     },
@@ -145,7 +145,7 @@ impl DynValue for LayeredState {
     }
     fn print(&self, hasher: &mut StateHasher<'_>) {
         hasher.mix(digest_of(&self.links));
-        hasher.mix(self.algorithm.digest());
+        hasher.mix(self.algorithm_state.digest());
     }
 }
 
@@ -171,13 +171,13 @@ fn layered_state(state: &dyn DynValue) -> &LayeredState {
 }
 
 fn inner_state(state: &dyn DynValue) -> &dyn DynValue {
-    &*layered_state(state).algorithm
+    &*layered_state(state).algorithm_state
 }
 
 /// State of the algorithm, without the link layer that may be around it.
 pub(super) fn without_links(state: &dyn DynValue) -> &dyn Any {
     match state.as_any().downcast_ref::<LayeredState>() {
-        Some(layered) => &*layered.algorithm as &dyn Any,
+        Some(layered) => &*layered.algorithm_state as &dyn Any,
         None => state,
     }
 }
@@ -236,7 +236,8 @@ impl LinkLayer {
     ) -> Rc<dyn DynValue> {
         let session = process_random_below(env.seed, env.me, effects.draws, 1 << 32) as u32;
         effects.draws += 1;
-        let mut state = LayeredState { algorithm, links: LinkState { session, ..LinkState::default() } };
+        let mut state =
+            LayeredState { algorithm_state: algorithm, links: LinkState { session, ..LinkState::default() } };
         self.wrap_sends(&mut state.links, 0, env, effects);
         Rc::new(state)
     }
@@ -244,7 +245,7 @@ impl LinkLayer {
     /// Wraps the messages sent by the effects from `first_effect` on in segments, and keeps them until they are
     /// acknowledged.
     fn wrap_sends(&self, links: &mut LinkState, first_effect: usize, env: &HandlerEnv, effects: &mut HandlerEffects) {
-        let mut sent = false;
+        let mut has_sent = false;
         for entry in &mut effects.list[first_effect..] {
             let Effect::Send { to, message, kind, sign, .. } = &mut entry.effect else { continue };
             let session = links.session;
@@ -255,10 +256,16 @@ impl LinkLayer {
                 number,
                 UnackedMessage { payload: payload.clone(), kind: *kind, verdict: *sign, last_sent_at: env.now },
             );
-            *message = Rc::new(Segment::Data { session, number, base: outbox.base(), kind: *kind, payload });
-            sent = true;
+            *message = Rc::new(Segment::Data {
+                session,
+                number,
+                lowest_unacked: outbox.lowest_unacked(),
+                kind: *kind,
+                payload,
+            });
+            has_sent = true;
         }
-        if sent {
+        if has_sent {
             self.record_step("send", effects);
             self.update_timer(links, env, effects);
         }
@@ -289,25 +296,25 @@ impl LinkLayer {
         env: &HandlerEnv,
         effects: &mut HandlerEffects,
     ) {
-        let before = effects.list.len();
-        self.inner().message(make_mut(&mut state.algorithm), from, payload.0, env, effects);
-        self.wrap_sends(&mut state.links, before, env, effects);
+        let first_effect = effects.list.len();
+        self.inner().message(make_mut(&mut state.algorithm_state), from, payload.0, env, effects);
+        self.wrap_sends(&mut state.links, first_effect, env, effects);
     }
 
     /// Sends messages again whose interval has passed without an acknowledgement.
     fn resend(&self, links: &mut LinkState, env: &HandlerEnv, effects: &mut HandlerEffects) {
         self.record_step("resend", effects);
-        let (session, every, kind) = (links.session, self.stack.every, self.retransmission_kind());
+        let (session, interval, kind) = (links.session, self.stack.every, self.retransmission_kind());
         for (to, outbox) in links.outboxes.iter_mut() {
-            let base = outbox.base();
+            let lowest_unacked = outbox.lowest_unacked();
             for (&number, unacked) in outbox.unacked.iter_mut() {
                 // A clock that was set back must not silence the link.
-                if env.now >= unacked.last_sent_at && env.now.since(unacked.last_sent_at) < every {
+                if env.now >= unacked.last_sent_at && env.now.since(unacked.last_sent_at) < interval {
                     continue;
                 }
                 unacked.last_sent_at = env.now;
                 let payload = unacked.payload.clone();
-                let segment = Segment::Data { session, number, base, kind: unacked.kind, payload };
+                let segment = Segment::Data { session, number, lowest_unacked, kind: unacked.kind, payload };
                 let (to, sign, line) = (*to, unacked.verdict, line!());
                 self.push_effect(Effect::Send { to, message: Rc::new(segment), kind, sign, line }, effects);
             }
@@ -316,15 +323,15 @@ impl LinkLayer {
 }
 
 impl Outbox {
-    fn base(&self) -> u32 {
+    fn lowest_unacked(&self) -> u32 {
         self.unacked.keys().next().copied().unwrap_or(self.next_number)
     }
 }
 
 impl Inbox {
-    /// Whether a message with this number is new. Below `base` the sender knows that everything has arrived.
-    fn is_new(&mut self, number: u32, base: u32) -> bool {
-        self.next_expected = self.next_expected.max(base);
+    /// Whether a message with this number is new. Below `lowest_unacked` the sender knows that everything has arrived.
+    fn advance_and_check_new(&mut self, number: u32, lowest_unacked: u32) -> bool {
+        self.next_expected = self.next_expected.max(lowest_unacked);
         let next_expected = self.next_expected;
         self.out_of_order.retain(|&number, _| number >= next_expected);
         number >= next_expected && !self.out_of_order.contains_key(&number)
@@ -378,8 +385,10 @@ impl DynAlgorithm for LinkLayer {
         effects: &mut HandlerEffects,
     ) {
         let state = layered_state_mut(state);
-        let (session, number, base, payload) = match downcast::<Segment>(&*message).clone() {
-            Segment::Data { session, number, base, payload, .. } => (session, number, base, payload),
+        let (session, number, lowest_unacked, payload) = match downcast::<Segment>(&*message).clone() {
+            Segment::Data { session, number, lowest_unacked, payload, .. } => {
+                (session, number, lowest_unacked, payload)
+            }
             Segment::Ack { session, number } => {
                 let outbox = state.links.outboxes.get_mut(&from).filter(|_| session == state.links.session);
                 match outbox.and_then(|outbox| outbox.unacked.remove(&number)) {
@@ -397,17 +406,17 @@ impl DynAlgorithm for LinkLayer {
         self.record_step("acknowledge", effects);
         self.push_effect(Effect::Send { to: from, message, kind, sign: None, line }, effects);
         let inbox = state.links.inboxes.get_or_insert_with((from, session), Inbox::default);
-        if !inbox.is_new(number, base) {
+        if !inbox.advance_and_check_new(number, lowest_unacked) {
             return self.ignore("it has arrived before", effects);
         }
-        let in_order = self.stack.kind == LinkAbstraction::PerfectFifo;
-        inbox.out_of_order.insert(number, in_order.then(|| payload.clone()));
+        let is_fifo = self.stack.kind == LinkAbstraction::PerfectFifo;
+        inbox.out_of_order.insert(number, is_fifo.then(|| payload.clone()));
         let mut deliverable = Vec::new();
         while let Some(held) = inbox.out_of_order.remove(&inbox.next_expected) {
             inbox.next_expected += 1;
             deliverable.extend(held);
         }
-        if !in_order {
+        if !is_fifo {
             deliverable.push(payload);
         }
         effects.buffered |= deliverable.is_empty();
@@ -424,7 +433,7 @@ impl DynAlgorithm for LinkLayer {
             self.resend(&mut state.links, env, effects);
             return self.update_timer(&mut state.links, env, effects);
         }
-        self.inner().timer(make_mut(&mut state.algorithm), timer, env, effects);
+        self.inner().timer(make_mut(&mut state.algorithm_state), timer, env, effects);
         self.wrap_sends(&mut state.links, 0, env, effects);
     }
 
@@ -437,7 +446,7 @@ impl DynAlgorithm for LinkLayer {
         effects: &mut HandlerEffects,
     ) {
         let state = layered_state_mut(state);
-        self.inner().request(make_mut(&mut state.algorithm), offer, argument, env, effects);
+        self.inner().request(make_mut(&mut state.algorithm_state), offer, argument, env, effects);
         self.wrap_sends(&mut state.links, 0, env, effects);
     }
 
@@ -446,12 +455,13 @@ impl DynAlgorithm for LinkLayer {
     }
 
     /// Forges the content only: the link layer of a byzantine process is honest.
-    fn forge(&self, forgery: u8, message: &dyn DynValue, to: ProcessId, processes: u16) -> Option<ForgedMessage> {
-        let Segment::Data { session, number, base, payload, .. } = downcast::<Segment>(message).clone() else {
+    fn forge(&self, forgery: u8, message: &dyn DynValue, to: ProcessId, process_count: u16) -> Option<ForgedMessage> {
+        let Segment::Data { session, number, lowest_unacked, payload, .. } = downcast::<Segment>(message).clone()
+        else {
             return None;
         };
-        let ForgedMessage { payload, kind, sign } = self.inner().forge(forgery, &*payload.0, to, processes)?;
-        let segment = Segment::Data { session, number, base, kind, payload: Payload(payload) };
+        let ForgedMessage { payload, kind, sign } = self.inner().forge(forgery, &*payload.0, to, process_count)?;
+        let segment = Segment::Data { session, number, lowest_unacked, kind, payload: Payload(payload) };
         Some(ForgedMessage { payload: Rc::new(segment), kind, sign })
     }
 
@@ -464,7 +474,7 @@ impl DynAlgorithm for LinkLayer {
     }
 
     fn variables(&self, state: &dyn DynValue) -> Vec<Variable> {
-        let LayeredState { algorithm, links } = layered_state(state);
+        let LayeredState { algorithm_state: algorithm, links } = layered_state(state);
         let mut variables = self.inner().variables(&**algorithm);
         let list = |items: Vec<String>| Value::List(items.into_iter().map(Value::text).collect());
         let unacked = links.outboxes.iter().filter(|(_, outbox)| !outbox.unacked.is_empty());
@@ -473,11 +483,11 @@ impl DynAlgorithm for LinkLayer {
         let mut link_variables = vec![Variable::volatile(name, list(unacked))];
         if self.stack.kind != LinkAbstraction::Stubborn {
             let delivered = links.inboxes.iter().map(|((from, _), inbox)| {
-                let held = inbox.out_of_order.values().flatten().count();
-                match (inbox.out_of_order.len(), held) {
+                let held_count = inbox.out_of_order.values().flatten().count();
+                match (inbox.out_of_order.len(), held_count) {
                     (0, _) => format!("{} of {from}", inbox.next_expected),
                     (_, 0) => format!("{} and {} of {from}", inbox.next_expected, inbox.out_of_order.len()),
-                    (_, held) => format!("{} of {from}, {held} held back", inbox.next_expected),
+                    (_, held_count) => format!("{} of {from}, {held_count} held back", inbox.next_expected),
                 }
             });
             link_variables.push(Variable::volatile("delivered", list(delivered.collect())));
@@ -486,16 +496,16 @@ impl DynAlgorithm for LinkLayer {
         variables
     }
 
-    fn summary(&self, state: &dyn DynValue, processes: u16) -> ProcessSummary {
-        self.inner().summary(inner_state(state), processes)
+    fn summary(&self, state: &dyn DynValue, process_count: u16) -> ProcessSummary {
+        self.inner().summary(inner_state(state), process_count)
     }
 
     fn group_role(&self, state: &dyn DynValue) -> Role {
         self.inner().group_role(inner_state(state))
     }
 
-    fn holdings(&self, state: &dyn DynValue, own: &LocalEnv) -> Option<Holdings> {
-        self.inner().holdings(inner_state(state), own)
+    fn holdings(&self, state: &dyn DynValue, env: &LocalEnv) -> Option<Holdings> {
+        self.inner().holdings(inner_state(state), env)
     }
 
     /// Lets the wrapped algorithm describe its own steps. Returns `None` for steps of the link layer alone, and for an
@@ -509,16 +519,18 @@ impl DynAlgorithm for LinkLayer {
                 };
                 let delivered_count =
                     next_expected(step.after).unwrap_or(0) - step.before.and_then(next_expected).unwrap_or(0);
-                let is_one = self.stack.kind != LinkAbstraction::PerfectFifo || delivered_count == 1;
-                let is_passed_on =
+                let is_single_delivery = self.stack.kind != LinkAbstraction::PerfectFifo || delivered_count == 1;
+                let is_delivered =
                     step.step.effects.steps.iter().any(|step| step.layer == self.depth && step.label == "deliver");
-                if !is_one || !is_passed_on {
+                if !is_single_delivery || !is_delivered {
                     return None;
                 }
                 ProcessStepCause::Message { from, message: &*payload.0 }
             }
             ProcessStepCause::Timer { timer: RESEND_TIMER, .. } => return None,
-            ProcessStepCause::Timer { timer, waited, early } => ProcessStepCause::Timer { timer, waited, early },
+            ProcessStepCause::Timer { timer, waited_micros, is_early } => {
+                ProcessStepCause::Timer { timer, waited_micros, is_early }
+            }
             ProcessStepCause::Request { offer, argument } => ProcessStepCause::Request { offer, argument },
             ProcessStepCause::Start => ProcessStepCause::Start,
             ProcessStepCause::Recovery => ProcessStepCause::Recovery,
@@ -546,8 +558,8 @@ impl DynAlgorithm for LinkLayer {
     fn holds(&self, state: &dyn DynValue, from: ProcessId, message: &dyn DynValue) -> bool {
         let Segment::Data { session, number, payload, .. } = downcast::<Segment>(message) else { return false };
         let inbox = layered_state(state).links.inboxes.get(&(from, *session));
-        let waits = inbox.and_then(|inbox| inbox.out_of_order.get(number)).is_some_and(Option::is_some);
-        waits || self.inner().holds(inner_state(state), from, &*payload.0)
+        let is_held_back = inbox.and_then(|inbox| inbox.out_of_order.get(number)).is_some_and(Option::is_some);
+        is_held_back || self.inner().holds(inner_state(state), from, &*payload.0)
     }
 
     fn fields(&self, message: &dyn DynValue) -> Vec<(&'static str, Value)> {

@@ -10,7 +10,7 @@ use crate::model::{ProcessId, Time};
 /// Step of one process, without the types of its algorithm.
 pub struct ProcessStep<'a> {
     pub process: ProcessId,
-    pub processes: u16,
+    pub process_count: u16,
     /// State before the step; none when the process starts or recovers.
     pub before: Option<&'a dyn DynValue>,
     pub after: &'a dyn DynValue,
@@ -26,11 +26,11 @@ pub enum ProcessStepCause<'a> {
         from: ProcessId,
         message: &'a dyn DynValue,
     },
-    /// `waited`: how long the timer had been set, µs. `early`: the script or a person let it fire before its time.
+    /// `waited_micros`: how long the timer had been set, µs. `is_early`: the script or a person let it fire before its time.
     Timer {
         timer: u32,
-        waited: u64,
-        early: bool,
+        waited_micros: u64,
+        is_early: bool,
     },
     Request {
         offer: u8,
@@ -42,7 +42,7 @@ pub enum ProcessStepCause<'a> {
 pub struct StepView<'a, A: Algorithm> {
     pub me: ProcessId,
     /// Number of processes.
-    pub processes: u16,
+    pub process_count: u16,
     /// State before the step; none when the process starts or recovers.
     pub before: Option<&'a A>,
     pub after: &'a A,
@@ -58,11 +58,11 @@ pub enum StepCause<'a, A: Algorithm> {
         from: ProcessId,
         message: &'a A::Message,
     },
-    /// `waited`: how long the timer had been set, µs. `early`: the script or a person let it fire before its time.
+    /// `waited_micros`: how long the timer had been set, µs. `is_early`: the script or a person let it fire before its time.
     Timer {
         timer: A::Timer,
-        waited: u64,
-        early: bool,
+        waited_micros: u64,
+        is_early: bool,
     },
     Request(A::Request),
 }
@@ -74,15 +74,15 @@ impl<'a, A: Algorithm> StepView<'a, A> {
             ProcessStepCause::Start => StepCause::Start,
             ProcessStepCause::Recovery => StepCause::Recovery,
             ProcessStepCause::Message { from, message } => StepCause::Message { from, message: downcast(message) },
-            ProcessStepCause::Timer { timer, waited, early } => {
-                StepCause::Timer { timer: A::Timer::from_key(timer)?, waited, early }
+            ProcessStepCause::Timer { timer, waited_micros, is_early } => {
+                StepCause::Timer { timer: A::Timer::from_key(timer)?, waited_micros, is_early }
             }
             ProcessStepCause::Request { offer, argument } => {
                 StepCause::Request(A::Request::from_offer(offer, argument)?)
             }
         };
-        let &ProcessStep { process: me, processes, before, after, step, .. } = step;
-        Some(StepView { me, processes, before: before.map(downcast), after: downcast(after), cause, step })
+        let &ProcessStep { process: me, process_count, before, after, step, .. } = step;
+        Some(StepView { me, process_count, before: before.map(downcast), after: downcast(after), cause, step })
     }
 
     /// Time of the step.

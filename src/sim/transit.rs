@@ -111,9 +111,9 @@ impl World {
         if self.is_recorded {
             return self.send_as_recorded(&message, step);
         }
-        let departure = if self.has_unusual_links { self.departure_time(from, to) } else { self.now };
-        let twice = self.network(from, to).is_some_and(|network| network.duplicates(self.plan.seed, id));
-        let copy = twice.then(|| InFlight { id: MessageId { copy: 1, ..id }, ..message.clone() });
+        let departure = if self.has_unusual_links { self.reserve_departure(from, to) } else { self.now };
+        let is_duplicated = self.network(from, to).is_some_and(|network| network.duplicates(self.plan.seed, id));
+        let copy = is_duplicated.then(|| InFlight { id: MessageId { copy: 1, ..id }, ..message.clone() });
         self.put_on_link(message, departure, step);
         if let Some(copy) = copy {
             self.put_on_link(copy, departure, step);
@@ -145,15 +145,15 @@ impl World {
 
     /// Time at which a message that is sent now leaves the sender. On a link of limited bandwidth it queues for those
     /// before it, and is away when its transmission ends.
-    fn departure_time(&mut self, from: ProcessId, to: ProcessId) -> Time {
+    fn reserve_departure(&mut self, from: ProcessId, to: ProcessId) -> Time {
         let now = self.now;
-        let transmission = self.network(from, to).map_or(0, Network::transmission_micros);
-        if transmission == 0 {
+        let transmission_micros = self.network(from, to).map_or(0, Network::transmission_micros);
+        if transmission_micros == 0 {
             return now;
         }
-        let busy = self.host_mut(from).busy_until.get_or_insert_with(to, || now);
-        *busy = now.max(*busy).after(transmission);
-        *busy
+        let busy_until = self.host_mut(from).busy_until.get_or_insert_with(to, || now);
+        *busy_until = now.max(*busy_until).after(transmission_micros);
+        *busy_until
     }
 
     /// Sends a message over its link: computes delay, loss and duplication.
@@ -161,15 +161,15 @@ impl World {
         let id = message.id;
         message.serial = self.next_serial;
         self.next_serial += 1;
-        let (arrival, mut fate, fifo) = if self.has_unusual_links {
+        let (arrival, mut fate, is_fifo) = if self.has_unusual_links {
             self.route(&mut message, departure)
         } else {
             let network = &self.plan.network;
             (Some(departure.after(network.delay_of(self.plan.seed, id))), self.fate_of(network, id), network.fifo)
         };
         // A slow receiver is not the link's fault: it comes on top of everything that the link promises.
-        let percent = u64::from(self.hosts[id.to.index()].percent);
-        let mut due = self.now.after(arrival.unwrap_or(departure).since(self.now) * percent / 100);
+        let slowness_percent = u64::from(self.hosts[id.to.index()].percent);
+        let mut due = self.now.after(arrival.unwrap_or(departure).since(self.now) * slowness_percent / 100);
         if arrival.is_none() {
             fate = DeliveryStatus::Cut;
         } else if !self.cuts.is_empty()
@@ -180,8 +180,8 @@ impl World {
                 CutPolicy::Lose | CutPolicy::Arrive => fate = DeliveryStatus::Cut,
             }
         }
-        if fate == DeliveryStatus::InFlight && fifo {
-            due = self.keep_order_after(id.from, id.to, due);
+        if fate == DeliveryStatus::InFlight && is_fifo {
+            due = self.reserve_fifo_arrival(id.from, id.to, due);
         }
         step.sent.push(SentMessage { id, kind: message.kind, sign: message.sign, due, fate, forged: message.forged });
         if fate == DeliveryStatus::InFlight {
@@ -193,8 +193,8 @@ impl World {
     }
 
     fn fate_of(&self, network: &Network, id: MessageId) -> DeliveryStatus {
-        let lost = network.loses(self.plan.seed, id) || self.pending.len() >= MAX_PENDING;
-        if lost { DeliveryStatus::Lost } else { DeliveryStatus::InFlight }
+        let is_lost = network.loses(self.plan.seed, id) || self.pending.len() >= MAX_PENDING;
+        if is_lost { DeliveryStatus::Lost } else { DeliveryStatus::InFlight }
     }
 
     /// Arrival time of a message (`None` when the link is down or absent), its fate, and whether the link keeps order.
@@ -212,7 +212,7 @@ impl World {
     }
 
     /// Arrival time on a link that keeps order: no earlier than that of any message before.
-    pub(super) fn keep_order_after(&mut self, from: ProcessId, to: ProcessId, due: Time) -> Time {
+    pub(super) fn reserve_fifo_arrival(&mut self, from: ProcessId, to: ProcessId, due: Time) -> Time {
         let link = self.host_mut(from).link_end_mut(to);
         link.last_arrival = due.max(link.last_arrival);
         link.last_arrival
@@ -263,7 +263,7 @@ impl World {
     }
 
     /// Notes in the row which message the fault is about. The fault is drawn where the message was sent.
-    pub(super) fn note_message(&mut self, id: MessageId, step: &mut Step) {
+    pub(super) fn set_row_message(&mut self, id: MessageId, step: &mut Step) {
         (step.row.process, step.row.peer) = (id.from, id.to);
         step.row.message = self.message(id).map_or(super::NO_MESSAGE, |message| message.serial);
     }
@@ -308,23 +308,24 @@ impl World {
         sides: &'a [u16],
         one_way: bool,
     ) -> impl Iterator<Item = (ProcessId, ProcessId)> + 'a {
-        let all = move || (0..).map(ProcessId).zip(sides).filter(|(_, side)| **side != 0);
+        let members = move || (0..).map(ProcessId).zip(sides).filter(|(_, side)| **side != 0);
         let are_separated = move |from: &u16, to: &u16| if one_way { from < to } else { from != to };
-        let links = all().flat_map(move |(from, here)| {
-            all().filter(move |(_, there)| are_separated(here, there)).map(move |(to, _)| (from, to))
+        let links = members().flat_map(move |(from, from_side)| {
+            members().filter(move |(_, to_side)| are_separated(from_side, to_side)).map(move |(to, _)| (from, to))
         });
         links.filter(|&(from, to)| !self.is_cut_by_fault(from, to))
     }
 
     /// Cuts links, and treats the messages on them as `in_transit` says. Links that are cut already are left as they
     /// are.
-    pub(super) fn cut(&mut self, links: Set<(ProcessId, ProcessId)>, in_transit: CutPolicy, step: &mut Step) {
-        let fresh: Set<_> = links.into_iter().filter(|link| !self.is_cut_by_fault(link.0, link.1)).collect();
+    pub(super) fn cut_links(&mut self, links: Set<(ProcessId, ProcessId)>, in_transit: CutPolicy, step: &mut Step) {
+        let newly_cut: Set<_> = links.into_iter().filter(|link| !self.is_cut_by_fault(link.0, link.1)).collect();
         let cut = CutLink { event: self.events(), at: self.now, in_transit };
-        Rc::make_mut(&mut self.cuts).extend(fresh.iter().map(|link| (*link, cut)));
-        let on_them = |message: &&InFlight| fresh.contains(&(message.id.from, message.id.to));
-        let on_way: Vec<MessageId> = self.in_flight().filter(on_them).map(|message| message.id).collect();
-        for id in on_way {
+        Rc::make_mut(&mut self.cuts).extend(newly_cut.iter().map(|link| (*link, cut)));
+        let is_on_cut_link = |message: &&InFlight| newly_cut.contains(&(message.id.from, message.id.to));
+        let affected_messages: Vec<MessageId> =
+            self.in_flight().filter(is_on_cut_link).map(|message| message.id).collect();
+        for id in affected_messages {
             match in_transit {
                 CutPolicy::Arrive => {}
                 CutPolicy::Lose => {
@@ -344,52 +345,52 @@ impl World {
     }
 
     /// Heals links. Messages that waited there go on with the time that they had left.
-    pub(super) fn heal(&mut self, should_heal: impl Fn((ProcessId, ProcessId)) -> bool, step: &mut Step) {
-        let before = self.cuts.clone();
+    pub(super) fn heal_links(&mut self, should_heal: impl Fn((ProcessId, ProcessId)) -> bool, step: &mut Step) {
+        let old_cuts = self.cuts.clone();
         Rc::make_mut(&mut self.cuts).retain(|link, _| !should_heal(*link));
         // In the order of sending, so that order is kept where the link keeps it.
         let released =
             self.in_flight().filter(|message| message.waits && should_heal((message.id.from, message.id.to)));
         let released: Map<u32, MessageId> = released.map(|message| (message.serial, message.id)).collect();
-        let mut last: Map<(ProcessId, ProcessId), Time> = Map::new();
+        let mut last_arrival: Map<(ProcessId, ProcessId), Time> = Map::new();
         for id in released.values() {
             let link = (id.from, id.to);
             let Some(message) = self.message_mut(*id) else { continue };
             (message.waits, message.waited) = (false, true);
             let sent_at = message.sent_at;
             self.obstacle_count -= 1;
-            let waited_micros = self.now.since(before.get(&link).map_or(sent_at, |cut| cut.at.max(sent_at)));
+            let waited_micros = self.now.since(old_cuts.get(&link).map_or(sent_at, |cut| cut.at.max(sent_at)));
             let Some(index) = self.find_message(*id) else { continue };
             let mut due = self.pending[index].due.after(waited_micros);
-            if self.keeps_order(link.0, link.1) {
-                let last = last.get_or_insert_with(link, || due);
-                *last = due.max(*last);
-                due = *last;
+            if self.is_fifo(link.0, link.1) {
+                let last_arrival = last_arrival.get_or_insert_with(link, || due);
+                *last_arrival = due.max(*last_arrival);
+                due = *last_arrival;
             }
             self.reschedule(*id, due, step);
         }
-        for (&(from, to), &last) in &last {
-            self.keep_order_after(from, to, last);
+        for (&(from, to), &last_arrival) in &last_arrival {
+            self.reserve_fifo_arrival(from, to, last_arrival);
         }
     }
 
-    fn keeps_order(&self, from: ProcessId, to: ProcessId) -> bool {
+    fn is_fifo(&self, from: ProcessId, to: ProcessId) -> bool {
         self.network(from, to).is_some_and(|network| network.fifo)
     }
 
     /// Delays one message. On a link that keeps order, messages behind it wait for it, also those that are yet to be
     /// sent.
-    pub(super) fn delay(&mut self, id: MessageId, micros: u64, step: &mut Step) {
+    pub(super) fn delay_message(&mut self, id: MessageId, micros: u64, step: &mut Step) {
         let Some(index) = self.find_message(id) else { return };
         let due = self.pending[index].due.after(micros);
-        let mut behind = Map::from_iter([(step.row.message, id)]);
-        if self.keeps_order(id.from, id.to) {
+        let mut delayed = Map::from_iter([(step.row.message, id)]);
+        if self.is_fifo(id.from, id.to) {
             let same_link = |other: &&InFlight| (other.id.from, other.id.to) == (id.from, id.to);
             let later = self.in_flight().filter(same_link).filter(|other| other.serial > step.row.message);
-            behind.extend(later.map(|other| (other.serial, other.id)));
-            self.keep_order_after(id.from, id.to, due);
+            delayed.extend(later.map(|other| (other.serial, other.id)));
+            self.reserve_fifo_arrival(id.from, id.to, due);
         }
-        for message in behind.values() {
+        for message in delayed.values() {
             self.reschedule(*message, due, step);
         }
     }
@@ -407,15 +408,15 @@ impl World {
     }
 
     pub(super) fn find_message(&self, id: MessageId) -> Option<usize> {
-        let is_it = |pending: &Pending| matches!(&pending.what, PendingEvent::Message(message) if message.id == id);
-        self.pending.iter().rposition(is_it)
+        let has_id = |pending: &Pending| matches!(&pending.what, PendingEvent::Message(message) if message.id == id);
+        self.pending.iter().rposition(has_id)
     }
 
     /// On a FIFO link: the refusal that names the message which must arrive before this one. The order is by serial, so
     /// a later copy queues behind what was sent in the meantime.
     pub(super) fn fifo_refusal(&self, message: &InFlight) -> Option<Refusal> {
         let link = (message.id.from, message.id.to);
-        if !self.keeps_order(link.0, link.1) {
+        if !self.is_fifo(link.0, link.1) {
             return None;
         }
         let same_link = self.in_flight().filter(|other| (other.id.from, other.id.to) == link);

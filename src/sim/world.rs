@@ -64,13 +64,13 @@ pub struct World {
 impl World {
     /// Starts every process. `step` reports the start as event 0.
     pub fn new(algorithm: Rc<dyn DynAlgorithm>, plan: Rc<Plan>, step: &mut Step) -> World {
-        let count = plan.processes;
+        let process_count = plan.processes;
         let host = Rc::new(Host::unstarted());
         let (ghost, watch, epoch) = (algorithm.ghost(), PatternWatch::new(&plan), clocks::epoch(&plan.clocks));
         let link_overrides = Rc::new(super::transit::link_overrides(&plan));
         let has_unusual_links =
             !link_overrides.is_empty() || plan.network.has_rare_features() || !plan.timing.is_asynchronous();
-        let recorded = algorithm.recorded().is_some();
+        let is_recorded = algorithm.recorded().is_some();
         let mut world = World {
             algorithm,
             plan,
@@ -82,13 +82,13 @@ impl World {
             script_index: 0,
             pattern_watch: watch,
             skipped_entries: SkippedEntries::default(),
-            hosts: vec![host; usize::from(count)],
+            hosts: vec![host; usize::from(process_count)],
             pending: VecDeque::new(),
             obstacle_count: 0,
             cuts: Rc::default(),
             link_overrides,
             has_unusual_links,
-            is_recorded: recorded,
+            is_recorded,
             ghost,
             violations: Rc::default(),
             loss_counts: Rc::default(),
@@ -97,7 +97,7 @@ impl World {
         };
         world.init_clocks();
         world.begin_event(EventKind::Start, NO_PROCESS, Cause::Clock, step);
-        for process in ProcessId::all(count) {
+        for process in ProcessId::all(process_count) {
             world.run_handler(process, HandlerCall::Start, step);
         }
         step.row.process = NO_PROCESS;
@@ -133,15 +133,15 @@ impl World {
             }
         }
         // An early delivery does not postpone the bound of a liveness property.
-        let until = match action {
+        let disturbed_until = match action {
             Action::Deliver { .. } => return Ok(()),
             // Nobody waits for a second copy.
             Action::Fault(Fault::Delay { message, .. }) if message.copy == 0 => {
-                self.find_message(*message).map(|at| self.pending[at].due)
+                self.find_message(*message).map(|pending_index| self.pending[pending_index].due)
             }
             _ => None,
         };
-        self.last_disturbance = self.last_disturbance.max(until.unwrap_or(self.now));
+        self.last_disturbance = self.last_disturbance.max(disturbed_until.unwrap_or(self.now));
         Ok(())
     }
 
@@ -151,7 +151,7 @@ impl World {
     pub fn advance(&mut self, step: &mut Step) -> bool {
         let next = self.earliest_enabled();
         let due = next.map(|index| self.pending[index].due);
-        if self.script_is_due(due) && self.follow_script(due, step) {
+        if self.script_may_be_due(due) && self.apply_due_entry(due, step) {
             return true;
         }
         let Some(index) = next else { return false };
@@ -299,13 +299,13 @@ impl World {
     /// Declared bound of a liveness property, if it has passed since the last fault or request. While anything is cut,
     /// held, paused or slowed down, and on links without a bound, nothing is promised.
     fn exceeded_bound(&self, property: u8) -> Option<Time> {
-        let slow = self.hosts.iter().any(|host| host.percent > 100);
-        if self.obstacle_count > 0 || !self.cuts.is_empty() || slow {
+        let has_slow_process = self.hosts.iter().any(|host| host.percent > 100);
+        if self.obstacle_count > 0 || !self.cuts.is_empty() || has_slow_process {
             return None;
         }
-        let (from, delay) = self.plan.bound()?;
-        let bound = self.algorithm.bound(property, &self.liveness_state(), delay)?;
-        (self.now > self.last_disturbance.max(from).after(bound)).then_some(Time(bound))
+        let (bounded_from, max_delay) = self.plan.bound()?;
+        let bound = self.algorithm.bound(property, &self.liveness_state(), max_delay)?;
+        (self.now > self.last_disturbance.max(bounded_from).after(bound)).then_some(Time(bound))
     }
 
     /// First violation of each broken safety property.
@@ -315,7 +315,7 @@ impl World {
 
     /// Whether the safety property at this index has been violated in this run.
     pub fn has_violated(&self, property: u8) -> bool {
-        self.violations.iter().any(|first| first.property == property)
+        self.violations.iter().any(|violation| violation.property == property)
     }
 
     /// Whether nothing will ever happen by itself: nothing is pending, and no entry that is left in the script can
@@ -331,15 +331,15 @@ impl World {
         let states = self.hosts.iter().flat_map(|host| [&host.state, &host.stable]);
         states.flatten().chain([&self.ghost]).for_each(|object| (**object).print(&mut hasher));
         // Consecutive messages that share a payload count it once.
-        let mut last: Option<&Rc<dyn DynValue>> = None;
+        let mut last_payload: Option<&Rc<dyn DynValue>> = None;
         for pending in &self.pending {
             let PendingEvent::Message(InFlight { payload, .. }) = &pending.what else { continue };
-            if last.replace(payload).is_none_or(|last| !Rc::ptr_eq(last, payload)) {
+            if last_payload.replace(payload).is_none_or(|last_payload| !Rc::ptr_eq(last_payload, payload)) {
                 (**payload).print(&mut hasher);
             }
         }
-        let (read, copied) = hasher.word_counts();
-        (8 * copied, read)
+        let (hashed_words, copied_words) = hasher.word_counts();
+        (8 * copied_words, hashed_words)
     }
 
     /// Digest that is equal for two worlds with the same events and the same states.
@@ -451,17 +451,17 @@ impl World {
                 None => (step.row.role, step.row.badge) = (RoleStyle::Plain, 0),
             }
         }
-        let before = self.violations.len();
+        let old_violation_count = self.violations.len();
         let global = DynGlobalState::new(&self.hosts, &*self.ghost, self.true_time(), touched);
         if let Some(ghost) = self.algorithm.watch_and_check(&global, self.event_count, &mut self.violations) {
             self.ghost = ghost;
         }
-        if self.violations.len() > before {
+        if self.violations.len() > old_violation_count {
             step.row.flags |= flags::VIOLATION;
         }
         self.event_count += 1;
         if self.pattern_watch.is_some() {
-            self.update_watch(step);
+            self.update_pattern_watch(step);
         }
     }
 

@@ -37,21 +37,21 @@ impl ValueCounts {
     pub fn distribution(&self) -> Option<Distribution> {
         let (min, max) = (*self.counts.keys().next()?, *self.counts.keys().next_back()?);
         let width = bin_width(min, max);
-        let first = min / width * width;
-        let mut bins = vec![0; ((max - first) / width + 1) as usize];
+        let first_bin_start = min / width * width;
+        let mut bins = vec![0; ((max - first_bin_start) / width + 1) as usize];
         for (value, count) in self.counts.iter() {
-            bins[((value - first) / width) as usize] += count;
+            bins[((value - first_bin_start) / width) as usize] += count;
         }
         let quartiles = [1, 2, 3].map(|quarters| self.quantile(quarters));
-        Some(Distribution { values: self.total, min, quartiles, max, first, width, bins })
+        Some(Distribution { values: self.total, min, quartiles, max, first: first_bin_start, width, bins })
     }
 
     fn quantile(&self, quarters: u64) -> u64 {
-        let wanted = (u64::from(self.total) * quarters).div_ceil(4);
+        let rank = (u64::from(self.total) * quarters).div_ceil(4);
         let mut seen = 0;
         let reaches = |(_, count): &(&u64, &u32)| {
             seen += u64::from(**count);
-            seen >= wanted
+            seen >= rank
         };
         self.counts.iter().find(reaches).map_or(0, |(value, _)| *value)
     }
@@ -76,7 +76,7 @@ fn bin_width(min: u64, max: u64) -> u64 {
 mod tests {
     use super::*;
 
-    fn of(values: impl IntoIterator<Item = u64>) -> Distribution {
+    fn distribution_of(values: impl IntoIterator<Item = u64>) -> Distribution {
         let mut all = ValueCounts::default();
         values.into_iter().for_each(|value| all.add(value));
         all.distribution().expect("there are values")
@@ -85,24 +85,24 @@ mod tests {
     #[test]
     fn quartiles_are_values_and_bins_hold_all() {
         assert_eq!(ValueCounts::default().distribution(), None);
-        let one = of([7]);
+        let one = distribution_of([7]);
         assert_eq!((one.min, one.quartiles, one.max, one.bins), (7, [7, 7, 7], 7, vec![1]));
-        let hundred = of((1..=100).rev());
+        let hundred = distribution_of((1..=100).rev());
         assert_eq!((hundred.min, hundred.quartiles, hundred.max), (1, [25, 50, 75], 100));
         assert_eq!((hundred.first, hundred.width, hundred.bins.len()), (0, 5, 21));
         assert_eq!((hundred.bins[0], hundred.bins[1], hundred.bins[20]), (4, 5, 1));
-        assert_eq!(of([1, 2, 3, 4]).quartiles, [1, 2, 3]);
-        assert_eq!(of([1, 1, 1, 9]).quartiles, [1, 1, 1]);
+        assert_eq!(distribution_of([1, 2, 3, 4]).quartiles, [1, 2, 3]);
+        assert_eq!(distribution_of([1, 1, 1, 9]).quartiles, [1, 1, 1]);
     }
 
     #[test]
-    fn no_values_are_too_far_apart() {
+    fn any_range_of_values_fits_into_the_bins() {
         for (min, max) in [(0, 0), (0, 23), (0, 24), (5, 1_000_003), (u64::MAX, u64::MAX), (0, u64::MAX)] {
-            let spread = of([min, max, min]);
+            let spread = distribution_of([min, max, min]);
             assert!(spread.bins.len() as u64 <= BINS, "{spread:?}");
             assert_eq!(spread.bins.iter().sum::<u32>(), 3);
             assert!(spread.first <= min);
         }
-        assert_eq!((of([0, 23]).width, of([0, 24]).width), (1, 2));
+        assert_eq!((distribution_of([0, 23]).width, distribution_of([0, 24]).width), (1, 2));
     }
 }

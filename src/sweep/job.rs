@@ -26,12 +26,12 @@ pub struct SweepPlan {
 pub struct SeedRun {
     seed: u64,
     world: World,
-    step: Step,
+    last_step: Step,
     max_events: u32,
     until: Time,
     message_count: u32,
     first_decision: Option<EventTime>,
-    verdicts: Vec<PropertyOutcome>,
+    property_outcomes: Vec<PropertyOutcome>,
 }
 
 /// Greatest number of processes for which the properties are evaluated after every event, so that "since" is exact.
@@ -60,9 +60,17 @@ impl SweepPlan {
         let verdicts =
             vec![PropertyOutcome { standing: FinalStatus::Holds, since: None }; world.algorithm().properties().len()];
         let (events, until) = (self.events, self.until);
-        let mut run =
-            SeedRun { seed, world, step, max_events: events, until, message_count: 0, first_decision: None, verdicts };
-        run.count_step();
+        let mut run = SeedRun {
+            seed,
+            world,
+            last_step: step,
+            max_events: events,
+            until,
+            message_count: 0,
+            first_decision: None,
+            property_outcomes: verdicts,
+        };
+        run.record_step();
         run
     }
 
@@ -83,24 +91,24 @@ impl SeedRun {
             }
             // The time of an event is known only after it has happened, so keep a world to return to.
             let before = (self.until < FOREVER).then(|| self.world.clone());
-            if !self.world.advance(&mut self.step) {
+            if !self.world.advance(&mut self.last_step) {
                 return true;
             }
             if let Some(before) = before.filter(|_| self.world.now() > self.until) {
                 self.world = before;
                 return true;
             }
-            self.count_step();
+            self.record_step();
         }
         false
     }
 
     /// Outcome of the run as it stands.
     pub fn outcome(mut self) -> RunOutcome {
-        self.update_verdicts();
+        self.update_outcomes();
         RunOutcome {
             seed: self.seed,
-            verdicts: self.verdicts,
+            verdicts: self.property_outcomes,
             messages: self.message_count,
             events: self.world.events(),
             decided: self.first_decision,
@@ -110,38 +118,38 @@ impl SeedRun {
         }
     }
 
-    fn moment(&self) -> EventTime {
+    fn last_event_time(&self) -> EventTime {
         EventTime { event: self.world.events() - 1, at: self.world.now() }
     }
 
     /// Counts the messages of the last step, and notes the first decision.
-    fn count_step(&mut self) {
-        let row = &self.step.row;
-        self.message_count += self.step.sent.iter().filter(|message| message.id.copy == 0).count() as u32;
-        if self.first_decision.is_none() && row.mark.is_some_and(|mark| mark >= IndicationKind::Learn) {
-            self.first_decision = Some(self.moment());
+    fn record_step(&mut self) {
+        let row = &self.last_step.row;
+        self.message_count += self.last_step.sent.iter().filter(|message| message.id.copy == 0).count() as u32;
+        if self.first_decision.is_none() && row.mark.is_some_and(|indication| indication >= IndicationKind::Learn) {
+            self.first_decision = Some(self.last_event_time());
         }
         // With many processes, evaluating the properties costs more than the event. Their status changes mostly with an
         // indication or a request.
-        let few = self.world.hosts().len() <= MAX_EXACT_PROCESSES;
-        if few || row.mark.is_some() || row.is_interesting() || row.kind == EventKind::Request {
-            self.update_verdicts();
+        let has_few_processes = self.world.hosts().len() <= MAX_EXACT_PROCESSES;
+        if has_few_processes || row.mark.is_some() || row.is_interesting() || row.kind == EventKind::Request {
+            self.update_outcomes();
         }
     }
 
     /// Evaluates the properties, and notes the moment at which a status changes.
-    fn update_verdicts(&mut self) {
-        let now = self.moment();
-        for (verdict, status) in self.verdicts.iter_mut().zip(self.world.property_statuses()) {
-            let (standing, since) = match status {
+    fn update_outcomes(&mut self) {
+        let now = self.last_event_time();
+        for (outcome, status) in self.property_outcomes.iter_mut().zip(self.world.property_statuses()) {
+            let (final_status, since) = match status {
                 PropertyStatus::Holds => (FinalStatus::Holds, None),
                 PropertyStatus::Reached => (FinalStatus::Reached, Some(now)),
                 PropertyStatus::Open(_) => (FinalStatus::NotYet, None),
                 PropertyStatus::Blocked(_) => (FinalStatus::Blocked, None),
                 PropertyStatus::Broken { .. } => (FinalStatus::Violated, Some(now)),
             };
-            if verdict.standing != standing {
-                *verdict = PropertyOutcome { standing, since };
+            if outcome.standing != final_status {
+                *outcome = PropertyOutcome { standing: final_status, since };
             }
         }
     }

@@ -32,7 +32,7 @@ pub struct TooLatePoint {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct TooLateCurve {
     /// Number of runs at each point.
-    pub runs: u32,
+    pub runs_per_point: u32,
     pub points: Vec<TooLatePoint>,
 }
 
@@ -52,30 +52,37 @@ pub enum Lateness {
 impl TooLateCurve {
     /// Number of events to which a continuation is run, for a violation at this event. It may take longer to go wrong
     /// than the original.
-    pub fn event_limit(violation: u32) -> u32 {
-        violation.saturating_add(violation.max(MIN_EXTRA_EVENTS))
+    pub fn event_limit(violation_event: u32) -> u32 {
+        violation_event.saturating_add(violation_event.max(MIN_EXTRA_EVENTS))
     }
 
     /// Curve between two events with bounded work: evenly spaced, then exact to the event where it last passes half.
-    pub fn sample(world_at: impl Fn(u32) -> Rc<World>, property: u8, first: u32, last: u32) -> TooLateCurve {
-        let first = first.min(last);
-        let events = TooLateCurve::event_limit(last);
-        let runs = (EVENT_BUDGET / events.saturating_mul(MAX_POINTS.min(last - first + 1))).clamp(MIN_RUNS, MAX_RUNS);
-        let sample_at = |event| sample_point(event, &world_at(event), (1, runs.into()), property, events);
-        let spacing = (last - first) / MAX_POINTS + 1;
-        let mut points: Vec<_> = (first..last).step_by(spacing as usize).chain([last]).map(sample_at).collect();
-        while let Some(index) = points.iter().rposition(|point| 2 * point.violations <= runs)
+    pub fn sample(
+        world_at: impl Fn(u32) -> Rc<World>,
+        property: u8,
+        first_event: u32,
+        last_event: u32,
+    ) -> TooLateCurve {
+        let first_event = first_event.min(last_event);
+        let max_events = TooLateCurve::event_limit(last_event);
+        let runs_per_point = (EVENT_BUDGET / max_events.saturating_mul(MAX_POINTS.min(last_event - first_event + 1)))
+            .clamp(MIN_RUNS, MAX_RUNS);
+        let sample_at = |event| sample_point(event, &world_at(event), (1, runs_per_point.into()), property, max_events);
+        let spacing = (last_event - first_event) / MAX_POINTS + 1;
+        let mut points: Vec<_> =
+            (first_event..last_event).step_by(spacing as usize).chain([last_event]).map(sample_at).collect();
+        while let Some(index) = points.iter().rposition(|point| 2 * point.violations <= runs_per_point)
             && let [below, above, ..] = points[index..]
             && above.event - below.event > 1
         {
             points.insert(index + 1, sample_at(below.event.midpoint(above.event)));
         }
-        TooLateCurve { runs, points }
+        TooLateCurve { runs_per_point, points }
     }
 
     /// Share that `violations` runs are of all runs at a point, in per cent, rounded.
     pub fn percent(&self, violations: u32) -> u32 {
-        (100 * violations + self.runs / 2) / self.runs.max(1)
+        (100 * violations + self.runs_per_point / 2) / self.runs_per_point.max(1)
     }
 
     /// Runs that broke the property at the highest point.
@@ -90,28 +97,28 @@ impl TooLateCurve {
 
     /// Moment from which the violation was likely. The last point must be that of the violation.
     pub fn lateness(&self) -> Lateness {
-        let is_likely = |point: &TooLatePoint| 2 * point.violations > self.runs;
+        let is_likely = |point: &TooLatePoint| 2 * point.violations > self.runs_per_point;
         let before = self.points.split_last().map_or(&[][..], |(_, before)| before);
-        if before.iter().all(|point| point.violations == self.runs) {
+        if before.iter().all(|point| point.violations == self.runs_per_point) {
             return Lateness::Always;
         }
         match self.points.iter().rposition(|point| !is_likely(point)) {
             None => Lateness::FromStart,
             // Only the violation itself is likely.
-            Some(last) if last + 2 >= self.points.len() => {
+            Some(last_unlikely) if last_unlikely + 2 >= self.points.len() => {
                 Lateness::Never { max_violations: before.iter().map(|point| point.violations).max().unwrap_or(0) }
             }
-            Some(last) => Lateness::From(self.points[last + 1].event),
+            Some(last_unlikely) => Lateness::From(self.points[last_unlikely + 1].event),
         }
     }
 }
 
-/// Whether the property is violated when the world goes on with another seed, up to `events` events in all.
-pub fn violates_with_seed(world: &World, seed: u64, property: u8, events: u32) -> bool {
-    let is_broken = |world: &World| matches!(world.property_status(property), PropertyStatus::Broken { .. });
+/// Whether the property is violated when the world goes on with another seed, up to `max_events` events in all.
+pub fn violates_with_seed(world: &World, seed: u64, property: u8, max_events: u32) -> bool {
+    let is_violated = |world: &World| matches!(world.property_status(property), PropertyStatus::Broken { .. });
     let (mut world, mut step) = (world.with_seed(seed), Step::default());
-    while !is_broken(&world) {
-        if world.events() >= events || !world.advance(&mut step) {
+    while !is_violated(&world) {
+        if world.events() >= max_events || !world.advance(&mut step) {
             return false;
         }
     }
@@ -120,8 +127,8 @@ pub fn violates_with_seed(world: &World, seed: u64, property: u8, events: u32) -
 
 /// Runs a continuation for each seed of the inclusive range from `world`, the world after `event`, and counts the
 /// violations.
-pub fn sample_point(event: u32, world: &Rc<World>, seeds: (u64, u64), property: u8, events: u32) -> TooLatePoint {
-    let violations = (seeds.0..=seeds.1).filter(|seed| violates_with_seed(world, *seed, property, events)).count();
+pub fn sample_point(event: u32, world: &Rc<World>, seeds: (u64, u64), property: u8, max_events: u32) -> TooLatePoint {
+    let violations = (seeds.0..=seeds.1).filter(|seed| violates_with_seed(world, *seed, property, max_events)).count();
     TooLatePoint { event, violations: violations as u32 }
 }
 
@@ -131,7 +138,7 @@ mod tests {
 
     fn curve(violations: &[u32]) -> TooLateCurve {
         TooLateCurve {
-            runs: 10,
+            runs_per_point: 10,
             points: (0..)
                 .zip(violations)
                 .map(|(event, violations)| TooLatePoint { event, violations: *violations })

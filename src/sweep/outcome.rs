@@ -70,7 +70,7 @@ pub struct RunOutcome {
 }
 
 /// "Never" in a row of numbers.
-const NEVER: u64 = u64::MAX;
+const NO_EVENT: u64 = u64::MAX;
 
 impl RunOutcome {
     /// Status of the run: that of its worst property.
@@ -80,7 +80,8 @@ impl RunOutcome {
 
     /// Outcome as a row of numbers, to be read by [`RunOutcome::of_row`].
     pub fn row(&self) -> Vec<u64> {
-        let moment = |moment: Option<EventTime>| moment.map_or([NEVER, 0], |moment| [moment.event.into(), moment.at.0]);
+        let moment =
+            |moment: Option<EventTime>| moment.map_or([NO_EVENT, 0], |moment| [moment.event.into(), moment.at.0]);
         let [event, at] = moment(self.decided);
         let (messages, events) = (self.messages.into(), self.events.into());
         let mut row = vec![self.seed, messages, events, event, at, self.end.0, self.over.into(), self.digest];
@@ -94,18 +95,18 @@ impl RunOutcome {
     /// Outcome that a row of numbers stands for; `None` if the row is malformed.
     pub fn of_row(row: &[u64]) -> Option<RunOutcome> {
         let (&[seed, messages, events, event, at, end, over, digest], rest) = row.split_first_chunk::<8>()?;
-        let moment = |event: u64, at: u64| match event {
-            NEVER => Some(None),
+        let decode_time = |event: u64, at: u64| match event {
+            NO_EVENT => Some(None),
             event => Some(Some(EventTime { event: u32::try_from(event).ok()?, at: Time(at) })),
         };
         let mut verdicts = Vec::new();
         for numbers in rest.chunks(3) {
             let &[standing, event, at] = numbers else { return None };
             let standing = *FinalStatus::ALL.get(usize::try_from(standing).ok()?)?;
-            verdicts.push(PropertyOutcome { standing, since: moment(event, at)? });
+            verdicts.push(PropertyOutcome { standing, since: decode_time(event, at)? });
         }
         let (messages, events) = (u32::try_from(messages).ok()?, u32::try_from(events).ok()?);
-        let (decided, end, over) = (moment(event, at)?, Time(end), over != 0);
+        let (decided, end, over) = (decode_time(event, at)?, Time(end), over != 0);
         Some(RunOutcome { seed, verdicts, messages, events, decided, end, over, digest })
     }
 }
@@ -115,7 +116,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn outcomes_cross_over_as_numbers() {
+    fn an_outcome_round_trips_through_its_row() {
         let verdicts = vec![
             PropertyOutcome { standing: FinalStatus::Holds, since: None },
             PropertyOutcome { standing: FinalStatus::Violated, since: Some(EventTime { event: 7, at: Time(99) }) },
@@ -138,16 +139,16 @@ mod tests {
         // Anything may come from outside.
         assert_eq!(RunOutcome::of_row(&row[..7]), None);
         assert_eq!(RunOutcome::of_row(&row[..10]), None);
-        let strange = |place: usize| {
+        let corrupted_at = |index: usize| {
             let mut row = row.clone();
-            row[place] = u64::MAX - 1;
+            row[index] = u64::MAX - 1;
             RunOutcome::of_row(&row)
         };
-        assert_eq!((strange(1), strange(2), strange(3), strange(8)), (None, None, None, None));
+        assert_eq!((corrupted_at(1), corrupted_at(2), corrupted_at(3), corrupted_at(8)), (None, None, None, None));
     }
 
     #[test]
-    fn the_worst_property_speaks_for_the_run() {
+    fn statuses_are_ordered_from_best_to_worst() {
         assert!(FinalStatus::ALL.is_sorted());
     }
 }

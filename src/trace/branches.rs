@@ -118,20 +118,20 @@ impl BranchTree {
         &mut self,
         name: String,
         parent: usize,
-        from: u32,
+        fork_event: u32,
         decisions: Vec<Decision>,
         script: Option<Vec<ScriptEntry>>,
     ) {
         let parent_recording = &self.get(parent).recording;
         let recording = match script {
-            None => parent_recording.truncated_with(from, decisions),
+            None => parent_recording.truncated_with(fork_event, decisions),
             Some(script) => {
                 let (mut recording, _) = parent_recording.with_script(script, parent_recording.decisions());
-                recording.record_to(from + 1);
-                recording.truncated_with(from, decisions)
+                recording.record_to(fork_event + 1);
+                recording.truncated_with(fork_event, decisions)
             }
         };
-        self.add(name, (parent, from), false, recording);
+        self.add(name, (parent, fork_event), false, recording);
     }
 
     /// Adds a run as a branch that leaves this one after this event.
@@ -158,8 +158,8 @@ impl BranchTree {
     pub fn exchange(&mut self, future: &mut BranchFuture) {
         std::mem::swap(&mut self.get_mut(future.branch).recording, &mut future.recording);
         let restored = std::mem::take(&mut future.children);
-        for (index, from) in &restored {
-            self.get_mut(*index).parent = Some((future.branch, *from));
+        for (index, fork_event) in &restored {
+            self.get_mut(*index).parent = Some((future.branch, *fork_event));
         }
         let is_orphaned =
             |parent: &(usize, u32)| restored.is_empty() && parent.0 == future.branch && parent.1 > future.shared;

@@ -37,9 +37,9 @@ impl<T: Clone> ChunkedVec<T> {
 
     /// Drops every chunk that lies entirely before `index`.
     pub fn forget_before(&mut self, index: usize) {
-        let chunks = (index.min(self.length).saturating_sub(self.forgotten_len)) / CHUNK_LEN;
-        self.chunks.drain(..chunks);
-        self.forgotten_len += chunks * CHUNK_LEN;
+        let chunk_count = (index.min(self.length).saturating_sub(self.forgotten_len)) / CHUNK_LEN;
+        self.chunks.drain(..chunk_count);
+        self.forgotten_len += chunk_count * CHUNK_LEN;
     }
 
     pub fn is_empty(&self) -> bool {
@@ -95,7 +95,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn it_is_a_vector_whose_copies_are_apart() {
+    fn clones_do_not_see_each_others_changes() {
         let mut numbers = ChunkedVec::default();
         (0..3000).for_each(|number| numbers.push(number));
         let mut copy = numbers.clone();
@@ -113,7 +113,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_forgotten_is_gone_and_the_rest_keeps_its_place() {
+    fn forgetting_chunks_keeps_the_indices_of_the_rest() {
         let mut numbers = ChunkedVec::default();
         (0..3000).for_each(|number| numbers.push(number));
         let whole = numbers.clone();

@@ -87,11 +87,11 @@ struct ComparedEvent {
     /// Index in the lane.
     index_in_lane: u32,
     /// Digest of what makes the event happen: this message, the k-th firing of this timer …
-    trigger: u64,
+    trigger_digest: u64,
     /// Digest of the local history up to the event.
-    history: u64,
+    history_digest: u64,
     /// Digest of what was received, and of the state after it.
-    outcome: u64,
+    outcome_digest: u64,
 }
 
 /// Data of one run of the comparison.
@@ -102,11 +102,11 @@ struct ComparedRun {
     /// Events of each lane.
     lanes: Vec<Vec<u32>>,
     /// Event of each trigger, by lane.
-    triggers: Vec<Map<u64, u32>>,
+    event_by_trigger: Vec<Map<u64, u32>>,
     /// Number of occurrences of each cause so far, by its digest.
     cause_counts: Map<u64, u32>,
     /// Digest of each lane's local history so far.
-    histories: Vec<u64>,
+    history_digests: Vec<u64>,
 }
 
 /// Comparison of two runs of one tree, as far as they are recorded.
@@ -121,24 +121,24 @@ impl RunComparison {
     pub fn new(recordings: [&Recording; 2], shared: u32) -> RunComparison {
         let [one, other] = recordings;
         let mut base = shared.min(one.last()).min(other.last());
-        let alike = |event| {
+        let is_same_event = |event| {
             let row = one.row(event);
             // Rows lack the texts of a recorded run, so equal rows prove nothing there.
-            let recorded = one.algorithm().recorded().is_some();
-            !recorded && row.is_some() && row == other.row(event) && one.act(event) == other.act(event)
+            let is_recorded = one.algorithm().recorded().is_some();
+            !is_recorded && row.is_some() && row == other.row(event) && one.act(event) == other.act(event)
         };
-        while alike(base + 1) {
+        while is_same_event(base + 1) {
             base += 1;
         }
         let run = |recording: &Recording| {
-            let lanes = usize::from(recording.plan().processes) + 1;
+            let lane_count = usize::from(recording.plan().processes) + 1;
             ComparedRun {
                 world: recording.world_at(base),
                 entries: Vec::new(),
-                lanes: vec![Vec::new(); lanes],
-                triggers: vec![Map::new(); lanes],
+                lanes: vec![Vec::new(); lane_count],
+                event_by_trigger: vec![Map::new(); lane_count],
                 cause_counts: Map::new(),
-                histories: vec![0; lanes],
+                history_digests: vec![0; lane_count],
             }
         };
         let mut comparison = RunComparison { base, runs: [run(one), run(other)] };
@@ -151,10 +151,10 @@ impl RunComparison {
         for (run, recording) in self.runs.iter_mut().zip(recordings) {
             let end = recording.last().min(self.base.saturating_add(MAX_COMPARED_EVENTS));
             let mut step = Step::default();
-            let mut at = self.base + run.entries.len() as u32;
-            while at < end {
-                run.add_event(recording, at, &mut step);
-                at += 1;
+            let mut last_added = self.base + run.entries.len() as u32;
+            while last_added < end {
+                run.add_event(recording, last_added, &mut step);
+                last_added += 1;
             }
         }
     }
@@ -179,13 +179,15 @@ impl RunComparison {
             return EventMatch::Same(event);
         }
         let lane = usize::from(entry.lane);
-        let Some(&event) = self.runs[1 - side].triggers[lane].get(&entry.trigger) else { return EventMatch::Only };
+        let Some(&event) = self.runs[1 - side].event_by_trigger[lane].get(&entry.trigger_digest) else {
+            return EventMatch::Only;
+        };
         match self.entry(1 - side, event) {
             // An event without a process has no local history.
             _ if lane + 1 == self.runs[side].lanes.len() => EventMatch::Same(event),
             // That event is already matched with another one of this run, by local history.
-            Some(it) if self.same_event(1 - side, it).is_some() => EventMatch::Only,
-            Some(it) if it.outcome == entry.outcome => EventMatch::Again(event),
+            Some(other_entry) if self.same_event(1 - side, other_entry).is_some() => EventMatch::Only,
+            Some(other_entry) if other_entry.outcome_digest == entry.outcome_digest => EventMatch::Again(event),
             _ => EventMatch::Differs(event),
         }
     }
@@ -196,7 +198,9 @@ impl RunComparison {
         let event = lane
             .get(entry.index_in_lane as usize)
             .filter(|_| usize::from(entry.lane) + 1 < self.runs[side].lanes.len())?;
-        self.entry(1 - side, *event).is_some_and(|it| it.history == entry.history).then_some(*event)
+        self.entry(1 - side, *event)
+            .is_some_and(|other_entry| other_entry.history_digest == entry.history_digest)
+            .then_some(*event)
     }
 
     fn entry(&self, side: ComparedSide, event: u32) -> Option<&ComparedEvent> {
@@ -209,7 +213,7 @@ impl RunComparison {
         if event <= self.base {
             return event;
         }
-        let there = match align {
+        let aligned = match align {
             Alignment::Step => event,
             Alignment::Time => {
                 let now = recordings[side].row(event).map_or(crate::model::Time::ZERO, |row| row.at);
@@ -220,7 +224,7 @@ impl RunComparison {
                 earlier.into_iter().find_map(|event| self.pairing(side, event).other()).unwrap_or(self.base)
             }
         };
-        there.min(other.last())
+        aligned.min(other.last())
     }
 
     /// Agreement of the local histories of a process up to a moment of each run.
@@ -230,7 +234,7 @@ impl RunComparison {
             &events[..events.partition_point(|event| *event <= until[side])]
         };
         let lanes = [lane(0), lane(1)];
-        let history = |side: ComparedSide, event: u32| self.entry(side, event).map(|entry| entry.history);
+        let history = |side: ComparedSide, event: u32| self.entry(side, event).map(|entry| entry.history_digest);
         let same = lanes[0].iter().zip(lanes[1]).take_while(|(one, other)| history(0, **one) == history(1, **other));
         let same = same.count();
         LocalHistoryMatch { same: same as u32, differs: lanes.map(|lane| lane.get(same).copied()) }
@@ -284,17 +288,17 @@ impl RunComparison {
         });
         let anchors = longest_rising_chain(&pairs.collect::<Vec<_>>());
         let mut columns = [Vec::new(), Vec::new()];
-        let mut next = self.base + 1;
-        let mut done = [self.base, self.base];
+        let mut next_column = self.base + 1;
+        let mut last_placed = [self.base, self.base];
         let ends = (self.last(0) + 1, self.last(1) + 1);
         for (one, other) in anchors.into_iter().chain([ends]) {
-            let gaps = [one - done[0] - 1, other - done[1] - 1];
+            let gaps = [one - last_placed[0] - 1, other - last_placed[1] - 1];
             for (columns, gap) in columns.iter_mut().zip(gaps) {
-                columns.extend(next..next + gap);
+                columns.extend(next_column..next_column + gap);
             }
-            next += gaps[0].max(gaps[1]);
-            columns.iter_mut().for_each(|columns| columns.push(next));
-            (done, next) = ([one, other], next + 1);
+            next_column += gaps[0].max(gaps[1]);
+            columns.iter_mut().for_each(|columns| columns.push(next_column));
+            (last_placed, next_column) = ([one, other], next_column + 1);
         }
         // The ends themselves are no events.
         columns.iter_mut().for_each(|columns| _ = columns.pop());
@@ -303,42 +307,42 @@ impl RunComparison {
 }
 
 impl ComparedRun {
-    fn add_event(&mut self, recording: &Recording, at: u32, step: &mut Step) {
-        let event = at + 1;
+    fn add_event(&mut self, recording: &Recording, previous_event: u32, step: &mut Step) {
+        let event = previous_event + 1;
         let Some(row) = recording.row(event) else { return };
         let id = recording.message(row.message).filter(|_| row.message != NO_MESSAGE).map(|message| message.id);
         let delivered = id.filter(|_| row.kind == EventKind::Deliver);
         let arriving = delivered.and_then(|id| self.world.message(id));
         let content = arriving.map(|message| message.payload.digest());
         let sender = delivered.map(|id| id.from);
-        recording.replay(Rc::make_mut(&mut self.world), at, step);
+        recording.replay(Rc::make_mut(&mut self.world), previous_event, step);
         let process = process_of(row).filter(|process| process.index() + 1 < self.lanes.len());
         let lane = process.map_or(self.lanes.len() - 1, ProcessId::index);
         let request = match recording.act(event) {
             Some(Action::Request { offer, argument, .. }) => Some((*offer, *argument)),
             _ => None,
         };
-        let act = recording.act(event).map(digest_of);
+        let action_digest = recording.act(event).map(digest_of);
         // The same event may have different numbers in two records.
         let timer = if recording.algorithm().recorded().is_some() { 0 } else { row.timer };
-        let cause = digest_of(&(lane, row.kind, id, timer, act));
+        let cause = digest_of(&(lane, row.kind, id, timer, action_digest));
         let count = self.cause_counts.get_or_insert_with(cause, || 0);
         *count += 1;
-        let trigger = digest_of(&(cause, *count));
+        let trigger_digest = digest_of(&(cause, *count));
         let host = process.and_then(|process| self.world.host(process));
         let state = host.and_then(|host| host.state.as_ref()).map(|state| state.digest());
         let stable = host.and_then(|host| host.stable.as_ref()).map(|stable| stable.digest());
-        let outcome = digest_of(&(sender, content, state, stable));
-        let perceived = digest_of(&(row.kind, timer, request, outcome));
-        let history = digest_of(&(self.histories[lane], perceived));
-        self.histories[lane] = history;
-        self.triggers[lane].insert(trigger, event);
+        let outcome_digest = digest_of(&(sender, content, state, stable));
+        let perceived = digest_of(&(row.kind, timer, request, outcome_digest));
+        let history_digest = digest_of(&(self.history_digests[lane], perceived));
+        self.history_digests[lane] = history_digest;
+        self.event_by_trigger[lane].insert(trigger_digest, event);
         self.entries.push(ComparedEvent {
             lane: lane as u16,
             index_in_lane: self.lanes[lane].len() as u32,
-            trigger,
-            history,
-            outcome,
+            trigger_digest,
+            history_digest,
+            outcome_digest,
         });
         self.lanes[lane].push(event);
     }

@@ -110,9 +110,13 @@ impl ProcessCondition {
         [self.badge, status_index as u32 + 4 * self.role as u32]
     }
 
-    fn decode([badge, word]: [u32; 2]) -> ProcessCondition {
-        let status = STATUSES.get((word % 4) as usize).copied().unwrap_or(ProcessStatus::Up);
-        ProcessCondition { status, role: ROLES.get((word / 4) as usize).copied().unwrap_or(RoleStyle::Plain), badge }
+    fn decode([badge, status_and_role]: [u32; 2]) -> ProcessCondition {
+        let status = STATUSES.get((status_and_role % 4) as usize).copied().unwrap_or(ProcessStatus::Up);
+        ProcessCondition {
+            status,
+            role: ROLES.get((status_and_role / 4) as usize).copied().unwrap_or(RoleStyle::Plain),
+            badge,
+        }
     }
 }
 
@@ -142,12 +146,12 @@ pub fn is_rare(row: &EventRow) -> bool {
 
 #[derive(Clone)]
 pub struct EventDensity {
-    processes: u16,
+    process_count: u16,
     /// Number of processes that are counted together.
     group_size: u16,
     /// Number of events in a block: a power of two.
     block_len: u32,
-    length: u32,
+    event_count: u32,
     /// Counts of each group, and the condition of its last process that did something.
     totals: Vec<u32>,
     /// Values of `totals` at the beginning of each block, one after the other.
@@ -157,21 +161,21 @@ pub struct EventDensity {
 }
 
 impl EventDensity {
-    pub fn new(processes: u16) -> EventDensity {
-        let group_size = processes.div_ceil(MAX_GROUPS as u16).max(1);
-        let groups = usize::from(processes.div_ceil(group_size)).max(1);
+    pub fn new(process_count: u16) -> EventDensity {
+        let group_size = process_count.div_ceil(MAX_GROUPS as u16).max(1);
+        let group_count = usize::from(process_count.div_ceil(group_size)).max(1);
         // So that a block takes less than a byte an event.
-        let block_len = (groups * WORDS_PER_GROUP * size_of::<u32>()).next_power_of_two().max(128) as u32;
-        let mut totals = vec![0; groups * WORDS_PER_GROUP];
+        let block_len = (group_count * WORDS_PER_GROUP * size_of::<u32>()).next_power_of_two().max(128) as u32;
+        let mut totals = vec![0; group_count * WORDS_PER_GROUP];
         let start = ProcessCondition::START.encode();
         for group in totals.chunks_exact_mut(WORDS_PER_GROUP) {
             group[CLASSES..].copy_from_slice(&start);
         }
         EventDensity {
-            processes,
+            process_count,
             group_size,
             block_len,
-            length: 0,
+            event_count: 0,
             totals,
             blocks: ChunkedVec::default(),
             tags: ChunkedVec::default(),
@@ -189,10 +193,10 @@ impl EventDensity {
 
     /// Adds the next event. `family` is that of the message it is about.
     pub fn push(&mut self, row: &EventRow, family: Option<MessageFamily>) {
-        if self.length.is_multiple_of(self.block_len) {
+        if self.event_count.is_multiple_of(self.block_len) {
             self.totals.iter().for_each(|word| self.blocks.push(*word));
         }
-        let process = row.at_process().filter(|process| process.0 < self.processes);
+        let process = row.at_process().filter(|process| process.0 < self.process_count);
         let mut tag = EventTag::NONE;
         if let Some(process) = process {
             let group_index = self.group(process);
@@ -215,34 +219,34 @@ impl EventDensity {
         }
         self.tags.push(tag);
         if is_rare(row) {
-            self.rare_events.push(self.length);
+            self.rare_events.push(self.event_count);
         }
-        self.length += 1;
+        self.event_count += 1;
     }
 
     /// Number of events that were added.
     pub fn len(&self) -> u32 {
-        self.length
+        self.event_count
     }
 
     pub fn is_empty(&self) -> bool {
-        self.length == 0
+        self.event_count == 0
     }
 
     /// Removes all events but the first `events`, and a few before them that must be added again.
     pub fn truncate(&mut self, events: u32) {
-        if events >= self.length {
+        if events >= self.event_count {
             return;
         }
-        self.length = events / self.block_len * self.block_len;
-        let words = self.totals.len();
-        let first = (self.length / self.block_len) as usize * words;
+        self.event_count = events / self.block_len * self.block_len;
+        let words_per_block = self.totals.len();
+        let block_start = (self.event_count / self.block_len) as usize * words_per_block;
         for (index, word) in self.totals.iter_mut().enumerate() {
-            *word = self.blocks.get(first + index).copied().unwrap_or(0);
+            *word = self.blocks.get(block_start + index).copied().unwrap_or(0);
         }
-        self.blocks.truncate(first);
-        self.tags.truncate(self.length as usize);
-        self.rare_events.truncate(self.rare_events.partition_point(|event| *event < self.length));
+        self.blocks.truncate(block_start);
+        self.tags.truncate(self.event_count as usize);
+        self.rare_events.truncate(self.rare_events.partition_point(|event| *event < self.event_count));
     }
 
     /// Number of events in a block. Within a block, counts are estimated.
@@ -264,19 +268,19 @@ impl EventDensity {
         self.group_size
     }
 
-    fn word(&self, block: u32, group: usize, word: usize) -> u32 {
+    fn block_word(&self, block: u32, group: usize, word: usize) -> u32 {
         let index = group * WORDS_PER_GROUP + word;
-        let kept = self.blocks.get(block as usize * self.totals.len() + index);
-        kept.copied().unwrap_or(self.totals[index])
+        let stored = self.blocks.get(block as usize * self.totals.len() + index);
+        stored.copied().unwrap_or(self.totals[index])
     }
 
     /// Number of events of a group before this one; within a block they count as evenly spread.
     pub fn counts_before(&self, group: usize, event: u32) -> ClassCounts {
-        let event = event.min(self.length);
+        let event = event.min(self.event_count);
         let (block, offset) = (event / self.block_len, u64::from(event % self.block_len));
-        let size = u64::from(self.block_len.min(self.length - block * self.block_len).max(1));
+        let size = u64::from(self.block_len.min(self.event_count - block * self.block_len).max(1));
         std::array::from_fn(|class| {
-            let (start, end) = (self.word(block, group, class), self.word(block + 1, group, class));
+            let (start, end) = (self.block_word(block, group, class), self.block_word(block + 1, group, class));
             // Mostly nothing happened, and a division is slow.
             if end == start { start } else { start + (u64::from(end - start) * offset / size) as u32 }
         })
@@ -289,8 +293,8 @@ impl EventDensity {
 
     /// Condition of a group's process at the beginning of the block with this event.
     pub fn condition(&self, group: usize, event: u32) -> ProcessCondition {
-        let block = event.min(self.length) / self.block_len;
-        ProcessCondition::decode([self.word(block, group, CLASSES), self.word(block, group, CLASSES + 1)])
+        let block = event.min(self.event_count) / self.block_len;
+        ProcessCondition::decode([self.block_word(block, group, CLASSES), self.block_word(block, group, CLASSES + 1)])
     }
 
     /// Faults, crashes, violations and actions of the user between two events, both included.

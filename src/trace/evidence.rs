@@ -14,12 +14,12 @@ use crate::sim::{DynAlgorithm, DynGlobalState, DynValue, Effect, EventKind, Even
 /// Greatest number of events in the evidence. More are not read.
 const MAX_EVIDENCE: usize = 7;
 /// Number of events before the violation that are examined in a longer run.
-const MAX_EXAMINED: u32 = 4_000;
+const MAX_EXAMINED_EVENTS: u32 = 4_000;
 /// Greatest effort of the search, in reports to the observer. After that the result stays as coarse as it is.
 const MAX_FUEL: usize = 400_000;
 
 /// Reports to the observer in one event.
-struct Report {
+struct ObserverReport {
     event: u32,
     world_after: Rc<World>,
     process: Option<ProcessId>,
@@ -59,8 +59,8 @@ impl Recording {
         let causal_order = self.causal_order();
         let contributes = |event: &u32| {
             let Some(row) = self.row(*event) else { return false };
-            let fault = row.kind.is_injected_fault() && !matches!(row.kind, EventKind::CrashArmed | EventKind::Heal);
-            (fault || row.has(flags::CRASHED))
+            let is_fault = row.kind.is_injected_fault() && !matches!(row.kind, EventKind::CrashArmed | EventKind::Heal);
+            (is_fault || row.has(flags::CRASHED))
                 && match causal_order.point(*event) {
                     Some(point) => causal_order.number_in_lane(point) <= needed.of(point.process),
                     None => {
@@ -109,13 +109,13 @@ struct EvidenceSearch<'a> {
     recording: &'a Recording,
     event: u32,
     property: u8,
-    reports: Vec<Report>,
+    reports: Vec<ObserverReport>,
     fuel_used: std::cell::Cell<usize>,
 }
 
 impl EvidenceSearch<'_> {
     fn new(recording: &Recording, event: u32, property: u8) -> EvidenceSearch<'_> {
-        let from = if event > MAX_EXAMINED { event } else { 0 };
+        let from = if event > MAX_EXAMINED_EVENTS { event } else { 0 };
         let report = |event| {
             let replayed = recording.replayed(event);
             let process = replayed.step.row.at_process();
@@ -126,7 +126,7 @@ impl EvidenceSearch<'_> {
                 Effect::Indicate { indication, .. } => Some((state.clone()?, indication.clone())),
                 _ => None,
             });
-            Report { event, process, indications: indications.collect(), world_after: replayed.after.clone() }
+            ObserverReport { event, process, indications: indications.collect(), world_after: replayed.after.clone() }
         };
         let reports = (from..=event).map(report).collect();
         EvidenceSearch { recording, event, property, reports, fuel_used: std::cell::Cell::new(0) }
@@ -134,7 +134,7 @@ impl EvidenceSearch<'_> {
 
     /// Sentence of the violation when the observer has only these reports, and some processes are in an earlier state.
     /// `None` if the property then holds.
-    fn violation_with(&self, included: &[bool], earlier: Option<(ProcessId, usize)>) -> Option<String> {
+    fn violation_with(&self, included: &[bool], rollback: Option<(ProcessId, usize)>) -> Option<String> {
         self.fuel_used.set(self.fuel_used.get() + self.reports.len());
         let algorithm: &dyn DynAlgorithm = self.recording.algorithm().as_ref();
         let mut ghost = algorithm.ghost();
@@ -159,7 +159,7 @@ impl EvidenceSearch<'_> {
             }
         }
         let mut hosts = last.world_after.hosts().to_vec();
-        if let Some((process, index)) = earlier {
+        if let Some((process, index)) = rollback {
             hosts[process.index()] = self.reports[index].world_after.hosts()[process.index()].clone();
         }
         let over = last.world_after.is_over();
@@ -187,28 +187,28 @@ impl EvidenceSearch<'_> {
             return found;
         }
         // Larger pieces first: most of a run has no bearing on the violation.
-        let mut size = last.max(1);
-        while size > 0 && self.fuel_used.get() < MAX_FUEL {
-            for from in (0..last).step_by(size) {
-                let piece = from..(from + size).min(last);
+        let mut piece_len = last.max(1);
+        while piece_len > 0 && self.fuel_used.get() < MAX_FUEL {
+            for from in (0..last).step_by(piece_len) {
+                let piece = from..(from + piece_len).min(last);
                 if self.fuel_used.get() >= MAX_FUEL || !included[piece.clone()].contains(&true) {
                     continue;
                 }
-                let mut fewer = included.clone();
-                fewer[piece].fill(false);
-                if self.violation_with(&fewer, None) == sentence {
-                    included = fewer;
+                let mut candidate = included.clone();
+                candidate[piece].fill(false);
+                if self.violation_with(&candidate, None) == sentence {
+                    included = candidate;
                 }
             }
-            size /= 2;
+            piece_len /= 2;
         }
         let included_event =
-            |(report, included): (&Report, &bool)| (*included && report.event > 0).then_some(report.event);
+            |(report, included): (&ObserverReport, &bool)| (*included && report.event > 0).then_some(report.event);
         found.extend(self.reports.iter().zip(&included).filter_map(included_event));
         // For each other process, the latest event without which the violation would differ.
         let touched = self.reports[last].process.filter(|_| is_safety);
-        let count = self.reports[last].world_after.hosts().len() as u16;
-        for process in ProcessId::all(count).filter(|process| Some(*process) != touched) {
+        let process_count = self.reports[last].world_after.hosts().len() as u16;
+        for process in ProcessId::all(process_count).filter(|process| Some(*process) != touched) {
             if self.violation_with(&included, Some((process, 0))) == sentence {
                 continue;
             }

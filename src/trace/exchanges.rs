@@ -60,18 +60,18 @@ impl Recording {
                 unanswered.entry((row.process, sender)).or_default().push(sent);
             }
             for (serial, message) in self.sent_by_row(row) {
-                let back = (message.id.from, message.id.to);
-                if back.0 == back.1 || message.fate != DeliveryStatus::Delivered || message.ended > to {
+                let reply_link = (message.id.from, message.id.to);
+                if reply_link.0 == reply_link.1 || message.fate != DeliveryStatus::Delivered || message.ended > to {
                     continue;
                 }
-                let Some(requests) = unanswered.remove(&back) else { continue };
+                let Some(requests) = unanswered.remove(&reply_link) else { continue };
                 replies.insert(serial);
                 found.extend(requests.into_iter().map(|first| Exchange {
                     pattern: ExchangePattern::Reply,
                     first,
                     last: message.ended,
-                    process: back.1,
-                    peer: Some(back.0),
+                    process: reply_link.1,
+                    peer: Some(reply_link.0),
                 }));
             }
         }
@@ -80,34 +80,34 @@ impl Recording {
 
     /// Broadcasts or gatherings between these events.
     fn find_rounds(&self, pattern: ExchangePattern, from: u32, to: u32) -> Vec<Exchange> {
-        let others = usize::from(self.plan().processes).saturating_sub(1);
+        let peer_count = usize::from(self.plan().processes).saturating_sub(1);
         let mut found = Vec::new();
-        let mut open: BTreeMap<ProcessId, (u32, Set<ProcessId>)> = BTreeMap::new();
+        let mut partial_rounds: BTreeMap<ProcessId, (u32, Set<ProcessId>)> = BTreeMap::new();
         // With two processes every message would count as a broadcast or a gathering.
-        if others < 2 {
+        if peer_count < 2 {
             return found;
         }
-        let gathers = pattern == ExchangePattern::Gather;
-        let mut add_peer = |open: &mut BTreeMap<ProcessId, (u32, Set<ProcessId>)>, process, other, event| {
-            let (first, peers) = open.entry(process).or_insert((event, Set::new()));
+        let is_gather = pattern == ExchangePattern::Gather;
+        let mut add_peer = |partial_rounds: &mut BTreeMap<ProcessId, (u32, Set<ProcessId>)>, process, other, event| {
+            let (first, peers) = partial_rounds.entry(process).or_insert((event, Set::new()));
             peers.insert(other);
-            if peers.len() == others {
+            if peers.len() == peer_count {
                 found.push(Exchange { pattern, first: *first, last: event, process, peer: None });
-                open.remove(&process);
+                partial_rounds.remove(&process);
             }
         };
         for (event, row) in self.rows(from, to) {
             if let Some((sender, _)) = self.origin_of_received(row) {
-                match gathers {
-                    true => add_peer(&mut open, row.process, sender, event),
-                    false => _ = open.remove(&row.process),
+                match is_gather {
+                    true => add_peer(&mut partial_rounds, row.process, sender, event),
+                    false => _ = partial_rounds.remove(&row.process),
                 }
             }
             for (_, message) in self.sent_by_row(row) {
                 let MessageId { from, to, .. } = message.id;
-                match gathers {
-                    true => _ = open.remove(&from),
-                    false if from != to => add_peer(&mut open, from, to, event),
+                match is_gather {
+                    true => _ = partial_rounds.remove(&from),
+                    false if from != to => add_peer(&mut partial_rounds, from, to, event),
                     false => {}
                 }
             }
@@ -118,13 +118,13 @@ impl Recording {
     /// Sender of what was received in an event, and the event that sent it.
     fn origin_of_received(&self, row: &EventRow) -> Option<(ProcessId, u32)> {
         let message = self.message(row.message)?;
-        let arrives = row.process == message.id.to && row.peer == message.id.from && !row.kind.is_fault();
-        (arrives && message.id.from != message.id.to).then_some((message.id.from, message.sent))
+        let is_arrival = row.process == message.id.to && row.peer == message.id.from && !row.kind.is_fault();
+        (is_arrival && message.id.from != message.id.to).then_some((message.id.from, message.sent))
     }
 
     /// Messages that a process sent in an event, with their serials. Copies made by a fault are left out.
     fn sent_by_row(&self, row: &EventRow) -> impl Iterator<Item = (u32, &MessageRow)> {
-        let sent = if row.kind.is_fault() { 0 } else { u32::from(row.sent) };
-        (row.first_sent..row.first_sent + sent).filter_map(|serial| Some((serial, self.message(serial)?)))
+        let sent_count = if row.kind.is_fault() { 0 } else { u32::from(row.sent) };
+        (row.first_sent..row.first_sent + sent_count).filter_map(|serial| Some((serial, self.message(serial)?)))
     }
 }

@@ -47,18 +47,18 @@ impl Recording {
         }
         let affected_message = self.message(row.message);
         let sent_here = affected_message.is_some_and(|message| message.sent == point.event);
-        let on_link = row.kind.is_injected_fault() && row.peer != NO_PROCESS;
-        let at_end = affected_message.is_none() && row.peer == point.process;
+        let is_link_fault = row.kind.is_injected_fault() && row.peer != NO_PROCESS;
+        let is_link_target = affected_message.is_none() && row.peer == point.process;
         // On a FIFO link, a copy queues behind what was sent before it.
         let plan = self.plan();
-        let doubled = row.kind == EventKind::Duplicate && (plan.network.fifo || !plan.links.is_empty());
+        let may_queue_duplicate = row.kind == EventKind::Duplicate && (plan.network.fifo || !plan.links.is_empty());
         let same_link = |message: &MessageRow| (message.id.from, message.id.to) == (row.process, row.peer);
         let sent_on_same_link =
             || self.sent_between(point.event, point.event).any(|sent| self.message(sent).is_some_and(same_link));
-        (doubled && sent_on_same_link())
+        (may_queue_duplicate && sent_on_same_link())
             || sent_here
-            || at_end
-            || (row.process == point.process && !(on_link && affected_message.is_some()))
+            || is_link_target
+            || (row.process == point.process && !(is_link_fault && affected_message.is_some()))
     }
 
     /// Events that this event could have influenced, given by what lies before them at each process (see
@@ -123,27 +123,28 @@ impl Recording {
 /// That is less than what lies outside the act's future in either run, for something that does not happen has
 /// consequences too, and no recording shows them: an answer that never comes, since the question was dropped, leaves its
 /// receiver waiting. So a process that is reached in one of the runs counts as reached at the same place in the other.
-pub fn unaffected_by(whole: &Recording, fork: &Recording, event: u32) -> Frontier {
-    let causal_orders = [fork.causal_order(), whole.causal_order()];
-    let mut common = vec![u32::MAX; usize::from(fork.plan().processes)];
-    let mut seeds = fork.influence_origins(event + 1);
+pub fn unaffected_by(original: &Recording, fork: &Recording, event: u32) -> Frontier {
+    let causal_orders = [fork.causal_order(), original.causal_order()];
+    let mut unaffected_counts = vec![u32::MAX; usize::from(fork.plan().processes)];
+    let mut origins = fork.influence_origins(event + 1);
     // A process to which something was done is reached from then on, also where it does nothing more in the fork.
-    for seed in &seeds {
-        let earlier = causal_orders[0].events_of(seed.process).partition_point(|own| *own < seed.event) as u32;
-        let limit = &mut common[seed.process.index()];
+    for origin in &origins {
+        let earlier =
+            causal_orders[0].events_of(origin.process).partition_point(|lane_event| *lane_event < origin.event) as u32;
+        let limit = &mut unaffected_counts[origin.process.index()];
         *limit = earlier.min(*limit);
     }
     // The message that the fork's action affected may have arrived in the other run: its receipt there is influenced
     // too.
-    let other_receipt = fork.row(event + 1).and_then(|row| whole.message(row.message)).map(|message| message.ended);
+    let other_receipt = fork.row(event + 1).and_then(|row| original.message(row.message)).map(|message| message.ended);
     let other_receipt = other_receipt.and_then(|receipt| causal_orders[1].point(receipt));
     let (mut side, mut unchanged_passes) = (0, 0);
     // The runs take turns until neither one reaches further than is known already.
     while unchanged_passes < 2 {
         let causal_order = &causal_orders[side];
-        let reached = causal_order.future_of(&seeds);
+        let reached = causal_order.future_of(&origins);
         unchanged_passes += 1;
-        for (process, limit) in ProcessId::all(causal_order.processes()).zip(&mut common) {
+        for (process, limit) in ProcessId::all(causal_order.processes()).zip(&mut unaffected_counts) {
             if reached.of(process) < (*limit).min(causal_order.events_of(process).len() as u32) {
                 *limit = reached.of(process);
                 unchanged_passes = 0;
@@ -152,8 +153,8 @@ pub fn unaffected_by(whole: &Recording, fork: &Recording, event: u32) -> Frontie
         side = 1 - side;
         let first_reached =
             |(process, limit): (ProcessId, &u32)| causal_orders[side].nth_of(process, limit.checked_add(1)?);
-        seeds = ProcessId::all(fork.plan().processes).zip(&common).filter_map(first_reached).collect();
-        seeds.extend(other_receipt.filter(|_| side == 1));
+        origins = ProcessId::all(fork.plan().processes).zip(&unaffected_counts).filter_map(first_reached).collect();
+        origins.extend(other_receipt.filter(|_| side == 1));
     }
-    Frontier(common)
+    Frontier(unaffected_counts)
 }

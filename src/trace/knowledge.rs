@@ -123,23 +123,27 @@ impl Recording {
     pub fn knowledge_of(&self, process: ProcessId, event: u32, earlier: Option<&KnownRun>) -> Option<KnownRun> {
         let causal_order = self.causal_order();
         let lane = causal_order.events_of(process);
-        let last = *lane[..lane.partition_point(|own| *own <= event)].last().filter(|_| self.first() == 0)?;
+        let last =
+            *lane[..lane.partition_point(|lane_event| *lane_event <= event)].last().filter(|_| self.first() == 0)?;
         let past = causal_order.past(ProcessEvent { event: last, process });
-        let count = self.plan().processes;
-        let ends: Vec<Option<u32>> = ProcessId::all(count)
+        let process_count = self.plan().processes;
+        let last_known_events: Vec<Option<u32>> = ProcessId::all(process_count)
             .map(|other| causal_order.nth_of(other, past.of(other)).map(|point| point.event))
             .collect();
-        let inside = |point: ProcessEvent| ends[point.process.index()].is_some_and(|end| point.event <= end);
+        let is_known =
+            |point: ProcessEvent| last_known_events[point.process.index()].is_some_and(|end| point.event <= end);
         let mut events = vec![0];
-        events.extend((1..=last).filter(|event| causal_order.point(*event).is_some_and(inside)));
-        let forced_events = self.forced_events_of(&causal_order, &events, &ends, process);
-        let common = earlier.and_then(|earlier| {
+        events.extend((1..=last).filter(|event| causal_order.point(*event).is_some_and(is_known)));
+        let forced_events = self.forced_events_of(&causal_order, &events, &last_known_events, process);
+        let common_len = earlier.and_then(|earlier| {
             let old = earlier.recording.forced_events.as_ref()?;
-            let same = Rc::ptr_eq(self.algorithm(), earlier.recording.algorithm());
-            same.then(|| old.iter().zip(&forced_events).take_while(|(old, new)| old == new).count() as u32)
+            let is_same_algorithm = Rc::ptr_eq(self.algorithm(), earlier.recording.algorithm());
+            is_same_algorithm.then(|| old.iter().zip(&forced_events).take_while(|(old, new)| old == new).count() as u32)
         });
-        let mut recording = match (earlier, common) {
-            (Some(earlier), Some(common)) => earlier.recording.with_forced_events(Rc::new(forced_events), common),
+        let mut recording = match (earlier, common_len) {
+            (Some(earlier), Some(common_len)) => {
+                earlier.recording.with_forced_events(Rc::new(forced_events), common_len)
+            }
             _ => {
                 // No process knows the script.
                 let plan = Plan { script: Vec::new(), ..(**self.plan()).clone() };
@@ -160,25 +164,26 @@ impl Recording {
         &self,
         causal_order: &CausalOrder,
         events: &[u32],
-        ends: &[Option<u32>],
+        last_known_events: &[Option<u32>],
         viewer: ProcessId,
     ) -> Vec<ForcedEvent> {
         let last = events.last().copied().unwrap_or(0);
-        let acts = self.acts(1, last);
-        let mut without_process = acts.iter().filter(|(event, _)| causal_order.point(*event).is_none()).peekable();
+        let actions = self.acts(1, last);
+        let mut without_process = actions.iter().filter(|(event, _)| causal_order.point(*event).is_none()).peekable();
         let is_known_after = |process: ProcessId, event: u32| {
-            ends.get(process.index()).copied().flatten().is_some_and(|end| end > event)
+            last_known_events.get(process.index()).copied().flatten().is_some_and(|end| end > event)
         };
-        let received = |row: &MessageRow| {
+        let is_receipt_known = |row: &MessageRow| {
             matches!(row.fate, DeliveryStatus::Delivered | DeliveryStatus::Ignored)
-                && ends[row.id.to.index()].is_some_and(|end| row.ended <= end)
+                && last_known_events[row.id.to.index()].is_some_and(|end| row.ended <= end)
         };
-        let arrives = |event: u32| {
-            let about = self.row(event).and_then(|row| self.message(row.message));
-            about.is_some_and(received)
+        let message_is_received = |event: u32| {
+            let message = self.row(event).and_then(|row| self.message(row.message));
+            message.is_some_and(is_receipt_known)
         };
-        let copied =
-            |event: u32| self.sent_between(event, event).filter_map(|serial| self.message(serial)).any(received);
+        let copy_is_received = |event: u32| {
+            self.sent_between(event, event).filter_map(|serial| self.message(serial)).any(is_receipt_known)
+        };
         let matters = |event: u32, action: &Action| match action {
             Action::Fault(Fault::Byzantine { processes, .. }) => {
                 processes.iter().any(|process| is_known_after(*process, event))
@@ -191,11 +196,11 @@ impl Recording {
                 let crash_event = self.crash_after(causal_order, *process, event);
                 crash_event.is_some_and(|crash_event| *process == viewer || is_known_after(*process, crash_event))
             }
-            Action::Fault(Fault::Forge { .. } | Fault::Impersonate { .. }) => arrives(event),
-            Action::Fault(Fault::Duplicate { .. }) => copied(event),
+            Action::Fault(Fault::Forge { .. } | Fault::Impersonate { .. }) => message_is_received(event),
+            Action::Fault(Fault::Duplicate { .. }) => copy_is_received(event),
             _ => false,
         };
-        let forced = |&event: &u32| {
+        let to_forced_event = |&event: &u32| {
             let mut hidden_actions = Vec::new();
             while let Some((at, action)) = without_process.next_if(|(at, _)| *at < event) {
                 if matters(*at, action) {
@@ -204,20 +209,20 @@ impl Recording {
             }
             Some(ForcedEvent { at: self.row(event)?.at, action: self.action_of(event)?, hidden_actions })
         };
-        events[1..].iter().filter_map(forced).collect()
+        events[1..].iter().filter_map(to_forced_event).collect()
     }
 
     /// Event in which a crash that was armed at `event` struck.
     fn crash_after(&self, causal_order: &CausalOrder, process: ProcessId, event: u32) -> Option<u32> {
         let lane = causal_order.events_of(process);
-        let later = &lane[lane.partition_point(|own| *own <= event)..];
-        later.iter().copied().find(|own| self.row(*own).is_some_and(|row| row.has(flags::CRASHED)))
+        let later = &lane[lane.partition_point(|lane_event| *lane_event <= event)..];
+        later.iter().copied().find(|lane_event| self.row(*lane_event).is_some_and(|row| row.has(flags::CRASHED)))
     }
 
     /// Viewpoint of a process. `past` is how much of each lane is known, and `counts` how many events are in it.
     fn viewpoint_of(&self, process: ProcessId, past: &[u32], counts: &VectorClock) -> Viewpoint {
         let causal_order = self.causal_order();
-        let affordable = past.len() * self.len() as usize <= MAX_SIZE_FOR_AGES;
+        let computes_ages = past.len() * self.len() as usize <= MAX_SIZE_FOR_AGES;
         let last_own_event = causal_order.events_of(process).last().copied().unwrap_or(0);
         let clock = |event| self.clock(event, process).0;
         let heard = |other: ProcessId| {
@@ -227,16 +232,16 @@ impl Recording {
                 let before = causal_order.future(at).of(process);
                 causal_order.nth_of(process, before + 1).map_or(last_own_event, |learned| learned.event)
             };
-            let ago = affordable.then(|| clock(last_own_event).saturating_sub(clock(learned())));
+            let ago = computes_ages.then(|| clock(last_own_event).saturating_sub(clock(learned())));
             Some(LastHeard { event: at.event, events: counts.of(other), ago })
         };
         Viewpoint { process, heard: ProcessId::all(self.plan().processes).map(heard).collect() }
     }
 
-    /// First `common` events of this run with another list of forced events, ready to be continued.
-    fn with_forced_events(&self, forced_events: Rc<Vec<ForcedEvent>>, common: u32) -> Recording {
+    /// First `common_len` events of this run with another list of forced events, ready to be continued.
+    fn with_forced_events(&self, forced_events: Rc<Vec<ForcedEvent>>, common_len: u32) -> Recording {
         let mut run = self.clone();
-        run.truncate_after(common, self.world_at(common));
+        run.truncate_after(common_len, self.world_at(common_len));
         let is_first_time = run.forced_events.replace(forced_events).is_none();
         for serial in 0..run.messages() {
             if let Some(row) =

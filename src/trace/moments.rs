@@ -79,8 +79,9 @@ impl Recording {
     pub(super) fn add_keyframe(&mut self) {
         let event = self.last();
         if event >= self.state_size.remeasure_at {
-            let (bytes, words) = self.head.state_size();
-            self.state_size = StateSize { bytes, remeasure_at: event + (words / MEASURED_WORDS_PER_EVENT) as u32 };
+            let (bytes, hashed_words) = self.head.state_size();
+            self.state_size =
+                StateSize { bytes, remeasure_at: event + (hashed_words / MEASURED_WORDS_PER_EVENT) as u32 };
         }
         self.keyframes.push(Keyframe { event, world: self.head.clone(), state_bytes: self.state_size.bytes });
     }
@@ -104,23 +105,24 @@ impl Recording {
             return self.head.clone();
         }
         let mut recent_worlds = self.recent_worlds.borrow_mut();
-        let (mut at, mut world) = match recent_worlds.latest_between(self.first(), event) {
-            Some((at, world)) if at == event => return world,
+        let (mut world_event, mut world) = match recent_worlds.latest_between(self.first(), event) {
+            Some((world_event, world)) if world_event == event => return world,
             found => {
-                let (at, world) = self.keyframe_before(event);
-                found.filter(|(cached, _)| *cached > at).unwrap_or((at, world.clone()))
+                let (world_event, world) = self.keyframe_before(event);
+                found.filter(|(cached, _)| *cached > world_event).unwrap_or((world_event, world.clone()))
             }
         };
         // A frame asks for many worlds that are close to each other, and must not begin at a far keyframe each time.
         let intermediate = event - event % self.keyframe_spacing;
-        if at < intermediate {
+        if world_event < intermediate {
             let mut intermediate_worlds = self.intermediate_worlds.borrow_mut();
-            (at, world) = intermediate_worlds.latest_between(at, intermediate).unwrap_or((at, world));
-            self.replay_to(&mut world, at, intermediate);
+            (world_event, world) =
+                intermediate_worlds.latest_between(world_event, intermediate).unwrap_or((world_event, world));
+            self.replay_to(&mut world, world_event, intermediate);
             intermediate_worlds.insert(intermediate, world.clone());
-            at = intermediate;
+            world_event = intermediate;
         }
-        self.replay_to(&mut world, at, event);
+        self.replay_to(&mut world, world_event, event);
         recent_worlds.insert(event, world.clone());
         world
     }
@@ -157,12 +159,12 @@ impl Recording {
         }
         match self.decisions.binary_search_by_key(&at, |decision| decision.after) {
             Ok(index) => {
-                let redone = world.apply(&self.decisions[index].action, Cause::User, step);
-                debug_assert!(redone.is_ok(), "a recorded decision was refused: {redone:?}");
+                let result = world.apply(&self.decisions[index].action, Cause::User, step);
+                debug_assert!(result.is_ok(), "a recorded decision was refused: {result:?}");
             }
             Err(_) => {
-                let more = world.advance(step);
-                debug_assert!(more, "event {} was recorded and does not happen again", at + 1);
+                let has_advanced = world.advance(step);
+                debug_assert!(has_advanced, "event {} was recorded and does not happen again", at + 1);
             }
         }
     }

@@ -96,7 +96,7 @@ pub struct Recording {
     pub(super) keyframe_spacing: u32,
     pub(super) state_size: StateSize,
     /// Number of events at the end that stay seekable; `None` for all of them.
-    window: Option<u32>,
+    retention_window: Option<u32>,
     /// Cache of worlds that were asked for lately: to draw an event takes the world before it and the one after it,
     /// many times over.
     pub(super) recent_worlds: RefCell<WorldCache>,
@@ -140,7 +140,7 @@ impl Recording {
             clock_changes: Map::new(),
             keyframe_spacing: spacing,
             state_size: StateSize::default(),
-            window: None,
+            retention_window: None,
             forced_events: None,
             fuel_used: 0,
             scratch_step: scratch,
@@ -169,9 +169,9 @@ impl Recording {
         if self.is_out_of_fuel() {
             return false;
         }
-        let before = self.algorithm().fuel_used();
+        let fuel_before = self.algorithm().fuel_used();
         let is_recorded = self.record_next();
-        self.fuel_used += self.algorithm().fuel_used().wrapping_sub(before);
+        self.fuel_used += self.algorithm().fuel_used().wrapping_sub(fuel_before);
         is_recorded
     }
 
@@ -214,7 +214,7 @@ impl Recording {
     /// now and then, so a recording may go on for longer than [`MAX_EVENTS`]. Of a message that was sent before that,
     /// only the arrival is left. Decisions are never forgotten.
     pub fn keep_last(&mut self, events: u32) {
-        self.window = Some(events);
+        self.retention_window = Some(events);
         self.forget_before_window();
     }
 
@@ -224,7 +224,7 @@ impl Recording {
     }
 
     fn forget_before_window(&mut self) {
-        let Some(window) = self.window else { return };
+        let Some(window) = self.retention_window else { return };
         let oldest = self.last().saturating_sub(window);
         let first_kept = self.keyframes.partition_point(|keyframe| keyframe.event <= oldest).saturating_sub(1);
         if first_kept == 0 {
@@ -420,12 +420,16 @@ impl Recording {
     /// Recording with another script, cut back to an event before which the two scripts make no difference.
     pub fn with_script(&self, script: Vec<ScriptEntry>, decisions: &[Decision]) -> (Recording, u32) {
         let old = &self.plan().script;
-        let common = old.iter().zip(&script).take_while(|(old, new)| old == new).count();
-        let base = if old[common..].iter().chain(&script[common..]).any(|entry| matches!(entry.when, When::Once(_))) {
+        let common_entries = old.iter().zip(&script).take_while(|(old, new)| old == new).count();
+        let last_shared = if old[common_entries..]
+            .iter()
+            .chain(&script[common_entries..])
+            .any(|entry| matches!(entry.when, When::Once(_)))
+        {
             0
         } else {
             // Entries are taken in order, so nothing beyond the first that differs can have happened before it.
-            let last_unaffected = |script: &[ScriptEntry]| match script.get(common).map(|entry| entry.when) {
+            let last_unaffected = |script: &[ScriptEntry]| match script.get(common_entries).map(|entry| entry.when) {
                 Some(When::At(at)) => self.last_event_before(at),
                 Some(When::After(events)) => events,
                 Some(When::Once(_)) | None => self.last(),
@@ -434,15 +438,15 @@ impl Recording {
         };
         let common_decisions = self.decisions.iter().zip(decisions).take_while(|(old, new)| old == new).count();
         let last_unaffected =
-            |decisions: &[Decision]| decisions.get(common_decisions).map_or(base, |decision| decision.after);
-        let base = base.min(last_unaffected(&self.decisions)).min(last_unaffected(decisions));
+            |decisions: &[Decision]| decisions.get(common_decisions).map_or(last_shared, |decision| decision.after);
+        let last_shared = last_shared.min(last_unaffected(&self.decisions)).min(last_unaffected(decisions));
         let plan = Rc::new(Plan { script, ..(**self.plan()).clone() });
-        let mut fork = self.truncated_with(base, decisions.iter().cloned());
+        let mut fork = self.truncated_with(last_shared, decisions.iter().cloned());
         for keyframe in &mut fork.keyframes {
             keyframe.world = Rc::new(keyframe.world.with_plan(plan.clone()));
         }
         fork.head = Rc::new(fork.head.with_plan(plan));
-        (fork, base)
+        (fork, last_shared)
     }
 
     /// Last event before this time; the first that is not forgotten if there is none.
@@ -457,13 +461,14 @@ impl Recording {
 
     /// Approximate memory of this recording in bytes, shared parts included.
     pub fn bytes(&self) -> usize {
-        let rows =
+        let row_bytes =
             self.rows.retained_len() * size_of::<EventRow>() + self.messages.retained_len() * size_of::<MessageRow>();
         let keyframe_bytes = |Keyframe { world, state_bytes, .. }: &Keyframe| {
             let host_bytes = world.hosts().len() * size_of::<Host>();
             size_of::<World>() + world.pending().len() * size_of::<crate::sim::Pending>() + host_bytes + state_bytes
         };
-        rows + self.keyframes.iter().map(keyframe_bytes).sum::<usize>()
+        row_bytes
+            + self.keyframes.iter().map(keyframe_bytes).sum::<usize>()
             + self.interesting_events.len() * 4
             + self.density.borrow().bytes()
     }
@@ -491,10 +496,10 @@ impl Recording {
             Rc::make_mut(self.density.get_mut()).truncate(event + 1);
         }
         // What ended later is under way again, at the time at which this world expects it.
-        let reopened: Vec<u32> = (self.messages.first_index() as u32..self.messages())
+        let in_flight_again: Vec<u32> = (self.messages.first_index() as u32..self.messages())
             .filter(|&serial| self.message(serial).is_some_and(|row| row.ended != NEVER && row.ended > event))
             .collect();
-        for serial in reopened {
+        for serial in in_flight_again {
             if let Some(row) = self.messages.get_mut(serial as usize) {
                 (row.ended, row.fate) = (NEVER, DeliveryStatus::InFlight);
             }

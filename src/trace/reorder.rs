@@ -31,7 +31,7 @@ impl Recording {
         let mut world = self.world_at(from);
         let mut step = Step::default();
         for event in events {
-            self.redo(Rc::make_mut(&mut world), event, &mut step);
+            self.reapply_event(Rc::make_mut(&mut world), event, &mut step);
         }
         world
     }
@@ -49,19 +49,19 @@ impl Recording {
         for cut in &lattice.cuts {
             // Removing the cut's newest event gives another cut of the lattice, because nothing in the cut depends on
             // that event.
-            let below = newest(cut).and_then(|newest| {
-                let mut below = cut.clone();
-                below.0[newest.process.index()] -= 1;
-                Some((lattice.find(&below)?, newest.event, below))
+            let predecessor = newest(cut).and_then(|newest| {
+                let mut predecessor = cut.clone();
+                predecessor.0[newest.process.index()] -= 1;
+                Some((lattice.find(&predecessor)?, newest.event, predecessor))
             });
-            let state = match below {
+            let state = match predecessor {
                 None => self.state_of(cut),
-                Some((index, event, below)) => {
+                Some((index, event, predecessor)) => {
                     let mut state = states[index].clone();
-                    let last = newest(&below).map_or(0, |last| last.event);
+                    let last = newest(&predecessor).map_or(0, |last| last.event);
                     let missed = (last + 1..event).filter(|between| causal_order.point(*between).is_none());
                     for event in missed.chain([event]) {
-                        self.redo(Rc::make_mut(&mut state), event, &mut step);
+                        self.reapply_event(Rc::make_mut(&mut state), event, &mut step);
                     }
                     state
                 }
@@ -87,8 +87,8 @@ impl Recording {
     /// that the violation needs. Often that is the past of the event. If the violation also takes concurrent events of
     /// other processes, as with two leaders, it is the past and as few events of each other process as possible.
     pub fn minimal_violating_cut(&self, event: u32, property: u8) -> Frontier {
-        let whole = self.causal_order().frontier_at(event);
-        let Some(point) = self.causal_order().point(event) else { return whole };
+        let full_cut = self.causal_order().frontier_at(event);
+        let Some(point) = self.causal_order().point(event) else { return full_cut };
         let mut replayed_events = 0;
         let mut violates = |cut: &Frontier| {
             replayed_events += event - self.split_cut(cut).0.min(event);
@@ -98,49 +98,49 @@ impl Recording {
         if violates(&past) {
             return past;
         }
-        let mut needed = whole;
-        for process in ProcessId::all(needed.0.len() as u16) {
-            let (mut low, mut high) = (past.of(process), needed.of(process));
+        let mut smallest_cut = full_cut;
+        for process in ProcessId::all(smallest_cut.0.len() as u16) {
+            let (mut low, mut high) = (past.of(process), smallest_cut.of(process));
             // Usually all of a process's concurrent events are needed or none, so none is tried first.
-            let mut tried = low;
+            let mut trial_len = low;
             while low < high {
-                let mut fewer = needed.clone();
-                fewer.0[process.index()] = tried;
-                let fewer = self.causal_order().largest_consistent_below(&fewer);
-                if violates(&fewer) {
-                    high = fewer.of(process);
-                    needed = fewer;
+                let mut candidate = smallest_cut.clone();
+                candidate.0[process.index()] = trial_len;
+                let candidate = self.causal_order().largest_consistent_below(&candidate);
+                if violates(&candidate) {
+                    high = candidate.of(process);
+                    smallest_cut = candidate;
                 } else {
-                    low = tried + 1;
+                    low = trial_len + 1;
                 }
-                tried = low + (high - low.min(high)) / 2;
+                trial_len = low + (high - low.min(high)) / 2;
             }
         }
-        needed
+        smallest_cut
     }
 
     /// Newest event up to which the cut contains everything, and the events that it contains beyond. Events without a
     /// process between them are included.
     fn split_cut(&self, cut: &Frontier) -> (u32, Vec<u32>) {
         let causal_order = self.causal_order();
-        let (mut from, mut newest) = (self.last(), 0);
+        let (mut prefix_end, mut newest) = (self.last(), 0);
         for process in ProcessId::all(causal_order.processes()) {
             if let Some(outside) = causal_order.nth_of(process, cut.of(process) + 1) {
-                from = from.min(outside.event.saturating_sub(1));
+                prefix_end = prefix_end.min(outside.event.saturating_sub(1));
             }
             let last = cut.of(process).min(causal_order.events_of(process).len() as u32);
             newest = newest.max(causal_order.nth_of(process, last).map_or(0, |last| last.event));
         }
-        let from = from.min(newest);
-        let inside = |event: &u32| {
+        let prefix_end = prefix_end.min(newest);
+        let is_inside = |event: &u32| {
             causal_order.point(*event).is_none_or(|at| causal_order.number_in_lane(at) <= cut.of(at.process))
         };
-        (from, (from + 1..=newest).filter(inside).collect())
+        (prefix_end, (prefix_end + 1..=newest).filter(is_inside).collect())
     }
 
     /// Replays one event. An event without a process may be impossible without the events that are left out, and is
     /// then left out too.
-    fn redo(&self, world: &mut World, event: u32, step: &mut Step) {
+    fn reapply_event(&self, world: &mut World, event: u32, step: &mut Step) {
         let (Some(row), Some(action)) = (self.row(event), self.action_of(event)) else { return };
         let lost = row.kind.is_lost_arrival();
         if row.kind == EventKind::LostAtCrashed && world.host(row.process).is_some_and(|host| host.state.is_some()) {

@@ -120,7 +120,7 @@ fn play(program: &Program) -> EvalResult<()> {
     })?;
     process.observed = observed;
     let requests = program.requests.iter().map(|request| {
-        let number = request.argument.as_ref().map(|(.., most)| Datum::Number(i64::from(*most)));
+        let number = request.argument_range.as_ref().map(|(.., most)| Datum::Number(i64::from(*most)));
         Happening::Handle(&request.handler, number.into_iter().collect())
     });
     let mut next: VecDeque<Happening<'_>> = [Happening::Start].into_iter().chain(requests).collect();

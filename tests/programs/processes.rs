@@ -77,10 +77,10 @@ fn a_step_can_be_run_again_for_its_values() {
     let (before, after) = (replayed.before.host(row.process).unwrap(), replayed.after.host(row.process).unwrap());
     let step = ProcessStep {
         process: row.process,
-        processes: 3,
+        process_count: 3,
         before: before.state.as_deref(),
         after: &**after.state.as_ref().unwrap(),
-        cause: ProcessStepCause::Timer { timer: row.timer, waited: 0, early: false },
+        cause: ProcessStepCause::Timer { timer: row.timer, waited_micros: 0, is_early: false },
         step: &replayed.step,
     };
     let passages = trace_lines(&loaded.0, &loaded.1, &step);

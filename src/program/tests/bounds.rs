@@ -4,8 +4,8 @@ use std::thread;
 
 use super::support::{EXAMPLES, Process};
 use crate::model::{ProcessId, digest_of};
-use crate::program::limits::{MAX_EFFECTS, MAX_MISTAKES, MAX_SOURCE_BYTES};
-use crate::program::{Datum, Problem, parse_program};
+use crate::program::limits::{MAX_EFFECTS, MAX_ERRORS, MAX_SOURCE_BYTES};
+use crate::program::{Datum, ErrorKind, parse_program};
 
 /// Stack of the page's program, in bytes.
 const STACK_BYTES: usize = 1 << 20;
@@ -24,22 +24,22 @@ impl SeededRng {
 fn parse_and_run(text: &str, rng: &mut SeededRng) -> bool {
     let program = match parse_program(text) {
         Ok(program) => program,
-        Err(mistakes) => {
-            assert!((1..=MAX_MISTAKES).contains(&mistakes.len()), "{text}");
-            assert!(mistakes.iter().all(|mistake| !mistake.to_string().is_empty()));
+        Err(errors) => {
+            assert!((1..=MAX_ERRORS).contains(&errors.len()), "{text}");
+            assert!(errors.iter().all(|error| !error.to_string().is_empty()));
             return false;
         }
     };
-    let handlers = program.requests.len() + program.messages.len() + program.timers.len();
+    let handler_count = program.requests.len() + program.messages.len() + program.timers.len();
     let Ok(mut process) = Process::start(text) else { return true };
     for _ in 0..8 {
         let program = process.program.clone();
         let requests = program.requests.iter().map(|request| &request.handler);
         let messages = program.messages.iter().map(|message| &message.handler);
         let all = requests.chain(messages).chain(program.timers.iter().map(|timer| &timer.handler));
-        let Some(handler) = all.clone().nth(rng.below(handlers)) else { break };
+        let Some(handler) = all.clone().nth(rng.below(handler_count)) else { break };
         let arguments: Vec<Datum> = handler.parameters.iter().map(|_| random_datum(rng)).collect();
-        if process.run_event(&program, |run| run.handle(handler, &arguments)).is_err() {
+        if process.run_event(&program, |interpreter| interpreter.handle(handler, &arguments)).is_err() {
             break;
         }
         assert!(process.effects.len() <= MAX_EFFECTS);
@@ -64,35 +64,35 @@ fn on_small_stack(test: impl FnOnce() + Send + 'static) {
 }
 
 #[test]
-fn a_program_with_a_slip_anywhere_is_read_and_run_within_bounds() {
+fn a_program_with_mutated_tokens_parses_and_runs_within_limits() {
     on_small_stack(|| {
-        let mut runnable = 0;
+        let mut runnable_count = 0;
         for seed in 0..500 {
             let mut rng = SeededRng(seed, 0);
             let (_, text) = EXAMPLES[rng.below(EXAMPLES.len())];
             let (_, other) = EXAMPLES[rng.below(EXAMPLES.len())];
-            let mut words: Vec<&str> = text.split_inclusive([' ', '\n', '(', ')', ',']).collect();
-            let others: Vec<&str> = other.split_inclusive([' ', '\n', '(', ')', ',']).collect();
+            let mut tokens: Vec<&str> = text.split_inclusive([' ', '\n', '(', ')', ',']).collect();
+            let other_tokens: Vec<&str> = other.split_inclusive([' ', '\n', '(', ')', ',']).collect();
             for _ in 0..=rng.below(3) {
-                let index = rng.below(words.len());
+                let index = rng.below(tokens.len());
                 match rng.below(4) {
-                    0 => _ = words.remove(index),
-                    1 => words.insert(index, others[rng.below(others.len())]),
-                    2 => words[index] = others[rng.below(others.len())],
+                    0 => _ = tokens.remove(index),
+                    1 => tokens.insert(index, other_tokens[rng.below(other_tokens.len())]),
+                    2 => tokens[index] = other_tokens[rng.below(other_tokens.len())],
                     _ => {
-                        let end = rng.below(words.len());
-                        words.swap(index, end);
+                        let other_index = rng.below(tokens.len());
+                        tokens.swap(index, other_index);
                     }
                 }
             }
-            runnable += u32::from(parse_and_run(&words.concat(), &mut rng));
+            runnable_count += u32::from(parse_and_run(&tokens.concat(), &mut rng));
         }
-        assert!(runnable > 20, "{runnable} of them can be run");
+        assert!(runnable_count > 20, "{runnable_count} of them can be run");
     });
 }
 
 #[test]
-fn a_program_with_a_few_other_letters_is_read_and_run_within_bounds() {
+fn a_program_with_mutated_characters_parses_and_runs_within_limits() {
     const LETTERS: [char; 16] =
         [' ', '\n', '\t', '(', ']', '{', ':', '=', '"', '#', '.', '-', '9', 'm', 'é', '\u{200b}'];
     on_small_stack(|| {
@@ -115,7 +115,7 @@ fn a_program_with_a_few_other_letters_is_read_and_run_within_bounds() {
 }
 
 #[test]
-fn any_signs_in_any_order_are_read_to_the_end() {
+fn random_token_sequences_never_panic() {
     const PIECES: [&str; 48] = [
         "state:",
         "on start:",
@@ -176,31 +176,33 @@ fn any_signs_in_any_order_are_read_to_the_end() {
 }
 
 #[test]
-fn programs_that_mean_harm_end_with_a_sentence() {
-    let start = |lines: &str| format!("state:\n    x = []\non start:\n    {lines}\n");
-    let deep = |open: &str, close: &str, times| start(&format!("x = {}1{}", open.repeat(times), close.repeat(times)));
+fn hostile_programs_terminate_without_panic() {
+    let in_start_handler = |lines: &str| format!("state:\n    x = []\non start:\n    {lines}\n");
+    let nested = |open: &str, close: &str, times| {
+        in_start_handler(&format!("x = {}1{}", open.repeat(times), close.repeat(times)))
+    };
     let blocks: String = (1..40).map(|depth| format!("{}if True:\n", "    ".repeat(depth))).collect();
     let terms = format!("x = 1{}", " + 1".repeat(240));
     let programs = [
-        start("while True: pass"),
-        start("while True: x = [x, x]"),
-        start("while True: x += [x]"),
-        start("x = range(4000)\n    while True: x = sorted(x)"),
-        start("x = [(a, b) for a in range(4000) for b in range(4000)]"),
-        start("x = range(9)\n    for i in range(4000):\n        x[0] = range(4000)"),
-        start("x = 2\n    while True: x = x * x"),
-        start("x = range(0 - 9223372036854775807, 9223372036854775807)"),
-        start("f(1)\ndef f(n):\n    g(n)\ndef g(n):\n    f(n)"),
-        start("x = f(1)\ndef f(n):\n    return [n] + [f(n + 1) for i in [1, 2]]"),
-        deep("(", ")", 29),
-        deep("(", ")", 1_000),
-        deep("[", "]", 29),
-        deep("{", "}", 400),
-        deep("f(", ")", 29),
-        deep("- ", "", 300),
-        deep("not ", "", 200),
-        start(&format!("x = x{}", "[0]".repeat(300))),
-        start(&terms),
+        in_start_handler("while True: pass"),
+        in_start_handler("while True: x = [x, x]"),
+        in_start_handler("while True: x += [x]"),
+        in_start_handler("x = range(4000)\n    while True: x = sorted(x)"),
+        in_start_handler("x = [(a, b) for a in range(4000) for b in range(4000)]"),
+        in_start_handler("x = range(9)\n    for i in range(4000):\n        x[0] = range(4000)"),
+        in_start_handler("x = 2\n    while True: x = x * x"),
+        in_start_handler("x = range(0 - 9223372036854775807, 9223372036854775807)"),
+        in_start_handler("f(1)\ndef f(n):\n    g(n)\ndef g(n):\n    f(n)"),
+        in_start_handler("x = f(1)\ndef f(n):\n    return [n] + [f(n + 1) for i in [1, 2]]"),
+        nested("(", ")", 29),
+        nested("(", ")", 1_000),
+        nested("[", "]", 29),
+        nested("{", "}", 400),
+        nested("f(", ")", 29),
+        nested("- ", "", 300),
+        nested("not ", "", 200),
+        in_start_handler(&format!("x = x{}", "[0]".repeat(300))),
+        in_start_handler(&terms),
         format!("on start:\n{blocks}{}pass\n", "    ".repeat(40)),
         "(".repeat(900),
         "state:\n".repeat(1_999),
@@ -211,13 +213,13 @@ fn programs_that_mean_harm_end_with_a_sentence() {
 }
 
 #[test]
-fn what_is_allowed_at_most_fits_on_the_stack() {
+fn the_deepest_allowed_recursion_fits_on_the_stack() {
     on_small_stack(|| {
         let nested = format!("{}down(n){}", "(1 + ".repeat(27), ")".repeat(27));
         let text = format!(
             "def down(n):\n    if n > 0:\n        return {nested}\n    return 0\n\nstate:\n    x = 0\non start:\n    x = down(1)\n"
         );
-        let mistake = Process::start(&text).err().map(|mistake| mistake.problem);
-        assert_eq!(mistake, Some(Problem::RecursionLimit));
+        let error = Process::start(&text).err().map(|error| error.problem);
+        assert_eq!(error, Some(ErrorKind::RecursionLimit));
     });
 }

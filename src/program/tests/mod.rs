@@ -5,7 +5,7 @@ mod sentences;
 mod support;
 mod values;
 
-use super::{Datum, LANGUAGE_VERSION, Problem, ProgramEffect, ProgramText, parse_program};
+use super::{Datum, ErrorKind, LANGUAGE_VERSION, ProgramEffect, ProgramText, parse_program};
 use crate::model::ProcessId;
 use support::{EXAMPLES, Process};
 
@@ -17,8 +17,8 @@ fn the_examples_and_the_programs_of_the_documentation_have_no_mistake() {
     assert!(listed.clone().count() >= 18);
     for text in listed.chain(EXAMPLES.iter().map(|(_, text)| *text)) {
         let program =
-            parse_program(text).unwrap_or_else(|mistakes| panic!("{text}\n{}", support::format_mistakes(&mistakes)));
-        assert!(program.warnings.is_empty(), "{text}\n{}", support::format_mistakes(&program.warnings));
+            parse_program(text).unwrap_or_else(|errors| panic!("{text}\n{}", support::format_errors(&errors)));
+        assert!(program.warnings.is_empty(), "{text}\n{}", support::format_errors(&program.warnings));
     }
 }
 
@@ -31,14 +31,14 @@ fn effect_texts(process: &Process) -> Vec<String> {
         ProgramEffect::Store(record) => {
             format!("store {}", record.iter().map(|value| value.to_source(&[])).collect::<String>())
         }
-        ProgramEffect::Indicate(note) => format!("indicate {}", note.kind),
+        ProgramEffect::Indicate(indication) => format!("indicate {}", indication.kind),
         ProgramEffect::Answer(value) => format!("answer {}", value.to_source(&[])),
     };
     process.effects.iter().map(effect).collect()
 }
 
 #[test]
-fn a_durable_variable_is_written_before_anybody_hears_of_the_change() {
+fn a_durable_variable_is_stored_before_any_send_or_indication() {
     let text = "\
 durable:
     term = 0
@@ -66,14 +66,16 @@ on timer again:
 ";
     let mut process = Process::start(text).expect("it starts");
     assert!(effect_texts(&process).is_empty(), "nothing has changed yet");
-    process.run_event(&process.program.clone(), |run| run.start_or_recover(None)).expect("it starts again");
+    process
+        .run_event(&process.program.clone(), |interpreter| interpreter.start_or_recover(None))
+        .expect("it starts again");
     process.request(&[]).expect("it votes");
     let wanted = ["timer 0 in 2000000", "store 2", "12: 0 to B", "12: 0 to C", "indicate 0", "cancel 0", "store 5"];
     assert_eq!(effect_texts(&process), wanted);
-    assert_eq!(process.lines, [7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17]);
+    assert_eq!(process.executed_lines, [7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17]);
     // The record comes back, and nothing else does.
     process
-        .run_event(&process.program.clone(), |run| run.start_or_recover(Some(&[Datum::Number(5)])))
+        .run_event(&process.program.clone(), |interpreter| interpreter.start_or_recover(Some(&[Datum::Number(5)])))
         .expect("it recovers");
     assert_eq!((process.variable("term"), process.variable("n")), ("5".to_owned(), "0".to_owned()));
 }
@@ -99,13 +101,13 @@ when n == 2:
     let mut process = Process::start(text).expect("it starts");
     process.request(&[Datum::Number(6)]).expect("it ends");
     assert_eq!(
-        (process.variable("steps"), process.lines.clone()),
+        (process.variable("steps"), process.executed_lines.clone()),
         ("[1, 1, 2]".to_owned(), vec![5, 6, 8, 9, 10, 12, 13, 14])
     );
 }
 
 #[test]
-fn a_comprehension_stands_in_first_values_and_in_conditions_too() {
+fn comprehensions_work_in_initial_values_and_conditions() {
     let text = "\
 state:
     higher = count(p > me for p in processes)
@@ -172,7 +174,7 @@ on LOG(theirs):
 }
 
 #[test]
-fn an_event_tells_what_each_line_left() {
+fn tracing_records_the_result_of_each_line() {
     let text = "\
 state:
     n = 0
@@ -189,15 +191,15 @@ on N(theirs):
     let mut process = Process::start(text).expect("it starts");
     let mut traces = Vec::new();
     let program = process.program.clone();
-    let done = process.run_event(&program, |run| {
-        run.enable_tracing();
-        let done = run.handle(&program.requests[0].handler, &[Datum::Number(4)]);
-        traces = run.line_traces.take().unwrap_or_default();
-        done
+    let was_handled = process.run_event(&program, |interpreter| {
+        interpreter.enable_tracing();
+        let was_handled = interpreter.handle(&program.requests[0].handler, &[Datum::Number(4)]);
+        traces = interpreter.line_traces.take().unwrap_or_default();
+        was_handled
     });
-    assert_eq!(done, Ok(true));
+    assert_eq!(was_handled, Ok(true));
     let texts: Vec<String> =
-        traces.iter().map(|trace| format!("{}: {} ×{}", trace.line, trace.value, trace.times)).collect();
+        traces.iter().map(|trace| format!("{}: {} ×{}", trace.line, trace.value, trace.run_count)).collect();
     assert_eq!(texts, ["4: x = 4 ×1", "5: 3 ×4", "6: true ×4", "7: n = 5 ×2", "8: to B, C ×1"]);
 }
 
@@ -208,6 +210,6 @@ fn a_program_names_the_version_of_its_language() {
     let json = r#"{"language":1,"text":"state:\n    n = 0\n"}"#;
     assert_eq!(serde_json::to_string(&text).ok().as_deref(), Some(json));
     let newer = ProgramText { language: LANGUAGE_VERSION + 1, ..text };
-    let problems: Vec<Problem> = newer.parse().err().into_iter().flatten().map(|mistake| mistake.problem).collect();
-    assert_eq!(problems, [Problem::UnsupportedVersion { given: LANGUAGE_VERSION + 1 }]);
+    let problems: Vec<ErrorKind> = newer.parse().err().into_iter().flatten().map(|error| error.problem).collect();
+    assert_eq!(problems, [ErrorKind::UnsupportedVersion { given: LANGUAGE_VERSION + 1 }]);
 }

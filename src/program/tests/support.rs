@@ -3,7 +3,9 @@
 use std::rc::Rc;
 
 use crate::model::ProcessId;
-use crate::program::{Datum, Environment, EvalResult, Interpreter, Mistake, Program, ProgramEffect, parse_program};
+use crate::program::{
+    Datum, Environment, EvalResult, Interpreter, Program, ProgramEffect, ProgramError, parse_program,
+};
 
 macro_rules! examples {
     ($($name:literal)*) => {
@@ -21,8 +23,8 @@ examples! {
 }
 
 /// Mistakes as the command prints them.
-pub fn format_mistakes(mistakes: &[Mistake]) -> String {
-    mistakes.iter().map(|mistake| format!("{mistake}\n")).collect()
+pub fn format_errors(errors: &[ProgramError]) -> String {
+    errors.iter().map(|error| format!("{error}\n")).collect()
 }
 
 /// Environment of process A among three.
@@ -63,22 +65,26 @@ pub struct Process {
     pub variables: Vec<Datum>,
     pub effects: Vec<ProgramEffect>,
     /// Lines of the last event.
-    pub lines: Vec<u16>,
+    pub executed_lines: Vec<u16>,
 }
 
 impl Process {
     pub fn start(text: &str) -> EvalResult<Process> {
-        let program = parse_program(text).unwrap_or_else(|mistakes| panic!("{text}\n{}", format_mistakes(&mistakes)));
-        let mut process =
-            Process { program: Rc::new(program), variables: Vec::new(), effects: Vec::new(), lines: Vec::new() };
-        process.run_event(&process.program.clone(), |run| run.start_or_recover(None))?;
+        let program = parse_program(text).unwrap_or_else(|errors| panic!("{text}\n{}", format_errors(&errors)));
+        let mut process = Process {
+            program: Rc::new(program),
+            variables: Vec::new(),
+            effects: Vec::new(),
+            executed_lines: Vec::new(),
+        };
+        process.run_event(&process.program.clone(), |interpreter| interpreter.start_or_recover(None))?;
         Ok(process)
     }
 
     /// Makes the first request of the program.
     pub fn request(&mut self, arguments: &[Datum]) -> EvalResult<bool> {
         let program = self.program.clone();
-        self.run_event(&program, |run| run.handle(&program.requests[0].handler, arguments))
+        self.run_event(&program, |interpreter| interpreter.handle(&program.requests[0].handler, arguments))
     }
 
     /// Runs one event.
@@ -87,10 +93,11 @@ impl Process {
         program: &'p Program,
         event: impl FnOnce(&mut Interpreter<'p, '_>) -> EvalResult<T>,
     ) -> EvalResult<T> {
-        let (mut environment, mut observed) = (StubEnvironment { draw_count: 0 }, Vec::new());
-        let mut run = Interpreter::new(program, &mut environment, &mut self.variables, &mut observed);
-        let result = event(&mut run);
-        (self.effects, self.lines) = (std::mem::take(&mut run.effects), std::mem::take(&mut run.executed_lines));
+        let (mut environment, mut observer_variables) = (StubEnvironment { draw_count: 0 }, Vec::new());
+        let mut interpreter = Interpreter::new(program, &mut environment, &mut self.variables, &mut observer_variables);
+        let result = event(&mut interpreter);
+        (self.effects, self.executed_lines) =
+            (std::mem::take(&mut interpreter.effects), std::mem::take(&mut interpreter.executed_lines));
         result
     }
 
@@ -98,6 +105,6 @@ impl Process {
     pub fn variable(&self, name: &str) -> String {
         let index = self.program.variables.iter().position(|variable| variable.name.name == name);
         let value = index.and_then(|index| self.variables.get(index));
-        value.map_or("?".to_owned(), |value| value.to_source(&self.program.word_table))
+        value.map_or("?".to_owned(), |value| value.to_source(&self.program.symbol_names))
     }
 }

@@ -10,7 +10,7 @@ fn eval(source: &str) -> String {
         "state:\n    found = None\n    phase: idle | held\n    log = [5, 6, 7]\n    ages = {{A: 3, B: 4}}\n    none = {{}}\n\
          on start:\n    found = {source}\n\ndef twice(n):\n    return n * 2\n"
     );
-    Process::start(&text).map_or_else(|mistake| mistake.problem.to_string(), |process| process.variable("found"))
+    Process::start(&text).map_or_else(|error| error.problem.to_string(), |process| process.variable("found"))
 }
 
 #[test]
@@ -60,7 +60,7 @@ fn values_are_those_of_python_but_for_what_the_reference_says() {
 }
 
 #[test]
-fn lines_change_collections_as_in_python() {
+fn statements_mutate_collections_as_in_python() {
     let table = [
         ("x = [3]\n    x.append(4)\n    x.insert(0, 1)\n    x.insert(-1, 9)\n    r = x", "[1, 3, 9, 4]"),
         ("x = [1, 2, 3]\n    r = (x.pop(), x.pop(0), x)", "[3, 1, [2]]"),
@@ -77,7 +77,7 @@ fn lines_change_collections_as_in_python() {
     ];
     for (lines, wanted) in table {
         let process = Process::start(&format!("state:\n    r = None\non start:\n    {lines}\n"));
-        let found = process.map_or_else(|mistake| mistake.to_string(), |process| process.variable("r"));
+        let found = process.map_or_else(|error| error.to_string(), |process| process.variable("r"));
         assert_eq!(found, wanted, "{lines}");
     }
 }
@@ -88,16 +88,16 @@ fn equal_values_have_equal_digests_on_every_machine() {
     assert_eq!(digest_of(&process.variables), 16_650_648_630_785_316_050);
     let again = Process::start("state:\n    x = {C: {}, A: [1] + [(2, B)]}\n    y: a | b\n").expect("it starts");
     assert_eq!(digest_of(&process.variables), digest_of(&again.variables));
-    assert_ne!(digest_of(&Datum::Number(1)), digest_of(&Datum::Word(1)));
+    assert_ne!(digest_of(&Datum::Number(1)), digest_of(&Datum::Symbol(1)));
 }
 
 #[test]
-fn what_looks_like_a_slip_is_remarked_upon() {
+fn unread_locals_and_unsent_messages_cause_warnings() {
     let text = "state:\n    clock = 0\n\non start:\n    clok = clock\n\non HELLO:\n    pass\n";
     let program = parse_program(text).expect("it can be read");
-    let remarks: Vec<String> = program.warnings.iter().map(ToString::to_string).collect();
+    let warnings: Vec<String> = program.warnings.iter().map(ToString::to_string).collect();
     assert_eq!(
-        remarks,
+        warnings,
         [
             "line 5, column 5: “clok” is set here and never used; did you mean “clock”?",
             "line 7, column 4: no line sends HELLO"

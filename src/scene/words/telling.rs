@@ -74,7 +74,7 @@ pub fn with_process_step<T>(
             let timers = &replayed.before.host(process)?.timers;
             let armed = timers.iter().find(|armed| armed.timer == row.timer)?;
             let (waited, early) = (row.at.since(armed.set), row.has(flags::SCRIPT | flags::USER));
-            ProcessStepCause::Timer { timer: row.timer, waited, early }
+            ProcessStepCause::Timer { timer: row.timer, waited_micros: waited, is_early: early }
         }
         EventKind::Request => match replayed.step.act {
             Some(Action::Request { offer, argument, .. }) => ProcessStepCause::Request { offer, argument },
@@ -84,7 +84,7 @@ pub fn with_process_step<T>(
     };
     let before = was.as_deref().filter(|_| !matches!(row.kind, EventKind::Start | EventKind::Recover));
     let processes = recording.plan().processes;
-    Some(read(&ProcessStep { process, processes, before, after: &*is, cause, step: &replayed.step }))
+    Some(read(&ProcessStep { process, process_count: processes, before, after: &*is, cause, step: &replayed.step }))
 }
 
 /// Content of a message that was on its way in this world.

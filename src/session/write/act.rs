@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use crate::document::Density;
-use crate::program::{self, Mistake};
+use crate::program::{self, ProgramError};
 use crate::session::field::{FieldId, LinkField};
 use crate::session::message::SessionMessage;
 use crate::session::session::Session;
@@ -55,7 +55,7 @@ pub enum WriteMessage {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ProgramDraft {
     pub text: String,
-    pub mistakes: Vec<Mistake>,
+    pub mistakes: Vec<ProgramError>,
     /// Text of the program that runs. With another one the draft is out of date.
     pub running_text: String,
 }
@@ -288,7 +288,7 @@ impl Session {
 }
 
 /// The text with the correction of a mistake.
-fn corrected(text: &str, mistake: &Mistake) -> Option<String> {
+fn corrected(text: &str, mistake: &ProgramError) -> Option<String> {
     let correction = mistake.correction()?;
     let location = mistake.location;
     let mut lines: Vec<String> = text.split('\n').map(str::to_owned).collect();

@@ -20,7 +20,7 @@ impl IndexMapping<'_> {
             &Action::Request { process, offer, argument } => {
                 let name = &self.old.requests.get(usize::from(offer))?.name.name;
                 let index = self.new.requests.iter().position(|request| request.name.name == *name)?;
-                let range = self.new.requests.get(index)?.argument.as_ref();
+                let range = self.new.requests.get(index)?.argument_range.as_ref();
                 let argument = range.map_or(0, |(_, min, max)| argument.clamp(*min, *max));
                 Some(Action::Request { process, offer: u8::try_from(index).ok()?, argument })
             }

@@ -39,7 +39,7 @@ impl Shown {
             return passages;
         }
         let lines = replayed.step.effects.steps.iter().filter_map(|step| step.label.parse().ok());
-        lines.map(|line| LineTrace { line, value: String::new(), times: 1 }).collect()
+        lines.map(|line| LineTrace { line, value: String::new(), run_count: 1 }).collect()
     }
 
     /// Events up to the playhead that went through a line, each with its process.

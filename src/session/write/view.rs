@@ -176,8 +176,8 @@ impl Shown {
         let promise = usize::from(property).checked_sub(1)?;
         let mut read_variables = program.variables_of_property(promise);
         let name = read_variables.next().filter(|_| read_variables.next().is_none())?;
-        let words = &program.variables.iter().find(|known| known.name.name == name)?.allowed_words;
-        let first = program.word_table.get(usize::from(*words.first()?))?;
+        let words = &program.variables.iter().find(|known| known.name.name == name)?.allowed_symbols;
+        let first = program.symbol_names.get(usize::from(*words.first()?))?;
         let world = self.world();
         let value = |process: ProcessId| {
             let variable = world.variables(process).into_iter().find(|variable| variable.name == name)?;
@@ -238,7 +238,7 @@ impl Shown {
     }
 }
 
-fn highlighted_line(LineTrace { line, value, times }: LineTrace) -> LineView {
+fn highlighted_line(LineTrace { line, value, run_count: times }: LineTrace) -> LineView {
     let value = if times > 1 { format!("{value} × {times}").trim_start().to_owned() } else { value };
     LineView { line, tone: LineTone::Highlighted, value, numbers: Vec::new() }
 }

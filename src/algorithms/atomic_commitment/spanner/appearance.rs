@@ -24,7 +24,7 @@ impl Appearance for Spanner {
     }
 
     fn holdings(&self, own: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
-        let held = Holdings::from_summary(&self.summary(own.processes));
+        let held = Holdings::from_summary(&self.summary(own.process_count));
         let Self::Shard(shard) = self else { return Some(held) };
         let ahead =
             shard.lock.as_ref().and_then(|writing| writing.timestamp.checked_sub(own.clock.0)).filter(|by| *by > 0);

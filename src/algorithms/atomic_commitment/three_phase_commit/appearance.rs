@@ -36,7 +36,7 @@ impl Appearance for ThreePhaseCommit {
             Phase::Aborted => Holdings::settled("aborts"),
             Phase::Recovered => Holdings::state("has forgotten it"),
         };
-        Some(held.with_count(HeldCount::from_summary(&self.summary(own.processes))))
+        Some(held.with_count(HeldCount::from_summary(&self.summary(own.process_count))))
     }
 
     fn summary(&self, processes: u16) -> ProcessSummary {

@@ -202,7 +202,7 @@ impl Algorithm for ThreePhaseCommit {
                  message delays, and the others two message delays more",
             );
         }
-        (!settings.clocks_run_alike())
+        (!settings.clocks_have_same_rate())
             .then_some("assumes that whoever is silent has crashed; here the clocks do not run alike, and a timeout may be too short")
     }
 

@@ -11,8 +11,8 @@ pub fn tell(step: &StepView<'_, ThreePhaseCommit>) -> Option<String> {
         return tell_ignored(me, step.sender()?, reason);
     }
     let from = step.sender().unwrap_or(me);
-    let (all_have, time) = (all_others_have(step.processes), timer_duration(step));
-    let followers = step.processes - 1 - me.0;
+    let (all_have, time) = (all_others_have(step.process_count), timer_duration(step));
+    let followers = step.process_count - 1 - me.0;
     let (have, commits, knows) =
         (after.answered.len(), after.state == Phase::Committed, before.state == Phase::Prepared);
     let outcome = if commits { "commit" } else { "abort" };

@@ -29,7 +29,7 @@ impl Appearance for TwoPhaseCommit {
 
     fn holdings(&self, own: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
         Some(match self {
-            Self::Coordinator(coordinator) => coordinator.held(own.processes),
+            Self::Coordinator(coordinator) => coordinator.held(own.process_count),
             Self::Cohort(cohort) => cohort.held(),
         })
     }

@@ -13,12 +13,12 @@ pub fn tell(step: &StepView<'_, TwoPhaseCommit>) -> Option<String> {
 }
 
 fn tell_coordinator(step: &StepView<'_, TwoPhaseCommit>, after: &Coordinator) -> Option<String> {
-    let (me, others) = (step.me, step.processes - 1);
+    let (me, others) = (step.me, step.process_count - 1);
     let from = step.sender().unwrap_or(me);
-    let all_have = all_others_have(step.processes);
+    let all_have = all_others_have(step.process_count);
     // Participants whose answer would still count.
     let missing = |state: &TwoPhaseCommit, answer: &Message| -> Vec<ProcessId> {
-        ProcessId::all(step.processes).skip(1).filter(|other| state.counts_for(*other, answer).is_some()).collect()
+        ProcessId::all(step.process_count).skip(1).filter(|other| state.counts_for(*other, answer).is_some()).collect()
     };
     Some(match &step.cause {
         _ if step.ran_line("begin") => format!("The client wants to commit: {me} asks all others for their votes."),

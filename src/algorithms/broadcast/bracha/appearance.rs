@@ -26,10 +26,12 @@ impl Appearance for Bracha {
             said.iter().filter(|(_, other)| **other == m).map(|(&process, _)| process).collect()
         };
         let count = match self.sent_ready {
-            Some(_) => HeldCount::new("ready", &members(&self.readies), (ready_quorum(own.processes), own.processes)),
+            Some(_) => {
+                HeldCount::new("ready", &members(&self.readies), (ready_quorum(own.process_count), own.process_count))
+            }
             None => {
-                let enough = echo_quorum(own.processes, options);
-                HeldCount::new("echo", &members(&self.echoes), (enough, own.processes))
+                let enough = echo_quorum(own.process_count, options);
+                HeldCount::new("echo", &members(&self.echoes), (enough, own.process_count))
             }
         };
         Some(match self.delivered {

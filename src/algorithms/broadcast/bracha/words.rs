@@ -16,7 +16,7 @@ pub fn tell(step: &StepView<'_, Bracha>) -> Option<String> {
         }
         _ => return None,
     };
-    let liars = max_faulty(step.processes);
+    let liars = max_faulty(step.process_count);
     Some(match message {
         Message::Send(m) if step.ran_line("deliver") => {
             format!("{from} says {m}, as enough others do: {me} repeats it, and delivers {m}.")
@@ -31,19 +31,21 @@ pub fn tell(step: &StepView<'_, Bracha>) -> Option<String> {
             let have = count_senders(&after.echoes, m);
             match have {
                 _ if step.ran_line("deliver") && !step.ran_line("ready") => {
-                    format!("{have} of {} repeat {m}: here that is enough, and {me} delivers {m}.", step.processes)
+                    format!("{have} of {} repeat {m}: here that is enough, and {me} delivers {m}.", step.process_count)
                 }
                 _ if step.ran_line("deliver") => {
-                    format!("{have} of {} repeat {m}, and enough are ready: {me} delivers {m}.", step.processes)
+                    format!("{have} of {} repeat {m}, and enough are ready: {me} delivers {m}.", step.process_count)
                 }
                 _ if step.ran_line("ready") => {
-                    format!("{have} of {} repeat {m}: {me} is ready to deliver {m}, and says so.", step.processes)
+                    format!("{have} of {} repeat {m}: {me} is ready to deliver {m}, and says so.", step.process_count)
                 }
                 _ if after.sent_ready.is_some() => {
                     format!("{from} repeats {m}: that changes nothing, for {me} is ready already.")
                 }
-                _ if from == SENDER => format!("{from} repeats its own {m}: that makes {have} of {}.", step.processes),
-                _ => format!("{from} has heard {m} from {SENDER}: that makes {have} of {}.", step.processes),
+                _ if from == SENDER => {
+                    format!("{from} repeats its own {m}: that makes {have} of {}.", step.process_count)
+                }
+                _ => format!("{from} has heard {m} from {SENDER}: that makes {have} of {}.", step.process_count),
             }
         }
         Message::Ready(m) => {
@@ -56,7 +58,7 @@ pub fn tell(step: &StepView<'_, Bracha>) -> Option<String> {
                     format!("{have} are ready for {m}, and no more than {liars} can lie: {me} is ready for {m} too.")
                 }
                 _ if step.ran_line("deliver") => {
-                    format!("{have} of {} are ready for {m}: {me} delivers {m}.", step.processes)
+                    format!("{have} of {} are ready for {m}: {me} delivers {m}.", step.process_count)
                 }
                 _ if after.delivered.is_some() => format!("{from} is ready for {m}: {me} has delivered already."),
                 _ => format!("{from} is ready for {m}: that makes {have}, and {me} needs {}.", 2 * liars + 1),

@@ -32,7 +32,7 @@ pub fn tell(step: &StepView<'_, Isis>) -> Option<String> {
                     let have = proposals.len() + usize::from(!proposals.contains_key(from));
                     format!(
                         "{from} proposes {number} for {m}: {me} has {have} of {} numbers, and needs all.",
-                        step.processes
+                        step.process_count
                     )
                 }
                 [] => format!("{agreed}. But {} may still come before {m}.", queue_head_name(after)?),

@@ -6,7 +6,7 @@ use crate::algorithms::words::names;
 /// Sentence for a step; `None` where the generic sentence is enough.
 pub fn tell(step: &StepView<'_, Uniform>) -> Option<String> {
     let (me, after, before) = (step.me, step.after, step.before?);
-    let (count, need) = (step.processes, step.processes / 2 + 1);
+    let (count, need) = (step.process_count, step.process_count / 2 + 1);
     Some(match &step.cause {
         StepCause::Request(_) => {
             let m = broadcast_name((me, after.n));
@@ -42,7 +42,7 @@ pub fn tell(step: &StepView<'_, Uniform>) -> Option<String> {
 
 /// Sentence for a copy of a message, which shows that `from` has it.
 fn tell_arrival(step: &StepView<'_, Uniform>, before: &Uniform, from: ProcessId, key: BroadcastId) -> String {
-    let (me, after, count, m) = (step.me, step.after, step.processes, broadcast_name(key));
+    let (me, after, count, m) = (step.me, step.after, step.process_count, broadcast_name(key));
     let need = count / 2 + 1;
     let have = after.ack.get(&key).map_or(0, Set::len);
     let (is_new, waits_for_all) = (!before.pending.contains_key(&key), after.detector.is_some());

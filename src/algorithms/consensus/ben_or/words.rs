@@ -4,7 +4,7 @@ use super::*;
 
 /// Sentence for a step; `None` where the generic sentence is enough.
 pub fn tell(step: &StepView<'_, BenOr>) -> Option<String> {
-    let (me, after, count) = (step.me, step.after, step.processes);
+    let (me, after, count) = (step.me, step.after, step.process_count);
     let StepCause::Message { from, message } = &step.cause else {
         return matches!(step.cause, StepCause::Start).then(|| "Each server tells the others its value.".to_owned());
     };

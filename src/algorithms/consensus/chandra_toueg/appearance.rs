@@ -26,7 +26,7 @@ impl Appearance for ChandraToueg {
     }
 
     fn holdings(&self, own: &LocalEnv, _: &Options) -> Option<Holdings> {
-        let enough = (own.processes / 2 + 1, own.processes);
+        let enough = (own.process_count / 2 + 1, own.process_count);
         let agreed: Vec<ProcessId> = self.replies.iter().filter(|(_, taken)| **taken).map(|(&who, _)| who).collect();
         let count = match self.phase {
             Phase::Collecting => Some(HeldCount::new("ask", self.estimates.keys(), enough)),

@@ -6,11 +6,11 @@ use crate::algorithms::words::timer_duration;
 /// Sentence for a step; `None` where the generic sentence is enough.
 pub fn tell(step: &StepView<'_, ChandraToueg>) -> Option<String> {
     let (me, after) = (step.me, step.after);
-    let next = ProcessId(((after.round - 1) % u32::from(step.processes)) as u16);
+    let next = ProcessId(((after.round - 1) % u32::from(step.process_count)) as u16);
     let Some(before) = step.before else {
         return Some(format!("Each has a value of its own, and sends it to {next}, the first coordinator."));
     };
-    let need = usize::from(step.processes / 2 + 1);
+    let need = usize::from(step.process_count / 2 + 1);
     let proposes = |value: u32| format!("{me} proposes {value}");
     Some(match &step.cause {
         StepCause::Timer { .. } if step.ran_line("suspect") && next == me => {
@@ -44,7 +44,7 @@ pub fn tell(step: &StepView<'_, ChandraToueg>) -> Option<String> {
                     0 => format!(
                         "{me} knows what {} of {} hold: {}.",
                         after.estimates.len(),
-                        step.processes,
+                        step.process_count,
                         proposes(after.x)
                     ),
                     round if after.estimates.values().any(|estimate| estimate.ts == round && estimate.x == after.x) => {
@@ -59,11 +59,14 @@ pub fn tell(step: &StepView<'_, ChandraToueg>) -> Option<String> {
                 let have = after.replies.len();
                 match have >= need {
                     true => {
-                        format!("{have} of {} hold {}, a majority: {me} decides {}.", step.processes, after.x, after.x)
+                        format!(
+                            "{have} of {} hold {}, a majority: {me} decides {}.",
+                            step.process_count, after.x, after.x
+                        )
                     }
                     false => format!(
                         "{have} of {} hold {}, and that counts as enough here: {me} decides.",
-                        step.processes, after.x
+                        step.process_count, after.x
                     ),
                 }
             }
@@ -71,7 +74,7 @@ pub fn tell(step: &StepView<'_, ChandraToueg>) -> Option<String> {
                 format!("Not all of a majority have said yes: {me} goes on to round {}.", after.round)
             }
             (Message::Reply { taken: true, .. }, _) => {
-                format!("{from} says yes: {me} needs {need} of {}.", step.processes)
+                format!("{from} says yes: {me} needs {need} of {}.", step.process_count)
             }
             (Message::Reply { .. }, _) => format!("{from} says no, because it has waited too long."),
         },

@@ -52,8 +52,8 @@ fn tell_arrival(step: &Told<'_>, from: ProcessId, message: &Message) -> Option<S
             Message::PreAcceptOk { .. } => {
                 format!(
                     "{} of {} agree: {instance} is committed on the fast path",
-                    fast_quorum(step.processes),
-                    step.processes
+                    fast_quorum(step.process_count),
+                    step.process_count
                 )
             }
             Message::AcceptOk { .. } => format!("With a majority, {instance} is committed"),
@@ -107,7 +107,7 @@ fn tell_arrival(step: &Told<'_>, from: ProcessId, message: &Message) -> Option<S
         }
         _ => {
             let attempt = step.after.attempt(instance)?;
-            let (have, need) = (attempt.replies.len(), replies_needed(attempt, step.processes));
+            let (have, need) = (attempt.replies.len(), replies_needed(attempt, step.process_count));
             format!(
                 "{from} answers about {instance}: with its own, {me} has {have} of the {need} answers that it needs."
             )

@@ -113,7 +113,7 @@ impl Algorithm for FloodSet {
         if settings.longest_delay().is_some_and(|delay| delay >= round) {
             return Some("assumes that a round is longer than any message takes; here a message may take longer");
         }
-        if !settings.clocks_run_alike() {
+        if !settings.clocks_have_same_rate() {
             return Some("assumes that all begin a round at the same time; here the clocks do not run alike");
         }
         (settings.faulty_processes().len() as i64 > settings.number("failures"))

@@ -30,7 +30,7 @@ impl Appearance for HotStuff {
         if self.part == ReplicaRole::Gone {
             return Some(Holdings::state("has forgotten everything"));
         }
-        let enough = (quorum(own.processes), own.processes);
+        let enough = (quorum(own.process_count), own.process_count);
         let count = self.quorum_so_far().map(|(label, members)| HeldCount::new(label, &members, enough));
         Some(Holdings::cells(self.cells(self.tip())).with_count(count))
     }

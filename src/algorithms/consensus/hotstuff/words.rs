@@ -45,7 +45,7 @@ pub fn tell(step: &Told<'_>) -> Option<String> {
                 format!("{from} asks for view {view}, but {me} is in view {} already.", after.view)
             }
             Message::NewView { view, .. } => {
-                let (have, need) = (after.new_view_senders(*view).len(), quorum(step.processes));
+                let (have, need) = (after.new_view_senders(*view).len(), quorum(step.process_count));
                 format!(
                     "{from} asks for view {view}, with its highest certificate: {me} has heard {have}, and needs {need}."
                 )
@@ -75,7 +75,7 @@ fn tell_commit(step: &Told<'_>) -> String {
 }
 
 fn tell_own_proposal(step: &Told<'_>) -> String {
-    let (me, after, need) = (step.me, step.after, quorum(step.processes));
+    let (me, after, need) = (step.me, step.after, quorum(step.process_count));
     let (block, parent) = (after.voted.description(), after.voted.parent().name());
     if step.ran_line("certify") && step.ran_line("lock") {
         format!("{need} votes certify {parent}: {me} locks {}, and proposes {block}.", after.locked.name())
@@ -115,7 +115,7 @@ fn tell_proposal(step: &Told<'_>, before: &HotStuff, from: ProcessId, block: &Bl
 }
 
 fn tell_vote(step: &Told<'_>, from: ProcessId, block: &Block) -> String {
-    let (me, after, name, need) = (step.me, step.after, block.name(), quorum(step.processes));
+    let (me, after, name, need) = (step.me, step.after, block.name(), quorum(step.process_count));
     if step.ignore_reason().is_some() && after.highest.view() >= block.view() {
         format!("{me} has a certificate for {} already, and does not need {from}’s vote.", after.highest.name())
     } else if step.ignore_reason().is_some() {

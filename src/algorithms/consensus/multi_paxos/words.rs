@@ -6,7 +6,7 @@ use crate::algorithms::words::{possessives, timer_duration};
 
 /// Sentence for a step; `None` where the generic sentence is enough.
 pub fn tell(step: &StepView<'_, MultiPaxos>) -> Option<String> {
-    let (me, after, count) = (step.me, step.after, step.processes);
+    let (me, after, count) = (step.me, step.after, step.process_count);
     let before = step.before.unwrap_or(after);
     let from = step.sender().unwrap_or(me);
     let last = after.stable.log.keys().next_back().copied().unwrap_or(0);
@@ -46,7 +46,7 @@ pub fn tell(step: &StepView<'_, MultiPaxos>) -> Option<String> {
         StepCause::Start if step.ran_line("prepare") => {
             format!("Nobody leads yet: {me} wants to lead and asks all for a promise.")
         }
-        StepCause::Timer { early: true, .. } if step.ran_line("prepare") => {
+        StepCause::Timer { is_early: true, .. } if step.ran_line("prepare") => {
             format!("{me} waits no longer: {me} wants to lead and asks all for a promise.")
         }
         _ if step.ran_line("prepare") => {
@@ -107,7 +107,7 @@ pub fn tell(step: &StepView<'_, MultiPaxos>) -> Option<String> {
 
 /// Sentence for a leader that hears that a process has accepted this place.
 fn tell_vote(step: &StepView<'_, MultiPaxos>, from: ProcessId, place: u32) -> Option<String> {
-    let (me, after, count) = (step.me, step.after, step.processes);
+    let (me, after, count) = (step.me, step.after, step.process_count);
     let Leading::Yes { votes, .. } = &step.before?.leading else { return None };
     let voters = votes.get(&place)?;
     let have = voters.len() + usize::from(!voters.contains(&from));

@@ -42,7 +42,7 @@ impl Appearance for Paxos {
             _ => ("", String::new()),
         };
         let settled = self.chosen.is_some();
-        let count = HeldCount::from_summary(&self.summary(own.processes));
+        let count = HeldCount::from_summary(&self.summary(own.process_count));
         Some(Holdings { cells: cells.into_iter().collect(), label: words.to_owned(), result, settled, count })
     }
 

@@ -4,7 +4,7 @@ use super::*;
 
 /// Sentence for a step that concerns the fast ballot; none for a step of classic Paxos.
 pub fn tell(step: &StepView<'_, Paxos>) -> Option<String> {
-    let (me, after, count) = (step.me, step.after, step.processes);
+    let (me, after, count) = (step.me, step.after, step.process_count);
     let (from, enough) = (step.sender().unwrap_or(me), after.quorums.fast_votes?);
     Some(match step.cause {
         _ if step.ran_line("fast-chosen") => {
@@ -49,7 +49,7 @@ pub fn tell(step: &StepView<'_, Paxos>) -> Option<String> {
 fn tell_pick(step: &StepView<'_, Paxos>, fast_quorum: u16) -> Option<String> {
     let (me, attempt) = (step.me, step.after.attempt.as_ref()?);
     let (value, heard) = (attempt.value?, attempt.promises.len());
-    let unheard = usize::from(step.processes) - heard;
+    let unheard = usize::from(step.process_count) - heard;
     let may_be_chosen = |value| attempt.fast_votes_for(value) + unheard >= usize::from(fast_quorum);
     let mut named = attempt.promises.values().flatten().map(|vote| vote.value);
     let (cause, answers) = if step.ran_line("collision") { ("The votes collide. ", "votes") } else { ("", "promises") };

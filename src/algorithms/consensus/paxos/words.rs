@@ -5,7 +5,7 @@ use crate::algorithms::words::{join_with_and, possessives};
 
 /// Sentence for a step; `None` where the generic sentence is enough.
 pub fn tell(step: &StepView<'_, Paxos>) -> Option<String> {
-    let (me, after, count) = (step.me, step.after, step.processes);
+    let (me, after, count) = (step.me, step.after, step.process_count);
     let before = step.before.unwrap_or(after);
     let from = step.sender().unwrap_or(me);
     let is_flexible = after.quorums.intersect(count) && !after.quorums.are_majorities(count);
@@ -110,7 +110,7 @@ pub fn tell(step: &StepView<'_, Paxos>) -> Option<String> {
 
 /// Sentence for a proposer that has enough promises and picks its value.
 fn tell_pick(step: &StepView<'_, Paxos>, attempt: &Attempt) -> Option<String> {
-    let (me, count) = (step.me, step.processes);
+    let (me, count) = (step.me, step.process_count);
     let (value, have) = (attempt.value?, attempt.promises.len());
     let votes: Set<Vote> = attempt.promises.values().flatten().copied().collect();
     let named: Set<u32> = votes.iter().map(|vote| vote.value).collect();

@@ -251,7 +251,7 @@ impl Algorithm for Raft {
     }
 
     fn unmet_assumption(settings: &PlanSettings<'_>) -> Option<&'static str> {
-        (settings.number("lease") == 1 && !settings.clocks_run_alike())
+        (settings.number("lease") == 1 && !settings.clocks_have_same_rate())
             .then_some("assumes that all clocks run alike, because “lease” is 1; here they do not")
     }
 

@@ -19,7 +19,7 @@ pub fn tell(step: &StepView<'_, Raft>) -> Option<String> {
 /// Sentence for a step that decides who leads: votes, leases and the check of the quorum.
 fn tell_election(step: &StepView<'_, Raft>) -> Option<String> {
     let (me, after, before) = (step.me, step.after, step.before.unwrap_or(step.after));
-    let (term, count, from) = (after.current_term, step.processes, step.sender().unwrap_or(me));
+    let (term, count, from) = (after.current_term, step.process_count, step.sender().unwrap_or(me));
     let was_leader = before.role == ServerRole::Leader;
     let leader = before.leader.map_or("its leader".to_owned(), |leader| leader.to_string());
     let (have, total) = count_members(after, count, |server| after.votes.contains(&server));
@@ -39,10 +39,10 @@ fn tell_election(step: &StepView<'_, Raft>) -> Option<String> {
         _ if step.ran_line("canvass") => {
             format!("{me}’s time ran out: {me} first asks the others who would vote for {me}.")
         }
-        StepCause::Timer { early: true, .. } if step.ran_line("campaign") => {
+        StepCause::Timer { is_early: true, .. } if step.ran_line("campaign") => {
             format!("{me} waits no longer: {me} asks all for their votes in the new term {term}.")
         }
-        StepCause::Timer { waited, .. } if step.ran_line("campaign") => {
+        StepCause::Timer { waited_micros: waited, .. } if step.ran_line("campaign") => {
             let waited = waited / MILLISECOND;
             match term {
                 1 => format!("{me}’s time ran out first, after {waited} ms: {me} asks all for their votes."),
@@ -96,7 +96,7 @@ fn tell_election(step: &StepView<'_, Raft>) -> Option<String> {
 /// Sentence for a step that serves a client or replicates the log, or only learns of a newer term.
 fn tell_replication(step: &StepView<'_, Raft>) -> Option<String> {
     let (me, after, before) = (step.me, step.after, step.before.unwrap_or(step.after));
-    let (term, count, from) = (after.current_term, step.processes, step.sender().unwrap_or(me));
+    let (term, count, from) = (after.current_term, step.process_count, step.sender().unwrap_or(me));
     Some(match &step.cause {
         _ if step.ran_line("commit") => {
             let value = entry_text(after, after.commit_index);
@@ -183,7 +183,7 @@ fn tell_refusal(step: &StepView<'_, Raft>, from: ProcessId) -> String {
 }
 
 fn tell_matched(step: &StepView<'_, Raft>, from: ProcessId) -> String {
-    let (me, after, count) = (step.me, step.after, step.processes);
+    let (me, after, count) = (step.me, step.after, step.process_count);
     let known = |server: &Raft| server.match_index.get(from.index()).copied().unwrap_or(0);
     let (old_match, new_match) = (step.before.map_or(0, known), known(after));
     if new_match <= old_match {
@@ -225,7 +225,7 @@ fn tell_ignored(step: &StepView<'_, Raft>, reason: &str) -> Option<String> {
             format!("{from} votes no, but {me} leads already.")
         }
         "a refusal is not counted" => {
-            format!("{from} votes no: {me} still has {} of {} votes.", after.votes.len(), step.processes)
+            format!("{from} votes no: {me} still has {} of {} votes.", after.votes.len(), step.process_count)
         }
         "answers an older question" => format!("{from}’s answer is to an older question: it changes nothing now."),
         "it does not ask for that any more" => {

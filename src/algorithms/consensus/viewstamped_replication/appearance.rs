@@ -32,7 +32,7 @@ impl Appearance for ViewstampedReplication {
     }
 
     fn holdings(&self, own: &LocalEnv, _: &Options) -> Option<Holdings> {
-        let summary = self.summary(own.processes);
+        let summary = self.summary(own.process_count);
         Some(match self {
             Self::Replica(Replica { status: Status::Normal, view, log, .. }) if summary.pips.is_empty() => {
                 let empty = if log.is_empty() { "none, " } else { "" };

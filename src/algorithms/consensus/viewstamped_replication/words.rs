@@ -22,7 +22,7 @@ pub fn tell(step: &Told<'_>) -> Option<String> {
     };
     let (view, waited) = (after.view, timer_duration(step));
     Some(match step.cause {
-        StepCause::Timer { timer, early, .. } => match timer {
+        StepCause::Timer { timer, is_early: early, .. } => match timer {
             Timer::PrimarySilent if before.status == Status::ViewChange => {
                 format!("{me} has waited in vain for view {}: it calls for view {view}.", before.view)
             }

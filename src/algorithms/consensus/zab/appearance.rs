@@ -31,7 +31,7 @@ impl Appearance for Zab {
     }
 
     fn holdings(&self, own: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
-        Some(Holdings::from_summary(&self.summary(own.processes)))
+        Some(Holdings::from_summary(&self.summary(own.process_count)))
     }
 
     fn summary(&self, processes: u16) -> ProcessSummary {

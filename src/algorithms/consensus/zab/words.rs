@@ -30,7 +30,7 @@ pub fn tell(step: &StepView<'_, Zab>) -> Option<String> {
         StepCause::Start if step.ran_line("invite") => {
             format!("Nobody leads yet: {me} wants to lead and asks who will follow.")
         }
-        StepCause::Timer { early: true, .. } if step.ran_line("invite") => {
+        StepCause::Timer { is_early: true, .. } if step.ran_line("invite") => {
             format!("{me} waits no longer: {me} wants to lead and asks who will follow.")
         }
         StepCause::Timer { .. } if step.ran_line("invite") => {
@@ -62,7 +62,7 @@ pub fn tell(step: &StepView<'_, Zab>) -> Option<String> {
 
 /// Sentence for a message at a process that leads, or wants to.
 fn tell_leader(step: &StepView<'_, Zab>, from: ProcessId, before: &Zab, message: &Message) -> Option<String> {
-    let (me, after, count) = (step.me, step.after, step.processes);
+    let (me, after, count) = (step.me, step.after, step.process_count);
     let epoch = after.stable.accepted_epoch.0.max(after.stable.current_epoch);
     // Number of processes that have stored the history up to this index, the leader included.
     let count_copies = |index: u32| match &after.phase {

@@ -11,8 +11,8 @@ pub fn tell(step: &StepView<'_, Bully>) -> Option<String> {
     if let Some(reason) = step.ignore_reason() {
         return tell_ignored(step, from, reason);
     }
-    let is_highest = me.0 + 1 == step.processes;
-    let higher = names_or((me.0 + 1..step.processes).map(ProcessId), &format!("all above {me}"));
+    let is_highest = me.0 + 1 == step.process_count;
+    let higher = names_or((me.0 + 1..step.process_count).map(ProcessId), &format!("all above {me}"));
     let lower = names_or((0..me.0).map(ProcessId), &format!("all below {me}"));
     let (asks, wins, time) = (step.ran_line("start"), step.ran_line("win"), timer_duration(step));
     Some(match step.cause {

@@ -5,7 +5,7 @@ use super::*;
 /// Sentence that describes a step; `None` where the generic description is enough.
 pub fn tell(step: &StepView<'_, ChangRoberts>) -> Option<String> {
     let (me, id, before) = (step.me, step.after.id, step.before?);
-    let next = ProcessId((me.0 + 1) % step.processes);
+    let next = ProcessId((me.0 + 1) % step.process_count);
     Some(match step.cause {
         StepCause::Message { message: Message::Election(j), .. } => match j {
             _ if step.ran_line("win") => {

@@ -8,13 +8,13 @@ pub fn tell(step: &StepView<'_, PhiAccrual>) -> Option<String> {
     let (me, after) = (step.me, step.after);
     Some(match step.cause {
         StepCause::Start => format!("{me} tells all others that it is up, and will do so again and again."),
-        StepCause::Timer { timer: Timer::Beat, early: false, .. } => {
+        StepCause::Timer { timer: Timer::Beat, is_early: false, .. } => {
             format!("Every {} {me} tells all others that it is up.", timer_duration(step))
         }
         StepCause::Timer { timer: Timer::Level(p), .. } if step.ignore_reason().is_some() => {
             format!("{me} believes already that {p} is down: nothing changes.")
         }
-        StepCause::Timer { timer: Timer::Level(p), waited, early: false } => {
+        StepCause::Timer { timer: Timer::Level(p), waited_micros: waited, is_early: false } => {
             let watched = step.before?.others.get(&p)?;
             let phi = step.indications().find_map(|indication| match indication {
                 Indication::Doubts { phi, .. } => Some(*phi),

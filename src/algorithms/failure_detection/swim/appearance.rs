@@ -23,7 +23,7 @@ impl Appearance for Swim {
 
     /// Shows only members that are suspected, have failed, or have refuted a suspicion.
     fn holdings(&self, own: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
-        Some(Holdings::from_summary(&self.summary(own.processes)))
+        Some(Holdings::from_summary(&self.summary(own.process_count)))
     }
 
     fn summary(&self, _: u16) -> ProcessSummary {

@@ -23,7 +23,7 @@ impl Appearance for WriteSkew {
     fn holdings(&self, own: &LocalEnv, _: &Options) -> Option<Holdings> {
         Some(match self {
             Self::Database(database) => {
-                let (on_call, doctors) = (database.on_call(), own.processes - 1);
+                let (on_call, doctors) = (database.on_call(), own.process_count - 1);
                 Holdings::default().with_count(HeldCount::new("on call", &on_call, (1, doctors)))
             }
             Self::Doctor(doctor) => match doctor.transaction {

@@ -11,7 +11,7 @@ pub fn tell(step: &StepView<'_, LamportMutex>) -> Option<String> {
         return tell_refusal(me, reason);
     }
     let from = step.sender().unwrap_or(me);
-    let (others, enters) = (usize::from(step.processes) - 1, step.ran_line("enter"));
+    let (others, enters) = (usize::from(step.process_count) - 1, step.ran_line("enter"));
     // Whose request is the first in the queue.
     let first = after.queue.first().map_or(me, |request| request.process);
     Some(match step.cause {

@@ -23,9 +23,9 @@ impl Appearance for RicartAgrawala {
 
     fn holdings(&self, own: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
         let (State::Wanted | State::Held) = self.state else { return Some(Holdings::default()) };
-        let others = ProcessId::all(own.processes).filter(|other| *other != own.me);
+        let others = ProcessId::all(own.process_count).filter(|other| *other != own.me);
         let agreed: Vec<ProcessId> = others.filter(|other| !self.awaiting.contains(other)).collect();
-        let total = own.processes - 1;
+        let total = own.process_count - 1;
         Some(Holdings::default().with_count(HeldCount::new("agree", &agreed, (total, total))))
     }
 

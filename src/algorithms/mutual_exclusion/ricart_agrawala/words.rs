@@ -16,7 +16,7 @@ pub fn tell(step: &StepView<'_, RicartAgrawala>) -> Option<String> {
         Some(reason) => return tell_refusal(me, reason),
         None => {}
     }
-    let others = step.processes - 1;
+    let others = step.process_count - 1;
     Some(match step.cause {
         StepCause::Message { message: Message::Request(theirs), .. } => tell_request(step, before, *theirs),
         _ if step.ran_line("enter") => format!("{from} agrees, and {me} has the replies of all others: {me} enters."),

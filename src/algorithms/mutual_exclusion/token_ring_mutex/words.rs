@@ -7,7 +7,7 @@ use crate::algorithms::words::timer_duration;
 /// Sentence that describes a step; `None` where the generic description is enough.
 pub fn tell(step: &StepView<'_, TokenRingMutex>) -> Option<String> {
     let (me, has_token) = (step.me, step.after.token);
-    let next = ProcessId((me.0 + 1) % step.processes);
+    let next = ProcessId((me.0 + 1) % step.process_count);
     match step.ignore_reason() {
         Some("it has a token already") => {
             return Some(format!("{me} has a token already: the second one, which comes now, ends here."));

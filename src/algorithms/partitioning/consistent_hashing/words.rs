@@ -25,7 +25,7 @@ pub fn tell(step: &StepView<'_, ConsistentHashing>) -> Option<String> {
                 after.ring.tokens().filter(|token| token.node == me).map(|token| token.place).collect();
             let told: Vec<ProcessId> = step.sent().map(|(to, _)| to).collect();
             match (&told[..], &positions[..]) {
-                ([told], _) if step.processes > 2 => format!("{me} joins the ring and tells only {told}."),
+                ([told], _) if step.process_count > 2 => format!("{me} joins the ring and tells only {told}."),
                 (_, [place]) => format!("{me} joins the ring at place {place} and tells all others."),
                 (_, positions) => format!("{me} joins the ring at {} places and tells all others.", positions.len()),
             }

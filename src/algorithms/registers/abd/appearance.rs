@@ -32,7 +32,7 @@ impl Appearance for Abd {
         let name = if tag.number == 0 { String::new() } else { format!("{}{}", tag.number, tag.writer) };
         Some(
             Holdings::cells([HeldCell::new(name, value)])
-                .with_count(HeldCount::from_summary(&self.summary(own.processes))),
+                .with_count(HeldCount::from_summary(&self.summary(own.process_count))),
         )
     }
 

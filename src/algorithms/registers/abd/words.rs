@@ -5,7 +5,7 @@ use crate::algorithms::words::names;
 
 /// Sentence that describes a step; `None` where the generic description is enough.
 pub fn tell(step: &StepView<'_, Abd>) -> Option<String> {
-    let (me, after, count) = (step.me, step.after, step.processes);
+    let (me, after, count) = (step.me, step.after, step.process_count);
     let from = step.sender().unwrap_or(me);
     match step.ignore_reason() {
         Some("it answers an earlier question") => {

@@ -29,7 +29,7 @@ impl Appearance for Dynamo {
     }
 
     fn holdings(&self, own: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
-        Some(Holdings::from_summary(&self.summary(own.processes)))
+        Some(Holdings::from_summary(&self.summary(own.process_count)))
     }
 
     fn summary(&self, _: u16) -> ProcessSummary {

@@ -25,7 +25,7 @@ impl Appearance for CrdtCounters {
         Some(Holdings {
             label: "reads".to_owned(),
             result: value.to_string(),
-            ..Holdings::from_summary(&self.summary(own.processes))
+            ..Holdings::from_summary(&self.summary(own.process_count))
         })
     }
 

@@ -45,7 +45,7 @@ pub fn tell(step: &StepView<'_, CrdtCounters>) -> Option<String> {
         (StepCause::Request(Request::Assign(value)), _, Crdt::LwwRegister { t, .. }) => {
             format!("{me} sets the value to {value} and asks nobody. The change gets the timestamp {}.", t.to_value())
         }
-        (StepCause::Timer { early, .. }, ..) => {
+        (StepCause::Timer { is_early: early, .. }, ..) => {
             let to = step.sent().next()?.0;
             let period = timer_duration(step);
             match (after, early) {
@@ -85,7 +85,7 @@ fn tell_merge(step: &StepView<'_, CrdtCounters>, from: ProcessId, theirs: &Crdt)
     let (before, theirs, now) = (cells(&was.crdt), cells(theirs), cells(&after.crdt));
     let added = before.iter().zip(&theirs).zip(&now).any(|((before, theirs), now)| now > before.max(theirs));
     // All count in the first cell if somebody has counted and has nothing in a cell of its own.
-    let count = usize::from(step.processes);
+    let count = usize::from(step.process_count);
     let is_empty = |replica: usize| now.iter().skip(replica).step_by(count).all(|cell| *cell == 0);
     let one_cell =
         (1..count).any(|replica| after.update_counts.get(replica).is_some_and(|own| *own > 0) && is_empty(replica));

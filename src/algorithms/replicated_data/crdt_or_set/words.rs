@@ -33,7 +33,7 @@ pub fn tell(step: &StepView<'_, CrdtOrSet>) -> Option<String> {
                 }
             }
         }
-        StepCause::Timer { early, .. } => {
+        StepCause::Timer { is_early: early, .. } => {
             let to = step.sent().next()?.0;
             match early {
                 true => format!("{me} sends its set to one other replica, now to {to}."),

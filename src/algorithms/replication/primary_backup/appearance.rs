@@ -36,7 +36,7 @@ impl Appearance for PrimaryBackup {
 
     fn holdings(&self, own: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
         let Self::ViewService(service) = self else {
-            return Some(Holdings::from_summary(&self.summary(own.processes)));
+            return Some(Holdings::from_summary(&self.summary(own.process_count)));
         };
         Some(service.view.as_ref().map_or(Holdings::default(), |view| Holdings::result("primary:", view.primary)))
     }

@@ -30,7 +30,7 @@ impl Appearance for ChandyLamport {
             .latest_snapshot()
             .map(|(_, part)| HeldCell { settled: part.open.is_empty(), ..HeldCell::new("snapshot", part.recorded) });
         let cells = [HeldCell::new("now", self.balance)].into_iter().chain(part);
-        Some(Holdings::cells(cells).with_count(HeldCount::from_summary(&self.summary(own.processes))))
+        Some(Holdings::cells(cells).with_count(HeldCount::from_summary(&self.summary(own.process_count))))
     }
 
     fn summary(&self, _: u16) -> ProcessSummary {

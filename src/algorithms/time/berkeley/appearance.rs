@@ -24,7 +24,7 @@ impl Appearance for Berkeley {
 
     fn holdings(&self, own: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
         let polls = self.is_master && self.polled_at.is_some();
-        let all = (own.processes, own.processes);
+        let all = (own.process_count, own.process_count);
         let read = polls.then(|| HeldCount::new("clocks read", self.estimates.keys(), all));
         Some(Holdings::result("", own.clock).with_count(read))
     }

@@ -8,8 +8,8 @@ use crate::algorithms::words::{names, names_or, timer_duration};
 pub fn tell(step: &StepView<'_, Berkeley>) -> Option<String> {
     let (me, after, time) = (step.me, step.after, timer_duration(step));
     let from = step.sender().unwrap_or(me);
-    let others = names_or(ProcessId::all(step.processes).filter(|other| *other != me), "all others");
-    let missing = names(ProcessId::all(step.processes).filter(|other| !after.estimates.contains_key(other)));
+    let others = names_or(ProcessId::all(step.process_count).filter(|other| *other != me), "all others");
+    let missing = names(ProcessId::all(step.process_count).filter(|other| !after.estimates.contains_key(other)));
     Some(match &step.cause {
         _ if step.ignore_reason().is_some() => match step.ignore_reason()? {
             "the answer belongs to an earlier round" => {
@@ -38,7 +38,7 @@ pub fn tell(step: &StepView<'_, Berkeley>) -> Option<String> {
             let (mean, agreeing) = (after.last_adjustment?.by, names(&after.agreeing));
             match after.agreeing.len() {
                 1 => format!("All have replied, but no two clocks agree: {me} corrects all clocks to {agreeing}’s."),
-                some if some < usize::from(step.processes) => {
+                some if some < usize::from(step.process_count) => {
                     format!("All have replied, and {agreeing} agree best: {me} corrects all clocks to their mean.")
                 }
                 _ if mean == 0 => {

@@ -19,7 +19,7 @@ pub fn tell(step: &StepView<'_, VectorClocks>) -> Option<String> {
         StepCause::Message { from, message } => {
             let mut merged = step.before?.vector.0.clone();
             merged.merge(&message.vector.0);
-            let lower = ProcessId::all(step.processes).any(|q| after.vector.0.of(q) < merged.of(q));
+            let lower = ProcessId::all(step.process_count).any(|q| after.vector.0.of(q) < merged.of(q));
             match after.raised_entries.len() {
                 _ if after.vector.0 == merged => {
                     format!("{me} takes the higher numbers from {from}’s message, but does not count this event.")
