@@ -159,28 +159,28 @@ impl Document {
         }
     }
 
-    /// Adds a branch, which leaves `parent` after event `from`. Each of its actions has the number of events since
-    /// then. The document opens on it, `events` events after the fork.
+    /// Adds a branch, which leaves `parent` after event `from_event`. Each of its actions has the number of events since
+    /// then. The document opens on it, `view_offset` events after the fork.
     pub fn with_fork(
         mut self,
         name: String,
-        (parent, from): (u32, u32),
+        (parent, from_event): (u32, u32),
         actions: &[(u32, Action)],
-        events: u32,
+        view_offset: u32,
     ) -> Document {
-        let decision = |(after, action): &(u32, Action)| Decision { after: from + after, action: action.clone() };
+        let decision = |(after, action): &(u32, Action)| Decision { after: from_event + after, action: action.clone() };
         let decisions = actions.iter().map(decision).collect();
         let (parent, starred, script) = (Some(parent), false, None);
-        (self.view.branch, self.view.event) = (self.branches.len() as u32, from + events);
-        self.branches.push(DocumentBranch { name, parent, from_event: from, starred, decisions, script });
+        (self.view.branch, self.view.event) = (self.branches.len() as u32, from_event + view_offset);
+        self.branches.push(DocumentBranch { name, parent, from_event, starred, decisions, script });
         self
     }
 
     /// Whether this document is the other one, perhaps with more decisions and branches.
     pub fn extends(&self, other: &Document) -> bool {
-        let is_extended = |(was, now): (&DocumentBranch, &DocumentBranch)| {
-            (was.parent, was.from_event, &was.script) == (now.parent, now.from_event, &now.script)
-                && now.decisions.starts_with(&was.decisions)
+        let is_extended = |(old, new): (&DocumentBranch, &DocumentBranch)| {
+            (old.parent, old.from_event, &old.script) == (new.parent, new.from_event, &new.script)
+                && new.decisions.starts_with(&old.decisions)
         };
         (&self.algorithm, &self.plan) == (&other.algorithm, &other.plan)
             && self.branches.len() >= other.branches.len()
@@ -204,8 +204,9 @@ impl Document {
             DocumentBranch { name, parent, from_event, starred, decisions: own, script }
         };
         // Other executions are in the record, and no forks of this one.
-        let first = &branches.get(0).recording;
-        let is_fork = |branch: &&crate::trace::Branch| first.plan().recorded == branch.recording.plan().recorded;
+        let main_recording = &branches.get(0).recording;
+        let is_fork =
+            |branch: &&crate::trace::Branch| main_recording.plan().recorded == branch.recording.plan().recorded;
         let new_indices: Map<u32, u32> =
             (0..).zip(branches.list()).filter(|(_, branch)| is_fork(branch)).map(|(old, _)| old).zip(0..).collect();
         self.branches = branches.list().iter().filter(is_fork).map(branch).collect();
@@ -224,7 +225,7 @@ impl Document {
     /// Checks all rules. A document that breaks one must not be run.
     pub fn validate(&self) -> Result<&'static CatalogEntry, DocumentError> {
         let entry = self.entry()?;
-        check_line("title", &self.title, MAX_TITLE)?;
+        check_text_line("title", &self.title, MAX_TITLE)?;
         self.validate_plan(entry)?;
         self.validate_tree()?;
         self.validate_view()?;
@@ -234,9 +235,9 @@ impl Document {
             .into_iter()
             .zip(&self.branches)
             .map(|(end, branch)| u64::from(end - branch.from_event));
-        let given = own_events.sum();
-        if given > MAX_REPLAY_EVENTS {
-            return Err(DocumentError::LongReplay { given });
+        let replay_events = own_events.sum();
+        if replay_events > MAX_REPLAY_EVENTS {
+            return Err(DocumentError::LongReplay { given: replay_events });
         }
         Ok(entry)
     }
@@ -246,8 +247,8 @@ impl Document {
     pub(super) fn migrate(&mut self, version: u64) -> Result<(), DocumentError> {
         let entry = self.validate()?;
         let rules = u64::from(self.plan.rules_version()).min(version) as u8;
-        let corrected = !entry.algorithm(&self.plan).corrections(rules).is_empty();
-        self.plan.set_rules_version(if corrected { rules } else { CURRENT_RULES });
+        let has_corrections = !entry.algorithm(&self.plan).corrections(rules).is_empty();
+        self.plan.set_rules_version(if has_corrections { rules } else { CURRENT_RULES });
         Ok(())
     }
 
@@ -268,8 +269,8 @@ impl Document {
                 *parent = (*parent).max(branch.from_event + 1);
             }
         }
-        if let Some(looked_at) = events.get_mut(self.view.branch as usize) {
-            *looked_at = (*looked_at).max(self.view.event + 1);
+        if let Some(viewed_events) = events.get_mut(self.view.branch as usize) {
+            *viewed_events = (*viewed_events).max(self.view.event + 1);
         }
         // A recorded run is always replayed to its end.
         if let (Some(recorded), Some(first)) = (&self.plan.recorded, events.first_mut()) {
@@ -283,10 +284,10 @@ impl Document {
             check_id("origin", id)?;
         }
         for name in self.plan.parameters.keys() {
-            check_line("plan, parameters", name, MAX_NAME)?;
+            check_text_line("plan, parameters", name, MAX_NAME)?;
         }
         for id in &self.plan.variants {
-            check_line("plan, variants", id, MAX_NAME)?;
+            check_text_line("plan, variants", id, MAX_NAME)?;
         }
         let scripts = || self.branches.iter().filter_map(|branch| branch.script.as_ref());
         let given = self.plan.script.len() + scripts().map(Vec::len).sum::<usize>();
@@ -299,7 +300,7 @@ impl Document {
         }
         for script in scripts().chain([&self.plan.script]) {
             for (entry, scripted) in script.iter().enumerate() {
-                if let Some(given) = self.oversized_group(&scripted.act) {
+                if let Some(given) = self.oversized_group_len(&scripted.act) {
                     return Err(DocumentError::LargeGroupInScript { entry: entry + 1, given });
                 }
             }
@@ -320,7 +321,7 @@ impl Document {
             return Err(DocumentError::ManyDecisions { given });
         }
         for (index, branch) in self.branches.iter().enumerate() {
-            check_line(&format!("branch {index}, name"), &branch.name, MAX_NAME)?;
+            check_text_line(&format!("branch {index}, name"), &branch.name, MAX_NAME)?;
             match branch.parent {
                 None if index > 0 => return Err(DocumentError::NoParent { branch: index }),
                 Some(_) if index == 0 => return Err(DocumentError::RootWithParent { branch: index }),
@@ -337,7 +338,7 @@ impl Document {
 
     fn validate_branch(&self, index: usize, branch: &DocumentBranch) -> Result<(), DocumentError> {
         check_event_number(branch.from_event, || format!("branch {index}"))?;
-        let mut last = None;
+        let mut previous_after = None;
         for (number, Decision { after, action }) in branch.decisions.iter().enumerate() {
             let (branch_index, decision, after) = (index, number + 1, *after);
             check_event_number(after, || format!("branch {index}, decision {decision}"))?;
@@ -345,13 +346,13 @@ impl Document {
                 let from = branch.from_event;
                 return Err(DocumentError::BeforeBranch { branch: branch_index, decision, after, from });
             }
-            if last.is_some_and(|last| after <= last) {
+            if previous_after.is_some_and(|previous_after| after <= previous_after) {
                 return Err(DocumentError::Order { branch: branch_index, decision, after });
             }
-            if let Some(given) = self.oversized_group(action) {
+            if let Some(given) = self.oversized_group_len(action) {
                 return Err(DocumentError::LargeGroup { branch: branch_index, decision, given });
             }
-            last = Some(after);
+            previous_after = Some(after);
         }
         Ok(())
     }
@@ -369,11 +370,11 @@ impl Document {
                 check_id(location, text)?;
             }
         }
-        let within = |by: i16| (-MAX_MOVE_PERMILLE..=MAX_MOVE_PERMILLE).contains(&by);
-        for (entry, (process, right, down)) in moved.iter().enumerate() {
+        let is_in_range = |permille: i16| (-MAX_MOVE_PERMILLE..=MAX_MOVE_PERMILLE).contains(&permille);
+        for (entry, (process, dx, dy)) in moved.iter().enumerate() {
             // In order, so that nobody is moved twice.
-            let follows = entry == 0 || moved[entry - 1].0 < *process;
-            if *process >= self.plan.processes || !follows || !within(*right) || !within(*down) {
+            let is_ascending = entry == 0 || moved[entry - 1].0 < *process;
+            if *process >= self.plan.processes || !is_ascending || !is_in_range(*dx) || !is_in_range(*dy) {
                 return Err(DocumentError::BadMove { entry });
             }
         }
@@ -388,14 +389,14 @@ impl Document {
     }
 
     /// Size of the groups of a partition or an isolation, if it exceeds the number of processes.
-    fn oversized_group(&self, action: &Action) -> Option<usize> {
-        let given = match action {
+    fn oversized_group_len(&self, action: &Action) -> Option<usize> {
+        let size = match action {
             Action::Fault(Fault::Isolate { group }) => group.len(),
             // Empty groups count too, because they take memory.
             Action::Fault(Fault::Partition { groups, .. }) => groups.len().max(groups.iter().map(Vec::len).sum()),
             _ => 0,
         };
-        (given > usize::from(self.plan.processes)).then_some(given)
+        (size > usize::from(self.plan.processes)).then_some(size)
     }
 }
 
@@ -412,10 +413,10 @@ fn check_event_number(event: u32, location: impl FnOnce() -> String) -> Result<(
 }
 
 /// Checks one line of text from a user.
-pub(super) fn check_line(location: &str, text: &str, limit: usize) -> Result<(), DocumentError> {
-    let given = text.chars().count();
-    if given > limit {
-        return Err(DocumentError::LongText { place: location.to_owned(), given, limit });
+pub(super) fn check_text_line(location: &str, text: &str, limit: usize) -> Result<(), DocumentError> {
+    let char_count = text.chars().count();
+    if char_count > limit {
+        return Err(DocumentError::LongText { place: location.to_owned(), given: char_count, limit });
     }
     if text.chars().any(char::is_control) {
         return Err(DocumentError::Control { place: location.to_owned() });
@@ -425,8 +426,8 @@ pub(super) fn check_line(location: &str, text: &str, limit: usize) -> Result<(),
 
 /// Checks that a name has the form of an id: lower case, digits and hyphens.
 pub(super) fn check_id(location: &'static str, text: &str) -> Result<(), DocumentError> {
-    let fits = |letter: char| matches!(letter, 'a'..='z' | '0'..='9' | '-');
-    if text.len() > MAX_NAME || !text.chars().all(fits) {
+    let is_id_char = |letter: char| matches!(letter, 'a'..='z' | '0'..='9' | '-');
+    if text.len() > MAX_NAME || !text.chars().all(is_id_char) {
         return Err(DocumentError::NotAWord { place: location, text: excerpt(text) });
     }
     Ok(())

@@ -32,7 +32,7 @@ pub enum DocumentError {
     Json { what: &'static str, problem: String },
     #[error("the link refers to no scenario and leaves out {what}; make the link again")]
     Incomplete { what: &'static str },
-    #[error("the program cannot be read: {first}{}", others(*more))]
+    #[error("the program cannot be read: {first}{}", more_mistakes_suffix(*more))]
     Program { first: String, more: usize },
     #[error("the record cannot be read: {0}")]
     Recorded(#[from] RecordedError),
@@ -105,7 +105,7 @@ pub enum Warning {
     ScenarioChanged { title: &'static str },
     #[error("it keeps the rules that it was made with; corrected since then: {corrections}")]
     EarlierRules { corrections: String },
-    #[error("{} does not fit together; the first: {first}", places(*count))]
+    #[error("{} does not fit together; the first: {first}", remarks_subject(*count))]
     Remarks { count: usize, first: String },
     #[error("it holds {count} executions: each is a fork of its own, and two of them can be compared")]
     Executions { count: usize },
@@ -125,12 +125,12 @@ impl Warning {
 }
 
 /// Subject of the sentence of [`Warning::Remarks`].
-fn places(count: usize) -> String {
+fn remarks_subject(count: usize) -> String {
     if count == 1 { "one place of the record".to_owned() } else { format!("in {count} places the record") }
 }
 
 /// “, and 2 mistakes more”, if there are any.
-fn others(more: usize) -> String {
+fn more_mistakes_suffix(more: usize) -> String {
     match more {
         0 => String::new(),
         1 => ", and one mistake more".to_owned(),
@@ -146,28 +146,29 @@ pub(super) fn excerpt(text: &str) -> String {
 /// First letters of a text, on one line.
 fn truncate(text: &str, max_chars: usize) -> String {
     let mut letters = text.chars();
-    let mut short: String = letters.by_ref().take(max_chars).map(|c| if c.is_control() { ' ' } else { c }).collect();
+    let mut truncated: String =
+        letters.by_ref().take(max_chars).map(|c| if c.is_control() { ' ' } else { c }).collect();
     if letters.next().is_some() {
-        short.push('…');
+        truncated.push('…');
     }
-    short
+    truncated
 }
 
 /// Beginning of the parser's message when a field stands twice in one object.
 pub(super) const DUPLICATE_FIELD: &str = "duplicate field ";
 
 /// Error with the parser's own words, which name the field, the line and the column.
-pub(super) fn json_error(what: &'static str, error: &serde_json::Error) -> DocumentError {
+pub(super) fn json_error(input_kind: &'static str, error: &serde_json::Error) -> DocumentError {
     const MAX_PROBLEM_CHARS: usize = 200;
     let text = error.to_string();
     let (problem, location) = text.rsplit_once(" at line ").unwrap_or((&text, ""));
     // A parser says “duplicate field `plan`”.
-    let twice =
+    let duplicate_message =
         problem.strip_prefix(DUPLICATE_FIELD).map(|field| format!("“{}” stands twice", field.trim_matches('`')));
-    let problem = twice.as_deref().unwrap_or(problem);
+    let problem = duplicate_message.as_deref().unwrap_or(problem);
     let problem = match location.split_once(" column ") {
         Some((line, column)) => format!("line {line}, column {column}: {}", truncate(problem, MAX_PROBLEM_CHARS)),
         None => truncate(problem, MAX_PROBLEM_CHARS),
     };
-    DocumentError::Json { what, problem }
+    DocumentError::Json { what: input_kind, problem }
 }

@@ -6,7 +6,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::document::{check_id, check_line};
+use super::document::{check_id, check_text_line};
 use super::error::DocumentError;
 use crate::question::{InvalidQuestion, Note, Question, QuestionRef};
 
@@ -57,13 +57,13 @@ impl Exercise {
     pub fn validate(&self) -> Result<(), DocumentError> {
         check_count("questions", self.questions.len(), MAX_QUESTIONS)?;
         for (place, question) in self.questions.iter().enumerate() {
-            let refused = |fault| DocumentError::Question { question: place + 1, fault };
-            question.check().map_err(refused)?;
-            check_complexity(question).map_err(refused)?;
+            let to_document_error = |fault| DocumentError::Question { question: place + 1, fault };
+            question.check().map_err(to_document_error)?;
+            check_complexity(question).map_err(to_document_error)?;
         }
-        if let Some(next) = &self.asks {
-            check_id("exercise, asks", next.algorithm.as_deref().unwrap_or_default())?;
-            check_id("exercise, asks", &next.scenario)?;
+        if let Some(question_ref) = &self.asks {
+            check_id("exercise, asks", question_ref.algorithm.as_deref().unwrap_or_default())?;
+            check_id("exercise, asks", &question_ref.scenario)?;
         }
         check_count("notes", self.notes.len(), MAX_NOTES)?;
         self.notes.iter().enumerate().try_for_each(|(place, note)| {
@@ -75,7 +75,7 @@ impl Exercise {
                     limit: MAX_JSON_OBJECTS,
                 });
             }
-            check_line(&place, &note.text, MAX_NOTE_CHARS)
+            check_text_line(&place, &note.text, MAX_NOTE_CHARS)
         })
     }
 }
@@ -95,15 +95,15 @@ fn check_complexity(question: &Question) -> Result<(), InvalidQuestion> {
 /// Number of objects in the JSON of a value.
 fn count_json_objects(value: &impl Serialize) -> usize {
     let text = serde_json::to_string(value).unwrap_or_default();
-    let (mut quoted, mut escaped, mut found) = (false, false, 0);
-    for letter in text.bytes() {
-        match letter {
+    let (mut in_string, mut escaped, mut object_count) = (false, false, 0);
+    for byte in text.bytes() {
+        match byte {
             _ if escaped => escaped = false,
             b'\\' => escaped = true,
-            b'"' => quoted = !quoted,
-            b'{' if !quoted => found += 1,
+            b'"' => in_string = !in_string,
+            b'{' if !in_string => object_count += 1,
             _ => {}
         }
     }
-    found
+    object_count
 }

@@ -37,7 +37,7 @@ struct PlanProbe {
 /// Contents of a file, in the order in which they are written.
 #[derive(Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-struct File {
+struct DocumentFile {
     orrery: u64,
     algorithm: String,
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -45,7 +45,7 @@ struct File {
     #[serde(default)]
     title: String,
     plan: Plan,
-    #[serde(default = "untouched", skip_serializing_if = "is_untouched")]
+    #[serde(default = "default_branches", skip_serializing_if = "are_default_branches")]
     branches: Vec<DocumentBranch>,
     #[serde(default)]
     view: DocumentView,
@@ -68,12 +68,12 @@ struct RecordedFile {
 }
 
 /// Branches of a run that nobody has changed.
-fn untouched() -> Vec<DocumentBranch> {
+fn default_branches() -> Vec<DocumentBranch> {
     vec![DocumentBranch::main()]
 }
 
-fn is_untouched(branches: &Vec<DocumentBranch>) -> bool {
-    *branches == untouched()
+fn are_default_branches(branches: &Vec<DocumentBranch>) -> bool {
+    *branches == default_branches()
 }
 
 impl Document {
@@ -91,13 +91,13 @@ impl Document {
         let recorded = plan
             .recorded
             .clone()
-            .filter(|recorded| is_untouched(&branches) && plan == Plan::of_recorded(recorded.0.clone()));
+            .filter(|recorded| are_default_branches(&branches) && plan == Plan::of_recorded(recorded.0.clone()));
         let text = match recorded {
             Some(recorded) => {
                 serde_json::to_string_pretty(&RecordedFile { orrery: VERSION, title, recorded, view, exercise })
             }
             None => {
-                let file = File { orrery: VERSION, algorithm, origin, title, plan, branches, view, exercise };
+                let file = DocumentFile { orrery: VERSION, algorithm, origin, title, plan, branches, view, exercise };
                 serde_json::to_string_pretty(&file)
             }
         };
@@ -114,16 +114,16 @@ impl Document {
 }
 
 fn parse_file(text: &str) -> Result<(Document, Exercise), DocumentError> {
-    let is_record = text.len() > MAX_FILE_BYTES && text.len() <= MAX_RECORD_BYTES && has_record(text);
+    let is_record = text.len() > MAX_FILE_BYTES && text.len() <= MAX_RECORD_BYTES && has_recorded_run(text);
     check_size(text, is_record, "this is hardly a run of Orrery")?;
-    let Header { orrery, recorded } = serde_json::from_str(text).map_err(|error| match error.classify() {
+    let Header { orrery: version, recorded } = serde_json::from_str(text).map_err(|error| match error.classify() {
         serde_json::error::Category::Data if !error.to_string().starts_with(DUPLICATE_FIELD) => {
             DocumentError::NoVersion
         }
         _ => json_error("file", &error),
     })?;
-    if !(1..=VERSION).contains(&orrery) {
-        return Err(DocumentError::Version { what: "file", needed: orrery });
+    if !(1..=VERSION).contains(&version) {
+        return Err(DocumentError::Version { what: "file", needed: version });
     }
     if recorded.is_some() {
         let file: RecordedFile = serde_json::from_str(text).map_err(|error| json_error("file", &error))?;
@@ -132,7 +132,7 @@ fn parse_file(text: &str) -> Result<(Document, Exercise), DocumentError> {
         file.exercise.validate()?;
         return Ok((document, file.exercise));
     }
-    let file: File = match serde_json::from_str(text) {
+    let file: DocumentFile = match serde_json::from_str(text) {
         Ok(file) => file,
         Err(error) => match shorthand::expand_shorthand(text)? {
             // Lines and columns of the rewritten text would mislead.
@@ -140,19 +140,19 @@ fn parse_file(text: &str) -> Result<(Document, Exercise), DocumentError> {
             None => return Err(json_error("file", &error)),
         },
     };
-    let File { orrery: _, algorithm, origin, title, plan, branches, view, exercise } = file;
+    let DocumentFile { orrery: _, algorithm, origin, title, plan, branches, view, exercise } = file;
     let mut document = Document { algorithm, title, plan, branches, view, origin };
-    document.migrate(orrery)?;
+    document.migrate(version)?;
     exercise.validate()?;
     Ok((document, exercise))
 }
 
 /// Whether a text is meant as a file of Orrery: an object that says so in its first lines.
 pub(super) fn is_orrery_file(text: &str) -> bool {
-    let start: String = text.chars().take(400).filter(|letter| !letter.is_whitespace()).collect();
+    let prefix: String = text.chars().take(400).filter(|letter| !letter.is_whitespace()).collect();
     // A record in the file may begin with such a field, too.
-    let first = start.split_once("\"orrery\":").map(|(_, value)| value);
-    start.starts_with('{') && first.is_some_and(|value| !value.starts_with("\"events\""))
+    let orrery_value = prefix.split_once("\"orrery\":").map(|(_, value)| value);
+    prefix.starts_with('{') && orrery_value.is_some_and(|value| !value.starts_with("\"events\""))
 }
 
 pub(super) fn read(text: &str) -> Result<(OpenedDocument, Exercise), DocumentError> {
@@ -160,9 +160,9 @@ pub(super) fn read(text: &str) -> Result<(OpenedDocument, Exercise), DocumentErr
     Ok((OpenedDocument { warnings: document.old_rules_warning().into_iter().collect(), document }, exercise))
 }
 
-fn has_record(text: &str) -> bool {
-    let in_plan = |records: &RecordProbe| records.plan.as_ref().is_some_and(|plan| plan.recorded.is_some());
-    serde_json::from_str(text).is_ok_and(|records: RecordProbe| records.recorded.is_some() || in_plan(&records))
+fn has_recorded_run(text: &str) -> bool {
+    let in_plan = |probe: &RecordProbe| probe.plan.as_ref().is_some_and(|plan| plan.recorded.is_some());
+    serde_json::from_str(text).is_ok_and(|probe: RecordProbe| probe.recorded.is_some() || in_plan(&probe))
 }
 
 fn check_size(text: &str, is_record: bool, advice: &'static str) -> Result<(), DocumentError> {

@@ -7,12 +7,12 @@ use crate::sim::Plan;
 
 /// Former plans, a JSON array a line: algorithm, scenario, the fingerprint that links carry, plan.
 /// `tests/documents/released.rs` writes the file.
-const PLANS: &str = include_str!("former.jsonl");
+const FORMER_PLANS: &str = include_str!("former.jsonl");
 
 /// Plan that this scenario had when a link with this fingerprint was made.
-pub fn plan(algorithm: &str, scenario: &str, fingerprint: u32) -> Option<Plan> {
-    let beginning = format!("[\"{algorithm}\",\"{scenario}\",{fingerprint},");
-    let line = PLANS.lines().find(|line| line.starts_with(&beginning))?;
+pub fn find_plan(algorithm: &str, scenario: &str, fingerprint: u32) -> Option<Plan> {
+    let prefix = format!("[\"{algorithm}\",\"{scenario}\",{fingerprint},");
+    let line = FORMER_PLANS.lines().find(|line| line.starts_with(&prefix))?;
     let (_, _, _, plan): (&str, &str, u32, Plan) = serde_json::from_str(line).ok()?;
     Some(plan)
 }

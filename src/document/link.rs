@@ -52,7 +52,7 @@ struct LinkBody {
     #[serde(rename = "t", default, skip_serializing_if = "Option::is_none")]
     title: Option<String>,
     #[serde(rename = "n", default, skip_serializing_if = "Option::is_none")]
-    processes: Option<u16>,
+    process_count: Option<u16>,
     #[serde(rename = "e", default, skip_serializing_if = "Option::is_none")]
     seed: Option<u64>,
     /// Id of a preset; any other network stands in `network`.
@@ -68,21 +68,21 @@ struct LinkBody {
     script: Option<Vec<ScriptEntry>>,
     /// Rules for single links.
     #[serde(rename = "r", default, skip_serializing_if = "Option::is_none")]
-    links: Option<Vec<LinkOverride>>,
+    link_overrides: Option<Vec<LinkOverride>>,
     #[serde(rename = "m", default, skip_serializing_if = "Option::is_none")]
     timing: Option<TimingModel>,
     /// Link layer that the algorithm uses.
     #[serde(rename = "i", default, skip_serializing_if = "Option::is_none")]
-    stack: Option<LinkStack>,
+    link_stack: Option<LinkStack>,
     /// Record that the processes follow, as text.
     #[serde(rename = "d", default, skip_serializing_if = "Option::is_none")]
-    record: Option<String>,
+    recorded_text: Option<String>,
     /// Program that the processes follow: the version of its language, and its text.
     #[serde(rename = "p", default, skip_serializing_if = "Option::is_none")]
     program: Option<(u8, String)>,
     /// Version of the rules that the algorithm follows.
     #[serde(rename = "g", default, skip_serializing_if = "Option::is_none")]
-    rules: Option<u8>,
+    rules_version: Option<u8>,
     /// Interval at which disks are synced, in microseconds.
     #[serde(rename = "y", default, skip_serializing_if = "Option::is_none")]
     sync_every: Option<u64>,
@@ -107,7 +107,7 @@ struct LinkBody {
     stamps: Option<String>,
     /// Whether stretches of events that concern one process alone are folded.
     #[serde(rename = "vq", default, skip_serializing_if = "is_false")]
-    quiet: bool,
+    folds_idle: bool,
     #[serde(rename = "vy", default, skip_serializing_if = "Option::is_none")]
     layout: Option<String>,
     #[serde(rename = "vm", default, skip_serializing_if = "Vec::is_empty")]
@@ -146,14 +146,18 @@ impl Document {
         let entry = self.validate()?;
         exercise.validate()?;
         let shipped = self.origin.as_deref().and_then(|id| entry.scenario(id));
-        let short = |recorded: &Recorded| {
+        let to_short_text = |recorded: &Recorded| {
             write_short_text(&recorded.0).ok_or(DocumentError::LongRecord { limit: MAX_DRAWING_BYTES })
         };
-        let record = self.plan.recorded.as_ref().map(short).transpose()?;
-        let body = LinkBody { exercise: exercise.clone(), record, ..self.link_body(entry.card, shipped.as_ref()) };
+        let record = self.plan.recorded.as_ref().map(to_short_text).transpose()?;
+        let body = LinkBody {
+            exercise: exercise.clone(),
+            recorded_text: record,
+            ..self.link_body(entry.card, shipped.as_ref())
+        };
         let text = serde_json::to_vec(&body).map_err(|error| json_error("link", &error))?;
         if text.len() > MAX_INFLATED {
-            return Err(too_long(text.len()));
+            return Err(too_long_error(text.len()));
         }
         // A long text is compressed quickly: it hardly fits into a link anyway, and the link is made anew at every
         // step.
@@ -164,46 +168,46 @@ impl Document {
         bytes.extend(checksum(flags, &body));
         bytes.extend(body);
         let link = format!("#s={}", URL_SAFE_NO_PAD.encode(bytes));
-        if link.len() > MAX_LINK { Err(too_long(link.len())) } else { Ok(link) }
+        if link.len() > MAX_LINK { Err(too_long_error(link.len())) } else { Ok(link) }
     }
 
     fn link_body(&self, card: &'static Card, shipped: Option<&BuiltinScenario>) -> LinkBody {
         let Document { algorithm, title, plan, branches, view, origin: _ } = self;
         let recorded = plan.recorded.as_ref().map(|recorded| Plan::of_recorded(recorded.0.clone()));
         let base = shipped.map(|shipped| &shipped.plan).or(recorded.as_ref());
-        let empty = Plan { seed: plan.seed, network: plan.network, ..Plan::new(card) };
+        let blank_plan = Plan { seed: plan.seed, network: plan.network, ..Plan::new(card) };
         // Without a scenario to refer to, everything that is not empty is written.
-        let script = base.map_or(&empty.script, |base| &base.script);
-        let clocks = base.map_or(&empty.clocks, |base| &base.clocks);
-        let sync_every = base.map_or(empty.sync_every, |base| base.sync_every);
-        let parameters = base.map_or(&empty.parameters, |base| &base.parameters);
-        let variants = base.map_or(&empty.variants, |base| &base.variants);
+        let script = base.map_or(&blank_plan.script, |base| &base.script);
+        let clocks = base.map_or(&blank_plan.clocks, |base| &base.clocks);
+        let sync_every = base.map_or(blank_plan.sync_every, |base| base.sync_every);
+        let parameters = base.map_or(&blank_plan.parameters, |base| &base.parameters);
+        let variants = base.map_or(&blank_plan.variants, |base| &base.variants);
         let preset = plan.network.as_preset().map(|preset| preset.id.to_owned());
-        let other_network = base.is_none_or(|base| base.network != plan.network);
-        let links = base.map_or(&empty.links, |base| &base.links);
-        let timing = base.map_or(empty.timing, |base| base.timing);
-        let stack = base.map_or(empty.stack, |base| base.stack);
-        let untouched = *branches == [DocumentBranch::main()];
+        let network_differs = base.is_none_or(|base| base.network != plan.network);
+        let links = base.map_or(&blank_plan.links, |base| &base.links);
+        let timing = base.map_or(blank_plan.timing, |base| base.timing);
+        let stack = base.map_or(blank_plan.stack, |base| base.stack);
+        let has_only_main = *branches == [DocumentBranch::main()];
         LinkBody {
             algorithm: algorithm.clone(),
             scenario: shipped.map(|shipped| (shipped.id.to_owned(), fingerprint(card, &shipped.plan))),
             title: (Some(title.as_str()) != shipped.map(|shipped| shipped.title)).then(|| title.clone()),
-            processes: base.is_none_or(|base| base.processes != plan.processes).then_some(plan.processes),
+            process_count: base.is_none_or(|base| base.processes != plan.processes).then_some(plan.processes),
             seed: base.is_none_or(|base| base.seed != plan.seed).then_some(plan.seed),
-            network: (other_network && preset.is_none()).then_some(plan.network),
-            network_preset: preset.filter(|_| other_network),
+            network: (network_differs && preset.is_none()).then_some(plan.network),
+            network_preset: preset.filter(|_| network_differs),
             parameters: (*parameters != plan.parameters).then(|| plan.parameters.clone()),
             variants: (*variants != plan.variants).then(|| plan.variants.clone()),
             script: (*script != plan.script).then(|| plan.script.clone()),
-            links: (*links != plan.links).then(|| plan.links.clone()),
+            link_overrides: (*links != plan.links).then(|| plan.links.clone()),
             timing: (timing != plan.timing).then_some(plan.timing),
-            stack: (stack != plan.stack).then_some(plan.stack),
+            link_stack: (stack != plan.stack).then_some(plan.stack),
             clocks: (*clocks != plan.clocks).then(|| plan.clocks.clone()),
-            rules: (plan.rules_version() != CURRENT_RULES).then(|| plan.rules_version()),
+            rules_version: (plan.rules_version() != CURRENT_RULES).then(|| plan.rules_version()),
             sync_every: (sync_every != plan.sync_every).then_some(plan.sync_every),
-            record: None,
+            recorded_text: None,
             program: plan.program.as_ref().map(|program| (program.language, program.text.clone())),
-            branches: if untouched { Vec::new() } else { branches.iter().map(LinkBranch::from).collect() },
+            branches: if has_only_main { Vec::new() } else { branches.iter().map(LinkBranch::from).collect() },
             playhead: (view.branch, view.event),
             axis: view.axis.clone(),
             lens: view.lens.clone(),
@@ -211,7 +215,7 @@ impl Document {
             charts: view.charts,
             lanes: view.lanes.clone(),
             stamps: view.stamps.clone(),
-            quiet: view.quiet,
+            folds_idle: view.quiet,
             layout: view.layout.clone(),
             moved: view.moved.clone(),
             exercise: Exercise::default(),
@@ -220,12 +224,12 @@ impl Document {
 }
 
 /// Reads the part of a link after `s=`.
-pub(super) fn read(code: &str) -> Result<(OpenedDocument, Exercise), DocumentError> {
-    if code.len() > MAX_LINK {
-        return Err(too_long(code.len()));
+pub(super) fn read(encoded: &str) -> Result<(OpenedDocument, Exercise), DocumentError> {
+    if encoded.len() > MAX_LINK {
+        return Err(too_long_error(encoded.len()));
     }
     let damaged = |what| DocumentError::Damaged { what };
-    let bytes = URL_SAFE_NO_PAD.decode(code).map_err(|error| match error {
+    let bytes = URL_SAFE_NO_PAD.decode(encoded).map_err(|error| match error {
         DecodeError::InvalidByte(..) => damaged("it holds a character that no link has"),
         // Four characters encode three bytes, so a truncated link usually has bits left over.
         _ => damaged("its end is missing"),
@@ -267,33 +271,33 @@ fn document_from_body(body: LinkBody, version: u64) -> Result<(OpenedDocument, E
         };
         (title, origin, plan) = (shipped.title.to_owned(), Some(id.clone()), shipped.plan);
         if !refers_to(*fingerprint, entry.card, &plan) {
-            match former::plan(entry.card.id, id, *fingerprint) {
+            match former::find_plan(entry.card.id, id, *fingerprint) {
                 Some(former) => plan = former,
                 None => warnings.push(Warning::ScenarioChanged { title: shipped.title }),
             }
         }
-    } else if let Some(text) = &body.record {
+    } else if let Some(text) = &body.recorded_text {
         plan = Plan::of_recorded(Arc::new(read_text(text)?));
     } else {
-        let missing = [("the processes", body.processes.is_none()), ("the seed", body.seed.is_none())];
+        let missing = [("the processes", body.process_count.is_none()), ("the seed", body.seed.is_none())];
         let network = ("the network", body.network_preset.is_none() && body.network.is_none());
         if let Some((what, _)) = missing.into_iter().chain([network]).find(|(_, missing)| *missing) {
             return Err(DocumentError::Incomplete { what });
         }
     }
     if let Some(id) = &body.network_preset {
-        let unknown =
+        let unknown_preset =
             || DocumentError::Json { what: "link", problem: format!("there is no network “{}”", excerpt(id)) };
-        plan.network = Network::preset(id).ok_or_else(unknown)?;
+        plan.network = Network::preset(id).ok_or_else(unknown_preset)?;
     }
 
     let plan = Plan {
-        processes: body.processes.unwrap_or(plan.processes),
+        processes: body.process_count.unwrap_or(plan.processes),
         seed: body.seed.unwrap_or(plan.seed),
         network: body.network.unwrap_or(plan.network),
-        links: body.links.unwrap_or(plan.links),
+        links: body.link_overrides.unwrap_or(plan.links),
         timing: body.timing.unwrap_or(plan.timing),
-        stack: body.stack.unwrap_or(plan.stack),
+        stack: body.link_stack.unwrap_or(plan.stack),
         parameters: body.parameters.unwrap_or(plan.parameters),
         variants: body.variants.unwrap_or(plan.variants),
         script: body.script.unwrap_or(plan.script),
@@ -301,7 +305,7 @@ fn document_from_body(body: LinkBody, version: u64) -> Result<(OpenedDocument, E
         sync_every: body.sync_every.unwrap_or(plan.sync_every),
         recorded: plan.recorded,
         program: body.program.map(|(language, text)| ProgramText { language, text }),
-        rules: body.rules.unwrap_or(CURRENT_RULES),
+        rules: body.rules_version.unwrap_or(CURRENT_RULES),
     };
     let branches = if body.branches.is_empty() {
         vec![DocumentBranch::main()]
@@ -309,7 +313,7 @@ fn document_from_body(body: LinkBody, version: u64) -> Result<(OpenedDocument, E
         body.branches.into_iter().map(DocumentBranch::from).collect()
     };
     let (branch, event) = body.playhead;
-    let LinkBody { axis, lens, lanes, stamps, quiet, layout, moved, zoom, charts, exercise, .. } = body;
+    let LinkBody { axis, lens, lanes, stamps, folds_idle: quiet, layout, moved, zoom, charts, exercise, .. } = body;
     let view = DocumentView { branch, event, axis, lens, lanes, stamps, quiet, layout, moved, zoom, charts };
     let mut document = Document {
         algorithm: entry.card.id.to_owned(),
@@ -348,7 +352,9 @@ pub fn fingerprint(card: &Card, plan: &Plan) -> u32 {
 /// Whether a link with this fingerprint refers to this plan. Parameters that an algorithm got later stand last on its
 /// card, and by default they leave every run as it was: a link from before has the fingerprint without them.
 pub fn refers_to(fingerprint: u32, card: &Card, plan: &Plan) -> bool {
-    (0..=card.parameters.len()).rev().any(|known| fingerprint_with(&card.parameters[..known], plan) == fingerprint)
+    (0..=card.parameters.len())
+        .rev()
+        .any(|parameter_count| fingerprint_with(&card.parameters[..parameter_count], plan) == fingerprint)
 }
 
 fn fingerprint_with(parameters: &[Parameter], plan: &Plan) -> u32 {
@@ -362,14 +368,14 @@ fn checksum(flags: u8, body: &[u8]) -> [u8; 2] {
     (digest_of(&(flags, body)) as u16).to_le_bytes()
 }
 
-fn too_long(given: usize) -> DocumentError {
+fn too_long_error(given: usize) -> DocumentError {
     DocumentError::TooLong { what: "link", given, limit: MAX_LINK, instead: "save the run as a file and share that" }
 }
 
 /// Undoes the percent-encoding of a fragment.
-pub(super) fn percent_decoded(text: &str) -> Result<String, DocumentError> {
+pub(super) fn percent_decode(text: &str) -> Result<String, DocumentError> {
     if text.len() > MAX_LINK {
-        return Err(too_long(text.len()));
+        return Err(too_long_error(text.len()));
     }
     let mut bytes = Vec::with_capacity(text.len());
     let mut rest = text.bytes();

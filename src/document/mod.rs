@@ -82,7 +82,7 @@ pub(crate) fn open_native_input(input: &RecordInput<'_>) -> Option<Result<(Opene
         return Some(link::read(code));
     }
     let json = fragment.strip_prefix("json=")?;
-    Some(link::percent_decoded(json).and_then(|text| file::read(&text)))
+    Some(link::percent_decode(json).and_then(|text| file::read(&text)))
 }
 
 /// Reads a record of a run, which may be in several files: one for each process.
@@ -105,10 +105,10 @@ pub(crate) fn open_inputs(
 
 /// Document of the first execution, with the others beside it.
 fn open_executions(runs: Vec<RecordedRun>) -> Result<OpenedDocument, DocumentError> {
-    let count = runs.len();
+    let execution_count = runs.len();
     let mut warnings = Vec::new();
-    if count > 1 {
-        warnings.push(Warning::Executions { count });
+    if execution_count > 1 {
+        warnings.push(Warning::Executions { count: execution_count });
     }
     let remarks = || runs.iter().flat_map(|run| &run.remarks);
     if let Some(first) = remarks().next() {
@@ -118,7 +118,7 @@ fn open_executions(runs: Vec<RecordedRun>) -> Result<OpenedDocument, DocumentErr
     let Some(mut run) = runs.next() else { return Err(RecordedError::Empty.into()) };
     run.others = runs.map(Arc::new).collect();
     let mut document = Document::of_recorded("", Arc::new(run));
-    if count > 1 && !document.title.is_empty() {
+    if execution_count > 1 && !document.title.is_empty() {
         document.branches[0].name = document.title.chars().take(MAX_NAME).collect();
     }
     document.validate()?;

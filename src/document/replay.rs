@@ -41,22 +41,22 @@ impl Document {
     }
 
     /// Differences between the new run and the document.
-    fn differences(&self, branches: &BranchTree) -> Vec<Warning> {
+    fn replay_warnings(&self, branches: &BranchTree) -> Vec<Warning> {
         let mut warnings = Vec::new();
         for (branch, replayed) in self.branches.iter().zip(branches.list()) {
             let name = || branch.name.clone();
             let is_after_fork = |after: u32| after >= branch.from_event;
-            for (decision, why) in
+            for (decision, reason) in
                 replayed.recording.refused().iter().filter(|(decision, _)| is_after_fork(decision.after))
             {
-                let (after, why) = (decision.after, why.to_string());
-                warnings.push(Warning::Refused { branch: name(), after, why });
+                let (after, reason) = (decision.after, reason.to_string());
+                warnings.push(Warning::Refused { branch: name(), after, why: reason });
             }
-            let last = replayed.recording.last();
+            let last_event = replayed.recording.last();
             let pending = replayed.recording.decisions().iter().filter(|decision| is_after_fork(decision.after));
             warnings.extend(
                 pending
-                    .filter(|decision| decision.after >= last)
+                    .filter(|decision| decision.after >= last_event)
                     .map(|decision| Warning::Unreached { branch: name(), after: decision.after }),
             );
         }
@@ -72,43 +72,43 @@ impl DocumentReplay {
     /// Begins a replay at the start of the first branch. A document that breaks a rule is refused.
     pub fn new(document: Document) -> Result<DocumentReplay, DocumentError> {
         let entry = document.validate()?;
-        let first = document.branches.first().ok_or(DocumentError::NoBranches)?;
+        let main_branch = document.branches.first().ok_or(DocumentError::NoBranches)?;
         let algorithm = entry.algorithm(&document.plan);
-        let recording = Recording::new(algorithm, Rc::new(document.plan.clone()), first.decisions.clone());
+        let recording = Recording::new(algorithm, Rc::new(document.plan.clone()), main_branch.decisions.clone());
         let mut branches = BranchTree::new(recording);
-        branches.get_mut(0).name.clone_from(&first.name);
-        branches.get_mut(0).starred = first.starred;
+        branches.get_mut(0).name.clone_from(&main_branch.name);
+        branches.get_mut(0).starred = main_branch.starred;
         Ok(DocumentReplay { events_needed: document.events_needed(), branches, next_prefix: None, document })
     }
 
-    /// Records at most `events` further events. Returns whether the replay is finished. `spent` is how long it has
+    /// Records at most `max_events` further events. Returns whether the replay is finished. `elapsed` is how long it has
     /// taken so far; beyond [`MAX_REPLAY_TIME`], or [`MAX_REPLAY_BYTES`] of recordings, the document is refused.
-    pub fn advance(&mut self, events: u32, spent: Duration) -> Result<bool, DocumentError> {
-        let (done, all) = self.progress();
-        if spent > MAX_REPLAY_TIME {
-            return Err(DocumentError::SlowReplay { done, all });
+    pub fn advance(&mut self, max_events: u32, elapsed: Duration) -> Result<bool, DocumentError> {
+        let (done, total) = self.progress();
+        if elapsed > MAX_REPLAY_TIME {
+            return Err(DocumentError::SlowReplay { done, all: total });
         }
         if self.memory_bytes() > MAX_REPLAY_BYTES {
-            return Err(DocumentError::LargeReplay { done, all });
+            return Err(DocumentError::LargeReplay { done, all: total });
         }
-        let mut remaining = events;
+        let mut remaining = max_events;
         while remaining > 0 {
-            let next = self.branches.list().len();
-            let (recording, wanted) = match &mut self.next_prefix {
-                Some(prefix) => (prefix, self.document.branches[next].from_event + 1),
-                None => (&mut self.branches.get_mut(next - 1).recording, self.events_needed[next - 1]),
+            let next_branch = self.branches.list().len();
+            let (recording, needed_len) = match &mut self.next_prefix {
+                Some(prefix) => (prefix, self.document.branches[next_branch].from_event + 1),
+                None => (&mut self.branches.get_mut(next_branch - 1).recording, self.events_needed[next_branch - 1]),
             };
-            let before = recording.len();
-            let until = before.saturating_add(remaining).min(wanted);
-            if recording.record_to(until) && until < wanted {
+            let previous_len = recording.len();
+            let slice_end = previous_len.saturating_add(remaining).min(needed_len);
+            if recording.record_to(slice_end) && slice_end < needed_len {
                 return Ok(false);
             }
-            remaining -= recording.len().saturating_sub(before).min(remaining);
+            remaining -= recording.len().saturating_sub(previous_len).min(remaining);
             if let Some(prefix) = self.next_prefix.take() {
                 self.add_branch(prefix);
                 continue;
             }
-            let Some(branch) = self.document.branches.get(next) else { return Ok(true) };
+            let Some(branch) = self.document.branches.get(next_branch) else { return Ok(true) };
             let parent = self.branches.get(branch.parent.unwrap_or(0) as usize).recording.clone();
             match &branch.script {
                 None => self.add_branch(parent),
@@ -146,10 +146,10 @@ impl DocumentReplay {
     pub fn progress(&self) -> (u64, u64) {
         let events_after_fork =
             |(end, branch): (u32, &DocumentBranch)| u64::from(end.saturating_sub(branch.from_event));
-        let all = self.events_needed.iter().copied().zip(&self.document.branches).map(events_after_fork).sum();
+        let total = self.events_needed.iter().copied().zip(&self.document.branches).map(events_after_fork).sum();
         let lengths = self.branches.list().iter().map(|branch| branch.recording.len());
         let done: u64 = lengths.zip(&self.document.branches).map(events_after_fork).sum();
-        (done.min(all), all)
+        (done.min(total), total)
     }
 
     /// Memory of all recordings, in bytes. The part that a branch shares with its parent is counted once.
@@ -168,7 +168,7 @@ impl DocumentReplay {
     /// Result of the replay so far.
     pub fn finish(mut self) -> ReplayedDocument {
         self.add_executions();
-        let warnings = self.document.differences(&self.branches);
+        let warnings = self.document.replay_warnings(&self.branches);
         ReplayedDocument { branches: self.branches, warnings }
     }
 }

@@ -72,20 +72,20 @@ fn file_error(problem: &str) -> DocumentError {
 
 fn expand_file(text: &str) -> Result<Option<String>, DocumentError> {
     let Ok(mut file) = serde_json::from_str::<Value>(text) else { return Ok(None) };
-    let mut found = false;
+    let mut has_shorthand = false;
     if let Some(network) = file.pointer_mut("/plan/network") {
-        found |= expand_network(network)?;
+        has_shorthand |= expand_network(network)?;
     }
     for rule in list_at(&mut file, "/plan/links") {
         if let Some(network) = rule.get_mut("network") {
-            found |= expand_network(network)?;
+            has_shorthand |= expand_network(network)?;
         }
     }
     if has_text_actions(&mut file) {
         expand_actions(&mut file)?;
-        found = true;
+        has_shorthand = true;
     }
-    Ok(found.then(|| file.to_string()))
+    Ok(has_shorthand.then(|| file.to_string()))
 }
 
 /// Elements of the list at a JSON pointer; none if there is no list.
@@ -101,8 +101,8 @@ fn to_json_value(item: &impl Serialize) -> Result<Value, DocumentError> {
 fn expand_network(network: &mut Value) -> Result<bool, DocumentError> {
     let Some(name) = network.as_str() else { return Ok(false) };
     let Some(preset) = Network::preset(name) else {
-        let known: Vec<&str> = PRESETS.iter().map(|preset| preset.id).collect();
-        return Err(file_error(&format!("there is no network “{name}”; there are {}", known.join(", "))));
+        let preset_ids: Vec<&str> = PRESETS.iter().map(|preset| preset.id).collect();
+        return Err(file_error(&format!("there is no network “{name}”; there are {}", preset_ids.join(", "))));
     };
     *network = to_json_value(&preset)?;
     Ok(true)
@@ -111,17 +111,17 @@ fn expand_network(network: &mut Value) -> Result<bool, DocumentError> {
 /// Visits every script entry and every decision of the file, with its location and the name of its action's field.
 fn for_each_action(
     file: &mut Value,
-    act: &mut impl FnMut(&str, &mut Value, &'static str) -> Result<(), DocumentError>,
+    visit: &mut impl FnMut(&str, &mut Value, &'static str) -> Result<(), DocumentError>,
 ) -> Result<(), DocumentError> {
     for (number, entry) in (1..).zip(list_at(file, "/plan/script")) {
-        act(&format!("script, entry {number}"), entry, "act")?;
+        visit(&format!("script, entry {number}"), entry, "act")?;
     }
     for (branch, fork) in list_at(file, "/branches").enumerate() {
         for (number, entry) in (1..).zip(list_at(fork, "/script")) {
-            act(&format!("branch {branch}, script, entry {number}"), entry, "act")?;
+            visit(&format!("branch {branch}, script, entry {number}"), entry, "act")?;
         }
         for (number, decision) in (1..).zip(list_at(fork, "/decisions")) {
-            act(&format!("branch {branch}, decision {number}"), decision, "action")?;
+            visit(&format!("branch {branch}, decision {number}"), decision, "action")?;
         }
     }
     Ok(())
@@ -157,13 +157,13 @@ fn expand_entry(
     plan: &Plan,
     location: &str,
 ) -> Result<(), DocumentError> {
-    let bad = |error: ParseActionError| file_error(&format!("{location}: {error}"));
+    let located_error = |error: ParseActionError| file_error(&format!("{location}: {error}"));
     if let Some(text) = entry.as_str() {
-        *entry = to_json_value(&read_script_entry(text, algorithm, plan).map_err(bad)?)?;
+        *entry = to_json_value(&read_script_entry(text, algorithm, plan).map_err(located_error)?)?;
     } else if let Some(act) = entry.get_mut(field)
         && let Some(text) = act.as_str()
     {
-        *act = to_json_value(&read_action(text, algorithm, plan).map_err(bad)?)?;
+        *act = to_json_value(&read_action(text, algorithm, plan).map_err(located_error)?)?;
     }
     Ok(())
 }

@@ -49,8 +49,8 @@ impl Glossary {
     pub fn concepts(&self) -> impl Iterator<Item = Concept> + use<> {
         self.concepts.split("\n\n").filter_map(|block| {
             let mut lines = block.trim().lines();
-            let mut line = || lines.next();
-            Some(Concept { name: line()?, also: line()?, meaning: line()?, shown: line()? })
+            let mut next_line = || lines.next();
+            Some(Concept { name: next_line()?, also: next_line()?, meaning: next_line()?, shown: next_line()? })
         })
     }
 

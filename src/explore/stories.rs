@@ -9,12 +9,12 @@ const IDEAS: &str = include_str!("texts/ideas.tsv");
 
 thread_local! {
     /// Table of stories. It is large, so in the page it is empty until the second part of the program is loaded.
-    static LOADED: Cell<&'static str> = const { Cell::new(if cfg!(feature = "parts") { "" } else { STORIES }) };
+    static LOADED_STORIES: Cell<&'static str> = const { Cell::new(if cfg!(feature = "parts") { "" } else { STORIES }) };
 }
 
 /// Makes the stories available. The part of the program that calls this function carries them.
 pub fn load_stories() {
-    LOADED.set(STORIES);
+    LOADED_STORIES.set(STORIES);
 }
 
 /// Story of a shipped run.
@@ -27,7 +27,7 @@ pub struct Story {
     /// What a reader wants to know.
     pub question: &'static str,
     /// What has come of it.
-    pub end: &'static str,
+    pub ending: &'static str,
 }
 
 /// Idea of an algorithm.
@@ -43,25 +43,25 @@ pub struct Idea {
 
 /// The story of this run.
 pub fn story(algorithm: &str, scenario: &str) -> Option<Story> {
-    let [ends_at, situation, question, end] = columns(LOADED.get(), &format!("{algorithm}\t{scenario}\t"))?;
-    Some(Story { ends_at: ends_at.parse().ok()?, situation, question, end })
+    let [ends_at, situation, question, end] = find_row(LOADED_STORIES.get(), &format!("{algorithm}\t{scenario}\t"))?;
+    Some(Story { ends_at: ends_at.parse().ok()?, situation, question, ending: end })
 }
 
 /// The idea of this algorithm.
 pub fn idea(algorithm: &str) -> Option<Idea> {
-    let [purpose, rule, heading] = columns(IDEAS, &format!("{algorithm}\t"))?;
+    let [purpose, rule, heading] = find_row(IDEAS, &format!("{algorithm}\t"))?;
     Some(Idea { purpose, rule, heading })
 }
 
 /// Remaining columns of the line that begins with `prefix`.
-fn columns<const N: usize>(table: &'static str, prefix: &str) -> Option<[&'static str; N]> {
+fn find_row<const N: usize>(table: &'static str, prefix: &str) -> Option<[&'static str; N]> {
     let rest = table.lines().find_map(|line| line.strip_prefix(prefix))?;
     let mut columns = rest.split('\t');
-    let mut found = [""; N];
-    for slot in &mut found {
+    let mut cells = [""; N];
+    for slot in &mut cells {
         *slot = columns.next()?;
     }
-    Some(found)
+    Some(cells)
 }
 
 #[cfg(test)]
@@ -70,7 +70,7 @@ mod tests {
     use crate::catalog;
 
     #[test]
-    fn every_shipped_run_has_a_story_that_fits() {
+    fn every_scenario_has_a_story_within_the_length_limits() {
         for entry in catalog::ALL {
             assert!(idea(entry.card.id).is_some(), "{} has no line in texts/ideas.tsv", entry.card.id);
             for shipped in (entry.scenarios)() {
@@ -78,7 +78,7 @@ mod tests {
                 let story =
                     story.unwrap_or_else(|| panic!("{} {}: no line in texts/stories.tsv", entry.card.id, shipped.id));
                 assert!(story.ends_at > 0, "{} {}", entry.card.id, shipped.id);
-                assert!(story.end.chars().count() <= 90 && story.question.chars().count() <= 60, "{}", shipped.id);
+                assert!(story.ending.chars().count() <= 90 && story.question.chars().count() <= 60, "{}", shipped.id);
             }
         }
     }

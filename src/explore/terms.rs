@@ -10,8 +10,8 @@ impl Glossary {
     /// first occurrence only.
     pub fn terms<'a>(&self, text: &'a str) -> Vec<Piece<'a>> {
         // Byte offsets stay the same: only ASCII letters change.
-        let plain = text.to_ascii_lowercase();
-        let mut found: Vec<(usize, usize, Concept)> = Vec::new();
+        let lowercase = text.to_ascii_lowercase();
+        let mut matches: Vec<(usize, usize, Concept)> = Vec::new();
         let mut concepts: Vec<Concept> = self.concepts().collect();
         // Longest first, so that “perfect failure detector” wins over “failure detector”.
         concepts.sort_by_key(|concept| std::cmp::Reverse(concept.name.len()));
@@ -20,18 +20,19 @@ impl Glossary {
             let names = concept.name.to_ascii_lowercase();
             let names = names.split(" and ").map(|name| name.strip_suffix(" events").unwrap_or(name));
             // “Happened-before” is a noun; in a sentence one event happened before another.
-            let named: Vec<_> = names
+            let ranges: Vec<_> = names
                 .flat_map(|name| [name.to_owned(), name.replace('-', " ")])
-                .flat_map(|name| occurrences(&plain, &name))
+                .flat_map(|name| occurrences(&lowercase, &name))
                 .collect();
-            let free = |(from, to): &(usize, usize)| !found.iter().any(|(start, end, _)| from < end && start < to);
-            if let Some((from, to)) = named.into_iter().find(free) {
-                found.push((from, to, concept));
+            let is_unclaimed =
+                |(from, to): &(usize, usize)| !matches.iter().any(|(start, end, _)| from < end && start < to);
+            if let Some((from, to)) = ranges.into_iter().find(is_unclaimed) {
+                matches.push((from, to, concept));
             }
         }
-        found.sort_by_key(|(from, ..)| *from);
+        matches.sort_by_key(|(from, ..)| *from);
         let (mut pieces, mut end) = (Vec::new(), 0);
-        for (from, to, concept) in found {
+        for (from, to, concept) in matches {
             pieces.extend((from > end).then(|| (&text[end..from], None)));
             pieces.push((&text[from..to], Some(concept)));
             end = to;
@@ -43,11 +44,11 @@ impl Glossary {
 
 /// Where a name stands as whole words, with the ending of a plural.
 fn occurrences(text: &str, name: &str) -> Vec<(usize, usize)> {
-    let is_inside = |letter: Option<char>| letter.is_some_and(|letter| letter.is_alphanumeric() || letter == '-');
+    let is_word_char = |letter: Option<char>| letter.is_some_and(|letter| letter.is_alphanumeric() || letter == '-');
     let whole_word_range = |(from, _): (usize, &str)| {
         let to = from + name.len();
         let to = if text[to..].starts_with('s') { to + 1 } else { to };
-        let is_whole = !is_inside(text[..from].chars().next_back()) && !is_inside(text[to..].chars().next());
+        let is_whole = !is_word_char(text[..from].chars().next_back()) && !is_word_char(text[to..].chars().next());
         is_whole.then_some((from, to))
     };
     text.match_indices(name).filter_map(whole_word_range).collect()
@@ -57,25 +58,25 @@ fn occurrences(text: &str, name: &str) -> Vec<(usize, usize)> {
 mod tests {
     use super::*;
 
-    fn named(text: &str) -> Vec<(&str, &str)> {
+    fn concepts_in(text: &str) -> Vec<(&str, &str)> {
         let pieces = Glossary::shipped().terms(text);
         assert_eq!(pieces.iter().map(|(piece, _)| *piece).collect::<String>(), text);
         pieces.into_iter().filter_map(|(piece, concept)| Some((piece, concept?.name))).collect()
     }
 
     #[test]
-    fn a_text_names_concepts() {
-        assert_eq!(named("Quorums overlap, so a quorum knows."), [("Quorums", "Quorum")]);
+    fn concept_names_are_found_in_a_text() {
+        assert_eq!(concepts_in("Quorums overlap, so a quorum knows."), [("Quorums", "Quorum")]);
         assert_eq!(
-            named("A perfect failure detector never errs; a failure detector may."),
+            concepts_in("A perfect failure detector never errs; a failure detector may."),
             [("perfect failure detector", "Perfect failure detector"), ("failure detector", "Failure detector")]
         );
-        assert_eq!(named("Safety needs no clock."), [("Safety", "Safety and liveness")]);
+        assert_eq!(concepts_in("Safety needs no clock."), [("Safety", "Safety and liveness")]);
         assert_eq!(
-            named("Which of the two happened before the other, or are they concurrent?"),
+            concepts_in("Which of the two happened before the other, or are they concurrent?"),
             [("happened before", "Happened-before"), ("concurrent", "Concurrent events")]
         );
-        assert_eq!(named("Determined terminals"), []);
-        assert_eq!(named(""), []);
+        assert_eq!(concepts_in("Determined terminals"), []);
+        assert_eq!(concepts_in(""), []);
     }
 }

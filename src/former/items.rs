@@ -42,7 +42,7 @@ pub mod paint {
 
 pub mod question {
     pub use crate::question::{
-        AnswerRule as Right, AnswerTarget as Thing, ConditionResult as Shown, ExpectedStatus as Is,
+        AnswerRule as Right, AnswerTarget as Thing, ConditionEvidence as Shown, ExpectedStatus as Is,
         GivenAnswer as Given, GradedAnswer as Judged, InvalidQuestion as QuestionFault, MAX_ANSWERS as MOST_ANSWERS,
         OfferedValue as Offered, PropertyCondition as State, QuestionRef as Next, VariableCondition as Holding,
         indication_names as sayings,

@@ -10,7 +10,7 @@ pub enum Shape {
     Path {
         class: &'static str,
         outline: String,
-        press: Option<Move>,
+        on_press: Option<Move>,
     },
     Text {
         class: &'static str,
@@ -26,7 +26,7 @@ pub(super) enum TokenShape {
 }
 
 /// Operation that takes the focus and can be dragged.
-pub struct Handle {
+pub struct DragHandle {
     pub label: String,
     pub is_selected: bool,
     /// Outlines, each with the move that leaves it where it is: a drag adds to its number.
@@ -42,16 +42,21 @@ pub struct Figure {
     /// Length of a drag that adds one to a move.
     pub drag_step: f32,
     pub shapes: Vec<Shape>,
-    pub handles: Vec<Handle>,
+    pub handles: Vec<DragHandle>,
 }
 
 /// Outline of a box round a point, with rounded corners.
 pub(super) fn rounded_rect((x, y): Point, (width, height): Point, radius: f32) -> String {
     let r = radius.min(width / 2.0);
-    let (across, down) = (width - 2.0 * r, height - 2.0 * r);
-    let sides = [(across, 0.0, r, r), (0.0, down, -r, r), (-across, 0.0, -r, -r), (0.0, -down, r, -r)];
+    let (inner_width, inner_height) = (width - 2.0 * r, height - 2.0 * r);
+    let sides = [
+        (inner_width, 0.0, r, r),
+        (0.0, inner_height, -r, r),
+        (-inner_width, 0.0, -r, -r),
+        (0.0, -inner_height, r, -r),
+    ];
     let sides: String = sides.iter().map(|(x, y, dx, dy)| format!("l{x} {y}a{r} {r} 0 0 1 {dx} {dy}")).collect();
-    format!("M{} {}{sides}z", x - across / 2.0, y - height / 2.0)
+    format!("M{} {}{sides}z", x - inner_width / 2.0, y - height / 2.0)
 }
 
 /// Point at this fraction of the way between two points.
@@ -66,7 +71,7 @@ impl Figure {
     }
 
     pub(super) fn draw_path(&mut self, class: &'static str, outline: String) {
-        self.shapes.push(Shape::Path { class, outline, press: None });
+        self.shapes.push(Shape::Path { class, outline, on_press: None });
     }
 
     pub(super) fn draw_text(&mut self, class: &'static str, position: Point, text: &str) {
@@ -95,20 +100,20 @@ impl Figure {
     }
 
     /// Lane with its name.
-    pub(super) fn draw_lane(&mut self, name: &str, y: f32, end: f32) {
+    pub(super) fn draw_lane(&mut self, name: &str, y: f32, end_x: f32) {
         self.draw_text("l-name", (if self.is_narrow { 6.0 } else { 16.0 }, y), name);
-        self.draw_line("l-lane", (self.axis_start() - 8.0, y), (end, y));
+        self.draw_line("l-lane", (self.axis_start_x() - 8.0, y), (end_x, y));
     }
 
     /// Horizontal position at which the time axis begins.
-    pub(super) fn axis_start(&self) -> f32 {
+    pub(super) fn axis_start_x(&self) -> f32 {
         if self.is_narrow { 54.0 } else { 76.0 }
     }
 
     /// Draws the vertical line of the present moment, with its label.
-    pub(super) fn draw_now_line(&mut self, x: f32, name: &str) {
+    pub(super) fn draw_now_line(&mut self, x: f32, label: &str) {
         self.draw_line("l-ink", (x, 12.0), (x, self.height));
         self.draw_path("l-point", rounded_rect((x, 12.0), (46.0, 22.0), 3.0));
-        self.draw_text("l-sign", (x, 11.0), name);
+        self.draw_text("l-sign", (x, 11.0), label);
     }
 }

@@ -10,7 +10,7 @@ pub mod partition;
 pub mod read;
 mod screen;
 
-pub use figure::{Figure, Handle, Shape};
+pub use figure::{DragHandle, Figure, Shape};
 pub use moves::{Move, MoveKind};
 pub use screen::{Button, ButtonAction, ButtonGroup, LabTexts, Screen, Slider};
 
@@ -26,11 +26,11 @@ const MAX_MOVES: usize = 2_000;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LabKind {
     /// Consistency models.
-    Read,
+    Consistency,
     /// The CAP theorem.
     Partition,
     /// The FLP impossibility result.
-    Certain,
+    Flp,
 }
 
 /// What a learner has achieved: a bit for each of the eight puzzles, then one for each other laboratory.
@@ -38,36 +38,36 @@ pub type Badges = u16;
 
 const FIRST_FIVE_PUZZLES: Badges = 0b1_1111;
 const PARTITION_BADGE: Badges = 1 << 8;
-const CERTAIN_BADGE: Badges = 1 << 9;
+const FLP_BADGE: Badges = 1 << 9;
 /// Badge for a change that has made the curve of “When was it too late?” flat.
 pub const TOO_LATE_BADGE: Badges = 1 << 10;
 
 impl LabKind {
     /// All, in the order of their list.
-    pub const ALL: [LabKind; 3] = [LabKind::Read, LabKind::Partition, LabKind::Certain];
+    pub const ALL: [LabKind; 3] = [LabKind::Consistency, LabKind::Partition, LabKind::Flp];
 
     /// Name in addresses, and key of the title in [`LabTexts`].
     pub fn id(self) -> &'static str {
         match self {
-            LabKind::Read => "read",
+            LabKind::Consistency => "read",
             LabKind::Partition => "partition",
-            LabKind::Certain => "certain",
+            LabKind::Flp => "certain",
         }
     }
 
     /// Title, for use before the texts of the laboratories have been fetched.
     pub fn title(self) -> &'static str {
         match self {
-            LabKind::Read => "What may a read return?",
+            LabKind::Consistency => "What may a read return?",
             LabKind::Partition => "What a partition costs",
-            LabKind::Certain => "Impossible to be certain",
+            LabKind::Flp => "Impossible to be certain",
         }
     }
 
     /// The laboratory that belongs to the chapter of this algorithm.
     pub fn for_algorithm(algorithm: &str) -> Option<LabKind> {
         match crate::catalog::CHAPTERS.iter().find(|(_, ids)| ids.contains(&algorithm))?.0 {
-            "Consensus" => Some(LabKind::Certain),
+            "Consensus" => Some(LabKind::Flp),
             "Replication and consistency" => Some(LabKind::Partition),
             _ => None,
         }
@@ -75,9 +75,9 @@ impl LabKind {
 
     fn required_badges(self) -> Badges {
         match self {
-            LabKind::Read => FIRST_FIVE_PUZZLES,
+            LabKind::Consistency => FIRST_FIVE_PUZZLES,
             LabKind::Partition => PARTITION_BADGE,
-            LabKind::Certain => CERTAIN_BADGE,
+            LabKind::Flp => FLP_BADGE,
         }
     }
 
@@ -93,7 +93,7 @@ trait LabState {
     fn apply(&mut self, lab_move: Move) -> Option<()>;
     /// Badges that the present state deserves.
     fn earned_badges(&self) -> Badges;
-    fn show(&self, texts: &LabTexts, screen: &mut Screen);
+    fn render(&self, texts: &LabTexts, screen: &mut Screen);
 }
 
 /// A laboratory, with what was done in it.
@@ -107,9 +107,9 @@ impl Lab {
     /// A laboratory at its first question.
     pub fn new(kind: LabKind) -> Lab {
         let state: Box<dyn LabState> = match kind {
-            LabKind::Read => Box::new(read::Editor::new()),
+            LabKind::Consistency => Box::new(read::HistoryEditor::new()),
             LabKind::Partition => Box::new(partition::PartitionLab::new()),
-            LabKind::Certain => Box::new(certain::Game::new(None)),
+            LabKind::Flp => Box::new(certain::Game::new(None)),
         };
         Lab { kind, moves: Vec::new(), state }
     }
@@ -123,10 +123,10 @@ impl Lab {
 
     /// The laboratory that an address names.
     pub fn from_link(link: &str) -> Option<Lab> {
-        let named = link.strip_prefix(LAB_LINK_PREFIX)?;
-        let (id, moves) = named.split_once('/').unwrap_or((named, ""));
+        let path = link.strip_prefix(LAB_LINK_PREFIX)?;
+        let (id, moves) = path.split_once('/').unwrap_or((path, ""));
         let kind = LabKind::ALL.into_iter().find(|kind| kind.id() == id)?;
-        Lab::replay(kind, Move::read_all(moves).filter(|moves| moves.len() <= MAX_MOVES)?)
+        Lab::replay(kind, Move::parse_all(moves).filter(|moves| moves.len() <= MAX_MOVES)?)
     }
 
     /// Fragment of its address.
@@ -138,23 +138,23 @@ impl Lab {
     /// Makes a move if it is possible, and returns the badges that it earns. A solution that came with a link earns
     /// none.
     pub fn play(&mut self, lab_move: Move) -> Badges {
-        let before = self.state.earned_badges();
+        let badges_before = self.state.earned_badges();
         if self.state.apply(lab_move).is_some() {
-            if lab_move.kind == MoveKind::Puzzle {
+            if lab_move.kind == MoveKind::OpenPuzzle {
                 self.moves.clear();
             }
             self.moves.pop_if(|last| last.kind == lab_move.kind && lab_move.kind.coalesces());
             self.moves.push(lab_move);
         }
-        self.state.earned_badges() & !before
+        self.state.earned_badges() & !badges_before
     }
 
     /// Takes back the last move that did more than select.
     pub fn undo(&mut self) {
         let mut moves = self.moves.clone();
         while moves.pop().is_some_and(|lab_move| lab_move.kind == MoveKind::Select) {}
-        if let Some(before) = Lab::replay(self.kind, moves) {
-            *self = before;
+        if let Some(previous_lab) = Lab::replay(self.kind, moves) {
+            *self = previous_lab;
         }
     }
 
@@ -162,14 +162,14 @@ impl Lab {
     pub fn screen(&self, texts: &LabTexts, badges: Badges, is_narrow: bool) -> Screen {
         let mut screen = Screen { badges, figure: Figure::new(is_narrow), ..Screen::default() };
         if !self.moves.is_empty() {
-            screen.footer_buttons.push(texts.button("undo", ButtonAction::Undo).key("Control+z"));
+            screen.footer_buttons.push(texts.button("undo", ButtonAction::Undo).shortcut("Control+z"));
             let restart = match self.moves[..] {
-                [first, _, ..] if first.kind == MoveKind::Puzzle => ButtonAction::Move(first),
+                [first, _, ..] if first.kind == MoveKind::OpenPuzzle => ButtonAction::Move(first),
                 _ => ButtonAction::Link(Lab::new(self.kind).link()),
             };
             screen.footer_buttons.push(texts.button("restart", restart));
         }
-        self.state.show(texts, &mut screen);
+        self.state.render(texts, &mut screen);
         screen
     }
 }

@@ -11,7 +11,7 @@ pub enum MoveKind {
     /// Goes on to the next stage.
     Next = b'n',
     /// Opens the n-th puzzle; 0 is a history without a goal.
-    Puzzle = b'p',
+    OpenPuzzle = b'p',
     /// Selects the n-th operation.
     Select = b's',
     /// Moves the selected operation to the free position nearest to time n.
@@ -27,19 +27,19 @@ pub enum MoveKind {
     /// Gives the selected operation to the n-th client.
     SetClient = b'k',
     /// Adds a read (0) or a write (1).
-    Add = b'i',
+    AddOperation = b'i',
     /// Removes the selected operation.
-    Remove = b'r',
+    RemoveOperation = b'r',
     /// Adds an operation of a recorded history.
     Import = b'b',
     /// Chooses the n-th consistency model.
-    Model = b'm',
+    SetModel = b'm',
     /// Shows the order of the n-th client, or the run in which Ann does not write.
-    View = b'o',
+    SetView = b'o',
     /// Chooses which servers ask the other before they answer: none (0), B (1), A (2), both (3).
     SetPolicy = b'w',
     /// Heals the cut, or cuts again.
-    ToggleCut = b'h',
+    TogglePartition = b'h',
     /// Sets the delay between the servers, in milliseconds.
     SetLatency = b'd',
     /// Lets the message arrive (0) or delays it (1).
@@ -54,7 +54,7 @@ impl MoveKind {
         [
             Answer,
             Next,
-            Puzzle,
+            OpenPuzzle,
             Select,
             MoveOperation,
             MoveCall,
@@ -62,13 +62,13 @@ impl MoveKind {
             SetValue,
             ToggleAnswered,
             SetClient,
-            Add,
-            Remove,
+            AddOperation,
+            RemoveOperation,
             Import,
-            Model,
-            View,
+            SetModel,
+            SetView,
             SetPolicy,
-            ToggleCut,
+            TogglePartition,
             SetLatency,
             Delay,
             StartWithCoins,
@@ -76,7 +76,7 @@ impl MoveKind {
     };
 
     /// The move with this number.
-    pub fn with(self, number: usize) -> Move {
+    pub fn with_number(self, number: usize) -> Move {
         Move { kind: self, number }
     }
 
@@ -88,7 +88,7 @@ impl MoveKind {
                 | MoveKind::MoveOperation
                 | MoveKind::MoveCall
                 | MoveKind::MoveAnswer
-                | MoveKind::Model
+                | MoveKind::SetModel
                 | MoveKind::SetLatency
         )
     }
@@ -104,7 +104,7 @@ pub struct Move {
 
 impl Move {
     /// Moves as an address has them.
-    pub fn read_all(text: &str) -> Option<Vec<Move>> {
+    pub fn parse_all(text: &str) -> Option<Vec<Move>> {
         let mut moves: Vec<Move> = Vec::new();
         for byte in text.bytes() {
             if byte.is_ascii_digit() {
@@ -112,7 +112,7 @@ impl Move {
                 let last = moves.last_mut().filter(|last| last.number < 100_000_000)?;
                 last.number = last.number * 10 + usize::from(byte - b'0');
             } else {
-                moves.push(MoveKind::ALL.into_iter().find(|kind| *kind as u8 == byte)?.with(0));
+                moves.push(MoveKind::ALL.into_iter().find(|kind| *kind as u8 == byte)?.with_number(0));
             }
         }
         Some(moves)

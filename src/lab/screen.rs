@@ -10,7 +10,7 @@ pub struct Screen {
     pub badges: Badges,
     /// Small line over the sentence.
     pub context_line: String,
-    pub sentence: String,
+    pub headline: String,
     /// What the figure shows, for a screen reader after each move.
     pub announcement: String,
     pub figure: Figure,
@@ -21,10 +21,10 @@ pub struct Screen {
     pub side_groups: Vec<ButtonGroup>,
     pub slider: Option<Slider>,
     /// What to do next, or the rules.
-    pub task: String,
+    pub instruction: String,
     pub footer_buttons: Vec<Button>,
     /// Keys that have no button of their own.
-    pub keys: Vec<(&'static str, Move)>,
+    pub extra_shortcuts: Vec<(&'static str, Move)>,
 }
 
 impl Screen {
@@ -35,25 +35,30 @@ impl Screen {
 
     /// Actions of all enabled buttons, each with the name under which the command search lists it.
     pub fn searchable_actions(&self) -> Vec<(String, ButtonAction)> {
-        let mut named: Vec<(String, ButtonAction)> = Vec::new();
+        let mut actions: Vec<(String, ButtonAction)> = Vec::new();
         for button in self.buttons().filter(|button| button.action != ButtonAction::Disabled) {
             let name = button.search_name.as_ref().unwrap_or(&button.text);
-            if named.iter().all(|(other, _)| other != name) {
-                named.push((name.clone(), button.action.clone()));
+            if actions.iter().all(|(other, _)| other != name) {
+                actions.push((name.clone(), button.action.clone()));
             }
         }
-        named
+        actions
     }
 
     /// What a key does, by its name in `aria-keyshortcuts`.
     pub fn action_for_key(&self, key: &str) -> Option<ButtonAction> {
-        let other = self.keys.iter().find(|(name, _)| *name == key).map(|(_, lab_move)| ButtonAction::Move(*lab_move));
-        other.or_else(|| self.buttons().find(|button| button.key == Some(key)).map(|button| button.action.clone()))
+        let shortcut_action = self
+            .extra_shortcuts
+            .iter()
+            .find(|(name, _)| *name == key)
+            .map(|(_, lab_move)| ButtonAction::Move(*lab_move));
+        shortcut_action
+            .or_else(|| self.buttons().find(|button| button.shortcut == Some(key)).map(|button| button.action.clone()))
     }
 
     /// Adds up to three large buttons, numbered so that an audience can vote by showing fingers.
-    pub(super) fn add_choices(&mut self, buttons: Vec<Button>) {
-        let numbered = buttons.into_iter().zip(["1", "2", "3"]).map(|(button, key)| button.key(key));
+    pub(super) fn add_choice_buttons(&mut self, buttons: Vec<Button>) {
+        let numbered = buttons.into_iter().zip(["1", "2", "3"]).map(|(button, key)| button.shortcut(key));
         self.side_groups.push(ButtonGroup::new("picks", String::new(), numbered.collect()));
     }
 }
@@ -92,7 +97,7 @@ pub struct Button {
     pub notes: Vec<(&'static str, String)>,
     pub action: ButtonAction,
     pub class: &'static str,
-    pub key: Option<&'static str>,
+    pub shortcut: Option<&'static str>,
     pub pressed: Option<bool>,
 }
 
@@ -107,13 +112,13 @@ impl Button {
             notes: parts.map(|note| ("", note)).collect(),
             action: action.into(),
             class: "",
-            key: None,
+            shortcut: None,
             pressed: None,
         }
     }
 
-    pub(super) fn key(self, key: &'static str) -> Button {
-        Button { key: Some(key), ..self }
+    pub(super) fn shortcut(self, key: &'static str) -> Button {
+        Button { shortcut: Some(key), ..self }
     }
 
     pub(super) fn search_name(self, name: String) -> Button {
@@ -126,7 +131,7 @@ impl Button {
 
     /// Makes this the primary button, which Enter and a presenter's remote control press.
     pub(super) fn primary(self) -> Button {
-        self.class("primary").key("Enter")
+        self.class("primary").shortcut("Enter")
     }
 
     pub(super) fn pressed(self, pressed: bool) -> Button {
@@ -190,7 +195,7 @@ impl LabTexts {
         values
             .iter()
             .enumerate()
-            .fold(text, |text, (gap, value)| text.replace(&format!("{{{gap}}}"), &value.to_string()))
+            .fold(text, |text, (placeholder, value)| text.replace(&format!("{{{placeholder}}}"), &value.to_string()))
     }
 
     pub(super) fn button(&self, key: &str, action: impl Into<ButtonAction>) -> Button {
@@ -199,7 +204,7 @@ impl LabTexts {
 
     /// The three answers to a question.
     pub(super) fn answer_buttons(&self, key: &str) -> Vec<Button> {
-        (0..3).map(|index| Button::new(self.nth(key, index), MoveKind::Answer.with(index))).collect()
+        (0..3).map(|index| Button::new(self.nth(key, index), MoveKind::Answer.with_number(index))).collect()
     }
 
     /// Button that opens a link, made of the text with this key, which has the form `address|label`.

@@ -83,7 +83,7 @@ impl Beat {
     /// The exercise of this step; `None` if its fields give none, or several.
     pub fn exercise(&self) -> Option<Exercise<'_>> {
         match (&self.ask, &self.run, &self.predict, &self.task, &self.fill) {
-            (Some(next), None, None, None, None) => Some(Exercise::Ask(next)),
+            (Some(reference), None, None, None, None) => Some(Exercise::Ask(reference)),
             (None, Some(run), Some(question), None, None) => Some(Exercise::Predict(run, question)),
             (None, Some(run), None, Some(task), None) => Some(Exercise::Do(run, task)),
             (None, Some(run), None, None, Some(blanks)) => Some(Exercise::Fill(run, blanks)),

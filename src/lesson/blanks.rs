@@ -47,13 +47,13 @@ impl Blanks {
     pub fn solutions(&self, run: &Recording) -> Option<Vec<String>> {
         let mut run = run.clone();
         let stop = self.stop.reach(&mut run)?;
-        self.blanks.iter().map(|blank| blank.is.read(&mut run, stop)).collect()
+        self.blanks.iter().map(|blank| blank.is.evaluate(&mut run, stop)).collect()
     }
 
     /// Label of a blank. That of a timestamp begins with the letter that stands at its event.
     pub fn label(&self, index: usize) -> String {
         match self.blanks.get(index) {
-            Some(blank) if blank.is.stamped_event().is_some() => format!("{}: {}", letter(index), blank.label),
+            Some(blank) if blank.is.stamped_event().is_some() => format!("{}: {}", blank_letter(index), blank.label),
             blank => blank.map_or_else(String::new, |blank| blank.label.clone()),
         }
     }
@@ -61,19 +61,21 @@ impl Blanks {
     /// Notes beside events: a letter at each whose timestamp is asked for, and once all are right, the timestamps of
     /// all.
     pub fn notes(&self, run: &Recording, is_solved: bool) -> Vec<(u32, String)> {
-        let Some(kind) = self.blanks.iter().map(|blank| &blank.is).find(|source| source.stamped_event().is_some())
+        let Some(first_source) =
+            self.blanks.iter().map(|blank| &blank.is).find(|source| source.stamped_event().is_some())
         else {
             return Vec::new();
         };
         let mut run = run.clone();
         let stop = self.stop.reach(&mut run).unwrap_or(0);
-        let asked: Vec<Option<u32>> =
+        let asked_events: Vec<Option<u32>> =
             self.blanks.iter().map(|blank| blank.is.stamped_event()?.reach(&mut run)).collect();
-        let source_at = if matches!(kind, BlankSource::Vector(_)) { BlankSource::Vector } else { BlankSource::Lamport };
+        let source_at =
+            if matches!(first_source, BlankSource::Vector(_)) { BlankSource::Vector } else { BlankSource::Lamport };
         let note = |event: u32| {
-            let stamp = is_solved.then(|| source_at(Event::Number(event)).read(&mut run, stop)).flatten();
-            let text = match asked.iter().position(|asked| *asked == Some(event)) {
-                Some(index) => format!("{}: {}", letter(index), stamp.as_deref().unwrap_or("?")),
+            let stamp = is_solved.then(|| source_at(Event::Number(event)).evaluate(&mut run, stop)).flatten();
+            let text = match asked_events.iter().position(|asked_events| *asked_events == Some(event)) {
+                Some(index) => format!("{}: {}", blank_letter(index), stamp.as_deref().unwrap_or("?")),
                 None => stamp?,
             };
             Some((event, text))
@@ -83,9 +85,9 @@ impl Blanks {
 
     /// For each blank, is what was filled in right?
     pub fn grade(&self, run: &Recording, filled: &[String]) -> Vec<bool> {
-        let right = self.solutions(run).unwrap_or_default();
-        let is_right = |index: usize| match (right.get(index), filled.get(index)) {
-            (Some(right), Some(given)) => is_same_answer(right, given),
+        let expected = self.solutions(run).unwrap_or_default();
+        let is_right = |index: usize| match (expected.get(index), filled.get(index)) {
+            (Some(expected), Some(given)) => is_same_answer(expected, given),
             _ => false,
         };
         (0..self.blanks.len()).map(is_right).collect()
@@ -93,7 +95,7 @@ impl Blanks {
 }
 
 /// Letter of a blank: a, b, c.
-fn letter(index: usize) -> char {
+fn blank_letter(index: usize) -> char {
     ('a'..='z').nth(index).unwrap_or('z')
 }
 
@@ -106,7 +108,7 @@ impl BlankSource {
         }
     }
 
-    fn read(&self, run: &mut Recording, stop: u32) -> Option<String> {
+    fn evaluate(&self, run: &mut Recording, stop: u32) -> Option<String> {
         match self {
             BlankSource::Lamport(event) => {
                 let event = event.reach(run)?;
@@ -114,9 +116,9 @@ impl BlankSource {
             }
             BlankSource::Vector(event) => {
                 let event = event.reach(run)?;
-                let history = run.causal_order();
-                let past = history.past(history.point(event)?);
-                Some(history.vector(&past).to_string())
+                let causal_order = run.causal_order();
+                let past = causal_order.past(causal_order.point(event)?);
+                Some(causal_order.vector(&past).to_string())
             }
             BlankSource::Variable(variable) => variable.read(run, stop).map(|value| value.to_string()),
             BlankSource::Number(measure) => measure.read(run, stop).map(|number| number.to_string()),
@@ -125,9 +127,9 @@ impl BlankSource {
 }
 
 /// People write a vector with brackets, commas or neither: the same words and numbers in the same order are the same.
-fn is_same_answer(right: &str, given: &str) -> bool {
+fn is_same_answer(expected: &str, given: &str) -> bool {
     let given = answer_words(given);
-    !given.is_empty() && answer_words(right) == given
+    !given.is_empty() && answer_words(expected) == given
 }
 
 /// Words and numbers of an answer, in lower case. A dash before a number is its sign, unless it joins two as in `2-0-1`.
@@ -135,14 +137,14 @@ fn answer_words(text: &str) -> Vec<String> {
     let text = text.to_lowercase().replace('−', "-");
     let mut words = Vec::new();
     for joined in text.split(|letter: char| !letter.is_alphanumeric() && letter != '-') {
-        let mut is_signed = false;
+        let mut follows_minus = false;
         for word in joined.split('-') {
-            if is_signed && word.starts_with(|letter: char| letter.is_ascii_digit()) {
+            if follows_minus && word.starts_with(|letter: char| letter.is_ascii_digit()) {
                 words.push(format!("-{word}"));
             } else if !word.is_empty() {
                 words.push(word.to_owned());
             }
-            is_signed = word.is_empty();
+            follows_minus = word.is_empty();
         }
     }
     words

@@ -5,7 +5,7 @@ use std::sync::OnceLock;
 use serde::{Deserialize, Serialize};
 
 use super::error::LessonError;
-use super::packed::{PackedError, pack, unpack_body};
+use super::packed::{PackedError, pack_link, unpack_body};
 use super::setup::Setup;
 use super::task::Task;
 use crate::trace::Decision;
@@ -70,8 +70,8 @@ impl Challenge {
 
     /// Makes the run anew, does in it what was done, and says whether that meets the challenge.
     pub fn is_met_by(&self, attempt: &Attempt) -> bool {
-        let begun = self.setup(attempt.is_rule_off).begin().ok();
-        begun.and_then(|begun| self.task.is_solved_by(begun, &attempt.decisions)).unwrap_or(false)
+        let started = self.setup(attempt.is_rule_off).begin().ok();
+        started.and_then(|started| self.task.is_solved_by(started, &attempt.decisions)).unwrap_or(false)
     }
 }
 
@@ -91,13 +91,13 @@ impl Attempt {
         if self.decisions.is_empty() {
             return Some(link);
         }
-        pack(&format!("{link}/"), &self.decisions)
+        pack_link(&format!("{link}/"), &self.decisions)
     }
 
     /// Reads such a fragment.
     pub fn from_link(fragment: &str) -> Result<Attempt, PackedError> {
-        let named = fragment.strip_prefix(LINK_PREFIX).ok_or(PackedError::Damaged)?;
-        let (challenge, rest) = named.split_once('/').unwrap_or((named, ""));
+        let path = fragment.strip_prefix(LINK_PREFIX).ok_or(PackedError::Damaged)?;
+        let (challenge, rest) = path.split_once('/').unwrap_or((path, ""));
         let (is_rule_off, packed) = match rest.strip_prefix(RULE_OFF_SEGMENT) {
             Some("") => (true, ""),
             Some(packed) if packed.starts_with('/') => (true, &packed[1..]),
@@ -112,14 +112,14 @@ impl Attempt {
 }
 
 /// Goal sentences of these challenges. They are leaked, because the search index holds `&'static str`.
-pub fn goals_of(challenges: &[Challenge]) -> Vec<&'static str> {
+pub fn leak_goal_texts(challenges: &[Challenge]) -> Vec<&'static str> {
     challenges.iter().map(|challenge| &*challenge.task.ask.clone().leak()).collect()
 }
 
 /// The goals of those that are built in.
 pub fn shipped_goals() -> &'static [&'static str] {
     static GOALS: OnceLock<Vec<&'static str>> = OnceLock::new();
-    GOALS.get_or_init(|| goals_of(&shipped_challenges()))
+    GOALS.get_or_init(|| leak_goal_texts(&shipped_challenges()))
 }
 
 /// Reads the file with all challenges, from easy to hard.
@@ -127,15 +127,15 @@ pub fn read_challenges(text: &str) -> Result<Vec<Challenge>, LessonError> {
     if text.len() > MAX_FILE_BYTES {
         return Err(LessonError::LongFile { limit: MAX_FILE_BYTES });
     }
-    let all: Vec<Challenge> =
+    let challenges: Vec<Challenge> =
         serde_json::from_str(text).map_err(|error| LessonError::Json { problem: error.to_string() })?;
-    if all.len() > MAX_CHALLENGES {
-        return Err(LessonError::ManyChallenges { given: all.len(), limit: MAX_CHALLENGES });
+    if challenges.len() > MAX_CHALLENGES {
+        return Err(LessonError::ManyChallenges { given: challenges.len(), limit: MAX_CHALLENGES });
     }
-    for (challenge, parsed) in (1..).zip(&all) {
+    for (challenge, parsed) in (1..).zip(&challenges) {
         parsed.check().map_err(|fault| LessonError::Challenge { challenge, fault })?;
     }
-    Ok(all)
+    Ok(challenges)
 }
 
 /// Those that are built in: all of them natively, none in the browser, where the page fetches their file.
@@ -144,8 +144,8 @@ pub fn shipped_challenges() -> Vec<Challenge> {
     return Vec::new();
     #[cfg(not(target_arch = "wasm32"))]
     {
-        let read = read_challenges(include_str!("shipped/challenges.json"));
-        debug_assert!(read.is_ok(), "{read:?}");
-        read.unwrap_or_default()
+        let parsed = read_challenges(include_str!("shipped/challenges.json"));
+        debug_assert!(parsed.is_ok(), "{parsed:?}");
+        parsed.unwrap_or_default()
     }
 }

@@ -26,12 +26,12 @@ impl Lesson {
         if self.beats.is_empty() || self.beats.len() > MAX_BEATS {
             return Err(LessonError::Beats { given: self.beats.len(), limit: MAX_BEATS });
         }
-        self.check_head().map_err(LessonError::Head)?;
+        self.check_metadata().map_err(LessonError::Head)?;
         let mut beats = (1..).zip(&self.beats);
-        beats.try_for_each(|(beat, one)| one.check().map_err(|error| LessonError::Beat { beat, fault: error }))
+        beats.try_for_each(|(beat, step)| step.check().map_err(|error| LessonError::Beat { beat, fault: error }))
     }
 
-    fn check_head(&self) -> Result<(), InvalidLesson> {
+    fn check_metadata(&self) -> Result<(), InvalidLesson> {
         check_text("title", &self.title, MAX_LABEL_CHARS)?;
         check_text("chapter", &self.chapter, MAX_LABEL_CHARS)?;
         check_count("learns", self.learns.len(), MAX_LEARNING_GOALS)?;

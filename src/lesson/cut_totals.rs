@@ -36,18 +36,18 @@ impl CutTotals {
 impl Tally {
     /// Sums the quantity over a cut. An inconsistent cut gives a wrong total, which is what a lesson wants to show.
     pub fn count(&self, run: &Recording, cut: &Frontier) -> CutTotals {
-        let history = run.causal_order();
-        let last = |process| history.nth_of(process, cut.of(process)).map_or(0, |point| point.event);
-        let in_cut = |process: ProcessId, event: u32| event <= last(process);
+        let causal_order = run.causal_order();
+        let last_event_of = |process| causal_order.nth_of(process, cut.of(process)).map_or(0, |point| point.event);
+        let in_cut = |process: ProcessId, event: u32| event <= last_event_of(process);
         let balance = |process| {
-            let world = run.world_at(last(process));
+            let world = run.world_at(last_event_of(process));
             let state = world.host(process).and_then(|host| host.state.clone());
             let variables = state.map(|state| run.algorithm().variables(&*state)).unwrap_or_default();
             let found = variables.into_iter().find(|variable| variable.name == self.variable);
-            found.map_or(0, |variable| number(&variable.value))
+            found.map_or(0, |variable| number_or_zero(&variable.value))
         };
-        let newest = ProcessId::all(cut.0.len() as u16).map(last).max().unwrap_or(0);
-        let in_flight = run.sent_between(0, newest).filter(|serial| {
+        let last_event = ProcessId::all(cut.0.len() as u16).map(last_event_of).max().unwrap_or(0);
+        let in_flight = run.sent_between(0, last_event).filter(|serial| {
             run.message(*serial).is_some_and(|message| {
                 let received = message.ended != NEVER && in_cut(message.id.to, message.ended);
                 in_cut(message.id.from, message.sent) && !received
@@ -65,10 +65,10 @@ impl Tally {
             _ => None,
         });
         let fields = payload.map(|payload| run.algorithm().fields(&*payload)).unwrap_or_default();
-        fields.iter().find(|(name, _)| *name == self.field).map_or(0, |(_, value)| number(value))
+        fields.iter().find(|(name, _)| *name == self.field).map_or(0, |(_, value)| number_or_zero(value))
     }
 }
 
-fn number(value: &Value) -> i64 {
+fn number_or_zero(value: &Value) -> i64 {
     if let Value::Number(number) = value { *number } else { 0 }
 }

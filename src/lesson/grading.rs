@@ -38,7 +38,7 @@ impl Beat {
         match self.exercise()? {
             Exercise::Ask(reference) => {
                 let algorithm = reference.algorithm.clone()?;
-                let question = questions.next(&algorithm, reference)?;
+                let question = questions.by_reference(&algorithm, reference)?;
                 Some((Setup { algorithm, scenario: Some(reference.scenario.clone()), ..Setup::default() }, question))
             }
             Exercise::Predict(run, question) => Some((run.clone(), question)),
@@ -63,11 +63,11 @@ impl Beat {
                 question.judge(&run, stop, given).is_right
             }
             (Exercise::Do(setup, task), Work::Acts(acts)) => task.is_solved_by(setup.begin().ok()?, acts),
-            (Exercise::Do(setup, task), Work::Cut(lanes)) => {
-                let Goal::Cut { is, .. } = &task.until else { return None };
+            (Exercise::Do(setup, task), Work::Cut(lane_counts)) => {
+                let Goal::Cut { is: cut_condition, .. } = &task.until else { return None };
                 let mut run = setup.begin().ok()?.run;
                 let start = task.start.reach(&mut run)?;
-                Some(is.is_met_by(&run, start, lanes))
+                Some(cut_condition.is_met_by(&run, start, lane_counts))
             }
             (Exercise::Fill(setup, blanks), Work::Filled(filled)) => {
                 let grades = blanks.grade(&setup.begin().ok()?.run, filled);
@@ -85,17 +85,17 @@ impl Task {
         StartedRun { entry, plan, mut run }: StartedRun,
         decisions: &[Decision],
     ) -> Option<bool> {
-        if decisions.len() > MAX_DECISIONS || !decisions.is_sorted_by_key(|act| act.after) {
+        if decisions.len() > MAX_DECISIONS || !decisions.is_sorted_by_key(|decision| decision.after) {
             return None;
         }
         let start = self.start.reach(&mut run)?;
-        let last = self.horizon(start);
-        if decisions.iter().any(|act| act.after > last) {
+        let horizon = self.horizon(start);
+        if decisions.iter().any(|decision| decision.after > horizon) {
             return None;
         }
         let mut run = Recording::new(entry.algorithm(&plan), plan.clone(), decisions.to_vec());
-        run.record_to(last.saturating_add(1));
-        let done = run.refused().is_empty() && matches!(self.judge(&run, &plan, start), TaskStatus::Done(_));
-        Some(done)
+        run.record_to(horizon.saturating_add(1));
+        let is_solved = run.refused().is_empty() && matches!(self.judge(&run, &plan, start), TaskStatus::Done(_));
+        Some(is_solved)
     }
 }

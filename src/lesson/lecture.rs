@@ -19,7 +19,7 @@ use serde::{Deserialize, Serialize};
 use thiserror::Error;
 
 use super::beat::Lesson;
-use super::packed::{PackedError, pack, unpack};
+use super::packed::{PackedError, pack_link, unpack_link};
 use crate::question::QuestionRef;
 
 /// Beginning of the fragment that holds a lecture.
@@ -122,12 +122,12 @@ impl Lecture {
 
     /// Reads the file with the lectures that ship, or those that a browser has kept. What cannot be read is left out.
     pub fn read_all(text: &str) -> Vec<Lecture> {
-        let all: Vec<Lecture> =
+        let lectures: Vec<Lecture> =
             if text.len() > MAX_FILE_BYTES { Vec::new() } else { serde_json::from_str(text).unwrap_or_default() };
-        all.into_iter().filter_map(|lecture| lecture.validate().ok()).collect()
+        lectures.into_iter().filter_map(|lecture| lecture.validate().ok()).collect()
     }
 
-    pub fn write(&self) -> String {
+    pub fn to_json(&self) -> String {
         serde_json::to_string_pretty(self).unwrap_or_default()
     }
 
@@ -135,13 +135,15 @@ impl Lecture {
     pub fn is_file(text: &str) -> bool {
         /// Fields that no file of a run has.
         #[derive(Deserialize)]
-        struct Head {
+        struct LectureProbe {
             #[serde(rename = "title")]
             _title: IgnoredAny,
             #[serde(rename = "steps")]
             _steps: IgnoredAny,
         }
-        text.len() <= MAX_FILE_BYTES && text.trim_start().starts_with('{') && serde_json::from_str::<Head>(text).is_ok()
+        text.len() <= MAX_FILE_BYTES
+            && text.trim_start().starts_with('{')
+            && serde_json::from_str::<LectureProbe>(text).is_ok()
     }
 
     pub fn is_link(text: &str) -> bool {
@@ -150,11 +152,11 @@ impl Lecture {
 
     /// The fragment of its link. `None`: it is too long for one.
     pub fn to_link(&self) -> Option<String> {
-        pack(LINK_PREFIX, self)
+        pack_link(LINK_PREFIX, self)
     }
 
     pub fn from_link(text: &str) -> Result<Lecture, LectureError> {
-        unpack::<Lecture>(LINK_PREFIX, text)?.validate()
+        unpack_link::<Lecture>(LINK_PREFIX, text)?.validate()
     }
 
     /// Lecture that presents the steps of a lesson in their order.
@@ -174,7 +176,7 @@ impl Lecture {
     }
 
     /// Time for all of it, in minutes.
-    pub fn minutes(&self) -> u32 {
+    pub fn total_minutes(&self) -> u32 {
         self.steps.iter().map(|step| u32::from(step.minutes)).sum()
     }
 
@@ -191,9 +193,9 @@ impl Lecture {
             return Err(LectureError::Steps { given: self.steps.len() });
         }
         let is_long = |text: &String| text.chars().count() > MAX_TEXT_CHARS;
-        let step = self.steps.iter().position(|step| is_long(&step.ask) || is_long(&step.note));
+        let long_step = self.steps.iter().position(|long_step| is_long(&long_step.ask) || is_long(&long_step.note));
         let is_head_long = [&self.title, &self.ask, &self.remember].into_iter().any(is_long);
-        match step.or(is_head_long.then_some(0)) {
+        match long_step.or(is_head_long.then_some(0)) {
             Some(index) => Err(LectureError::LongText { step: index + 1 }),
             None => Ok(self),
         }
@@ -212,23 +214,23 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_lecture_goes_through_a_link_and_a_file() {
+    fn lectures_round_trip_through_link_and_file() {
         let all = Lecture::read_all(include_str!("lectures.json"));
         assert_eq!(all.len(), 11);
         for lecture in all {
-            assert_eq!(lecture.minutes(), 14, "{}: one minute is left for the last sentence", lecture.title);
+            assert_eq!(lecture.total_minutes(), 14, "{}: one minute is left for the last sentence", lecture.title);
             let link = lecture.to_link().expect("short enough");
             assert_eq!(Lecture::from_link(&link), Ok(lecture.clone()));
-            assert!(Lecture::is_file(&lecture.write()));
-            assert_eq!(Lecture::read(&lecture.write()), Ok(lecture));
+            assert!(Lecture::is_file(&lecture.to_json()));
+            assert_eq!(Lecture::read(&lecture.to_json()), Ok(lecture));
         }
         assert_eq!(Lecture::from_link("#own-lecture=AAAA"), Err(LectureError::Link(PackedError::Damaged)));
     }
 
     #[test]
-    fn what_is_no_lecture_is_refused_in_a_sentence() {
-        let none = Lecture::read(r#"{"title": "x", "steps": []}"#).unwrap_err();
-        assert_eq!(none.to_string(), "a lecture has 1 to 60 steps, and this one has 0");
+    fn invalid_lectures_give_readable_errors() {
+        let no_steps_error = Lecture::read(r#"{"title": "x", "steps": []}"#).unwrap_err();
+        assert_eq!(no_steps_error.to_string(), "a lecture has 1 to 60 steps, and this one has 0");
         let long = format!(
             r#"{{"title": "x", "steps": [{{"show": {{"lesson": "raft/1"}}, "note": "{}"}}]}}"#,
             "n".repeat(1_001)

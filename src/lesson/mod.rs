@@ -28,7 +28,8 @@ pub use crate::former::lesson::*;
 pub use beat::{Beat, Exercise, Lesson};
 pub use blanks::{Blank, BlankSource, Blanks};
 pub use challenge::{
-    Attempt, CHALLENGES_FILE_ID, Challenge, Impossibility, goals_of, read_challenges, shipped_challenges, shipped_goals,
+    Attempt, CHALLENGES_FILE_ID, Challenge, Impossibility, leak_goal_texts, read_challenges, shipped_challenges,
+    shipped_goals,
 };
 pub use cut_totals::{CutTotals, Tally};
 pub use error::{InvalidLesson, LessonError};
@@ -36,9 +37,9 @@ pub use grading::{Grade, Work};
 pub use lecture::{Lecture, LectureError, LectureItem, LectureStep, RunExcerpt, parse_lesson_step};
 pub use lessons::{LESSON_IDS, LESSON_TITLES, Lessons};
 pub use packed::PackedError;
-pub(crate) use packed::{pack, unpack};
+pub(crate) use packed::{pack_link, unpack_link};
 pub use progress::Progress;
 pub use report::{GradedBeat, SubmissionReport, grade_all, reports_csv};
 pub use setup::{Setup, StartedRun};
-pub use submission::{LessonWork, MAX_LEARNER_NAME_CHARS, Submission, clean_name, submission_links};
+pub use submission::{LessonWork, MAX_LEARNER_NAME_CHARS, Submission, clean_learner_name, submission_links};
 pub use task::{ActionKind, Goal, Task, TaskStatus};

@@ -23,14 +23,14 @@ pub enum PackedError {
 }
 
 /// The fragment of the link. `None`: there is too much for one.
-pub fn pack(prefix: &str, value: &impl Serialize) -> Option<String> {
+pub fn pack_link(prefix: &str, value: &impl Serialize) -> Option<String> {
     let text = serde_json::to_vec(value).ok()?;
     let link = format!("{prefix}{}", URL_SAFE_NO_PAD.encode(compress_to_vec(&text, BEST_COMPRESSION)));
     (text.len() <= MAX_INFLATED_BYTES && link.len() <= MAX_LINK_CHARS).then_some(link)
 }
 
 /// Reads a fragment or a whole link.
-pub fn unpack<T: DeserializeOwned>(prefix: &str, text: &str) -> Result<T, PackedError> {
+pub fn unpack_link<T: DeserializeOwned>(prefix: &str, text: &str) -> Result<T, PackedError> {
     let (_, body) = text.trim().split_once(prefix).ok_or(PackedError::Damaged)?;
     unpack_body(body)
 }

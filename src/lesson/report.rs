@@ -47,15 +47,15 @@ impl Submission {
     /// Grades the work by replaying it.
     pub fn report(&self, lesson: &Lesson, questions: &Questions) -> SubmissionReport {
         let grades = self.work.grade(lesson, questions);
-        let graded = |((beat, mark), index): ((&Beat, Grade), usize)| {
+        let to_graded_beat = |((beat, grade), index): ((&Beat, Grade), usize)| {
             let (situation, ask) = beat.situation_and_prompt(questions);
             let work = self.work.work.get(index).and_then(Option::as_ref);
             let answer = work.map_or(String::new(), |work| beat.work_text(work, questions));
-            GradedBeat { situation, ask, answer, mark }
+            GradedBeat { situation, ask, answer, mark: grade }
         };
-        let right = grades.iter().filter(|mark| **mark == Grade::Right).count();
-        let beats = lesson.beats.iter().zip(grades).zip(0..).map(graded).collect();
-        SubmissionReport { name: self.name.clone(), lesson: lesson.title.clone(), right, beats }
+        let right_count = grades.iter().filter(|grade| **grade == Grade::Right).count();
+        let beats = lesson.beats.iter().zip(grades).zip(0..).map(to_graded_beat).collect();
+        SubmissionReport { name: self.name.clone(), lesson: lesson.title.clone(), right: right_count, beats }
     }
 }
 
@@ -80,8 +80,8 @@ impl Beat {
                 None => String::new(),
             },
             Work::Acts(acts) => {
-                let verbs = acts.iter().filter_map(|act| ActionKind::of(&act.action));
-                verbs.map(ActionKind::word).collect::<Vec<_>>().join(", ")
+                let kinds = acts.iter().filter_map(|act| ActionKind::of(&act.action));
+                kinds.map(ActionKind::word).collect::<Vec<_>>().join(", ")
             }
             Work::Cut(_) => "a cut".to_owned(),
             Work::Filled(filled) => filled.join(", "),
@@ -116,16 +116,16 @@ pub fn grade_all(text: &str, lessons: &Lessons, questions: &Questions) -> Vec<Re
 /// A row for each learner, as comma-separated values that every spreadsheet opens.
 pub fn reports_csv(reports: &[SubmissionReport]) -> String {
     let max_beats = reports.iter().map(|report| report.beats.len()).max().unwrap_or(0);
-    let parts = (1..=max_beats).flat_map(|part| [format!("part {part}"), format!("answer {part}")]);
-    let head = ["name", "lesson", "right", "of"].map(str::to_owned).into_iter().chain(parts);
+    let beat_cells = (1..=max_beats).flat_map(|part| [format!("part {part}"), format!("answer {part}")]);
+    let header = ["name", "lesson", "right", "of"].map(str::to_owned).into_iter().chain(beat_cells);
     let row = |report: &SubmissionReport| -> Vec<String> {
         let total = report.beats.len().to_string();
-        let first = [report.name.clone(), report.lesson.clone(), report.right.to_string(), total];
-        let parts = report.beats.iter().flat_map(|beat| [beat.mark.label().to_owned(), beat.answer.clone()]);
-        first.into_iter().chain(parts).collect()
+        let summary_cells = [report.name.clone(), report.lesson.clone(), report.right.to_string(), total];
+        let beat_cells = report.beats.iter().flat_map(|beat| [beat.mark.label().to_owned(), beat.answer.clone()]);
+        summary_cells.into_iter().chain(beat_cells).collect()
     };
     let line = |cells: Vec<String>| cells.iter().map(|cell| csv_cell(cell)).collect::<Vec<_>>().join(",") + "\r\n";
-    std::iter::once(line(head.collect())).chain(reports.iter().map(|report| line(row(report)))).collect()
+    std::iter::once(line(header.collect())).chain(reports.iter().map(|report| line(row(report)))).collect()
 }
 
 /// A cell as text. A spreadsheet would run what begins like a formula, so that gets an apostrophe.
@@ -140,7 +140,7 @@ mod tests {
     use crate::lesson::LessonWork;
 
     #[test]
-    fn a_class_is_marked_at_once() {
+    fn all_links_in_a_text_are_graded_into_a_csv() {
         let (lessons, questions) = (Lessons::shipped(), Questions::shipped());
         let lesson = lessons.get("transactions").expect("it ships");
         let hand_in = |name: &str, answer: u16| {
@@ -150,10 +150,10 @@ mod tests {
                 .expect("a link")
         };
         let text = format!("From: a\n{}\n see {} #learn=AAAA", hand_in("=1+1", 0), hand_in("Berta", 1));
-        let marked = grade_all(&text, &lessons, &questions);
-        assert_eq!(marked.len(), 3);
-        assert_eq!(marked[2], Err("the link is damaged; ask for it again".to_owned()));
-        let reports: Vec<SubmissionReport> = marked.into_iter().flatten().collect();
+        let graded = grade_all(&text, &lessons, &questions);
+        assert_eq!(graded.len(), 3);
+        assert_eq!(graded[2], Err("the link is damaged; ask for it again".to_owned()));
+        let reports: Vec<SubmissionReport> = graded.into_iter().flatten().collect();
         assert_ne!(reports[0].right, reports[1].right);
         assert_eq!(reports[1].beats[1].mark, Grade::Missing);
         let table = reports_csv(&reports);

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use super::beat::Lesson;
 use super::grading::{Grade, Work};
-use super::packed::{PackedError, pack, unpack};
+use super::packed::{PackedError, pack_link, unpack_link};
 use crate::question::Questions;
 
 /// Beginning of the fragment.
@@ -48,13 +48,13 @@ impl Submission {
     /// The fragment of the link. `None`: what was done is too much for one.
     pub fn to_link(&self) -> Option<String> {
         let LessonWork { lesson, work } = self.work.clone();
-        pack(LINK_PREFIX, &SubmissionBody { lesson, work, name: self.name.clone() })
+        pack_link(LINK_PREFIX, &SubmissionBody { lesson, work, name: self.name.clone() })
     }
 
     /// Reads a fragment or a whole link.
     pub fn from_link(text: &str) -> Result<Submission, PackedError> {
-        let SubmissionBody { lesson, work, name } = unpack(LINK_PREFIX, text)?;
-        Ok(Submission { work: LessonWork { lesson, work }, name: clean_name(&name) })
+        let SubmissionBody { lesson, work, name } = unpack_link(LINK_PREFIX, text)?;
+        Ok(Submission { work: LessonWork { lesson, work }, name: clean_learner_name(&name) })
     }
 }
 
@@ -66,7 +66,7 @@ impl LessonWork {
 
     /// The fragment of the link. `None`: what was done is too much for one.
     pub fn to_link(&self) -> Option<String> {
-        pack(LINK_PREFIX, self)
+        pack_link(LINK_PREFIX, self)
     }
 
     /// Reads a fragment or a whole link.
@@ -89,11 +89,14 @@ const MAX_LINKS: usize = 1_000;
 pub fn submission_links(text: &str) -> impl Iterator<Item = &str> {
     // Mails and tables put brackets, quotes and commas round a link, and a sentence ends after it.
     let words = text.split(|letter: char| letter.is_whitespace() || "<>()[]\"',;|".contains(letter));
-    let is_outside = |letter: char| !letter.is_ascii_alphanumeric() && !"-_=".contains(letter);
-    words.filter(|word| LessonWork::is_link(word)).map(move |link| link.trim_end_matches(is_outside)).take(MAX_LINKS)
+    let is_not_link_char = |letter: char| !letter.is_ascii_alphanumeric() && !"-_=".contains(letter);
+    words
+        .filter(|word| LessonWork::is_link(word))
+        .map(move |link| link.trim_end_matches(is_not_link_char))
+        .take(MAX_LINKS)
 }
 
 /// A learner's name, trimmed, without control characters and cut to its limit.
-pub fn clean_name(text: &str) -> String {
+pub fn clean_learner_name(text: &str) -> String {
     text.trim().chars().filter(|letter| !letter.is_control()).take(MAX_LEARNER_NAME_CHARS).collect()
 }

@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 use super::cut_totals::Tally;
 use crate::causality::process_of;
 use crate::faults::Fault;
-use crate::question::{Condition, ConditionResult, Cut, Event};
+use crate::question::{Condition, ConditionEvidence, Cut, Event};
 use crate::sim::{Action, Plan};
 use crate::trace::Recording;
 
@@ -84,7 +84,7 @@ pub enum ActionKind {
 pub enum TaskStatus {
     Open,
     /// The goal is reached, as these events show.
-    Done(ConditionResult),
+    Done(ConditionEvidence),
     /// The attempt breaks a rule of the task; the text says which.
     Beside(String),
 }
@@ -196,27 +196,27 @@ impl Task {
             let acts = if limit == 1 { "one act is".to_owned() } else { format!("{limit} acts are") };
             return TaskStatus::Beside(format!("At most {acts} allowed. Undo the last one."));
         }
-        let last = self.horizon(start);
+        let horizon = self.horizon(start);
         let evidence = match &self.until {
             Goal::Cut { .. } => None,
-            Goal::Apart(apart) => find_concurrent_pair(run, *apart, last),
-            Goal::Run(condition) => condition.evaluate(run, start, last),
+            Goal::Apart(difference) => find_concurrent_pair(run, *difference, horizon),
+            Goal::Run(condition) => condition.evaluate(run, start, horizon),
         };
         evidence.map_or(TaskStatus::Open, TaskStatus::Done)
     }
 }
 
 /// Finds two concurrent events whose Lamport times differ by `difference`.
-fn find_concurrent_pair(run: &Recording, difference: u32, last: u32) -> Option<ConditionResult> {
+fn find_concurrent_pair(run: &Recording, difference: u32, horizon: u32) -> Option<ConditionEvidence> {
     let mut run = run.clone();
-    run.record_to(last.saturating_add(1));
-    let history = run.causal_order();
-    let points = || run.rows(1, run.last().min(last)).filter(|(_, row)| process_of(row).is_some());
-    for (later, row) in points() {
-        for (earlier, other) in points().take_while(|(event, _)| *event < later) {
-            let (Some(a), Some(b)) = (history.point(earlier), history.point(later)) else { continue };
-            if row.lamport.abs_diff(other.lamport) == difference && history.concurrent(a, b) {
-                return Some(ConditionResult { event: Some(later), lit: vec![earlier, later] });
+    run.record_to(horizon.saturating_add(1));
+    let causal_order = run.causal_order();
+    let process_events = || run.rows(1, run.last().min(horizon)).filter(|(_, row)| process_of(row).is_some());
+    for (later, row) in process_events() {
+        for (earlier, other) in process_events().take_while(|(event, _)| *event < later) {
+            let (Some(a), Some(b)) = (causal_order.point(earlier), causal_order.point(later)) else { continue };
+            if row.lamport.abs_diff(other.lamport) == difference && causal_order.concurrent(a, b) {
+                return Some(ConditionEvidence { event: Some(later), lit: vec![earlier, later] });
             }
         }
     }

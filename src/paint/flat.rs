@@ -87,8 +87,8 @@ impl<S: Surface> Painter<'_, S> {
 
     fn draw_item(&mut self, item: &DrawItem) {
         match item {
-            DrawItem::Line { from, to, stroke } => self.stroke(&Path::open(&[*from, *to]), stroke),
-            DrawItem::Polyline { points, stroke } => self.stroke(&Path::open(points), stroke),
+            DrawItem::Line { from, to, stroke } => self.stroke(&Path::polyline(&[*from, *to]), stroke),
+            DrawItem::Polyline { points, stroke } => self.stroke(&Path::polyline(points), stroke),
             DrawItem::Path { path, fill, stroke } => self.draw_shape(path, *fill, stroke.as_ref()),
             DrawItem::Rect { rect, radius, fill, stroke } => {
                 self.draw_shape(&rounded_rect(rect, *radius), *fill, stroke.as_ref());

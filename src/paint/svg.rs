@@ -109,11 +109,11 @@ impl Painter<'_> {
         for item in items {
             match item {
                 DrawItem::Line { from, to, stroke } => {
-                    let data = path_data(&Path::open(&[*from, *to]));
+                    let data = path_data(&Path::polyline(&[*from, *to]));
                     self.write_shape(&format!("path d=\"{data}\""), None, Some(stroke));
                 }
                 DrawItem::Polyline { points, stroke } => {
-                    let data = path_data(&Path::open(points));
+                    let data = path_data(&Path::polyline(points));
                     self.write_shape(&format!("path d=\"{data}\""), None, Some(stroke));
                 }
                 DrawItem::Path { path, fill, stroke } => {
@@ -259,7 +259,7 @@ impl Painter<'_> {
                     format!("<circle cx=\"{x}\" cy=\"{y}\" r=\"{r}\" fill-opacity=\"0\">")
                 }
                 HitShape::Segment(a, b) => {
-                    let data = path_data(&Path::open(&[*a, *b]));
+                    let data = path_data(&Path::polyline(&[*a, *b]));
                     format!("<path d=\"{data}\" stroke=\"#000\" stroke-opacity=\"0\" stroke-width=\"12\">")
                 }
             };

@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::event::{Event, Pattern, contains_phrase};
-use super::judge::{ConditionResult, Judge, variable_value};
+use super::judge::{ConditionEvidence, Judge, variable_value};
 use super::measure::{Measure, Variable};
 use super::turn::Change;
 use crate::model::{ProcessId, Value};
@@ -89,90 +89,93 @@ pub enum ExpectedStatus {
 
 impl Judge {
     /// Evaluates a condition. Returns the events that show it; `None` if it is false.
-    pub(super) fn eval_condition(&mut self, condition: &Condition) -> Option<ConditionResult> {
+    pub(super) fn eval_condition(&mut self, condition: &Condition) -> Option<ConditionEvidence> {
         match condition {
-            Condition::Happens(pattern) => self.find_match(pattern).map(ConditionResult::at),
-            Condition::Never(pattern) => self.find_match(pattern).is_none().then(ConditionResult::default),
+            Condition::Happens(pattern) => self.find_match(pattern).map(ConditionEvidence::at_event),
+            Condition::Never(pattern) => self.find_match(pattern).is_none().then(ConditionEvidence::default),
             Condition::State(state) => self.eval_property(state),
-            Condition::Shows { of, text } => {
-                let (value, event) = self.eval_variable(of)?;
-                contains_phrase(&value.to_string(), text).then(|| ConditionResult::at(event))
+            Condition::Shows { of: shown_variable, text } => {
+                let (value, event) = self.eval_variable(shown_variable)?;
+                contains_phrase(&value.to_string(), text).then(|| ConditionEvidence::at_event(event))
             }
-            Condition::Who { event, is } => {
-                let (who, events) = self.matching_processes(event);
-                let same =
-                    is.iter().all(|process| who.contains(process)) && who.iter().all(|process| is.contains(process));
-                same.then(|| ConditionResult::last_of(events))
+            Condition::Who { event, is: expected } => {
+                let (matching, events) = self.matching_processes(event);
+                let is_same_set = expected.iter().all(|process| matching.contains(process))
+                    && matching.iter().all(|process| expected.contains(process));
+                is_same_set.then(|| ConditionEvidence::from_events(events))
             }
             Condition::Before([a, b]) => {
                 let (a, b) = (self.find_event(a)?, self.find_event(b)?);
-                self.precedes(a, b).then(|| ConditionResult::last_of(vec![a, b]))
+                self.precedes(a, b).then(|| ConditionEvidence::from_events(vec![a, b]))
             }
             Condition::Concurrent([a, b]) => {
                 let (a, b) = (self.find_event(a)?, self.find_event(b)?);
-                let ordered = a == b || self.precedes(a, b) || self.precedes(b, a);
-                (!ordered).then(|| ConditionResult::last_of(vec![a, b]))
+                let are_ordered = a == b || self.precedes(a, b) || self.precedes(b, a);
+                (!are_ordered).then(|| ConditionEvidence::from_events(vec![a, b]))
             }
-            Condition::Equal(pair) => self.compare(pair, i64::eq),
-            Condition::Less(pair) => self.compare(pair, i64::lt),
-            Condition::Greater(pair) => self.compare(pair, i64::gt),
+            Condition::Equal(pair) => self.compare_measures(pair, i64::eq),
+            Condition::Less(pair) => self.compare_measures(pair, i64::lt),
+            Condition::Greater(pair) => self.compare_measures(pair, i64::gt),
             Condition::Alike { process, change } => {
-                self.is_indistinguishable(*process, change).then(ConditionResult::default)
+                self.is_indistinguishable(*process, change).then(ConditionEvidence::default)
             }
-            Condition::AtOnce { role, processes } => self.eval_at_once(role, usize::from(*processes)),
+            Condition::AtOnce { role, processes } => self.eval_role_count(role, usize::from(*processes)),
             Condition::Was { variable, recorded } => {
-                let end = self.record_to_end();
-                let values = |event: u32, name: &str| -> Vec<Option<Value>> {
+                let end = self.record_to_horizon();
+                let values_at = |event: u32, name: &str| -> Vec<Option<Value>> {
                     let world = self.run.world_at(event);
                     ProcessId::all(self.run.plan().processes)
                         .map(|process| variable_value(&world, process, name))
                         .collect()
                 };
-                let recorded = values(end, recorded);
-                (0..=end).find(|event| values(*event, variable) == recorded).map(ConditionResult::at)
+                let recorded = values_at(end, recorded);
+                (0..=end).find(|event| values_at(*event, variable) == recorded).map(ConditionEvidence::at_event)
             }
-            Condition::Elsewhere { change, is } => {
-                let other = change.apply_to(&self.run)?;
-                Judge::new(&other, self.stop_event).eval_condition(is).map(|_| ConditionResult::default())
+            Condition::Elsewhere { change, is: expected } => {
+                let changed_run = change.apply_to(&self.run)?;
+                Judge::new(&changed_run, self.stop_event).eval_condition(expected).map(|_| ConditionEvidence::default())
             }
             Condition::All(all) => {
-                let evidence: Option<Vec<ConditionResult>> =
+                let evidence: Option<Vec<ConditionEvidence>> =
                     all.iter().map(|condition| self.eval_condition(condition)).collect();
-                Some(evidence?.into_iter().fold(ConditionResult::default(), ConditionResult::merge))
+                Some(evidence?.into_iter().fold(ConditionEvidence::default(), ConditionEvidence::merge))
             }
             Condition::Any(any) => {
                 let evidence = any.iter().filter_map(|condition| self.eval_condition(condition));
                 evidence.min_by_key(|evidence| evidence.event.unwrap_or(u32::MAX))
             }
-            Condition::Not(not) => self.eval_condition(not).is_none().then(ConditionResult::default),
+            Condition::Not(negated) => self.eval_condition(negated).is_none().then(ConditionEvidence::default),
         }
     }
 
-    fn eval_property(&mut self, PropertyCondition { property, is, at }: &PropertyCondition) -> Option<ConditionResult> {
+    fn eval_property(
+        &mut self,
+        PropertyCondition { property, is: expected, at }: &PropertyCondition,
+    ) -> Option<ConditionEvidence> {
         let index = self.run.algorithm().properties().iter().position(|info| info.name == property)?;
         let at = match at {
             Some(at) => Some(self.find_event(at)?),
             None => None,
         };
-        let end = at.unwrap_or_else(|| self.record_to_end());
+        let end = at.unwrap_or_else(|| self.record_to_horizon());
         let status = self.run.world_at(end).property_status(index as u8);
-        match (is, status) {
+        match (expected, status) {
             (ExpectedStatus::Violated, PropertyStatus::Broken { event, .. }) if event < end => {
-                Some(ConditionResult::at(event.max(self.stop_event)))
+                Some(ConditionEvidence::at_event(event.max(self.stop_event)))
             }
             (ExpectedStatus::Violated, PropertyStatus::Broken { .. }) => {
-                Some(ConditionResult::at(self.first_violation(index as u8, end)))
+                Some(ConditionEvidence::at_event(self.first_violation(index as u8, end)))
             }
             (ExpectedStatus::Holds, PropertyStatus::Holds) | (ExpectedStatus::Reached, PropertyStatus::Reached) => {
-                Some(ConditionResult { event: at, ..ConditionResult::default() })
+                Some(ConditionEvidence { event: at, ..ConditionEvidence::default() })
             }
             (ExpectedStatus::Waits, PropertyStatus::Open(_) | PropertyStatus::Blocked(_)) => {
-                Some(ConditionResult::default())
+                Some(ConditionEvidence::default())
             }
             (ExpectedStatus::Waits, PropertyStatus::Broken { .. })
                 if self.run.world_at(end).progress(index as u8).is_some() =>
             {
-                Some(ConditionResult::default())
+                Some(ConditionEvidence::default())
             }
             _ => None,
         }
@@ -181,33 +184,38 @@ impl Judge {
     /// First event after the stop at which a property is broken that is broken at `end`. It takes a binary search,
     /// because the status of a missed deadline names the event that is looked at, not the one at which the time was up.
     fn first_violation(&self, property: u8, end: u32) -> u32 {
-        let (mut intact, mut broken) = (self.stop_event, end);
-        while intact + 1 < broken {
-            let middle = intact + (broken - intact) / 2;
+        let (mut last_intact, mut first_broken) = (self.stop_event, end);
+        while last_intact + 1 < first_broken {
+            let middle = last_intact + (first_broken - last_intact) / 2;
             match self.run.world_at(middle).property_status(property) {
-                PropertyStatus::Broken { .. } => broken = middle,
-                _ => intact = middle,
+                PropertyStatus::Broken { .. } => first_broken = middle,
+                _ => last_intact = middle,
             }
         }
-        broken
+        first_broken
     }
 
-    /// First event from the stop on after which the number of processes with this role is at least `processes`.
-    fn eval_at_once(&mut self, role: &str, processes: usize) -> Option<ConditionResult> {
-        let (stop, end) = (self.stop_event, self.record_to_end());
+    /// First event from the stop on after which the number of processes with this role is at least `min_count`.
+    fn eval_role_count(&mut self, role: &str, min_count: usize) -> Option<ConditionEvidence> {
+        let (stop, end) = (self.stop_event, self.record_to_horizon());
         // Only an event that changes a role can raise the number.
         let may_change_role =
             |event: &u32| *event == stop || self.run.row(*event).is_some_and(|row| row.has(flags::ROLE));
         let enough_have_role = |event: &u32| {
             let world = self.run.world_at(*event);
-            let has_role = |process: &ProcessId| world.role(*process).is_some_and(|own| own.name == role);
-            ProcessId::all(self.run.plan().processes).filter(has_role).count() >= processes
+            let has_role =
+                |process: &ProcessId| world.role(*process).is_some_and(|process_role| process_role.name == role);
+            ProcessId::all(self.run.plan().processes).filter(has_role).count() >= min_count
         };
-        (stop..=end).filter(may_change_role).find(enough_have_role).map(ConditionResult::at)
+        (stop..=end).filter(may_change_role).find(enough_have_role).map(ConditionEvidence::at_event)
     }
 
-    fn compare(&mut self, [left, right]: &[Measure; 2], fits: fn(&i64, &i64) -> bool) -> Option<ConditionResult> {
+    fn compare_measures(
+        &mut self,
+        [left, right]: &[Measure; 2],
+        relation: fn(&i64, &i64) -> bool,
+    ) -> Option<ConditionEvidence> {
         let (left, right) = (self.eval_measure(left)?, self.eval_measure(right)?);
-        fits(&left.0, &right.0).then(|| left.1.merge(right.1))
+        relation(&left.0, &right.0).then(|| left.1.merge(right.1))
     }
 }

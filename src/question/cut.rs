@@ -24,9 +24,9 @@ pub struct Cut {
 }
 
 impl Judge {
-    /// Whether this cut is right. `lanes`: for each process, how many events of its lane are inside, its start
+    /// Whether this cut is right. `lane_counts`: for each process, how many events of its lane are inside, its start
     /// included; none is later than the stop.
-    pub(super) fn accepts_cut(&mut self, cut: &Cut, lanes: &[u32]) -> bool {
+    pub(super) fn accepts_cut(&mut self, cut: &Cut, lane_counts: &[u32]) -> bool {
         let through = match &cut.through {
             Some(event) => match self.position_in_lane(event) {
                 Some(through) => Some(through),
@@ -34,41 +34,41 @@ impl Judge {
             },
             None => None,
         };
-        let frontier = Frontier(lanes.to_vec());
-        let history = self.run.causal_order();
-        let drawn = history.frontier_at(self.stop_event);
-        let is_drawn =
-            lanes.len() == drawn.0.len() && lanes.iter().zip(&drawn.0).all(|(n, all)| (1..=*all).contains(n));
-        if !is_drawn || through.is_some_and(|(process, count)| frontier.of(process) != count) {
+        let frontier = Frontier(lane_counts.to_vec());
+        let causal_order = self.run.causal_order();
+        let stop_frontier = causal_order.frontier_at(self.stop_event);
+        let is_in_bounds = lane_counts.len() == stop_frontier.0.len()
+            && lane_counts.iter().zip(&stop_frontier.0).all(|(n, max_count)| (1..=*max_count).contains(n));
+        if !is_in_bounds || through.is_some_and(|(process, count)| frontier.of(process) != count) {
             return false;
         }
-        let is_consistent = history.is_consistent(&frontier);
-        drop(history);
+        let is_consistent = causal_order.is_consistent(&frontier);
+        drop(causal_order);
         if !is_consistent || cut.torn {
             return is_consistent != cut.torn;
         }
         let Some(name) = &cut.nowhere else { return true };
         let world = self.run.state_of(&frontier);
-        let is_nowhere = |process| variable_value(&world, process, name).is_none_or(|value| value == Value::Number(0));
-        ProcessId::all(lanes.len() as u16).all(is_nowhere)
+        let is_zero_at = |process| variable_value(&world, process, name).is_none_or(|value| value == Value::Number(0));
+        ProcessId::all(lane_counts.len() as u16).all(is_zero_at)
     }
 
     /// The cut in which these are the last events of their processes. Of a process that has none of them, only the start
     /// is in it.
     pub(super) fn cut_through(&mut self, events: &[Event]) -> Option<Vec<u32>> {
-        let mut lanes = vec![1; usize::from(self.run.plan().processes)];
+        let mut lane_counts = vec![1; usize::from(self.run.plan().processes)];
         for event in events {
             let (process, count) = self.position_in_lane(event)?;
-            *lanes.get_mut(process.index())? = count;
+            *lane_counts.get_mut(process.index())? = count;
         }
-        Some(lanes)
+        Some(lane_counts)
     }
 
     /// Process of an event, and the number of events in its lane up to this one.
     fn position_in_lane(&mut self, event: &Event) -> Option<(ProcessId, u32)> {
         let event = self.find_event(event)?;
-        let history = self.run.causal_order();
-        let point = history.point(event)?;
-        Some((point.process, history.number_in_lane(point)))
+        let causal_order = self.run.causal_order();
+        let point = causal_order.point(event)?;
+        Some((point.process, causal_order.number_in_lane(point)))
     }
 }

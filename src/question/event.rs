@@ -87,18 +87,18 @@ impl Pattern {
     }
 
     fn matches_row(&self, row: &EventRow) -> bool {
-        let crashes = || row.has(flags::CRASHED) && self.kind.as_deref() == Some(EventKind::Crash.word());
-        self.kind.as_deref().is_none_or(|kind| kind == row.kind.word() || crashes())
+        let matches_crash = || row.has(flags::CRASHED) && self.kind.as_deref() == Some(EventKind::Crash.word());
+        self.kind.as_deref().is_none_or(|kind| kind == row.kind.word() || matches_crash())
             && self.process.is_none_or(|process| process == row.process)
             && self.from.is_none_or(|from| from == row.peer)
     }
 
     fn matches_messages(&self, run: &Recording, event: u32, row: &EventRow) -> bool {
-        let sends = self.sends.is_some() || self.to.is_some();
-        let sign = self.sign.filter(|_| !sends);
-        let arrives = self.message.is_some() || sign.is_some();
-        (!arrives || message_matches(run, row.message, self.message.as_deref(), sign))
-            && (!sends || run.sent_between(event, event).any(|serial| self.matches_sent(run, serial)))
+        let needs_send = self.sends.is_some() || self.to.is_some();
+        let arrival_verdict = self.sign.filter(|_| !needs_send);
+        let needs_arrival = self.message.is_some() || arrival_verdict.is_some();
+        (!needs_arrival || message_matches(run, row.message, self.message.as_deref(), arrival_verdict))
+            && (!needs_send || run.sent_between(event, event).any(|serial| self.matches_sent(run, serial)))
     }
 
     /// Whether this message is one that the pattern says is sent.
@@ -132,10 +132,11 @@ impl Pattern {
 }
 
 /// Whether the message has this kind and this verdict.
-fn message_matches(run: &Recording, serial: u32, name: Option<&str>, sign: Option<ReplyVerdict>) -> bool {
+fn message_matches(run: &Recording, serial: u32, kind_name: Option<&str>, verdict: Option<ReplyVerdict>) -> bool {
     run.message(serial).is_some_and(|message| {
         let kind = run.algorithm().kinds().get(usize::from(message.kind)).map(|kind| kind.name);
-        name.is_none_or(|name| Some(name) == kind) && sign.is_none_or(|sign| Some(sign) == message.sign)
+        kind_name.is_none_or(|kind_name| Some(kind_name) == kind)
+            && verdict.is_none_or(|verdict| Some(verdict) == message.sign)
     })
 }
 
@@ -178,12 +179,12 @@ impl Judge {
 
     /// First `max_count` events that match the pattern, in their order.
     pub(super) fn find_matches(&mut self, pattern: &Pattern, max_count: usize) -> Vec<u32> {
-        let mut from = if pattern.past { 0 } else { self.stop_event + 1 };
+        let mut first_event = if pattern.past { 0 } else { self.stop_event + 1 };
         if let Some(after) = &pattern.after {
             let Some(after) = self.find_event(after) else { return Vec::new() };
-            from = after + 1;
+            first_event = after + 1;
         }
-        let mut to = match &pattern.before {
+        let mut end_event = match &pattern.before {
             Some(before) => match self.find_event(before) {
                 Some(before) => before,
                 None => return Vec::new(),
@@ -191,11 +192,11 @@ impl Judge {
             None => u32::MAX,
         };
         if let Some(until) = pattern.until.as_ref().and_then(|until| self.find_event(until)) {
-            to = to.min(until + 1);
+            end_event = end_event.min(until + 1);
         }
         let mut found = Vec::new();
-        let mut event = from;
-        while event < to && found.len() < max_count && self.reaches(event) {
+        let mut event = first_event;
+        while event < end_event && found.len() < max_count && self.reaches(event) {
             if pattern.matches(&self.run, event) {
                 found.push(event);
             }

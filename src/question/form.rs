@@ -120,11 +120,11 @@ impl Question {
         check_text("situation", &self.situation, MAX_SENTENCE_CHARS)?;
         check_text("ask", &self.ask, MAX_SENTENCE_CHARS)?;
         check_text("consequence", &self.consequence, MAX_SENTENCE_CHARS)?;
-        let answers = self.answers.len();
-        if answers < 2 {
+        let answer_count = self.answers.len();
+        if answer_count < 2 {
             return Err(InvalidQuestion::FewAnswers);
         }
-        check_count("answers", answers, MAX_ANSWERS)?;
+        check_count("answers", answer_count, MAX_ANSWERS)?;
         for (index, answer) in self.answers.iter().enumerate() {
             check_text("the text of an answer", &answer.text, MAX_ANSWER_CHARS)?;
             answer
@@ -146,9 +146,9 @@ impl Question {
         }
         check_count("notes", self.notes.len(), MAX_LIST_ITEMS)?;
         self.notes.iter().try_for_each(|note| check_text("a note", &note.text, MAX_ANSWER_CHARS))?;
-        let given = serde_json::to_string(self).map_or(usize::MAX, |text| text.len());
-        if given > MAX_QUESTION_BYTES {
-            return Err(InvalidQuestion::Long { given, limit: MAX_QUESTION_BYTES });
+        let byte_count = serde_json::to_string(self).map_or(usize::MAX, |text| text.len());
+        if byte_count > MAX_QUESTION_BYTES {
+            return Err(InvalidQuestion::Long { given: byte_count, limit: MAX_QUESTION_BYTES });
         }
         Ok(())
     }
@@ -161,10 +161,10 @@ pub(crate) fn check_count(location: &'static str, given: usize, limit: usize) ->
 
 /// Checks that it is one line of text with at least one and at most this many characters.
 pub(crate) fn check_text(location: &'static str, text: &str, limit: usize) -> Result<(), InvalidQuestion> {
-    let given = text.chars().count();
-    match given {
+    let char_count = text.chars().count();
+    match char_count {
         _ if text.trim().is_empty() => Err(InvalidQuestion::Empty { place: location }),
-        _ if given > limit => Err(InvalidQuestion::LongText { place: location, given, limit }),
+        _ if char_count > limit => Err(InvalidQuestion::LongText { place: location, given: char_count, limit }),
         _ if text.chars().any(char::is_control) => Err(InvalidQuestion::Control { place: location }),
         _ => Ok(()),
     }

@@ -3,64 +3,70 @@
 use super::answer::{GivenAnswer, GradedAnswer, OfferedValue};
 use super::event::{Event, Pattern, indications_at};
 use super::form::{Note, Question};
-use super::judge::{ConditionResult, Judge};
+use super::judge::{ConditionEvidence, Judge};
 use super::measure::AnswerRule;
 use crate::trace::Recording;
 
 /// Judgement of a run, before anybody has answered.
 struct Verdict {
     right_indices: Vec<u16>,
-    values: Vec<GivenAnswer>,
-    evidence: ConditionResult,
+    right_values: Vec<GivenAnswer>,
+    evidence: ConditionEvidence,
 }
 
 impl Judge {
     fn verdict(&mut self, question: &Question) -> Verdict {
-        let Some(right) = &question.right else { return self.choice_verdict(question) };
-        let (values, evidence) = self.right_values(right);
+        let Some(rule) = &question.right else { return self.choice_verdict(question) };
+        let (values, evidence) = self.right_values(rule);
         let mut indices = Vec::new();
         for (index, answer) in question.answers.iter().enumerate() {
             // An answer that stands for nothing says that there is none.
-            if answer.is.as_ref().map_or(values.is_empty(), |offered| self.is_offer_right(right, offered, &values)) {
+            if answer.is.as_ref().map_or(values.is_empty(), |offered| self.is_offer_right(rule, offered, &values)) {
                 indices.push(index as u16);
             }
         }
-        Verdict { right_indices: indices, values, evidence }
+        Verdict { right_indices: indices, right_values: values, evidence }
     }
 
     /// Of the answers whose condition is true, that which the run shows first.
     fn choice_verdict(&mut self, question: &Question) -> Verdict {
-        let mut first: Option<(u32, Verdict)> = None;
+        let mut earliest_verdict: Option<(u32, Verdict)> = None;
         for (index, answer) in question.answers.iter().enumerate() {
             let Some(evidence) = answer.condition.as_ref().and_then(|condition| self.eval_condition(condition)) else {
                 continue;
             };
-            let when = evidence.event.unwrap_or(u32::MAX);
-            match &mut first {
-                Some((earliest, verdict)) if *earliest == when => verdict.right_indices.push(index as u16),
-                Some((earliest, _)) if *earliest < when => {}
-                _ => first = Some((when, Verdict { right_indices: vec![index as u16], values: Vec::new(), evidence })),
+            let deciding_event = evidence.event.unwrap_or(u32::MAX);
+            match &mut earliest_verdict {
+                Some((earliest, verdict)) if *earliest == deciding_event => verdict.right_indices.push(index as u16),
+                Some((earliest, _)) if *earliest < deciding_event => {}
+                _ => {
+                    earliest_verdict = Some((
+                        deciding_event,
+                        Verdict { right_indices: vec![index as u16], right_values: Vec::new(), evidence },
+                    ))
+                }
             }
         }
-        first.map_or(
-            Verdict { right_indices: Vec::new(), values: Vec::new(), evidence: ConditionResult::default() },
+        earliest_verdict.map_or(
+            Verdict { right_indices: Vec::new(), right_values: Vec::new(), evidence: ConditionEvidence::default() },
             |(_, verdict)| verdict,
         )
     }
 
     /// Whether everything that the answer stands for is right.
-    fn is_offer_right(&mut self, right: &AnswerRule, offered: &OfferedValue, values: &[GivenAnswer]) -> bool {
+    fn is_offer_right(&mut self, rule: &AnswerRule, offered: &OfferedValue, values: &[GivenAnswer]) -> bool {
         match offered {
             OfferedValue::Number(number) => values.contains(&GivenAnswer::Number(*number)),
-            OfferedValue::Processes(who) => {
-                !who.is_empty() && who.iter().all(|process| values.contains(&GivenAnswer::Process(*process)))
+            OfferedValue::Processes(processes) => {
+                !processes.is_empty()
+                    && processes.iter().all(|process| values.contains(&GivenAnswer::Process(*process)))
             }
             OfferedValue::Order(order) => values.contains(&GivenAnswer::Order(order.clone())),
             OfferedValue::Event(event) => {
                 self.find_event(event).is_some_and(|event| values.contains(&GivenAnswer::Event(event)))
             }
-            OfferedValue::Cut(events) => match (right, self.cut_through(events)) {
-                (AnswerRule::Cut(cut), Some(lanes)) => self.accepts_cut(cut, &lanes),
+            OfferedValue::Cut(events) => match (rule, self.cut_through(events)) {
+                (AnswerRule::Cut(cut), Some(lane_counts)) => self.accepts_cut(cut, &lane_counts),
                 _ => false,
             },
             OfferedValue::Message(event) => {
@@ -80,12 +86,12 @@ impl Judge {
         if let GivenAnswer::Choice(index) = given {
             return Some(usize::from(*index)).filter(|index| *index < question.answers.len());
         }
-        let right = question.right.as_ref()?;
+        let rule = question.right.as_ref()?;
         question.answers.iter().position(|answer| match (&answer.is, given) {
-            (Some(OfferedValue::Processes(who)), GivenAnswer::Process(process)) => who.contains(process),
+            (Some(OfferedValue::Processes(processes)), GivenAnswer::Process(process)) => processes.contains(process),
             // There are many wrong cuts, and one reason against them.
             (Some(_), GivenAnswer::Cut(_)) => answer.why.is_some(),
-            (Some(offered), given) => self.is_offer_right(right, offered, std::slice::from_ref(given)),
+            (Some(offered), given) => self.is_offer_right(rule, offered, std::slice::from_ref(given)),
             (None, _) => false,
         })
     }
@@ -94,8 +100,8 @@ impl Judge {
 /// A person's own notes that stand beside events of this run, up to its newest, with the events.
 pub fn notes_in(notes: &[Note], run: &Recording) -> Vec<(u32, String)> {
     let mut judge = Judge::new(run, 0);
-    let placed = judge.locate_notes(notes).into_iter();
-    placed
+    let located = judge.locate_notes(notes).into_iter();
+    located
         .map(|(event, note)| (event, judge.interpolate_note(&note.text, event).unwrap_or_else(|| note.text.clone())))
         .collect()
 }
@@ -119,47 +125,49 @@ impl Question {
     /// The notes that stand beside events of this run, up to its newest, with the events.
     pub fn notes_in(&self, run: &Recording) -> Vec<(u32, String)> {
         let mut judge = Judge::new(run, 0);
-        let placed = judge.locate_notes(&self.notes).into_iter();
-        placed.filter_map(|(event, note)| Some((event, judge.interpolate_note(&note.text, event)?))).collect()
+        let located = judge.locate_notes(&self.notes).into_iter();
+        located.filter_map(|(event, note)| Some((event, judge.interpolate_note(&note.text, event)?))).collect()
     }
 
     /// Grades an answer. `stop`: the event after which the question is asked. The run goes on in a copy, as far as it
     /// must to decide, so the recording need not have a future.
     pub fn judge(&self, run: &Recording, stop: u32, given: &GivenAnswer) -> GradedAnswer {
         let mut judge = Judge::new(run, stop);
-        let Verdict { right_indices: right, values, evidence } = judge.verdict(self);
+        let Verdict { right_indices, right_values: values, evidence } = judge.verdict(self);
         let index = judge.answer_index(self, given);
-        let is_graded = !right.is_empty() || !values.is_empty();
+        let is_graded = !right_indices.is_empty() || !values.is_empty();
         let is_right = match (given, &self.right) {
-            (GivenAnswer::Choice(index), _) => right.contains(index),
-            (GivenAnswer::Cut(lanes), Some(AnswerRule::Cut(cut))) => judge.accepts_cut(cut, lanes),
+            (GivenAnswer::Choice(index), _) => right_indices.contains(index),
+            (GivenAnswer::Cut(lane_counts), Some(AnswerRule::Cut(cut))) => judge.accepts_cut(cut, lane_counts),
             (given, _) => values.contains(given),
         };
         // The answers without a reason against them are right in the run for which the sentences were written.
-        let meant = (0..).zip(&self.answers).filter(|(_, answer)| answer.why.is_none()).map(|(index, _)| index);
-        let is_as_written = is_graded && right == meant.collect::<Vec<u16>>();
+        let intended_indices =
+            (0..).zip(&self.answers).filter(|(_, answer)| answer.why.is_none()).map(|(index, _)| index);
+        let is_as_written = is_graded && right_indices == intended_indices.collect::<Vec<u16>>();
         let evidence_event = evidence.event;
         let declared_event = self.decides.as_ref().and_then(|event| judge.find_event(event));
-        let decides = if is_as_written { declared_event.or(evidence.event) } else { evidence.event.or(declared_event) };
-        let decides = decides.unwrap_or_else(|| judge.next_relevant_event(self));
+        let deciding_event =
+            if is_as_written { declared_event.or(evidence.event) } else { evidence.event.or(declared_event) };
+        let deciding_event = deciding_event.unwrap_or_else(|| judge.next_relevant_event(self));
         let mut highlighted = evidence.lit;
-        highlighted.push(decides);
+        highlighted.push(deciding_event);
         highlighted.sort_unstable();
         highlighted.dedup();
-        let sentence = if is_as_written {
+        let consequence = if is_as_written {
             self.consequence.clone()
         } else {
-            judge.consequence_in_run(self, evidence_event, &right, &values)
+            judge.consequence_in_run(self, evidence_event, &right_indices, &values)
         };
-        let why_not = index.and_then(|index| self.answers.get(index)?.why.clone());
+        let why_wrong = index.and_then(|index| self.answers.get(index)?.why.clone());
         GradedAnswer {
             is_right: is_graded.then_some(is_right),
-            right,
+            right: right_indices,
             values,
-            decides,
+            decides: deciding_event,
             lit: highlighted,
-            sentence,
-            why_not: why_not.filter(|_| is_as_written && !is_right),
+            sentence: consequence,
+            why_not: why_wrong.filter(|_| is_as_written && !is_right),
         }
     }
 }
@@ -201,7 +209,7 @@ impl Judge {
         &mut self,
         question: &Question,
         event: Option<u32>,
-        right: &[u16],
+        right_indices: &[u16],
         values: &[GivenAnswer],
     ) -> String {
         let event = match values {
@@ -209,7 +217,7 @@ impl Judge {
             [GivenAnswer::Event(event)] => Some(*event),
             [GivenAnswer::Number(number)] => return format!("In this run the answer is {number}."),
             values => {
-                let named = |given: &GivenAnswer| match given {
+                let describe = |given: &GivenAnswer| match given {
                     GivenAnswer::Process(process) => vec![process.to_string()],
                     GivenAnswer::Order(order) => order.iter().map(ToString::to_string).collect(),
                     GivenAnswer::Message(message) => {
@@ -219,7 +227,7 @@ impl Judge {
                 };
                 return format!(
                     "In this run the answer is {}.",
-                    values.iter().flat_map(named).collect::<Vec<_>>().join(", ")
+                    values.iter().flat_map(describe).collect::<Vec<_>>().join(", ")
                 );
             }
         };
@@ -229,7 +237,7 @@ impl Judge {
         {
             return format!("In this run {process} {sentence}.");
         }
-        match right.first().and_then(|index| question.answers.get(usize::from(*index))) {
+        match right_indices.first().and_then(|index| question.answers.get(usize::from(*index))) {
             Some(answer) => format!("In this run the answer is “{}”.", answer.text),
             None => "This run took another course.".to_owned(),
         }

@@ -18,25 +18,25 @@ pub(super) struct Judge {
 
 /// Events that show why a condition holds or an answer is right.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct ConditionResult {
+pub struct ConditionEvidence {
     /// Event that decides; `None` if it takes the whole run.
     pub event: Option<u32>,
     /// Events to highlight.
     pub lit: Vec<u32>,
 }
 
-impl ConditionResult {
-    pub(super) fn at(event: u32) -> ConditionResult {
-        ConditionResult { event: Some(event), lit: vec![event] }
+impl ConditionEvidence {
+    pub(super) fn at_event(event: u32) -> ConditionEvidence {
+        ConditionEvidence { event: Some(event), lit: vec![event] }
     }
 
-    pub(super) fn last_of(events: Vec<u32>) -> ConditionResult {
-        ConditionResult { event: events.iter().copied().max(), lit: events }
+    pub(super) fn from_events(events: Vec<u32>) -> ConditionEvidence {
+        ConditionEvidence { event: events.iter().copied().max(), lit: events }
     }
 
-    pub(super) fn merge(mut self, other: ConditionResult) -> ConditionResult {
+    pub(super) fn merge(mut self, other: ConditionEvidence) -> ConditionEvidence {
         self.lit.extend(other.lit);
-        ConditionResult { event: self.event.max(other.event), lit: self.lit }
+        ConditionEvidence { event: self.event.max(other.event), lit: self.lit }
     }
 }
 
@@ -51,7 +51,7 @@ impl Judge {
     }
 
     /// Records the run up to the horizon, and returns the last event that is looked at.
-    pub fn record_to_end(&mut self) -> u32 {
+    pub fn record_to_horizon(&mut self) -> u32 {
         self.run.record_to(self.horizon.saturating_add(1));
         self.run.last().min(self.horizon)
     }

@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 use super::answer::GivenAnswer;
 use super::cut::Cut;
 use super::event::{Event, Pattern, contains_phrase, indications_at};
-use super::judge::{ConditionResult, Judge, variable_value};
+use super::judge::{ConditionEvidence, Judge, variable_value};
 use super::turn::Change;
 use crate::causality::ProcessEvent;
 use crate::model::{ProcessId, Time, Value};
@@ -102,47 +102,52 @@ pub enum AnswerRule {
 
 impl Judge {
     /// Right values, and the events that show them.
-    pub(super) fn right_values(&mut self, right: &AnswerRule) -> (Vec<GivenAnswer>, ConditionResult) {
-        let one = |found: Option<(GivenAnswer, ConditionResult)>| {
+    pub(super) fn right_values(&mut self, rule: &AnswerRule) -> (Vec<GivenAnswer>, ConditionEvidence) {
+        let single_answer = |found: Option<(GivenAnswer, ConditionEvidence)>| {
             found.map_or_else(Default::default, |(given, evidence)| (vec![given], evidence))
         };
-        let each = |who: Vec<ProcessId>| who.into_iter().map(GivenAnswer::Process).collect();
-        match right {
-            AnswerRule::Number(measure) => {
-                one(self.eval_measure(measure).map(|(number, evidence)| (GivenAnswer::Number(number), evidence)))
-            }
+        let process_answers = |processes: Vec<ProcessId>| processes.into_iter().map(GivenAnswer::Process).collect();
+        match rule {
+            AnswerRule::Number(measure) => single_answer(
+                self.eval_measure(measure).map(|(number, evidence)| (GivenAnswer::Number(number), evidence)),
+            ),
             AnswerRule::Processes(pattern) => {
-                let (who, events) = self.matching_processes(pattern);
-                (each(who), ConditionResult::last_of(events))
+                let (processes, events) = self.matching_processes(pattern);
+                (process_answers(processes), ConditionEvidence::from_events(events))
             }
             AnswerRule::First(pattern) => {
-                let (who, events) = self.matching_processes(pattern);
+                let (processes, events) = self.matching_processes(pattern);
                 let time = |event: u32| self.run.row(event).map(|row| row.at);
-                let first = events.first().copied().and_then(time);
-                let same = events.iter().filter(|event| time(**event) == first).count();
-                (each(who[..same].to_vec()), ConditionResult::last_of(events[..same].to_vec()))
+                let first_time = events.first().copied().and_then(time);
+                let tied_count = events.iter().filter(|event| time(**event) == first_time).count();
+                (
+                    process_answers(processes[..tied_count].to_vec()),
+                    ConditionEvidence::from_events(events[..tied_count].to_vec()),
+                )
             }
             AnswerRule::Unaware(change) => {
-                let all = ProcessId::all(self.run.plan().processes);
+                let all_processes = ProcessId::all(self.run.plan().processes);
                 (
-                    each(all.filter(|process| self.is_indistinguishable(*process, change)).collect()),
-                    ConditionResult::default(),
+                    process_answers(
+                        all_processes.filter(|process| self.is_indistinguishable(*process, change)).collect(),
+                    ),
+                    ConditionEvidence::default(),
                 )
             }
             AnswerRule::Order(pattern) => {
-                let (who, events) = self.matching_processes(pattern);
-                if who.is_empty() {
+                let (processes, events) = self.matching_processes(pattern);
+                if processes.is_empty() {
                     Default::default()
                 } else {
-                    (vec![GivenAnswer::Order(who)], ConditionResult::last_of(events))
+                    (vec![GivenAnswer::Order(processes)], ConditionEvidence::from_events(events))
                 }
             }
-            AnswerRule::Event(event) => {
-                one(self.find_event(event).map(|event| (GivenAnswer::Event(event), ConditionResult::at(event))))
-            }
-            AnswerRule::Since(holding) => {
-                let since = (0..=self.stop_event).find(|event| self.holds_at(holding, *event));
-                one(since.map(|event| (GivenAnswer::Event(event), ConditionResult::at(event))))
+            AnswerRule::Event(event) => single_answer(
+                self.find_event(event).map(|event| (GivenAnswer::Event(event), ConditionEvidence::at_event(event))),
+            ),
+            AnswerRule::Since(condition) => {
+                let since = (0..=self.stop_event).find(|event| self.holds_at(condition, *event));
+                single_answer(since.map(|event| (GivenAnswer::Event(event), ConditionEvidence::at_event(event))))
             }
             AnswerRule::Sent(pattern) => {
                 let event = self.find_match(pattern);
@@ -150,35 +155,35 @@ impl Judge {
                 let first_match =
                     |event| run.sent_between(event, event).find(|serial| pattern.matches_sent(run, *serial));
                 let sent = event.and_then(first_match).and_then(|serial| run.message(serial));
-                one(sent.map(|sent| (GivenAnswer::Message(sent.id), ConditionResult::at(sent.sent))))
+                single_answer(sent.map(|sent| (GivenAnswer::Message(sent.id), ConditionEvidence::at_event(sent.sent))))
             }
             AnswerRule::Cut(_) => Default::default(),
-            AnswerRule::Message { at, back } => one(self.trace_message_back(at, *back)),
+            AnswerRule::Message { at, back } => single_answer(self.trace_message_back(at, *back)),
         }
     }
 
     /// Processes that have a matching event, in the order of their first match, with that event of each.
     pub(super) fn matching_processes(&mut self, pattern: &Pattern) -> (Vec<ProcessId>, Vec<u32>) {
-        let (mut who, mut events) = (Vec::new(), Vec::new());
+        let (mut processes, mut events) = (Vec::new(), Vec::new());
         for event in self.find_matches(pattern, usize::MAX) {
             let process = self.run.row(event).and_then(|row| row.at_process());
-            if let Some(process) = process.filter(|process| !who.contains(process)) {
-                who.push(process);
+            if let Some(process) = process.filter(|process| !processes.contains(process)) {
+                processes.push(process);
                 events.push(event);
             }
         }
-        (who, events)
+        (processes, events)
     }
 
-    fn trace_message_back(&mut self, at: &Event, back: u8) -> Option<(GivenAnswer, ConditionResult)> {
+    fn trace_message_back(&mut self, at: &Event, hops: u8) -> Option<(GivenAnswer, ConditionEvidence)> {
         let mut event = self.find_event(at)?;
-        let evidence = ConditionResult::at(event);
-        for _ in 0..back {
+        let evidence = ConditionEvidence::at_event(event);
+        for _ in 0..hops {
             event = self.run.message(self.run.row(event)?.message)?.sent;
         }
         let serial = self.run.row(event)?.message;
         let message = self.run.message(serial).filter(|_| serial != NO_MESSAGE)?;
-        Some((GivenAnswer::Message(message.id), evidence.merge(ConditionResult::at(message.sent))))
+        Some((GivenAnswer::Message(message.id), evidence.merge(ConditionEvidence::at_event(message.sent))))
     }
 
     pub(super) fn eval_variable(&mut self, variable: &Variable) -> Option<(Value, u32)> {
@@ -200,36 +205,37 @@ impl Judge {
     }
 
     fn holds_at(&self, VariableCondition { name, text, process, processes }: &VariableCondition, event: u32) -> bool {
-        let all = ProcessId::all(self.run.plan().processes).filter(|one| process.is_none_or(|only| only == *one));
+        let candidates =
+            ProcessId::all(self.run.plan().processes).filter(|one| process.is_none_or(|only| only == *one));
         let world = self.run.world_at(event);
-        let values: Vec<Value> = all.filter_map(|process| variable_value(&world, process, name)).collect();
-        let enough = usize::from((*processes).max(1));
+        let values: Vec<Value> = candidates.filter_map(|process| variable_value(&world, process, name)).collect();
+        let min_count = usize::from((*processes).max(1));
         match text {
-            Some(text) => values.iter().filter(|value| contains_phrase(&value.to_string(), text)).count() >= enough,
+            Some(text) => values.iter().filter(|value| contains_phrase(&value.to_string(), text)).count() >= min_count,
             None => values
                 .iter()
-                .any(|one| *one != Value::Nothing && values.iter().filter(|other| *other == one).count() >= enough),
+                .any(|one| *one != Value::Nothing && values.iter().filter(|other| *other == one).count() >= min_count),
         }
     }
 
-    pub(super) fn eval_measure(&mut self, measure: &Measure) -> Option<(i64, ConditionResult)> {
+    pub(super) fn eval_measure(&mut self, measure: &Measure) -> Option<(i64, ConditionEvidence)> {
         match measure {
-            Measure::Number(number) => Some((*number, ConditionResult::default())),
+            Measure::Number(number) => Some((*number, ConditionEvidence::default())),
             Measure::Value(variable) => {
                 let (value, event) = self.eval_variable(variable)?;
-                Some((number_of(&value)?, ConditionResult::at(event)))
+                Some((number_of(&value)?, ConditionEvidence::at_event(event)))
             }
             Measure::Count(pattern) => {
                 let events = self.find_matches(pattern, usize::MAX);
-                Some((events.len() as i64, ConditionResult::last_of(events)))
+                Some((events.len() as i64, ConditionEvidence::from_events(events)))
             }
-            Measure::Sum(all) => {
-                let all: Option<Vec<(i64, ConditionResult)>> =
-                    all.iter().map(|measure| self.eval_measure(measure)).collect();
-                let add = |(sum, evidence): (i64, ConditionResult), (number, other)| {
+            Measure::Sum(terms) => {
+                let terms: Option<Vec<(i64, ConditionEvidence)>> =
+                    terms.iter().map(|measure| self.eval_measure(measure)).collect();
+                let add = |(sum, evidence): (i64, ConditionEvidence), (number, other)| {
                     (sum.saturating_add(number), evidence.merge(other))
                 };
-                Some(all?.into_iter().fold((0, ConditionResult::default()), add))
+                Some(terms?.into_iter().fold((0, ConditionEvidence::default()), add))
             }
             Measure::Messages { from, until } => {
                 let from = match from {
@@ -238,21 +244,21 @@ impl Judge {
                 };
                 let until = match until {
                     Some(until) => self.find_event(until)?,
-                    None => self.record_to_end(),
+                    None => self.record_to_horizon(),
                 };
-                Some((self.run.sent_between(from, until).len() as i64, ConditionResult::at(until)))
+                Some((self.run.sent_between(from, until).len() as i64, ConditionEvidence::at_event(until)))
             }
             Measure::Said { event, number } => {
                 let event = self.find_match(event)?;
                 let (_, sentence) = indications_at(&self.run, event).pop()?;
                 let number = integers_in(&sentence).nth(usize::from(number.saturating_sub(1)))?;
-                Some((number, ConditionResult::at(event)))
+                Some((number, ConditionEvidence::at_event(event)))
             }
             Measure::Error { process, at } => {
                 let event = self.find_event(at)?;
                 let world = self.run.world_at(event);
                 let error = world.clock(*process)?.0 as i64 - world.true_time().0 as i64;
-                Some((in_milliseconds(error.abs()), ConditionResult::at(event)))
+                Some((round_to_millis(error.abs()), ConditionEvidence::at_event(event)))
             }
         }
     }
@@ -265,7 +271,7 @@ impl Judge {
     }
 }
 
-fn in_milliseconds(micros: i64) -> i64 {
+fn round_to_millis(micros: i64) -> i64 {
     (micros + 500 * micros.signum()) / 1000
 }
 
@@ -273,7 +279,7 @@ fn number_of(value: &Value) -> Option<i64> {
     match value {
         Value::Number(number) => Some(*number),
         Value::Stamp { clock, .. } => i64::try_from(*clock).ok(),
-        Value::Time(Time(micros)) => Some(in_milliseconds(*micros as i64)),
+        Value::Time(Time(micros)) => Some(round_to_millis(*micros as i64)),
         Value::Text(text) => integers_in(text).next(),
         _ => None,
     }

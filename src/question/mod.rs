@@ -29,7 +29,7 @@ pub use event::{Event, Pattern};
 pub use form::{Answer, MAX_ANSWERS, Note, Question, QuestionRef};
 pub(crate) use form::{check_count, check_text};
 pub use grading::notes_in;
-pub use judge::ConditionResult;
+pub use judge::ConditionEvidence;
 pub use measure::{AnswerRule, Measure, Variable, VariableCondition};
 pub use naming::{indication_names, indication_names_in};
 pub use questions::Questions;

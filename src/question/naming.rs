@@ -10,13 +10,13 @@ impl Event {
     /// number.
     pub fn named(run: &Recording, event: u32) -> Event {
         let Some(row) = run.row(event).filter(|_| event > 0) else { return Event::Number(event) };
-        let arrives = run.message(row.message).filter(|_| row.message != NO_MESSAGE);
-        let kind = arrives.and_then(|message| run.algorithm().kinds().get(usize::from(message.kind)));
-        let somebody = |process: ProcessId| (process != NO_PROCESS).then_some(process);
+        let arriving_message = run.message(row.message).filter(|_| row.message != NO_MESSAGE);
+        let kind = arriving_message.and_then(|message| run.algorithm().kinds().get(usize::from(message.kind)));
+        let some_process = |process: ProcessId| (process != NO_PROCESS).then_some(process);
         let mut pattern = Pattern {
             kind: Some(row.kind.word().to_owned()),
-            process: somebody(row.process),
-            from: arrives.and(somebody(row.peer)),
+            process: some_process(row.process),
+            from: arriving_message.and(some_process(row.peer)),
             message: kind.map(|kind| kind.name.to_owned()),
             ..Pattern::default()
         };

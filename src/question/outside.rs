@@ -3,7 +3,7 @@
 use super::condition::Condition;
 use super::cut::Cut;
 use super::event::Event;
-use super::judge::{ConditionResult, Judge};
+use super::judge::{ConditionEvidence, Judge};
 use super::measure::{Measure, Variable};
 use crate::model::Value;
 use crate::trace::Recording;
@@ -11,7 +11,7 @@ use crate::trace::Recording;
 impl Condition {
     /// Evaluates the condition on what follows `stop`, up to `last`. Returns the events that show it; `None` if it is
     /// false. The run goes on in a copy, so the recording need not have a future.
-    pub fn evaluate(&self, run: &Recording, stop: u32, last: u32) -> Option<ConditionResult> {
+    pub fn evaluate(&self, run: &Recording, stop: u32, last: u32) -> Option<ConditionEvidence> {
         Judge { horizon: last, ..Judge::new(run, stop) }.eval_condition(self)
     }
 }
@@ -40,9 +40,9 @@ impl Variable {
 }
 
 impl Cut {
-    /// Whether this cut fulfils the condition. `lanes`: for each process, how many events of its lane are inside, its start
+    /// Whether this cut fulfils the condition. `lane_counts`: for each process, how many events of its lane are inside, its start
     /// included; none is later than `stop`.
-    pub fn is_met_by(&self, run: &Recording, stop: u32, lanes: &[u32]) -> bool {
-        Judge::new(run, stop).accepts_cut(self, lanes)
+    pub fn is_met_by(&self, run: &Recording, stop: u32, lane_counts: &[u32]) -> bool {
+        Judge::new(run, stop).accepts_cut(self, lane_counts)
     }
 }

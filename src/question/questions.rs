@@ -28,7 +28,7 @@ impl Questions {
 
     /// Reads the file of an algorithm, in place of what was known of it.
     pub fn add(&mut self, algorithm: &str, text: &str) -> Result<(), QuestionError> {
-        self.0.insert(algorithm.to_owned(), read(text)?);
+        self.0.insert(algorithm.to_owned(), parse_questions(text)?);
         Ok(())
     }
 
@@ -48,14 +48,14 @@ impl Questions {
     }
 
     /// The question that a reference names. `algorithm` applies where the reference names none.
-    pub fn next<'a>(&'a self, algorithm: &str, next: &'a QuestionRef) -> Option<&'a Question> {
+    pub fn by_reference<'a>(&'a self, algorithm: &str, next: &'a QuestionRef) -> Option<&'a Question> {
         let algorithm = next.algorithm.as_deref().unwrap_or(algorithm);
         self.of_scenario(algorithm, &next.scenario).nth(usize::from(next.index))
     }
 }
 
 /// Reads a list of questions from outside, and checks each.
-pub(super) fn read(text: &str) -> Result<Vec<Question>, QuestionError> {
+pub(super) fn parse_questions(text: &str) -> Result<Vec<Question>, QuestionError> {
     if text.len() > MAX_FILE_BYTES {
         return Err(QuestionError::LongFile { limit: MAX_FILE_BYTES });
     }

@@ -21,8 +21,8 @@ impl Question {
     /// yet to come.
     pub fn answer_targets(&self, run: &Recording, stop: u32) -> Vec<Option<AnswerTarget>> {
         let mut judge = Judge::new(run, stop);
-        let mut thing = |offered: &OfferedValue| match offered {
-            OfferedValue::Processes(who) => match who[..] {
+        let mut target_of = |offered: &OfferedValue| match offered {
+            OfferedValue::Processes(processes) => match processes[..] {
                 [process] => Some(AnswerTarget::Process(process)),
                 _ => None,
             },
@@ -36,6 +36,6 @@ impl Question {
             }
             _ => None,
         };
-        self.answers.iter().map(|answer| thing(answer.is.as_ref()?)).collect()
+        self.answers.iter().map(|answer| target_of(answer.is.as_ref()?)).collect()
     }
 }

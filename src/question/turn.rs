@@ -97,27 +97,32 @@ impl Judge {
     pub(super) fn is_indistinguishable(&self, process: ProcessId, change: &Change) -> bool {
         let Some(other) = change.apply_to(&self.run) else { return false };
         let mut other = Judge::new(&other, 0);
-        let here = local_history(&self.run, process, self.stop_event);
+        let own_history = local_history(&self.run, process, self.stop_event);
         let mut until = self.stop_event;
         let is_at_process =
             |run: &Recording, event: u32| run.row(event).and_then(crate::causality::process_of) == Some(process);
-        let mut elsewhere = (1..=until.min(other.run.last())).filter(|event| is_at_process(&other.run, *event)).count();
+        let mut other_event_count =
+            (1..=until.min(other.run.last())).filter(|event| is_at_process(&other.run, *event)).count();
         // In the other run the process may need more events to get as far.
-        while elsewhere < here.len() && other.reaches(until + 1) {
+        while other_event_count < own_history.len() && other.reaches(until + 1) {
             until += 1;
-            elsewhere += usize::from(is_at_process(&other.run, until));
+            other_event_count += usize::from(is_at_process(&other.run, until));
         }
-        local_history(&other.run, process, until).get(..here.len()) == Some(&here[..])
+        local_history(&other.run, process, until).get(..own_history.len()) == Some(&own_history[..])
     }
 }
 
 /// Local history of a process: a digest of its state after each event of its lane.
 fn local_history(run: &Recording, process: ProcessId, until: u32) -> Vec<(&'static str, ProcessId, u64)> {
-    let mine = run.rows(1, until.min(run.last())).filter(|(_, row)| crate::causality::process_of(row) == Some(process));
-    let mine: Vec<_> = mine.map(|(event, row)| (event, row.kind.word(), row.peer)).collect();
-    let state = |event: u32| {
+    let process_events =
+        run.rows(1, until.min(run.last())).filter(|(_, row)| crate::causality::process_of(row) == Some(process));
+    let process_events: Vec<_> = process_events.map(|(event, row)| (event, row.kind.word(), row.peer)).collect();
+    let state_digest = |event: u32| {
         let world = run.world_at(event);
-        world.host(process).and_then(|host| host.state.as_ref().map(|state| state.digest())).unwrap_or_default()
+        world
+            .host(process)
+            .and_then(|host| host.state.as_ref().map(|state_digest| state_digest.digest()))
+            .unwrap_or_default()
     };
-    mine.into_iter().map(|(event, kind, peer)| (kind, peer, state(event))).collect()
+    process_events.into_iter().map(|(event, kind, peer)| (kind, peer, state_digest(event))).collect()
 }

@@ -43,8 +43,8 @@ pub struct RunBuilder {
 impl RunBuilder {
     /// Builder that begins with what a run has.
     pub(super) fn from_run(run: RecordedRun) -> RunBuilder {
-        let names = (0..).zip(&run.processes).map(|(number, process)| (process.name.clone(), number)).collect();
-        RunBuilder { run, process_ids: names }
+        let process_ids = (0..).zip(&run.processes).map(|(number, process)| (process.name.clone(), number)).collect();
+        RunBuilder { run, process_ids }
     }
 
     /// Process with this name, made if there is none.
@@ -117,43 +117,46 @@ impl RunBuilder {
     fn sort_causally(&mut self, lanes: &[Vec<u32>], timed: bool, strict: bool) -> Vec<u32> {
         let mut order = Vec::with_capacity(self.run.events.len());
         // How many events of each lane are in order.
-        let mut done = vec![0usize; lanes.len()];
-        let mut is_done = vec![false; self.run.events.len()];
+        let mut sorted_counts = vec![0usize; lanes.len()];
+        let mut is_sorted = vec![false; self.run.events.len()];
         let mut ready = BinaryHeap::new();
-        let count_awaited = |builder: &RunBuilder, is_done: &[bool], event: u32| {
+        let count_awaited = |builder: &RunBuilder, is_sorted: &[bool], event: u32| {
             let receives = &builder.run.events[event as usize].receives;
             let sent = receives.iter().filter_map(|message| builder.run.messages[*message as usize].sent);
-            sent.filter(|sent| !is_done[*sent as usize]).count()
+            sent.filter(|sent| !is_sorted[*sent as usize]).count()
         };
         // Queues the next event of a lane, unless it waits for a sending.
-        let enqueue_next =
-            |builder: &mut RunBuilder, ready: &mut BinaryHeap<_>, done: &[usize], is_done: &[bool], lane: usize| {
-                let Some(&event) = lanes[lane].get(done[lane]) else { return };
-                if count_awaited(builder, is_done, event) > 0 {
-                    return;
-                }
-                let column_of = |event: u32| builder.run.events[event as usize].place;
-                let before = done[lane].checked_sub(1).map_or(0, |before| column_of(lanes[lane][before]));
-                let recorded = &builder.run.events[event as usize];
-                let sent = recorded.receives.iter().filter_map(|message| builder.run.messages[*message as usize].sent);
-                let sent = sent.map(column_of).max().unwrap_or(0);
-                let column = (before + 1 + recorded.gap).max(sent + 1);
-                let key = if timed { recorded.time.unwrap_or(0) } else { i64::from(column) };
-                builder.run.events[event as usize].place = column;
-                ready.push(Reverse((key, lane, event)));
-            };
+        let enqueue_next = |builder: &mut RunBuilder,
+                            ready: &mut BinaryHeap<_>,
+                            sorted_counts: &[usize],
+                            is_sorted: &[bool],
+                            lane: usize| {
+            let Some(&event) = lanes[lane].get(sorted_counts[lane]) else { return };
+            if count_awaited(builder, is_sorted, event) > 0 {
+                return;
+            }
+            let column_of = |event: u32| builder.run.events[event as usize].place;
+            let previous = sorted_counts[lane].checked_sub(1).map_or(0, |previous| column_of(lanes[lane][previous]));
+            let recorded = &builder.run.events[event as usize];
+            let sent = recorded.receives.iter().filter_map(|message| builder.run.messages[*message as usize].sent);
+            let sent = sent.map(column_of).max().unwrap_or(0);
+            let column = (previous + 1 + recorded.gap).max(sent + 1);
+            let key = if timed { recorded.time.unwrap_or(0) } else { i64::from(column) };
+            builder.run.events[event as usize].place = column;
+            ready.push(Reverse((key, lane, event)));
+        };
         for lane in 0..lanes.len() {
-            enqueue_next(self, &mut ready, &done, &is_done, lane);
+            enqueue_next(self, &mut ready, &sorted_counts, &is_sorted, lane);
         }
         while order.len() < self.run.events.len() {
             let Some(Reverse((_, lane, event))) = ready.pop() else {
-                let lane = self.break_cycle(lanes, &done, &is_done, strict);
-                enqueue_next(self, &mut ready, &done, &is_done, lane);
+                let lane = self.break_cycle(lanes, &sorted_counts, &is_sorted, strict);
+                enqueue_next(self, &mut ready, &sorted_counts, &is_sorted, lane);
                 continue;
             };
             order.push(event);
-            done[lane] += 1;
-            is_done[event as usize] = true;
+            sorted_counts[lane] += 1;
+            is_sorted[event as usize] = true;
             let sends = self.run.events[event as usize].sends.clone();
             let mut receivers: Vec<usize> = Vec::new();
             for message in &sends {
@@ -163,16 +166,16 @@ impl RunBuilder {
             }
             receivers.sort_unstable();
             receivers.dedup();
-            enqueue_next(self, &mut ready, &done, &is_done, lane);
+            enqueue_next(self, &mut ready, &sorted_counts, &is_sorted, lane);
             for receiver in receivers.into_iter().filter(|receiver| *receiver != lane) {
                 // Only an event that has waited for this sending can follow now.
-                let next = lanes[receiver].get(done[receiver]);
-                let waited = next.is_some_and(|next| {
+                let next = lanes[receiver].get(sorted_counts[receiver]);
+                let was_waiting = next.is_some_and(|next| {
                     let receives = &self.run.events[*next as usize].receives;
                     receives.iter().any(|message| sends.contains(message))
                 });
-                if waited {
-                    enqueue_next(self, &mut ready, &done, &is_done, receiver);
+                if was_waiting {
+                    enqueue_next(self, &mut ready, &sorted_counts, &is_sorted, receiver);
                 }
             }
         }
@@ -180,13 +183,14 @@ impl RunBuilder {
     }
 
     /// Removes one receipt from a causal cycle, and returns the lane that can go on.
-    fn break_cycle(&mut self, lanes: &[Vec<u32>], done: &[usize], is_done: &[bool], strict: bool) -> usize {
-        let next_event = |lane: usize| lanes[lane].get(done[lane]).copied();
+    fn break_cycle(&mut self, lanes: &[Vec<u32>], sorted_counts: &[usize], is_sorted: &[bool], strict: bool) -> usize {
+        let next_event = |lane: usize| lanes[lane].get(sorted_counts[lane]).copied();
         let awaited_message = |event: u32| {
             let receives = self.run.events[event as usize].receives.iter();
-            let missing =
-                |message: &&u32| self.run.messages[**message as usize].sent.is_some_and(|sent| !is_done[sent as usize]);
-            receives.copied().find(|message| missing(&message))
+            let is_unsent = |message: &&u32| {
+                self.run.messages[**message as usize].sent.is_some_and(|sent| !is_sorted[sent as usize])
+            };
+            receives.copied().find(|message| is_unsent(&message))
         };
         // The next event of each lane waits for a sending in a lane that waits too, so following the waits leads into a
         // cycle.
@@ -203,9 +207,9 @@ impl RunBuilder {
             lane = self.run.events[sent as usize].process.index();
         }
         // The cycle is broken at the message that was written last.
-        let line = |message: u32| self.run.messages[message as usize].line;
-        let last = (0..cycle.len()).max_by_key(|index| line(cycle[*index].2)).unwrap_or(0);
-        cycle.rotate_left(last);
+        let source_line = |message: u32| self.run.messages[message as usize].line;
+        let last_written = (0..cycle.len()).max_by_key(|index| source_line(cycle[*index].2)).unwrap_or(0);
+        cycle.rotate_left(last_written);
         let Some(&(lane, event, message)) = cycle.first() else { return lane };
         let sent = self.run.messages[message as usize].sent.unwrap_or(event);
         // From the receipt on, in the order in which things happened.
@@ -227,38 +231,38 @@ impl RunBuilder {
                 "this receipt would make the event of {name} happen before itself, so its message is not joined to it."
             )
         };
-        let line = if strict { line(message) } else { self.run.events[event as usize].line };
+        let source_line = if strict { source_line(message) } else { self.run.events[event as usize].line };
         let record = &mut self.run.messages[message as usize];
         record.received.retain(|received| *received != event);
         record.contradiction = Some(event);
         let receives = &mut self.run.events[event as usize].receives;
         receives.retain(|received| *received != message);
-        self.run.remarks.push(Remark { line, text, event: Some(event), is_mistake: strict });
+        self.run.remarks.push(Remark { line: source_line, text, event: Some(event), is_mistake: strict });
         lane
     }
 
     fn event_label(&self, lanes: &[Vec<u32>], event: u32) -> String {
-        self.run.label_in(&lanes[self.run.events[event as usize].process.index()], event)
+        self.run.label_in_lane(&lanes[self.run.events[event as usize].process.index()], event)
     }
 
     /// Remarks where a receipt is earlier than its sending, by the clocks of the two: once for each pair of processes, with the largest
     /// difference.
     fn report_clock_skew(&mut self) {
-        let mut worst: BTreeMap<(ProcessId, ProcessId), (i64, u32, u32)> = BTreeMap::new();
+        let mut max_skews: BTreeMap<(ProcessId, ProcessId), (i64, u32, u32)> = BTreeMap::new();
         for message in &self.run.messages {
             let Some(sent) = message.sent else { continue };
             for &received in &message.received {
                 let (from, to) = (&self.run.events[sent as usize], &self.run.events[received as usize]);
-                let (Some(left), Some(arrived)) = (from.time, to.time) else { continue };
-                let skew = left.saturating_sub(arrived);
-                let max_skew = worst.get(&(from.process, to.process)).map_or(0, |max_skew| max_skew.0);
+                let (Some(sent_at), Some(received_at)) = (from.time, to.time) else { continue };
+                let skew = sent_at.saturating_sub(received_at);
+                let max_skew = max_skews.get(&(from.process, to.process)).map_or(0, |max_skew| max_skew.0);
                 if skew > max_skew {
-                    worst.insert((from.process, to.process), (skew, sent, received));
+                    max_skews.insert((from.process, to.process), (skew, sent, received));
                 }
             }
         }
         let origin = self.run.events.iter().filter_map(|event| event.time).min().unwrap_or(0);
-        for &(skew, sent, received) in worst.values() {
+        for &(skew, sent, received) in max_skews.values() {
             let (from, to) = (&self.run.events[sent as usize], &self.run.events[received as usize]);
             let name = |event: &RecordedEvent| self.run.processes[event.process.index()].name.as_str();
             let time = |event: &RecordedEvent| format_duration(event.time.unwrap_or(0).saturating_sub(origin));

@@ -19,70 +19,70 @@ fn entry(clock: &ClockEntries, process: u16) -> Option<u64> {
 /// Adds the messages that the vector clocks imply. Remarks on clocks that go back, or count events that the log does
 /// not have.
 pub fn infer_messages(builder: &mut RunBuilder) {
-    let count = builder.run.processes.len();
-    if count > MAX_PROCESSES {
+    let process_count = builder.run.processes.len();
+    if process_count > MAX_PROCESSES {
         return;
     }
     // Events of each process by their own entry, ascending.
-    let mut lanes: Vec<Vec<(u64, u32)>> = vec![Vec::new(); count];
+    let mut lanes: Vec<Vec<(u64, u32)>> = vec![Vec::new(); process_count];
     let clocks: Vec<ClockEntries> =
         builder.run.events.iter().map(|event| clock_entries(event.details.as_deref())).collect();
     let mut remarks = Vec::new();
-    for (number, event) in (0u32..).zip(&builder.run.events) {
-        let value = entry(&clocks[number as usize], event.process.0).unwrap_or(0);
+    for (event_index, event) in (0u32..).zip(&builder.run.events) {
+        let value = entry(&clocks[event_index as usize], event.process.0).unwrap_or(0);
         let lane = &mut lanes[event.process.index()];
         if let Some((last_event_up_to, _)) = lane.last().filter(|(last_event_up_to, _)| *last_event_up_to >= value) {
             let name = &builder.run.processes[event.process.index()].name;
             let text =
                 format!("the clock of {name} does not go on: its own entry is {value} after {last_event_up_to}.");
-            remarks.push((event.line, number, text));
+            remarks.push((event.line, event_index, text));
             continue;
         }
-        lane.push((value, number));
+        lane.push((value, event_index));
     }
-    let mut known: Vec<Vec<u64>> = vec![vec![0; count]; count];
+    let mut seen_clocks: Vec<Vec<u64>> = vec![vec![0; process_count]; process_count];
     let mut messages: Vec<(u32, u32)> = Vec::new();
-    let mut missing: BTreeMap<u16, (u32, u32, u64, u64)> = BTreeMap::new();
-    for (number, event) in (0u32..).zip(&builder.run.events) {
+    let mut log_gaps: BTreeMap<u16, (u32, u32, u64, u64)> = BTreeMap::new();
+    for (event_index, event) in (0u32..).zip(&builder.run.events) {
         let me = event.process.index();
-        let grown_entries: Vec<(u16, u64)> = clocks[number as usize]
+        let grown_entries: Vec<(u16, u64)> = clocks[event_index as usize]
             .iter()
             .copied()
-            .filter(|(process, value)| usize::from(*process) != me && *value > known[me][usize::from(*process)])
+            .filter(|(process, value)| usize::from(*process) != me && *value > seen_clocks[me][usize::from(*process)])
             .collect();
         let last_event_up_to = |process: u16, value: u64| {
             let lane = &lanes[usize::from(process)];
             lane[..lane.partition_point(|(entry, _)| *entry <= value)].last().copied()
         };
         let is_implied = |process: u16, value: u64| {
-            grown_entries.iter().filter(|(other, _)| *other != process).any(|(other, theirs)| {
-                let cause = last_event_up_to(*other, *theirs);
+            grown_entries.iter().filter(|(other, _)| *other != process).any(|(other, other_value)| {
+                let cause = last_event_up_to(*other, *other_value);
                 cause.is_some_and(|(_, cause)| {
-                    entry(&clocks[cause as usize], process).is_some_and(|knows| knows >= value)
+                    entry(&clocks[cause as usize], process).is_some_and(|seen_value| seen_value >= value)
                 })
             })
         };
         for &(process, value) in &grown_entries {
             match last_event_up_to(process, value) {
                 Some((entry, _)) if entry < value => {
-                    missing.entry(process).or_insert((event.line, number, value, entry));
+                    log_gaps.entry(process).or_insert((event.line, event_index, value, entry));
                 }
                 None => {
-                    missing.entry(process).or_insert((event.line, number, value, 0));
+                    log_gaps.entry(process).or_insert((event.line, event_index, value, 0));
                 }
                 Some(_) => {}
             }
             if let Some((_, cause)) = last_event_up_to(process, value).filter(|_| !is_implied(process, value)) {
-                messages.push((cause, number));
+                messages.push((cause, event_index));
             }
         }
-        let known = &mut known[me];
-        for (process, value) in &clocks[number as usize] {
-            let entry = &mut known[usize::from(*process)];
+        let seen_clocks = &mut seen_clocks[me];
+        for (process, value) in &clocks[event_index as usize] {
+            let entry = &mut seen_clocks[usize::from(*process)];
             *entry = (*entry).max(*value);
         }
     }
-    for (process, (line, event, value, entry)) in missing {
+    for (process, (line, event, value, entry)) in log_gaps {
         let name = &builder.run.processes[usize::from(process)].name;
         let text =
             format!("this clock counts {value} events of {name}, and the log has none between {entry} and that.");
@@ -94,9 +94,9 @@ pub fn infer_messages(builder: &mut RunBuilder) {
     for (sent, received) in messages {
         let (from, to) = (builder.run.events[sent as usize].process, builder.run.events[received as usize].process);
         let line = builder.run.events[received as usize].line;
-        let ends =
+        let message =
             RecordedMessage { sent: Some(sent), from: Some(from), to: Some(to), line, ..RecordedMessage::default() };
-        builder.add_message(RecordedMessage { received: vec![received], ..ends });
+        builder.add_message(RecordedMessage { received: vec![received], ..message });
     }
 }
 

@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use super::source::{one_line, value_text};
+use super::source::{sanitise_line, value_text};
 use super::span_forms::{
     Fields, RequestSpan, SpanKind, array_field, attributes, hex_id, integer_field, key_value_pairs, span_for_service,
     status_error, string_field,
@@ -24,20 +24,21 @@ fn date_micros(object: &Value, name: &str) -> i64 {
 }
 
 fn parse_python_span(span: &Value) -> RequestSpan {
-    let id = |object: &Value| {
+    let parse_id = |object: &Value| {
         let context = object.get("context").unwrap_or(object);
         (hex_id(&string_field(context, "trace_id")), hex_id(&string_field(context, "span_id")))
     };
-    let event =
-        |event: &Value| (date_micros(event, "timestamp"), one_line(&string_field(event, "name")), attributes(event));
-    let span_id = id(span);
+    let event = |event: &Value| {
+        (date_micros(event, "timestamp"), sanitise_line(&string_field(event, "name")), attributes(event))
+    };
+    let span_id = parse_id(span);
     let parent = hex_id(&string_field(span, "parent_id"));
     RequestSpan {
-        name: one_line(&string_field(span, "name")),
+        name: sanitise_line(&string_field(span, "name")),
         kind: SpanKind::parse(&string_field(span, "kind")),
         parent: Some((span_id.0.clone(), parent)).filter(|(_, parent)| !parent.is_empty()),
         id: span_id,
-        links: array_field(span, "links").map(id).collect(),
+        links: array_field(span, "links").map(parse_id).collect(),
         start: date_micros(span, "start_time"),
         end: date_micros(span, "end_time"),
         fields: attributes(span),
@@ -48,19 +49,19 @@ fn parse_python_span(span: &Value) -> RequestSpan {
 }
 
 fn parse_go_span(span: &Value) -> RequestSpan {
-    let id = |object: &Value, name: &str| {
+    let parse_id = |object: &Value, name: &str| {
         let context = object.get(name).unwrap_or(object);
         (hex_id(&string_field(context, "TraceID")), hex_id(&string_field(context, "SpanID")))
     };
     let event = |event: &Value| {
-        (date_micros(event, "Time"), one_line(&string_field(event, "Name")), key_value_pairs(event, "Attributes"))
+        (date_micros(event, "Time"), sanitise_line(&string_field(event, "Name")), key_value_pairs(event, "Attributes"))
     };
     RequestSpan {
-        name: one_line(&string_field(span, "Name")),
+        name: sanitise_line(&string_field(span, "Name")),
         kind: SpanKind::parse(&span.get("SpanKind").map(value_text).unwrap_or_default()),
-        id: id(span, "SpanContext"),
-        parent: Some(id(span, "Parent")).filter(|(_, parent)| !parent.is_empty()),
-        links: array_field(span, "Links").map(|link| id(link, "SpanContext")).collect(),
+        id: parse_id(span, "SpanContext"),
+        parent: Some(parse_id(span, "Parent")).filter(|(_, parent)| !parent.is_empty()),
+        links: array_field(span, "Links").map(|link| parse_id(link, "SpanContext")).collect(),
         start: date_micros(span, "StartTime"),
         end: date_micros(span, "EndTime"),
         fields: key_value_pairs(span, "Attributes"),
@@ -73,10 +74,10 @@ fn parse_go_span(span: &Value) -> RequestSpan {
 /// The JavaScript exporter counts microseconds, and its numbers for span kinds are one lower than those of OTLP.
 fn parse_javascript_span(span: &Value) -> RequestSpan {
     let trace = hex_id(&string_field(span, "traceId"));
-    let context = |object: &Value| (hex_id(&string_field(object, "traceId")), hex_id(&string_field(object, "spanId")));
+    let parse_id = |object: &Value| (hex_id(&string_field(object, "traceId")), hex_id(&string_field(object, "spanId")));
     // Before version 2 of the SDK the parent is in `parentId`.
     let parent = match span.get("parentSpanContext").filter(|parent| parent.is_object()) {
-        Some(parent) => context(parent).1,
+        Some(parent) => parse_id(parent).1,
         None => hex_id(&string_field(span, "parentId")),
     };
     let event = |event: &Value| {
@@ -86,12 +87,12 @@ fn parse_javascript_span(span: &Value) -> RequestSpan {
         } else {
             0
         };
-        (time, one_line(&string_field(event, "name")), attributes(event))
+        (time, sanitise_line(&string_field(event, "name")), attributes(event))
     };
     let start = integer_field(span, "timestamp");
     let fields: Fields = attributes(span);
     RequestSpan {
-        name: one_line(&string_field(span, "name")),
+        name: sanitise_line(&string_field(span, "name")),
         kind: match span.get("kind").and_then(Value::as_i64) {
             Some(1 | 4) => SpanKind::Server,
             Some(2 | 3) => SpanKind::Client,
@@ -99,7 +100,7 @@ fn parse_javascript_span(span: &Value) -> RequestSpan {
         },
         id: (trace.clone(), hex_id(&string_field(span, "id"))),
         parent: Some((trace, parent)).filter(|(_, parent)| !parent.is_empty()),
-        links: array_field(span, "links").filter_map(|link| link.get("context")).map(context).collect(),
+        links: array_field(span, "links").filter_map(|link| link.get("context")).map(parse_id).collect(),
         start,
         end: start.saturating_add(integer_field(span, "duration")),
         fields,

@@ -13,9 +13,9 @@ pub const UNKNOWN_FORMAT_ERROR: &str = "no run is found in it; what can be read 
 
 /// Reads a text as a drawing, if it is one.
 pub fn read_drawing(text: &str) -> Result<RecordedRun, RecordedError> {
-    if let Some(what) = other_diagram_kind(text) {
-        let refused = format!("this is {what}; of diagrams only sequence diagrams can be read");
-        return Err(RecordedError::Form(refused));
+    if let Some(diagram_kind) = other_diagram_kind(text) {
+        let reason = format!("this is {diagram_kind}; of diagrams only sequence diagrams can be read");
+        return Err(RecordedError::Form(reason));
     }
     let prefix = prefix_within_limit(text);
     let run = read_text(prefix)?;
@@ -24,12 +24,12 @@ pub fn read_drawing(text: &str) -> Result<RecordedRun, RecordedError> {
         return if prefix.len() < text.len() { read_text(text) } else { Ok(run) };
     }
     if history::read(text, None).is_ok() {
-        let refused = "it holds what clients asked and were answered, which “orrery history” judges";
-        return Err(RecordedError::Form(refused.to_owned()));
+        let reason = "it holds what clients asked and were answered, which “orrery history” judges";
+        return Err(RecordedError::Form(reason.to_owned()));
     }
     // A single line may be a link that is damaged.
-    let is_line = text.trim().lines().count() <= 1;
-    Err(if is_line { RecordedError::Empty } else { RecordedError::Form(UNKNOWN_FORMAT_ERROR.to_owned()) })
+    let is_single_line = text.trim().lines().count() <= 1;
+    Err(if is_single_line { RecordedError::Empty } else { RecordedError::Form(UNKNOWN_FORMAT_ERROR.to_owned()) })
 }
 
 /// Whether a text is a sequence diagram without a line that says so: more of it is understood as one than as a drawing.
@@ -40,12 +40,12 @@ pub fn is_web_sequence(text: &str) -> bool {
     let Ok(run) = read_text(text) else { return false };
     // In a drawing these signs would begin the name of a lane.
     let has_activation = run.processes.iter().any(|process| process.name.starts_with(['+', '-', '*']));
-    let mistakes = count_bad_lines(&run);
-    if mistakes == 0 && !has_activation {
+    let bad_line_count = count_bad_lines(&run);
+    if bad_line_count == 0 && !has_activation {
         return false;
     }
     count_unread_lines(text, Dialect::Web)
-        .is_some_and(|unread_lines| unread_lines < mistakes || (unread_lines == 0 && has_activation))
+        .is_some_and(|unread_lines| unread_lines < bad_line_count || (unread_lines == 0 && has_activation))
 }
 
 /// The whole lines of a text that fit into the size limit of a drawing.
@@ -66,8 +66,8 @@ fn count_bad_lines(run: &RecordedRun) -> usize {
 
 /// Whether somebody meant this text as a drawing: at least half of it is one, and it says more than names with values beside them.
 fn is_drawing(run: &RecordedRun, text: &str) -> bool {
-    let lines = text.lines().map(str::trim).filter(|line| !line.is_empty() && !line.starts_with('#')).count();
-    if run.events.is_empty() || 2 * count_bad_lines(run) > lines {
+    let line_count = text.lines().map(str::trim).filter(|line| !line.is_empty() && !line.starts_with('#')).count();
+    if run.events.is_empty() || 2 * count_bad_lines(run) > line_count {
         return false;
     }
     let is_numbered =

@@ -75,18 +75,18 @@ pub fn apply_edit(run: &RecordedRun, edit: &Edit) -> Result<String, String> {
     apply(&mut builder, run, edit)?;
     let comments: Vec<&str> =
         run.text.iter().flat_map(|text| text.lines()).filter(|line| line.trim_start().starts_with('#')).collect();
-    let arranged = builder.build(true).map_err(|error| format!("{error}."))?;
-    if let Some(mistake) = arranged.mistake() {
+    let edited_run = builder.build(true).map_err(|error| format!("{error}."))?;
+    if let Some(mistake) = edited_run.mistake() {
         return Err(mistake.text.clone());
     }
-    let mut text = write_text(&arranged);
+    let mut text = write_text(&edited_run);
     if !title.is_empty() || !comments.is_empty() {
         text = comments.iter().map(|comment| format!("{comment}\n")).collect::<String>() + &text;
     }
     // Parse the result, because what cannot be written would otherwise be lost silently.
     match read_text(&text) {
-        Ok(read) if read.mistake().is_none() => Ok(text),
-        Ok(read) => Err(read.mistake().map_or_else(String::new, |mistake| mistake.text.clone())),
+        Ok(reparsed) if reparsed.mistake().is_none() => Ok(text),
+        Ok(reparsed) => Err(reparsed.mistake().map_or_else(String::new, |mistake| mistake.text.clone())),
         Err(error) => Err(format!("{error}.")),
     }
 }
@@ -107,8 +107,8 @@ fn name_events(builder: &mut RunBuilder, run: &RecordedRun) {
 
 /// First free letter, then letters with numbers.
 fn take_free_name(taken: &mut BTreeSet<String>) -> String {
-    let names = (0u32..).flat_map(|round| {
-        ('a'..='z').map(move |letter| if round == 0 { letter.to_string() } else { format!("{letter}{round}") })
+    let names = (0u32..).flat_map(|suffix| {
+        ('a'..='z').map(move |letter| if suffix == 0 { letter.to_string() } else { format!("{letter}{suffix}") })
     });
     let name = names.into_iter().find(|name| !taken.contains(name)).unwrap_or_default();
     taken.insert(name.clone());
@@ -116,7 +116,7 @@ fn take_free_name(taken: &mut BTreeSet<String>) -> String {
 }
 
 fn apply(builder: &mut RunBuilder, run: &RecordedRun, edit: &Edit) -> Result<(), String> {
-    let missing = || "It is gone from the drawing.".to_owned();
+    let missing_error = || "It is gone from the drawing.".to_owned();
     match edit {
         Edit::AddProcess => {
             let letters = (0..).map(|number| ProcessId(number).letter());
@@ -127,52 +127,54 @@ fn apply(builder: &mut RunBuilder, run: &RecordedRun, edit: &Edit) -> Result<(),
             insert_event(builder, run, *process, *after)?;
         }
         Edit::Connect { from, to } => {
-            let process_of =
-                |event: u32| builder.run.events.get(event as usize).map(|event| event.process).ok_or_else(missing);
+            let process_of = |event: u32| {
+                builder.run.events.get(event as usize).map(|event| event.process).ok_or_else(missing_error)
+            };
             let (sender, receiver) = (process_of(*from)?, process_of(*to)?);
-            connect(builder, (*from, sender), (Some(*to), receiver))?;
+            add_drawn_message(builder, (*from, sender), (Some(*to), receiver))?;
         }
         Edit::Send { from, to, after } => {
-            let sender = builder.run.events.get(*from as usize).map(|event| event.process).ok_or_else(missing)?;
+            let sender = builder.run.events.get(*from as usize).map(|event| event.process).ok_or_else(missing_error)?;
             if sender == *to {
                 return Err("A message goes to another process.".to_owned());
             }
-            let new = insert_event(builder, run, *to, *after)?;
+            let new_event = insert_event(builder, run, *to, *after)?;
             // The new event may stand before the sender in the list.
-            let from = if *from >= new { from + 1 } else { *from };
-            connect(builder, (from, sender), (Some(new), *to))?;
+            let from = if *from >= new_event { from + 1 } else { *from };
+            add_drawn_message(builder, (from, sender), (Some(new_event), *to))?;
         }
         Edit::Lose { from, to } => {
-            let sender = builder.run.events.get(*from as usize).map(|event| event.process).ok_or_else(missing)?;
-            connect(builder, (*from, sender), (None, *to))?;
+            let sender = builder.run.events.get(*from as usize).map(|event| event.process).ok_or_else(missing_error)?;
+            add_drawn_message(builder, (*from, sender), (None, *to))?;
         }
         Edit::Describe { event, words } => {
-            builder.run.events.get_mut(*event as usize).ok_or_else(missing)?.words = words.trim().into();
+            builder.run.events.get_mut(*event as usize).ok_or_else(missing_error)?.words = words.trim().into();
         }
         Edit::Name { message, text } => {
-            builder.run.messages.get_mut(*message as usize).ok_or_else(missing)?.text = text.trim().into();
+            builder.run.messages.get_mut(*message as usize).ok_or_else(missing_error)?.text = text.trim().into();
         }
         Edit::Rename { process, name } => {
             let name = name.trim();
             if name.is_empty() || builder.process_ids.get(name).is_some_and(|process_of| *process_of != process.0) {
                 return Err(format!("“{name}” cannot be its name: it is empty, or another process has it."));
             }
-            builder.run.processes.get_mut(process.index()).ok_or_else(missing)?.name = name.to_owned();
+            builder.run.processes.get_mut(process.index()).ok_or_else(missing_error)?.name = name.to_owned();
         }
         Edit::RemoveEvent(event) => remove_event(builder, run, *event)?,
         Edit::RemoveMessage(message) => remove_message(builder, *message),
         Edit::Shift { event, right } => {
-            let gap = &mut builder.run.events.get_mut(*event as usize).ok_or_else(missing)?.gap;
+            let gap = &mut builder.run.events.get_mut(*event as usize).ok_or_else(missing_error)?.gap;
             *gap = if *right { *gap + 1 } else { gap.checked_sub(1).ok_or("There is no free place before it.")? };
         }
         Edit::Span { event, words } => {
-            let process = builder.run.events.get(*event as usize).map(|event| event.process).ok_or_else(missing)?;
-            let before = run.lane(process).partition_point(|other| other <= event) as u32;
-            let to = (before < run.lane(process).len() as u32).then_some(before);
+            let process =
+                builder.run.events.get(*event as usize).map(|event| event.process).ok_or_else(missing_error)?;
+            let start_in_lane = run.lane(process).partition_point(|other| other <= event) as u32;
+            let to = (start_in_lane < run.lane(process).len() as u32).then_some(start_in_lane);
             builder.run.spans.push(Span {
                 process,
                 words: words.trim().to_owned(),
-                from: before,
+                from: start_in_lane,
                 to,
                 times: (None, None),
             });
@@ -195,8 +197,8 @@ fn insert_event(builder: &mut RunBuilder, run: &RecordedRun, process: ProcessId,
     let mut taken: BTreeSet<String> = builder.run.events.iter().map(|event| event.name.to_string()).collect();
     taken.extend(builder.run.processes.iter().map(|process| process.name.clone()));
     let event = RecordedEvent { process, name: take_free_name(&mut taken).into(), ..RecordedEvent::default() };
-    let time = event_time(builder, lane, after);
-    renumber(builder, |event| if event >= index { Some(event + 1) } else { Some(event) });
+    let time = interpolate_time(builder, lane, after);
+    renumber_events(builder, |event| if event >= index { Some(event + 1) } else { Some(event) });
     builder.run.events.insert(index as usize, RecordedEvent { time, ..event });
     for span in builder.run.spans.iter_mut().filter(|span| span.process == process) {
         span.from += u32::from(span.from > after);
@@ -211,7 +213,7 @@ fn insert_event(builder: &mut RunBuilder, run: &RecordedRun, process: ProcessId,
 }
 
 /// Time between the neighbours of a new event, where events have times.
-fn event_time(builder: &RunBuilder, lane: &[u32], after: u32) -> Option<i64> {
+fn interpolate_time(builder: &RunBuilder, lane: &[u32], after: u32) -> Option<i64> {
     let time = |index: Option<u32>| builder.run.events.get(*lane.get(index? as usize)? as usize)?.time;
     match (time(after.checked_sub(1)), time(Some(after))) {
         (Some(before), Some(next)) => Some(i64::midpoint(before, next)),
@@ -221,7 +223,7 @@ fn event_time(builder: &RunBuilder, lane: &[u32], after: u32) -> Option<i64> {
     }
 }
 
-fn connect(
+fn add_drawn_message(
     builder: &mut RunBuilder,
     (sent, from): (u32, ProcessId),
     (received, to): (Option<u32>, ProcessId),
@@ -270,7 +272,7 @@ fn remove_event(builder: &mut RunBuilder, run: &RecordedRun, event: u32) -> Resu
     messages.into_iter().for_each(|message| remove_message(builder, message));
     let index_in_lane = run.lane(removed.process).partition_point(|other| *other < event) as u32;
     builder.run.events.remove(event as usize);
-    renumber(builder, |other| match other.cmp(&event) {
+    renumber_events(builder, |other| match other.cmp(&event) {
         std::cmp::Ordering::Less => Some(other),
         std::cmp::Ordering::Equal => None,
         std::cmp::Ordering::Greater => Some(other - 1),
@@ -288,7 +290,7 @@ fn remove_event(builder: &mut RunBuilder, run: &RecordedRun, event: u32) -> Resu
 }
 
 /// Updates the event numbers in messages and notes; `None` removes the reference.
-fn renumber(builder: &mut RunBuilder, new_number: impl Fn(u32) -> Option<u32>) {
+fn renumber_events(builder: &mut RunBuilder, new_number: impl Fn(u32) -> Option<u32>) {
     for message in &mut builder.run.messages {
         message.sent = message.sent.and_then(&new_number);
         message.received = message.received.iter().filter_map(|event| new_number(*event)).collect();

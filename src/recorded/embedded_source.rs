@@ -16,8 +16,8 @@ const BEST_COMPRESSION: u8 = 10;
 
 /// Appends `text`, compressed, as a last line that begins with `comment_prefix`.
 pub fn embed_source(mut lines: String, comment_prefix: &str, text: &str) -> String {
-    let code = URL_SAFE_NO_PAD.encode(compress_to_vec(text.as_bytes(), BEST_COMPRESSION));
-    lines.push_str(&format!("{comment_prefix} {SOURCE_PREFIX}{:08x} {code}\n", checksum(&lines)));
+    let encoded = URL_SAFE_NO_PAD.encode(compress_to_vec(text.as_bytes(), BEST_COMPRESSION));
+    lines.push_str(&format!("{comment_prefix} {SOURCE_PREFIX}{:08x} {encoded}\n", checksum(&lines)));
     lines
 }
 
@@ -25,18 +25,18 @@ pub fn embed_source(mut lines: String, comment_prefix: &str, text: &str) -> Stri
 pub fn extract_source(lines: &str) -> Option<String> {
     // The source is written last; a title or a label before it may have the same word.
     let source_line = lines.lines().rfind(|line| line.contains(SOURCE_PREFIX))?;
-    let (_, code) = source_line.split_once(SOURCE_PREFIX)?;
-    let (sum, code) = code.trim().split_once(' ')?;
-    let others: String = lines.lines().filter(|line| *line != source_line).flat_map(|line| [line, "\n"]).collect();
-    if u32::from_str_radix(sum, 16).ok()? != checksum(&others) {
+    let (_, encoded) = source_line.split_once(SOURCE_PREFIX)?;
+    let (stated_checksum, encoded) = encoded.trim().split_once(' ')?;
+    let other_lines: String = lines.lines().filter(|line| *line != source_line).flat_map(|line| [line, "\n"]).collect();
+    if u32::from_str_radix(stated_checksum, 16).ok()? != checksum(&other_lines) {
         return None;
     }
-    let packed = URL_SAFE_NO_PAD.decode(code.trim()).ok()?;
+    let packed = URL_SAFE_NO_PAD.decode(encoded.trim()).ok()?;
     String::from_utf8(decompress_to_vec_with_limit(&packed, MAX_DRAWING_BYTES).ok()?).ok()
 }
 
 /// Checksum of what is seen: blanks at the ends of lines, and empty lines, do not count.
 fn checksum(lines: &str) -> u32 {
-    let seen: Vec<&str> = lines.lines().map(str::trim).filter(|line| !line.is_empty()).collect();
-    digest_of(&seen) as u32
+    let trimmed_lines: Vec<&str> = lines.lines().map(str::trim).filter(|line| !line.is_empty()).collect();
+    digest_of(&trimmed_lines) as u32
 }

@@ -66,8 +66,8 @@ pub fn field_names(text: &str, max_names: usize) -> (FieldNames, Vec<String>) {
     }
     for (index, synonyms) in SYNONYMS.iter().enumerate() {
         if !seen.contains(FieldNames::ALL[index]) {
-            let taken = |name: &str| names.names.iter().any(|known| known == name);
-            let found = synonyms.iter().find(|other| seen.contains(**other) && !taken(other));
+            let is_taken = |name: &str| names.names.iter().any(|known| known == name);
+            let found = synonyms.iter().find(|synonym| seen.contains(**synonym) && !is_taken(synonym));
             if let Some(found) = found {
                 names.set(index, (*found).to_owned());
             }

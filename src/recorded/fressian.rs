@@ -21,7 +21,7 @@ const MAX_DEPTH: u32 = 24;
 /// Converts a journal to JSON lines; `None` if the bytes are no journal. A test that was killed leaves half an entry at
 /// the end, which becomes a last line of the type [`TRUNCATED_ENTRY`].
 pub fn journal_text(bytes: &[u8]) -> Option<String> {
-    if !JOURNAL_MAGIC.iter().any(|begin| bytes.starts_with(begin)) {
+    if !JOURNAL_MAGIC.iter().any(|magic| bytes.starts_with(magic)) {
         return None;
     }
     let mut reader = FressianReader {
@@ -95,8 +95,8 @@ impl FressianReader<'_> {
         }
         self.decoded_size += 1;
         // Numbers whose first bits stand in their first byte.
-        let mut packed_int = |zero: u8, count: usize| {
-            let high = (i64::from(code) - i64::from(zero)) << (8 * count);
+        let mut packed_int = |zero_code: u8, count: usize| {
+            let high = (i64::from(code) - i64::from(zero_code)) << (8 * count);
             Some(Value::from(high | self.read_big_endian(count)? as i64))
         };
         Some(match code {
@@ -115,7 +115,7 @@ impl FressianReader<'_> {
             0xc7 => self.read_list(2, depth)?,
             // Symbol or keyword: its namespace and its name.
             0xc9 | 0xca => match (self.read_value(depth + 1)?, self.read_value(depth + 1)?) {
-                (Value::String(space), Value::String(name)) => format!("{space}/{name}").into(),
+                (Value::String(namespace), Value::String(name)) => format!("{namespace}/{name}").into(),
                 (_, name) => name,
             },
             0xcc => {
@@ -136,9 +136,9 @@ impl FressianReader<'_> {
             // A long text comes in pieces.
             0xe2 => {
                 let count = self.read_count()?;
-                let first = self.read_string(count)?;
+                let first_chunk = self.read_string(count)?;
                 match self.read_value(depth + 1)? {
-                    Value::String(rest) => (first + &rest).into(),
+                    Value::String(rest) => (first_chunk + &rest).into(),
                     _ => return None,
                 }
             }
@@ -164,13 +164,13 @@ impl FressianReader<'_> {
             }
             0xef => {
                 let Value::String(name) = self.read_value(depth + 1)? else { return None };
-                let parts = self.read_count()?;
-                self.structures.push((name, parts));
+                let field_count = self.read_count()?;
+                self.structures.push((name, field_count));
                 self.read_structure(self.structures.len() - 1, depth)?
             }
             0xf0 => {
-                let number = self.read_count()?;
-                self.read_structure(number, depth)?
+                let structure_index = self.read_count()?;
+                self.read_structure(structure_index, depth)?
             }
             0xf5 => true.into(),
             0xf6 => false.into(),
@@ -214,25 +214,25 @@ impl FressianReader<'_> {
         if let Ok(text) = std::str::from_utf8(bytes) {
             return Some(text.to_owned());
         }
-        let mut units = Vec::with_capacity(count);
+        let mut utf16_units = Vec::with_capacity(count);
         let mut rest = bytes.iter().map(|byte| u16::from(*byte));
-        while let Some(first) = rest.next() {
-            let mut next = || rest.next().map(|byte| byte & 0x3f);
-            units.push(match first {
-                0..=0x7f => first,
-                0xc0..=0xdf => ((first & 0x1f) << 6) | next()?,
-                _ => ((first & 0x0f) << 12) | (next()? << 6) | next()?,
+        while let Some(lead_byte) = rest.next() {
+            let mut continuation_bits = || rest.next().map(|byte| byte & 0x3f);
+            utf16_units.push(match lead_byte {
+                0..=0x7f => lead_byte,
+                0xc0..=0xdf => ((lead_byte & 0x1f) << 6) | continuation_bits()?,
+                _ => ((lead_byte & 0x0f) << 12) | (continuation_bits()? << 6) | continuation_bits()?,
             });
         }
-        Some(String::from_utf16_lossy(&units))
+        Some(String::from_utf16_lossy(&utf16_units))
     }
 
     /// Reads a value and caches it. Values nested in it come after it in the cache.
     fn read_and_cache(&mut self, depth: u32) -> Option<Value> {
-        let (index, before) = (self.cache.len(), self.decoded_size);
+        let (index, size_before) = (self.cache.len(), self.decoded_size);
         self.cache.push((Value::Null, 0));
         let value = self.read_value(depth + 1)?;
-        *self.cache.get_mut(index)? = (value.clone(), self.decoded_size - before);
+        *self.cache.get_mut(index)? = (value.clone(), self.decoded_size - size_before);
         Some(value)
     }
 
@@ -243,14 +243,14 @@ impl FressianReader<'_> {
     }
 
     /// Parts of a structure. Those of a journal are an event and its message.
-    fn read_structure(&mut self, number: usize, depth: u32) -> Option<Value> {
-        let (name, parts) = self.structures.get(number)?.clone();
-        let Value::Array(parts) = self.read_list(parts, depth)? else { return None };
-        Some(match (name.as_str(), parts.as_slice()) {
+    fn read_structure(&mut self, index: usize, depth: u32) -> Option<Value> {
+        let (name, fields) = self.structures.get(index)?.clone();
+        let Value::Array(fields) = self.read_list(fields, depth)? else { return None };
+        Some(match (name.as_str(), fields.as_slice()) {
             ("ev", [id, time, kind, message]) => json!({ "id": id, "time": time, "type": kind, "message": message }),
             ("ev", [kind, time, message]) => json!({ "type": kind, "time": time, "message": message }),
             ("msg", [id, source, target, body]) => json!({ "id": id, "src": source, "dest": target, "body": body }),
-            _ => parts.into(),
+            _ => fields.into(),
         })
     }
 }

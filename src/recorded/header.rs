@@ -10,12 +10,12 @@ use crate::model::ProcessId;
 
 /// Whether the lines of two events can say where a span begins and ends.
 pub fn fits_event_lines(run: &RecordedRun, span: &Span) -> bool {
-    let count = run.lane(span.process).len() as u32;
-    span.from < count && span.to.is_none_or(|to| span.from < to && to < count)
+    let lane_length = run.lane(span.process).len() as u32;
+    span.from < lane_length && span.to.is_none_or(|to| span.from < to && to < lane_length)
 }
 
 /// The line before those of the events.
-pub fn header(run: &RecordedRun) -> Value {
+pub fn header_json(run: &RecordedRun) -> Value {
     let names: Vec<&str> = run.processes.iter().map(|process| process.name.as_str()).collect();
     let mut header = json!({"orrery": "events", "version": 1, "title": run.title, "processes": names});
     let cuts = run.cuts.iter().map(|cut| json!({ "name": cut.name, "inside": cut.inside }));
@@ -42,43 +42,43 @@ pub struct HeaderAnnotations {
 
 impl HeaderAnnotations {
     pub fn take_from(fields: &mut JsonObject<'_, Value>) -> HeaderAnnotations {
-        let mut list = |name| match fields.take(name) {
-            Some(Value::Array(list)) => list,
+        let mut take_list = |name| match fields.take(name) {
+            Some(Value::Array(take_list)) => take_list,
             _ => Vec::new(),
         };
-        HeaderAnnotations { cuts: list("cuts"), notes: list("notes"), spans: list("spans") }
+        HeaderAnnotations { cuts: take_list("cuts"), notes: take_list("notes"), spans: take_list("spans") }
     }
 
     /// Adds the annotations to the run, with their positions clamped to the lengths of the lanes.
     pub fn add_to(self, builder: &mut RunBuilder) {
-        let mut counts = vec![0u32; builder.run.processes.len()];
+        let mut lane_lengths = vec![0u32; builder.run.processes.len()];
         for event in &builder.run.events {
-            if let Some(count) = counts.get_mut(event.process.index()) {
-                *count += 1;
+            if let Some(lane_length) = lane_lengths.get_mut(event.process.index()) {
+                *lane_length += 1;
             }
         }
-        let text = |value: &Value, name: &str| value.get(name).map(value_text).unwrap_or_default();
+        let text_field = |value: &Value, name: &str| value.get(name).map(value_text).unwrap_or_default();
         let number =
             |value: Option<&Value>| value.and_then(Value::as_u64).map(|number| number.min(u64::from(u32::MAX)) as u32);
         for cut in self.cuts {
             let inside = cut.get("inside").and_then(Value::as_array);
-            let place = |(process, count): (usize, &u32)| {
-                number(inside.and_then(|inside| inside.get(process))).unwrap_or(0).min(*count)
+            let position = |(process, lane_length): (usize, &u32)| {
+                number(inside.and_then(|inside| inside.get(process))).unwrap_or(0).min(*lane_length)
             };
-            let inside = counts.iter().enumerate().map(place).collect();
-            builder.run.cuts.push(RecordedCut { name: text(&cut, "name"), inside });
+            let inside = lane_lengths.iter().enumerate().map(position).collect();
+            builder.run.cuts.push(RecordedCut { name: text_field(&cut, "name"), inside });
         }
         builder.run.notes.extend(self.notes.iter().map(|note| Note { events: Vec::new(), text: value_text(note) }));
         for span in self.spans {
             let process = number(span.get("process")).unwrap_or(u32::MAX);
-            let Some(&count) = counts.get(process as usize) else { continue };
-            let time = |place: usize| span.get("times")?.get(place)?.as_i64();
-            let from = number(span.get("from")).unwrap_or(0).min(count);
+            let Some(&lane_length) = lane_lengths.get(process as usize) else { continue };
+            let time = |position: usize| span.get("times")?.get(position)?.as_i64();
+            let from = number(span.get("from")).unwrap_or(0).min(lane_length);
             builder.run.spans.push(Span {
                 process: ProcessId(process as u16),
-                words: text(&span, "words"),
+                words: text_field(&span, "words"),
                 from,
-                to: number(span.get("to")).map(|to| to.clamp(from, count)),
+                to: number(span.get("to")).map(|to| to.clamp(from, lane_length)),
                 times: (time(0), time(1)),
             });
         }

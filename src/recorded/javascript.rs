@@ -6,32 +6,32 @@ use std::str::Chars;
 /// The printed objects of a text as JSON, each with the number of its first line. What else was printed stands on other lines.
 pub fn printed_objects(text: &str) -> Vec<(u32, String)> {
     let mut objects = Vec::new();
-    let mut open: Option<(u32, String)> = None;
+    let mut current_object: Option<(u32, String)> = None;
     for (number, line) in (1..).zip(text.lines()) {
-        if open.is_none() && line.trim_end() == "{" {
-            open = Some((number, String::new()));
+        if current_object.is_none() && line.trim_end() == "{" {
+            current_object = Some((number, String::new()));
         }
-        let Some((first, object)) = &mut open else { continue };
+        let Some((first_line, object)) = &mut current_object else { continue };
         object.push_str(line);
         object.push('\n');
         if line.trim_end() == "}" {
-            objects.push((*first, as_json(object)));
-            open = None;
+            objects.push((*first_line, to_json(object)));
+            current_object = None;
         }
     }
     objects
 }
 
-fn as_json(object: &str) -> String {
+fn to_json(object: &str) -> String {
     let mut out = String::with_capacity(object.len() + object.len() / 4);
     let mut chars = object.chars().peekable();
     while let Some(character) = chars.next() {
         match character {
-            '\'' | '"' | '`' => out.push_str(&quoted(&read_string(&mut chars, character))),
+            '\'' | '"' | '`' => out.push_str(&json_string(&read_string(&mut chars, character))),
             // What is too deep to be printed stands as `[Object]`, and a kind of object before its brace.
             '[' if chars.peek().is_some_and(char::is_ascii_uppercase) => {
                 chars.by_ref().find(|character| *character == ']');
-                if !is_next(&chars, "{[") {
+                if !next_is_any_of(&chars, "{[") {
                     out.push_str("null");
                 }
             }
@@ -45,9 +45,9 @@ fn as_json(object: &str) -> String {
                     word.push(next);
                 }
                 match word.as_str() {
-                    _ if is_next(&chars, ":") => out.push_str(&quoted(&word)),
+                    _ if next_is_any_of(&chars, ":") => out.push_str(&json_string(&word)),
                     "true" | "false" | "null" => out.push_str(&word),
-                    _ if is_next(&chars, "{[") => {}
+                    _ if next_is_any_of(&chars, "{[") => {}
                     _ => out.push_str("null"),
                 }
             }
@@ -58,8 +58,8 @@ fn as_json(object: &str) -> String {
 }
 
 /// Whether one of these signs comes next, after blanks.
-fn is_next(chars: &Peekable<Chars<'_>>, signs: &str) -> bool {
-    chars.clone().find(|character| !character.is_whitespace()).is_some_and(|character| signs.contains(character))
+fn next_is_any_of(chars: &Peekable<Chars<'_>>, candidates: &str) -> bool {
+    chars.clone().find(|character| !character.is_whitespace()).is_some_and(|character| candidates.contains(character))
 }
 
 /// The rest of a string that began with this quote.
@@ -79,6 +79,6 @@ fn read_string(chars: &mut Peekable<Chars<'_>>, quote: char) -> String {
     text
 }
 
-fn quoted(text: &str) -> String {
+fn json_string(text: &str) -> String {
     serde_json::Value::from(text).to_string()
 }

@@ -5,26 +5,28 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::builder::{RecordedError, RunBuilder};
 use super::fressian::TRUNCATED_ENTRY;
 use super::run::{EventDetails, RecordedEvent, RecordedMessage, RecordedRun};
-use super::source::{Source, one_line};
+use super::source::{Source, sanitise_line};
 use crate::history::{Form, FormKind, FormReader};
 
 /// Whether a text has entries of sent and received messages.
 pub fn is_journal(text: &str) -> bool {
-    let start: String = text.chars().take(2_000).collect();
-    let has = |names: [&str; 2]| names.iter().any(|name| start.contains(name));
-    has([":type :send", ":type :recv"])
-        || (has(["\"send\"", "\"recv\""]) && has(["\"message\"", ":message"]) && has(["\"src\"", ":src"]))
+    let prefix: String = text.chars().take(2_000).collect();
+    let contains_any = |names: [&str; 2]| names.iter().any(|name| prefix.contains(name));
+    contains_any([":type :send", ":type :recv"])
+        || (contains_any(["\"send\"", "\"recv\""])
+            && contains_any(["\"message\"", ":message"])
+            && contains_any(["\"src\"", ":src"]))
 }
 
 pub fn read_journal(sources: &[Source<'_>]) -> Result<RecordedRun, RecordedError> {
     let mut builder = RunBuilder::default();
-    let mut sent: BTreeMap<String, u32> = BTreeMap::new();
-    let mut received: Vec<(String, u32, u32)> = Vec::new();
-    let mut all = Vec::new();
+    let mut message_by_id: BTreeMap<String, u32> = BTreeMap::new();
+    let mut receipts: Vec<(String, u32, u32)> = Vec::new();
+    let mut all_entries = Vec::new();
     for source in sources {
         let entries =
             FormReader::new(source.text, 1).read_all().map_err(|error| RecordedError::Form(error.to_string()))?;
-        all.extend(entries.into_iter().flat_map(|entry| match entry.kind {
+        all_entries.extend(entries.into_iter().flat_map(|entry| match entry.kind {
             FormKind::List(entries) => entries,
             _ => vec![entry],
         }));
@@ -34,9 +36,9 @@ pub fn read_journal(sources: &[Source<'_>]) -> Result<RecordedRun, RecordedError
         Some(FormKind::Number(id)) => *id,
         _ => i64::MAX,
     };
-    all.sort_by_key(id);
+    all_entries.sort_by_key(id);
     // Sort the processes naturally, n2 before n10, and not by their first appearance.
-    let messages = all.iter().filter_map(|entry| entry.get("message"));
+    let messages = all_entries.iter().filter_map(|entry| entry.get("message"));
     let names = messages.flat_map(|message| [message.get("src"), message.get("dest")]).flatten().map(scalar_text);
     let sort_key = |name: String| {
         let prefix = name.trim_end_matches(|letter: char| letter.is_ascii_digit()).to_owned();
@@ -46,7 +48,7 @@ pub fn read_journal(sources: &[Source<'_>]) -> Result<RecordedRun, RecordedError
     for (.., name) in names.map(sort_key).collect::<BTreeSet<_>>() {
         builder.intern_process(&name);
     }
-    for entry in all {
+    for entry in all_entries {
         let Some((kind, message)) = entry.get("type").zip(entry.get("message")) else { continue };
         if kind.is_word(TRUNCATED_ENTRY) {
             let text = "this entry breaks off, so it and what follows were left out.";
@@ -70,16 +72,16 @@ pub fn read_journal(sources: &[Source<'_>]) -> Result<RecordedRun, RecordedError
         let event = builder.add_event(RecordedEvent { process, line, time, details, ..RecordedEvent::default() });
         if is_sending {
             let (from, to) = (Some(process), Some(builder.intern_process(&target)));
-            let text = one_line(&body).into();
+            let text = sanitise_line(&body).into();
             let message = RecordedMessage { text, sent: Some(event), from, to, line, ..RecordedMessage::default() };
-            sent.insert(id, builder.add_message(message));
+            message_by_id.insert(id, builder.add_message(message));
         } else {
-            received.push((id, event, line));
+            receipts.push((id, event, line));
         }
     }
-    for (id, event, line) in received {
+    for (id, event, line) in receipts {
         let process = builder.run.events[event as usize].process;
-        match sent.get(&id) {
+        match message_by_id.get(&id) {
             Some(&message) => {
                 builder.run.messages[message as usize].received.push(event);
                 builder.run.events[event as usize].receives.push(message);
@@ -110,8 +112,8 @@ fn body_fields(body: &Form) -> Vec<(String, String)> {
         FormKind::Text(_) | FormKind::Number(_) => scalar_text(value),
         _ => value.to_datum().to_string(),
     };
-    let others = fields.iter().filter(|(name, _)| !name.is_word("type"));
-    others.map(|(name, form)| (one_line(&scalar_text(name)), one_line(&value(form)))).collect()
+    let other_fields = fields.iter().filter(|(name, _)| !name.is_word("type"));
+    other_fields.map(|(name, form)| (sanitise_line(&scalar_text(name)), sanitise_line(&value(form)))).collect()
 }
 
 fn scalar_text(form: &Form) -> String {

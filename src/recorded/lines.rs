@@ -25,12 +25,12 @@ pub fn is_json_lines(text: &str) -> bool {
 pub fn has_event_fields(text: &str, names: &FieldNames) -> bool {
     let mut objects = JsonObjects::new(sampled_prefix(text));
     let Some((_, first)) = objects.next() else { return false };
-    let has = |field| first.get(names.name_in_file(field)).is_some();
-    let is_event = first.get("orrery").is_some_and(is_header) || has("event") || has("process");
+    let has_field = |field| first.get(names.name_in_file(field)).is_some();
+    let is_event = first.get("orrery").is_some_and(is_header) || has_field("event") || has_field("process");
     // A Jepsen history of client operations is not a log of events.
     let is_history = first.get("f").is_some() && first.get("type").is_some();
-    let count = 1 + objects.by_ref().take(1_000).count();
-    is_event && !is_history && objects.unread_lines.0 as usize <= count
+    let object_count = 1 + objects.by_ref().take(1_000).count();
+    is_event && !is_history && objects.unread_lines.0 as usize <= object_count
 }
 
 /// Whether a line is the first one of such a file, by its field `orrery`.
@@ -67,27 +67,27 @@ pub fn read_lines(sources: &[Source<'_>], names: &FieldNames) -> Result<Recorded
             let process = take_field(&mut fields, names.name_in_file("process"))
                 .map(|name| value_text(&name))
                 .unwrap_or_default();
-            lines.push(EventLine { number, file_index: file, process, fields });
+            lines.push(EventLine { line_number: number, file_index: file, process, fields });
         }
         for line in objects.malformed_lines {
             builder.add_remark(line, None, "this line breaks off, so it was left out.".to_owned());
         }
-        if let (count @ 1.., first) = objects.unread_lines {
+        if let (count @ 1.., first_line) = objects.unread_lines {
             let text = if count == 1 {
                 "this line is no object in JSON, and was"
             } else {
                 "some lines, from this one on, are no objects in JSON; they were"
             };
-            builder.add_remark(first, None, format!("{text} left out."));
+            builder.add_remark(first_line, None, format!("{text} left out."));
         }
     }
     name_processes(&mut lines, sources, names);
     merge_files_by_time(&mut lines, names)?;
-    let mut ids = IdMatcher::default();
+    let mut matcher = IdMatcher::default();
     for line in lines {
-        add_line(&mut builder, &mut ids, line, names);
+        add_line(&mut builder, &mut matcher, line, names);
     }
-    let has_message_ids = ids.add_messages(&mut builder);
+    let has_message_ids = matcher.add_messages(&mut builder);
     let has_clock = |event: &RecordedEvent| {
         event.details.as_ref().is_some_and(|details| matches!(details.clock, Some(StatedClock::Vector(_))))
     };
@@ -102,8 +102,8 @@ pub fn read_lines(sources: &[Source<'_>], names: &FieldNames) -> Result<Recorded
 fn merge_files_by_time(lines: &mut [EventLine<'_>], names: &FieldNames) -> Result<(), RecordedError> {
     let mut files: BTreeMap<&str, (usize, bool)> = BTreeMap::new();
     for line in lines.iter() {
-        let (first, shared) = files.entry(&line.process).or_insert((line.file_index, false));
-        *shared |= *first != line.file_index;
+        let (first_file, shared) = files.entry(&line.process).or_insert((line.file_index, false));
+        *shared |= *first_file != line.file_index;
     }
     let shared: Vec<String> =
         files.iter().filter(|(_, (_, shared))| *shared).map(|(name, _)| (*name).to_owned()).collect();
@@ -124,15 +124,15 @@ fn merge_files_by_time(lines: &mut [EventLine<'_>], names: &FieldNames) -> Resul
 
 fn add_line(
     builder: &mut RunBuilder,
-    ids: &mut IdMatcher,
-    EventLine { number, process, mut fields, .. }: EventLine<'_>,
+    matcher: &mut IdMatcher,
+    EventLine { line_number: number, process, mut fields, .. }: EventLine<'_>,
     names: &FieldNames,
 ) {
     let process = builder.intern_process(&process);
-    let index_in_lane = ids.next_in_lane(process);
+    let index_in_lane = matcher.next_in_lane(process);
     let mut take = |name: &str| take_field(&mut fields, names.name_in_file(name));
     let description = take("event").map(|text| value_text(&text)).unwrap_or_default();
-    let when = take("time").as_ref().and_then(parse_time);
+    let time = take("time").as_ref().and_then(parse_time);
     let (sends, loses, receives) = (take("sends"), take("loses"), take("receives"));
     // One text for all messages, or a list with a text for each.
     let (texts, to) = (take("text"), take("to").map(|to| value_text(&to)));
@@ -144,26 +144,26 @@ fn add_line(
         Value::Object(state) => state.iter().map(|(name, value)| (name.clone(), value_text(value))).collect(),
         other => vec![("state".to_owned(), value_text(&other))],
     });
-    let rest: Vec<(String, String)> =
+    let other_fields: Vec<(String, String)> =
         fields.0.iter().map(|(name, value)| (name.to_string(), value_text(value))).collect();
-    let details = (clock.is_some() || state.is_some() || !rest.is_empty())
-        .then(|| Box::new(EventDetails { clock, state, fields: rest }));
-    for words in string_items(ends) {
-        let open = ids.open_spans.get_mut(&(process, words)).and_then(Vec::pop);
-        if let Some(span) = open.and_then(|span| builder.run.spans.get_mut(span)) {
-            (span.to, span.times.1) = (Some(index_in_lane), when);
+    let details = (clock.is_some() || state.is_some() || !other_fields.is_empty())
+        .then(|| Box::new(EventDetails { clock, state, fields: other_fields }));
+    for label in string_items(ends) {
+        let span_index = matcher.open_spans.get_mut(&(process, label)).and_then(Vec::pop);
+        if let Some(span) = span_index.and_then(|span| builder.run.spans.get_mut(span)) {
+            (span.to, span.times.1) = (Some(index_in_lane), time);
         }
     }
-    for words in string_items(begins) {
-        ids.open_spans.entry((process, words.clone())).or_default().push(builder.run.spans.len());
-        builder.run.spans.push(Span { process, words, from: index_in_lane, to: None, times: (when, None) });
+    for label in string_items(begins) {
+        matcher.open_spans.entry((process, label.clone())).or_default().push(builder.run.spans.len());
+        builder.run.spans.push(Span { process, words: label, from: index_in_lane, to: None, times: (time, None) });
     }
     let name = name.map(|name| value_text(&name)).unwrap_or_default();
     let recorded = RecordedEvent {
         process,
         name: name.into(),
         words: description.into(),
-        time: when,
+        time,
         line: number,
         details,
         ..RecordedEvent::default()
@@ -176,19 +176,19 @@ fn add_line(
     let sent = string_items(sends).map(|id| (id, false));
     for (index, (id, lost)) in sent.chain(string_items(loses).map(|id| (id, true))).enumerate() {
         let text = texts.get(index).or(texts.first()).cloned().unwrap_or_default();
-        ids.record_sending(
+        matcher.record_sending(
             id,
             Sending { event, process, to, text, lost, send_count: 0, other_sender: None, received: Vec::new() },
         );
     }
-    ids.received.extend(string_items(receives).map(|id| (id, event)));
+    matcher.receipts.extend(string_items(receives).map(|id| (id, event)));
 }
 
 /// Ids of messages and beginnings of spans, until all lines are read.
 #[derive(Default)]
 struct IdMatcher {
-    sent: BTreeMap<String, Sending>,
-    received: Vec<(String, u32)>,
+    sendings_by_id: BTreeMap<String, Sending>,
+    receipts: Vec<(String, u32)>,
     /// Number of events of each process so far.
     lane_lengths: Vec<u32>,
     /// Spans that are open, by process and words.
@@ -215,18 +215,18 @@ impl IdMatcher {
         if self.lane_lengths.len() <= process.index() {
             self.lane_lengths.resize(process.index() + 1, 0);
         }
-        let lane = &mut self.lane_lengths[process.index()];
-        *lane += 1;
-        *lane - 1
+        let lane_length = &mut self.lane_lengths[process.index()];
+        *lane_length += 1;
+        *lane_length - 1
     }
 
     fn record_sending(&mut self, id: String, new: Sending) {
         let (event, process) = (new.event, new.process);
-        let known = self.sent.entry(id).or_insert(new);
-        if known.process == process {
-            known.send_count += 1;
+        let first_sending = self.sendings_by_id.entry(id).or_insert(new);
+        if first_sending.process == process {
+            first_sending.send_count += 1;
         } else {
-            known.other_sender.get_or_insert((event, process));
+            first_sending.other_sender.get_or_insert((event, process));
         }
     }
 
@@ -234,23 +234,23 @@ impl IdMatcher {
     fn add_messages(mut self, builder: &mut RunBuilder) -> bool {
         let line = |builder: &RunBuilder, event: u32| builder.run.events[event as usize].line;
         let name = |builder: &RunBuilder, process: ProcessId| builder.run.processes[process.index()].name.clone();
-        let has_messages = !self.sent.is_empty() || !self.received.is_empty();
-        for (id, event) in std::mem::take(&mut self.received) {
+        let has_messages = !self.sendings_by_id.is_empty() || !self.receipts.is_empty();
+        for (id, event) in std::mem::take(&mut self.receipts) {
             let to = builder.run.events[event as usize].process;
-            let sending = self.sent.get_mut(&id);
+            let sending = self.sendings_by_id.get_mut(&id);
             if let Some(known) = sending.filter(|known| known.process != to && known.other_sender.is_none()) {
                 known.received.push(event);
                 continue;
             }
             let (receiver, short_id) = (name(builder, to), id.chars().take(40).collect::<String>());
-            let remark = match self.sent.get(&id) {
-                Some(Sending { event: sent, process, other_sender: Some((second, rival)), .. }) => {
-                    let (a, b) = (name(builder, *process), name(builder, *rival));
+            let remark = match self.sendings_by_id.get(&id) {
+                Some(Sending { event: sent, process, other_sender: Some((other_event, other_process)), .. }) => {
+                    let (a, b) = (name(builder, *process), name(builder, *other_process));
                     format!(
                         "{a} and {b} both send “{short_id}” (lines {} and {}), so nobody can tell whose message {receiver} receives. \
                          Put the sender's name into the id.",
                         line(builder, *sent),
-                        line(builder, *second)
+                        line(builder, *other_event)
                     )
                 }
                 Some(_) => format!("{receiver} receives “{short_id}”, which it has sent itself."),
@@ -269,11 +269,12 @@ impl IdMatcher {
                 ..RecordedMessage::default()
             });
         }
-        for (id, sending) in self.sent {
-            let Sending { event, process, to, text, lost, send_count: times, received, other_sender: _ } = sending;
-            if times > 1 {
+        for (id, sending) in self.sendings_by_id {
+            let Sending { event, process, to, text, lost, send_count, received, other_sender: _ } = sending;
+            if send_count > 1 {
                 let (short_id, name): (String, String) = (id.chars().take(40).collect(), name(builder, process));
-                let text = format!("{name} sends “{short_id}” {times} times; its receipts are joined to the first.");
+                let text =
+                    format!("{name} sends “{short_id}” {send_count} times; its receipts are joined to the first.");
                 builder.add_remark(line(builder, event), Some(event), text);
             }
             let (sent, from, line) = (Some(event), Some(process), line(builder, event));
@@ -302,11 +303,11 @@ impl IdMatcher {
 
 /// One id, or a list of ids.
 fn string_items(value: Option<Value>) -> impl Iterator<Item = String> {
-    let (ids, one) = match value {
-        Some(Value::Array(ids)) => (ids, None),
-        one => (Vec::new(), one),
+    let (items, single) = match value {
+        Some(Value::Array(items)) => (items, None),
+        single => (Vec::new(), single),
     };
-    ids.into_iter().chain(one).map(|id| value_text(&id))
+    items.into_iter().chain(single).map(|item| value_text(&item))
 }
 
 /// Parses a time into microseconds: a date with a time, or a number of seconds. A number too large for seconds is taken
@@ -322,9 +323,11 @@ fn parse_time(value: &Value) -> Option<i64> {
         },
         _ => return None,
     };
-    let (_, micros) = UNITS.iter().find(|(limit, _)| number.abs() < *limit)?;
-    let whole = value.as_i64().filter(|_| *micros <= 1.0);
-    Some(whole.map_or((number * micros).round() as i64, |whole| if *micros < 1.0 { whole / 1_000 } else { whole }))
+    let (_, micros_per_unit) = UNITS.iter().find(|(limit, _)| number.abs() < *limit)?;
+    let integer = value.as_i64().filter(|_| *micros_per_unit <= 1.0);
+    Some(integer.map_or((number * micros_per_unit).round() as i64, |integer| {
+        if *micros_per_unit < 1.0 { integer / 1_000 } else { integer }
+    }))
 }
 
 fn parse_clock(builder: &mut RunBuilder, clock: &Value) -> Option<StatedClock> {

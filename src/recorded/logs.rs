@@ -13,7 +13,7 @@ use super::builder::{RecordedError, RunBuilder};
 use super::clocks::infer_messages;
 use super::members::JsonObject;
 use super::run::{EventDetails, RecordedEvent, RecordedRun, StatedClock};
-use super::source::{Source, one_line};
+use super::source::{Source, sanitise_line};
 use crate::model::ProcessId;
 
 /// Where the text of an event is, relative to the line with its clock.
@@ -27,28 +27,28 @@ enum Layout {
 /// Names of processes, with a number for each. A log has them many times in every line.
 #[derive(Default)]
 struct NameInterner {
-    numbers: BTreeMap<String, u32>,
+    ids: BTreeMap<String, u32>,
     names: Vec<String>,
 }
 
 impl NameInterner {
     fn intern(&mut self, name: &str) -> u32 {
-        if let Some(number) = self.numbers.get(name) {
-            return *number;
+        if let Some(id) = self.ids.get(name) {
+            return *id;
         }
-        let number = self.names.len() as u32;
-        self.numbers.insert(name.to_owned(), number);
+        let id = self.names.len() as u32;
+        self.ids.insert(name.to_owned(), id);
         self.names.push(name.to_owned());
-        number
+        id
     }
 
     /// Entries of a clock. Most have the same names in the same order as the one before.
-    fn intern_clock(&mut self, clock: &LoggedClock<'_>, before: Option<&LoggedEvent>) -> Vec<(u32, u64)> {
-        let known = before.map_or(&[][..], |before| &before.clock);
+    fn intern_clock(&mut self, clock: &LoggedClock<'_>, previous_event: Option<&LoggedEvent>) -> Vec<(u32, u64)> {
+        let previous = previous_event.map_or(&[][..], |previous_event| &previous_event.clock);
         let entries = clock.0.iter().enumerate().map(|(index, (name, value))| {
-            let known = known.get(index).map(|(number, _)| *number);
-            let number = known.filter(|number| self.names[*number as usize] == **name);
-            (number.unwrap_or_else(|| self.intern(name)), *value)
+            let previous = previous.get(index).map(|(id, _)| *id);
+            let id = previous.filter(|id| self.names[*id as usize] == **name);
+            (id.unwrap_or_else(|| self.intern(name)), *value)
         });
         entries.collect()
     }
@@ -61,7 +61,7 @@ struct LoggedEvent {
     host: u32,
     /// Entries of its clock by the numbers of their processes.
     clock: Vec<(u32, u64)>,
-    event: String,
+    description: String,
     fields: Vec<(String, String)>,
 }
 
@@ -80,7 +80,7 @@ const SAMPLED_LINES: usize = 1_000;
 /// Whether a text has lines with vector clocks, each beside a process that it counts.
 pub fn is_vector_clock_log(text: &str) -> bool {
     text.lines().take(SAMPLED_LINES).any(|line| {
-        is_pattern(line)
+        is_regex_line(line)
             || find_clock(line).is_some_and(|(clock, entries)| {
                 let head = &line[..clock.start];
                 entries.0.iter().any(|(name, _)| !name.is_empty() && head.contains(&**name))
@@ -96,42 +96,46 @@ pub fn read_log(sources: &[Source<'_>]) -> Result<Vec<RecordedRun>, RecordedErro
     // Every execution has all processes, in the order in which the log comes to them, so that two can be compared.
     let mut template = RunBuilder::default();
     let events = || files.iter().flatten().flat_map(|execution| &execution.events);
-    let mut is_known = vec![false; names.names.len()];
+    let mut is_added = vec![false; names.names.len()];
     let clocks = events().flat_map(|event| event.clock.iter().map(|(name, _)| *name));
     for name in events().map(|event| event.host).chain(clocks) {
-        if !std::mem::replace(&mut is_known[name as usize], true) {
+        if !std::mem::replace(&mut is_added[name as usize], true) {
             template.intern_process(&names.names[name as usize]);
         }
     }
     let processes: Vec<ProcessId> = names.names.iter().map(|name| template.intern_process(name)).collect();
-    let mut runs: Vec<RunBuilder> = Vec::new();
+    let mut builders: Vec<RunBuilder> = Vec::new();
     for (index, execution) in files.into_iter().flat_map(|executions| executions.into_iter().enumerate()) {
-        if runs.len() <= index {
-            runs.push(template.clone());
-            runs[index].run.title.clone_from(&execution.name);
+        if builders.len() <= index {
+            builders.push(template.clone());
+            builders[index].run.title.clone_from(&execution.name);
         }
-        add_execution(&mut runs[index], execution, &processes);
+        add_execution(&mut builders[index], execution, &processes);
     }
-    let arranged = runs.into_iter().map(|mut builder| {
+    let built_runs = builders.into_iter().map(|mut builder| {
         infer_messages(&mut builder);
         builder.build(false)
     });
-    arranged.collect()
+    built_runs.collect()
 }
 
 /// Adds an execution. `processes`: by the numbers of their names.
 fn add_execution(builder: &mut RunBuilder, mut execution: Execution, processes: &[ProcessId]) {
     sort_by_clocks(builder, &mut execution.events, processes);
-    for LoggedEvent { line, host, clock, event, fields } in execution.events {
+    for LoggedEvent { line, host, clock, description: event, fields } in execution.events {
         let process = processes[host as usize];
         let clock = clock.iter().map(|(name, value)| (processes[*name as usize], *value)).collect();
         let clock = Some(StatedClock::Vector(clock));
         let details = Some(Box::new(EventDetails { clock, state: None, fields }));
         builder.add_event(RecordedEvent { process, words: event.into(), line, details, ..RecordedEvent::default() });
     }
-    if let (count @ 1.., first) = execution.unread_lines {
+    if let (count @ 1.., first_line) = execution.unread_lines {
         let lines = if count == 1 { "line belongs" } else { "lines belong" };
-        builder.add_remark(first, None, format!("{count} {lines} to no event, from this one on; they were left out."));
+        builder.add_remark(
+            first_line,
+            None,
+            format!("{count} {lines} to no event, from this one on; they were left out."),
+        );
     }
 }
 
@@ -139,12 +143,12 @@ fn add_execution(builder: &mut RunBuilder, mut execution: Execution, processes: 
 fn sort_by_clocks(builder: &mut RunBuilder, events: &mut Vec<LoggedEvent>, processes: &[ProcessId]) {
     let own_entry =
         |event: &LoggedEvent| event.clock.iter().find(|(name, _)| *name == event.host).map_or(0, |(_, value)| *value);
-    let mut hosts: BTreeMap<u32, Vec<usize>> = BTreeMap::new();
+    let mut events_by_host: BTreeMap<u32, Vec<usize>> = BTreeMap::new();
     for (index, event) in events.iter().enumerate() {
-        hosts.entry(event.host).or_default().push(index);
+        events_by_host.entry(event.host).or_default().push(index);
     }
     let mut order: Vec<usize> = (0..events.len()).collect();
-    for (host, indices) in hosts {
+    for (host, indices) in events_by_host {
         let inversion = indices.windows(2).find(|pair| own_entry(&events[pair[0]]) > own_entry(&events[pair[1]]));
         let Some(inversion) = inversion else { continue };
         let host = &builder.run.processes[processes[host as usize].index()].name;
@@ -160,7 +164,7 @@ fn sort_by_clocks(builder: &mut RunBuilder, events: &mut Vec<LoggedEvent>, proce
     events.extend(order.into_iter().filter_map(|index| old[index].take()));
 }
 
-fn is_pattern(line: &str) -> bool {
+fn is_regex_line(line: &str) -> bool {
     line.contains("(?<") && ["(?<event>", "(?<clock>", "(?<host>", "(?<trace>"].iter().any(|group| line.contains(group))
 }
 
@@ -168,8 +172,8 @@ fn is_pattern(line: &str) -> bool {
 fn parse_executions(text: &str, names: &mut NameInterner) -> Result<Vec<Execution>, RecordedError> {
     // A blank at the end of a line is not seen, and no pattern expects it.
     let lines: Vec<&str> = text.lines().map(str::trim_end).collect();
-    let patterns: Vec<&str> = lines.iter().take(2).copied().take_while(|line| is_pattern(line)).collect();
-    let parser = patterns.iter().find(|pattern| pattern.contains("(?<clock>"));
+    let patterns: Vec<&str> = lines.iter().take(2).copied().take_while(|line| is_regex_line(line)).collect();
+    let event_pattern = patterns.iter().find(|pattern| pattern.contains("(?<clock>"));
     let delimiter = patterns.iter().find(|pattern| pattern.contains("(?<trace>"));
     let delimiter = delimiter.map(|pattern| compile_js_regex(pattern)).transpose()?;
     // Parts between the delimiters, each with its first line.
@@ -183,10 +187,10 @@ fn parse_executions(text: &str, names: &mut NameInterner) -> Result<Vec<Executio
         }
     }
     let layout =
-        parser.map(|pattern| layout_of(pattern)).unwrap_or_else(|| Some(guess_layout(&lines[patterns.len()..])));
+        event_pattern.map(|pattern| layout_of(pattern)).unwrap_or_else(|| Some(guess_layout(&lines[patterns.len()..])));
     let mut executions = Vec::new();
     for (name, from, to) in parts {
-        let execution = match (layout, parser) {
+        let execution = match (layout, event_pattern) {
             (None, Some(pattern)) => parse_with_pattern(&compile_js_regex(pattern)?, &lines[from..to], from, names)?,
             _ => parse_with_layout(layout.unwrap_or(Layout::TextAfter), &lines[from..to], from, names),
         };
@@ -204,26 +208,26 @@ fn parse_executions(text: &str, names: &mut NameInterner) -> Result<Vec<Executio
 fn parse_delimiter(line: &str, delimiter: Option<&Regex>) -> Option<String> {
     if let Some(delimiter) = delimiter {
         let found = delimiter.captures(line)?;
-        return Some(found.name("trace").map_or(String::new(), |name| one_line(name.as_str())));
+        return Some(found.name("trace").map_or(String::new(), |name| sanitise_line(name.as_str())));
     }
     let line = line.trim();
     let inside = line.strip_prefix("===")?.strip_suffix("===")?;
-    Some(one_line(inside.trim_matches('=')))
+    Some(sanitise_line(inside.trim_matches('=')))
 }
 
 fn compile_js_regex(pattern: &str) -> Result<Regex, RecordedError> {
     // In JavaScript a brace that begins no number of repetitions stands for itself.
     let mut escaped = String::with_capacity(pattern.len() + 8);
-    let (mut before, mut in_repetition) = (' ', false);
+    let (mut previous, mut in_repetition) = (' ', false);
     for (offset, letter) in pattern.char_indices() {
         let rest = &pattern[offset + letter.len_utf8()..];
-        let repeats = letter == '{' && rest.starts_with(|next: char| next.is_ascii_digit());
-        if before != '\\' && ((letter == '{' && !repeats) || (letter == '}' && !in_repetition)) {
+        let opens_repetition = letter == '{' && rest.starts_with(|next: char| next.is_ascii_digit());
+        if previous != '\\' && ((letter == '{' && !opens_repetition) || (letter == '}' && !in_repetition)) {
             escaped.push('\\');
         }
-        in_repetition = if letter == '}' { false } else { in_repetition || repeats };
+        in_repetition = if letter == '}' { false } else { in_repetition || opens_repetition };
         escaped.push(letter);
-        before = if before == '\\' { ' ' } else { letter };
+        previous = if previous == '\\' { ' ' } else { letter };
     }
     Regex::new(&format!("(?m){escaped}"))
         .map_err(|_| RecordedError::Form("the regular expression in its first lines cannot be read".to_owned()))
@@ -246,18 +250,18 @@ fn parse_with_pattern(
 ) -> Result<Execution, RecordedError> {
     let text = lines.join("\n");
     let mut execution = Execution::default();
-    let (mut line, mut counted) = (first_line as u32 + 1, 0);
+    let (mut line, mut counted_offset) = (first_line as u32 + 1, 0);
     for found in pattern.captures_iter(&text) {
         let group = |name: &str| found.name(name).map_or("", |group| group.as_str());
-        let at = found.get(0).map_or(0, |whole| whole.start());
-        line += text[counted..at].matches('\n').count() as u32;
-        counted = at;
+        let match_offset = found.get(0).map_or(0, |whole| whole.start());
+        line += text[counted_offset..match_offset].matches('\n').count() as u32;
+        counted_offset = match_offset;
         let Some((_, clock)) = find_clock(group("clock")) else { continue };
-        let named = pattern.capture_names().flatten().filter(|name| !["host", "clock", "event"].contains(name));
-        let fields = named.map(|name| (name.to_owned(), one_line(group(name)))).collect();
-        let (host, event) = (names.intern(&one_line(group("host"))), one_line(group("event")));
+        let extra_groups = pattern.capture_names().flatten().filter(|name| !["host", "clock", "event"].contains(name));
+        let fields = extra_groups.map(|name| (name.to_owned(), sanitise_line(group(name)))).collect();
+        let (host, event) = (names.intern(&sanitise_line(group("host"))), sanitise_line(group("event")));
         let clock = names.intern_clock(&clock, execution.events.last());
-        execution.events.push(LoggedEvent { line, host, clock, event, fields });
+        execution.events.push(LoggedEvent { line, host, clock, description: event, fields });
     }
     Ok(execution)
 }
@@ -266,19 +270,19 @@ fn parse_with_pattern(
 fn guess_layout(lines: &[&str]) -> Layout {
     let lines = lines.iter().copied().filter(|line| !line.trim().is_empty()).take(SAMPLED_LINES);
     let lines: Vec<_> = lines.map(|line| (line, find_clock(line).map(|(clock, _)| clock))).collect();
-    let (mut same, mut before, mut after, mut all) = (0, 0, 0, 0);
+    let (mut same_line_count, mut text_before_count, mut text_after_count, mut clock_count) = (0, 0, 0, 0);
     let is_text = |line: Option<&(&str, Option<Range<usize>>)>| line.is_some_and(|(_, clock)| clock.is_none());
     for (index, (line, clock)) in lines.iter().enumerate() {
         let Some(clock) = clock else { continue };
-        all += 1;
-        let alone = line[clock.end..].trim().is_empty() && line[..clock.start].split_whitespace().count() <= 2;
-        same += u32::from(!alone);
-        before += u32::from(is_text(index.checked_sub(1).and_then(|index| lines.get(index))));
-        after += u32::from(is_text(lines.get(index + 1)));
+        clock_count += 1;
+        let is_bare_clock = line[clock.end..].trim().is_empty() && line[..clock.start].split_whitespace().count() <= 2;
+        same_line_count += u32::from(!is_bare_clock);
+        text_before_count += u32::from(is_text(index.checked_sub(1).and_then(|index| lines.get(index))));
+        text_after_count += u32::from(is_text(lines.get(index + 1)));
     }
     match () {
-        () if 2 * same > all => Layout::SameLine,
-        () if before > after => Layout::TextBefore,
+        () if 2 * same_line_count > clock_count => Layout::SameLine,
+        () if text_before_count > text_after_count => Layout::TextBefore,
         () => Layout::TextAfter,
     }
 }
@@ -310,12 +314,12 @@ fn parse_with_layout(layout: Layout, lines: &[&str], first_line: usize, names: &
         };
         let host = find_host(head, &clock);
         let fields = if layout == Layout::SameLine && !tail.is_empty() && head != host {
-            vec![("before the clock".to_owned(), one_line(head))]
+            vec![("before the clock".to_owned(), sanitise_line(head))]
         } else {
             Vec::new()
         };
         let (host, clock) = (names.intern(&host), names.intern_clock(&clock, execution.events.last()));
-        execution.events.push(LoggedEvent { line: *number, host, clock, event: one_line(event), fields });
+        execution.events.push(LoggedEvent { line: *number, host, clock, description: sanitise_line(event), fields });
     }
     let unread_lines: Vec<u32> =
         lines.iter().zip(&used).filter(|(_, used)| !**used).map(|((number, _), _)| *number).collect();
@@ -329,15 +333,17 @@ fn find_host(head: &str, clock: &LoggedClock<'_>) -> String {
     if let Some(whole) = names().find(|name| *name == head) {
         return whole.to_owned();
     }
-    let is_whole = |offset: usize, name: &str| {
+    let is_whole_word = |offset: usize, name: &str| {
         let is_word_char =
             |letter: Option<char>| letter.is_some_and(|letter| letter.is_alphanumeric() || letter == '_');
         !is_word_char(head[..offset].chars().next_back()) && !is_word_char(head[offset + name.len()..].chars().next())
     };
-    let last = |name: &str| head.rmatch_indices(name).map(|(offset, _)| offset).find(|offset| is_whole(*offset, name));
-    let named = names().filter(|name| !name.is_empty()).filter_map(|name| Some((last(name)?, name))).max();
-    let word = || head.split_whitespace().next_back().or_else(|| names().next());
-    named.map(|(_, name)| name).or_else(word).unwrap_or("?").to_owned()
+    let last_offset_of =
+        |name: &str| head.rmatch_indices(name).map(|(offset, _)| offset).find(|offset| is_whole_word(*offset, name));
+    let last_named =
+        names().filter(|name| !name.is_empty()).filter_map(|name| Some((last_offset_of(name)?, name))).max();
+    let fallback_name = || head.split_whitespace().next_back().or_else(|| names().next());
+    last_named.map(|(_, name)| name).or_else(fallback_name).unwrap_or("?").to_owned()
 }
 
 /// Vector clock in a line.
@@ -366,7 +372,7 @@ fn parse_clock(clock: &str) -> Option<LoggedClock<'_>> {
     if !clock.contains("\\\"") {
         return serde_json::from_str(clock).ok();
     }
-    let plain = clock.replace("\\\"", "\"");
-    let entries: LoggedClock<'_> = serde_json::from_str(&plain).ok()?;
+    let unescaped = clock.replace("\\\"", "\"");
+    let entries: LoggedClock<'_> = serde_json::from_str(&unescaped).ok()?;
     Some(JsonObject(entries.0.into_iter().map(|(name, value)| (Cow::Owned(name.into_owned()), value)).collect()))
 }

@@ -18,12 +18,12 @@ impl<T> Default for JsonObject<'_, T> {
 
 impl<T> JsonObject<'_, T> {
     pub fn get(&self, name: &str) -> Option<&T> {
-        self.0.iter().find(|(known, _)| known == name).map(|(_, value)| value)
+        self.0.iter().find(|(key, _)| key == name).map(|(_, value)| value)
     }
 
     /// Takes a member out.
     pub fn take(&mut self, name: &str) -> Option<T> {
-        let index = self.0.iter().position(|(known, _)| known == name)?;
+        let index = self.0.iter().position(|(key, _)| key == name)?;
         Some(self.0.remove(index).1)
     }
 }

@@ -199,21 +199,21 @@ pub(crate) fn read_inputs(
         inputs.iter().map(|input| input.form().refine_by_fields(input.source.text, names)).collect();
     // Other files may lie beside those of a run.
     let form = forms.iter().copied().find(|form| *form != RecordedForm::Text).unwrap_or(RecordedForm::Text);
-    let (mut kept, mut others) = (Vec::new(), Vec::new());
+    let (mut run_sources, mut skipped_names) = (Vec::new(), Vec::new());
     for (RecordInput { source, .. }, input_form) in inputs.iter().zip(&forms) {
-        let is_part = *input_form == form && (form.may_be_in_several_files() || kept.is_empty());
-        if is_part { kept.push(*source) } else { others.push(source.name) }
+        let belongs_to_run = *input_form == form && (form.may_be_in_several_files() || run_sources.is_empty());
+        if belongs_to_run { run_sources.push(*source) } else { skipped_names.push(source.name) }
     }
-    let mut runs = read_form(&kept, form, names, forms[0] != form)?;
-    if let Some(run) = runs.first_mut().filter(|_| !others.is_empty()) {
-        let text = format!("Left out, because only files of one form can be one run: {}.", others.join(", "));
+    let mut runs = read_as_form(&run_sources, form, names, forms[0] != form)?;
+    if let Some(run) = runs.first_mut().filter(|_| !skipped_names.is_empty()) {
+        let text = format!("Left out, because only files of one form can be one run: {}.", skipped_names.join(", "));
         run.remarks.insert(0, Remark { line: 0, text, event: None, is_mistake: false });
     }
     Ok(runs)
 }
 
 /// Reads files of one format. `guess_names`: `names` come from a file of another format, so they are guessed anew.
-fn read_form(
+fn read_as_form(
     sources: &[Source<'_>],
     form: RecordedForm,
     names: &FieldNames,

@@ -16,7 +16,7 @@ const MODULE_FIELD: &str = "target";
 /// Line that was read.
 #[derive(Default)]
 pub(super) struct EventLine<'a> {
-    pub number: u32,
+    pub line_number: u32,
     /// Index of the file among the sources.
     pub file_index: usize,
     pub process: String,
@@ -44,28 +44,32 @@ pub fn name_processes(lines: &mut [EventLine<'_>], sources: &[Source<'_>], names
 
 /// The program of each file, if its lines come from one alone and no other file has the same.
 fn crate_names(lines: &[EventLine<'_>], file_count: usize) -> Option<Vec<String>> {
-    let mut programs: Vec<Option<&str>> = vec![None; file_count];
+    let mut crate_by_file: Vec<Option<&str>> = vec![None; file_count];
     for line in lines {
-        let program = line.fields.get(MODULE_FIELD)?.as_str()?.split("::").next().filter(|name| !name.is_empty())?;
-        if *programs[line.file_index].get_or_insert(program) != program {
+        let crate_name = line.fields.get(MODULE_FIELD)?.as_str()?.split("::").next().filter(|name| !name.is_empty())?;
+        if *crate_by_file[line.file_index].get_or_insert(crate_name) != crate_name {
             return None;
         }
     }
-    let known: BTreeSet<&str> = programs.iter().copied().flatten().collect();
-    (known.len() == file_count).then(|| programs.into_iter().flatten().map(str::to_owned).collect())
+    let distinct: BTreeSet<&str> = crate_by_file.iter().copied().flatten().collect();
+    (distinct.len() == file_count).then(|| crate_by_file.into_iter().flatten().map(str::to_owned).collect())
 }
 
 /// Names of files without what they have in common: their endings, or the folders in which they lie.
 pub fn short_file_names(sources: &[Source<'_>]) -> Vec<String> {
-    let short = |name: &str| name.split('.').next().unwrap_or_default().to_owned();
-    let longer = |name: &str| name.rsplit_once('.').map_or(name, |(stem, _)| stem).to_owned();
-    let parts = |source: &Source<'_>| -> Vec<String> {
+    let before_first_dot = |name: &str| name.split('.').next().unwrap_or_default().to_owned();
+    let file_stem = |name: &str| name.rsplit_once('.').map_or(name, |(stem, _)| stem).to_owned();
+    let path_parts = |source: &Source<'_>| -> Vec<String> {
         source.name.split(['/', '\\']).filter(|part| !part.is_empty()).map(str::to_owned).collect()
     };
-    let last = |source: &Source<'_>| parts(source).pop().unwrap_or_default();
-    let folder = |source: &Source<'_>| parts(source).into_iter().rev().nth(1).unwrap_or_default();
-    let shorteners: [&dyn Fn(&Source<'_>) -> String; 4] =
-        [&|source| short(&last(source)), &|source| longer(&last(source)), &|source| last(source), &folder];
+    let file_name = |source: &Source<'_>| path_parts(source).pop().unwrap_or_default();
+    let folder = |source: &Source<'_>| path_parts(source).into_iter().rev().nth(1).unwrap_or_default();
+    let shorteners: [&dyn Fn(&Source<'_>) -> String; 4] = [
+        &|source| before_first_dot(&file_name(source)),
+        &|source| file_stem(&file_name(source)),
+        &|source| file_name(source),
+        &folder,
+    ];
     let candidates = shorteners.iter().map(|shorten| sources.iter().map(shorten).collect::<Vec<_>>());
     let is_unique = |names: &Vec<String>| names.iter().collect::<BTreeSet<_>>().len() == names.len();
     let mut names = candidates

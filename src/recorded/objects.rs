@@ -34,8 +34,8 @@ impl<'a> JsonObjects<'a> {
     }
 
     fn advance(&mut self, length: usize) {
-        let (before, rest) = self.rest.split_at(length);
-        self.line += before.bytes().filter(|byte| *byte == b'\n').count() as u32;
+        let (skipped, rest) = self.rest.split_at(length);
+        self.line += skipped.bytes().filter(|byte| *byte == b'\n').count() as u32;
         self.rest = rest;
     }
 
@@ -50,15 +50,15 @@ impl<'a> Iterator for JsonObjects<'a> {
 
     fn next(&mut self) -> Option<Self::Item> {
         loop {
-            let blank = self.rest.len() - self.rest.trim_start_matches([' ', '\t', '\r', '\n', ',']).len();
-            self.advance(blank);
-            let first = self.rest.chars().next()?;
-            let is_list = first == '[' && self.rest[1..].trim_start().starts_with(['{', ']']);
-            if is_list || first == ']' {
+            let separator_length = self.rest.len() - self.rest.trim_start_matches([' ', '\t', '\r', '\n', ',']).len();
+            self.advance(separator_length);
+            let first_char = self.rest.chars().next()?;
+            let is_list = first_char == '[' && self.rest[1..].trim_start().starts_with(['{', ']']);
+            if is_list || first_char == ']' {
                 self.advance(1);
                 continue;
             }
-            if first != '{' {
+            if first_char != '{' {
                 self.unread_lines =
                     (self.unread_lines.0 + 1, if self.unread_lines.0 == 0 { self.line } else { self.unread_lines.1 });
                 self.advance(self.line_length());

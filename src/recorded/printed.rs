@@ -32,7 +32,7 @@ struct PrintedEvent<'a> {
 }
 
 impl PrintedEvent<'_> {
-    fn text(&self, name: &str) -> String {
+    fn text_field(&self, name: &str) -> String {
         self.fields.get(name).filter(|value| !value.is_null()).map(value_text).unwrap_or_default()
     }
 
@@ -48,8 +48,8 @@ pub fn read_run_output(sources: &[Source<'_>]) -> Result<RecordedRun, RecordedEr
         objects.filter(|(_, fields)| fields.get("summary").is_none()).map(parse_event).collect();
     let mut builder = RunBuilder::default();
     let indices = vector_indices(&events);
-    let count = events.iter().map(|event| event.vector.len()).max().unwrap_or(0);
-    for index in 0..count {
+    let process_count = events.iter().map(|event| event.vector.len()).max().unwrap_or(0);
+    for index in 0..process_count {
         let name = indices.iter().find(|(_, known)| **known == index).map(|(name, _)| (*name).to_owned());
         builder.intern_process(&name.unwrap_or_else(|| ProcessId(index as u16).letter()));
     }
@@ -62,9 +62,9 @@ pub fn read_run_output(sources: &[Source<'_>]) -> Result<RecordedRun, RecordedEr
         let line = event.line;
         if event.process.is_empty() || !event.ticks_clock() {
             if event.process.is_empty() || !["crash", "recover"].contains(&event.kind.as_str()) {
-                let last = (builder.run.events.len() as u32).checked_sub(1);
-                let text = event.text("detail");
-                builder.run.notes.extend(last.map(|last| Note { events: vec![last], text }));
+                let last_event = (builder.run.events.len() as u32).checked_sub(1);
+                let text = event.text_field("detail");
+                builder.run.notes.extend(last_event.map(|last_event| Note { events: vec![last_event], text }));
                 continue;
             }
             let process = builder.intern_process(&event.process);
@@ -84,30 +84,30 @@ pub fn read_run_output(sources: &[Source<'_>]) -> Result<RecordedRun, RecordedEr
             continue;
         }
         let process = builder.intern_process(&event.process);
-        let number = builder.add_event(RecordedEvent {
+        let event_index = builder.add_event(RecordedEvent {
             process,
-            words: event.text("detail").into(),
+            words: event.text_field("detail").into(),
             time,
             line,
             ..RecordedEvent::default()
         });
-        lanes.entry(process).or_default().push(number);
-        let before = last_vectors.insert(process, event.vector.clone()).unwrap_or_default();
-        let sender = event.text("from");
+        lanes.entry(process).or_default().push(event_index);
+        let previous_vector = last_vectors.insert(process, event.vector.clone()).unwrap_or_default();
+        let sender = event.text_field("from");
         if event.kind != "deliver" || sender.is_empty() || sender == event.process {
             continue;
         }
         let from = builder.intern_process(&sender);
-        let known = before.get(from.index()).copied().unwrap_or(0);
-        let counted = event.vector.get(from.index()).copied().filter(|counted| *counted > known);
-        let sent = counted.and_then(|counted| lanes.get(&from)?.get(counted as usize - 1)).copied();
-        let (text, received) = (event.text("message").into(), vec![number]);
+        let known = previous_vector.get(from.index()).copied().unwrap_or(0);
+        let sender_entry = event.vector.get(from.index()).copied().filter(|sender_entry| *sender_entry > known);
+        let sent = sender_entry.and_then(|sender_entry| lanes.get(&from)?.get(sender_entry as usize - 1)).copied();
+        let (text, received) = (event.text_field("message").into(), vec![event_index]);
         let (from, to) = (Some(from), Some(process));
         builder.add_message(RecordedMessage { text, sent, from, to, received, line, ..RecordedMessage::default() });
     }
-    let unknown = builder.run.messages.iter().filter(|message| message.sent.is_none()).count();
-    if unknown > 0 {
-        let messages = counted(unknown, "message", "messages");
+    let unmatched_count = builder.run.messages.iter().filter(|message| message.sent.is_none()).count();
+    if unmatched_count > 0 {
+        let messages = counted(unmatched_count, "message", "messages");
         let text = format!(
             "it is not told which event sent {messages}, because the receiver had heard of later ones; the file of a run, which the \
              page saves, has all of them."
@@ -132,19 +132,20 @@ fn parse_event<'a>((line, fields): (u32, JsonObject<'a, Value>)) -> PrintedEvent
 fn vector_indices<'a>(events: &'a [PrintedEvent<'_>]) -> BTreeMap<&'a str, usize> {
     let mut counts: BTreeMap<&str, (u32, BTreeSet<usize>)> = BTreeMap::new();
     for event in events.iter().filter(|event| event.ticks_clock() && !event.process.is_empty()) {
-        let all = || (0, (0..event.vector.len()).collect());
-        let (count, possible) = counts.entry(&event.process).or_insert_with(all);
+        let initial_state = || (0, (0..event.vector.len()).collect());
+        let (count, candidates) = counts.entry(&event.process).or_insert_with(initial_state);
         *count += 1;
-        possible.retain(|index| event.vector.get(*index) == Some(count));
+        candidates.retain(|index| event.vector.get(*index) == Some(count));
     }
     let mut indices: BTreeMap<&str, usize> = BTreeMap::new();
     // A process with one candidate index left takes it, which rules it out for the others.
-    while let Some((name, index)) =
-        counts.iter().find_map(|(name, (_, left))| (left.len() == 1).then(|| Some((*name, *left.first()?)))?)
+    while let Some((name, index)) = counts
+        .iter()
+        .find_map(|(name, (_, remaining))| (remaining.len() == 1).then(|| Some((*name, *remaining.first()?)))?)
     {
         indices.insert(name, index);
         counts.remove(name);
-        counts.values_mut().for_each(|(_, left)| _ = left.remove(&index));
+        counts.values_mut().for_each(|(_, remaining)| _ = remaining.remove(&index));
     }
     indices
 }

@@ -194,11 +194,11 @@ impl RecordedRun {
 
     /// Name of an event: its own, or its process and its number in the lane, such as `A.3`.
     pub fn label(&self, event: u32) -> String {
-        self.event(event).map_or_else(String::new, |recorded| self.label_in(self.lane(recorded.process), event))
+        self.event(event).map_or_else(String::new, |recorded| self.label_in_lane(self.lane(recorded.process), event))
     }
 
     /// Name of an event of this lane, also while the run is being built and has no lanes of its own.
-    pub(super) fn label_in(&self, lane: &[u32], event: u32) -> String {
+    pub(super) fn label_in_lane(&self, lane: &[u32], event: u32) -> String {
         let recorded = &self.events[event as usize];
         if !recorded.name.is_empty() {
             return recorded.name.to_string();
@@ -209,15 +209,16 @@ impl RecordedRun {
     /// Number of steps in which the run happens: an event takes one for each message that it receives, and a crash and a recovery
     /// are steps too.
     pub fn steps(&self) -> u32 {
-        let arrivals = |event: &RecordedEvent| {
+        let steps_of_event = |event: &RecordedEvent| {
             let sent = event
                 .receives
                 .iter()
                 .filter(|message| self.message(**message).is_some_and(|recorded| recorded.sent.is_some()));
             sent.count().max(1) as u32
         };
-        let ends = self.spans.iter().filter(|span| span.is_down()).map(|span| 1 + u32::from(span.to.is_some()));
-        self.events.iter().map(arrivals).chain(ends).sum()
+        let downtime_steps =
+            self.spans.iter().filter(|span| span.is_down()).map(|span| 1 + u32::from(span.to.is_some()));
+        self.events.iter().map(steps_of_event).chain(downtime_steps).sum()
     }
 
     /// What a program has logged beside an event: its own timestamp, and fields without a meaning here.

@@ -43,14 +43,15 @@ impl<'a> Scanner<'a> {
 
     /// Takes an arrow. That of a lost message, `-x`, needs blanks on both sides, because a name may end in `-x`.
     pub fn take_arrow(&mut self) -> Option<Arrow> {
-        let blank = self.rest.starts_with(char::is_whitespace);
+        let follows_blank = self.rest.starts_with(char::is_whitespace);
         self.skip_blanks();
         if let Some(rest) = ARROWS.iter().find_map(|arrow| self.rest.strip_prefix(arrow)) {
             self.rest = rest;
             return Some(Arrow::Message);
         }
-        let lost = ["--x", "-x"].iter().find_map(|arrow| self.rest.strip_prefix(arrow));
-        let rest = lost.filter(|rest| blank && (rest.is_empty() || rest.starts_with(char::is_whitespace)))?;
+        let after_lost_arrow = ["--x", "-x"].iter().find_map(|arrow| self.rest.strip_prefix(arrow));
+        let rest = after_lost_arrow
+            .filter(|rest| follows_blank && (rest.is_empty() || rest.starts_with(char::is_whitespace)))?;
         self.rest = rest;
         Some(Arrow::Lost)
     }
@@ -109,38 +110,40 @@ impl<'a> Scanner<'a> {
         let end = after.find(|letter: char| letter.is_whitespace() || "()[],:".contains(letter)).unwrap_or(after.len());
         // An arrow may follow without a blank.
         let end = ARROWS.iter().filter_map(|arrow| after[..end].find(arrow)).min().unwrap_or(end);
-        let (given, rest) = after.split_at(end);
+        let (token, rest) = after.split_at(end);
         self.rest = rest;
-        let digits = given.trim_end_matches(|letter: char| letter.is_alphabetic() || letter == 'µ');
-        let unit = match &given[digits.len()..] {
+        let digits = token.trim_end_matches(|letter: char| letter.is_alphabetic() || letter == 'µ');
+        let micros_per_unit = match &token[digits.len()..] {
             "us" | "µs" => Some(1.0),
             "ms" | "" => Some(1e3),
             "s" => Some(1e6),
             _ => None,
         };
-        let micros = unit.zip(digits.parse::<f64>().ok()).map(|(unit, count)| (unit * count).round());
+        let micros = micros_per_unit
+            .zip(digits.parse::<f64>().ok())
+            .map(|(micros_per_unit, count)| (micros_per_unit * count).round());
         let in_range = micros.filter(|micros| micros.abs() < 1e15);
-        Some(in_range.map(|micros| micros as i64).ok_or_else(|| given.to_owned()))
+        Some(in_range.map(|micros| micros as i64).ok_or_else(|| token.to_owned()))
     }
 }
 
 /// Text after a colon, in which a backslash may stand before `#`.
-pub fn unescaped(text: &str) -> String {
+pub fn unescape_hashes(text: &str) -> String {
     text.trim().replace("\\#", "#")
 }
 
 /// Line without its comment, which begins with `#` at its start or after a blank, outside quotes and parentheses.
 pub fn without_comment(line: &str) -> &str {
-    let (mut quoted, mut depth, mut before) = (false, 0u32, ' ');
+    let (mut in_quotes, mut depth, mut previous) = (false, 0u32, ' ');
     for (offset, letter) in line.char_indices() {
         match letter {
-            '"' if depth == 0 => quoted = !quoted,
-            '(' if before != '\\' && !quoted => depth += 1,
-            ')' if before != '\\' && !quoted => depth = depth.saturating_sub(1),
-            '#' if !quoted && depth == 0 && before.is_whitespace() => return &line[..offset],
+            '"' if depth == 0 => in_quotes = !in_quotes,
+            '(' if previous != '\\' && !in_quotes => depth += 1,
+            ')' if previous != '\\' && !in_quotes => depth = depth.saturating_sub(1),
+            '#' if !in_quotes && depth == 0 && previous.is_whitespace() => return &line[..offset],
             _ => {}
         }
-        before = letter;
+        previous = letter;
     }
     line
 }

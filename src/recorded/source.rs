@@ -18,17 +18,17 @@ pub struct Source<'a> {
 /// JSON value as text on one line, cut to [`MAX_LABEL_CHARS`].
 pub(super) fn value_text(value: &Value) -> String {
     match value {
-        Value::String(text) => one_line(text),
-        other => one_line(&other.to_string()),
+        Value::String(text) => sanitise_line(text),
+        other => sanitise_line(&other.to_string()),
     }
 }
 
 /// Text on one line, cut to [`MAX_LABEL_CHARS`]. Invisible characters become blanks.
-pub(super) fn one_line(text: &str) -> String {
+pub(super) fn sanitise_line(text: &str) -> String {
     let text = text.trim();
     if text.len() <= MAX_LABEL_CHARS && text.bytes().all(|byte| matches!(byte, b' '..=b'~')) {
         return text.to_owned();
     }
-    let shown = text.chars().map(|letter| if is_control_or_bidi(letter) { ' ' } else { letter });
-    shown.take(MAX_LABEL_CHARS).collect()
+    let printable = text.chars().map(|letter| if is_control_or_bidi(letter) { ' ' } else { letter });
+    printable.take(MAX_LABEL_CHARS).collect()
 }

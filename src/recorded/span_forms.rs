@@ -9,7 +9,7 @@ use serde_json::Value;
 use super::builder::RecordedError;
 use super::consoles::parse_console_span;
 use super::javascript::printed_objects;
-use super::source::{Source, one_line, value_text};
+use super::source::{Source, sanitise_line, value_text};
 use super::zipkin::{add_zipkin_spans, is_zipkin, split_shared_ids};
 
 /// Part of a request that one service works on.
@@ -106,28 +106,29 @@ fn json_error(first_line: u32, error: &serde_json::Error) -> RecordedError {
 }
 
 /// The values in a text, one after the other. A console may have other lines between them.
-fn for_each_value(text: &str, mut take: impl FnMut(Value)) -> Result<(), RecordedError> {
-    let mut at = 0;
-    while let Some(begin) =
-        text[at..].find(|letter: char| !letter.is_whitespace() && letter != ',').map(|begin| at + begin)
+fn for_each_value(text: &str, mut visit: impl FnMut(Value)) -> Result<(), RecordedError> {
+    let mut offset = 0;
+    while let Some(value_start) = text[offset..]
+        .find(|letter: char| !letter.is_whitespace() && letter != ',')
+        .map(|value_start| offset + value_start)
     {
-        let rest = &text[begin..];
+        let rest = &text[value_start..];
         let inside = rest.strip_prefix('[').map(str::trim_start);
         let is_value = rest.starts_with('{') || inside.is_some_and(|inside| inside.starts_with(['{', '[', ']']));
         if !is_value {
-            at = rest.find('\n').map_or(text.len(), |end| begin + end);
+            offset = rest.find('\n').map_or(text.len(), |end| value_start + end);
             continue;
         }
         let mut stream = serde_json::Deserializer::from_str(rest).into_iter::<Value>();
         match stream.next() {
-            Some(Ok(value)) => take(value),
+            Some(Ok(value)) => visit(value),
             Some(Err(error)) => {
-                let first_line = 1 + text[..begin].matches('\n').count() as u32;
+                let first_line = 1 + text[..value_start].matches('\n').count() as u32;
                 return Err(json_error(first_line, &error));
             }
             None => return Ok(()),
         }
-        at = begin + stream.byte_offset();
+        offset = value_start + stream.byte_offset();
     }
     Ok(())
 }
@@ -173,27 +174,29 @@ pub fn hex_id(id: &str) -> String {
 /// Why a span failed, by its status; `None` if it did not.
 pub fn status_error(status: Option<&Value>) -> Option<String> {
     let status = status?;
-    let find = |names: [&str; 3]| names.iter().find_map(|name| status.get(name)).map(value_text).unwrap_or_default();
-    let code = find(["code", "status_code", "Code"]).to_uppercase();
+    let first_field_of =
+        |names: [&str; 3]| names.iter().find_map(|name| status.get(name)).map(value_text).unwrap_or_default();
+    let code = first_field_of(["code", "status_code", "Code"]).to_uppercase();
     let has_failed = code == "2" || code.ends_with("ERROR");
-    has_failed.then(|| find(["message", "description", "Description"]))
+    has_failed.then(|| first_field_of(["message", "description", "Description"]))
 }
 
 /// Span of OpenTelemetry's protocol.
 fn parse_otlp_span(span: &Value, resource: &Fields) -> RequestSpan {
-    let id =
+    let parse_id =
         |object: &Value, name: &str| (hex_id(&string_field(object, "traceId")), hex_id(&string_field(object, name)));
-    let time = |object: &Value, name: &str| integer_field(object, name) / 1_000;
-    let event =
-        |event: &Value| (time(event, "timeUnixNano"), one_line(&string_field(event, "name")), attributes(event));
+    let micros_field = |object: &Value, name: &str| integer_field(object, name) / 1_000;
+    let event = |event: &Value| {
+        (micros_field(event, "timeUnixNano"), sanitise_line(&string_field(event, "name")), attributes(event))
+    };
     RequestSpan {
-        name: one_line(&string_field(span, "name")),
+        name: sanitise_line(&string_field(span, "name")),
         kind: SpanKind::parse(&span.get("kind").map(value_text).unwrap_or_default()),
-        id: id(span, "spanId"),
-        parent: Some(id(span, "parentSpanId")).filter(|(_, parent)| !parent.is_empty()),
-        links: array_field(span, "links").map(|link| id(link, "spanId")).collect(),
-        start: time(span, "startTimeUnixNano"),
-        end: time(span, "endTimeUnixNano"),
+        id: parse_id(span, "spanId"),
+        parent: Some(parse_id(span, "parentSpanId")).filter(|(_, parent)| !parent.is_empty()),
+        links: array_field(span, "links").map(|link| parse_id(link, "spanId")).collect(),
+        start: micros_field(span, "startTimeUnixNano"),
+        end: micros_field(span, "endTimeUnixNano"),
         fields: attributes(span),
         events: array_field(span, "events").map(event).collect(),
         error: status_error(span.get("status")),
@@ -203,33 +206,33 @@ fn parse_otlp_span(span: &Value, resource: &Fields) -> RequestSpan {
 
 /// Span as Jaeger's page saves it. Its times are in microseconds.
 fn parse_jaeger_span(span: &Value, trace: &Value) -> RequestSpan {
-    let id = |object: &Value| (hex_id(&string_field(object, "traceID")), hex_id(&string_field(object, "spanID")));
-    let time = integer_field;
+    let parse_id = |object: &Value| (hex_id(&string_field(object, "traceID")), hex_id(&string_field(object, "spanID")));
+    let micros_field = integer_field;
     let tags = key_value_pairs(span, "tags");
     let event = |log: &Value| {
         let mut fields = key_value_pairs(log, "fields");
-        let named = fields.iter().position(|(name, _)| ["event", "message"].contains(&name.as_str()));
-        let name = named.map_or("log".to_owned(), |index| fields.remove(index).1);
-        (time(log, "timestamp"), name, fields)
+        let name_index = fields.iter().position(|(name, _)| ["event", "message"].contains(&name.as_str()));
+        let name = name_index.map_or("log".to_owned(), |index| fields.remove(index).1);
+        (micros_field(log, "timestamp"), name, fields)
     };
     let is_parent = |reference: &&Value| string_field(reference, "refType") == "CHILD_OF";
     let process = trace.get("processes").and_then(|processes| processes.get(string_field(span, "processID")));
-    let instance = process.map(|process| key_value_pairs(process, "tags")).unwrap_or_default();
-    let start = time(span, "startTime");
+    let process_tags = process.map(|process| key_value_pairs(process, "tags")).unwrap_or_default();
+    let start = micros_field(span, "startTime");
     RequestSpan {
-        service: process.map(|process| one_line(&string_field(process, "serviceName"))).unwrap_or_default(),
-        name: one_line(&string_field(span, "operationName")),
+        service: process.map(|process| sanitise_line(&string_field(process, "serviceName"))).unwrap_or_default(),
+        name: sanitise_line(&string_field(span, "operationName")),
         kind: SpanKind::parse(&attribute(&tags, "span.kind")),
-        id: id(span),
-        parent: array_field(span, "references").find(is_parent).map(id),
-        links: array_field(span, "references").filter(|reference| !is_parent(reference)).map(id).collect(),
+        id: parse_id(span),
+        parent: array_field(span, "references").find(is_parent).map(parse_id),
+        links: array_field(span, "references").filter(|reference| !is_parent(reference)).map(parse_id).collect(),
         start,
-        end: start.saturating_add(time(span, "duration")),
+        end: start.saturating_add(micros_field(span, "duration")),
         error: (attribute(&tags, "error") == "true" || attribute(&tags, "otel.status_code") == "ERROR")
             .then(|| attribute(&tags, "otel.status_description")),
         fields: tags,
         events: array_field(span, "logs").map(event).collect(),
-        ..span_for_service(&instance)
+        ..span_for_service(&process_tags)
     }
 }
 
@@ -251,12 +254,12 @@ pub fn attributes(object: &Value) -> Fields {
     }
 }
 
-pub fn key_value_pairs(object: &Value, list: &str) -> Fields {
-    let either = |pair: &'_ Value, names: [&str; 2]| names.iter().find_map(|name| pair.get(name)).cloned();
+pub fn key_value_pairs(object: &Value, list_name: &str) -> Fields {
+    let field_of = |pair: &'_ Value, names: [&str; 2]| names.iter().find_map(|name| pair.get(name)).cloned();
     let pair = |pair: &Value| {
-        Some((value_text(&either(pair, ["key", "Key"])?), attribute_text(&either(pair, ["value", "Value"])?)))
+        Some((value_text(&field_of(pair, ["key", "Key"])?), attribute_text(&field_of(pair, ["value", "Value"])?)))
     };
-    array_field(object, list).filter_map(pair).collect()
+    array_field(object, list_name).filter_map(pair).collect()
 }
 
 /// Value of an attribute, which may stand under the name of its type.

@@ -84,64 +84,65 @@ impl ClockRule {
     }
 
     /// Number of entries in a timestamp.
-    fn stamp_length(self, processes: usize) -> usize {
+    fn stamp_length(self, process_count: usize) -> usize {
         match self.clock {
             LogicalClock::Lamport => 1,
-            LogicalClock::Vector => processes,
-            LogicalClock::Matrix => processes * processes,
+            LogicalClock::Vector => process_count,
+            LogicalClock::Matrix => process_count * process_count,
             LogicalClock::Hybrid => 2,
         }
     }
 
-    fn stamp_inputs(self, run: &RecordedRun, event: u32, stamp: impl Fn(u32) -> StampEntries) -> StampInputs {
+    fn stamp_inputs(self, run: &RecordedRun, event: u32, stamp_of: impl Fn(u32) -> StampEntries) -> StampInputs {
         let recorded = &run.events[event as usize];
         let lane = run.lane(recorded.process);
         let index = lane.partition_point(|other| *other < event);
-        let own = index.checked_sub(1).map(|before| stamp(lane[before]));
+        let previous = index.checked_sub(1).map(|before| stamp_of(lane[before]));
         let received = recorded.receives.iter().filter_map(|message| {
             let sent = run.message(*message)?.sent?;
-            Some((run.events[sent as usize].process, stamp(sent)))
+            Some((run.events[sent as usize].process, stamp_of(sent)))
         });
         let zero = || vec![0; self.stamp_length(run.processes.len())];
-        StampInputs { previous: own.unwrap_or_else(zero), received: received.collect() }
+        StampInputs { previous: previous.unwrap_or_else(zero), received: received.collect() }
     }
 
     fn next_stamp(self, run: &RecordedRun, event: u32, inputs: &StampInputs) -> StampEntries {
         let me = run.events[event as usize].process;
         let tick = u64::from(self.ticks_at(run, event));
-        let (count, mut own) = (run.processes.len(), inputs.previous.clone());
+        let (process_count, mut new_stamp) = (run.processes.len(), inputs.previous.clone());
         match self.clock {
             LogicalClock::Lamport => {
-                let latest = inputs.received.iter().map(|(_, stamp)| stamp[0]).fold(own[0], u64::max);
+                let latest = inputs.received.iter().map(|(_, stamp)| stamp[0]).fold(new_stamp[0], u64::max);
                 vec![latest + tick]
             }
             LogicalClock::Hybrid => {
                 let physical = run.event_time(event).0 / crate::model::MILLISECOND;
-                let all = || inputs.received.iter().map(|(_, stamp)| stamp).chain([&inputs.previous]);
-                let latest = all().map(|stamp| stamp[0]).fold(physical, u64::max);
-                let counts = all().filter(|stamp| stamp[0] == latest && stamp.iter().any(|number| *number > 0));
-                vec![latest, counts.map(|stamp| stamp[1] + 1).max().unwrap_or(0)]
+                let input_stamps = || inputs.received.iter().map(|(_, stamp)| stamp).chain([&inputs.previous]);
+                let latest = input_stamps().map(|stamp| stamp[0]).fold(physical, u64::max);
+                let tied_stamps =
+                    input_stamps().filter(|stamp| stamp[0] == latest && stamp.iter().any(|number| *number > 0));
+                vec![latest, tied_stamps.map(|stamp| stamp[1] + 1).max().unwrap_or(0)]
             }
             LogicalClock::Vector => {
                 for (sender, stamp) in &inputs.received {
-                    let known = own[sender.index()];
-                    merge(&mut own, stamp);
-                    if self.counting == CountingRule::Fidge && known <= stamp[sender.index()] {
-                        own[sender.index()] = stamp[sender.index()] + 1;
+                    let sender_entry = new_stamp[sender.index()];
+                    merge_max(&mut new_stamp, stamp);
+                    if self.counting == CountingRule::Fidge && sender_entry <= stamp[sender.index()] {
+                        new_stamp[sender.index()] = stamp[sender.index()] + 1;
                     }
                 }
-                own[me.index()] += tick;
-                own
+                new_stamp[me.index()] += tick;
+                new_stamp
             }
             LogicalClock::Matrix => {
                 for (sender, stamp) in &inputs.received {
-                    merge(&mut own, stamp);
+                    merge_max(&mut new_stamp, stamp);
                     // The own row also takes in what the sender knew.
-                    let row = stamp[sender.index() * count..(sender.index() + 1) * count].to_vec();
-                    merge(&mut own[me.index() * count..(me.index() + 1) * count], &row);
+                    let row = stamp[sender.index() * process_count..(sender.index() + 1) * process_count].to_vec();
+                    merge_max(&mut new_stamp[me.index() * process_count..(me.index() + 1) * process_count], &row);
                 }
-                own[me.index() * count + me.index()] += tick;
-                own
+                new_stamp[me.index() * process_count + me.index()] += tick;
+                new_stamp
             }
         }
     }
@@ -156,20 +157,20 @@ impl ClockRule {
     }
 
     /// Timestamp as it is written in a diagram.
-    pub fn format_stamp(self, stamp: &[u64], processes: usize) -> String {
+    pub fn format_stamp(self, stamp: &[u64], process_count: usize) -> String {
         let row = |row: &[u64]| row.iter().map(u64::to_string).collect::<Vec<_>>().join(",");
         match self.clock {
             LogicalClock::Lamport => row(stamp),
             LogicalClock::Vector => format!("({})", row(stamp)),
             LogicalClock::Hybrid => format!("{}.{}", stamp[0], stamp[1]),
             LogicalClock::Matrix => {
-                format!("({})", stamp.chunks(processes.max(1)).map(row).collect::<Vec<_>>().join(" | "))
+                format!("({})", stamp.chunks(process_count.max(1)).map(row).collect::<Vec<_>>().join(" | "))
             }
         }
     }
 }
 
-fn merge(own: &mut [u64], other: &[u64]) {
+fn merge_max(own: &mut [u64], other: &[u64]) {
     own.iter_mut().zip(other).for_each(|(own, other)| *own = (*own).max(*other));
 }
 
@@ -187,14 +188,14 @@ pub enum StampGrade {
 
 /// Numbers in an answer: `2,1,0`, `(2 1 0)`, or single digits in a row.
 pub fn parse_stamp(answer: &str, length: usize) -> Option<StampEntries> {
-    let words = answer.split(|letter: char| !letter.is_ascii_digit()).filter(|word| !word.is_empty());
-    let read: StampEntries = words.map(str::parse).collect::<Result<_, _>>().ok()?;
-    if read.len() == length {
-        return Some(read);
+    let numbers = answer.split(|letter: char| !letter.is_ascii_digit()).filter(|word| !word.is_empty());
+    let entries: StampEntries = numbers.map(str::parse).collect::<Result<_, _>>().ok()?;
+    if entries.len() == length {
+        return Some(entries);
     }
     let digits: Vec<char> = answer.chars().filter(|letter| !letter.is_whitespace()).collect();
-    let together = read.len() == 1 && digits.len() == length;
-    together.then(|| digits.iter().filter_map(|digit| digit.to_digit(10)).map(u64::from).collect())
+    let is_digit_string = entries.len() == 1 && digits.len() == length;
+    is_digit_string.then(|| digits.iter().filter_map(|digit| digit.to_digit(10)).map(u64::from).collect())
 }
 
 impl ClockRule {
@@ -209,8 +210,8 @@ impl ClockRule {
         let length = self.stamp_length(run.processes.len());
         let Some(given) = parse_stamp(answer, length) else { return StampGrade::Unread(length) };
         let stamps = self.stamps(run);
-        let Some(right) = stamps.get(event as usize) else { return StampGrade::Unread(length) };
-        if *right == given {
+        let Some(expected) = stamps.get(event as usize) else { return StampGrade::Unread(length) };
+        if *expected == given {
             return StampGrade::Right;
         }
         let answered_stamp = |other: u32| {
@@ -224,16 +225,16 @@ impl ClockRule {
             let index = lane.partition_point(|other| *other < event);
             let sent = recorded.receives.iter().filter_map(|message| run.message(*message)?.sent);
             let causes = index.checked_sub(1).map(|before| lane[before]).into_iter().chain(sent);
-            let wrong = causes.into_iter().find(|cause| answered_stamp(*cause) != stamps[*cause as usize]);
-            if let Some(wrong) = wrong {
-                return StampGrade::Follows(wrong);
+            let wrong_cause = causes.into_iter().find(|cause| answered_stamp(*cause) != stamps[*cause as usize]);
+            if let Some(wrong_cause) = wrong_cause {
+                return StampGrade::Follows(wrong_cause);
             }
         }
-        StampGrade::Wrong(self.explain(run, event, &given, &before, &stamps))
+        StampGrade::Wrong(self.explain_mistake(run, event, &given, &before, &stamps))
     }
 
     /// The rule that was broken, as far as it can be told.
-    fn explain(
+    fn explain_mistake(
         self,
         run: &RecordedRun,
         event: u32,
@@ -241,44 +242,48 @@ impl ClockRule {
         inputs: &StampInputs,
         stamps: &[StampEntries],
     ) -> String {
-        let right = self.next_stamp(run, event, inputs);
+        let expected = self.next_stamp(run, event, inputs);
         let recorded = &run.events[event as usize];
         let (me, name) = (recorded.process, run.name_of(recorded.process));
         let received = inputs.received.first();
-        let found = match self.clock {
-            LogicalClock::Lamport => explain_lamport(name, given[0], inputs, right[0], u64::from(recorded.place)),
+        let explanation = match self.clock {
+            LogicalClock::Lamport => explain_lamport(name, given[0], inputs, expected[0], u64::from(recorded.place)),
             LogicalClock::Vector => explain_vector(run, me, given, inputs, received),
             _ => None,
         };
-        if let Some(found) = found {
-            return found;
+        if let Some(explanation) = explanation {
+            return explanation;
         }
         let other =
             (0u32..).zip(stamps).find(|(other, stamp)| *other != event && stamp.as_slice() == given && given.len() > 1);
         if let Some((other, _)) = other {
             return format!("This is the timestamp of {}.", run.label(other));
         }
-        let wrong = given.iter().zip(&right).position(|(given, right)| given != right).unwrap_or(0);
-        let count = run.processes.len().max(1);
+        let wrong_index = given.iter().zip(&expected).position(|(given, expected)| given != expected).unwrap_or(0);
+        let process_count = run.processes.len().max(1);
         match self.clock {
             LogicalClock::Lamport => format!("It is one more than the largest that {name} knows."),
             LogicalClock::Vector => {
-                let process = run.name_of(ProcessId(wrong as u16));
+                let process = run.name_of(ProcessId(wrong_index as u16));
                 match received {
-                    Some((_, message)) if wrong != me.index() => format!(
+                    Some((_, message)) if wrong_index != me.index() => format!(
                         "Wrong entry for {process}: the larger of {} and {} is {}.",
-                        inputs.previous[wrong], message[wrong], right[wrong]
+                        inputs.previous[wrong_index], message[wrong_index], expected[wrong_index]
                     ),
-                    _ => format!("Wrong entry for {process}: it is {} here.", right[wrong]),
+                    _ => format!("Wrong entry for {process}: it is {} here.", expected[wrong_index]),
                 }
             }
             LogicalClock::Matrix => {
-                let (row, column) = (wrong / count, wrong % count);
-                let (of, about) = (run.name_of(ProcessId(row as u16)), run.name_of(ProcessId(column as u16)));
-                let own = if row == me.index() { " The own row also takes in the sender's." } else { "" };
-                format!("In the row of {of}, the entry for {about} is {}.{own}", right[wrong])
+                let (row, column) = (wrong_index / process_count, wrong_index % process_count);
+                let (row_name, column_name) =
+                    (run.name_of(ProcessId(row as u16)), run.name_of(ProcessId(column as u16)));
+                let own_row_hint = if row == me.index() { " The own row also takes in the sender's." } else { "" };
+                format!(
+                    "In the row of {row_name}, the entry for {column_name} is {}.{own_row_hint}",
+                    expected[wrong_index]
+                )
             }
-            LogicalClock::Hybrid if wrong == 0 => {
+            LogicalClock::Hybrid if wrong_index == 0 => {
                 "l is the largest of the own l, the message's l and the clock.".to_owned()
             }
             LogicalClock::Hybrid => {
@@ -288,24 +293,25 @@ impl ClockRule {
     }
 }
 
-fn explain_lamport(name: &str, given: u64, inputs: &StampInputs, right: u64, column: u64) -> Option<String> {
-    let own = inputs.previous[0];
+fn explain_lamport(name: &str, given: u64, inputs: &StampInputs, expected: u64, column: u64) -> Option<String> {
+    let previous = inputs.previous[0];
     let Some(message) = inputs.received.iter().map(|(_, stamp)| stamp[0]).max() else {
-        return (given == own).then(|| format!("Every event adds 1: {own} was the timestamp of the event before it."));
+        return (given == previous)
+            .then(|| format!("Every event adds 1: {previous} was the timestamp of the event before it."));
     };
-    let larger = own.max(message);
+    let larger = previous.max(message);
     Some(match given {
         _ if given == larger => format!("The receipt is an event too: one more than {larger}."),
-        _ if given == own + 1 => {
-            format!("The message's {message} is larger than {name}'s own {own}: count on from there.")
+        _ if given == previous + 1 => {
+            format!("The message's {message} is larger than {name}'s own {previous}: count on from there.")
         }
         _ if given == message + 1 => {
-            format!("{name}'s own {own} is larger than the message's {message}: count on from there.")
+            format!("{name}'s own {previous} is larger than the message's {message}: count on from there.")
         }
-        _ if given == own + message || given == own + message + 1 => {
+        _ if given == previous + message || given == previous + message + 1 => {
             "It is the larger of both, not their sum.".to_owned()
         }
-        _ if given == right + 1 => "One event adds 1, not 2.".to_owned(),
+        _ if given == expected + 1 => "One event adds 1, not 2.".to_owned(),
         _ if given == column => "Timestamps follow arrows, not the places in the drawing.".to_owned(),
         _ => return None,
     })
@@ -318,7 +324,7 @@ fn explain_vector(
     before: &StampInputs,
     received: Option<&(ProcessId, StampEntries)>,
 ) -> Option<String> {
-    let (name, own) = (run.name_of(me), me.index());
+    let (name, own_entry) = (run.name_of(me), me.index());
     let ticked = |stamp: &[u64], at: &[usize]| {
         let mut stamp = stamp.to_vec();
         at.iter().for_each(|at| stamp[*at] += 1);
@@ -326,39 +332,47 @@ fn explain_vector(
     };
     let is_given = |stamp: StampEntries| stamp == given;
     let Some((sender, message)) = received else {
-        let others =
-            given.iter().zip(&before.previous).enumerate().any(|(at, (given, before))| at != own && given != before);
+        let others_changed = given
+            .iter()
+            .zip(&before.previous)
+            .enumerate()
+            .any(|(at, (given, before))| at != own_entry && given != before);
         return match () {
-            () if others => Some("Nothing arrived here: only the own entry changes.".to_owned()),
-            () if given[own] == before.previous[own] => Some(format!("Every event adds 1 to {name}'s own entry.")),
+            () if others_changed => Some("Nothing arrived here: only the own entry changes.".to_owned()),
+            () if given[own_entry] == before.previous[own_entry] => {
+                Some(format!("Every event adds 1 to {name}'s own entry."))
+            }
             () => Some(format!(
                 "One event adds 1 to {name}'s own entry: {} comes after {}.",
-                before.previous[own] + 1,
-                before.previous[own]
+                before.previous[own_entry] + 1,
+                before.previous[own_entry]
             )),
         };
     };
-    let mut larger = before.previous.clone();
-    merge(&mut larger, message);
-    let sum: StampEntries = before.previous.iter().zip(message).map(|(own, message)| own + message).collect();
+    let mut merged = before.previous.clone();
+    merge_max(&mut merged, message);
+    let sum: StampEntries =
+        before.previous.iter().zip(message).map(|(own_entry, message)| own_entry + message).collect();
     let sender = sender.index();
     Some(match () {
-        () if is_given(larger.clone()) => format!("The receipt is an event too: add 1 to {name}'s own entry."),
-        () if is_given(ticked(&before.previous, &[own])) || is_given(before.previous.clone()) => {
-            let news = (0..message.len()).find(|at| message[*at] > before.previous[*at]).unwrap_or(sender);
-            let (events, of) = (message[news], run.name_of(ProcessId(news as u16)));
-            format!("Take the larger of both timestamps, entry by entry: the message knows {events} events of {of}.")
+        () if is_given(merged.clone()) => format!("The receipt is an event too: add 1 to {name}'s own entry."),
+        () if is_given(ticked(&before.previous, &[own_entry])) || is_given(before.previous.clone()) => {
+            let newer_index = (0..message.len()).find(|at| message[*at] > before.previous[*at]).unwrap_or(sender);
+            let (event_count, process_name) = (message[newer_index], run.name_of(ProcessId(newer_index as u16)));
+            format!(
+                "Take the larger of both timestamps, entry by entry: the message knows {event_count} events of {process_name}."
+            )
         }
-        () if is_given(message.clone()) || is_given(ticked(message, &[own])) => {
+        () if is_given(message.clone()) || is_given(ticked(message, &[own_entry])) => {
             format!("Take the larger of both: {name}'s own past counts too.")
         }
-        () if is_given(ticked(&larger, &[own, sender])) || is_given(ticked(&larger, &[sender])) => {
+        () if is_given(ticked(&merged, &[own_entry, sender])) || is_given(ticked(&merged, &[sender])) => {
             "Only the receiver's own entry grows by 1, not the sender's.".to_owned()
         }
-        () if is_given(sum.clone()) || is_given(ticked(&sum, &[own])) => {
+        () if is_given(sum.clone()) || is_given(ticked(&sum, &[own_entry])) => {
             "It is the larger of both, not their sum.".to_owned()
         }
-        () if is_given(ticked(&larger, &[own, own])) => "One event adds 1, not 2.".to_owned(),
+        () if is_given(ticked(&merged, &[own_entry, own_entry])) => "One event adds 1, not 2.".to_owned(),
         () => return None,
     })
 }

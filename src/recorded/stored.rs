@@ -27,7 +27,7 @@ impl PartialEq for Recorded {
 /// `{"text": "A -> B"}`, or `{"lines": [{"process": "A", …}, …]}`.
 #[derive(Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
-enum Stored {
+enum StoredRun {
     Text(String),
     Lines(Vec<Value>),
     /// Several executions of the same processes.
@@ -37,11 +37,11 @@ enum Stored {
 impl Serialize for Recorded {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let stored = match &self.0.text {
-            Some(text) => Stored::Text(text.clone()),
-            None if self.0.others.is_empty() => Stored::Lines(write_lines(&self.0)),
+            Some(text) => StoredRun::Text(text.clone()),
+            None if self.0.others.is_empty() => StoredRun::Lines(write_lines(&self.0)),
             None => {
                 let others = self.0.others.iter().map(|run| write_lines(run));
-                Stored::Executions([write_lines(&self.0)].into_iter().chain(others).collect())
+                StoredRun::Executions([write_lines(&self.0)].into_iter().chain(others).collect())
             }
         };
         stored.serialize(serializer)
@@ -50,10 +50,10 @@ impl Serialize for Recorded {
 
 impl<'de> Deserialize<'de> for Recorded {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Recorded, D::Error> {
-        let run = match Stored::deserialize(deserializer)? {
-            Stored::Text(text) => read_text(&text),
-            Stored::Lines(lines) => read_values(&lines),
-            Stored::Executions(executions) => {
+        let run = match StoredRun::deserialize(deserializer)? {
+            StoredRun::Text(text) => read_text(&text),
+            StoredRun::Lines(lines) => read_values(&lines),
+            StoredRun::Executions(executions) => {
                 let runs = executions.iter().map(|lines| read_values(lines)).collect::<Result<Vec<_>, _>>();
                 runs.and_then(|runs| {
                     let mut runs = runs.into_iter();

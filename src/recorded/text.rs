@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 
 use super::builder::{RecordedError, RunBuilder};
 use super::run::{MAX_LABEL_CHARS, Note, RecordedCut, RecordedEvent, RecordedMessage, RecordedRun, Remark, Span};
-use super::scan::{Arrow, Scanner, unescaped, without_comment};
+use super::scan::{Arrow, Scanner, unescape_hashes, without_comment};
 use crate::model::{Map, ProcessId, is_control_or_bidi};
 
 /// Longest text, in bytes.
@@ -16,12 +16,14 @@ pub const MAX_DRAWING_BYTES: usize = 256 << 10;
 /// Reads a typed text. Mistakes are remarks of the run.
 pub fn read_text(text: &str) -> Result<RecordedRun, RecordedError> {
     if text.len() > MAX_DRAWING_BYTES {
-        let given = text.len() >> 10;
+        let size_kb = text.len() >> 10;
         let limit = MAX_DRAWING_BYTES >> 10;
-        return Err(RecordedError::Form(format!("a typed text of {given} kB is longer than the limit of {limit} kB")));
+        return Err(RecordedError::Form(format!(
+            "a typed text of {size_kb} kB is longer than the limit of {limit} kB"
+        )));
     }
     let builder = RunBuilder::from_run(RecordedRun { text: Some(text.to_owned()), ..RecordedRun::default() });
-    let mut reader = Reader { builder, ..Reader::default() };
+    let mut reader = DrawingReader { builder, ..DrawingReader::default() };
     let lines = || (1u32..).zip(text.lines()).map(|(number, line)| (number, without_comment(line).trim()));
     // A first pass collects the names, so that an arrow can refer to an event of a later line.
     for (_, line) in lines() {
@@ -43,7 +45,7 @@ pub fn read_text(text: &str) -> Result<RecordedRun, RecordedError> {
 enum ArrowEnd {
     Event(u32),
     /// Event that a later line has.
-    Later(String),
+    ForwardRef(String),
     /// Not seen, at a process if that is known.
     Unseen(Option<ProcessId>),
 }
@@ -58,11 +60,11 @@ struct PendingArrow {
 }
 
 #[derive(Default)]
-struct Reader {
+struct DrawingReader {
     builder: RunBuilder,
     line: u32,
     /// Events by their names.
-    events: BTreeMap<String, u32>,
+    event_by_name: BTreeMap<String, u32>,
     /// Names of all processes, and of all events, that the lanes of the text declare.
     process_names: BTreeMap<String, ()>,
     event_names: BTreeMap<String, ()>,
@@ -77,7 +79,7 @@ struct Reader {
 
 const NOT_LANE_OR_ARROW: &str = "This is neither a lane (A: a b) nor an arrow (A -> B).";
 
-impl Reader {
+impl DrawingReader {
     /// Notes the names in a lane.
     fn collect_names(&mut self, line: &str) {
         let Some((name, _, mut rest)) = parse_lane_header(line) else { return };
@@ -90,8 +92,8 @@ impl Reader {
             } else if let Some(event) = rest.take_name() {
                 self.event_names.insert(event, ());
             } else if rest.take_parenthesised().is_none() {
-                let next = rest.rest.chars().next().map_or(0, char::len_utf8);
-                rest.rest = &rest.rest[next..];
+                let char_length = rest.rest.chars().next().map_or(0, char::len_utf8);
+                rest.rest = &rest.rest[char_length..];
             }
         }
     }
@@ -104,7 +106,7 @@ impl Reader {
             return Err(format!("A line has at most {MAX_LABEL_CHARS} characters; a lane can go on in the next one."));
         }
         if let Some(title) = line.strip_prefix("title:") {
-            self.builder.run.title = unescaped(title);
+            self.builder.run.title = unescape_hashes(title);
             return Ok(());
         }
         for (word, is_cut) in [("note", false), ("cut", true)] {
@@ -124,44 +126,46 @@ impl Reader {
     /// A note or a cut.
     fn read_note_or_cut(&mut self, is_cut: bool, names: Vec<String>, text: &str) -> Result<(), String> {
         if !is_cut {
-            self.notes.push((self.line, unescaped(text), names));
+            self.notes.push((self.line, unescape_hashes(text), names));
             return Ok(());
         }
         let mut events = Vec::new();
-        let mut scan = Scanner::new(text);
+        let mut scanner = Scanner::new(text);
         loop {
-            scan.skip_blanks();
-            scan.take(",");
-            scan.skip_blanks();
-            if scan.is_at_end() {
+            scanner.skip_blanks();
+            scanner.take(",");
+            scanner.skip_blanks();
+            if scanner.is_at_end() {
                 break;
             }
-            events.push(scan.take_name().ok_or("A cut lists the last event of each process inside: cut: a2 b1")?);
+            events.push(scanner.take_name().ok_or("A cut lists the last event of each process inside: cut: a2 b1")?);
         }
         self.cuts.push((self.line, names.join(" "), events));
         Ok(())
     }
 
     /// Events of a process, one after the other.
-    fn read_lane(&mut self, name: &str, role: Option<String>, mut scan: Scanner<'_>) -> Result<(), String> {
+    fn read_lane(&mut self, name: &str, role: Option<String>, mut scanner: Scanner<'_>) -> Result<(), String> {
         // A line counts whole or not at all.
         let mut items = Vec::new();
         loop {
-            scan.skip_blanks();
-            if scan.is_at_end() {
+            scanner.skip_blanks();
+            if scanner.is_at_end() {
                 break;
             }
-            items.push(parse_item(&mut scan)?);
+            items.push(parse_lane_item(&mut scanner)?);
         }
         for item in &items {
             let LaneItem::Event { name: event, .. } = item else { continue };
             if event.is_empty() {
                 continue;
             }
-            if let Some(known) = self.events.get(event) {
+            if let Some(known) = self.event_by_name.get(event) {
                 let process = self.builder.run.events[*known as usize].process;
-                let at = &self.builder.run.processes[process.index()].name;
-                return Err(format!("{event} stands at {at} already. Words that repeat go in parentheses: ({event})."));
+                let process_name = &self.builder.run.processes[process.index()].name;
+                return Err(format!(
+                    "{event} stands at {process_name} already. Words that repeat go in parentheses: ({event})."
+                ));
             }
             if self.process_names.contains_key(event) {
                 return Err(format!("{event} is a process. Words that repeat go in parentheses: ({event})."));
@@ -175,26 +179,21 @@ impl Reader {
         for item in items {
             match item {
                 LaneItem::Gap => gap += 1,
-                LaneItem::Event { name, words, time } => {
-                    let event = RecordedEvent {
-                        name: name.into(),
-                        words: words.into(),
-                        time,
-                        gap,
-                        ..self.blank_event(process)
-                    };
+                LaneItem::Event { name, description: text, time } => {
+                    let event =
+                        RecordedEvent { name: name.into(), words: text.into(), time, gap, ..self.blank_event(process) };
                     self.add_event(event);
                     gap = 0;
                 }
-                LaneItem::SpanBegin { words, time } => {
+                LaneItem::SpanBegin { label: text, time } => {
                     let from = self.lane_lengths.get(&process).copied().unwrap_or(0);
-                    let span = Span { process, words, from, to: None, times: (time, None) };
+                    let span = Span { process, words: text, from, to: None, times: (time, None) };
                     self.open_spans.get_or_insert_with(process, Vec::new).push(self.builder.run.spans.len());
                     self.builder.run.spans.push(span);
                 }
                 LaneItem::SpanEnd { time } => {
-                    let open = self.open_spans.get_mut(&process).and_then(Vec::pop);
-                    let span = open.and_then(|span| self.builder.run.spans.get_mut(span));
+                    let span_index = self.open_spans.get_mut(&process).and_then(Vec::pop);
+                    let span = span_index.and_then(|span| self.builder.run.spans.get_mut(span));
                     let span = span.ok_or("“]” ends a span that “[” has begun, and there is none open here.")?;
                     span.to = Some(self.lane_lengths.get(&process).copied().unwrap_or(0));
                     span.times.1 = time;
@@ -210,40 +209,40 @@ impl Reader {
 
     /// Adds an event to the end of its lane.
     fn add_event(&mut self, event: RecordedEvent) -> u32 {
-        let count = self.lane_lengths.get_or_insert_with(event.process, || 0);
-        *count += 1;
+        let lane_length = self.lane_lengths.get_or_insert_with(event.process, || 0);
+        *lane_length += 1;
         let process = &self.builder.run.processes[event.process.index()].name;
-        let name = if event.name.is_empty() { format!("{process}.{count}") } else { event.name.to_string() };
+        let name = if event.name.is_empty() { format!("{process}.{lane_length}") } else { event.name.to_string() };
         let number = self.builder.add_event(event);
-        self.events.insert(name, number);
+        self.event_by_name.insert(name, number);
         number
     }
 
     fn read_arrow(&mut self, line: &str) -> Result<(), String> {
-        let mut scan = Scanner::new(line);
-        let from = parse_end(&mut scan)?;
-        let arrow = scan.take_arrow().ok_or(NOT_LANE_OR_ARROW)?;
+        let mut scanner = Scanner::new(line);
+        let from = parse_arrow_end(&mut scanner)?;
+        let arrow = scanner.take_arrow().ok_or(NOT_LANE_OR_ARROW)?;
         let mut to = Vec::new();
         loop {
-            scan.skip_blanks();
-            if scan.is_at_end() || scan.rest.starts_with(':') {
+            scanner.skip_blanks();
+            if scanner.is_at_end() || scanner.rest.starts_with(':') {
                 // Half-written: sent, and nobody knows where to.
                 if to.is_empty() {
                     to.push((None, true, None));
                 }
                 break;
             }
-            to.push(parse_end(&mut scan)?);
-            scan.skip_blanks();
-            if !scan.take(",") {
+            to.push(parse_arrow_end(&mut scanner)?);
+            scanner.skip_blanks();
+            if !scanner.take(",") {
                 break;
             }
         }
-        scan.skip_blanks();
-        let text = match scan.take(":") {
-            true => unescaped(scan.rest),
-            false if scan.is_at_end() => String::new(),
-            false if scan.take_arrow().is_some() => return Err("One arrow a line.".to_owned()),
+        scanner.skip_blanks();
+        let text = match scanner.take(":") {
+            true => unescape_hashes(scanner.rest),
+            false if scanner.is_at_end() => String::new(),
+            false if scanner.take_arrow().is_some() => return Err("One arrow a line.".to_owned()),
             false => return Err(NOT_LANE_OR_ARROW.to_owned()),
         };
         self.check_event_number(&from)?;
@@ -255,45 +254,47 @@ impl Reader {
     }
 
     /// Refuses an unknown name that differs from the name of an event only in its number.
-    fn check_event_number(&self, (name, ..): &WrittenEnd) -> Result<(), String> {
+    fn check_event_number(&self, (name, ..): &ParsedArrowEnd) -> Result<(), String> {
         let Some(name) = name.as_ref().filter(|name| !self.is_known(name)) else { return Ok(()) };
-        let letters = |name: &str| name.trim_end_matches(|letter: char| letter.is_ascii_digit()).to_owned();
-        let stem = letters(name);
+        let strip_digits = |name: &str| name.trim_end_matches(|letter: char| letter.is_ascii_digit()).to_owned();
+        let stem = strip_digits(name);
         if stem.len() == name.len() || stem.is_empty() {
             return Ok(());
         }
         let similar: Vec<&String> =
-            self.event_names.keys().filter(|known| known.len() > stem.len() && letters(known) == stem).collect();
-        let number = |name: &str| name[stem.len()..].parse::<u64>().unwrap_or(0);
-        let (first, last) =
-            (similar.iter().min_by_key(|name| number(name)), similar.iter().max_by_key(|name| number(name)));
+            self.event_names.keys().filter(|known| known.len() > stem.len() && strip_digits(known) == stem).collect();
+        let numeric_suffix = |name: &str| name[stem.len()..].parse::<u64>().unwrap_or(0);
+        let (first, last) = (
+            similar.iter().min_by_key(|name| numeric_suffix(name)),
+            similar.iter().max_by_key(|name| numeric_suffix(name)),
+        );
         let (Some(first), Some(last)) = (first, last) else { return Ok(()) };
-        let process = self.events.get(*first).map(|event| self.builder.run.events[*event as usize].process);
-        let (owner, has) = process.map_or(("There", "are"), |process| (self.builder.run.name_of(process), "has"));
+        let process = self.event_by_name.get(*first).map(|event| self.builder.run.events[*event as usize].process);
+        let (owner, verb) = process.map_or(("There", "are"), |process| (self.builder.run.name_of(process), "has"));
         Err(match first == last {
             true => format!("There is no {name}; there is {first}."),
-            false => format!("There is no {name}. {owner} {has} {first} to {last}."),
+            false => format!("There is no {name}. {owner} {verb} {first} to {last}."),
         })
     }
 
     fn is_known(&self, name: &str) -> bool {
-        self.events.contains_key(name)
+        self.event_by_name.contains_key(name)
             || self.event_names.contains_key(name)
             || self.process_names.contains_key(name)
             || self.builder.find_process(name).is_some()
     }
 
     /// The event that an end of an arrow stands for: one that there is, or a new one at the end of a lane.
-    fn resolve_end(&mut self, (name, unseen, time): WrittenEnd, lost: bool) -> ArrowEnd {
+    fn resolve_end(&mut self, (name, unseen, time): ParsedArrowEnd, lost: bool) -> ArrowEnd {
         let Some(name) = name else { return ArrowEnd::Unseen(None) };
-        if let Some(&event) = self.events.get(&name) {
+        if let Some(&event) = self.event_by_name.get(&name) {
             if time.is_some() {
                 self.builder.run.events[event as usize].time = time;
             }
             return ArrowEnd::Event(event);
         }
         if self.event_names.contains_key(&name) && !self.process_names.contains_key(&name) {
-            return ArrowEnd::Later(name);
+            return ArrowEnd::ForwardRef(name);
         }
         let process = self.builder.intern_process(&name);
         if unseen || lost {
@@ -319,7 +320,9 @@ impl Reader {
             ArrowEnd::Event(event) => event,
             ArrowEnd::Unseen(process) => return Ok((None, process)),
             // Its line was left out.
-            ArrowEnd::Later(name) => *self.events.get(&name).ok_or_else(|| format!("There is no {name}."))?,
+            ArrowEnd::ForwardRef(name) => {
+                *self.event_by_name.get(&name).ok_or_else(|| format!("There is no {name}."))?
+            }
         };
         Ok((Some(event), Some(self.builder.run.events[event as usize].process)))
     }
@@ -364,7 +367,7 @@ impl Reader {
     /// Finds the events of notes and cuts.
     fn add_notes_and_cuts(&mut self) {
         let mut mistakes = Vec::new();
-        let missing = |line: u32, name: &str| Remark {
+        let unknown_event_remark = |line: u32, name: &str| Remark {
             line,
             text: format!("There is no {name}."),
             event: None,
@@ -372,22 +375,23 @@ impl Reader {
         };
         for (line, text, names) in std::mem::take(&mut self.notes) {
             let events: Result<Vec<u32>, &String> =
-                names.iter().map(|name| self.events.get(name).copied().ok_or(name)).collect();
+                names.iter().map(|name| self.event_by_name.get(name).copied().ok_or(name)).collect();
             match events {
                 Ok(events) => self.builder.run.notes.push(Note { events, text }),
-                Err(name) => mistakes.push(missing(line, name)),
+                Err(name) => mistakes.push(unknown_event_remark(line, name)),
             }
         }
-        for (line, name, last) in std::mem::take(&mut self.cuts) {
+        for (line, name, last_events) in std::mem::take(&mut self.cuts) {
             let mut inside = vec![0; self.builder.run.processes.len()];
-            for event in &last {
-                let Some(&event) = self.events.get(event) else {
-                    mistakes.push(missing(line, event));
+            for event in &last_events {
+                let Some(&event) = self.event_by_name.get(event) else {
+                    mistakes.push(unknown_event_remark(line, event));
                     continue;
                 };
                 let process = self.builder.run.events[event as usize].process;
-                let before = self.builder.run.events[..=event as usize].iter().filter(|other| other.process == process);
-                inside[process.index()] = before.count() as u32;
+                let lane_prefix =
+                    self.builder.run.events[..=event as usize].iter().filter(|other| other.process == process);
+                inside[process.index()] = lane_prefix.count() as u32;
             }
             self.builder.run.cuts.push(RecordedCut { name, inside });
         }
@@ -396,16 +400,16 @@ impl Reader {
 }
 
 /// End of an arrow as it is written: its name, whether nobody has seen it, its time.
-type WrittenEnd = (Option<String>, bool, Option<i64>);
+type ParsedArrowEnd = (Option<String>, bool, Option<i64>);
 
-fn parse_end(scan: &mut Scanner<'_>) -> Result<WrittenEnd, String> {
-    scan.skip_blanks();
-    let unseen = scan.take("?");
-    let name = scan.take_name();
+fn parse_arrow_end(scanner: &mut Scanner<'_>) -> Result<ParsedArrowEnd, String> {
+    scanner.skip_blanks();
+    let unseen = scanner.take("?");
+    let name = scanner.take_name();
     if name.is_none() && !unseen {
         return Err(NOT_LANE_OR_ARROW.to_owned());
     }
-    let time = scan.take_time().transpose().map_err(|given| bad_time_error(&given))?;
+    let time = scanner.take_time().transpose().map_err(|given| bad_time_error(&given))?;
     Ok((name, unseen, time))
 }
 
@@ -416,74 +420,74 @@ fn bad_time_error(given: &str) -> String {
 /// Element of a lane's line.
 enum LaneItem {
     Gap,
-    Event { name: String, words: String, time: Option<i64> },
-    SpanBegin { words: String, time: Option<i64> },
+    Event { name: String, description: String, time: Option<i64> },
+    SpanBegin { label: String, time: Option<i64> },
     SpanEnd { time: Option<i64> },
 }
 
-fn parse_item(scan: &mut Scanner<'_>) -> Result<LaneItem, String> {
-    let time = |scan: &mut Scanner<'_>| scan.take_time().transpose().map_err(|given| bad_time_error(&given));
+fn parse_lane_item(scanner: &mut Scanner<'_>) -> Result<LaneItem, String> {
+    let take_time = |scanner: &mut Scanner<'_>| scanner.take_time().transpose().map_err(|given| bad_time_error(&given));
     // Lists may have commas.
-    if scan.take(",") {
-        scan.skip_blanks();
+    if scanner.take(",") {
+        scanner.skip_blanks();
     }
-    if scan.take("]") {
-        return Ok(LaneItem::SpanEnd { time: time(scan)? });
+    if scanner.take("]") {
+        return Ok(LaneItem::SpanEnd { time: take_time(scanner)? });
     }
-    if scan.take("[") {
-        scan.skip_blanks();
-        let words = scan.take_parenthesised().or_else(|| scan.take_name());
-        let words = words.ok_or("A span begins with its name: [down, or [(critical section)")?;
-        return Ok(LaneItem::SpanBegin { words, time: time(scan)? });
+    if scanner.take("[") {
+        scanner.skip_blanks();
+        let text = scanner.take_parenthesised().or_else(|| scanner.take_name());
+        let text = text.ok_or("A span begins with its name: [down, or [(critical section)")?;
+        return Ok(LaneItem::SpanBegin { label: text, time: take_time(scanner)? });
     }
-    if scan.rest.starts_with('.') && scan.rest[1..].chars().next().is_none_or(|next| !next.is_alphanumeric()) {
-        scan.rest = &scan.rest[1..];
+    if scanner.rest.starts_with('.') && scanner.rest[1..].chars().next().is_none_or(|next| !next.is_alphanumeric()) {
+        scanner.rest = &scanner.rest[1..];
         return Ok(LaneItem::Gap);
     }
-    if scan.rest.starts_with('(') {
-        let words = scan.take_parenthesised().ok_or("A “(” has no “)”.")?;
-        return Ok(LaneItem::Event { name: String::new(), words, time: time(scan)? });
+    if scanner.rest.starts_with('(') {
+        let text = scanner.take_parenthesised().ok_or("A “(” has no “)”.")?;
+        return Ok(LaneItem::Event { name: String::new(), description: text, time: take_time(scanner)? });
     }
-    let Some(name) = scan.take_name() else {
-        let end = scan.rest.find(char::is_whitespace).unwrap_or(scan.rest.len());
-        let shown: String = scan.rest[..end].chars().take(20).collect();
-        return Err(format!("“{shown}” is no name. Words for one event go in parentheses: (x = 1)."));
+    let Some(name) = scanner.take_name() else {
+        let end = scanner.rest.find(char::is_whitespace).unwrap_or(scanner.rest.len());
+        let excerpt: String = scanner.rest[..end].chars().take(20).collect();
+        return Err(format!("“{excerpt}” is no name. Words for one event go in parentheses: (x = 1)."));
     };
-    let time_after_name = time(scan)?;
-    let mut after = *scan;
-    after.skip_blanks();
-    let words = if after.rest.starts_with('(') {
-        *scan = after;
-        scan.take_parenthesised().ok_or("A “(” has no “)”.")?
+    let time_after_name = take_time(scanner)?;
+    let mut lookahead = *scanner;
+    lookahead.skip_blanks();
+    let text = if lookahead.rest.starts_with('(') {
+        *scanner = lookahead;
+        scanner.take_parenthesised().ok_or("A “(” has no “)”.")?
     } else {
         String::new()
     };
-    let trailing_time = time(scan)?;
-    Ok(LaneItem::Event { name, words, time: time_after_name.or(trailing_time) })
+    let trailing_time = take_time(scanner)?;
+    Ok(LaneItem::Event { name, description: text, time: time_after_name.or(trailing_time) })
 }
 
 /// Lane: the name of the process, its role, and what comes after the colon.
 fn parse_lane_header(line: &str) -> Option<(String, Option<String>, Scanner<'_>)> {
-    let mut scan = Scanner::new(line);
-    let name = scan.take_name()?;
-    scan.skip_blanks();
-    let role = scan.take_parenthesised();
-    scan.skip_blanks();
+    let mut scanner = Scanner::new(line);
+    let name = scanner.take_name()?;
+    scanner.skip_blanks();
+    let role = scanner.take_parenthesised();
+    scanner.skip_blanks();
     let is_annotation = ["title", "note", "cut"].contains(&name.as_str()) && role.is_none();
-    (scan.take(":") && !is_annotation).then_some((name, role, scan))
+    (scanner.take(":") && !is_annotation).then_some((name, role, scanner))
 }
 
 /// Names before a colon, and the text after it.
 fn split_names_and_text(line: &str) -> Option<(Vec<String>, &str)> {
-    let mut scan = Scanner::new(line);
+    let mut scanner = Scanner::new(line);
     let mut names = Vec::new();
     loop {
-        scan.skip_blanks();
-        scan.take(",");
-        scan.skip_blanks();
-        if scan.take(":") {
-            return Some((names, scan.rest));
+        scanner.skip_blanks();
+        scanner.take(",");
+        scanner.skip_blanks();
+        if scanner.take(":") {
+            return Some((names, scanner.rest));
         }
-        names.push(scan.take_name()?);
+        names.push(scanner.take_name()?);
     }
 }

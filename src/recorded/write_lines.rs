@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use serde_json::{Map as Object, Value};
 
-use super::header::{fits_event_lines, header};
+use super::header::{fits_event_lines, header_json};
 use super::run::{RecordedRun, StatedClock};
 use crate::model::ProcessId;
 
@@ -16,7 +16,7 @@ const RESERVED_KEYS: [&str; 15] = [
 
 /// The run as JSON lines that [`read_lines`](super::read_lines) reads again.
 pub fn write_lines(run: &RecordedRun) -> Vec<Value> {
-    let mut lines = vec![header(run)];
+    let mut lines = vec![header_json(run)];
     let mut lane_lengths = vec![0u32; run.processes.len()];
     // Several spans of a process may begin or end at once.
     let mut begins: BTreeMap<(ProcessId, u32), Vec<&str>> = BTreeMap::new();
@@ -51,7 +51,7 @@ pub fn write_lines(run: &RecordedRun) -> Vec<Value> {
                 None => {}
             }
         }
-        let ids = |messages: &[u32]| match messages {
+        let message_ids = |messages: &[u32]| match messages {
             [one] => format!("m{one}").into(),
             many => many.iter().map(|message| format!("m{message}")).collect::<Vec<_>>().into(),
         };
@@ -59,7 +59,7 @@ pub fn write_lines(run: &RecordedRun) -> Vec<Value> {
             event.sends.iter().partition(|message| run.messages[**message as usize].lost);
         for (name, messages) in [("sends", &sent), ("loses", &lost), ("receives", &event.receives)] {
             if !messages.is_empty() {
-                put(name, ids(messages));
+                put(name, message_ids(messages));
             }
         }
         let text = |message: &u32| &*run.messages[*message as usize].text;

@@ -12,30 +12,30 @@ use crate::model::ProcessId;
 
 /// The run as a sequence diagram.
 pub fn write_sequence(run: &RecordedRun, language: Language) -> String {
-    let mut out = DiagramWriter { run, language, lines: Vec::new(), gaps_written: vec![0; run.processes.len()] };
-    let mermaid = language == Language::Mermaid;
-    if mermaid {
-        out.lines.push("sequenceDiagram".to_owned());
+    let mut writer = DiagramWriter { run, language, lines: Vec::new(), gaps_written: vec![0; run.processes.len()] };
+    let is_mermaid = language == Language::Mermaid;
+    if is_mermaid {
+        writer.lines.push("sequenceDiagram".to_owned());
     } else {
-        out.lines.push("@startuml".to_owned());
+        writer.lines.push("@startuml".to_owned());
     }
     if !run.title.is_empty() {
-        out.lines.push(format!("title {}", out.escaped(&run.title)));
+        writer.lines.push(format!("title {}", writer.escape_label(&run.title)));
     }
     for (number, process) in (1..).zip(&run.processes) {
-        let name = out.escaped(&process.name);
-        out.lines.push(if mermaid {
+        let name = writer.escape_label(&process.name);
+        writer.lines.push(if is_mermaid {
             format!("participant p{number} as {name}")
         } else {
             format!("participant \"{name}\" as p{number}")
         });
     }
-    out.write_events();
-    if !mermaid {
-        out.lines.push("@enduml".to_owned());
+    writer.write_events();
+    if !is_mermaid {
+        writer.lines.push("@enduml".to_owned());
     }
-    let text = out.lines.join("\n") + "\n";
-    embedded_source::embed_source(text, if mermaid { "%%" } else { "'" }, &write_text(run))
+    let text = writer.lines.join("\n") + "\n";
+    embedded_source::embed_source(text, if is_mermaid { "%%" } else { "'" }, &write_text(run))
 }
 
 struct DiagramWriter<'a> {
@@ -49,56 +49,56 @@ struct DiagramWriter<'a> {
 impl DiagramWriter<'_> {
     fn write_events(&mut self) {
         let run = self.run;
-        let count = run.processes.len() as u16;
-        let mut next = vec![0usize; usize::from(count)];
+        let process_count = run.processes.len() as u16;
+        let mut next_in_lane = vec![0usize; usize::from(process_count)];
         // Messages whose arrow was written, or is written at the receipt.
-        let (mut written, mut noted) = (vec![false; run.messages.len()], vec![false; run.messages.len()]);
+        let (mut has_arrow, mut is_deferred) = (vec![false; run.messages.len()], vec![false; run.messages.len()]);
         let mut remaining = run.events.len();
         while remaining > 0 {
-            let mut moved = false;
-            for process in ProcessId::all(count) {
-                while let Some(&event) = run.lane(process).get(next[process.index()]) {
+            let mut made_progress = false;
+            for process in ProcessId::all(process_count) {
+                while let Some(&event) = run.lane(process).get(next_in_lane[process.index()]) {
                     let recorded = &run.events[event as usize];
                     let is_next = |other: u32| {
                         let process = run.events[other as usize].process;
-                        run.lane(process).get(next[process.index()]) == Some(&other)
+                        run.lane(process).get(next_in_lane[process.index()]) == Some(&other)
                     };
                     let first_receipt = |message: &u32| run.messages[*message as usize].received.first().copied();
                     // A message can be drawn once its receipt is next; a receipt waits for the sending to be drawn or noted.
                     let can_send = recorded
                         .sends
                         .iter()
-                        .all(|message| noted[*message as usize] || first_receipt(message).is_none_or(is_next));
+                        .all(|message| is_deferred[*message as usize] || first_receipt(message).is_none_or(is_next));
                     let can_receive = recorded.receives.iter().all(|message| {
-                        let sent = run.messages[*message as usize].sent.is_some();
-                        !sent || written[*message as usize] || noted[*message as usize]
+                        let has_sending = run.messages[*message as usize].sent.is_some();
+                        !has_sending || has_arrow[*message as usize] || is_deferred[*message as usize]
                     });
                     if !can_send || !can_receive {
                         break;
                     }
-                    self.write_gaps_up_to(process, next[process.index()]);
-                    self.write_event(event, &mut written, &noted);
-                    next[process.index()] += 1;
+                    self.write_gaps_up_to(process, next_in_lane[process.index()]);
+                    self.write_event(event, &mut has_arrow, &is_deferred);
+                    next_in_lane[process.index()] += 1;
                     remaining -= 1;
-                    moved = true;
+                    made_progress = true;
                 }
             }
-            if !moved {
+            if !made_progress {
                 // The earliest sending that is next goes without its arrow.
-                let stuck =
-                    ProcessId::all(count).filter_map(|process| run.lane(process).get(next[process.index()]).copied());
-                let is_open = |message: &&u32| !noted[**message as usize] && !written[**message as usize];
-                let sending = stuck
-                    .filter(|event| run.events[*event as usize].sends.iter().any(|message| is_open(&message)))
+                let blocked_events = ProcessId::all(process_count)
+                    .filter_map(|process| run.lane(process).get(next_in_lane[process.index()]).copied());
+                let is_unwritten = |message: &&u32| !is_deferred[**message as usize] && !has_arrow[**message as usize];
+                let sending = blocked_events
+                    .filter(|event| run.events[*event as usize].sends.iter().any(|message| is_unwritten(&message)))
                     .min();
                 let Some(event) = sending else { break };
                 for message in &run.events[event as usize].sends {
-                    noted[*message as usize] = true;
+                    is_deferred[*message as usize] = true;
                 }
             }
         }
-        for process in ProcessId::all(count) {
-            self.write_gaps_up_to(process, next[process.index()]);
+        for process in ProcessId::all(process_count) {
+            self.write_gaps_up_to(process, next_in_lane[process.index()]);
         }
     }
 
@@ -129,45 +129,49 @@ impl DiagramWriter<'_> {
         }
     }
 
-    fn write_event(&mut self, event: u32, written: &mut [bool], noted: &[bool]) {
+    fn write_event(&mut self, event: u32, has_arrow: &mut [bool], is_deferred: &[bool]) {
         let run = self.run;
         let recorded = &run.events[event as usize];
         let me = recorded.process;
         for message in &recorded.receives {
-            let row = &run.messages[*message as usize];
-            let from = row.from.unwrap_or(me);
-            let is_late = noted[*message as usize] || row.received.first() != Some(&event);
-            if is_late && from != me {
-                self.write_arrow(from, me, &row.text, false);
-                written[*message as usize] = true;
+            let recorded_message = &run.messages[*message as usize];
+            let from = recorded_message.from.unwrap_or(me);
+            let needs_arrow = is_deferred[*message as usize] || recorded_message.received.first() != Some(&event);
+            if needs_arrow && from != me {
+                self.write_arrow(from, me, &recorded_message.text, false);
+                has_arrow[*message as usize] = true;
             }
         }
         for message in &recorded.sends {
-            let row = &run.messages[*message as usize];
-            match (row.to, row.received.first()) {
-                (Some(to), _) if noted[*message as usize] => {
-                    let what = if row.text.is_empty() { "a message".to_owned() } else { row.text.to_string() };
-                    self.write_note(me, &format!("sends {what} to {}", run.name_of(to)));
+            let recorded_message = &run.messages[*message as usize];
+            match (recorded_message.to, recorded_message.received.first()) {
+                (Some(to), _) if is_deferred[*message as usize] => {
+                    let message_text = if recorded_message.text.is_empty() {
+                        "a message".to_owned()
+                    } else {
+                        recorded_message.text.to_string()
+                    };
+                    self.write_note(me, &format!("sends {message_text} to {}", run.name_of(to)));
                 }
                 (Some(to), received) => {
                     if let Some(gap) = received.and_then(|event| run.lane(to).binary_search(event).ok()) {
                         self.write_gaps_up_to(to, gap);
                     }
-                    self.write_arrow(me, to, &row.text, row.lost || received.is_none());
-                    written[*message as usize] = true;
+                    self.write_arrow(me, to, &recorded_message.text, recorded_message.lost || received.is_none());
+                    has_arrow[*message as usize] = true;
                 }
-                (None, _) => self.write_note(me, &format!("sends {}", row.text)),
+                (None, _) => self.write_note(me, &format!("sends {}", recorded_message.text)),
             }
         }
-        let alone = recorded.sends.is_empty() && recorded.receives.is_empty();
-        if !recorded.words.is_empty() || alone {
-            let words = if recorded.words.is_empty() { run.label(event) } else { recorded.words.to_string() };
-            self.write_note(me, &words);
+        let is_local = recorded.sends.is_empty() && recorded.receives.is_empty();
+        if !recorded.words.is_empty() || is_local {
+            let label = if recorded.words.is_empty() { run.label(event) } else { recorded.words.to_string() };
+            self.write_note(me, &label);
         }
     }
 
     fn write_arrow(&mut self, from: ProcessId, to: ProcessId, text: &str, lost: bool) {
-        let (from, to, text) = (from.0 + 1, to.0 + 1, self.escaped(text));
+        let (from, to, text) = (from.0 + 1, to.0 + 1, self.escape_label(text));
         let line = match self.language {
             // Mermaid requires a text.
             Language::Mermaid => format!(
@@ -184,12 +188,12 @@ impl DiagramWriter<'_> {
     }
 
     fn write_note(&mut self, process: ProcessId, text: &str) {
-        let over = if self.language == Language::Mermaid { "Note" } else { "note" };
-        self.lines.push(format!("{over} over p{}: {}", process.0 + 1, self.escaped(text)));
+        let keyword = if self.language == Language::Mermaid { "Note" } else { "note" };
+        self.lines.push(format!("{keyword} over p{}: {}", process.0 + 1, self.escape_label(text)));
     }
 
     /// Text in which the special characters of the language are numeric entities.
-    fn escaped(&self, text: &str) -> String {
+    fn escape_label(&self, text: &str) -> String {
         let mut out = String::with_capacity(text.len());
         let mut letters = text.chars().peekable();
         while let Some(letter) = letters.next() {

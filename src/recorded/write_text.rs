@@ -24,12 +24,12 @@ fn min_text_length(run: &RecordedRun) -> usize {
         return text.len();
     }
     // An unnamed event is written as `A.3`.
-    let label = |event: &RecordedEvent| match event.name.len() {
+    let label_length = |event: &RecordedEvent| match event.name.len() {
         0 => run.name_of(event.process).len() + 2,
-        named => named,
+        length => length,
     };
-    let ends = |event: &RecordedEvent| label(event) * (event.sends.len() + event.receives.len());
-    run.events.iter().map(|event| event.words.len() + event.name.len() + 1 + ends(event)).sum()
+    let arrow_ends_length = |event: &RecordedEvent| label_length(event) * (event.sends.len() + event.receives.len());
+    run.events.iter().map(|event| event.words.len() + event.name.len() + 1 + arrow_ends_length(event)).sum()
 }
 
 /// The run as text: as it was typed, or written anew. Logged clocks, variables and other fields are left out, because
@@ -39,12 +39,12 @@ pub fn write_text(run: &RecordedRun) -> String {
         return text.clone();
     }
     let mut out = String::new();
-    let mut line = |text: String| {
+    let mut push_line = |text: String| {
         out.push_str(&text);
         out.push('\n');
     };
     if !run.title.is_empty() {
-        line(format!("title: {}", escape_text(&run.title)));
+        push_line(format!("title: {}", escape_text(&run.title)));
     }
     for process in ProcessId::all(run.processes.len() as u16) {
         let recorded = &run.processes[process.index()];
@@ -57,34 +57,35 @@ pub fn write_text(run: &RecordedRun) -> String {
         }
         for (index, items) in parts.into_iter().enumerate() {
             let role = if index == 0 { &*role } else { "" };
-            line(format!("{}{role}: {items}", quote_name(&recorded.name)).trim_end().to_owned());
+            push_line(format!("{}{role}: {items}", quote_name(&recorded.name)).trim_end().to_owned());
         }
     }
     for message in &run.messages {
         let event = |event: u32| event_name(run, event);
-        let unseen = |process: Option<ProcessId>| {
-            format!("?{}", process.map_or(Cow::Borrowed(""), |of| quote_name(run.name_of(of))))
+        let unseen_end = |process: Option<ProcessId>| {
+            format!("?{}", process.map_or(Cow::Borrowed(""), |process_id| quote_name(run.name_of(process_id))))
         };
-        let from = message.sent.map_or_else(|| unseen(message.from), event);
+        let from = message.sent.map_or_else(|| unseen_end(message.from), event);
         let (arrow, to) = match (message.lost, message.received.as_slice()) {
             (true, _) => ("-x", message.to.map_or("?".to_owned(), |to| quote_name(run.name_of(to)).into_owned())),
-            (false, []) => ("->", unseen(message.to)),
+            (false, []) => ("->", unseen_end(message.to)),
             (false, [received]) => ("->", event(*received)),
-            (false, received) => ("->", received.iter().map(|at| event(*at)).collect::<Vec<_>>().join(", ")),
+            (false, received) => ("->", received.iter().map(|receipt| event(*receipt)).collect::<Vec<_>>().join(", ")),
         };
         let text = if message.text.is_empty() { String::new() } else { format!(": {}", escape_text(&message.text)) };
-        line(format!("{from} {arrow} {to}{text}"));
+        push_line(format!("{from} {arrow} {to}{text}"));
     }
     for note in &run.notes {
         let events: Vec<String> = note.events.iter().map(|event| event_name(run, *event)).collect();
-        line(format!("note {}: {}", events.join(" "), escape_text(&note.text)).replace("note :", "note:"));
+        push_line(format!("note {}: {}", events.join(" "), escape_text(&note.text)).replace("note :", "note:"));
     }
     for cut in &run.cuts {
-        let last = ProcessId::all(run.processes.len() as u16).zip(&cut.inside);
-        let last = last.filter_map(|(process, inside)| run.lane(process).get(inside.checked_sub(1)? as usize));
-        let last: Vec<String> = last.map(|event| event_name(run, *event)).collect();
-        let named = if cut.name.is_empty() { String::new() } else { format!(" {}", quote_name(&cut.name)) };
-        line(format!("cut{named}: {}", last.join(" ")));
+        let last_events = ProcessId::all(run.processes.len() as u16).zip(&cut.inside);
+        let last_events =
+            last_events.filter_map(|(process, inside)| run.lane(process).get(inside.checked_sub(1)? as usize));
+        let last_events: Vec<String> = last_events.map(|event| event_name(run, *event)).collect();
+        let name_suffix = if cut.name.is_empty() { String::new() } else { format!(" {}", quote_name(&cut.name)) };
+        push_line(format!("cut{name_suffix}: {}", last_events.join(" ")));
     }
     out
 }
@@ -93,12 +94,12 @@ pub fn write_text(run: &RecordedRun) -> String {
 fn lane_items(run: &RecordedRun, process: ProcessId) -> Vec<String> {
     let lane = run.lane(process);
     // Spans by the number of events before their ends.
-    let mut begun: BTreeMap<u32, Vec<&Span>> = BTreeMap::new();
-    let mut ended = begun.clone();
+    let mut spans_by_start: BTreeMap<u32, Vec<&Span>> = BTreeMap::new();
+    let mut spans_by_end = spans_by_start.clone();
     for span in run.spans.iter().filter(|span| span.process == process) {
-        begun.entry(span.from).or_default().push(span);
+        spans_by_start.entry(span.from).or_default().push(span);
         if let Some(to) = span.to.filter(|to| span.from < *to) {
-            ended.entry(to).or_default().push(span);
+            spans_by_end.entry(to).or_default().push(span);
         }
     }
     // Logs count from 1970.
@@ -106,10 +107,10 @@ fn lane_items(run: &RecordedRun, process: ProcessId) -> Vec<String> {
     let time = |time: Option<i64>| time.map_or(String::new(), |micros| format!("@{}us", micros - origin));
     let mut items = Vec::new();
     for index in 0..=lane.len() as u32 {
-        for span in ended.get(&index).into_iter().flatten() {
+        for span in spans_by_end.get(&index).into_iter().flatten() {
             items.push(format!("]{}", time(span.times.1)));
         }
-        for span in begun.get(&index).into_iter().flatten() {
+        for span in spans_by_start.get(&index).into_iter().flatten() {
             items.push(format!("[{}{}", in_parentheses(&span.words), time(span.times.0)));
             if span.to == Some(index) {
                 items.push(format!("]{}", time(span.times.1)));
@@ -117,13 +118,13 @@ fn lane_items(run: &RecordedRun, process: ProcessId) -> Vec<String> {
         }
         let Some(event) = lane.get(index as usize).and_then(|event| run.event(*event)) else { continue };
         items.extend(std::iter::repeat_n(".".to_owned(), event.gap as usize));
-        let words = if event.words.is_empty() { String::new() } else { in_parentheses(&event.words) };
-        let item = match (event.name.is_empty(), words.is_empty()) {
+        let description = if event.words.is_empty() { String::new() } else { in_parentheses(&event.words) };
+        let item = match (event.name.is_empty(), description.is_empty()) {
             // An event without a name or a description is referred to by its number in the lane.
             (true, true) => "()".to_owned(),
-            (true, false) => words,
+            (true, false) => description,
             (false, true) => quote_name(&event.name).into_owned(),
-            (false, false) => format!("{} {words}", quote_name(&event.name)),
+            (false, false) => format!("{} {description}", quote_name(&event.name)),
         };
         items.push(if event.time.is_some() { item + &time(event.time) } else { item });
     }
@@ -140,8 +141,8 @@ fn event_name(run: &RecordedRun, event: u32) -> String {
 
 /// A name, in quotes where it needs them.
 fn quote_name(name: &str) -> Cow<'_, str> {
-    let simple = name.chars().any(char::is_alphanumeric) && !name.contains(ends_name) && !name.contains("->");
-    if simple { name.into() } else { format!("\"{}\"", escape_text(name).replace('"', "'")).into() }
+    let is_plain = name.chars().any(char::is_alphanumeric) && !name.contains(ends_name) && !name.contains("->");
+    if is_plain { name.into() } else { format!("\"{}\"", escape_text(name).replace('"', "'")).into() }
 }
 
 /// Text on one line.

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
 
-use super::source::{one_line, value_text};
+use super::source::{sanitise_line, value_text};
 use super::span_forms::{Fields, RequestSpan, SpanId, SpanKind, array_field, hex_id, integer_field, string_field};
 
 /// What is added to the id of a caller whose server has the same one.
@@ -12,49 +12,53 @@ const CALLER_SUFFIX: &str = " caller";
 
 /// Whether a value is a span of Zipkin.
 pub fn is_zipkin(value: &Value) -> bool {
-    let has = |name: &str| value.get(name).is_some();
-    has("traceId") && has("id") && (has("localEndpoint") || has("annotations") || has("kind") || has("timestamp"))
+    let has_field = |name: &str| value.get(name).is_some();
+    has_field("traceId")
+        && has_field("id")
+        && (has_field("localEndpoint") || has_field("annotations") || has_field("kind") || has_field("timestamp"))
 }
 
 /// Adds the span; of format v1, its client half and its server half.
 pub fn add_zipkin_spans(span: &Value, spans: &mut Vec<RequestSpan>) {
     let trace = hex_id(&string_field(span, "traceId"));
-    let micros = integer_field;
-    let start = micros(span, "timestamp");
+    let micros_field = integer_field;
+    let start = micros_field(span, "timestamp");
     let tags = span.get("tags").and_then(Value::as_object).into_iter().flatten();
     let mut fields: Fields = tags.map(|(name, value)| (name.clone(), value_text(value))).collect();
     for pair in array_field(span, "binaryAnnotations") {
         fields.push((string_field(pair, "key"), pair.get("value").map(value_text).unwrap_or_default()));
     }
     let error = fields.iter().find(|(name, value)| name == "error" && value != "false");
-    let whole = |service: &str| RequestSpan {
-        service: one_line(service),
-        name: one_line(&string_field(span, "name")),
+    let base_span = |service: &str| RequestSpan {
+        service: sanitise_line(service),
+        name: sanitise_line(&string_field(span, "name")),
         id: (trace.clone(), hex_id(&string_field(span, "id"))),
         parent: Some(hex_id(&string_field(span, "parentId"))).filter(|id| !id.is_empty()).map(|id| (trace.clone(), id)),
         start,
-        end: start.saturating_add(micros(span, "duration")),
+        end: start.saturating_add(micros_field(span, "duration")),
         fields: fields.clone(),
-        error: error.map(|(_, what)| what.clone()),
+        error: error.map(|(_, message)| message.clone()),
         ..RequestSpan::default()
     };
-    let service = |of: &Value, name: &str| of.get(name).map(|endpoint| string_field(endpoint, "serviceName"));
-    let note = |note: &Value| (micros(note, "timestamp"), one_line(&string_field(note, "value")), Fields::new());
+    let service = |object: &Value, name: &str| object.get(name).map(|endpoint| string_field(endpoint, "serviceName"));
+    let note =
+        |note: &Value| (micros_field(note, "timestamp"), sanitise_line(&string_field(note, "value")), Fields::new());
     // Format v1 has the calls and replies of both sides among the annotations, each with its service.
     let halves = [("cs", "cr", SpanKind::Client), ("sr", "ss", SpanKind::Server)];
     let mut is_v1 = false;
     for (begin, end, kind) in halves {
         let find_annotation =
-            |sign: &str| array_field(span, "annotations").find(|note| string_field(note, "value") == sign);
+            |code: &str| array_field(span, "annotations").find(|note| string_field(note, "value") == code);
         let Some(annotation) =
             find_annotation(begin).or_else(|| find_annotation(end)).filter(|_| span.get("localEndpoint").is_none())
         else {
             continue;
         };
         is_v1 = true;
-        let half = whole(&service(annotation, "endpoint").unwrap_or_default());
-        let time = |sign: &str, other: i64| find_annotation(sign).map_or(other, |note| micros(note, "timestamp"));
-        spans.push(RequestSpan { kind, start: time(begin, half.start), end: time(end, half.end), ..half });
+        let base = base_span(&service(annotation, "endpoint").unwrap_or_default());
+        let time =
+            |code: &str, fallback: i64| find_annotation(code).map_or(fallback, |note| micros_field(note, "timestamp"));
+        spans.push(RequestSpan { kind, start: time(begin, base.start), end: time(end, base.end), ..base });
     }
     if !is_v1 {
         let service = service(span, "localEndpoint")
@@ -63,7 +67,7 @@ pub fn add_zipkin_spans(span: &Value, spans: &mut Vec<RequestSpan>) {
         spans.push(RequestSpan {
             kind: SpanKind::parse(&string_field(span, "kind")),
             events,
-            ..whole(&service.unwrap_or_default())
+            ..base_span(&service.unwrap_or_default())
         });
     }
 }
@@ -78,11 +82,11 @@ pub fn split_shared_ids(spans: &mut [RequestSpan]) {
     }
     for span in spans {
         if is_call(span) && kinds.get(&span.id).is_some_and(|kinds| kinds.len() == 2) {
-            let caller = (span.id.0.clone(), span.id.1.clone() + CALLER_SUFFIX);
+            let caller_id = (span.id.0.clone(), span.id.1.clone() + CALLER_SUFFIX);
             if span.kind == SpanKind::Client {
-                span.id = caller;
+                span.id = caller_id;
             } else {
-                span.parent = Some(caller);
+                span.parent = Some(caller_id);
             }
         }
     }

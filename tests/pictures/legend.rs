@@ -83,8 +83,10 @@ impl Raster {
     fn items(&mut self, rest: &mut std::slice::Iter<'_, DrawItem>, shift: Point, alpha: f64) {
         while let Some(item) = rest.next() {
             match item {
-                DrawItem::Line { from, to, stroke } => self.stroke(&Path::open(&[*from, *to]), shift, stroke, alpha),
-                DrawItem::Polyline { points, stroke } => self.stroke(&Path::open(points), shift, stroke, alpha),
+                DrawItem::Line { from, to, stroke } => {
+                    self.stroke(&Path::polyline(&[*from, *to]), shift, stroke, alpha)
+                }
+                DrawItem::Polyline { points, stroke } => self.stroke(&Path::polyline(points), shift, stroke, alpha),
                 DrawItem::Path { path, fill, stroke } => self.both(path, shift, *fill, stroke.as_ref(), alpha),
                 DrawItem::Circle { centre, radius, fill, stroke } => {
                     self.both(&Path::circle(*centre, *radius), shift, *fill, stroke.as_ref(), alpha);

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use orrery::scene::draw::display_list::{HitTarget, MIN_HIT_SIZE};
-use orrery::scene::draw::hit::reachable;
+use orrery::scene::draw::hit::reachable_hits;
 use orrery::scene::draw::path::{Rect, pt};
 use orrery::scene::draw::theme::Theme;
 use orrery::session::{RunMessage, Session, outside};
@@ -24,7 +24,7 @@ fn every_mark_that_a_pointer_finds_is_named_with_a_point_where_it_is() {
                 let row = (0..width).step_by(2).filter_map(|x| list.hit_test(f32::from(x), f32::from(y)));
                 swept.extend(row.filter(|mark| !mark.is_ground()));
             }
-            let named = reachable(&list.hits, &Rect::new(0.0, 0.0, size.0, size.1));
+            let named = reachable_hits(&list.hits, &Rect::new(0.0, 0.0, size.0, size.1));
             for (at, hit) in &named {
                 assert_eq!(list.hit_at(pt(at.x, at.y), MIN_HIT_SIZE).map(|found| found.id), Some(hit.id));
             }

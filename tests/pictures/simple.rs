@@ -66,7 +66,7 @@ fn the_first_question() {
         let layout = Layout::of(&input, &options, width, height);
         let buttons = layout.buttons(B, 3);
         options.ways =
-            buttons.iter().map(|button| Way { from: B, to: layout.way_to(button), line: Line::Open }).collect();
+            buttons.iter().map(|button| Way { from: B, to: layout.connector_end(button), line: Line::Open }).collect();
         kept_as(name, &simple(&input, &options, width, height), theme);
     }
 }

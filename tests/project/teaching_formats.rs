@@ -91,7 +91,7 @@ fn the_lecture_shows_what_exists() {
         let exists = match &step.show {
             LectureItem::Question(name) | LectureItem::Change(name) => {
                 let next = QuestionRef::parse(name).expect("the name of a question");
-                questions.next(next.algorithm.as_deref().unwrap_or_default(), &next).is_some()
+                questions.by_reference(next.algorithm.as_deref().unwrap_or_default(), &next).is_some()
             }
             LectureItem::Run(run) => run
                 .of

@@ -3,7 +3,7 @@
 use orrery::history::{self, SequentialSpec};
 use orrery::lab::certain::{INITIAL_VALUES, Round};
 use orrery::lab::partition::{ClientResult, Policy, StoreSettings};
-use orrery::lab::read::{ClientOperation, Model, import};
+use orrery::lab::read::{ClientOperation, Model, import_history};
 use orrery::lab::{Badges, ButtonAction, Lab, LabKind, LabTexts, Move, Screen, Shape, TOO_LATE_BADGE};
 use orrery::links::process_random_below;
 use orrery::model::ProcessId;
@@ -13,8 +13,13 @@ use orrery::session::{
 };
 
 const WORDS: &str = include_str!("../../src/lab/shipped/words.txt");
-const CUT: StoreSettings =
-    StoreSettings { copies: 2, policy: Policy::NOBODY_ASKS, is_cut: true, latency_ms: 40, ann_writes: true };
+const CUT: StoreSettings = StoreSettings {
+    replica_count: 2,
+    policy: Policy::NOBODY_ASKS,
+    is_partitioned: true,
+    latency_ms: 40,
+    ann_writes: true,
+};
 
 fn screen(lab: &Lab) -> Screen {
     lab.screen(&LabTexts::new(WORDS), 0, false)
@@ -22,7 +27,7 @@ fn screen(lab: &Lab) -> Screen {
 
 fn play(kind: LabKind, moves: &str) -> (Screen, Badges) {
     let mut lab = Lab::new(kind);
-    let marks = Move::read_all(moves).unwrap().into_iter().fold(0, |marks, made| marks | lab.play(made));
+    let marks = Move::parse_all(moves).unwrap().into_iter().fold(0, |marks, made| marks | lab.play(made));
     (screen(&lab), marks)
 }
 
@@ -35,26 +40,26 @@ fn allowed(screen: &Screen) -> Vec<String> {
 
 #[test]
 fn a_read_beside_a_write_may_return_either_value_and_after_it_only_the_new_one() {
-    assert!(allowed(&play(LabKind::Read, "a2").0).is_empty(), "nothing is told before the answer");
-    let (beside, _) = play(LabKind::Read, "a2n0");
+    assert!(allowed(&play(LabKind::Consistency, "a2").0).is_empty(), "nothing is told before the answer");
+    let (beside, _) = play(LabKind::Consistency, "a2n0");
     assert_eq!(beside.context_line, "You said only 2. Not quite:");
     assert_eq!(allowed(&beside), ["2", "12", "12", "12", "12", "012"]);
     assert_eq!(beside.operation_order, ["Ann writes 1", "Ben reads 1", "Ben reads 1", "Ann writes 2"]);
-    assert_eq!(allowed(&play(LabKind::Read, "a2n0x76").0), ["2", "2", "12", "12", "12", "012"]);
+    assert_eq!(allowed(&play(LabKind::Consistency, "a2n0x76").0), ["2", "2", "12", "12", "12", "012"]);
 }
 
 #[test]
 fn each_puzzle_begins_unsolved_and_has_its_solution() {
     let mut all = 0;
     for (place, solution) in ["v1s1x10", "v1", "v1s2v1", "v1", "i0v0", "v0s0e90", "i0v0", "s0u0"].iter().enumerate() {
-        assert_eq!(LabKind::Read.is_completed(all), place >= 5);
-        assert_eq!(play(LabKind::Read, &format!("p{}", place + 1)).1, 0);
-        let (_, marks) = play(LabKind::Read, &format!("p{}{solution}", place + 1));
+        assert_eq!(LabKind::Consistency.is_completed(all), place >= 5);
+        assert_eq!(play(LabKind::Consistency, &format!("p{}", place + 1)).1, 0);
+        let (_, marks) = play(LabKind::Consistency, &format!("p{}{solution}", place + 1));
         assert_eq!(marks, 1 << place, "puzzle {}", place + 1);
         all |= marks;
     }
     for near in ["p1v1", "p3v1", "p6v0", "p7v0", "p2s2x0"] {
-        assert_eq!(play(LabKind::Read, near).1, 0, "{near}");
+        assert_eq!(play(LabKind::Consistency, near).1, 0, "{near}");
     }
 }
 
@@ -62,7 +67,7 @@ fn each_puzzle_begins_unsolved_and_has_its_solution() {
 fn a_reason_has_no_operation_to_spare() {
     let operation = |client, writes, value, called_at| ClientOperation {
         client,
-        writes,
+        is_write: writes,
         value,
         called_at,
         answered_at: Some(called_at + 5),
@@ -76,7 +81,7 @@ fn a_reason_has_no_operation_to_spare() {
 fn a_small_recorded_history_opens_with_its_verdict() {
     let text = "{:process 0 :type :invoke :f :write :value 7} {:process 0 :type :ok :f :write :value 7}
                 {:process 1 :type :invoke :f :read :value nil} {:process 1 :type :ok :f :read :value nil}\n";
-    let open = |text: &str| import(&history::read(text, None).unwrap(), SequentialSpec::Register);
+    let open = |text: &str| import_history(&history::read(text, None).unwrap(), SequentialSpec::Register);
     assert_eq!(allowed(&screen(&open(text).unwrap())), ["7", "7", "07", "07", "07", "07"]);
     assert!(open(&text.repeat(6)).is_some() && open(&text.repeat(7)).is_none());
 }
@@ -84,38 +89,42 @@ fn a_small_recorded_history_opens_with_its_verdict() {
 #[test]
 fn the_register_gives_the_eight_outcomes_and_a_majority_goes_on() {
     let results = |store: StoreSettings| -> Vec<_> {
-        let outcome = store.run();
+        let outcome = store.simulate();
         outcome
             .operations
             .iter()
             .map(|operation| {
-                (outcome.result(operation), operation.value, operation.answered_at.map(|at| at - operation.called_at))
+                (
+                    outcome.client_result(operation),
+                    operation.value,
+                    operation.answered_at.map(|at| at - operation.called_at),
+                )
             })
             .collect()
     };
     let (stored, right) =
         (|ms| (ClientResult::Stored, 1, Some(ms)), |value, ms| (ClientResult::Fresh, value, Some(ms)));
     let (old, waits) = ((ClientResult::Stale, 0, Some(6)), |value| (ClientResult::Waits, value, None));
-    let all = |is_cut| Policy::ALL.map(|policy| results(StoreSettings { policy, is_cut, ..CUT }));
+    let all = |is_cut| Policy::ALL.map(|policy| results(StoreSettings { policy, is_partitioned: is_cut, ..CUT }));
     assert_eq!(all(true), [[stored(6), old], [stored(6), waits(0)], [waits(1), right(0, 6)], [waits(1), waits(0)]]);
     assert_eq!(
         all(false),
         [[stored(6), old], [stored(6), right(1, 86)], [stored(86), right(0, 6)], [stored(86), right(1, 86)]]
     );
     assert_eq!(
-        results(StoreSettings { copies: 3, policy: Policy::BOTH_ASK, ..CUT }),
+        results(StoreSettings { replica_count: 3, policy: Policy::BOTH_ASK, ..CUT }),
         [stored(86), right(1, 86), waits(0)]
     );
-    assert_eq!(results(StoreSettings { latency_ms: 0, is_cut: false, ..CUT }), [stored(6), right(1, 6)]);
+    assert_eq!(results(StoreSettings { latency_ms: 0, is_partitioned: false, ..CUT }), [stored(6), right(1, 6)]);
     for policy in Policy::ALL {
-        let ben = |ann_writes| StoreSettings { policy, ann_writes, ..CUT }.run().operations.pop();
+        let ben = |ann_writes| StoreSettings { policy, ann_writes, ..CUT }.simulate().operations.pop();
         assert_eq!(ben(true), ben(false), "B cannot tell whether Ann has written");
     }
 }
 
 #[test]
 fn a_partition_is_understood_after_all_four_ways_and_the_last_question() {
-    assert_eq!(play(LabKind::Partition, "a0w1n0").0.sentence, "Two ways are not tried yet.");
+    assert_eq!(play(LabKind::Partition, "a0w1n0").0.headline, "Two ways are not tried yet.");
     for (moves, is) in [("a0w1n0n0a1", false), ("a0w1w2w3n0n0a0a2", false), ("a0w1w2w3n0n0a1", true)] {
         assert_eq!(LabKind::Partition.is_completed(play(LabKind::Partition, moves).1), is, "{moves}");
     }
@@ -128,11 +137,11 @@ fn of_the_97_states_of_the_first_round_56_are_bivalent_and_none_of_those_is_a_tr
         if !seen.contains(&round) {
             seen.push(round);
             stack.extend(
-                (0..9).filter(|_| round.decided().is_none()).filter_map(|n| round.receive(n / 3, n % 3, false)),
+                (0..9).filter(|_| round.decided_value().is_none()).filter_map(|n| round.receive(n / 3, n % 3, false)),
             );
         }
     }
-    let with = |open| seen.iter().filter(move |round| round.decidable(false) == open);
+    let with = |open| seen.iter().filter(move |round| round.decidable_values(false) == open);
     assert_eq!(seen.len(), 97);
     assert_eq!([[true, true], [false, true], [true, false]].map(|open| with(open).count()), [56, 23, 18]);
     assert!(with([true, true]).all(|round| round.disagreement_chance(false) == 1.0));
@@ -141,14 +150,14 @@ fn of_the_97_states_of_the_first_round_56_are_bivalent_and_none_of_those_is_a_tr
 #[test]
 fn the_network_wins_without_coins_and_loses_with_them() {
     let won = format!("n0{}", "l0l1l0l0l0l1".repeat(3));
-    assert_eq!(play(LabKind::Certain, &format!("{won}a0a1")).1, 0);
-    assert!(LabKind::Certain.is_completed(play(LabKind::Certain, &format!("{won}a2")).1));
-    assert_eq!(play(LabKind::Certain, "n0l0l0").0.announcement, "0 can no longer be decided.");
-    assert_eq!(play(LabKind::Certain, "n0l1l1").0.announcement, "1 can no longer be decided.");
+    assert_eq!(play(LabKind::Flp, &format!("{won}a0a1")).1, 0);
+    assert!(LabKind::Flp.is_completed(play(LabKind::Flp, &format!("{won}a2")).1));
+    assert_eq!(play(LabKind::Flp, "n0l0l0").0.announcement, "0 can no longer be decided.");
+    assert_eq!(play(LabKind::Flp, "n0l1l1").0.announcement, "1 can no longer be decided.");
     assert_eq!(Round::new(INITIAL_VALUES).disagreement_chance(true), 0.75);
     for seed in 1..10 {
-        let (end, _) = play(LabKind::Certain, &format!("c{seed}{}", "n0".repeat(40)));
-        assert!(end.sentence.starts_with("All three have decided"), "{seed}");
+        let (end, _) = play(LabKind::Flp, &format!("c{seed}{}", "n0".repeat(40)));
+        assert!(end.headline.starts_with("All three have decided"), "{seed}");
     }
 }
 
@@ -177,7 +186,7 @@ fn whatever_is_pressed_has_its_words_and_comes_back_from_its_address() {
 }
 
 fn texts(screen: &Screen) -> String {
-    let mut all = vec![&screen.context_line, &screen.sentence, &screen.announcement, &screen.task];
+    let mut all = vec![&screen.context_line, &screen.headline, &screen.announcement, &screen.instruction];
     all.extend(screen.side_groups.iter().chain(&screen.groups_below).map(|group| &group.title));
     all.extend(screen.buttons().flat_map(|button| button.notes.iter().map(|note| &note.1).chain([&button.text])));
     all.extend(screen.figure.shapes.iter().map(|(Shape::Text { text, .. } | Shape::Path { outline: text, .. })| text));
@@ -235,7 +244,7 @@ fn the_search_finds_a_move_only_from_its_laboratory() {
 #[test]
 fn chapters_lead_to_laboratories_by_their_titles() {
     let behind = ["paxos", "dynamo-quorum", "bully"].map(LabKind::for_algorithm);
-    assert_eq!(behind, [Some(LabKind::Certain), Some(LabKind::Partition), None]);
+    assert_eq!(behind, [Some(LabKind::Flp), Some(LabKind::Partition), None]);
     assert_eq!(LabKind::ALL.map(LabKind::title), LabKind::ALL.map(|kind| LabTexts::new(WORDS).nth(kind.id(), 0)));
 }
 
@@ -243,9 +252,9 @@ fn chapters_lead_to_laboratories_by_their_titles() {
 fn moves_have_names_that_stand_alone() {
     let names =
         |kind, moves| play(kind, moves).0.searchable_actions().into_iter().map(|(name, _)| name).collect::<Vec<_>>();
-    assert_eq!(names(LabKind::Read, "")[0], "Ben may get 0");
-    assert_eq!(names(LabKind::Read, "a2n0")[..2], ["Model: strict", "Let the read return 0"]);
-    assert!(names(LabKind::Read, "p3").iter().all(|name| name.len() > 3 && !name.contains("from here on")));
+    assert_eq!(names(LabKind::Consistency, "")[0], "Ben may get 0");
+    assert_eq!(names(LabKind::Consistency, "a2n0")[..2], ["Model: strict", "Let the read return 0"]);
+    assert!(names(LabKind::Consistency, "p3").iter().all(|name| name.len() > 3 && !name.contains("from here on")));
     assert!(names(LabKind::Partition, "a0").contains(&"B answers at once".to_owned()));
 }
 

@@ -89,7 +89,7 @@ fn a_lecture_of_ones_own_is_put_together_from_what_is_shown() {
     assert!(matches!(&view.lecture.steps[1].show, LectureItem::Run(stretch) if stretch.of == "raft/cold-start"));
 
     // A colleague opens its link, or its file.
-    for text in [view.link.expect("short enough"), view.lecture.write()] {
+    for text in [view.link.expect("short enough"), view.lecture.to_json()] {
         let mut other = Session::landing();
         other.update(RunMessage::Open(text));
         assert_eq!(other.lecture_view().map(|view| view.lecture), Some(view.lecture.clone()));

@@ -200,7 +200,7 @@ fn every_question_leads_to_one_that_is_there() {
     every_question(|entry, questions, question, name| {
         let Some(next) = &question.next else { return };
         let is_here = questions.has(next.algorithm.as_deref().unwrap_or(entry.card.id));
-        assert!(!is_here || questions.next(entry.card.id, next).is_some(), "{name}: {next:?}");
+        assert!(!is_here || questions.by_reference(entry.card.id, next).is_some(), "{name}: {next:?}");
     });
 }
 

@@ -246,7 +246,7 @@ fn after_three_runs_it_is_said_what_they_were_about() {
     session.update(sum_up.message);
     let summary = session.watch_view().and_then(|view| view.summary).expect("it was asked for");
     assert_eq!((summary.name.as_str(), summary.outcomes.len()), ("Raft", 3));
-    assert_eq!(summary.laboratory, Some(orrery::lab::LabKind::Certain));
+    assert_eq!(summary.laboratory, Some(orrery::lab::LabKind::Flp));
     // Whoever goes on has read it.
     session.update(PlaybackMessage::Step(-1));
     assert_eq!(session.watch_view().and_then(|view| view.summary), None);

@@ -6,7 +6,7 @@ use crate::document::{Document, DocumentError, DocumentReplay, ReplayedDocument}
 use crate::history::{History, LinearizationPoints};
 use crate::lesson::{Beat, Blanks, Grade, Lesson, LessonWork, Progress, Task, Work};
 use crate::model::Time;
-use crate::question::{AnswerTarget, Change, Condition, ConditionResult, Question, Questions};
+use crate::question::{AnswerTarget, Change, Condition, ConditionEvidence, Question, Questions};
 use crate::recorded::{ClockRule, RecordedRun, StampGrade};
 use crate::trace::Recording;
 
@@ -41,7 +41,7 @@ impl Task {
 }
 
 impl Condition {
-    renamed!(shown_in => evaluate(self: &Self, run: &Recording, stop: u32, last: u32) -> Option<ConditionResult>);
+    renamed!(shown_in => evaluate(self: &Self, run: &Recording, stop: u32, last: u32) -> Option<ConditionEvidence>);
 }
 
 impl Questions {

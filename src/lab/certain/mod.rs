@@ -10,11 +10,11 @@ use super::{Badges, LabKind, LabState, LabTexts, Move, MoveKind, Screen};
 use crate::links::process_random_below;
 use crate::model::ProcessId;
 
-const SERVERS: usize = 3;
+const SERVER_COUNT: usize = 3;
 /// Values of the servers at first.
-pub const INITIAL_VALUES: [bool; SERVERS] = [true, true, false];
+pub const INITIAL_VALUES: [bool; SERVER_COUNT] = [true, true, false];
 /// Steps of a round: each server hears a value, then each a proposal.
-const STEPS_PER_ROUND: usize = 2 * SERVERS;
+const STEPS_PER_ROUND: usize = 2 * SERVER_COUNT;
 /// Steps after which the learner has won.
 const STEPS_TO_WIN: usize = 3 * STEPS_PER_ROUND;
 /// Index of “coins” among the answers to the closing question. The other two change no assumption of the theorem.
@@ -41,11 +41,11 @@ pub(super) struct Game {
     /// Step after which only one value could be decided, and that value.
     univalent_since: Option<(usize, bool)>,
     /// Last answer to the closing question.
-    answer: Option<usize>,
+    closing_answer: Option<usize>,
 }
 
 /// The two servers that one may hear: first the one whose message is due.
-fn senders(to: usize) -> (usize, usize) {
+fn candidate_senders(to: usize) -> (usize, usize) {
     (usize::from(to == 0), if to == 2 { 1 } else { 2 })
 }
 
@@ -57,23 +57,23 @@ impl Game {
             round: Round::new(INITIAL_VALUES),
             steps: Vec::new(),
             univalent_since: None,
-            answer: None,
+            closing_answer: None,
         }
     }
 
     /// The server that hears next.
     fn next_receiver(&self) -> usize {
-        self.steps.len() % SERVERS
+        self.steps.len() % SERVER_COUNT
     }
 
     /// The step that produced what a server sends in this phase. A round has two phases; they are counted over all
     /// rounds.
-    fn step_before(&self, phase: usize, server: usize) -> Option<&Step> {
-        self.steps.get(phase.checked_sub(1)? * SERVERS + server)
+    fn producing_step(&self, phase: usize, server: usize) -> Option<&Step> {
+        self.steps.get(phase.checked_sub(1)? * SERVER_COUNT + server)
     }
 
     fn sent_vote(&self, phase: usize, server: usize) -> Vote {
-        self.step_before(phase, server).map_or(INITIAL_VALUES.get(server).copied(), |step| step.vote)
+        self.producing_step(phase, server).map_or(INITIAL_VALUES.get(server).copied(), |step| step.vote)
     }
 
     fn is_won(&self) -> bool {
@@ -81,7 +81,7 @@ impl Game {
     }
 
     fn is_decided(&self) -> bool {
-        self.steps.last_chunk::<SERVERS>().is_some_and(|last| last.iter().all(|step| step.decides))
+        self.steps.last_chunk::<SERVER_COUNT>().is_some_and(|last| last.iter().all(|step| step.decides))
     }
 
     fn is_playing(&self) -> bool {
@@ -90,7 +90,7 @@ impl Game {
 
     fn deliver(&mut self, is_delayed: bool) -> Option<()> {
         let (to, index) = (self.next_receiver(), self.steps.len());
-        let from = if is_delayed { senders(to).1 } else { senders(to).0 };
+        let from = if is_delayed { candidate_senders(to).1 } else { candidate_senders(to).0 };
         let coin = self
             .coin_seed
             .is_some_and(|seed| process_random_below(seed as u64, ProcessId(to as u16), index as u32, 2) == 1);
@@ -98,22 +98,22 @@ impl Game {
         let (vote, decides) = round.vote(to);
         self.steps.push(Step { from, vote, decides, falls_back: self.round.receive(to, from, !coin) != Some(round) });
         if self.univalent_since.is_none() {
-            let [zero, one] = round.decidable(self.coin_seed.is_some());
-            self.univalent_since = (zero != one).then_some((index, one));
+            let [can_decide_0, can_decide_1] = round.decidable_values(self.coin_seed.is_some());
+            self.univalent_since = (can_decide_0 != can_decide_1).then_some((index, can_decide_1));
         }
         self.round = round.next_if_over();
         Some(())
     }
 
     /// Plays as well as possible to the end of the round; a game that is lost, to the decision.
-    fn play_on(&mut self) -> Option<()> {
+    fn auto_play(&mut self) -> Option<()> {
         let is_lost = self.univalent_since.is_some();
         loop {
-            let (due, other) = senders(self.next_receiver());
+            let (due_sender, other_sender) = candidate_senders(self.next_receiver());
             self.deliver(
                 !is_lost
-                    && self.round.disagreement_chance_after(other, true)
-                        >= self.round.disagreement_chance_after(due, true),
+                    && self.round.disagreement_chance_after(other_sender, true)
+                        >= self.round.disagreement_chance_after(due_sender, true),
             )?;
             if self.is_decided() || !is_lost && self.steps.len().is_multiple_of(STEPS_PER_ROUND) {
                 return Some(());
@@ -127,10 +127,10 @@ impl LabState for Game {
         match kind {
             MoveKind::Next if !self.has_begun => self.has_begun = true,
             MoveKind::Next if self.is_playing() && (self.univalent_since.is_some() || self.coin_seed.is_some()) => {
-                self.play_on()?
+                self.auto_play()?
             }
             MoveKind::Delay if self.is_playing() && number < 2 => self.deliver(number == 1)?,
-            MoveKind::Answer if self.is_won() && number < 3 => self.answer = Some(number),
+            MoveKind::Answer if self.is_won() && number < 3 => self.closing_answer = Some(number),
             MoveKind::StartWithCoins => *self = Game::new(Some(number)),
             _ => return None,
         }
@@ -138,10 +138,10 @@ impl LabState for Game {
     }
 
     fn earned_badges(&self) -> Badges {
-        if self.answer == Some(COINS_ANSWER) { LabKind::Certain.required_badges() } else { 0 }
+        if self.closing_answer == Some(COINS_ANSWER) { LabKind::Flp.required_badges() } else { 0 }
     }
 
-    fn show(&self, texts: &LabTexts, screen: &mut Screen) {
+    fn render(&self, texts: &LabTexts, screen: &mut Screen) {
         self.draw(texts, &mut screen.figure);
         self.show_result(texts, screen);
     }

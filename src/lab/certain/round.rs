@@ -17,26 +17,26 @@ struct Server {
     value: bool,
     proposal: Option<Vote>,
     /// Value for the next round.
-    next: Option<bool>,
+    next_value: Option<bool>,
     decides: bool,
 }
 
 impl Round {
     /// A round that begins with these values.
     pub fn new(values: [bool; 3]) -> Round {
-        Round { servers: values.map(|value| Server { value, proposal: None, next: None, decides: false }) }
+        Round { servers: values.map(|value| Server { value, proposal: None, next_value: None, decides: false }) }
     }
 
     /// The round after a server has heard another, if that one has sent what it waits for. Without any proposal it takes `fallback`.
     pub fn receive(mut self, to: usize, from: usize, fallback: bool) -> Option<Round> {
-        let other = *self.servers.get(from).filter(|_| from != to)?;
-        let server = self.servers.get_mut(to).filter(|server| server.next.is_none())?;
+        let sender = *self.servers.get(from).filter(|_| from != to)?;
+        let server = self.servers.get_mut(to).filter(|server| server.next_value.is_none())?;
         match server.proposal {
-            None => server.proposal = Some((server.value == other.value).then_some(server.value)),
-            Some(own) => {
-                let heard = other.proposal?;
-                server.decides = own.and(heard).is_some();
-                server.next = Some(own.or(heard).unwrap_or(fallback));
+            None => server.proposal = Some((server.value == sender.value).then_some(server.value)),
+            Some(own_proposal) => {
+                let sender_proposal = sender.proposal?;
+                server.decides = own_proposal.and(sender_proposal).is_some();
+                server.next_value = Some(own_proposal.or(sender_proposal).unwrap_or(fallback));
             }
         }
         Some(self)
@@ -45,18 +45,18 @@ impl Round {
     /// What a server has told the others last, and whether it has decided that.
     pub fn vote(&self, server: usize) -> (Vote, bool) {
         let server = self.servers[server];
-        (server.next.or(server.proposal.unwrap_or(Some(server.value))), server.decides)
+        (server.next_value.or(server.proposal.unwrap_or(Some(server.value))), server.decides)
     }
 
     /// The value that somebody has decided in this round.
-    pub fn decided(&self) -> Option<bool> {
-        self.servers.iter().find(|server| server.decides)?.next
+    pub fn decided_value(&self) -> Option<bool> {
+        self.servers.iter().find(|server| server.decides)?.next_value
     }
 
     /// The server whose turn it is to hear; none when the round is over.
     fn next_receiver(&self) -> Option<usize> {
-        let first = self.servers.iter().position(|server| server.proposal.is_none());
-        first.or_else(|| self.servers.iter().position(|server| server.next.is_none()))
+        let without_proposal = self.servers.iter().position(|server| server.proposal.is_none());
+        without_proposal.or_else(|| self.servers.iter().position(|server| server.next_value.is_none()))
     }
 
     /// The next round if this one is over, else itself.
@@ -64,7 +64,7 @@ impl Round {
         if self.next_receiver().is_some() {
             self
         } else {
-            Round::new(self.servers.map(|server| server.next == Some(true)))
+            Round::new(self.servers.map(|server| server.next_value == Some(true)))
         }
     }
 
@@ -74,17 +74,17 @@ impl Round {
     }
 
     /// Whether 0, and whether 1, can still be decided.
-    pub fn decidable(self, has_coins: bool) -> [bool; 2] {
-        let (mut seen, mut stack, mut found) = (Vec::new(), vec![self], [false; 2]);
-        while let Some(round) = stack.pop().filter(|_| found != [true; 2]) {
-            if let Some(value) = round.decided() {
-                found[usize::from(value)] = true;
+    pub fn decidable_values(self, has_coins: bool) -> [bool; 2] {
+        let (mut seen, mut stack, mut is_decidable) = (Vec::new(), vec![self], [false; 2]);
+        while let Some(round) = stack.pop().filter(|_| is_decidable != [true; 2]) {
+            if let Some(value) = round.decided_value() {
+                is_decidable[usize::from(value)] = true;
             } else if !seen.contains(&round) {
                 seen.push(round);
                 stack.extend((0..3).flat_map(|from| round.next_if_over().successors(from, has_coins)));
             }
         }
-        found
+        is_decidable
     }
 
     /// Probability that the round ends with different values, if the servers hear in turn and the network plays its best.
@@ -97,8 +97,8 @@ impl Round {
 
     /// Like [`Round::disagreement_chance`], given that the next message comes from `from`.
     pub(super) fn disagreement_chance_after(self, from: usize, has_coins: bool) -> f32 {
-        let mut sides: Vec<Round> = self.successors(from, has_coins).collect();
-        sides.dedup();
-        sides.iter().map(|round| round.disagreement_chance(has_coins) / sides.len() as f32).sum()
+        let mut coin_outcomes: Vec<Round> = self.successors(from, has_coins).collect();
+        coin_outcomes.dedup();
+        coin_outcomes.iter().map(|round| round.disagreement_chance(has_coins) / coin_outcomes.len() as f32).sum()
     }
 }

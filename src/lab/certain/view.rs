@@ -1,6 +1,6 @@
 //! Screen of “Impossible to be certain”.
 
-use super::{COINS_ANSWER, Game, INITIAL_VALUES, Round, SERVERS, STEPS_PER_ROUND, Vote, senders};
+use super::{COINS_ANSWER, Game, INITIAL_VALUES, Round, SERVER_COUNT, STEPS_PER_ROUND, Vote, candidate_senders};
 use crate::lab::{Button, ButtonAction, ButtonGroup, LabTexts, MoveKind, Screen};
 
 /// Index of the text for a vote: 0, 1, none.
@@ -11,14 +11,14 @@ pub fn vote_index(vote: Vote) -> usize {
 impl Game {
     /// What a server does in the n-th step, or waits for until then.
     pub(super) fn action_text(&self, texts: &LabTexts, index: usize) -> String {
-        let phase = index / SERVERS % 2;
+        let phase = index / SERVER_COUNT % 2;
         let Some(step) = self.steps.get(index) else { return texts.fill_nth("waits", phase, &[]) };
-        let (key, variant) = match step {
+        let (key, use_second_text) = match step {
             _ if phase == 0 => ("proposes", step.vote.is_none()),
             _ if step.falls_back => ("falls", self.coin_seed.is_some()),
             _ => ("takes", step.decides),
         };
-        texts.fill_nth(key, variant.into(), &[&vote_index(step.vote)])
+        texts.fill_nth(key, use_second_text.into(), &[&vote_index(step.vote)])
     }
 
     /// The n-th step in words.
@@ -26,24 +26,24 @@ impl Game {
         let from = self.steps.get(index).map_or(0, |step| step.from);
         texts.fill(
             "step",
-            &[&texts.nth("server", index % SERVERS), &texts.nth("server", from), &self.action_text(texts, index)],
+            &[&texts.nth("server", index % SERVER_COUNT), &texts.nth("server", from), &self.action_text(texts, index)],
         )
     }
 
     pub(super) fn show_result(&self, texts: &LabTexts, screen: &mut Screen) {
         screen.announcement =
             texts.fill_nth("decidable", vote_index(self.univalent_since.map(|(_, only_value)| only_value)), &[]);
-        screen.task = texts.fill_nth("keep", self.coin_seed.is_some().into(), &[]);
+        screen.instruction = texts.fill_nth("keep", self.coin_seed.is_some().into(), &[]);
         if !self.has_begun {
-            (screen.context_line, screen.sentence) = (texts.get("delays"), texts.get("stop"));
-            screen.add_choices(vec![texts.button("play", MoveKind::Next.with(0))]);
-            screen.keys.push(("Enter", MoveKind::Next.with(0)));
+            (screen.context_line, screen.headline) = (texts.get("delays"), texts.get("stop"));
+            screen.add_choice_buttons(vec![texts.button("play", MoveKind::Next.with_number(0))]);
+            screen.extra_shortcuts.push(("Enter", MoveKind::Next.with_number(0)));
         } else if self.is_won() {
             return self.show_last_question(texts, screen);
         } else if let Some((step, only_value)) = self.univalent_since {
-            self.show_loss(texts, screen, step, only_value.into());
+            self.show_game_lost(texts, screen, step, only_value.into());
         } else {
-            self.show_choice(texts, screen);
+            self.show_delay_choice(texts, screen);
         }
         if !self.is_decided() {
             let fallback = texts.nth("fallback", self.coin_seed.is_some().into());
@@ -53,13 +53,13 @@ impl Game {
         }
     }
 
-    fn show_choice(&self, texts: &LabTexts, screen: &mut Screen) {
-        let (index, (due, other)) = (self.steps.len(), senders(self.next_receiver()));
-        let message = |from| {
-            let vote = self.sent_vote(index / SERVERS, from);
+    fn show_delay_choice(&self, texts: &LabTexts, screen: &mut Screen) {
+        let (index, (due_sender, other_sender)) = (self.steps.len(), candidate_senders(self.next_receiver()));
+        let message_text = |from| {
+            let vote = self.sent_vote(index / SERVER_COUNT, from);
             texts.fill_nth(
                 "message",
-                index / SERVERS % 2 + usize::from(vote.is_none()),
+                index / SERVER_COUNT % 2 + usize::from(vote.is_none()),
                 &[&texts.nth("server", from), &vote_index(vote)],
             )
         };
@@ -68,23 +68,30 @@ impl Game {
             _ if index.is_multiple_of(STEPS_PER_ROUND) => texts.fill("kept", &[&(index / STEPS_PER_ROUND + 1)]),
             _ => self.step_text(texts, index - 1),
         };
-        screen.sentence = texts.fill("due", &[&message(due), &texts.nth("server", self.next_receiver())]);
-        let (arrive, delay) = (MoveKind::Delay.with(0), MoveKind::Delay.with(1));
-        let mut offers =
-            vec![texts.button("arrive", arrive), Button::new(&texts.fill("delay", &[&message(other)]), delay)];
-        offers.extend(self.coin_seed.map(|_| texts.button("best", MoveKind::Next.with(0))));
-        screen.add_choices(offers);
-        screen.keys.extend([("Enter", arrive), ("l", delay)]);
+        screen.headline = texts.fill("due", &[&message_text(due_sender), &texts.nth("server", self.next_receiver())]);
+        let (arrive, delay) = (MoveKind::Delay.with_number(0), MoveKind::Delay.with_number(1));
+        let mut buttons = vec![
+            texts.button("arrive", arrive),
+            Button::new(&texts.fill("delay", &[&message_text(other_sender)]), delay),
+        ];
+        buttons.extend(self.coin_seed.map(|_| texts.button("best", MoveKind::Next.with_number(0))));
+        screen.add_choice_buttons(buttons);
+        screen.extra_shortcuts.extend([("Enter", arrive), ("l", delay)]);
     }
 
-    fn show_loss(&self, texts: &LabTexts, screen: &mut Screen, step: usize, only_value: usize) {
-        let tossed =
-            self.steps.iter().take(step + 1).skip(step / SERVERS * SERVERS).filter(|step| step.falls_back).count();
+    fn show_game_lost(&self, texts: &LabTexts, screen: &mut Screen, step: usize, only_value: usize) {
+        let toss_count = self
+            .steps
+            .iter()
+            .take(step + 1)
+            .skip(step / SERVER_COUNT * SERVER_COUNT)
+            .filter(|step| step.falls_back)
+            .count();
         screen.context_line = self.step_text(texts, step);
-        screen.sentence = match self.coin_seed {
+        screen.headline = match self.coin_seed {
             _ if self.is_decided() => texts.fill("decided", &[&only_value, &(self.steps.len() / STEPS_PER_ROUND)]),
-            Some(_) if tossed == SERVERS => texts.get("alike"),
-            _ if step % STEPS_PER_ROUND >= SERVERS => texts.fill("lost-too-few", &[&only_value]),
+            Some(_) if toss_count == SERVER_COUNT => texts.get("alike"),
+            _ if step % STEPS_PER_ROUND >= SERVER_COUNT => texts.fill("lost-too-few", &[&only_value]),
             _ if self.steps.get(step).is_some_and(|step| step.vote.is_some()) => {
                 texts.fill("lost-two-proposers", &[&only_value])
             }
@@ -96,27 +103,30 @@ impl Game {
         if let Some(seed) = self.coin_seed {
             let chance = Round::new(INITIAL_VALUES).disagreement_chance(true);
             let percent = |rounds| (100.0 * chance.powi(rounds)).round();
-            screen.task = texts.fill("odds", &[&percent(1), &percent(10)]);
-            screen.footer_buttons.push(texts.button("toss", MoveKind::StartWithCoins.with(seed + 1)).primary());
+            screen.instruction = texts.fill("odds", &[&percent(1), &percent(10)]);
+            screen.footer_buttons.push(texts.button("toss", MoveKind::StartWithCoins.with_number(seed + 1)).primary());
         }
-        screen.add_choices(match (self.is_decided(), self.coin_seed) {
+        screen.add_choice_buttons(match (self.is_decided(), self.coin_seed) {
             (true, Some(_)) => {
                 ["link-synchrony", "link-detector", "link-ben-or"].map(|key| texts.link_button(key)).into()
             }
             (true, None) => vec![texts.button("retry", ButtonAction::Undo)],
-            (false, _) => vec![texts.button("retry", ButtonAction::Undo), texts.button("see", MoveKind::Next.with(0))],
+            (false, _) => {
+                vec![texts.button("retry", ButtonAction::Undo), texts.button("see", MoveKind::Next.with_number(0))]
+            }
         });
     }
 
     fn show_last_question(&self, texts: &LabTexts, screen: &mut Screen) {
-        (screen.context_line, screen.sentence) = match self.answer {
+        (screen.context_line, screen.headline) = match self.closing_answer {
             None => (texts.get("endless"), texts.get("endless-question")),
             Some(answer) => (texts.get("endless-question"), texts.fill_nth("endless-reply", answer, &[])),
         };
-        screen.task = if self.answer == Some(COINS_ANSWER) { texts.get("theorem") } else { String::new() };
-        screen.add_choices(match self.answer {
+        screen.instruction =
+            if self.closing_answer == Some(COINS_ANSWER) { texts.get("theorem") } else { String::new() };
+        screen.add_choice_buttons(match self.closing_answer {
             Some(COINS_ANSWER) => vec![
-                texts.button("coins", MoveKind::StartWithCoins.with(1)),
+                texts.button("coins", MoveKind::StartWithCoins.with_number(1)),
                 texts.link_button("link-synchrony"),
                 texts.link_button("link-detector"),
             ],

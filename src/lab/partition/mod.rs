@@ -7,7 +7,7 @@ mod picture;
 mod store;
 mod view;
 
-pub use store::{ClientResult, Outcome, Policy, ServerMessage, StoreSettings};
+pub use store::{ClientResult, Policy, ServerMessage, StoreOutcome, StoreSettings};
 
 use super::{Badges, LabKind, LabState, LabTexts, Move, MoveKind, Screen};
 
@@ -22,18 +22,18 @@ enum Stage {
     FirstQuestion,
     /// The learner has just given this answer.
     Answered(usize),
-    Trying,
+    TryingPolicies,
     /// The learner claims that no policy works, but has not tried all.
     ClaimedTooEarly,
     /// The learner claims that no policy works, after trying all four.
-    Claimed,
+    ClaimedImpossible,
     /// The question about three copies, with the last answer.
     LastQuestion(Option<usize>),
 }
 
 /// State of the laboratory.
 pub(super) struct PartitionLab {
-    store: StoreSettings,
+    settings: StoreSettings,
     stage: Stage,
     /// Policies that were tried under the cut, a bit for each.
     tried_policies: u8,
@@ -42,10 +42,10 @@ pub(super) struct PartitionLab {
 impl PartitionLab {
     pub fn new() -> PartitionLab {
         PartitionLab {
-            store: StoreSettings {
-                copies: 2,
+            settings: StoreSettings {
+                replica_count: 2,
                 policy: Policy::NOBODY_ASKS,
-                is_cut: true,
+                is_partitioned: true,
                 latency_ms: 40,
                 ann_writes: true,
             },
@@ -55,43 +55,50 @@ impl PartitionLab {
     }
 
     /// Three copies with majorities, of which one is cut off.
-    fn three_copies() -> StoreSettings {
-        StoreSettings { copies: 3, policy: Policy::BOTH_ASK, latency_ms: 10, ..PartitionLab::new().store }
+    fn three_replicas() -> StoreSettings {
+        StoreSettings { replica_count: 3, policy: Policy::BOTH_ASK, latency_ms: 10, ..PartitionLab::new().settings }
     }
 
     /// Whether the closing question has its right answer: everybody, some, or nobody.
     fn is_solved(&self) -> bool {
-        let Stage::LastQuestion(Some(given)) = self.stage else { return false };
-        let outcome = PartitionLab::three_copies().run();
-        let served = outcome
+        let Stage::LastQuestion(Some(answer)) = self.stage else { return false };
+        let outcome = PartitionLab::three_replicas().simulate();
+        let served_count = outcome
             .operations
             .iter()
-            .filter(|operation| matches!(outcome.result(operation), ClientResult::Stored | ClientResult::Fresh))
+            .filter(|operation| matches!(outcome.client_result(operation), ClientResult::Stored | ClientResult::Fresh))
             .count();
-        given == usize::from(served < outcome.operations.len()) + usize::from(served == 0)
+        answer == usize::from(served_count < outcome.operations.len()) + usize::from(served_count == 0)
     }
 }
 
 impl LabState for PartitionLab {
     fn apply(&mut self, Move { kind, number }: Move) -> Option<()> {
-        let store = &mut self.store;
+        let settings = &mut self.settings;
         match (kind, self.stage) {
             (MoveKind::Answer, Stage::FirstQuestion) if number < 3 => self.stage = Stage::Answered(number),
             (MoveKind::Answer, Stage::LastQuestion(_)) if number < 3 => self.stage = Stage::LastQuestion(Some(number)),
             (_, Stage::FirstQuestion) => return None,
-            (MoveKind::SetPolicy, _) => (store.policy, self.stage) = (*Policy::ALL.get(number)?, Stage::Trying),
-            (MoveKind::ToggleCut, _) => (store.is_cut, self.stage) = (!store.is_cut, Stage::Trying),
-            (MoveKind::SetLatency, _) if number <= MAX_LATENCY_MS => store.latency_ms = number,
-            (MoveKind::View, Stage::Claimed) => store.ann_writes ^= true,
-            (MoveKind::Next, Stage::Claimed) => self.stage = Stage::LastQuestion(None),
-            (MoveKind::Next, _) if store.is_cut => {
-                self.stage =
-                    if self.tried_policies == ALL_POLICIES_MASK { Stage::Claimed } else { Stage::ClaimedTooEarly }
+            (MoveKind::SetPolicy, _) => {
+                (settings.policy, self.stage) = (*Policy::ALL.get(number)?, Stage::TryingPolicies)
+            }
+            (MoveKind::TogglePartition, _) => {
+                (settings.is_partitioned, self.stage) = (!settings.is_partitioned, Stage::TryingPolicies)
+            }
+            (MoveKind::SetLatency, _) if number <= MAX_LATENCY_MS => settings.latency_ms = number,
+            (MoveKind::SetView, Stage::ClaimedImpossible) => settings.ann_writes ^= true,
+            (MoveKind::Next, Stage::ClaimedImpossible) => self.stage = Stage::LastQuestion(None),
+            (MoveKind::Next, _) if settings.is_partitioned => {
+                self.stage = if self.tried_policies == ALL_POLICIES_MASK {
+                    Stage::ClaimedImpossible
+                } else {
+                    Stage::ClaimedTooEarly
+                }
             }
             _ => return None,
         }
-        store.ann_writes |= self.stage != Stage::Claimed;
-        self.tried_policies |= u8::from(store.is_cut) << store.policy.index();
+        settings.ann_writes |= self.stage != Stage::ClaimedImpossible;
+        self.tried_policies |= u8::from(settings.is_partitioned) << settings.policy.index();
         Some(())
     }
 
@@ -99,10 +106,10 @@ impl LabState for PartitionLab {
         if self.is_solved() { LabKind::Partition.required_badges() } else { 0 }
     }
 
-    fn show(&self, texts: &LabTexts, screen: &mut Screen) {
+    fn render(&self, texts: &LabTexts, screen: &mut Screen) {
         match self.stage {
             Stage::FirstQuestion => self.show_first_question(texts, screen),
-            Stage::LastQuestion(given) => self.show_last_question(texts, screen, given),
+            Stage::LastQuestion(answer) => self.show_last_question(texts, screen, answer),
             _ => self.show_result(texts, screen),
         }
     }

@@ -14,7 +14,7 @@ pub const CLIENT_DELAY_MS: usize = 3;
 /// When the readers ask; Ann writes at 0.
 pub const READ_AT_MS: usize = 16;
 /// Time after which a client without an answer counts as waiting. Nothing is sent again before.
-const TIME_LIMIT: usize = 1_000;
+const TIME_LIMIT_MS: usize = 1_000;
 /// Number of events that are recorded: enough for three copies.
 const MAX_EVENTS: u32 = 20;
 
@@ -41,12 +41,12 @@ impl Policy {
     }
 
     /// Whether the server with this index asks first.
-    pub(super) fn asks(self, server: usize) -> bool {
+    pub(super) fn asks_peer(self, server: usize) -> bool {
         if server == 0 { self.writer_asks } else { self.reader_asks }
     }
 
     /// This policy with another choice for one server.
-    pub(super) fn with(self, server: usize, asks: bool) -> Policy {
+    pub(super) fn with_asks_peer(self, server: usize, asks: bool) -> Policy {
         if server == 0 { Policy { writer_asks: asks, ..self } } else { Policy { reader_asks: asks, ..self } }
     }
 }
@@ -55,10 +55,10 @@ impl Policy {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct StoreSettings {
     /// Number of servers, each with one client. The first client writes 1, the others read.
-    pub copies: u16,
+    pub replica_count: u16,
     pub policy: Policy,
     /// Whether the last server is cut off.
-    pub is_cut: bool,
+    pub is_partitioned: bool,
     /// Delay between servers.
     pub latency_ms: usize,
     /// Whether the first client, Ann, makes her write.
@@ -75,7 +75,7 @@ pub struct ServerMessage {
 
 /// What came of a run.
 #[derive(Default)]
-pub struct Outcome {
+pub struct StoreOutcome {
     /// Operation of each client that has one.
     pub operations: Vec<ClientOperation>,
     pub messages: Vec<ServerMessage>,
@@ -91,12 +91,12 @@ pub enum ClientResult {
     Waits,
 }
 
-impl Outcome {
+impl StoreOutcome {
     /// How the client of an operation fared.
-    pub fn result(&self, operation: &ClientOperation) -> ClientResult {
+    pub fn client_result(&self, operation: &ClientOperation) -> ClientResult {
         match operation.answered_at {
             None => ClientResult::Waits,
-            Some(_) if operation.writes => ClientResult::Stored,
+            Some(_) if operation.is_write => ClientResult::Stored,
             Some(_) if self.is_linearizable => ClientResult::Fresh,
             Some(_) => ClientResult::Stale,
         }
@@ -105,27 +105,29 @@ impl Outcome {
 
 impl StoreSettings {
     /// Runs the register, and judges what its clients saw.
-    pub fn run(self) -> Outcome {
-        let Some(entry) = catalog::find("abd-register") else { return Outcome::default() };
+    pub fn simulate(self) -> StoreOutcome {
+        let Some(entry) = catalog::find("abd-register") else { return StoreOutcome::default() };
         let micros = |ms: usize| ms as u64 * MILLISECOND;
         let mut plan = Plan::new(entry.card)
-            .processes(self.copies)
+            .processes(self.replica_count)
             .network(Network::reliable(DelayDistribution::Constant { micros: micros(self.latency_ms) }))
             .variant("no-write-back")
             .set("single-writer", 1)
-            .set("resend", TIME_LIMIT as i64)
+            .set("resend", TIME_LIMIT_MS as i64)
             .set("read-quorum", 1 + i64::from(self.policy.reader_asks))
             .set("write-quorum", 1 + i64::from(self.policy.writer_asks));
-        if self.is_cut {
-            plan = plan
-                .then(When::At(Time::ZERO), Action::Fault(Fault::Isolate { group: vec![ProcessId(self.copies - 1)] }));
+        if self.is_partitioned {
+            plan = plan.then(
+                When::At(Time::ZERO),
+                Action::Fault(Fault::Isolate { group: vec![ProcessId(self.replica_count - 1)] }),
+            );
         }
         let mut operations = Vec::new();
-        for client in u16::from(!self.ann_writes)..self.copies {
+        for client in u16::from(!self.ann_writes)..self.replica_count {
             let (writes, called_at) = if client == 0 { (true, 0) } else { (false, READ_AT_MS) };
             operations.push(ClientOperation {
                 client: client.into(),
-                writes,
+                is_write: writes,
                 value: writes.into(),
                 called_at,
                 answered_at: None,
@@ -135,12 +137,12 @@ impl StoreSettings {
         }
         let mut run = Recording::new(entry.algorithm(&plan), Rc::new(plan), Vec::new());
         run.record_to(MAX_EVENTS);
-        observe(&run, operations)
+        extract_outcome(&run, operations)
     }
 }
 
 /// Finds the answers and the messages in a run.
-fn observe(run: &Recording, mut operations: Vec<ClientOperation>) -> Outcome {
+fn extract_outcome(run: &Recording, mut operations: Vec<ClientOperation>) -> StoreOutcome {
     let ms = |time: Time| (time.0 / MILLISECOND) as usize;
     for (event, row) in run.rows(run.first(), run.last()).filter(|(_, row)| row.mark.is_some()) {
         for entry in run.replayed(event).step.effects.list.iter() {
@@ -156,12 +158,12 @@ fn observe(run: &Recording, mut operations: Vec<ClientOperation>) -> Outcome {
     }
     let messages = (0..run.messages()).filter_map(|serial| {
         let message = run.message(serial)?;
-        let sent = ms(run.row(message.sent)?.at);
-        (sent < TIME_LIMIT).then_some(ServerMessage {
+        let sent_at_ms = ms(run.row(message.sent)?.at);
+        (sent_at_ms < TIME_LIMIT_MS).then_some(ServerMessage {
             from: message.id.from.0.into(),
-            sent_at_ms: sent,
+            sent_at_ms,
             kind: message.kind.into(),
         })
     });
-    Outcome { is_linearizable: Model::Linearizable.allows(&operations), messages: messages.collect(), operations }
+    StoreOutcome { is_linearizable: Model::Linearizable.allows(&operations), messages: messages.collect(), operations }
 }

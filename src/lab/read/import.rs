@@ -5,8 +5,8 @@ use crate::history::{Datum, History, OperationKind, OperationOutcome, Sequential
 use crate::lab::{Lab, LabKind, MoveKind};
 
 /// The laboratory with this history, if it is a small one of reads and writes of one register. The initial value becomes 0.
-pub fn import(history: &History, object: SequentialSpec) -> Option<Lab> {
-    let is_register = matches!(object, SequentialSpec::Register | SequentialSpec::CasRegister);
+pub fn import_history(history: &History, spec: SequentialSpec) -> Option<Lab> {
+    let is_register = matches!(spec, SequentialSpec::Register | SequentialSpec::CasRegister);
     let first = history.operations.first().filter(|_| is_register && history.operations.len() <= MAX_OPERATIONS)?;
     let time = |event: u32| 2 + event as usize * (END_TIME - 4) / history.events.max(1) as usize;
     let mut moves = Vec::new();
@@ -24,20 +24,20 @@ pub fn import(history: &History, object: SequentialSpec) -> Option<Lab> {
             Datum::Number(number) if (1..=MAX_VALUE as i64).contains(number) => *number as usize,
             _ => return None,
         };
-        let answer = operation.answer.filter(|_| operation.outcome != OperationOutcome::Open).map_or(0, time);
-        let fields = [operation.client as usize * 2 + usize::from(writes), value, time(operation.call), answer];
-        moves.push(MoveKind::Import.with(fields.iter().fold(0, |number, field| number * 100 + field)));
+        let answered_at = operation.answer.filter(|_| operation.outcome != OperationOutcome::Open).map_or(0, time);
+        let fields = [operation.client as usize * 2 + usize::from(writes), value, time(operation.call), answered_at];
+        moves.push(MoveKind::Import.with_number(fields.iter().fold(0, |number, field| number * 100 + field)));
     }
     moves.first()?;
-    Lab::replay(LabKind::Read, moves)
+    Lab::replay(LabKind::Consistency, moves)
 }
 
 /// The operation in the number of a move: client and kind, then two digits each for value, call and answer.
-pub(super) fn unpack(number: usize) -> ClientOperation {
-    let (who, answered_at) = (number / 1_000_000, Some(number % 100).filter(|answer| *answer > 0));
+pub(super) fn decode_operation(number: usize) -> ClientOperation {
+    let (client_and_kind, answered_at) = (number / 1_000_000, Some(number % 100).filter(|answer| *answer > 0));
     ClientOperation {
-        client: who / 2,
-        writes: who % 2 == 1,
+        client: client_and_kind / 2,
+        is_write: client_and_kind % 2 == 1,
         value: number / 10_000 % 100,
         called_at: number / 100 % 100,
         answered_at,

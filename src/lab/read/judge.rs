@@ -9,7 +9,7 @@ use crate::history::{
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ClientOperation {
     pub client: usize,
-    pub writes: bool,
+    pub is_write: bool,
     pub value: usize,
     pub called_at: usize,
     /// `None`: it is never answered.
@@ -47,12 +47,14 @@ impl Model {
         [Model::Strict, Model::Linearizable, Model::Sequential, Model::Causal, Model::Session, Model::Eventual];
 
     /// Orders that explain the history: one for all, one for each client, or none where none is needed. `None`: it is forbidden.
-    pub fn explain(self, operations: &[ClientOperation]) -> Option<Vec<ClientView>> {
+    pub fn witness_orders(self, operations: &[ClientOperation]) -> Option<Vec<ClientView>> {
         match self {
             Model::Strict => {
-                let (mut held, mut order) = (0, Vec::new());
-                for (index, operation, _) in events(operations).into_iter().filter(|(.., is_call)| *is_call) {
-                    held = (operation.writes || operation.value == held).then_some(operation.value)?;
+                let (mut register_value, mut order) = (0, Vec::new());
+                for (index, operation, _) in calls_and_answers(operations).into_iter().filter(|(.., is_call)| *is_call)
+                {
+                    register_value =
+                        (operation.is_write || operation.value == register_value).then_some(operation.value)?;
                     order.push(index);
                 }
                 Some(vec![ClientView { client: None, order }])
@@ -60,7 +62,7 @@ impl Model {
             Model::Linearizable => find_orders(operations, ConsistencyModel::Linearizable),
             // An order runs back in time only if it has to.
             Model::Sequential => Model::Linearizable
-                .explain(operations)
+                .witness_orders(operations)
                 .or_else(|| find_orders(operations, ConsistencyModel::Sequential)),
             Model::Causal => find_orders(operations, ConsistencyModel::Session(SessionGuarantees::CAUSAL)),
             Model::Session => find_orders(operations, ConsistencyModel::Session(SessionGuarantees::PRAM)),
@@ -72,7 +74,7 @@ impl Model {
 
     /// Whether it allows the history.
     pub fn allows(self, operations: &[ClientOperation]) -> bool {
-        self.explain(operations).is_some()
+        self.witness_orders(operations).is_some()
     }
 
     /// Minimal part of a forbidden history that is still forbidden. A write stays as long as a read of its value does.
@@ -80,9 +82,9 @@ impl Model {
         for removed in operations {
             let rest: Vec<ClientOperation> =
                 operations.iter().copied().filter(|operation| operation != removed).collect();
-            let is_read =
-                removed.writes && rest.iter().any(|operation| !operation.writes && operation.value == removed.value);
-            if !is_read && !self.allows(&rest) {
+            let is_value_read = removed.is_write
+                && rest.iter().any(|operation| !operation.is_write && operation.value == removed.value);
+            if !is_value_read && !self.allows(&rest) {
                 return self.minimal_violation(&rest);
             }
         }
@@ -92,26 +94,29 @@ impl Model {
 
 /// Which of [`SessionGuarantees::EACH`] the history keeps.
 pub(super) fn kept_guarantees(operations: &[ClientOperation]) -> [bool; 4] {
-    SessionGuarantees::EACH.map(|(one, ..)| find_orders(operations, ConsistencyModel::Session(one)).is_some())
+    SessionGuarantees::EACH
+        .map(|(guarantee, ..)| find_orders(operations, ConsistencyModel::Session(guarantee)).is_some())
 }
 
 pub(super) fn is_written(operations: &[ClientOperation], value: usize) -> bool {
-    value == 0 || operations.iter().any(|operation| operation.writes && operation.value == value)
+    value == 0 || operations.iter().any(|operation| operation.is_write && operation.value == value)
 }
 
 /// Whether a value exists by the time that a read is answered.
 pub(super) fn is_written_in_time(operations: &[ClientOperation], read: &ClientOperation, value: usize) -> bool {
     value == 0
-        || operations.iter().any(|operation| operation.writes && operation.value == value && !read.precedes(operation))
+        || operations
+            .iter()
+            .any(|operation| operation.is_write && operation.value == value && !read.precedes(operation))
 }
 
 /// A read of a value that nobody has written yet.
-pub(super) fn read_from_future(operations: &[ClientOperation]) -> Option<&ClientOperation> {
+pub(super) fn find_future_read(operations: &[ClientOperation]) -> Option<&ClientOperation> {
     operations.iter().find(|operation| !is_written_in_time(operations, operation, operation.value))
 }
 
 /// Calls (`true`) and answers in order of time, each with the index of its operation. Operations that only touch do not overlap.
-fn events(operations: &[ClientOperation]) -> Vec<(u32, ClientOperation, bool)> {
+fn calls_and_answers(operations: &[ClientOperation]) -> Vec<(u32, ClientOperation, bool)> {
     let time = |(_, operation, is_call): &(u32, ClientOperation, bool)| {
         (if *is_call { Some(operation.called_at) } else { operation.answered_at }, *is_call)
     };
@@ -129,15 +134,15 @@ fn events(operations: &[ClientOperation]) -> Vec<(u32, ClientOperation, bool)> {
 /// Runs the history checker, and translates the orders that it finds into indices and clients of operations.
 fn find_orders(operations: &[ClientOperation], model: ConsistencyModel) -> Option<Vec<ClientView>> {
     let (mut builder, mut operation_indices) = (HistoryBuilder::new(), Vec::new());
-    for (index, operation, is_call) in events(operations) {
+    for (index, operation, is_call) in calls_and_answers(operations) {
         let (client, value) = (operation.client.to_string(), Datum::Number(operation.value as i64));
         operation_indices.extend(is_call.then_some(index));
-        let noted = match (is_call, operation.writes) {
+        let added = match (is_call, operation.is_write) {
             (true, true) => builder.call(&client, OperationKind::Write, None, value, None, 0),
             (true, false) => builder.call(&client, OperationKind::Read, None, Datum::Nil, None, 0),
             (false, writes) => builder.answer(&client, OperationOutcome::Ok((!writes).then_some(value)), None, 0),
         };
-        noted.ok()?;
+        added.ok()?;
     }
     // Twelve operations stay far within the limits, so no verdict is left undecided.
     let (history, limits) = (builder.finish(), HistoryLimits::default());

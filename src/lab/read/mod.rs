@@ -6,7 +6,7 @@ mod picture;
 mod puzzles;
 mod view;
 
-pub use import::import;
+pub use import::import_history;
 pub use judge::{ClientOperation, Model};
 
 use super::{Badges, LabState, LabTexts, Move, MoveKind, Screen};
@@ -23,49 +23,49 @@ const NEW_DURATION: usize = 16;
 
 /// History that is being edited. It has at least one operation.
 #[derive(Clone)]
-pub(super) struct Editor {
+pub(super) struct HistoryEditor {
     operations: Vec<ClientOperation>,
-    selected: usize,
+    selected_index: usize,
     model: Model,
     /// Client whose order is drawn, where each has its own.
-    viewer: usize,
+    viewed_client: usize,
     /// Number of the puzzle, or 0.
     puzzle: usize,
     /// Whether the first question is still open.
-    is_asking: bool,
+    in_first_question: bool,
     /// Answers to the first question, a bit for each value.
-    guessed: u8,
+    guessed_mask: u8,
 }
 
-impl Editor {
-    pub fn new() -> Editor {
-        Editor { is_asking: true, ..Editor::for_puzzle(0) }
+impl HistoryEditor {
+    pub fn new() -> HistoryEditor {
+        HistoryEditor { in_first_question: true, ..HistoryEditor::for_puzzle(0) }
     }
 
-    fn for_puzzle(puzzle: usize) -> Editor {
+    fn for_puzzle(puzzle: usize) -> HistoryEditor {
         let operations = puzzles::initial_operations(puzzle);
         let viewer = operations.last().map_or(0, |operation| operation.client);
-        Editor {
-            selected: operations.len() - 1,
+        HistoryEditor {
+            selected_index: operations.len() - 1,
             operations,
-            model: puzzles::model(puzzle),
-            viewer,
+            model: puzzles::initial_model(puzzle),
+            viewed_client: viewer,
             puzzle,
-            is_asking: false,
-            guessed: 0,
+            in_first_question: false,
+            guessed_mask: 0,
         }
     }
 
     fn selected_operation(&self) -> ClientOperation {
-        self.operations[self.selected]
+        self.operations[self.selected_index]
     }
 
     /// Whether the selected operation may become this one: a client does one thing at a time.
-    fn fits(&self, operation: &ClientOperation) -> bool {
-        let mut others = self.operations.iter().enumerate().filter(|(index, _)| *index != self.selected);
+    fn fits_as_selected(&self, operation: &ClientOperation) -> bool {
+        let mut others = self.operations.iter().enumerate().filter(|(index, _)| *index != self.selected_index);
         (operation.called_at + MIN_DURATION..=END_TIME).contains(&operation.answered_at.unwrap_or(END_TIME))
             && operation.client < MAX_CLIENTS
-            && (operation.writes || operation.answered_at.is_some())
+            && (operation.is_write || operation.answered_at.is_some())
             && others.all(|(_, other)| other.client != operation.client || !other.overlaps(operation))
     }
 
@@ -80,18 +80,18 @@ impl Editor {
                 ..operation
             },
         };
-        self.fits(&moved).then_some(moved)
+        self.fits_as_selected(&moved).then_some(moved)
     }
 
-    fn nearest_fit(&self, operation: ClientOperation, kind: MoveKind, wanted: usize) -> Option<ClientOperation> {
-        let free = (0..=END_TIME)
-            .filter_map(|time| Some((time.abs_diff(wanted), self.try_move_operation(operation, kind, time)?)));
-        free.min_by_key(|(distance, _)| *distance).map(|(_, operation)| operation)
+    fn nearest_fit(&self, operation: ClientOperation, kind: MoveKind, target_time: usize) -> Option<ClientOperation> {
+        let candidates = (0..=END_TIME)
+            .filter_map(|time| Some((time.abs_diff(target_time), self.try_move_operation(operation, kind, time)?)));
+        candidates.min_by_key(|(distance, _)| *distance).map(|(_, operation)| operation)
     }
 
     /// Adds an operation and selects it.
-    fn push(&mut self, operation: ClientOperation) -> Option<ClientOperation> {
-        self.selected = self.operations.len();
+    fn push_and_select(&mut self, operation: ClientOperation) -> Option<ClientOperation> {
+        self.selected_index = self.operations.len();
         self.operations.push(operation);
         (self.operations.len() <= MAX_OPERATIONS).then_some(operation)
     }
@@ -103,7 +103,7 @@ impl Editor {
             MoveKind::MoveOperation | MoveKind::MoveCall | MoveKind::MoveAnswer => {
                 self.nearest_fit(operation, kind, number)
             }
-            MoveKind::SetValue if !operation.writes && is_written(&self.operations, number) => {
+            MoveKind::SetValue if !operation.is_write && is_written(&self.operations, number) => {
                 Some(ClientOperation { value: number, ..operation })
             }
             MoveKind::ToggleAnswered if operation.answered_at.is_some() => {
@@ -117,50 +117,52 @@ impl Editor {
                 MoveKind::MoveOperation,
                 operation.called_at,
             ),
-            MoveKind::Add => {
+            MoveKind::AddOperation => {
                 let writes = number == 1;
                 let value = if writes {
                     (1..MAX_VALUE).find(|value| !is_written(&self.operations, *value))?
                 } else {
                     operation.value
                 };
-                let new = self.push(ClientOperation {
-                    writes,
+                let new_operation = self.push_and_select(ClientOperation {
+                    is_write: writes,
                     value,
                     called_at: 0,
                     answered_at: Some(NEW_DURATION),
                     ..operation
                 })?;
-                let wanted = operation.answered_at.unwrap_or(operation.called_at) + MIN_DURATION;
-                let mut clients = (0..MAX_CLIENTS).map(|next| (operation.client + next) % MAX_CLIENTS);
+                let target_time = operation.answered_at.unwrap_or(operation.called_at) + MIN_DURATION;
+                let mut clients = (0..MAX_CLIENTS).map(|offset| (operation.client + offset) % MAX_CLIENTS);
                 clients.find_map(|client| {
-                    self.nearest_fit(ClientOperation { client, ..new }, MoveKind::MoveOperation, wanted)
+                    self.nearest_fit(ClientOperation { client, ..new_operation }, MoveKind::MoveOperation, target_time)
                 })
             }
             MoveKind::Import => {
-                if std::mem::take(&mut self.is_asking) {
+                if std::mem::take(&mut self.in_first_question) {
                     self.operations.clear();
                 }
-                self.push(import::unpack(number))
+                self.push_and_select(import::decode_operation(number))
             }
             _ => None,
         }
     }
 
     /// The editor after a move, if that is possible.
-    fn after_move(&self, lab_move: Move) -> Option<Editor> {
+    fn after_move(&self, lab_move: Move) -> Option<HistoryEditor> {
         let (mut next, number) = (self.clone(), lab_move.number);
         match lab_move.kind {
-            MoveKind::Puzzle if number <= puzzles::PUZZLE_COUNT => next = Editor::for_puzzle(number),
-            MoveKind::Answer if self.is_asking && number < 3 => next.guessed ^= 1 << number,
-            MoveKind::Next if self.is_asking && self.guessed != 0 => next.is_asking = false,
-            kind if self.is_asking && kind != MoveKind::Import => return None,
-            MoveKind::Select => (next.selected, next.viewer) = (number, self.operations.get(number)?.client),
-            MoveKind::Model => next.model = *Model::ALL.get(number)?,
-            MoveKind::View => next.viewer = number,
-            MoveKind::Remove if self.operations.len() > 1 => {
-                let removed_value = next.operations.remove(self.selected).value;
-                next.selected = self.selected.saturating_sub(1);
+            MoveKind::OpenPuzzle if number <= puzzles::PUZZLE_COUNT => next = HistoryEditor::for_puzzle(number),
+            MoveKind::Answer if self.in_first_question && number < 3 => next.guessed_mask ^= 1 << number,
+            MoveKind::Next if self.in_first_question && self.guessed_mask != 0 => next.in_first_question = false,
+            kind if self.in_first_question && kind != MoveKind::Import => return None,
+            MoveKind::Select => {
+                (next.selected_index, next.viewed_client) = (number, self.operations.get(number)?.client)
+            }
+            MoveKind::SetModel => next.model = *Model::ALL.get(number)?,
+            MoveKind::SetView => next.viewed_client = number,
+            MoveKind::RemoveOperation if self.operations.len() > 1 => {
+                let removed_value = next.operations.remove(self.selected_index).value;
+                next.selected_index = self.selected_index.saturating_sub(1);
                 if !is_written(&next.operations, removed_value) {
                     next.operations
                         .iter_mut()
@@ -169,24 +171,24 @@ impl Editor {
                 }
             }
             _ => {
-                let operation = next.edit_operation(lab_move).filter(|operation| next.fits(operation))?;
-                *next.operations.get_mut(next.selected)? = operation;
+                let operation = next.edit_operation(lab_move).filter(|operation| next.fits_as_selected(operation))?;
+                *next.operations.get_mut(next.selected_index)? = operation;
             }
         }
         Some(next)
     }
 }
 
-impl LabState for Editor {
+impl LabState for HistoryEditor {
     fn apply(&mut self, lab_move: Move) -> Option<()> {
         self.after_move(lab_move).map(|next| *self = next)
     }
 
     fn earned_badges(&self) -> Badges {
-        if puzzles::solves(self.puzzle, &self.operations) { 1 << (self.puzzle - 1) } else { 0 }
+        if puzzles::is_solved_by(self.puzzle, &self.operations) { 1 << (self.puzzle - 1) } else { 0 }
     }
 
-    fn show(&self, texts: &LabTexts, screen: &mut Screen) {
-        if self.is_asking { self.show_first_question(texts, screen) } else { self.show_result(texts, screen) }
+    fn render(&self, texts: &LabTexts, screen: &mut Screen) {
+        if self.in_first_question { self.show_first_question(texts, screen) } else { self.show_result(texts, screen) }
     }
 }

@@ -1,8 +1,8 @@
 //! Figure of a history: its bars, and an order as a path through one point in each.
 
-use super::{ClientOperation, END_TIME, Editor, Model};
+use super::{ClientOperation, END_TIME, HistoryEditor, Model};
 use crate::lab::figure::{TokenShape, lerp, rounded_rect};
-use crate::lab::{Figure, Handle, LabTexts, MoveKind};
+use crate::lab::{DragHandle, Figure, LabTexts, MoveKind};
 
 /// Times for the points of an order that only runs forward, as far apart as the bars allow.
 fn increasing_times(order: &[ClientOperation]) -> Option<Vec<f32>> {
@@ -23,15 +23,15 @@ fn increasing_times(order: &[ClientOperation]) -> Option<Vec<f32>> {
 /// Times for the points of any order: it runs forward for as long as it can.
 fn point_times(order: &[ClientOperation]) -> Vec<f32> {
     let mut times = Vec::new();
-    while let Some(run) =
+    while let Some(increasing) =
         (times.len()..order.len()).rev().find_map(|last| increasing_times(order.get(times.len()..=last)?))
     {
-        times.extend(run);
+        times.extend(increasing);
     }
     times
 }
 
-impl Editor {
+impl HistoryEditor {
     /// Draws the bars and an order. If there is a violation, the bars outside it fade.
     pub(super) fn draw(
         &self,
@@ -40,26 +40,27 @@ impl Editor {
         order: &[ClientOperation],
         violation: &[ClientOperation],
     ) {
-        let clients = self.operations.iter().fold(2, |count, operation| count.max(operation.client + 1));
+        let client_count = self.operations.iter().fold(2, |count, operation| count.max(operation.client + 1));
         if figure.is_narrow {
-            figure.height = 50.0 + 70.0 * clients as f32;
+            figure.height = 50.0 + 70.0 * client_count as f32;
         }
-        let (left, height) = (figure.axis_start(), figure.height);
-        let step = (figure.width - left - 16.0) / END_TIME as f32;
-        figure.drag_step = step;
-        let x = |time: usize| left + time as f32 * step;
-        let y = |client: usize| 10.0 + (height - 36.0) * (client as f32 + 0.5) / clients as f32;
-        let span = |operation: &ClientOperation| (x(operation.called_at), x(operation.answered_at.unwrap_or(END_TIME)));
-        if let Some((from, to)) = self.overlapping_write().map(span) {
+        let (left, height) = (figure.axis_start_x(), figure.height);
+        let time_unit_width = (figure.width - left - 16.0) / END_TIME as f32;
+        figure.drag_step = time_unit_width;
+        let x = |time: usize| left + time as f32 * time_unit_width;
+        let y = |client: usize| 10.0 + (height - 36.0) * (client as f32 + 0.5) / client_count as f32;
+        let x_range =
+            |operation: &ClientOperation| (x(operation.called_at), x(operation.answered_at.unwrap_or(END_TIME)));
+        if let Some((from, to)) = self.overlapping_write().map(x_range) {
             figure.draw_path(
                 "l-band",
                 rounded_rect(((from + to) / 2.0, height / 2.0 - 8.0), (to - from, height - 36.0), 0.0),
             );
         }
-        (0..clients).for_each(|client| figure.draw_lane(texts.nth("client", client), y(client), x(END_TIME)));
+        (0..client_count).for_each(|client| figure.draw_lane(texts.nth("client", client), y(client), x(END_TIME)));
         figure.draw_text("l-note l-end", (x(END_TIME), height - 9.0), &texts.get("time"));
         for (index, operation) in self.operations.iter().enumerate() {
-            let ((from, to), y, is_selected) = (span(operation), y(operation.client), index == self.selected);
+            let ((from, to), y, is_selected) = (x_range(operation), y(operation.client), index == self.selected_index);
             let outline = rounded_rect(((from + to) / 2.0, y), (to - from, 42.0), 6.0);
             let class = match (violation.contains(operation), is_selected) {
                 (true, true) => "l-bar l-lit l-wrong",
@@ -69,27 +70,27 @@ impl Editor {
                 (false, false) => "l-bar l-faint",
             };
             figure.draw_path(class, outline.clone());
-            if self.is_asking {
+            if self.in_first_question {
                 continue;
             }
-            let mut grips = vec![(outline, MoveKind::MoveOperation.with(operation.called_at))];
-            for (verb, time) in
+            let mut grips = vec![(outline, MoveKind::MoveOperation.with_number(operation.called_at))];
+            for (kind, time) in
                 [(MoveKind::MoveCall, Some(operation.called_at)), (MoveKind::MoveAnswer, operation.answered_at)]
             {
                 grips.extend(
                     time.filter(|_| is_selected)
-                        .map(|time| (rounded_rect((x(time), y), (9.0, 24.0), 4.0), verb.with(time))),
+                        .map(|time| (rounded_rect((x(time), y), (9.0, 24.0), 4.0), kind.with_number(time))),
                 );
             }
             let label = texts.fill(
                 "span",
-                &[&operation.name(texts), &operation.called_at, &operation.answered_at.unwrap_or(END_TIME)],
+                &[&operation.label(texts), &operation.called_at, &operation.answered_at.unwrap_or(END_TIME)],
             );
-            figure.handles.push(Handle { label, is_selected, grips });
+            figure.handles.push(DragHandle { label, is_selected, grips });
         }
         let point = |(operation, time): (&ClientOperation, f32)| {
             (
-                if self.model == Model::Strict { x(operation.called_at) + 18.0 } else { left + time * step },
+                if self.model == Model::Strict { x(operation.called_at) + 18.0 } else { left + time * time_unit_width },
                 y(operation.client),
             )
         };
@@ -103,16 +104,16 @@ impl Editor {
         }
         // Labels lie over the path, and those of the last lane out of its way.
         for operation in &self.operations {
-            let key = if self.is_asking && *operation == self.selected_operation() {
+            let key = if self.in_first_question && *operation == self.selected_operation() {
                 "reads-unknown"
             } else {
                 operation.label_key()
             };
-            let y = y(operation.client) + if operation.client + 1 == clients { 33.0 } else { -33.0 };
+            let y = y(operation.client) + if operation.client + 1 == client_count { 33.0 } else { -33.0 };
             figure.draw_text("", (x(operation.called_at), y), &texts.fill(key, &[&operation.value]));
         }
-        for (index, at) in points.into_iter().enumerate() {
-            figure.draw_token("l-point", at, TokenShape::Disc, &(index + 1).to_string());
+        for (index, position) in points.into_iter().enumerate() {
+            figure.draw_token("l-point", position, TokenShape::Disc, &(index + 1).to_string());
         }
     }
 }

@@ -78,14 +78,14 @@ const MERMAID_ARROWS: [(&str, Direction); 34] = [
 /// Whether an arrow begins here, so that what stands before it is a name.
 pub fn starts_with_arrow(text: &str, dialect: Dialect) -> bool {
     let text = text.trim_start();
-    let delayed = text.strip_prefix('(').and_then(|rest| rest.split_once(')')).map_or(text, |(_, rest)| rest);
-    [text, delayed.trim_start()]
+    let after_delay = text.strip_prefix('(').and_then(|rest| rest.split_once(')')).map_or(text, |(_, rest)| rest);
+    [text, after_delay.trim_start()]
         .iter()
         .any(|text| parse_token(text, true, dialect).or_else(|| parse_cross_token(text, dialect)).is_some())
 }
 
 /// Reads an arrow; `None` if the line has none.
-pub fn read(line: &str, dialect: Dialect) -> Option<Arrow> {
+pub fn parse_arrow(line: &str, dialect: Dialect) -> Option<Arrow> {
     let (ends, text) = split_at_colon(line);
     let mut arrow = Arrow { text: text.trim().to_owned(), ..Arrow::default() };
     let mut ends = ends.trim();
@@ -101,12 +101,13 @@ pub fn read(line: &str, dialect: Dialect) -> Option<Arrow> {
         arrow.text = rest.trim().to_owned();
     }
     let offsets = || unquoted_offsets(ends);
-    let follows_blank = |at: usize| ends[..at].ends_with(char::is_whitespace);
-    let pointed = offsets().find_map(|at| Some((at, parse_token(&ends[at..], follows_blank(at), dialect)?)));
-    let (at, found) =
-        pointed.or_else(|| offsets().find_map(|at| Some((at, parse_cross_token(&ends[at..], dialect)?))))?;
-    (arrow.direction, arrow.is_lost, arrow.is_dotted) = (found.direction, found.is_lost, found.is_dotted);
-    let (left, right) = (ends[..at].trim(), ends[at + found.length..].trim());
+    let follows_blank = |offset: usize| ends[..offset].ends_with(char::is_whitespace);
+    let headed_arrow =
+        offsets().find_map(|offset| Some((offset, parse_token(&ends[offset..], follows_blank(offset), dialect)?)));
+    let (offset, token) = headed_arrow
+        .or_else(|| offsets().find_map(|offset| Some((offset, parse_cross_token(&ends[offset..], dialect)?))))?;
+    (arrow.direction, arrow.is_lost, arrow.is_dotted) = (token.direction, token.is_lost, token.is_dotted);
+    let (left, right) = (ends[..offset].trim(), ends[offset + token.length..].trim());
     let (left, left_delay) = match left.strip_suffix(')').and_then(|rest| rest.rsplit_once('(')) {
         Some((name, delay)) if delay.trim().is_empty() => (name, 0),
         Some((name, delay)) => delay.trim().parse().map_or((left, 0), |delay| (name, delay)),
@@ -161,16 +162,18 @@ impl Arrow {
 
 /// The ends of an arrow, and the text behind the first colon that belongs to no name.
 pub fn split_at_colon(line: &str) -> (&str, &str) {
-    let mut at = 0;
-    while let Some(found) = line[at..].find([':', '"', '[']).map(|found| at + found) {
-        let rest = &line[found..];
+    let mut offset = 0;
+    while let Some(delimiter_offset) =
+        line[offset..].find([':', '"', '[']).map(|delimiter_offset| offset + delimiter_offset)
+    {
+        let rest = &line[delimiter_offset..];
         let length = match &rest[..1] {
-            ":" => return (&line[..found], &rest[1..]),
+            ":" => return (&line[..delimiter_offset], &rest[1..]),
             "\"" => rest[1..].find('"').map(|end| end + 2),
             _ if rest.starts_with("[[") => rest.find("]]").map(|end| end + 2),
             _ => None,
         };
-        at = found + length.unwrap_or(1);
+        offset = delimiter_offset + length.unwrap_or(1);
     }
     (line, "")
 }
@@ -178,10 +181,10 @@ pub fn split_at_colon(line: &str) -> (&str, &str) {
 /// Byte offsets of the characters outside double quotes.
 fn unquoted_offsets(text: &str) -> impl Iterator<Item = usize> {
     let mut is_quoted = false;
-    let last = text.rfind('"').unwrap_or(0);
-    text.char_indices().filter_map(move |(at, letter)| {
-        is_quoted ^= letter == '"' && (is_quoted || at < last);
-        (!is_quoted).then_some(at)
+    let last_quote = text.rfind('"').unwrap_or(0);
+    text.char_indices().filter_map(move |(offset, letter)| {
+        is_quoted ^= letter == '"' && (is_quoted || offset < last_quote);
+        (!is_quoted).then_some(offset)
     })
 }
 
@@ -193,26 +196,26 @@ fn parse_token(text: &str, follows_blank: bool, dialect: Dialect) -> Option<Arro
         }
     }
     if dialect == Dialect::Mermaid {
-        let (sign, direction) = *MERMAID_ARROWS.iter().find(|(sign, _)| text.starts_with(sign))?;
-        return Some(ArrowToken { length: sign.len(), direction, is_lost: false, is_dotted: sign.contains("--") });
+        let (symbol, direction) = *MERMAID_ARROWS.iter().find(|(symbol, _)| text.starts_with(symbol))?;
+        return Some(ArrowToken { length: symbol.len(), direction, is_lost: false, is_dotted: symbol.contains("--") });
     }
     let mut rest = text;
-    let mut take = |signs: &[&str]| {
-        let found = signs.iter().find_map(|sign| rest.strip_prefix(sign));
+    let mut take = |symbols: &[&str]| {
+        let found = symbols.iter().find_map(|symbol| rest.strip_prefix(symbol));
         rest = found.unwrap_or(rest);
         found.is_some()
     };
     let heads = |first: &'static str| if first == "<" { ["<<", "<"] } else { [">>", ">"] };
-    let halves = ["//", "/", "\\\\", "\\"];
+    let half_heads = ["//", "/", "\\\\", "\\"];
     // A cross or a ring stands apart from the name.
     let has_decoration = follows_blank && text.starts_with(['x', 'o']) && text[1..].starts_with(['<', '-', '/', '\\']);
-    let is_crossed = has_decoration && take(&["x"]);
+    let has_left_cross = has_decoration && take(&["x"]);
     let _ring = has_decoration && take(&["o"]);
-    let to_left = take(&heads("<")) || take(&halves);
+    let to_left = take(&heads("<")) || take(&half_heads);
     let count_dashes = |rest: &str| rest.len() - rest.trim_start_matches('-').len();
-    let mut count = count_dashes(rest);
-    rest = &rest[count..];
-    if count == 0 {
+    let mut dash_count = count_dashes(rest);
+    rest = &rest[dash_count..];
+    if dash_count == 0 {
         return None;
     }
     // A colour or a style may stand within the line.
@@ -223,14 +226,14 @@ fn parse_token(text: &str, follows_blank: bool, dialect: Dialect) -> Option<Arro
     } else if let Some(colour) = rest.strip_prefix('#').filter(|_| dialect == Dialect::Web) {
         rest = colour.trim_start_matches(|letter: char| letter.is_ascii_alphanumeric() || letter == ';');
     }
-    let more = count_dashes(rest);
-    (count, rest) = (count + more, &rest[more..]);
-    let mut take = |signs: &[&str]| {
-        let found = signs.iter().find_map(|sign| rest.strip_prefix(sign));
+    let more_dashes = count_dashes(rest);
+    (dash_count, rest) = (dash_count + more_dashes, &rest[more_dashes..]);
+    let mut take = |symbols: &[&str]| {
+        let found = symbols.iter().find_map(|symbol| rest.strip_prefix(symbol));
         rest = found.unwrap_or(rest);
         found.is_some()
     };
-    let to_right = take(&heads(">")) || take(&halves);
+    let to_right = take(&heads(">")) || take(&half_heads);
     let has_decoration =
         rest.starts_with(['x', 'o']) && rest[1..].chars().next().is_none_or(|next| " \t]".contains(next));
     let is_lost = has_decoration && rest.starts_with('x');
@@ -240,19 +243,19 @@ fn parse_token(text: &str, follows_blank: bool, dialect: Dialect) -> Option<Arro
         (true, false) => Direction::Left,
         (false, true) => Direction::Right,
         (false, false) if is_lost => Direction::Right,
-        (false, false) if is_crossed => Direction::Left,
+        (false, false) if has_left_cross => Direction::Left,
         (false, false) => return None,
     };
     let length = text.len() - rest.len();
-    Some(ArrowToken { length, direction, is_lost: is_lost || is_crossed, is_dotted: count > 1 })
+    Some(ArrowToken { length, direction, is_lost: is_lost || has_left_cross, is_dotted: dash_count > 1 })
 }
 
 /// An arrow whose only head is a cross, as in `A-xB`. Names may look like it, so that every other arrow is looked for first.
 fn parse_cross_token(text: &str, dialect: Dialect) -> Option<ArrowToken> {
-    let signs = ["--x", "-x"].iter().filter(|_| dialect != Dialect::PlantUml);
-    let length = signs.map(|sign| sign.len()).find(|length| {
+    let symbols = ["--x", "-x"].iter().filter(|_| dialect != Dialect::PlantUml);
+    let length = symbols.map(|symbol| symbol.len()).find(|length| {
         text.get(..*length)
-            .is_some_and(|begin| begin.starts_with('-') && begin.trim_start_matches('-').eq_ignore_ascii_case("x"))
+            .is_some_and(|prefix| prefix.starts_with('-') && prefix.trim_start_matches('-').eq_ignore_ascii_case("x"))
     })?;
     Some(ArrowToken { length, direction: Direction::Right, is_lost: true, is_dotted: length > 2 })
 }

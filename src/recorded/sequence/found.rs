@@ -9,7 +9,7 @@ pub struct FoundDiagram<'a> {
     pub dialect: Dialect,
     pub text: &'a str,
     /// Number of its first line.
-    pub line: u32,
+    pub first_line: u32,
     /// What it is, if it is no sequence diagram.
     pub other_kind: Option<&'static str>,
 }
@@ -81,110 +81,114 @@ const OTHER_PLANTUML_KINDS: [(&str, &str); 22] = [
 
 /// The diagrams of a text, in their order.
 pub fn find_diagrams(text: &str) -> Vec<FoundDiagram<'_>> {
-    let mut found = Vec::new();
+    let mut diagrams = Vec::new();
     if !["sequenceDiagram", "@startuml", "```", "~~~", ":::"].iter().any(|delimiter| text.contains(delimiter)) {
-        return found;
+        return diagrams;
     }
     // The open fence: its delimiter, its language, and the line and offset of its content. Then the line and offset of
     // the unfenced text that is still to be searched.
-    let mut open: Option<(&str, String, u32, usize)> = None;
+    let mut open_fence: Option<(&str, String, u32, usize)> = None;
     let mut unfenced_start = (1, 0);
-    let mut at = 0;
-    for (number, line) in (1..).zip(text.split_inclusive('\n')) {
-        let (from, to) = (at, at + line.len());
-        at = to;
+    let mut offset = 0;
+    for (line_number, line) in (1..).zip(text.split_inclusive('\n')) {
+        let (start_offset, end_offset) = (offset, offset + line.len());
+        offset = end_offset;
         let line = line.trim();
         let delimiter = line.len() - line.trim_start_matches(['`', '~', ':']).len();
         let delimiter = line
             .get(..delimiter)
             .filter(|delimiter| delimiter.len() >= 3 && delimiter.bytes().all(|byte| byte == delimiter.as_bytes()[0]));
-        match (&open, delimiter) {
-            (Some((opened, word, first, start)), Some(delimiter))
-                if delimiter.starts_with(*opened) && delimiter == line =>
+        match (&open_fence, delimiter) {
+            (Some((opening_delimiter, fence_language, first_line, content_offset)), Some(delimiter))
+                if delimiter.starts_with(*opening_delimiter) && delimiter == line =>
             {
-                found.extend(fenced_diagram(&text[*start..from], *first, word));
-                (open, unfenced_start) = (None, (number + 1, to));
+                diagrams.extend(fenced_diagram(&text[*content_offset..start_offset], *first_line, fence_language));
+                (open_fence, unfenced_start) = (None, (line_number + 1, end_offset));
             }
             (None, Some(delimiter)) => {
-                collect_by_header(&text[unfenced_start.1..from], unfenced_start.0, &mut found);
-                let word = line[delimiter.len()..].trim_start_matches([' ', '{', '.']);
-                let word =
-                    word.split(|letter: char| !letter.is_alphanumeric() && letter != '-').next().unwrap_or_default();
-                open = Some((delimiter, word.to_lowercase(), number + 1, to));
+                collect_by_header(&text[unfenced_start.1..start_offset], unfenced_start.0, &mut diagrams);
+                let fence_language = line[delimiter.len()..].trim_start_matches([' ', '{', '.']);
+                let fence_language = fence_language
+                    .split(|letter: char| !letter.is_alphanumeric() && letter != '-')
+                    .next()
+                    .unwrap_or_default();
+                open_fence = Some((delimiter, fence_language.to_lowercase(), line_number + 1, end_offset));
             }
             _ => {}
         }
     }
-    match open {
-        Some((_, word, first, start)) => found.extend(fenced_diagram(&text[start..], first, &word)),
-        None => collect_by_header(&text[unfenced_start.1..], unfenced_start.0, &mut found),
+    match open_fence {
+        Some((_, fence_language, first_line, content_offset)) => {
+            diagrams.extend(fenced_diagram(&text[content_offset..], first_line, &fence_language))
+        }
+        None => collect_by_header(&text[unfenced_start.1..], unfenced_start.0, &mut diagrams),
     }
-    found
+    diagrams
 }
 
 /// Diagram between fences.
-fn fenced_diagram<'a>(text: &'a str, line: u32, word: &str) -> Option<FoundDiagram<'a>> {
-    let mut inside = Vec::new();
-    collect_by_header(text, line, &mut inside);
-    if let Some(first) = inside.into_iter().next() {
-        return Some(FoundDiagram { text, line, ..first });
+fn fenced_diagram<'a>(text: &'a str, first_line: u32, fence_language: &str) -> Option<FoundDiagram<'a>> {
+    let mut with_header = Vec::new();
+    collect_by_header(text, first_line, &mut with_header);
+    if let Some(first) = with_header.into_iter().next() {
+        return Some(FoundDiagram { text, first_line, ..first });
     }
-    let dialect = FENCE_LANGUAGES.iter().find(|(name, _)| *name == word)?.1;
-    let other = match dialect {
-        Dialect::Mermaid => Some(first_word(text).and_then(other_mermaid_kind).unwrap_or("another diagram")),
-        _ => other_plantuml_kind(text, line, dialect),
+    let dialect = FENCE_LANGUAGES.iter().find(|(name, _)| *name == fence_language)?.1;
+    let other_kind = match dialect {
+        Dialect::Mermaid => Some(mermaid_keyword(text).and_then(other_mermaid_kind).unwrap_or("another diagram")),
+        _ => other_plantuml_kind(text, first_line, dialect),
     };
-    Some(FoundDiagram { dialect, text, line, other_kind: other })
+    Some(FoundDiagram { dialect, text, first_line, other_kind })
 }
 
 /// Collects the diagrams that begin with `sequenceDiagram` or `@startuml`.
-fn collect_by_header<'a>(text: &'a str, line: u32, found: &mut Vec<FoundDiagram<'a>>) {
+fn collect_by_header<'a>(text: &'a str, line: u32, diagrams: &mut Vec<FoundDiagram<'a>>) {
     if !text.contains("sequenceDiagram") && !text.contains("@startuml") {
         return;
     }
-    let (mut at, mut first) = (0, (line, 0));
-    let mut open: Option<Dialect> = None;
-    let mut close = |dialect, (line, from): (u32, usize), to: usize| {
-        let text = &text[from..to];
-        let other = if dialect == Dialect::PlantUml { other_plantuml_kind(text, line, dialect) } else { None };
-        found.push(FoundDiagram { dialect, text, line, other_kind: other });
+    let (mut offset, mut diagram_start) = (0, (line, 0));
+    let mut current_dialect: Option<Dialect> = None;
+    let mut push_diagram = |dialect, (line, start_offset): (u32, usize), end_offset: usize| {
+        let text = &text[start_offset..end_offset];
+        let other_kind = if dialect == Dialect::PlantUml { other_plantuml_kind(text, line, dialect) } else { None };
+        diagrams.push(FoundDiagram { dialect, text, first_line: line, other_kind });
     };
-    for (number, line) in (line..).zip(text.split_inclusive('\n')) {
-        let (from, to) = (at, at + line.len());
-        at = to;
+    for (line_number, line) in (line..).zip(text.split_inclusive('\n')) {
+        let (start_offset, end_offset) = (offset, offset + line.len());
+        offset = end_offset;
         let line = line.trim();
-        let begun = match () {
+        let header_dialect = match () {
             () if line.starts_with("sequenceDiagram") => Some(Dialect::Mermaid),
             () if line.starts_with("@startuml") => Some(Dialect::PlantUml),
             () => None,
         };
         // Mermaid may be embedded in HTML. A diagram of PlantUML stays open, because the comment with its embedded
         // source may follow it.
-        let is_closed = open == Some(Dialect::Mermaid) && line.starts_with("</");
-        if let Some(dialect) = open.filter(|_| is_closed || begun.is_some()) {
-            close(dialect, first, from);
-            (open, first) = (None, (number, from));
+        let is_closing_tag = current_dialect == Some(Dialect::Mermaid) && line.starts_with("</");
+        if let Some(dialect) = current_dialect.filter(|_| is_closing_tag || header_dialect.is_some()) {
+            push_diagram(dialect, diagram_start, start_offset);
+            (current_dialect, diagram_start) = (None, (line_number, start_offset));
         }
-        if open.is_none()
-            && let Some(dialect) = begun
+        if current_dialect.is_none()
+            && let Some(dialect) = header_dialect
         {
-            open = Some(dialect);
+            current_dialect = Some(dialect);
             if dialect == Dialect::PlantUml {
-                first = (number, from);
+                diagram_start = (line_number, start_offset);
             }
         }
     }
-    if let Some(dialect) = open {
-        close(dialect, first, text.len());
+    if let Some(dialect) = current_dialect {
+        push_diagram(dialect, diagram_start, text.len());
     }
 }
 
 /// First word of a diagram of Mermaid, behind its settings and comments.
-fn first_word(text: &str) -> Option<&str> {
-    let (mut in_front_matter, mut is_directive) = (false, false);
+fn mermaid_keyword(text: &str) -> Option<&str> {
+    let (mut in_front_matter, mut in_directive) = (false, false);
     let line = text.lines().map(str::trim).find(|line| {
-        if is_directive || line.starts_with("%%{") {
-            is_directive = !line.contains("}%%");
+        if in_directive || line.starts_with("%%{") {
+            in_directive = !line.contains("}%%");
             return false;
         }
         if *line == "---" {
@@ -197,25 +201,25 @@ fn first_word(text: &str) -> Option<&str> {
 }
 
 fn other_mermaid_kind(word: &str) -> Option<&'static str> {
-    OTHER_MERMAID_KINDS.iter().find(|(begin, _)| word.starts_with(begin)).map(|(_, name)| *name)
+    OTHER_MERMAID_KINDS.iter().find(|(keyword, _)| word.starts_with(keyword)).map(|(_, name)| *name)
 }
 
 /// Kind of diagram, such as "a flowchart", if the text is Graphviz, or Mermaid but no sequence diagram.
 pub fn other_diagram_kind(text: &str) -> Option<&'static str> {
-    let word = first_word(text)?;
-    let first = text.lines().map(str::trim).find(|line| line.starts_with(word))?;
-    let rest = first[word.len()..].trim();
+    let word = mermaid_keyword(text)?;
+    let header_line = text.lines().map(str::trim).find(|line| line.starts_with(word))?;
+    let rest = header_line[word.len()..].trim();
     if ["digraph", "graph", "strict", "subgraph"].contains(&word) && rest.ends_with('{') {
         return Some("a graph of Graphviz");
     }
     // Names of lanes may be the same words.
-    let is_alone = rest.is_empty()
+    let is_bare_header = rest.is_empty()
         || ["TD", "TB", "BT", "LR", "RL"].iter().any(|direction| rest.trim_end_matches(';') == *direction);
     let name = other_mermaid_kind(word.trim_end_matches(';'))?;
-    let known = OTHER_MERMAID_KINDS
+    let is_known_keyword = OTHER_MERMAID_KINDS
         .iter()
-        .any(|(begin, _)| strip_keyword(word, begin).is_some_and(|rest| rest.is_empty() || rest.starts_with('-')));
-    (known && (is_alone || !rest.starts_with([':', '-', '('])) && !rest.contains("->")).then_some(name)
+        .any(|(keyword, _)| strip_keyword(word, keyword).is_some_and(|rest| rest.is_empty() || rest.starts_with('-')));
+    (is_known_keyword && (is_bare_header || !rest.starts_with([':', '-', '('])) && !rest.contains("->")).then_some(name)
 }
 
 /// Kind of a PlantUML diagram, such as "a class diagram"; `None` for a sequence diagram.
@@ -231,15 +235,15 @@ fn other_plantuml_kind(text: &str, line: u32, dialect: Dialect) -> Option<&'stat
             () if text.starts_with("[*]") => Some("a state diagram"),
             // Arrows from the margin begin with the same sign.
             () if text.starts_with('[') && text[1..].starts_with(char::is_alphanumeric) && text.contains(']') => {
-                let is_margin = ["[x", "[o"].iter().any(|sign| text.starts_with(sign))
+                let is_margin_arrow = ["[x", "[o"].iter().any(|prefix| text.starts_with(prefix))
                     && text[2..].starts_with(['-', '<', '/', '\\']);
-                Some("a component diagram").filter(|_| !is_margin)
+                Some("a component diagram").filter(|_| !is_margin_arrow)
             }
             () if text.starts_with('(') => Some("a use case diagram"),
             () if text.starts_with(':') => Some("an activity diagram"),
             () if rest.starts_with(char::is_whitespace) || rest.is_empty() || rest.starts_with('(') => {
-                let known = OTHER_PLANTUML_KINDS.iter().find(|(begin, _)| *begin == word)?;
-                (!arrow::starts_with_arrow(rest, dialect)).then_some(known.1)
+                let keyword_entry = OTHER_PLANTUML_KINDS.iter().find(|(keyword, _)| *keyword == word)?;
+                (!arrow::starts_with_arrow(rest, dialect)).then_some(keyword_entry.1)
             }
             () => None,
         }

@@ -2,19 +2,19 @@
 
 use super::Dialect;
 use super::arrow::{self, Arrow, Direction};
-use super::reader::{PendingMessage, Reader};
+use super::reader::{DiagramReader, PendingMessage};
 use super::words::plain_text;
 use crate::model::ProcessId;
 use crate::recorded::run::{RecordedEvent, RecordedMessage};
 
-impl Reader {
-    pub fn add_event(&mut self, process: ProcessId, words: &str, line: u32) -> u32 {
-        self.builder.add_event(RecordedEvent { process, words: words.into(), line, ..RecordedEvent::default() })
+impl DiagramReader {
+    pub fn add_event(&mut self, process: ProcessId, description: &str, line: u32) -> u32 {
+        self.builder.add_event(RecordedEvent { process, words: description.into(), line, ..RecordedEvent::default() })
     }
 
     /// Reads an arrow. Returns whether there is one.
     pub fn read_arrow(&mut self, line: &str) -> bool {
-        let Some(arrow) = arrow::read(line, self.dialect) else { return false };
+        let Some(arrow) = arrow::parse_arrow(line, self.dialect) else { return false };
         if !arrow.is_parallel {
             self.flush_arrows();
         }
@@ -35,17 +35,17 @@ impl Reader {
             arrow.is_lost &= destroyed_lane.is_none() || name != destroyed_lane.as_deref();
             self.last_message = Some((from, to));
             if arrow.begins_call || (self.auto_activate && !arrow.is_dotted) {
-                self.open_calls.push((from, to));
+                self.unanswered_calls.push((from, to));
             }
             if arrow.ends_call || (self.auto_activate && arrow.is_dotted) {
-                self.open_calls.pop();
+                self.unanswered_calls.pop();
             }
             let line = self.line;
             if arrow.direction == Direction::Both {
-                self.pending.push(PendingMessage { arrow: arrow.clone(), from, to, line });
-                self.pending.push(PendingMessage { arrow, from: to, to: from, line });
+                self.pending_messages.push(PendingMessage { arrow: arrow.clone(), from, to, line });
+                self.pending_messages.push(PendingMessage { arrow, from: to, to: from, line });
             } else {
-                self.pending.push(PendingMessage { arrow, from, to, line });
+                self.pending_messages.push(PendingMessage { arrow, from, to, line });
             }
         }
         true
@@ -54,35 +54,35 @@ impl Reader {
     /// Answers the last call that is open, or else the last message.
     pub fn read_return(&mut self, text: &str) {
         self.flush_arrows();
-        let Some((from, to)) = self.open_calls.pop().or(self.last_message) else {
+        let Some((from, to)) = self.unanswered_calls.pop().or(self.last_message) else {
             return self.unread_lines.push(self.line);
         };
         let arrow = Arrow { text: text.to_owned(), ..Arrow::default() };
-        self.pending.push(PendingMessage { arrow, from: to, to: from, line: self.line });
+        self.pending_messages.push(PendingMessage { arrow, from: to, to: from, line: self.line });
         self.flush_arrows();
     }
 
     /// Makes events and messages of the arrows that leave at one height. They arrive in the order of their delays.
     pub fn flush_arrows(&mut self) {
-        let waiting = std::mem::take(&mut self.pending);
+        let messages = std::mem::take(&mut self.pending_messages);
         let mut ends: Vec<(u32, usize, bool)> = Vec::new();
-        for (number, message) in waiting.iter().enumerate() {
-            ends.push((0, number, false));
-            ends.push((message.arrow.delay, number, true));
+        for (index, message) in messages.iter().enumerate() {
+            ends.push((0, index, false));
+            ends.push((message.arrow.delay, index, true));
         }
         ends.sort_unstable();
-        let mut events: Vec<[Option<u32>; 2]> = vec![[None; 2]; waiting.len()];
-        for (_, number, is_receipt) in ends {
-            let PendingMessage { arrow, from, to, line } = &waiting[number];
+        let mut events: Vec<[Option<u32>; 2]> = vec![[None; 2]; messages.len()];
+        for (_, index, is_receipt) in ends {
+            let PendingMessage { arrow, from, to, line } = &messages[index];
             let process = if is_receipt { to.filter(|_| !arrow.is_lost) } else { *from };
             // A message to oneself becomes a single event with the text of the message.
             let is_to_self = from == to;
             if let Some(process) = process.filter(|_| !(is_to_self && is_receipt)) {
                 let description = if is_to_self { plain_text(&arrow.text) } else { String::new() };
-                events[number][usize::from(is_receipt)] = Some(self.add_event(process, &description, *line));
+                events[index][usize::from(is_receipt)] = Some(self.add_event(process, &description, *line));
             }
         }
-        for (PendingMessage { arrow, from, to, line }, [sent, received]) in waiting.into_iter().zip(events) {
+        for (PendingMessage { arrow, from, to, line }, [sent, received]) in messages.into_iter().zip(events) {
             if from != to {
                 self.builder.add_message(RecordedMessage {
                     text: plain_text(&arrow.text).into(),

@@ -16,7 +16,7 @@ use super::embedded_source;
 use super::run::{RecordedRun, Remark};
 use super::text::read_text;
 pub use found::{find_diagrams, other_diagram_kind};
-use reader::Reader;
+use reader::DiagramReader;
 use statements::parse_script;
 
 /// Language in which a diagram can be written.
@@ -37,23 +37,23 @@ pub enum Dialect {
 
 /// Reads the first sequence diagram of a text. A remark names the others.
 pub fn read_first_diagram(text: &str) -> Result<RecordedRun, RecordedError> {
-    let found = find_diagrams(text);
-    let Some(first) = found.iter().find(|diagram| diagram.other_kind.is_none()) else {
-        let what = found.iter().find_map(|diagram| diagram.other_kind).unwrap_or("none");
+    let diagrams = find_diagrams(text);
+    let Some(first) = diagrams.iter().find(|diagram| diagram.other_kind.is_none()) else {
+        let diagram_kind = diagrams.iter().find_map(|diagram| diagram.other_kind).unwrap_or("none");
         return Err(RecordedError::Form(format!(
-            "of such diagrams only sequence diagrams can be read, and this is {what}"
+            "of such diagrams only sequence diagrams can be read, and this is {diagram_kind}"
         )));
     };
-    let mut run = read_sequence(first.text, first.line, first.dialect)?;
-    let others = found.iter().filter(|other| other.other_kind.is_none() && other.line != first.line);
-    let others: Vec<String> = others.map(|other| other.line.to_string()).collect();
+    let mut run = read_sequence(first.text, first.first_line, first.dialect)?;
+    let others = diagrams.iter().filter(|other| other.other_kind.is_none() && other.first_line != first.first_line);
+    let others: Vec<String> = others.map(|other| other.first_line.to_string()).collect();
     if !others.is_empty() {
-        let (lines, one) = if others.len() == 1 { ("line", "it") } else { ("lines", "one of them") };
+        let (lines, pronoun) = if others.len() == 1 { ("line", "it") } else { ("lines", "one of them") };
         let text = format!(
-            "There are {} sequence diagrams in this text, of which the one at line {} is opened. Another begins at {lines} {}: copy {one} into a \
+            "There are {} sequence diagrams in this text, of which the one at line {} is opened. Another begins at {lines} {}: copy {pronoun} into a \
              file of its own to open it.",
             others.len() + 1,
-            first.line,
+            first.first_line,
             others.join(", ")
         );
         run.remarks.insert(0, Remark { line: 0, text, event: None, is_mistake: false });
@@ -67,7 +67,7 @@ pub fn read_sequence(text: &str, first_line: u32, dialect: Dialect) -> Result<Re
         return read_text(&source);
     }
     let script = parse_script(text, first_line, dialect);
-    let reader = Reader::read(&script, dialect, &[]);
+    let reader = DiagramReader::read(&script, dialect, &[]);
     let mut lanes: Vec<(i32, String)> = Vec::new();
     for process in &reader.builder.run.processes {
         lanes.push((reader.lane_orders.get(&process.name).copied().unwrap_or(0), process.name.clone()));
@@ -77,14 +77,14 @@ pub fn read_sequence(text: &str, first_line: u32, dialect: Dialect) -> Result<Re
         reader
     } else {
         lanes.sort_by_key(|(order, _)| *order);
-        Reader::read(&script, dialect, &lanes.into_iter().map(|(_, name)| name).collect::<Vec<_>>())
+        DiagramReader::read(&script, dialect, &lanes.into_iter().map(|(_, name)| name).collect::<Vec<_>>())
     };
     reader.finish()
 }
 
 /// Number of lines that are no part of a diagram of this language; `None` if these are more than a quarter, or no message is in it.
 pub fn count_unread_lines(text: &str, dialect: Dialect) -> Option<usize> {
-    let reader = Reader::read(&parse_script(text, 1, dialect), dialect, &[]);
+    let reader = DiagramReader::read(&parse_script(text, 1, dialect), dialect, &[]);
     (!reader.builder.run.messages.is_empty() && 4 * reader.unread_lines.len() <= reader.statement_count)
         .then_some(reader.unread_lines.len())
 }

@@ -12,7 +12,7 @@ use crate::recorded::builder::{RecordedError, RunBuilder};
 use crate::recorded::run::{Note, RecordedRun};
 
 /// Text of several lines that is being read.
-pub enum OpenText {
+pub enum MultilineText {
     /// Over whom a note stands, and its text so far.
     Note(Vec<String>, String),
     Title(String),
@@ -39,7 +39,7 @@ pub struct PendingMessage {
 /// Ends of a call, the caller first.
 pub type Call = (Option<ProcessId>, Option<ProcessId>);
 
-pub struct Reader {
+pub struct DiagramReader {
     pub dialect: Dialect,
     pub builder: RunBuilder,
     /// Display name of each lane, by its alias.
@@ -50,16 +50,16 @@ pub struct Reader {
     pub lane_orders: BTreeMap<String, i32>,
     pub blocks: Vec<Block>,
     /// What was left out, with how often.
-    pub skipped: BTreeMap<&'static str, u32>,
+    pub skipped_counts: BTreeMap<&'static str, u32>,
     /// Numbers of the lines that were not understood.
     pub unread_lines: Vec<u32>,
     /// Number of statements.
     pub statement_count: usize,
     pub line: u32,
-    pub open_text: Option<OpenText>,
-    pub pending: Vec<PendingMessage>,
+    pub multiline_text: Option<MultilineText>,
+    pub pending_messages: Vec<PendingMessage>,
     /// Calls that nobody has answered, and the last message.
-    pub open_calls: Vec<Call>,
+    pub unanswered_calls: Vec<Call>,
     pub last_message: Option<Call>,
     /// Whether each message is a call.
     pub auto_activate: bool,
@@ -126,23 +126,23 @@ const SETTING_KEYWORDS: [&str; 33] = [
 /// Words that begin a note.
 const NOTE_KEYWORDS: [&str; 8] = ["note", "hnote", "rnote", "abox", "rbox", "aboxright", "aboxleft", "state"];
 
-impl Reader {
+impl DiagramReader {
     /// Reads the statements of a diagram. `lanes`: names of its lanes from left to right, as far as they are known.
-    pub fn read(script: &Script, dialect: Dialect, lanes: &[String]) -> Reader {
-        let mut reader = Reader {
+    pub fn read(script: &Script, dialect: Dialect, lanes: &[String]) -> DiagramReader {
+        let mut reader = DiagramReader {
             dialect,
             builder: RunBuilder::from_run(RecordedRun { title: plain_text(&script.title), ..RecordedRun::default() }),
             display_names: BTreeMap::new(),
             aliases: BTreeMap::new(),
             lane_orders: BTreeMap::new(),
             blocks: Vec::new(),
-            skipped: BTreeMap::new(),
+            skipped_counts: BTreeMap::new(),
             unread_lines: Vec::new(),
             statement_count: script.statements.len(),
             line: 0,
-            open_text: None,
-            pending: Vec::new(),
-            open_calls: Vec::new(),
+            multiline_text: None,
+            pending_messages: Vec::new(),
+            unanswered_calls: Vec::new(),
             last_message: None,
             auto_activate: false,
             destroyed_lane: None,
@@ -162,32 +162,33 @@ impl Reader {
     }
 
     pub fn finish(mut self) -> Result<RecordedRun, RecordedError> {
-        if let Some(first) = self.unread_lines.first().filter(|_| self.is_mostly_unread()) {
-            let text = format!("most of its lines, from line {first} on, are no part of a sequence diagram");
+        if let Some(first_line) = self.unread_lines.first().filter(|_| self.is_mostly_unread()) {
+            let text = format!("most of its lines, from line {first_line} on, are no part of a sequence diagram");
             return Err(RecordedError::Form(text));
         }
-        if !self.skipped.is_empty() {
-            let parts: Vec<String> = self.skipped.iter().map(|(what, count)| format!("{count} × {what}")).collect();
+        if !self.skipped_counts.is_empty() {
+            let parts: Vec<String> =
+                self.skipped_counts.iter().map(|(construct, count)| format!("{count} × {construct}")).collect();
             self.builder.add_remark(0, None, format!("Left out, because it means no message: {}.", parts.join(", ")));
         }
-        if let Some(first) = self.unread_lines.first() {
-            let lines = match self.unread_lines.len() {
+        if let Some(first_line) = self.unread_lines.first() {
+            let remark = match self.unread_lines.len() {
                 1 => "this line is no part of a sequence diagram, and was left out.".to_owned(),
                 count => {
                     format!("{count} lines, from this one on, are no part of a sequence diagram; they were left out.")
                 }
             };
-            self.builder.add_remark(*first, None, lines);
+            self.builder.add_remark(*first_line, None, remark);
         }
         self.builder.build(false)
     }
 
-    fn count_skipped(&mut self, what: &'static str) {
-        *self.skipped.entry(what).or_default() += 1;
+    fn count_skipped(&mut self, construct: &'static str) {
+        *self.skipped_counts.entry(construct).or_default() += 1;
     }
 
     fn read_statement(&mut self, text: &str) {
-        if self.open_text.is_some() {
+        if self.multiline_text.is_some() {
             return self.continue_text(text);
         }
         let word = text.split(|letter: char| !letter.is_alphanumeric() && letter != '_').next().unwrap_or_default();
@@ -223,43 +224,43 @@ impl Reader {
     /// A line of a text that has begun on an earlier one.
     fn continue_text(&mut self, text: &str) {
         let is_end = strip_keyword(text, "end").is_some_and(|rest| {
-            let what = rest.trim_start().to_lowercase();
-            what.is_empty()
-                || NOTE_KEYWORDS.contains(&what.as_str())
-                || ["ref", "title", "legend", "header", "footer"].contains(&&*what)
+            let ended_keyword = rest.trim_start().to_lowercase();
+            ended_keyword.is_empty()
+                || NOTE_KEYWORDS.contains(&ended_keyword.as_str())
+                || ["ref", "title", "legend", "header", "footer"].contains(&&*ended_keyword)
         });
-        match (&mut self.open_text, is_end) {
-            (Some(OpenText::Note(_, content) | OpenText::Title(content)), false) => {
+        match (&mut self.multiline_text, is_end) {
+            (Some(MultilineText::Note(_, content) | MultilineText::Title(content)), false) => {
                 content.push(' ');
                 content.push_str(text);
             }
             (_, false) => {}
-            (open, true) => match open.take() {
-                Some(OpenText::Note(over, content)) => self.add_note(&over, &content),
-                Some(OpenText::Title(content)) => self.builder.run.title = plain_text(&content),
+            (unfinished, true) => match unfinished.take() {
+                Some(MultilineText::Note(lane_names, content)) => self.add_note(&lane_names, &content),
+                Some(MultilineText::Title(content)) => self.builder.run.title = plain_text(&content),
                 _ => {}
             },
         }
     }
 
     /// Reads a line that begins with a keyword. Returns whether it does.
-    fn read_keyword(&mut self, word: &str, rest: &str) -> bool {
+    fn read_keyword(&mut self, keyword: &str, rest: &str) -> bool {
         let is_mermaid = self.dialect == Dialect::Mermaid;
-        let is_note = NOTE_KEYWORDS[..if self.dialect == Dialect::Web { 8 } else { 3 }].contains(&word)
-            || (word == "box" && self.dialect == Dialect::Web && strip_keyword(rest, "over ").is_some());
-        let is_block = (BLOCK_KEYWORDS.contains(&word) && !is_note && !(is_mermaid && word == "group"))
-            || (!is_mermaid && (NON_MERMAID_BLOCKS.contains(&word) || (word == "parallel" && rest == "{")));
+        let is_note = NOTE_KEYWORDS[..if self.dialect == Dialect::Web { 8 } else { 3 }].contains(&keyword)
+            || (keyword == "box" && self.dialect == Dialect::Web && strip_keyword(rest, "over ").is_some());
+        let is_block = (BLOCK_KEYWORDS.contains(&keyword) && !is_note && !(is_mermaid && keyword == "group"))
+            || (!is_mermaid && (NON_MERMAID_BLOCKS.contains(&keyword) || (keyword == "parallel" && rest == "{")));
         if is_block {
-            let runs_all_branches = ["par", "par2", "par_over", "parallel", "thread", "box", "rect"].contains(&word);
+            let runs_all_branches = ["par", "par2", "par_over", "parallel", "thread", "box", "rect"].contains(&keyword);
             self.blocks.push(Block { runs_all_branches, is_skipping: false });
-            match word {
+            match keyword {
                 "loop" => self.count_skipped("repetition"),
                 "rect" | "box" => self.count_skipped("colour"),
                 _ => {}
             }
             return true;
         }
-        match word {
+        match keyword {
             "end" | "endbox" => {
                 self.blocks.pop();
             }
@@ -273,16 +274,16 @@ impl Reader {
             // What follows belongs to another alternative.
             _ if self.blocks.iter().any(|block| block.is_skipping) => {}
             _ if is_note => self.read_note(rest),
-            _ => return self.read_declaration(word, rest),
+            _ => return self.read_declaration(keyword, rest),
         }
         true
     }
 
     /// Reads a line that says something of lanes or of the whole diagram. Returns whether it does.
-    fn read_declaration(&mut self, word: &str, rest: &str) -> bool {
+    fn read_declaration(&mut self, keyword: &str, rest: &str) -> bool {
         let is_mermaid = self.dialect == Dialect::Mermaid;
-        match word {
-            _ if LANE_KEYWORDS[..if is_mermaid { 2 } else { LANE_KEYWORDS.len() }].contains(&word) => {
+        match keyword {
+            _ if LANE_KEYWORDS[..if is_mermaid { 2 } else { LANE_KEYWORDS.len() }].contains(&keyword) => {
                 self.declare_lane(rest)
             }
             "create" => {
@@ -292,24 +293,26 @@ impl Reader {
             "destroy" | "destroyafter" | "destroysilent" => self.destroyed_lane = Some(self.display_name(rest)),
             "activate" => {
                 self.flush_arrows();
-                self.open_calls.extend(self.last_message);
+                self.unanswered_calls.extend(self.last_message);
                 self.count_skipped("activation");
             }
             "deactivate" | "deactivateafter" => {
                 self.flush_arrows();
-                self.open_calls.pop();
+                self.unanswered_calls.pop();
                 self.count_skipped("activation");
             }
             "autoactivate" | "autoactivation" => self.auto_activate = strip_keyword(rest, "on").is_some(),
             "return" if self.dialect == Dialect::PlantUml => self.read_return(rest),
             "autonumber" => self.count_skipped("numbering"),
-            "title" if rest.is_empty() && !is_mermaid => self.open_text = Some(OpenText::Title(String::new())),
+            "title" if rest.is_empty() && !is_mermaid => {
+                self.multiline_text = Some(MultilineText::Title(String::new()))
+            }
             "title" => self.builder.run.title = plain_text(rest.trim_start_matches([':', ' '])),
-            "legend" => self.open_text = Some(OpenText::Ignored),
-            "header" | "footer" if rest.is_empty() => self.open_text = Some(OpenText::Ignored),
+            "legend" => self.multiline_text = Some(MultilineText::Ignored),
+            "header" | "footer" if rest.is_empty() => self.multiline_text = Some(MultilineText::Ignored),
             "header" | "footer" => {}
             "ref" if !is_mermaid => self.read_note(rest),
-            _ if SETTING_KEYWORDS.contains(&word) => self.count_skipped("setting"),
+            _ if SETTING_KEYWORDS.contains(&keyword) => self.count_skipped("setting"),
             _ => return false,
         }
         true
@@ -329,14 +332,14 @@ impl Reader {
 
     /// The name by which a lane is shown.
     fn display_name(&self, name: &str) -> String {
-        let name = plain_text(lane::unquoted(name));
+        let name = plain_text(lane::strip_quotes(name));
         self.display_names.get(&name).cloned().unwrap_or(name)
     }
 
     /// Process at one end of an arrow, which may declare it as `"Alice" as A`; `None` for the margin of the diagram.
     pub fn resolve_end(&mut self, name: &str) -> Option<ProcessId> {
-        let margin = ["", "[", "]", "?", "[x", "[o", "x]", "o]", "[*]"];
-        if margin.contains(&name) {
+        let margin_symbols = ["", "[", "]", "?", "[x", "[o", "x]", "o]", "[*]"];
+        if margin_symbols.contains(&name) {
             return None;
         }
         if self.dialect != Dialect::Mermaid && name.contains('"') && split_alias(name).is_some() {
@@ -356,22 +359,22 @@ impl Reader {
         let (target, content) = split_at_colon(text);
         let has_colon = target.len() < text.len();
         let target = target.split('#').next().unwrap_or_default();
-        let over =
-            ["over ", "left of ", "right of ", "of "].iter().find_map(|begin| strip_keyword(target.trim(), begin));
-        let over = over.unwrap_or_default().split(',').map(str::trim).filter(|name| !name.is_empty());
-        let over: Vec<String> = over.map(str::to_owned).collect();
+        let lane_names =
+            ["over ", "left of ", "right of ", "of "].iter().find_map(|prefix| strip_keyword(target.trim(), prefix));
+        let lane_names = lane_names.unwrap_or_default().split(',').map(str::trim).filter(|name| !name.is_empty());
+        let lane_names: Vec<String> = lane_names.map(str::to_owned).collect();
         if has_colon {
-            self.add_note(&over, content);
+            self.add_note(&lane_names, content);
         } else if self.dialect != Dialect::Mermaid {
-            self.open_text = Some(OpenText::Note(over, String::new()));
+            self.multiline_text = Some(MultilineText::Note(lane_names, String::new()));
         }
     }
 
-    fn add_note(&mut self, over: &[String], text: &str) {
+    fn add_note(&mut self, lane_names: &[String], text: &str) {
         self.flush_arrows();
         let text = plain_text(text);
-        if let [one] = over
-            && let Some(process) = self.resolve_end(one)
+        if let [only_lane] = lane_names
+            && let Some(process) = self.resolve_end(only_lane)
         {
             self.add_event(process, &text, self.line);
             return;

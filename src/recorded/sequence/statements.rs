@@ -28,17 +28,17 @@ pub fn parse_script(text: &str, first_line: u32, dialect: Dialect) -> Script {
 
 /// Rest of a line that begins with this word, whatever its case.
 pub fn strip_keyword<'a>(line: &'a str, word: &str) -> Option<&'a str> {
-    let begin = line.get(..word.len()).filter(|begin| begin.eq_ignore_ascii_case(word));
-    begin.map(|_| &line[word.len()..])
+    let prefix = line.get(..word.len()).filter(|prefix| prefix.eq_ignore_ascii_case(word));
+    prefix.map(|_| &line[word.len()..])
 }
 
 fn parse_mermaid<'a>(lines: impl Iterator<Item = (u32, &'a str)>) -> Script {
     let mut script = Script::default();
-    let (mut in_front_matter, mut is_begun) = (false, false);
+    let (mut in_front_matter, mut is_in_body) = (false, false);
     // Terminator of the multi-line block that is being skipped.
     let mut skip_until: Option<&str> = None;
     // Statement with a configuration that goes on.
-    let mut open: Option<Statement> = None;
+    let mut unfinished: Option<Statement> = None;
     for (line, mut text) in lines {
         if let Some(end) = skip_until {
             skip_until = skip_until.filter(|_| !text.contains(end));
@@ -51,25 +51,25 @@ fn parse_mermaid<'a>(lines: impl Iterator<Item = (u32, &'a str)>) -> Script {
         if text.is_empty() || text.starts_with("%%") {
             continue;
         }
-        if !is_begun {
+        if !is_in_body {
             if text == "---" {
                 in_front_matter = !in_front_matter;
             } else if let Some(title) = text.strip_prefix("title:").filter(|_| in_front_matter) {
                 script.title = title.trim().trim_matches(['"', '\'']).to_owned();
             } else if let Some(rest) = text.strip_prefix("sequenceDiagram").filter(|_| !in_front_matter) {
-                (is_begun, text) = (true, rest);
+                (is_in_body, text) = (true, rest);
             }
-            if !is_begun {
+            if !is_in_body {
                 continue;
             }
         }
-        if let Some(mut begun) = open.take() {
-            begun.text.push(' ');
-            begun.text.push_str(text);
+        if let Some(mut statement) = unfinished.take() {
+            statement.text.push(' ');
+            statement.text.push_str(text);
             if text.contains('}') {
-                script.statements.push(begun);
+                script.statements.push(statement);
             } else {
-                open = Some(begun);
+                unfinished = Some(statement);
             }
             continue;
         }
@@ -78,35 +78,38 @@ fn parse_mermaid<'a>(lines: impl Iterator<Item = (u32, &'a str)>) -> Script {
             continue;
         }
         if text.split_once("@{").is_some_and(|(_, rest)| !rest.contains('}')) {
-            open = Some(Statement { line, text: text.to_owned() });
+            unfinished = Some(Statement { line, text: text.to_owned() });
             continue;
         }
         let parts = split_statements(text).into_iter().map(str::trim).filter(|part| !part.is_empty());
         script.statements.extend(parts.map(|part| Statement { line, text: part.to_owned() }));
     }
-    script.statements.extend(open);
+    script.statements.extend(unfinished);
     script
 }
 
 /// Splits a line of Mermaid: `;` ends a statement and `#` begins a comment, unless they belong to an entity such as
 /// `#9829;`.
 fn split_statements(line: &str) -> Vec<&str> {
-    let (mut parts, mut from, mut at) = (Vec::new(), 0, 0);
-    while let Some(found) = line[at..].find(['#', ';']).map(|found| at + found) {
-        if line[found..].starts_with(';') {
-            parts.push(&line[from..found]);
-            (from, at) = (found + 1, found + 1);
+    let (mut parts, mut part_start, mut search_offset) = (Vec::new(), 0, 0);
+    while let Some(delimiter_offset) =
+        line[search_offset..].find(['#', ';']).map(|delimiter_offset| search_offset + delimiter_offset)
+    {
+        if line[delimiter_offset..].starts_with(';') {
+            parts.push(&line[part_start..delimiter_offset]);
+            (part_start, search_offset) = (delimiter_offset + 1, delimiter_offset + 1);
             continue;
         }
-        let name = line[found + 1..].split(|letter: char| !letter.is_alphanumeric()).next().unwrap_or_default();
-        let end = found + 1 + name.len();
-        if name.is_empty() || !line[end..].starts_with(';') {
-            parts.push(&line[from..found]);
+        let entity_name =
+            line[delimiter_offset + 1..].split(|letter: char| !letter.is_alphanumeric()).next().unwrap_or_default();
+        let end = delimiter_offset + 1 + entity_name.len();
+        if entity_name.is_empty() || !line[end..].starts_with(';') {
+            parts.push(&line[part_start..delimiter_offset]);
             return parts;
         }
-        at = end + 1;
+        search_offset = end + 1;
     }
-    parts.push(&line[from..]);
+    parts.push(&line[part_start..]);
     parts
 }
 
@@ -123,17 +126,17 @@ const SKIPPED_BLOCKS: [(&str, &str); 6] = [
 /// Statements of PlantUML, and of the languages like it that sites for sequence diagrams have.
 fn parse_plantuml(text: &str, first_line: u32, dialect: Dialect) -> Script {
     let mut script = Script::default();
-    let text = without_comments(text);
+    let text = strip_block_comments(text);
     let mut skip_until: Option<&str> = None;
     let has_header = text.lines().any(|line| line.trim().starts_with("@startuml"));
-    let mut is_begun = !has_header;
+    let mut is_in_body = !has_header;
     for (line, text) in (first_line..).zip(text.lines().map(str::trim)) {
         if let Some(end) = skip_until {
             skip_until = skip_until.filter(|_| !text.starts_with(end));
             continue;
         }
         if text.starts_with("@startuml") {
-            is_begun = true;
+            is_in_body = true;
             continue;
         }
         if text.starts_with("@enduml") {
@@ -141,7 +144,7 @@ fn parse_plantuml(text: &str, first_line: u32, dialect: Dialect) -> Script {
         }
         let is_comment =
             text.starts_with('\'') || dialect == Dialect::Web && (text.starts_with('#') || text.starts_with("//"));
-        if !is_begun || text.is_empty() || is_comment {
+        if !is_in_body || text.is_empty() || is_comment {
             continue;
         }
         if let Some((begin, end)) = SKIPPED_BLOCKS.iter().find(|(begin, _)| strip_keyword(text, begin).is_some()) {
@@ -150,20 +153,22 @@ fn parse_plantuml(text: &str, first_line: u32, dialect: Dialect) -> Script {
             continue;
         }
         // The lines that follow say how a lane looks, or set several colours.
-        let opens = |word: &str, sign: char| strip_keyword(text, word).is_some() && text.ends_with(sign);
-        if LANE_KEYWORDS.iter().any(|word| opens(word, '[')) {
+        let opens_block = |word: &str, bracket: char| strip_keyword(text, word).is_some() && text.ends_with(bracket);
+        if LANE_KEYWORDS.iter().any(|word| opens_block(word, '[')) {
             skip_until = Some("]");
-        } else if opens("skinparam", '{') {
+        } else if opens_block("skinparam", '{') {
             skip_until = Some("}");
             continue;
         }
         let text = text.trim_end_matches('[').trim_end();
         // A backslash at the end takes the next line along.
-        let before = script.statements.last_mut();
-        match before.filter(|before: &&mut Statement| before.text.ends_with('\\') && !before.text.ends_with("\\\\")) {
-            Some(before) => {
-                before.text.pop();
-                before.text.push_str(text);
+        let previous = script.statements.last_mut();
+        match previous
+            .filter(|previous: &&mut Statement| previous.text.ends_with('\\') && !previous.text.ends_with("\\\\"))
+        {
+            Some(previous) => {
+                previous.text.pop();
+                previous.text.push_str(text);
             }
             None => script.statements.push(Statement { line, text: text.to_owned() }),
         }
@@ -172,7 +177,7 @@ fn parse_plantuml(text: &str, first_line: u32, dialect: Dialect) -> Script {
 }
 
 /// Text without what stands between `/'` and `'/`. Its lines stay as many as they were.
-fn without_comments(text: &str) -> String {
+fn strip_block_comments(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     let mut rest = text;
     while let Some((before, comment)) = rest.split_once("/'") {

@@ -1,6 +1,6 @@
 //! Turns the labels of a sequence diagram into plain text: decodes entities and strips markup.
 
-use crate::recorded::source::one_line;
+use crate::recorded::source::sanitise_line;
 
 /// Named HTML entities that diagrams use.
 const HTML_ENTITIES: [(&str, char); 18] = [
@@ -33,9 +33,9 @@ pub fn plain_text(text: &str) -> String {
     let text = text.replace("\\n", " ");
     let mut out = String::with_capacity(text.len());
     let mut rest = text.as_str();
-    while let Some(at) = rest.find(['<', '#', '&']) {
-        out.push_str(&rest[..at]);
-        rest = &rest[at..];
+    while let Some(offset) = rest.find(['<', '#', '&']) {
+        out.push_str(&rest[..offset]);
+        rest = &rest[offset..];
         if let Some((letter, length)) = parse_entity(rest).or_else(|| parse_tag(rest)) {
             out.extend(letter);
             rest = &rest[length..];
@@ -46,7 +46,7 @@ pub fn plain_text(text: &str) -> String {
     }
     out.push_str(rest);
     // Several lines become one.
-    one_line(&out).split_whitespace().collect::<Vec<_>>().join(" ")
+    sanitise_line(&out).split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
 /// Element such as `<br/>` or `<color:red>`: what stands for it, and its length.
@@ -71,10 +71,10 @@ fn parse_entity(text: &str) -> Option<(Option<char>, usize)> {
         return Some((char::from_u32(u32::from_str_radix(&code[..end], 16).ok()?), end + 4));
     }
     let name = text.trim_start_matches(['&', '#']);
-    let begin = text.len() - name.len();
-    let end = name.find(';').filter(|end| (1..=2).contains(&begin) && (1..10).contains(end))?;
+    let prefix_length = text.len() - name.len();
+    let end = name.find(';').filter(|end| (1..=2).contains(&prefix_length) && (1..10).contains(end))?;
     let name = &name[..end];
     let by_name = || HTML_ENTITIES.iter().find(|(known, _)| *known == name).map(|(_, letter)| *letter);
     let letter = name.parse().ok().and_then(char::from_u32).or_else(by_name)?;
-    Some((Some(letter), begin + end + 1))
+    Some((Some(letter), prefix_length + end + 1))
 }

@@ -42,39 +42,40 @@ pub fn area(geometry: &ArenaGeometry, process: ProcessId) -> Rect {
             (CARD_EXTENT.0 + CARD_EXTENT.1) * s,
         );
     }
-    let reach = geometry.disc
+    let radius = geometry.disc
         + if geometry.disc < MIN_RADIUS_FOR_NAME * s && geometry.layout == ArenaLayout::Ring {
             NAME_MARGIN
         } else {
             DISC_MARGIN
         } * s;
-    Rect::centred(at, 2.0 * reach, 2.0 * reach)
+    Rect::centred(at, 2.0 * radius, 2.0 * radius)
 }
 
 /// Free place for a text of this size: below its card, above it, right or left of it, or under or over its details. Of
-/// these it is the one that covers the fewest `lines`. `None` if each place would cover a part of what is `taken`, or
+/// these it is the one that covers the fewest `trails`. `None` if each place would cover a part of what is `taken`, or
 /// one of the `links`, or be far from its card or nearer to another of the `cards`.
 pub fn place(
     size: Point,
     (card, details): (Rect, Option<Rect>),
     cards: &[Rect],
     (taken, links): (&[Rect], &[(Point, Point)]),
-    lines: &[(Point, Point)],
-    picture: Point,
+    trails: &[(Point, Point)],
+    picture_size: Point,
 ) -> Option<Rect> {
     let (right, left) = (card.right() + GAP, card.x - GAP - size.x);
-    let edges = [2.0, picture.y - size.y - 2.0];
-    let along = [card.centre().y - size.y / 2.0, card.y, card.bottom() - size.y, edges[0], edges[1]];
-    let sides = [right, left].into_iter().flat_map(|x| along.map(|y| pt(x, y)));
+    let edge_ys = [2.0, picture_size.y - size.y - 2.0];
+    let side_ys = [card.centre().y - size.y / 2.0, card.y, card.bottom() - size.y, edge_ys[0], edge_ys[1]];
+    let sides = [right, left].into_iter().flat_map(|x| side_ys.map(|y| pt(x, y)));
     // In the middle of that side, or flush with either end of it.
     let below_and_above = |own: Rect| {
-        let across = [own.centre().x - size.x / 2.0, own.x, own.right() - size.x];
-        [own.bottom() + GAP, own.y - GAP - size.y].into_iter().flat_map(move |y| across.map(|x| pt(x, y)))
+        let xs = [own.centre().x - size.x / 2.0, own.x, own.right() - size.x];
+        [own.bottom() + GAP, own.y - GAP - size.y].into_iter().flat_map(move |y| xs.map(|x| pt(x, y)))
     };
     let candidates = below_and_above(card).chain(sides).chain(details.into_iter().flat_map(below_and_above));
-    let inside = |area: &Rect| area.x >= 1.0 && area.y >= 1.0 && area.right() < picture.x && area.bottom() < picture.y;
+    let is_inside =
+        |area: &Rect| area.x >= 1.0 && area.y >= 1.0 && area.right() < picture_size.x && area.bottom() < picture_size.y;
     let is_free = |area: &Rect| {
-        inside(area)
+        is_inside(area)
             && !taken.iter().any(|other| area.intersects(other))
             && !links.iter().any(|(from, to)| area.is_crossed(*from, *to))
     };
@@ -84,14 +85,14 @@ pub fn place(
         own < card.h / 2.0 && cards.iter().all(|other| distance(area, other) >= own)
     };
     let free = candidates.map(|at| Rect::new(at.x, at.y, size.x, size.y)).filter(is_free).filter(is_beside);
-    free.min_by_key(|area| lines.iter().filter(|(from, to)| area.is_crossed(*from, *to)).count())
+    free.min_by_key(|area| trails.iter().filter(|(from, to)| area.is_crossed(*from, *to)).count())
 }
 
 /// Distance between two areas: 0 where they touch.
 fn distance(one: &Rect, other: &Rect) -> f32 {
-    let across = (one.x - other.right()).max(other.x - one.right()).max(0.0);
-    let down = (one.y - other.bottom()).max(other.y - one.bottom()).max(0.0);
-    pt(across, down).length()
+    let gap_x = (one.x - other.right()).max(other.x - one.right()).max(0.0);
+    let gap_y = (one.y - other.bottom()).max(other.y - one.bottom()).max(0.0);
+    pt(gap_x, gap_y).length()
 }
 
 /// Changes of the newest step at one process, and the area of their text.
@@ -104,13 +105,13 @@ pub(super) struct ChangeNotes {
 /// Lays out the changes of the newest step, avoiding the `taken` areas; `details` is the area of each process's
 /// details. Lines are dropped until the text fits.
 pub(super) fn lay_out(
-    flight: &Traffic<'_>,
+    traffic: &Traffic<'_>,
     details: &[Option<Rect>],
     taken: &[Rect],
     links: &[(Point, Point)],
-    picture: Point,
+    picture_size: Point,
 ) -> Option<ChangeNotes> {
-    let (input, geometry) = (flight.input, flight.geometry);
+    let (input, geometry) = (traffic.input, traffic.geometry);
     // While a token flies there is no state between two steps.
     if !input.changes || input.moment != input.event as f32 || input.event == 0 {
         return None;
@@ -118,20 +119,21 @@ pub(super) fn lay_out(
     let process = input.acting_process().filter(|process| process.0 < input.process_count())?;
     let before =
         input.recording.world_at(input.event.checked_sub(1).filter(|before| *before >= input.recording.first())?);
-    let all = changes(&variables(input, &before, process), &variables(input, &input.world, process));
-    let mut lines: Vec<Line> = all.iter().take(MAX_LINES).map(|(name, change)| fit_line(input, name, change)).collect();
+    let all_changes = changes(&variables(input, &before, process), &variables(input, &input.world, process));
+    let mut lines: Vec<Line> =
+        all_changes.iter().take(MAX_LINES).map(|(name, change)| fit_line(input, name, change)).collect();
     let s = input.scale;
     let cards: Vec<Rect> = ProcessId::all(input.process_count()).map(|process| area(geometry, process)).collect();
-    let own = (cards[process.index()], details.get(process.index()).copied().flatten());
+    let own_areas = (cards[process.index()], details.get(process.index()).copied().flatten());
     let mut obstacles = cards.clone();
-    obstacles.extend(taken.iter().copied().chain(flight.token_areas().map(|(token, _)| token)));
-    let trails: Vec<(Point, Point)> = flight.token_areas().map(|(_, trail)| trail).collect();
+    obstacles.extend(taken.iter().copied().chain(traffic.token_areas().map(|(token, _)| token)));
+    let trails: Vec<(Point, Point)> = traffic.token_areas().map(|(_, trail)| trail).collect();
     while let Some(widest) = lines.iter().map(|line| line.width).reduce(f32::max) {
-        let more = all.len() - lines.len();
-        let rows = lines.len() + usize::from(more > 0);
-        let size = pt(widest + 14.0 * s, (rows as f32 * LINE_HEIGHT + 8.0) * s);
-        if let Some(area) = place(size, own, &cards, (&obstacles, links), &trails, picture) {
-            return Some(ChangeNotes { area, lines, omitted_count: more });
+        let omitted_count = all_changes.len() - lines.len();
+        let row_count = lines.len() + usize::from(omitted_count > 0);
+        let size = pt(widest + 14.0 * s, (row_count as f32 * LINE_HEIGHT + 8.0) * s);
+        if let Some(area) = place(size, own_areas, &cards, (&obstacles, links), &trails, picture_size) {
+            return Some(ChangeNotes { area, lines, omitted_count });
         }
         lines.pop();
     }
@@ -181,20 +183,20 @@ fn fit_line(input: &SceneInput<'_>, name: &str, change: &ValueChange) -> Line {
         ValueChange::Replaced { was, is } => (was.clone(), is.clone(), name.to_owned()),
         ValueChange::Grown { .. } => (String::new(), added_and_removed(change), name.to_owned()),
         ValueChange::Entries(entries) => match entries.as_slice() {
-            [(place, was, is)] => (was.clone(), is.clone(), format!("{name}[{place}]")),
+            [(index, was, is)] => (was.clone(), is.clone(), format!("{name}[{index}]")),
             several => {
-                let places: Vec<String> = several.iter().map(|(place, _, is)| format!("[{place}]={is}")).collect();
-                (String::new(), places.join(" "), name.to_owned())
+                let entry_texts: Vec<String> = several.iter().map(|(index, _, is)| format!("[{index}]={is}")).collect();
+                (String::new(), entry_texts.join(" "), name.to_owned())
             }
         },
     };
     let strong = font.weight(FontWeight::Strong);
-    let short = |text: &str, font: Font, max_width: f32| fit(input.measure, text, font, max_width).into_owned();
-    let (name, was) = (short(&name, font, MAX_NAME_WIDTH * s), short(&was, font, MAX_OLD_WIDTH * s));
+    let shorten = |text: &str, font: Font, max_width: f32| fit(input.measure, text, font, max_width).into_owned();
+    let (name, was) = (shorten(&name, font, MAX_NAME_WIDTH * s), shorten(&was, font, MAX_OLD_WIDTH * s));
     let gap = if was.is_empty() { 0.0 } else { 5.0 * s };
-    let used = input.measure.width(&name, font) + input.measure.width(&was, font) + gap + 13.0 * s;
-    let is = short(&is, strong, MAX_LINE_WIDTH * s - used);
-    let width = used + input.measure.width(&is, strong);
+    let used_width = input.measure.width(&name, font) + input.measure.width(&was, font) + gap + 13.0 * s;
+    let is = shorten(&is, strong, MAX_LINE_WIDTH * s - used_width);
+    let width = used_width + input.measure.width(&is, strong);
     Line { name, old: was, new: is, width }
 }
 
@@ -204,18 +206,18 @@ impl Line {
         let font = Font::MARK.scaled(s);
         let (strong, baseline) = (font.weight(FontWeight::Strong), font.baseline_offset());
         let mut x = at.x;
-        let place = |x: f32| pt(x, at.y + baseline);
+        let on_baseline = |x: f32| pt(x, at.y + baseline);
         let advance = input.measure.width(&self.name, font) + 5.0 * s;
-        list.text(Text::new(self.name, place(x), font, Tone::Ink1));
+        list.text(Text::new(self.name, on_baseline(x), font, Tone::Ink1));
         x += advance;
         if !self.old.is_empty() {
             let advance = input.measure.width(&self.old, font) + 5.0 * s;
-            list.text(Text::new(self.old, place(x), font, Tone::Ink1).strike());
+            list.text(Text::new(self.old, on_baseline(x), font, Tone::Ink1).strike());
             x += advance;
         }
         let width = input.measure.width(&self.new, strong);
-        let boxed = Rect::new(x, at.y - 7.5 * s, width + 8.0 * s, 15.0 * s);
-        list.rect(boxed, 3.0 * s, Some(Fill::Solid(Tone::Canvas)), Some(Stroke::new(Tone::Ink0, 1.25)));
-        list.text(Text::new(self.new, place(x + 4.0 * s), strong, Tone::Ink0));
+        let frame = Rect::new(x, at.y - 7.5 * s, width + 8.0 * s, 15.0 * s);
+        list.rect(frame, 3.0 * s, Some(Fill::Solid(Tone::Canvas)), Some(Stroke::new(Tone::Ink0, 1.25)));
+        list.text(Text::new(self.new, on_baseline(x + 4.0 * s), strong, Tone::Ink0));
     }
 }

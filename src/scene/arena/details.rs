@@ -40,42 +40,42 @@ pub fn details(
     anchor: DetailAnchor,
     max_notes: usize,
 ) -> Rect {
-    let (s, summary) = (input.scale, rows.summary());
+    let (scale, summary) = (input.scale, rows.summary());
     let max_notes = max_notes.min(summary.notes.len());
     let cells_height = if summary.cells.is_empty() { 0.0 } else { 25.0 };
     let vector_height = if summary.vector.is_empty() { 0.0 } else { VECTOR_HEIGHT };
     let ring_height = if summary.ring.is_none() { 0.0 } else { key_ring::HEIGHT };
     let height =
         cells_height + vector_height + ring_height + 17.0 * summary.pips.len() as f32 + 15.0 * max_notes as f32;
-    let height = height * s;
+    let height = height * scale;
     // The first row is centred at `y`, so half of it lies above.
-    let y = anchor.edge.y - height * anchor.above + 9.0 * s;
-    let lowest = if anchor.side == DetailSide::Under { y } else { list.height - height + 6.0 * s };
-    let top = y.min(lowest).max(17.0 * s);
+    let y = anchor.edge.y - height * anchor.above + 9.0 * scale;
+    let max_top = if anchor.side == DetailSide::Under { y } else { list.height - height + 6.0 * scale };
+    let top = y.min(max_top).max(17.0 * scale);
     let bottom = (anchor.edge.y + anchor.depth).min(list.height);
     let (mut y, mut widest) = (top, 0.0_f32);
-    let mut row = |list: &mut DisplayList, row_height: f32, draw: &mut dyn FnMut(&mut DisplayList, f32) -> f32| {
-        if y + row_height * 0.5 * s <= bottom {
+    let mut add_row = |list: &mut DisplayList, row_height: f32, draw: &mut dyn FnMut(&mut DisplayList, f32) -> f32| {
+        if y + row_height * 0.5 * scale <= bottom {
             widest = widest.max(draw(list, y));
-            y += row_height * s;
+            y += row_height * scale;
         }
     };
     if !summary.cells.is_empty() {
-        row(list, 25.0, &mut |list, y| draw_log_cells(list, input, rows, anchor, y, s));
+        add_row(list, 25.0, &mut |list, y| draw_log_cells(list, input, rows, anchor, y, scale));
     }
     if !summary.vector.is_empty() {
-        row(list, VECTOR_HEIGHT, &mut |list, y| draw_vector(list, input, rows, anchor, y, s));
+        add_row(list, VECTOR_HEIGHT, &mut |list, y| draw_vector(list, input, rows, anchor, y, scale));
     }
     if let Some(keys) = &summary.ring {
-        row(list, key_ring::HEIGHT, &mut |list, y| key_ring::draw(list, keys, rows.process, anchor, y, s));
+        add_row(list, key_ring::HEIGHT, &mut |list, y| key_ring::draw(list, keys, rows.process, anchor, y, scale));
     }
-    for (each, number) in summary.pips.iter().zip(0..) {
-        let coming = rows.coming.iter().filter(|(row, _)| *row == number).count() as u16;
-        row(list, 17.0, &mut |list, y| draw_quorum_dots(list, input, (each, coming), anchor, y, s));
+    for (quorum, quorum_index) in summary.pips.iter().zip(0..) {
+        let in_flight_count = rows.coming.iter().filter(|(add_row, _)| *add_row == quorum_index).count() as u16;
+        add_row(list, 17.0, &mut |list, y| draw_quorum_dots(list, input, (quorum, in_flight_count), anchor, y, scale));
     }
-    let font = Font::MARK.scaled(s);
+    let font = Font::MARK.scaled(scale);
     for (name, value) in summary.notes.iter().take(max_notes) {
-        row(list, 15.0, &mut |list, y| {
+        add_row(list, 15.0, &mut |list, y| {
             let text = fit(input.measure, &format!("{name} {}", value.to_phrase()), font, anchor.room).into_owned();
             let width = input.measure.width(&text, font);
             let x = anchor.start(width);
@@ -83,7 +83,7 @@ pub fn details(
             width
         });
     }
-    Rect::new(anchor.start(widest), top - 11.0 * s, widest, y - top)
+    Rect::new(anchor.start(widest), top - 11.0 * scale, widest, y - top)
 }
 
 fn draw_log_cells(
@@ -92,44 +92,44 @@ fn draw_log_cells(
     rows: &DetailRows<'_>,
     anchor: DetailAnchor,
     y: f32,
-    s: f32,
+    scale: f32,
 ) -> f32 {
-    let (summary, held) = (rows.summary(), rows.summary().cells.len());
-    let all: Vec<&LogCell> = summary.cells.iter().chain(&rows.erased).collect();
-    let font = Font::SECONDARY.mono().scaled(s);
-    let gap = 3.0 * s;
-    let width_of = |text: &str| (input.measure.width(text, font) + 8.0 * s).max(22.0 * s);
+    let (summary, held_count) = (rows.summary(), rows.summary().cells.len());
+    let cells: Vec<&LogCell> = summary.cells.iter().chain(&rows.erased).collect();
+    let font = Font::SECONDARY.mono().scaled(scale);
+    let gap = 3.0 * scale;
+    let width_of = |text: &str| (input.measure.width(text, font) + 8.0 * scale).max(22.0 * scale);
     // As many of the newest cells as there is room for, and a sign that there are more.
-    let widths: Vec<f32> = all.iter().map(|cell| width_of(&cell.text)).collect();
-    let whole: f32 = widths.iter().map(|width| width + gap).sum::<f32>() - gap;
-    let ellipsis_width = if whole > anchor.room { 14.0 * s } else { 0.0 };
-    let (mut first, mut used) = (widths.len(), ellipsis_width);
-    while first > 0 && used + widths[first - 1] <= anchor.room {
-        first -= 1;
-        used += widths[first] + gap;
+    let widths: Vec<f32> = cells.iter().map(|cell| width_of(&cell.text)).collect();
+    let total_width: f32 = widths.iter().map(|width| width + gap).sum::<f32>() - gap;
+    let ellipsis_width = if total_width > anchor.room { 14.0 * scale } else { 0.0 };
+    let (mut first_shown, mut used_width) = (widths.len(), ellipsis_width);
+    while first_shown > 0 && used_width + widths[first_shown - 1] <= anchor.room {
+        first_shown -= 1;
+        used_width += widths[first_shown] + gap;
     }
-    if first == widths.len() {
+    if first_shown == widths.len() {
         return 0.0;
     }
-    let mut x = anchor.start(used - gap);
-    if first > 0 {
+    let mut x = anchor.start(used_width - gap);
+    if first_shown > 0 {
         list.text(Text::new("…", pt(x, y + font.baseline_offset()), font, Tone::Ink1).halo(Tone::Canvas));
         x += ellipsis_width;
     }
-    for (number, (cell, width)) in all.iter().zip(&widths).enumerate().skip(first) {
-        let rect = Rect::new(x, y - 11.0 * s, *width, 22.0 * s);
-        let progress = match number {
-            _ if number >= held => EntryProgress::Erased,
-            _ if number < summary.applied as usize => EntryProgress::Applied,
+    for (index, (cell, width)) in cells.iter().zip(&widths).enumerate().skip(first_shown) {
+        let rect = Rect::new(x, y - 11.0 * scale, *width, 22.0 * scale);
+        let progress = match index {
+            _ if index >= held_count => EntryProgress::Erased,
+            _ if index < summary.applied as usize => EntryProgress::Applied,
             _ if cell.settled => EntryProgress::Settled,
             _ => EntryProgress::Open,
         };
-        draw_cell_frame(list, rect, progress, cell.tint, s);
+        draw_cell_frame(list, rect, progress, cell.tint, scale);
         let text = Text::new(&*cell.text, rect.centre() + pt(0.0, font.baseline_offset()), font, Tone::Ink0).middle();
         list.text(if progress == EntryProgress::Erased { text.strike() } else { text });
         x += width + gap;
     }
-    used - gap
+    used_width - gap
 }
 
 /// Progress of a log entry.
@@ -144,29 +144,29 @@ pub enum EntryProgress {
 
 /// Cell without its text: dashed while it is open, a star when it is settled, a bar under it when it is applied;
 /// hatched and crossed out when it is no longer there.
-pub fn draw_cell_frame(list: &mut DisplayList, rect: Rect, progress: EntryProgress, tint: u32, s: f32) {
-    let (family, hatched) = tint_of(tint);
-    let fill = if tint == 0 { Tone::Panel } else { Tone::Tint(family) };
+pub fn draw_cell_frame(list: &mut DisplayList, rect: Rect, progress: EntryProgress, tint: u32, scale: f32) {
+    let (hue, hatched) = tint_of(tint);
+    let fill = if tint == 0 { Tone::Panel } else { Tone::Tint(hue) };
     if progress == EntryProgress::Erased {
         let edge = Stroke::new(Tone::Ink2, 1.0).dash(Dash::Dots);
-        list.rect(rect, 3.0 * s, Some(Fill::Solid(Tone::Canvas)), Some(edge));
-        list.faded(0.6, |list| list.rect(rect, 3.0 * s, Some(Fill::Hatch(Hatch::Diagonal, Tone::Ink2)), None));
-        let corner = pt(rect.right() - s, rect.y);
-        list.glyph(Glyph::new(GlyphKind::Erased, corner, Tone::Ink0).size(13.0 * s));
+        list.rect(rect, 3.0 * scale, Some(Fill::Solid(Tone::Canvas)), Some(edge));
+        list.faded(0.6, |list| list.rect(rect, 3.0 * scale, Some(Fill::Hatch(Hatch::Diagonal, Tone::Ink2)), None));
+        let corner = pt(rect.right() - scale, rect.y);
+        list.glyph(Glyph::new(GlyphKind::Erased, corner, Tone::Ink0).size(13.0 * scale));
         return;
     }
     let dash = if progress == EntryProgress::Open { Dash::Tentative } else { Dash::None };
-    list.rect(rect, 3.0 * s, Some(Fill::Solid(fill)), Some(Stroke::new(Tone::Ink0, 1.5).dash(dash)));
+    list.rect(rect, 3.0 * scale, Some(Fill::Solid(fill)), Some(Stroke::new(Tone::Ink0, 1.5).dash(dash)));
     if hatched {
-        list.faded(0.3, |list| list.rect(rect, 3.0 * s, Some(Fill::hatched(family)), None));
+        list.faded(0.3, |list| list.rect(rect, 3.0 * scale, Some(Fill::hatched(hue)), None));
     }
     if progress != EntryProgress::Open {
         let corner = pt(rect.right() - 1.0, rect.y);
-        list.glyph(Glyph::new(GlyphKind::Star, corner, Tone::Hue(Hue::Green)).size(11.0 * s));
+        list.glyph(Glyph::new(GlyphKind::Star, corner, Tone::Hue(Hue::Green)).size(11.0 * scale));
     }
     if progress == EntryProgress::Applied {
-        let y = rect.bottom() + 3.0 * s;
-        list.line(pt(rect.x + s, y), pt(rect.right() - s, y), Stroke::new(Tone::Ink0, 2.0));
+        let y = rect.bottom() + 3.0 * scale;
+        list.line(pt(rect.x + scale, y), pt(rect.right() - scale, y), Stroke::new(Tone::Ink0, 2.0));
     }
 }
 
@@ -181,12 +181,12 @@ fn draw_vector(
     rows: &DetailRows<'_>,
     anchor: DetailAnchor,
     y: f32,
-    s: f32,
+    scale: f32,
 ) -> f32 {
     let counts = &rows.summary().vector;
-    let font = Font::MARK.mono().scaled(s);
+    let font = Font::MARK.mono().scaled(scale);
     let widest = counts.iter().map(|count| input.measure.width(&count.number.to_string(), font)).fold(0.0, f32::max);
-    let column_width = (widest + 4.0 * s).max(15.0 * s);
+    let column_width = (widest + 4.0 * scale).max(15.0 * scale);
     let width = column_width * counts.len() as f32;
     if width > anchor.room {
         let numbers: Vec<String> = counts.iter().map(|count| count.number.to_string()).collect();
@@ -197,28 +197,33 @@ fn draw_vector(
         return width;
     }
     let max_count = counts.iter().map(|count| count.number).max().unwrap_or(0).max(1);
-    let (start, foot) = (anchor.start(width), y + 18.0 * s);
-    let small = if s >= PRESENTING_SCALE { 1.0 } else { 0.82 };
+    let (start, base_y) = (anchor.start(width), y + 18.0 * scale);
+    let name_scale = if scale >= PRESENTING_SCALE { 1.0 } else { 0.82 };
     for (count, process) in counts.iter().zip(ProcessId::all(u16::MAX)) {
         let x = start + column_width * (f32::from(process.0) + 0.5);
-        let bar_height = 14.0 * s * count.number as f32 / max_count as f32;
+        let bar_height = 14.0 * scale * count.number as f32 / max_count as f32;
         let tone = if count.news { Tone::Hue(Hue::Green) } else { Tone::Ink1 };
         if process == rows.process {
-            let own = Rect::new(x - column_width / 2.0, y - 10.0 * s, column_width, 40.0 * s);
-            list.rect(own, 3.0 * s, Some(Fill::Solid(Tone::Panel)), Some(Stroke::new(Tone::Ink0, 1.25)));
+            let own_frame = Rect::new(x - column_width / 2.0, y - 10.0 * scale, column_width, 40.0 * scale);
+            list.rect(own_frame, 3.0 * scale, Some(Fill::Solid(Tone::Panel)), Some(Stroke::new(Tone::Ink0, 1.25)));
         }
-        list.rect(Rect::new(x - 3.0 * s, foot - bar_height, 6.0 * s, bar_height), 0.0, Some(Fill::Solid(tone)), None);
-        list.line(pt(x - 4.5 * s, foot), pt(x + 4.5 * s, foot), Stroke::new(Tone::Ink2, 1.0));
+        list.rect(
+            Rect::new(x - 3.0 * scale, base_y - bar_height, 6.0 * scale, bar_height),
+            0.0,
+            Some(Fill::Solid(tone)),
+            None,
+        );
+        list.line(pt(x - 4.5 * scale, base_y), pt(x + 4.5 * scale, base_y), Stroke::new(Tone::Ink2, 1.0));
         // A new value is bold as well as coloured.
         let weight = if count.news { FontWeight::Strong } else { FontWeight::Text };
         let number = Text::new(
             count.number.to_string(),
-            pt(x, y - 3.0 * s + font.baseline_offset()),
+            pt(x, y - 3.0 * scale + font.baseline_offset()),
             font.weight(weight),
             Tone::Ink0,
         );
         list.text(number.middle());
-        let name = Text::new(process.to_string(), pt(x, foot + 10.0 * s), font.scaled(small), Tone::Ink1);
+        let name = Text::new(process.to_string(), pt(x, base_y + 10.0 * scale), font.scaled(name_scale), Tone::Ink1);
         list.text(name.middle());
     }
     width
@@ -227,40 +232,40 @@ fn draw_vector(
 fn draw_quorum_dots(
     list: &mut DisplayList,
     input: &SceneInput<'_>,
-    (row, coming): (&QuorumProgress, u16),
+    (quorum, in_flight_count): (&QuorumProgress, u16),
     anchor: DetailAnchor,
     y: f32,
-    s: f32,
+    scale: f32,
 ) -> f32 {
-    let font = Font::MARK.scaled(s);
-    let shown = row.of.min(12);
-    let (dot_pitch, gap) = (13.0 * s, 7.0 * s);
-    let dots = f32::from(shown) * dot_pitch;
-    if dots > anchor.room {
+    let font = Font::MARK.scaled(scale);
+    let dot_count = quorum.of.min(12);
+    let (dot_pitch, gap) = (13.0 * scale, 7.0 * scale);
+    let dots_width = f32::from(dot_count) * dot_pitch;
+    if dots_width > anchor.room {
         return 0.0;
     }
-    let label = fit(input.measure, &row.label, font, (anchor.room - dots - gap).max(0.0)).into_owned();
+    let label = fit(input.measure, &quorum.label, font, (anchor.room - dots_width - gap).max(0.0)).into_owned();
     let label_width = input.measure.width(&label, font);
-    let width = dots + if label_width > 0.0 { gap + label_width } else { 0.0 };
+    let width = dots_width + if label_width > 0.0 { gap + label_width } else { 0.0 };
     // The dots next to the process, the label beyond them.
     let start = anchor.start(width);
-    let (x, beside) = match anchor.side {
-        DetailSide::Left => (anchor.edge.x - dots, start),
-        DetailSide::Right | DetailSide::Under => (start, start + dots + gap),
+    let (x, label_x) = match anchor.side {
+        DetailSide::Left => (anchor.edge.x - dots_width, start),
+        DetailSide::Right | DetailSide::Under => (start, start + dots_width + gap),
     };
-    for pip in 0..shown {
-        let kind = match pip {
-            _ if pip < row.have => GlyphKind::PipHave,
-            _ if pip < row.have + coming => GlyphKind::PipWay,
+    for dot in 0..dot_count {
+        let kind = match dot {
+            _ if dot < quorum.have => GlyphKind::PipHave,
+            _ if dot < quorum.have + in_flight_count => GlyphKind::PipWay,
             _ => GlyphKind::PipNot,
         };
-        let centre = pt(x + (f32::from(pip) + 0.5) * dot_pitch, y);
-        list.glyph(Glyph::new(kind, centre, Tone::Hue(Hue::Green)).size(16.0 * s));
+        let centre = pt(x + (f32::from(dot) + 0.5) * dot_pitch, y);
+        list.glyph(Glyph::new(kind, centre, Tone::Hue(Hue::Green)).size(16.0 * scale));
     }
-    if row.enough > 0 && row.enough < shown {
-        let bar = pt(x + f32::from(row.enough) * dot_pitch, y);
-        list.line(bar - pt(0.0, 7.0 * s), bar + pt(0.0, 7.0 * s), Stroke::new(Tone::Ink0, 1.5));
+    if quorum.enough > 0 && quorum.enough < dot_count {
+        let bar = pt(x + f32::from(quorum.enough) * dot_pitch, y);
+        list.line(bar - pt(0.0, 7.0 * scale), bar + pt(0.0, 7.0 * scale), Stroke::new(Tone::Ink0, 1.5));
     }
-    list.text(Text::new(label, pt(beside, y + font.baseline_offset()), font, Tone::Ink1).halo(Tone::Canvas));
+    list.text(Text::new(label, pt(label_x, y + font.baseline_offset()), font, Tone::Ink1).halo(Tone::Canvas));
     width
 }

@@ -38,9 +38,9 @@ pub fn arena(input: &SceneInput<'_>, width: f32, height: f32) -> DisplayList {
         .map(|process| process::draw_details(&mut details_list, input, &geometry, process))
         .collect();
     let mut taken: Vec<Rect> = details.iter().flatten().copied().collect();
-    let flight = Traffic::new(input, &geometry, seam.as_ref(), &taken);
+    let traffic = Traffic::new(input, &geometry, seam.as_ref(), &taken);
     // Trails are drawn under the text.
-    flight.draw_trails(&mut list);
+    traffic.draw_trails(&mut list);
     list.items.append(&mut details_list.items);
     partition::draw_group_names(&mut list, input, &geometry, seam.as_ref(), &mut taken);
     for label in &quorum_labels {
@@ -48,16 +48,16 @@ pub fn arena(input: &SceneInput<'_>, width: f32, height: f32) -> DisplayList {
     }
     // In a crowd names matter more than tokens.
     if !geometry.detailed {
-        flight.draw_messages(&mut list, &[]);
+        traffic.draw_messages(&mut list, &[]);
     }
     for process in ProcessId::all(input.process_count()) {
         process::draw_process(&mut list, input, &geometry, process);
     }
     let links = if input.changes && geometry.detailed { link_lines(input, &geometry) } else { Vec::new() };
-    let change_notes = changes::lay_out(&flight, &details, &taken, &links, pt(width, height));
+    let change_notes = changes::lay_out(&traffic, &details, &taken, &links, pt(width, height));
     taken.extend(change_notes.as_ref().map(|change_notes| change_notes.area));
     if geometry.detailed {
-        flight.draw_messages(&mut list, &taken);
+        traffic.draw_messages(&mut list, &taken);
     } else {
         process::draw_ring_names(&mut list, input, &geometry);
     }
@@ -74,32 +74,32 @@ pub fn arena_geometry(input: &SceneInput<'_>, width: f32, height: f32) -> ArenaG
 
 fn geometry_of(arrangement: &ArenaArrangement, input: &SceneInput<'_>, width: f32, height: f32) -> ArenaGeometry {
     let count = input.process_count();
-    let all = || ProcessId::all(count).flat_map(move |a| ProcessId::all(count).map(move |b| (a, b)));
+    let all_pairs = || ProcessId::all(count).flat_map(move |a| ProcessId::all(count).map(move |b| (a, b)));
     let linked = |a: ProcessId, b: ProcessId| is_linked(input, a, b);
-    let sparse = count <= MAX_SPARSE_PROCESSES && all().any(|(a, b)| a < b && !linked(a, b));
+    let is_sparse = count <= MAX_SPARSE_PROCESSES && all_pairs().any(|(a, b)| a < b && !linked(a, b));
     let links: Vec<(ProcessId, ProcessId)> =
-        if sparse { all().filter(|(a, b)| a < b && linked(*a, *b)).collect() } else { Vec::new() };
+        if is_sparse { all_pairs().filter(|(a, b)| a < b && linked(*a, *b)).collect() } else { Vec::new() };
     let wants_columns = arrangement.layout == ArenaLayout::Columns || arrangement.base == ArenaLayout::Columns;
     let mut groups = partition_groups(input, false);
-    let parted = !groups.is_empty();
-    if wants_columns && !parted {
+    let is_partitioned = !groups.is_empty();
+    if wants_columns && !is_partitioned {
         groups = partition_groups(input, true);
         if groups.is_empty() {
             groups = coordinator_groups(input);
         }
     }
-    let links = sparse.then_some(links.as_slice());
+    let links = is_sparse.then_some(links.as_slice());
     ArenaGeometry::new(
         arrangement,
-        &LayoutInput { count, width, height, scale: input.scale, links, groups: &groups, parted },
+        &LayoutInput { count, width, height, scale: input.scale, links, groups: &groups, parted: is_partitioned },
     )
 }
 
 /// Does the algorithm use the link between two processes, and is there one?
 fn is_linked(input: &SceneInput<'_>, a: ProcessId, b: ProcessId) -> bool {
-    let apart = a.0.abs_diff(b.0);
-    let next = !input.world.algorithm().is_ring() || apart == 1 || apart + 1 == input.process_count();
-    next && (input.world.has_link(a, b) || input.world.has_link(b, a))
+    let id_distance = a.0.abs_diff(b.0);
+    let is_used = !input.world.algorithm().is_ring() || id_distance == 1 || id_distance + 1 == input.process_count();
+    is_used && (input.world.has_link(a, b) || input.world.has_link(b, a))
 }
 
 /// The groups of the first partition in the script, or (`by_hand`) among what was done by hand.
@@ -108,30 +108,30 @@ fn partition_groups(input: &SceneInput<'_>, by_hand: bool) -> Vec<u8> {
     let groups_of = |action: &Action| -> Option<Vec<u8>> {
         let Action::Fault(fault) = action else { return None };
         let mut groups = vec![u8::MAX; usize::from(count)];
-        let mut put = |members: &[ProcessId], number: usize| {
+        let mut assign = |members: &[ProcessId], group_index: usize| {
             for member in members {
                 if let Some(group) = groups.get_mut(member.index()) {
-                    *group = number as u8;
+                    *group = group_index as u8;
                 }
             }
         };
         let group_count = match fault {
             Fault::Partition { groups: parts, one_way: false, .. } if parts.len() <= usize::from(MAX_GROUPS) => {
-                for (number, members) in parts.iter().enumerate() {
-                    put(members, number);
+                for (group_index, members) in parts.iter().enumerate() {
+                    assign(members, group_index);
                 }
                 parts.len()
             }
             Fault::Isolate { group } => {
-                put(group, 0);
+                assign(group, 0);
                 groups.iter_mut().filter(|group| **group == u8::MAX).for_each(|group| *group = 1);
                 2
             }
             _ => return None,
         };
         // A bridge belongs to no group.
-        let whole = groups.iter().all(|group| *group != u8::MAX);
-        (whole && (0..group_count).all(|number| groups.contains(&(number as u8)))).then_some(groups)
+        let is_complete = groups.iter().all(|group| *group != u8::MAX);
+        (is_complete && (0..group_count).all(|group_index| groups.contains(&(group_index as u8)))).then_some(groups)
     };
     if by_hand {
         input.recording.decisions().iter().find_map(|decision| groups_of(&decision.action)).unwrap_or_default()
@@ -162,7 +162,7 @@ fn link_lines(input: &SceneInput<'_>, geometry: &ArenaGeometry) -> Vec<(Point, P
 fn draw_links(list: &mut DisplayList, input: &SceneInput<'_>, geometry: &ArenaGeometry, seam: Option<&PartitionLine>) {
     let count = input.process_count();
     let s = geometry.scale;
-    let mut marks: Vec<Point> = Vec::new();
+    let mut cut_marks: Vec<Point> = Vec::new();
     let pairs = || ProcessId::all(count).flat_map(move |a| (a.0 + 1..count).map(move |b| (a, ProcessId(b))));
     // With many processes, links are drawn only if the topology is sparse.
     let is_crowded = count > MAX_SPARSE_PROCESSES
@@ -175,32 +175,32 @@ fn draw_links(list: &mut DisplayList, input: &SceneInput<'_>, geometry: &ArenaGe
     for from in ProcessId::all(count) {
         for to in ProcessId::all(count).filter(|to| *to > from) {
             let (is_cut_forward, is_cut_back) = (input.world.is_cut(from, to), input.world.is_cut(to, from));
-            let chosen =
+            let is_selected =
                 matches!(input.selection, Selection::Link(x, y) if (x, y) == (from, to) || (y, x) == (from, to));
-            if is_crowded && !chosen || !is_linked(input, from, to) {
+            if is_crowded && !is_selected || !is_linked(input, from, to) {
                 continue;
             }
             let path = geometry.link_path(from, to);
-            if chosen {
+            if is_selected {
                 list.polyline(path.line(0.0, 1.0), Stroke::new(Tone::Selection, 8.0));
             }
             if is_crowded {
                 continue;
             }
-            let parted = is_cut_forward && is_cut_back && seam.is_some_and(|seam| seam.separates(from, to));
+            let crosses_seam = is_cut_forward && is_cut_back && seam.is_some_and(|seam| seam.separates(from, to));
             let stroke = Stroke::new(Tone::Hairline, 1.0);
-            if parted {
+            if crosses_seam {
                 list.polyline(path.line(0.0, 1.0), stroke.dash(Dash::Dots));
             } else if is_cut_forward || is_cut_back {
                 list.polyline(path.line(0.0, 1.0), stroke.dash(Dash::Dots));
                 // Where links cross, their seams would lie on each other.
-                let clear = |fraction: &f32| {
+                let is_clear = |fraction: &f32| {
                     let at = path.at(*fraction);
-                    marks.iter().all(|mark| mark.distance(at) > 26.0 * s)
+                    cut_marks.iter().all(|mark| mark.distance(at) > 26.0 * s)
                         && geometry.centres.iter().all(|centre| centre.distance(at) > geometry.disc + 18.0 * s)
                 };
-                let fraction = [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74].into_iter().find(clear).unwrap_or(0.5);
-                marks.push(path.at(fraction));
+                let fraction = [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74].into_iter().find(is_clear).unwrap_or(0.5);
+                cut_marks.push(path.at(fraction));
                 draw_cut_mark(
                     list,
                     (path.at(fraction), path.direction(fraction).unit()),
@@ -237,18 +237,18 @@ fn draw_cut_mark(
     list.line(middle - along * 5.0, middle + along * 5.0, Stroke::new(Tone::Canvas, 4.0));
     crate::scene::symbols::mark::seam(list, middle - across, middle + across, scale * 0.8);
     if is_cut_forward != back {
-        let open = if is_cut_forward { along * -1.0 } else { along };
-        let tip = middle + open * (14.0 * scale);
-        let wing = open.perp() * (4.0 * scale);
-        let back = tip - open * (7.0 * scale);
+        let uncut_direction = if is_cut_forward { along * -1.0 } else { along };
+        let tip = middle + uncut_direction * (14.0 * scale);
+        let wing = uncut_direction.perp() * (4.0 * scale);
+        let back = tip - uncut_direction * (7.0 * scale);
         list.polyline(vec![back + wing, tip, back - wing], Stroke::new(Tone::Ink0, 1.5).round());
     }
 }
 
 /// The shift that puts a process at this point of a picture of this size.
 pub fn shift_to(input: &SceneInput<'_>, process: ProcessId, at: Point, width: f32, height: f32) -> Option<ArenaOffset> {
-    let chosen = &input.arrangement;
-    let layout = if chosen.layout == ArenaLayout::Free { chosen.base } else { chosen.layout };
+    let arrangement = &input.arrangement;
+    let layout = if arrangement.layout == ArenaLayout::Free { arrangement.base } else { arrangement.layout };
     let unmoved = ArenaArrangement { layout, ..ArenaArrangement::default() };
     let from = *geometry_of(&unmoved, input, width, height).centres.get(process.index())?;
     Some(super::layout::shift_to(from, at, width, height))

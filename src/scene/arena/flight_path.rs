@@ -18,34 +18,34 @@ impl FlightPath {
     /// Path that is as straight as obstacles of this radius allow.
     pub fn around(from: Point, to: Point, obstacles: impl Iterator<Item = Point>, radius: f32) -> FlightPath {
         let (along, length) = ((to - from).unit(), to.distance(from).max(1.0));
-        let (mut right, mut left) = (0.0_f32, 0.0_f32);
+        let (mut right_lift, mut left_lift) = (0.0_f32, 0.0_f32);
         let mut blocked = false;
         for at in obstacles.filter(|at| segment_distance(*at, from, to) < 2.0 * radius) {
             let (offset, across) = (at - from, along.perp());
             let fraction = ((offset.x * along.x + offset.y * along.y) / length).clamp(0.08, 0.92);
-            let aside = offset.x * across.x + offset.y * across.y;
-            blocked |= aside.abs() < 0.8 * radius;
+            let side_offset = offset.x * across.x + offset.y * across.y;
+            blocked |= side_offset.abs() < 0.8 * radius;
             let rise = 4.0 * fraction * (1.0 - fraction);
-            right = right.max((aside + radius) / rise);
-            left = left.max((radius - aside) / rise);
+            right_lift = right_lift.max((side_offset + radius) / rise);
+            left_lift = left_lift.max((radius - side_offset) / rise);
         }
         let lift = match blocked {
             false => 0.0,
             // Prefer to pass above a row of processes, since their details are below it.
-            true if right < left - 0.5 => right,
-            true => -left,
+            true if right_lift < left_lift - 0.5 => right_lift,
+            true => -left_lift,
         };
         FlightPath { from, to, lift: lift.clamp(-0.4 * length, 0.4 * length) }
     }
 
     /// Same path, flattened to stay inside a picture of this height.
     pub fn within(self, height: f32) -> FlightPath {
-        let (middle, up) = (self.from.lerp(self.to, 0.5).y, (self.to - self.from).unit().perp().y);
+        let (middle, normal_y) = (self.from.lerp(self.to, 0.5).y, (self.to - self.from).unit().perp().y);
         let (top, bottom) = (MARGIN - middle, height - MARGIN - middle);
-        if up.abs() < 0.01 || top > 0.0 || bottom < 0.0 {
+        if normal_y.abs() < 0.01 || top > 0.0 || bottom < 0.0 {
             return self;
         }
-        FlightPath { lift: (self.lift * up).clamp(top, bottom) / up, ..self }
+        FlightPath { lift: (self.lift * normal_y).clamp(top, bottom) / normal_y, ..self }
     }
 
     pub fn reversed(self) -> FlightPath {
@@ -62,8 +62,8 @@ impl FlightPath {
         let fraction = (by / self.from.distance(self.to).max(1.0)).min(0.45);
         let (from, to) = (self.at(fraction), self.at(1.0 - fraction));
         // What is left of a parabola is a parabola.
-        let rest = 1.0 - 2.0 * fraction;
-        FlightPath { from, to, lift: self.lift * rest * rest }
+        let kept_fraction = 1.0 - 2.0 * fraction;
+        FlightPath { from, to, lift: self.lift * kept_fraction * kept_fraction }
     }
 
     /// The point at this fraction of the path, from 0 to 1.

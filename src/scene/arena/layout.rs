@@ -46,9 +46,9 @@ pub struct ArenaGeometry {
 
 impl ArenaGeometry {
     pub fn new(arrangement: &ArenaArrangement, input: &LayoutInput<'_>) -> ArenaGeometry {
-        let free = arrangement.layout == ArenaLayout::Free;
-        let mut geometry = Self::of_layout(if free { arrangement.base } else { arrangement.layout }, input);
-        if free && !arrangement.moved.is_empty() {
+        let is_free_layout = arrangement.layout == ArenaLayout::Free;
+        let mut geometry = Self::for_layout(if is_free_layout { arrangement.base } else { arrangement.layout }, input);
+        if is_free_layout && !arrangement.moved.is_empty() {
             for (process, shift) in arrangement.moved.iter() {
                 if let Some(centre) = geometry.centres.get_mut(process.index()) {
                     *centre = shifted_centre(*centre, *shift, input, geometry.disc);
@@ -61,7 +61,7 @@ impl ArenaGeometry {
         geometry
     }
 
-    fn of_layout(layout: ArenaLayout, input: &LayoutInput<'_>) -> ArenaGeometry {
+    fn for_layout(layout: ArenaLayout, input: &LayoutInput<'_>) -> ArenaGeometry {
         let LayoutInput { count, width, height, scale: s, .. } = *input;
         if count == 0 {
             return ArenaGeometry {
@@ -76,23 +76,23 @@ impl ArenaGeometry {
         }
         // Before a larger picture loses its cards, they become as small as on a laptop.
         let min_scale = if s >= PRESENTING_SCALE { PRESENTING_SCALE } else { MIN_CARD_SCALE };
-        let smaller = [1.0, 0.85, 0.72].into_iter().filter(|factor| *factor == 1.0 || s * factor >= min_scale);
-        let cards = smaller
+        let shrink_factors = [1.0, 0.85, 0.72].into_iter().filter(|factor| *factor == 1.0 || s * factor >= min_scale);
+        let cards = shrink_factors
             .into_iter()
             .find_map(|factor| ArenaGeometry::with_cards(layout, &LayoutInput { scale: s * factor, ..*input }));
         if let Some(geometry) = cards {
             return geometry;
         }
         // Discs as large as they can be, and so far inside that none sticks out.
-        let (_, loose) = position_processes(layout, input, pt(12.0, 12.0) * s, 0.0);
-        let disc = disc_radius(loose.pitch, s).min(width.min(height) / 2.0).max(0.5);
-        let names = if disc < MIN_RADIUS_FOR_NAME * s && resolve_layout(layout, input) == ArenaLayout::Ring {
+        let (_, trial) = position_processes(layout, input, pt(12.0, 12.0) * s, 0.0);
+        let disc = disc_radius(trial.pitch, s).min(width.min(height) / 2.0).max(0.5);
+        let names_margin = if disc < MIN_RADIUS_FOR_NAME * s && resolve_layout(layout, input) == ArenaLayout::Ring {
             26.0 * s
         } else {
             0.0
         };
-        let edge = disc + 8.0 * s + names;
-        let (layout, ProcessPositions { centres, pitch }) = position_processes(layout, input, pt(edge, edge), 0.0);
+        let margin = disc + 8.0 * s + names_margin;
+        let (layout, ProcessPositions { centres, pitch }) = position_processes(layout, input, pt(margin, margin), 0.0);
         ArenaGeometry {
             layout,
             centres,
@@ -149,11 +149,11 @@ impl ArenaGeometry {
         let others = self.centres.iter().enumerate();
         let others = others.filter(|(index, _)| *index != from.index() && *index != to.index());
         // Computed from the lower process id, so that both directions give the same path.
-        let back = from > to;
-        let (a, b) = if back { (b, a) } else { (a, b) };
-        let course = FlightPath::around(a, b, others.map(|(_, centre)| *centre), self.disc + 12.0 * self.scale);
-        let course = course.within(self.height);
-        if back { course.reversed() } else { course }
+        let is_reversed = from > to;
+        let (a, b) = if is_reversed { (b, a) } else { (a, b) };
+        let path = FlightPath::around(a, b, others.map(|(_, centre)| *centre), self.disc + 12.0 * self.scale);
+        let path = path.within(self.height);
+        if is_reversed { path.reversed() } else { path }
     }
 }
 
@@ -163,13 +163,13 @@ pub fn shift_to(from: Point, to: Point, width: f32, height: f32) -> ArenaOffset 
     (per_mille(to.x - from.x, width), per_mille(to.y - from.y, height))
 }
 
-fn shifted_centre(centre: Point, (right, down): ArenaOffset, input: &LayoutInput<'_>, disc: f32) -> Point {
-    let within = |at: f32, length: f32| {
-        let edge = (disc + 4.0).min(length / 2.0);
+fn shifted_centre(centre: Point, (right, down): ArenaOffset, input: &LayoutInput<'_>, disc_radius: f32) -> Point {
+    let clamp_inside = |at: f32, length: f32| {
+        let edge = (disc_radius + 4.0).min(length / 2.0);
         at.clamp(edge, length - edge)
     };
     let at = centre + pt(f32::from(right) * input.width / 1000.0, f32::from(down) * input.height / 1000.0);
-    pt(within(at.x, input.width), within(at.y, input.height))
+    pt(clamp_inside(at.x, input.width), clamp_inside(at.y, input.height))
 }
 
 /// A disc takes less than half of the distance to its neighbour, so no two touch.
@@ -203,14 +203,16 @@ fn position_processes(
     margin: Point,
     pitch: f32,
 ) -> (ArenaLayout, ProcessPositions) {
-    let edge = pt(margin.x.min(input.width.max(0.0) / 2.0), margin.y.min(input.height.max(0.0) / 2.0));
-    let chosen = resolve_layout(layout, input);
-    let positions = match chosen {
-        ArenaLayout::Columns => layouts::columns(input, edge, pitch),
-        ArenaLayout::Grid => layouts::grid(input, edge),
-        ArenaLayout::Tree => layouts::tree(input, edge),
-        ArenaLayout::Line => layouts::line(input, edge, pitch),
-        ArenaLayout::Automatic | ArenaLayout::Free | ArenaLayout::Ring => layouts::ring(input, edge, pitch > 0.0),
+    let clamped_margin = pt(margin.x.min(input.width.max(0.0) / 2.0), margin.y.min(input.height.max(0.0) / 2.0));
+    let resolved = resolve_layout(layout, input);
+    let positions = match resolved {
+        ArenaLayout::Columns => layouts::columns(input, clamped_margin, pitch),
+        ArenaLayout::Grid => layouts::grid(input, clamped_margin),
+        ArenaLayout::Tree => layouts::tree(input, clamped_margin),
+        ArenaLayout::Line => layouts::line(input, clamped_margin, pitch),
+        ArenaLayout::Automatic | ArenaLayout::Free | ArenaLayout::Ring => {
+            layouts::ring(input, clamped_margin, pitch > 0.0)
+        }
     };
-    (chosen, positions)
+    (resolved, positions)
 }

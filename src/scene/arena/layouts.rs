@@ -85,16 +85,16 @@ fn min_distance(centres: &[Point]) -> f32 {
 }
 
 /// Around an ellipse. With cards, details stand outside at its sides where there is width to spare.
-pub(super) fn ring(input: &LayoutInput<'_>, edge: Point, cards: bool) -> ProcessPositions {
+pub(super) fn ring(input: &LayoutInput<'_>, margin: Point, has_cards: bool) -> ProcessPositions {
     let middle = pt(input.width / 2.0, input.height / 2.0);
-    let spare = if cards { (input.width - input.height - 100.0 * input.scale).max(0.0) * 0.2 } else { 0.0 };
-    let radius = pt((middle.x - edge.x - spare).max(0.0), (middle.y - edge.y).max(0.0));
-    let around = ellipse_points(input.count, radius.x, radius.y);
-    let centres: Vec<Point> = around.into_iter().map(|offset| middle + offset).collect();
+    let details_width = if has_cards { (input.width - input.height - 100.0 * input.scale).max(0.0) * 0.2 } else { 0.0 };
+    let radius = pt((middle.x - margin.x - details_width).max(0.0), (middle.y - margin.y).max(0.0));
+    let offsets = ellipse_points(input.count, radius.x, radius.y);
+    let centres: Vec<Point> = offsets.into_iter().map(|offset| middle + offset).collect();
     // Neighbours are a little nearer than along the ellipse; across its narrow side they may be nearer still.
     let pitch = if input.count <= 40 { min_distance(&centres) } else { (centres[0]).distance(centres[1]) };
-    let across = if input.count > 40 { 2.0 * radius.x.min(radius.y) } else { f32::MAX };
-    ProcessPositions { centres, pitch: pitch.min(across) }
+    let minor_axis = if input.count > 40 { 2.0 * radius.x.min(radius.y) } else { f32::MAX };
+    ProcessPositions { centres, pitch: pitch.min(minor_axis) }
 }
 
 /// Points at equal distances along an ellipse, clockwise from its top.
@@ -106,17 +106,17 @@ fn ellipse_points(count: u16, rx: f32, ry: f32) -> Vec<Point> {
     };
     let lengths: Vec<f32> =
         (0..SEGMENTS).map(|segment| on_ellipse(segment).distance(on_ellipse(segment + 1))).collect();
-    let whole: f32 = lengths.iter().sum();
-    let (mut segment, mut passed) = (0, 0.0);
+    let perimeter: f32 = lengths.iter().sum();
+    let (mut segment, mut length_so_far) = (0, 0.0);
     let mut points = Vec::new();
     for index in 0..count {
-        let wanted = whole * f32::from(index) / f32::from(count);
-        while segment + 1 < SEGMENTS && passed + lengths[usize::from(segment)] <= wanted {
-            passed += lengths[usize::from(segment)];
+        let target_length = perimeter * f32::from(index) / f32::from(count);
+        while segment + 1 < SEGMENTS && length_so_far + lengths[usize::from(segment)] <= target_length {
+            length_so_far += lengths[usize::from(segment)];
             segment += 1;
         }
-        let rest = (wanted - passed) / lengths[usize::from(segment)].max(1e-3);
-        points.push(on_ellipse(segment).lerp(on_ellipse(segment + 1), rest.min(1.0)));
+        let fraction = (target_length - length_so_far) / lengths[usize::from(segment)].max(1e-3);
+        points.push(on_ellipse(segment).lerp(on_ellipse(segment + 1), fraction.min(1.0)));
     }
     points
 }
@@ -125,52 +125,61 @@ fn ellipse_points(count: u16, rx: f32, ry: f32) -> Vec<Point> {
 /// right to left, each row a little arched so that no link runs through a process. Details stand outside where they
 /// can, so that the middle is free for messages.
 pub(super) fn two_rows(count: u16, width: f32, height: f32, scale: f32) -> (Vec<Point>, Vec<DetailAnchor>) {
-    let timer = 42.0 * scale;
+    let card_radius = 42.0 * scale;
     let above = if count < 3 { count } else { count.div_ceil(2) };
-    let below = count - above;
+    let lower_count = count - above;
     let side = (width * 0.19).min(215.0 * scale);
     let (left, right) = (side, width - side);
     // The lower row is indented, so that links between the rows are long enough for a token.
-    let indent = match below {
+    let indent = match lower_count {
         0 | 1 => 0.0,
         2 | 3 => width * 0.13,
         _ => width * 0.07,
     };
-    let step = |row: u16, indent: f32| (right - left - 2.0 * indent) / f32::from(row.max(2) - 1);
+    let pitch = |row_size: u16, indent: f32| (right - left - 2.0 * indent) / f32::from(row_size.max(2) - 1);
     let mut centres = Vec::new();
-    let mut places = Vec::new();
+    let mut anchors = Vec::new();
     for index in 0..count {
-        let lower = index >= above;
-        let (row, indent) = if lower { (below, indent) } else { (above, 0.0) };
-        let column = if lower { below - 1 - (index - above) } else { index };
-        let (x, across) = if row == 1 {
+        let is_lower = index >= above;
+        let (row_size, indent) = if is_lower { (lower_count, indent) } else { (above, 0.0) };
+        let column = if is_lower { lower_count - 1 - (index - above) } else { index };
+        let (x, row_fraction) = if row_size == 1 {
             (width / 2.0, 0.5)
         } else {
-            (left + indent + step(row, indent) * f32::from(column), f32::from(column) / f32::from(row - 1))
+            (left + indent + pitch(row_size, indent) * f32::from(column), f32::from(column) / f32::from(row_size - 1))
         };
-        let arch = if row > 2 { height * 0.55 * across * (1.0 - across) } else { 0.0 };
-        let y = match (below, lower) {
+        let arch = if row_size > 2 { height * 0.55 * row_fraction * (1.0 - row_fraction) } else { 0.0 };
+        let y = match (lower_count, is_lower) {
             (0, _) => height / 2.0,
             (_, false) => (height * 0.34 - arch).max(CARD_HEADROOM * scale),
             (_, true) => (height * 0.74 + arch).min(height - 42.0 * scale),
         };
         centres.push(pt(x, y));
-        let outside = column == 0 && row > 1;
-        let end = outside || column + 1 == row;
-        let edge = pt(if outside { x - timer - 4.0 * scale } else { x + timer + 4.0 * scale }, y);
-        let room =
-            if end && row > 1 { side - timer - 8.0 * scale } else { step(row, indent) - 2.0 * timer - 8.0 * scale };
-        let above = match (end, lower) {
-            _ if below == 0 => 0.5,
+        let is_leftmost = column == 0 && row_size > 1;
+        let is_row_end = is_leftmost || column + 1 == row_size;
+        let edge = pt(if is_leftmost { x - card_radius - 4.0 * scale } else { x + card_radius + 4.0 * scale }, y);
+        let available_width = if is_row_end && row_size > 1 {
+            side - card_radius - 8.0 * scale
+        } else {
+            pitch(row_size, indent) - 2.0 * card_radius - 8.0 * scale
+        };
+        let above = match (is_row_end, is_lower) {
+            _ if lower_count == 0 => 0.5,
             (true, false) => 0.6,
             (true, true) => 0.25,
             (false, false) => 0.85,
             (false, true) => 0.15,
         };
-        let side = if outside { DetailSide::Left } else { DetailSide::Right };
-        places.push(DetailAnchor { edge, room: room.min(MAX_DETAILS_WIDTH * scale), depth: height, side, above });
+        let side = if is_leftmost { DetailSide::Left } else { DetailSide::Right };
+        anchors.push(DetailAnchor {
+            edge,
+            room: available_width.min(MAX_DETAILS_WIDTH * scale),
+            depth: height,
+            side,
+            above,
+        });
     }
-    (centres, places)
+    (centres, anchors)
 }
 
 /// Number of columns and rows in which neighbours are farthest from each other.
@@ -188,82 +197,92 @@ fn grid_shape(count: u16, width: f32, height: f32) -> (u16, u16) {
     (best.0, best.1)
 }
 
-/// Centre of slot `index` when a length is divided into `slots` equal slots, at least `edge` from both ends.
-fn slot_centre(index: f32, slots: u16, length: f32, edge: f32) -> f32 {
-    let each = length / f32::from(slots.max(1));
-    let inset = (each / 2.0).max(edge);
+/// Centre of slot `index` when a length is divided into `slots` equal slots, at least `margin` from both ends.
+fn slot_centre(index: f32, slots: u16, length: f32, margin: f32) -> f32 {
+    let slot_size = length / f32::from(slots.max(1));
+    let inset = (slot_size / 2.0).max(margin);
     let step = if slots > 1 { (length - 2.0 * inset) / f32::from(slots - 1) } else { 0.0 };
     if slots > 1 { inset + step * index } else { length / 2.0 }
 }
 
 /// Distance between the centres of neighbouring slots.
-fn slot_pitch(slots: u16, length: f32, edge: f32) -> f32 {
-    if slots > 1 { slot_centre(1.0, slots, length, edge) - slot_centre(0.0, slots, length, edge) } else { f32::MAX }
+fn slot_pitch(slots: u16, length: f32, margin: f32) -> f32 {
+    if slots > 1 { slot_centre(1.0, slots, length, margin) - slot_centre(0.0, slots, length, margin) } else { f32::MAX }
 }
 
 /// Row by row; the last row stands in the middle.
-pub(super) fn grid(input: &LayoutInput<'_>, edge: Point) -> ProcessPositions {
+pub(super) fn grid(input: &LayoutInput<'_>, margin: Point) -> ProcessPositions {
     let LayoutInput { count, width, height, .. } = *input;
     let (columns, rows) = grid_shape(count, width, height);
     let position = |index: u16| {
         let (row, column) = (index / columns, index % columns);
         let in_row = if row + 1 == rows { count - row * columns } else { columns };
         let column = f32::from(column) + f32::from(columns - in_row) / 2.0;
-        pt(slot_centre(column, columns, width, edge.x), slot_centre(f32::from(row), rows, height, edge.y))
+        pt(slot_centre(column, columns, width, margin.x), slot_centre(f32::from(row), rows, height, margin.y))
     };
-    let pitch = slot_pitch(columns, width, edge.x).min(slot_pitch(rows, height, edge.y));
+    let pitch = slot_pitch(columns, width, margin.x).min(slot_pitch(rows, height, margin.y));
     ProcessPositions { centres: (0..count).map(position).collect(), pitch: pitch.min(width).min(height) }
 }
 
 /// A column for each group, from left to right. The middle of a column bulges outward, so that links along it are seen.
-pub(super) fn columns(input: &LayoutInput<'_>, edge: Point, pitch: f32) -> ProcessPositions {
+pub(super) fn columns(input: &LayoutInput<'_>, margin: Point, pitch: f32) -> ProcessPositions {
     let LayoutInput { count, width, height, groups, .. } = *input;
-    let halves = |index: u16| u8::from(index >= count.div_ceil(2));
-    let group_of = |index: u16| groups.get(usize::from(index)).copied().unwrap_or_else(|| halves(index));
+    let half_of = |index: u16| u8::from(index >= count.div_ceil(2));
+    let group_of = |index: u16| groups.get(usize::from(index)).copied().unwrap_or_else(|| half_of(index));
     let group_count = (0..count).map(group_of).max().map_or(1, |last| u16::from(last) + 1);
     let mut centres = vec![pt(width / 2.0, height / 2.0); usize::from(count)];
     let mut min_pitch = f32::MAX;
-    let (left, right) = (edge.x.max(width * 0.24).min(width / 2.0), width - edge.x.max(width * 0.24).min(width / 2.0));
+    let (left, right) =
+        (margin.x.max(width * 0.24).min(width / 2.0), width - margin.x.max(width * 0.24).min(width / 2.0));
     for group in 0..group_count {
         let members: Vec<u16> = (0..count).filter(|index| u16::from(group_of(*index)) == group).collect();
         let size = members.len() as u16;
         // Where one column is too long, it is folded.
-        let room = (height - 2.0 * edge.y).max(0.0);
+        let available_height = (height - 2.0 * margin.y).max(0.0);
         let wanted_pitch = if pitch > 0.0 { pitch } else { MIN_DISC_PITCH * input.scale };
-        let longest = ((room / wanted_pitch) as u16 + 1).max(1);
-        let breadth = (right - left) / f32::from(group_count) * if group_count > 1 { 0.9 } else { 1.0 };
-        let fits = size <= longest || pitch > 0.0 && size <= 2 * longest;
-        let folds = if fits { size.div_ceil(longest) } else { grid_shape(size, breadth, room).0 }.max(1);
-        let rows = size.div_ceil(folds);
+        let max_rows = ((available_height / wanted_pitch) as u16 + 1).max(1);
+        let group_width = (right - left) / f32::from(group_count) * if group_count > 1 { 0.9 } else { 1.0 };
+        let fits = size <= max_rows || pitch > 0.0 && size <= 2 * max_rows;
+        let column_count =
+            if fits { size.div_ceil(max_rows) } else { grid_shape(size, group_width, available_height).0 }.max(1);
+        let rows = size.div_ceil(column_count);
         let middle = if group_count == 1 {
             width / 2.0
         } else {
             left + (right - left) * f32::from(group) / f32::from(group_count - 1)
         };
         let outward = f32::from(group) * 2.0 - f32::from(group_count - 1);
-        let step = if folds > 1 { (breadth * 0.45).max(pitch).min(breadth / f32::from(folds)) } else { 0.0 };
-        let step = if folds > 2 { breadth / f32::from(folds) } else { step };
+        let step = if column_count > 1 {
+            (group_width * 0.45).max(pitch).min(group_width / f32::from(column_count))
+        } else {
+            0.0
+        };
+        let step = if column_count > 2 { group_width / f32::from(column_count) } else { step };
         // Inward offset of the ends of a long column, px.
-        let bow = if folds == 1 && rows > 2 { (width * 0.09).min((right - left) * 0.2) } else { 0.0 };
-        for (place, index) in members.iter().enumerate() {
-            let (column, row) = (place as u16 % folds, place as u16 / folds);
+        let bow = if column_count == 1 && rows > 2 { (width * 0.09).min((right - left) * 0.2) } else { 0.0 };
+        for (slot, index) in members.iter().enumerate() {
+            let (column, row) = (slot as u16 % column_count, slot as u16 / column_count);
             let along = if rows > 1 { f32::from(row) / f32::from(rows - 1) } else { 0.0 };
-            let short = !size.is_multiple_of(folds) && column >= size % folds;
+            let is_short_column = !size.is_multiple_of(column_count) && column >= size % column_count;
             // Those of a shorter column stand between the others.
-            let shift = if short && rows > 1 { slot_pitch(rows, height, edge.y) / 2.0 } else { 0.0 };
-            let y = slot_centre(f32::from(row), rows, height, edge.y) + shift;
-            let inward = f32::from(folds - 1 - column) * step + bow * (1.0 - 4.0 * along * (1.0 - along));
+            let shift = if is_short_column && rows > 1 { slot_pitch(rows, height, margin.y) / 2.0 } else { 0.0 };
+            let y = slot_centre(f32::from(row), rows, height, margin.y) + shift;
+            let inward = f32::from(column_count - 1 - column) * step + bow * (1.0 - 4.0 * along * (1.0 - along));
             let x = match outward {
-                0.0 => middle + (f32::from(column) - f32::from(folds - 1) / 2.0) * step - bow / 2.0 + inward.min(bow),
+                0.0 => {
+                    middle + (f32::from(column) - f32::from(column_count - 1) / 2.0) * step - bow / 2.0
+                        + inward.min(bow)
+                }
                 // Read from left to right.
-                _ if folds > 1 && outward < 0.0 => middle + f32::from(column) * step,
+                _ if column_count > 1 && outward < 0.0 => middle + f32::from(column) * step,
                 _ if outward < 0.0 => middle + inward,
                 _ => middle - inward,
             };
             centres[usize::from(*index)] = pt(x, y);
         }
-        min_pitch = min_pitch.min(if folds > 1 { step } else { f32::MAX }).min(slot_pitch(rows, height, edge.y));
-        min_pitch = min_pitch.min(breadth.max(1.0));
+        min_pitch =
+            min_pitch.min(if column_count > 1 { step } else { f32::MAX }).min(slot_pitch(rows, height, margin.y));
+        min_pitch = min_pitch.min(group_width.max(1.0));
     }
     let pitch = if count <= 40 { min_distance(&centres) } else { min_pitch };
     ProcessPositions { centres, pitch: pitch.min(width).min(height) }
@@ -286,7 +305,7 @@ fn neighbours(input: &LayoutInput<'_>) -> Option<Vec<Vec<u16>>> {
 }
 
 /// Parents and levels of a breadth-first tree from the first process; a binary tree if no links are given.
-fn levels(input: &LayoutInput<'_>) -> (Vec<Option<u16>>, Vec<Vec<u16>>) {
+fn spanning_tree(input: &LayoutInput<'_>) -> (Vec<Option<u16>>, Vec<Vec<u16>>) {
     let count = input.count;
     let Some(neighbours) = neighbours(input) else {
         let parents = (0..count).map(|index| index.checked_sub(1).map(|before| before / 2)).collect();
@@ -308,12 +327,12 @@ fn levels(input: &LayoutInput<'_>) -> (Vec<Option<u16>>, Vec<Vec<u16>>) {
             continue;
         }
         while !level.is_empty() {
-            let mut below = Vec::new();
+            let mut next_level = Vec::new();
             for &parent in &level {
                 for &child in &neighbours[usize::from(parent)] {
                     if !std::mem::replace(&mut seen[usize::from(child)], true) {
                         parents[usize::from(child)] = Some(parent);
-                        below.push(child);
+                        next_level.push(child);
                     }
                 }
             }
@@ -321,19 +340,19 @@ fn levels(input: &LayoutInput<'_>) -> (Vec<Option<u16>>, Vec<Vec<u16>>) {
                 Some(known) => known.append(&mut level),
                 None => levels.push(std::mem::take(&mut level)),
             }
-            (level, depth) = (below, depth + 1);
+            (level, depth) = (next_level, depth + 1);
         }
     }
     (parents, levels)
 }
 
 /// A tree with the first process on top and each process above its children.
-pub(super) fn tree(input: &LayoutInput<'_>, edge: Point) -> ProcessPositions {
+pub(super) fn tree(input: &LayoutInput<'_>, margin: Point) -> ProcessPositions {
     let LayoutInput { count, width, height, scale, .. } = *input;
-    let (parents, levels) = levels(input);
+    let (parents, levels) = spanning_tree(input);
     // Each leaf has a column of its own, and each other process stands over the middle of its children.
-    let mut column = vec![-1.0_f32; usize::from(count)];
-    let mut leaves = 0;
+    let mut column_of = vec![-1.0_f32; usize::from(count)];
+    let mut leaf_count = 0;
     let mut children: Vec<Vec<u16>> = vec![Vec::new(); usize::from(count)];
     for index in 0..count {
         if let Some(parent) = parents[usize::from(index)] {
@@ -341,62 +360,63 @@ pub(super) fn tree(input: &LayoutInput<'_>, edge: Point) -> ProcessPositions {
         }
     }
     for root in (0..count).filter(|index| parents[usize::from(*index)].is_none()) {
-        let mut open = vec![root];
-        while let Some(at) = open.pop() {
-            let below = &children[usize::from(at)];
-            if below.is_empty() {
-                column[usize::from(at)] = f32::from(leaves);
-                leaves += 1;
+        let mut stack = vec![root];
+        while let Some(node) = stack.pop() {
+            let own_children = &children[usize::from(node)];
+            if own_children.is_empty() {
+                column_of[usize::from(node)] = f32::from(leaf_count);
+                leaf_count += 1;
             }
-            open.extend(below.iter().rev());
+            stack.extend(own_children.iter().rev());
         }
     }
     for level in levels.iter().rev() {
-        for &at in level {
-            let below = &children[usize::from(at)];
-            if let (Some(first), Some(last)) = (below.first(), below.last()) {
-                column[usize::from(at)] = (column[usize::from(*first)] + column[usize::from(*last)]) / 2.0;
+        for &node in level {
+            let own_children = &children[usize::from(node)];
+            if let (Some(first), Some(last)) = (own_children.first(), own_children.last()) {
+                column_of[usize::from(node)] = (column_of[usize::from(*first)] + column_of[usize::from(*last)]) / 2.0;
             }
         }
     }
     // Levels that are wider than the picture are folded into rows; all rows are equally high.
-    let inside = (width - 2.0 * edge.x).max(1.0);
-    let folds = |pitch: f32| -> Vec<u16> {
-        let fits = ((inside / pitch) as u16 + 1).max(1);
-        levels.iter().map(|level| (level.len() as u16).div_ceil(fits)).collect()
+    let inner_width = (width - 2.0 * margin.x).max(1.0);
+    let rows_per_level = |pitch: f32| -> Vec<u16> {
+        let max_per_row = ((inner_width / pitch) as u16 + 1).max(1);
+        levels.iter().map(|level| (level.len() as u16).div_ceil(max_per_row)).collect()
     };
-    let is_wide = slot_pitch(leaves, width, edge.x) < MIN_DISC_PITCH * scale && leaves > 1;
+    let is_wide = slot_pitch(leaf_count, width, margin.x) < MIN_DISC_PITCH * scale && leaf_count > 1;
     let rows = if is_wide {
         let mut pitch = MIN_DISC_PITCH * scale;
-        while pitch > 2.0 && f32::from(folds(pitch).iter().sum::<u16>() - 1) * pitch > height - 2.0 * edge.y {
+        while pitch > 2.0 && f32::from(rows_per_level(pitch).iter().sum::<u16>() - 1) * pitch > height - 2.0 * margin.y
+        {
             pitch *= 0.9;
         }
-        folds(pitch)
+        rows_per_level(pitch)
     } else {
         vec![1; levels.len()]
     };
     let row_count: u16 = rows.iter().sum();
     let mut centres = vec![pt(0.0, 0.0); usize::from(count)];
-    let mut above = 0;
-    let mut min_pitch = slot_pitch(row_count, height, edge.y);
+    let mut rows_above = 0;
+    let mut min_pitch = slot_pitch(row_count, height, margin.y);
     for (level, &rows) in levels.iter().zip(&rows) {
-        let across = (level.len() as u16).div_ceil(rows);
-        for (place, &at) in level.iter().enumerate() {
+        let column_count = (level.len() as u16).div_ceil(rows);
+        for (slot, &node) in level.iter().enumerate() {
             let (row, x) = if is_wide {
-                let place = place as u16;
+                let slot = slot as u16;
                 // A folded level is filled column by column.
-                (place % rows, slot_centre(f32::from(place / rows), across, width, edge.x))
+                (slot % rows, slot_centre(f32::from(slot / rows), column_count, width, margin.x))
             } else {
-                (0, slot_centre(column[usize::from(at)], leaves, width, edge.x))
+                (0, slot_centre(column_of[usize::from(node)], leaf_count, width, margin.x))
             };
-            centres[usize::from(at)] = pt(x, slot_centre(f32::from(above + row), row_count, height, edge.y));
+            centres[usize::from(node)] = pt(x, slot_centre(f32::from(rows_above + row), row_count, height, margin.y));
         }
-        min_pitch = min_pitch.min(if is_wide { slot_pitch(across, width, edge.x) } else { f32::MAX });
-        above += rows;
+        min_pitch = min_pitch.min(if is_wide { slot_pitch(column_count, width, margin.x) } else { f32::MAX });
+        rows_above += rows;
     }
     if !is_wide {
         // Cousins with few children may stand nearer than leaves do.
-        min_pitch = min_pitch.min(slot_pitch(leaves, width, edge.x));
+        min_pitch = min_pitch.min(slot_pitch(leaf_count, width, margin.x));
     }
     ProcessPositions { centres, pitch: min_pitch.min(width).min(height) }
 }
@@ -409,38 +429,38 @@ fn line_order(input: &LayoutInput<'_>) -> Vec<u16> {
     let ends = (0..input.count).filter(|index| neighbours[usize::from(*index)].len() == 1);
     for start in ends.chain(0..input.count).collect::<Vec<_>>() {
         let mut next = Some(start).filter(|start| !seen[usize::from(*start)]);
-        while let Some(at) = next {
-            seen[usize::from(at)] = true;
-            order.push(at);
-            next = neighbours[usize::from(at)].iter().copied().filter(|other| !seen[usize::from(*other)]).min();
+        while let Some(node) = next {
+            seen[usize::from(node)] = true;
+            order.push(node);
+            next = neighbours[usize::from(node)].iter().copied().filter(|other| !seen[usize::from(*other)]).min();
         }
     }
     order
 }
 
 /// From left to right; where that is too long, back from right to left below, and so on.
-pub(super) fn line(input: &LayoutInput<'_>, edge: Point, pitch: f32) -> ProcessPositions {
+pub(super) fn line(input: &LayoutInput<'_>, margin: Point, pitch: f32) -> ProcessPositions {
     let LayoutInput { count, width, height, .. } = *input;
     let wanted_pitch = if pitch > 0.0 { pitch } else { MIN_DISC_PITCH * input.scale };
-    let (columns, rows) = if slot_pitch(count, width, edge.x) >= wanted_pitch || count < 3 {
+    let (columns, rows) = if slot_pitch(count, width, margin.x) >= wanted_pitch || count < 3 {
         (count, 1)
     } else {
         grid_shape(count, width, height)
     };
     let mut centres = vec![pt(0.0, 0.0); usize::from(count)];
-    for (place, at) in line_order(input).into_iter().enumerate() {
-        let (row, along) = (place as u16 / columns, place as u16 % columns);
+    for (slot, node) in line_order(input).into_iter().enumerate() {
+        let (row, along) = (slot as u16 / columns, slot as u16 % columns);
         let column = if row % 2 == 0 { along } else { columns - 1 - along };
-        let y = slot_centre(f32::from(row), rows, height, edge.y);
+        let y = slot_centre(f32::from(row), rows, height, margin.y);
         // One row with cards leaves the upper part for arcs over it.
         let y = if rows == 1 && pitch > 0.0 {
-            (height * 0.6).min((height - edge.y - 40.0 * input.scale).max(y))
+            (height * 0.6).min((height - margin.y - 40.0 * input.scale).max(y))
         } else {
             y
         };
-        centres[usize::from(at)] = pt(slot_centre(f32::from(column), columns, width, edge.x), y);
+        centres[usize::from(node)] = pt(slot_centre(f32::from(column), columns, width, margin.x), y);
     }
-    let pitch = slot_pitch(columns, width, edge.x).min(slot_pitch(rows, height, edge.y));
+    let pitch = slot_pitch(columns, width, margin.x).min(slot_pitch(rows, height, margin.y));
     ProcessPositions { centres, pitch: pitch.min(width).min(height) }
 }
 
@@ -448,35 +468,36 @@ pub(super) fn line(input: &LayoutInput<'_>, edge: Point, pitch: f32) -> ProcessP
 /// process.
 pub(super) fn detail_anchors(centres: &[Point], input: &LayoutInput<'_>) -> Vec<DetailAnchor> {
     let s = input.scale;
-    let timer = (TIMER_RADIUS + 6.0) * s;
+    let card_radius = (TIMER_RADIUS + 6.0) * s;
     let all = centres.iter().enumerate();
-    let place = |(index, at): (usize, &Point)| {
+    let anchor_of = |(index, at): (usize, &Point)| {
         let others = || centres.iter().enumerate().filter(move |(other, _)| *other != index).map(|(_, other)| *other);
         // What stands in the same row takes half of the gap for its own details.
-        let gap = |right: bool| {
-            let edge = if right { input.width - at.x - timer - 6.0 * s } else { at.x - timer - 6.0 * s };
-            let level = others().filter(|other| (other.y - at.y).abs() < 1.8 * timer && (other.x > at.x) == right);
-            level.fold(edge, |room, other| room.min((other.x - at.x).abs() / 2.0 - timer - 4.0 * s))
+        let side_space = |right: bool| {
+            let edge = if right { input.width - at.x - card_radius - 6.0 * s } else { at.x - card_radius - 6.0 * s };
+            let same_row =
+                others().filter(|other| (other.y - at.y).abs() < 1.8 * card_radius && (other.x > at.x) == right);
+            same_row.fold(edge, |space, other| space.min((other.x - at.x).abs() / 2.0 - card_radius - 4.0 * s))
         };
-        let (left, right) = (gap(false), gap(true));
-        let outward = at.x < input.width / 2.0 - 1.0;
-        let (outer_space, inner_space) = if outward { (left, right) } else { (right, left) };
-        let under = || {
-            let column = others().filter(|other| (other.x - at.x).abs() < 1.5 * timer && other.y > at.y);
-            column.fold(input.height - at.y - timer, |room, other| room.min(other.y - at.y - 2.2 * timer))
+        let (left, right) = (side_space(false), side_space(true));
+        let is_in_left_half = at.x < input.width / 2.0 - 1.0;
+        let (outer_space, inner_space) = if is_in_left_half { (left, right) } else { (right, left) };
+        let space_below = || {
+            let column = others().filter(|other| (other.x - at.x).abs() < 1.5 * card_radius && other.y > at.y);
+            column.fold(input.height - at.y - card_radius, |space, other| space.min(other.y - at.y - 2.2 * card_radius))
         };
         let beside = if outer_space >= MIN_DETAILS_WIDTH * s || outer_space >= inner_space {
-            (outward, outer_space)
+            (is_in_left_half, outer_space)
         } else {
-            (!outward, inner_space)
+            (!is_in_left_half, inner_space)
         };
-        let depth = under();
-        let row = others().filter(|other| (other.y - at.y).abs() < 2.0 * timer);
-        let width_below = row.fold(2.0 * (at.x).min(input.width - at.x) - 8.0, |room, other| {
-            room.min((other.x - at.x).abs() - 10.0 * s)
+        let depth = space_below();
+        let row = others().filter(|other| (other.y - at.y).abs() < 2.0 * card_radius);
+        let width_below = row.fold(2.0 * (at.x).min(input.width - at.x) - 8.0, |space, other| {
+            space.min((other.x - at.x).abs() - 10.0 * s)
         });
         if beside.1 < MIN_DETAILS_WIDTH * s && depth >= 24.0 * s && width_below > beside.1 {
-            let edge = pt(at.x, at.y + timer + 8.0 * s);
+            let edge = pt(at.x, at.y + card_radius + 8.0 * s);
             return DetailAnchor {
                 edge,
                 room: width_below.min(MAX_DETAILS_WIDTH * s),
@@ -485,10 +506,10 @@ pub(super) fn detail_anchors(centres: &[Point], input: &LayoutInput<'_>) -> Vec<
                 above: 0.0,
             };
         }
-        let (left, room) = beside;
-        let edge = pt(if left { at.x - timer - 4.0 * s } else { at.x + timer + 4.0 * s }, at.y);
+        let (left, space) = beside;
+        let edge = pt(if left { at.x - card_radius - 4.0 * s } else { at.x + card_radius + 4.0 * s }, at.y);
         let side = if left { DetailSide::Left } else { DetailSide::Right };
-        DetailAnchor { edge, room: room.min(MAX_DETAILS_WIDTH * s), depth: input.height, side, above: 0.5 }
+        DetailAnchor { edge, room: space.min(MAX_DETAILS_WIDTH * s), depth: input.height, side, above: 0.5 }
     };
-    all.map(place).collect()
+    all.map(anchor_of).collect()
 }

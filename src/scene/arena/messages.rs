@@ -36,7 +36,7 @@ struct FlyingMessage<'a> {
 }
 
 impl FlyingMessage<'_> {
-    fn is_stopped(&self) -> bool {
+    fn is_stopped_by_cut(&self) -> bool {
         self.is_lost && self.row.fate == DeliveryStatus::Cut
     }
 }
@@ -49,7 +49,7 @@ struct Stack {
     progress: f32,
     /// Message that has come farthest: its progress and its serial.
     foremost: (f32, u32),
-    selected: bool,
+    is_selected: bool,
 }
 
 /// Messages that are in flight at one moment, and their places.
@@ -68,14 +68,14 @@ impl<'a> Traffic<'a> {
         seam: Option<&PartitionLine>,
         obstacles: &[Rect],
     ) -> Traffic<'a> {
-        let named = geometry.detailed || geometry.centres.len() <= usize::from(MAX_DETAILED_PROCESSES);
-        let discs = geometry.centres.iter().filter(|_| named);
+        let discs_have_names = geometry.detailed || geometry.centres.len() <= usize::from(MAX_DETAILED_PROCESSES);
+        let discs = geometry.centres.iter().filter(|_| discs_have_names);
         let discs = discs.map(|at| Rect::centred(*at, 1.5 * geometry.disc, 1.5 * geometry.disc));
         let obstacles: Vec<Rect> = obstacles.iter().copied().chain(discs).collect();
         let mut flying = flying_messages(input);
         for message in &mut flying {
             let (from, to) = (message.row.id.from, message.row.id.to);
-            message.progress = if message.is_stopped() {
+            message.progress = if message.is_stopped_by_cut() {
                 let seam = seam.filter(|seam| seam.separates(from, to));
                 seam.and_then(|seam| seam.stop_progress(&flight_path(geometry, from, to), geometry.scale))
                     .unwrap_or(PROGRESS_AT_CUT)
@@ -97,7 +97,7 @@ impl<'a> Traffic<'a> {
                 if *progress > stack.foremost.0 || stack.count == 1 {
                     stack.foremost = (*progress, *serial);
                 }
-                stack.selected |= input.selection == Selection::Message(*serial);
+                stack.is_selected |= input.selection == Selection::Message(*serial);
             }
             stacks.retain(|_, stack| stack.count > MAX_UNSTACKED);
             for ((from, to), stack) in stacks.iter_mut() {
@@ -156,10 +156,10 @@ impl<'a> Traffic<'a> {
 
     /// The area of each token, with the ends of its path.
     pub fn token_areas(&self) -> impl Iterator<Item = (Rect, (Point, Point))> {
-        let wide = 2.6 * token_radius(self.geometry);
+        let size = 2.6 * token_radius(self.geometry);
         self.flying.iter().map(move |flying| {
             let flight_path = flight_path(self.geometry, flying.row.id.from, flying.row.id.to);
-            (Rect::centred(flight_path.at(flying.progress), wide, wide), (flight_path.from, flight_path.to))
+            (Rect::centred(flight_path.at(flying.progress), size, size), (flight_path.from, flight_path.to))
         })
     }
 }
@@ -174,15 +174,18 @@ fn uncovered_progress(flight_path: &FlightPath, progress: f32, radius: f32, obst
     if obstacles.is_empty() || (0..=SAMPLES).all(|sample| is_free(&sample)) {
         return progress;
     }
-    let free: Vec<u16> = (0..=SAMPLES).filter(is_free).collect();
-    if free.len() < 2 {
+    let free_samples: Vec<u16> = (0..=SAMPLES).filter(is_free).collect();
+    if free_samples.len() < 2 {
         let clearance = |sample: &u16| {
             obstacles.iter().map(|area| area.distance(flight_path.at(fraction(*sample)))).fold(f32::MAX, f32::min)
         };
         return fraction((0..=SAMPLES).max_by(|a, b| clearance(a).total_cmp(&clearance(b))).unwrap_or(0));
     }
-    let free_position = progress * (free.len() - 1) as f32;
-    let (before, after) = (free[free_position as usize], free[(free_position.ceil() as usize).min(free.len() - 1)]);
+    let free_position = progress * (free_samples.len() - 1) as f32;
+    let (before, after) = (
+        free_samples[free_position as usize],
+        free_samples[(free_position.ceil() as usize).min(free_samples.len() - 1)],
+    );
     // From one free stretch to the next it leaps.
     if after > before + 1 { fraction(before) } else { fraction(before) + free_position.fract() / f32::from(SAMPLES) }
 }
@@ -200,7 +203,7 @@ fn flying_messages<'a>(input: &SceneInput<'a>) -> Vec<FlyingMessage<'a>> {
             continue;
         }
         let is_lost = input.has_ended(row);
-        let shown = matches!(
+        let is_loss_shown = matches!(
             row.fate,
             DeliveryStatus::Lost
                 | DeliveryStatus::Cut
@@ -209,7 +212,7 @@ fn flying_messages<'a>(input: &SceneInput<'a>) -> Vec<FlyingMessage<'a>> {
                 | DeliveryStatus::Omitted
                 | DeliveryStatus::Corrupted
         );
-        if !is_lost || shown {
+        if !is_lost || is_loss_shown {
             flying.push(FlyingMessage { serial, row, progress: progress(input, serial, row), is_lost });
         }
     }
@@ -256,48 +259,48 @@ fn draw_message(
     let family = family_of(kinds, row);
     let selected = input.selection == Selection::Message(serial);
     let hovered = input.hover == Some(HitTarget::Message(serial)) || input.is_copy_of_selected(serial, row);
-    if flying.is_stopped() {
+    if flying.is_stopped_by_cut() {
         // As in the diagram, a bar across its way.
-        let half = flight_path.direction(progress).unit().perp() * (6.0 * s);
-        list.line(at - half, at + half, Stroke::new(family.tone(), 2.5 * s));
-        labels.block(at, 12.0 * s);
+        let half_bar = flight_path.direction(progress).unit().perp() * (6.0 * s);
+        list.line(at - half_bar, at + half_bar, Stroke::new(family.tone(), 2.5 * s));
+        labels.reserve_square(at, 12.0 * s);
         return;
     }
     if is_lost {
         list.glyph(Glyph::new(GlyphKind::Lost, at, Tone::Hue(Hue::Red)).size(14.0 * s));
-        labels.block(at, 14.0 * s);
+        labels.reserve_square(at, 14.0 * s);
         return;
     }
-    let size = token_radius(geometry);
+    let radius = token_radius(geometry);
     if selected || hovered {
-        draw_halo(list, at, size + 5.0 * s, selected);
+        draw_halo(list, at, radius + 5.0 * s, selected);
     }
     match input.process_count() > MAX_PROCESSES_FOR_TRAILS {
-        true => batch.token(1.0, at, 0.8 * size, family, family.tone()),
-        false => token(list, at, flight_path.direction(progress), family, verdict_of(row.sign), size / 6.0),
+        true => batch.token(1.0, at, 0.8 * radius, family, family.tone()),
+        false => token(list, at, flight_path.direction(progress), family, verdict_of(row.sign), radius / 6.0),
     }
     let may_be_marked = input.viewpoint().is_none() && (row.forged || input.world.has_obstacles());
-    let late = || delivery::delayed(input, serial, row).map(|_| (GlyphKind::IconDelay, Hue::Amber));
-    let condition = may_be_marked.then(|| input.world.message(row.id)).flatten().and_then(|message| match message {
+    let delay_icon = || delivery::delayed(input, serial, row).map(|_| (GlyphKind::IconDelay, Hue::Amber));
+    let status_icon = may_be_marked.then(|| input.world.message(row.id)).flatten().and_then(|message| match message {
         InFlight { held: true, .. } => Some((GlyphKind::Pause, Hue::Amber)),
         InFlight { waits: true, .. } => Some((GlyphKind::Tray, Hue::Amber)),
         InFlight { forged: true, .. } => Some((GlyphKind::Bolt, Hue::Red)),
         _ => None,
     });
-    if let Some((kind, family)) = condition.or_else(late) {
-        let above = at - pt(0.0, size + 8.0 * s);
+    if let Some((kind, family)) = status_icon.or_else(delay_icon) {
+        let above = at - pt(0.0, radius + 8.0 * s);
         list.glyph(Glyph::new(kind, above, Tone::Hue(family)).size(10.0 * s));
-        labels.block(above, 10.0 * s);
+        labels.reserve_square(above, 10.0 * s);
     }
     if geometry.detailed {
-        let short = kinds.get(usize::from(row.kind)).map_or("", |kind| kind.short);
+        let short_name = kinds.get(usize::from(row.kind)).map_or("", |kind| kind.short);
         match forged::is_shown(input, serial, row).then(|| forged::lie(input, serial)).flatten() {
-            Some(lie) => labels.add_label((lie.was, lie.is), at, size, 0),
-            None => labels.add_label((String::new(), short.to_owned()), at, size, if selected { 1 } else { 2 }),
+            Some(lie) => labels.add_label((lie.was, lie.is), at, radius, 0),
+            None => labels.add_label((String::new(), short_name.to_owned()), at, radius, if selected { 1 } else { 2 }),
         }
     }
     let sentence = if geometry.detailed { sentence::message(input, serial) } else { String::new() };
-    list.hit(HitShape::Circle(at, size), HitTarget::Message(serial), sentence);
+    list.hit(HitShape::Circle(at, radius), HitTarget::Message(serial), sentence);
 }
 
 /// Draws the circle behind a token that is selected or hovered.
@@ -342,13 +345,13 @@ fn draw_stack(
     let (at, size) =
         (flight_path.at(stack.progress), token_radius(geometry) * if geometry.detailed { 1.0 } else { 1.3 });
     let id = HitTarget::Stack(from.0, to.0);
-    if stack.selected || input.hover == Some(id) {
-        draw_halo(list, at, size + 8.0 * s, stack.selected);
+    if stack.is_selected || input.hover == Some(id) {
+        draw_halo(list, at, size + 8.0 * s, stack.is_selected);
     }
     let along = flight_path.direction(stack.progress).unit();
-    for place in [-1.0, 0.0, 1.0] {
+    for offset in [-1.0, 0.0, 1.0] {
         // The front one last, over those behind it.
-        let at = at + along * (place * 0.62 * size);
+        let at = at + along * (offset * 0.62 * size);
         list.circle(at, size * 1.12, Some(Fill::Solid(Tone::Canvas)), None);
         token(list, at, along, family, verdict_of(row.sign), size / 6.0);
     }
@@ -363,14 +366,19 @@ struct MessageLabels<'a> {
     placer: LabelPlacer,
     scale: f32,
     /// Lower right corner of the picture.
-    picture: Point,
+    picture_size: Point,
     /// Labels to place: the old text, struck through; the text; candidate areas; and the priority. A label with
     /// priority 0 is never left out.
     pending: Vec<(String, String, Vec<Rect>, u8)>,
 }
 
 impl<'a> MessageLabels<'a> {
-    fn new(input: &'a SceneInput<'a>, geometry: &ArenaGeometry, taken: &[Rect], picture: Point) -> MessageLabels<'a> {
+    fn new(
+        input: &'a SceneInput<'a>,
+        geometry: &ArenaGeometry,
+        taken: &[Rect],
+        picture_size: Point,
+    ) -> MessageLabels<'a> {
         let mut placer = LabelPlacer::new(1.0);
         if geometry.detailed {
             for centre in &geometry.centres {
@@ -380,10 +388,10 @@ impl<'a> MessageLabels<'a> {
                 placer.block(*area);
             }
         }
-        MessageLabels { input, placer, scale: geometry.scale, picture, pending: Vec::new() }
+        MessageLabels { input, placer, scale: geometry.scale, picture_size, pending: Vec::new() }
     }
 
-    fn block(&mut self, at: Point, size: f32) {
+    fn reserve_square(&mut self, at: Point, size: f32) {
         self.placer.block(Rect::centred(at, size, size));
     }
 
@@ -392,40 +400,40 @@ impl<'a> MessageLabels<'a> {
         font.scaled(self.scale)
     }
 
-    /// Queues a label for below, above or beside a token. `was` is the text before a forgery, if any.
-    fn add_label(&mut self, (was, text): (String, String), at: Point, size: f32, priority: u8) {
+    /// Queues a label for below, above or beside a token. `old_text` is the text before a forgery, if any.
+    fn add_label(&mut self, (old_text, text): (String, String), at: Point, radius: f32, priority: u8) {
         let font = self.font(priority);
         let (w, h) = (
-            self.input.measure.width(&text, font) + self.input.old_text_width(&was, font, self.scale),
+            self.input.measure.width(&text, font) + self.input.old_text_width(&old_text, font, self.scale),
             font.size * 1.1,
         );
-        let (over, beside) = (size + 3.0 * self.scale + h / 2.0, size + 4.0 * self.scale + w / 2.0);
-        let shifts = [pt(0.0, over), pt(0.0, -over), pt(beside, 0.0), pt(-beside, 0.0)];
-        self.placer.block(Rect::centred(at, 2.0 * size, 2.0 * size));
-        let Point { x, y } = self.picture;
-        let inside = |area: &Rect| area.x >= 0.0 && area.y >= 0.0 && area.right() <= x && area.bottom() <= y;
-        let places = shifts.into_iter().map(|shift| Rect::centred(at + shift, w, h)).filter(inside).collect();
-        self.pending.push((was, text, places, priority));
+        let (offset_y, offset_x) = (radius + 3.0 * self.scale + h / 2.0, radius + 4.0 * self.scale + w / 2.0);
+        let shifts = [pt(0.0, offset_y), pt(0.0, -offset_y), pt(offset_x, 0.0), pt(-offset_x, 0.0)];
+        self.placer.block(Rect::centred(at, 2.0 * radius, 2.0 * radius));
+        let Point { x, y } = self.picture_size;
+        let is_inside = |area: &Rect| area.x >= 0.0 && area.y >= 0.0 && area.right() <= x && area.bottom() <= y;
+        let candidates = shifts.into_iter().map(|shift| Rect::centred(at + shift, w, h)).filter(is_inside).collect();
+        self.pending.push((old_text, text, candidates, priority));
     }
 
     /// Draws the labels, priority 0 first.
     fn draw(mut self, list: &mut DisplayList) {
         for priority in 0..=2 {
             let font = self.font(priority);
-            for (was, text, places, _) in self.pending.iter().filter(|label| label.3 == priority) {
-                let found = self.placer.place_clear(places);
+            for (old_text, text, candidates, _) in self.pending.iter().filter(|label| label.3 == priority) {
+                let found = self.placer.place_clear(candidates);
                 // A label with priority 0 is drawn even if it covers something.
-                let Some(place) = found.or((priority == 0 && !places.is_empty()).then_some(0)) else { continue };
+                let Some(index) = found.or((priority == 0 && !candidates.is_empty()).then_some(0)) else { continue };
                 let tone = if priority == 0 { Tone::Ink0 } else { Tone::Ink1 };
-                let at = pt(places[place].centre().x, places[place].centre().y + font.baseline_offset());
-                if was.is_empty() {
+                let at = pt(candidates[index].centre().x, candidates[index].centre().y + font.baseline_offset());
+                if old_text.is_empty() {
                     list.text(Text::new(text.as_str(), at, font, tone).middle().halo(Tone::Canvas));
                     continue;
                 }
-                let (start, end) = (pt(places[place].x, at.y), pt(places[place].right(), at.y));
-                list.text(Text::new(was.as_str(), start, font, Tone::Ink1).halo(Tone::Canvas).strike());
-                let is = Text::new(text.as_str(), end, font, Tone::TextHue(Hue::Red));
-                list.text(is.end().halo(Tone::Canvas));
+                let (start, end) = (pt(candidates[index].x, at.y), pt(candidates[index].right(), at.y));
+                list.text(Text::new(old_text.as_str(), start, font, Tone::Ink1).halo(Tone::Canvas).strike());
+                let new_text = Text::new(text.as_str(), end, font, Tone::TextHue(Hue::Red));
+                list.text(new_text.end().halo(Tone::Canvas));
             }
         }
     }

@@ -13,7 +13,7 @@ use crate::scene::input::scene_input::SceneInput;
 use crate::scene::symbols::mark;
 
 /// In how many directions a parting line is looked for.
-const DIRECTIONS: u16 = 24;
+const DIRECTION_COUNT: u16 = 24;
 
 /// A line with one group on either side.
 pub struct PartitionLine {
@@ -22,23 +22,23 @@ pub struct PartitionLine {
     /// Towards the second group.
     normal: Point,
     /// The letter of each process's group.
-    letters: Vec<&'static str>,
+    group_letters: Vec<&'static str>,
 }
 
 impl PartitionLine {
     /// Do these two stand on different sides?
     pub fn separates(&self, a: ProcessId, b: ProcessId) -> bool {
-        self.letters[a.index()] != self.letters[b.index()]
+        self.group_letters[a.index()] != self.group_letters[b.index()]
     }
 
     /// Fraction of its path at which a message stops, just before this line.
     pub fn stop_progress(&self, path: &FlightPath, scale: f32) -> Option<f32> {
         const SAMPLES: u16 = 40;
-        let is_near_line = |part: &u16| {
-            let offset = path.at(f32::from(*part) / f32::from(SAMPLES)) - self.from;
+        let is_near_line = |sample: &u16| {
+            let offset = path.at(f32::from(*sample) / f32::from(SAMPLES)) - self.from;
             (offset.x * self.normal.x + offset.y * self.normal.y).abs() < 13.0 * scale
         };
-        (1..SAMPLES).find(is_near_line).map(|part| f32::from(part - 1) / f32::from(SAMPLES))
+        (1..SAMPLES).find(is_near_line).map(|sample| f32::from(sample - 1) / f32::from(SAMPLES))
     }
 
     pub fn draw(&self, list: &mut DisplayList, scale: f32) {
@@ -57,37 +57,41 @@ pub fn find_line(input: &SceneInput<'_>, geometry: &ArenaGeometry, width: f32, h
     if letters.iter().any(|letter| *letter != first && *letter != second) {
         return None;
     }
-    let reach = if geometry.detailed { TIMER_RADIUS * geometry.scale } else { geometry.disc };
+    let radius = if geometry.detailed { TIMER_RADIUS * geometry.scale } else { geometry.disc };
     let mut best: Option<(f32, Point, f32)> = None;
-    for part in 0..2 * DIRECTIONS {
-        let normal = Point::at_turn(0.25 + f32::from(part) / f32::from(2 * DIRECTIONS));
-        let along = |at: &Point| at.x * normal.x + at.y * normal.y;
-        let (mut last, mut next) = (f32::MIN, f32::MAX);
+    for direction in 0..2 * DIRECTION_COUNT {
+        let normal = Point::at_turn(0.25 + f32::from(direction) / f32::from(2 * DIRECTION_COUNT));
+        let project = |at: &Point| at.x * normal.x + at.y * normal.y;
+        let (mut first_max, mut second_min) = (f32::MIN, f32::MAX);
         for (at, letter) in geometry.centres.iter().zip(&letters) {
-            if *letter == first { last = last.max(along(at)) } else { next = next.min(along(at)) }
+            if *letter == first {
+                first_max = first_max.max(project(at))
+            } else {
+                second_min = second_min.min(project(at))
+            }
         }
-        let gap = next - last - 2.0 * reach;
+        let gap = second_min - first_max - 2.0 * radius;
         // Upright is easiest to read.
-        let score = if part == 0 || part == DIRECTIONS { gap * 1.6 } else { gap };
-        if gap > 14.0 * geometry.scale && best.is_none_or(|(known, ..)| score > known) {
-            best = Some((score, normal, (next + last) / 2.0));
+        let score = if direction == 0 || direction == DIRECTION_COUNT { gap * 1.6 } else { gap };
+        if gap > 14.0 * geometry.scale && best.is_none_or(|(best_score, ..)| score > best_score) {
+            best = Some((score, normal, (second_min + first_max) / 2.0));
         }
     }
     let (_, normal, distance) = best?;
     let (from, to) = clip_line(normal * distance, normal.perp(), width, height)?;
-    Some(PartitionLine { from, to, normal, letters })
+    Some(PartitionLine { from, to, normal, group_letters: letters })
 }
 
 /// The part of a line through `at` that is in the picture.
 fn clip_line(at: Point, along: Point, width: f32, height: f32) -> Option<(Point, Point)> {
-    let (mut first, mut last) = (f32::MIN, f32::MAX);
+    let (mut t_min, mut t_max) = (f32::MIN, f32::MAX);
     for (start, step, length) in [(at.x, along.x, width), (at.y, along.y, height)] {
         if step.abs() > 1e-4 {
             let (a, b) = (-start / step, (length - start) / step);
-            (first, last) = (first.max(a.min(b)), last.min(a.max(b)));
+            (t_min, t_max) = (t_min.max(a.min(b)), t_max.min(a.max(b)));
         }
     }
-    (first < last).then(|| (at + along * first, at + along * last))
+    (t_min < t_max).then(|| (at + along * t_min, at + along * t_max))
 }
 
 /// Draws the names of the groups: with a partition line, each name and size in a corner on its side; else a letter at
@@ -103,8 +107,8 @@ pub fn draw_group_names(
     let Some(seam) = seam else {
         if geometry.detailed {
             for (letter, at) in groups(input).into_iter().zip(&geometry.centres) {
-                let right = geometry.places.first().is_none_or(|_| at.x > list.width / 2.0);
-                let at = *at + pt(if right { -30.0 } else { 30.0 }, 36.0) * s;
+                let is_in_right_half = geometry.places.first().is_none_or(|_| at.x > list.width / 2.0);
+                let at = *at + pt(if is_in_right_half { -30.0 } else { 30.0 }, 36.0) * s;
                 let font = Font::BODY.weight(FontWeight::Strong).scaled(s);
                 list.text(Text::new(letter, at, font, Tone::Ink1).middle());
             }
@@ -112,46 +116,46 @@ pub fn draw_group_names(
         return;
     };
     let (strong, plain) = (Font::BODY.weight(FontWeight::Strong).scaled(1.35 * s), Font::SECONDARY.scaled(s));
-    let all = seam.letters.len();
-    let first = seam.letters[0];
-    let second = seam.letters.iter().find(|letter| **letter != first).copied().unwrap_or(first);
+    let process_count = seam.group_letters.len();
+    let first = seam.group_letters[0];
+    let second = seam.group_letters.iter().find(|letter| **letter != first).copied().unwrap_or(first);
     for (letter, side) in [(first, -1.0), (second, 1.0)] {
-        let size = seam.letters.iter().filter(|other| **other == letter).count();
-        let share = format!("{size} of {all}");
-        let majority = if 2 * size > all { "a majority" } else { "no majority" };
-        let width = input.measure.width(&share, plain).max(input.measure.width(majority, plain)) + 22.0 * s;
+        let size = seam.group_letters.iter().filter(|other| **other == letter).count();
+        let size_text = format!("{size} of {process_count}");
+        let majority = if 2 * size > process_count { "a majority" } else { "no majority" };
+        let width = input.measure.width(&size_text, plain).max(input.measure.width(majority, plain)) + 22.0 * s;
         let (w, h) = (list.width, list.height);
-        let (edge, block) = (14.0 * s, pt(width, 38.0 * s));
+        let (margin, label_size) = (14.0 * s, pt(width, 38.0 * s));
         let corners = [
-            pt(edge, edge * 0.6),
-            pt(w - edge - block.x, edge * 0.6),
-            pt(edge, h - edge * 0.6 - block.y),
-            pt(w - edge - block.x, h - edge * 0.6 - block.y),
+            pt(margin, margin * 0.6),
+            pt(w - margin - label_size.x, margin * 0.6),
+            pt(margin, h - margin * 0.6 - label_size.y),
+            pt(w - margin - label_size.x, h - margin * 0.6 - label_size.y),
         ];
-        let reach = if geometry.detailed { (TIMER_RADIUS + 4.0) * s } else { geometry.disc + 2.0 };
+        let radius = if geometry.detailed { (TIMER_RADIUS + 4.0) * s } else { geometry.disc + 2.0 };
         let fits = |corner: &&Point| {
-            let area = Rect::new(corner.x, corner.y, block.x, block.y);
-            let ends = [
+            let area = Rect::new(corner.x, corner.y, label_size.x, label_size.y);
+            let area_corners = [
                 pt(area.x, area.y),
                 pt(area.right(), area.bottom()),
                 pt(area.x, area.bottom()),
                 pt(area.right(), area.y),
             ];
-            let beyond =
+            let seam_distance =
                 |at: &Point| ((*at - seam.from).x * seam.normal.x + (*at - seam.from).y * seam.normal.y) * side;
-            ends.iter().all(|at| beyond(at) > 12.0 * s)
-                && geometry.centres.iter().all(|at| area.distance(*at) > reach)
+            area_corners.iter().all(|at| seam_distance(at) > 12.0 * s)
+                && geometry.centres.iter().all(|at| area.distance(*at) > radius)
                 && !taken.iter().any(|other| other.intersects(&area))
         };
         let Some(&corner) = corners.iter().find(fits) else { continue };
-        taken.push(Rect::new(corner.x, corner.y, block.x, block.y));
-        let left = corner.x < w / 2.0 - block.x / 2.0;
-        let (x, anchor, step) =
-            if left { (corner.x, Anchor::Start, 1.0) } else { (corner.x + block.x, Anchor::End, -1.0) };
+        taken.push(Rect::new(corner.x, corner.y, label_size.x, label_size.y));
+        let is_left = corner.x < w / 2.0 - label_size.x / 2.0;
+        let (x, anchor, direction) =
+            if is_left { (corner.x, Anchor::Start, 1.0) } else { (corner.x + label_size.x, Anchor::End, -1.0) };
         let y = corner.y + 16.0 * s;
         list.text(Text::new(letter, pt(x, y), strong, Tone::Ink0).anchor(anchor).halo(Tone::Canvas));
-        let beside = pt(x + step * 20.0 * s, y);
-        list.text(Text::new(share, beside, plain, Tone::Ink1).anchor(anchor).halo(Tone::Canvas));
+        let beside = pt(x + direction * 20.0 * s, y);
+        list.text(Text::new(size_text, beside, plain, Tone::Ink1).anchor(anchor).halo(Tone::Canvas));
         let under = pt(x, y + 18.0 * s);
         list.text(Text::new(majority, under, plain, Tone::Ink1).anchor(anchor).halo(Tone::Canvas));
     }

@@ -25,11 +25,11 @@ pub(super) fn draw_process(
 ) {
     let Some(host) = input.world.host(process) else { return };
     let at = geometry.centres[process.index()];
-    let chosen = input.selection == Selection::Process(process);
+    let is_selected = input.selection == Selection::Process(process);
     let hovered = input.hover == Some(HitTarget::Process(process.0));
     let r = geometry.disc;
-    if chosen || hovered {
-        let tone = if chosen { Tone::Selection } else { Tone::Raised };
+    if is_selected || hovered {
+        let tone = if is_selected { Tone::Selection } else { Tone::Raised };
         list.circle(at, r + if geometry.detailed { 16.0 } else { 6.0 } * geometry.scale, Some(Fill::Solid(tone)), None);
     }
     if let Some(viewpoint) = input.viewpoint().filter(|viewpoint| viewpoint.process != process) {
@@ -50,14 +50,14 @@ pub(super) fn draw_process(
         return;
     }
     if input.viewpoint().is_none() && host.is_byzantine() {
-        let beside = at + pt(r * 0.85, -r * 0.85);
+        let badge_centre = at + pt(r * 0.85, -r * 0.85);
         list.circle(
-            beside,
+            badge_centre,
             8.0 * geometry.scale,
             Some(Fill::Solid(Tone::Canvas)),
             Some(Stroke::new(Tone::Hue(Hue::Red), 1.5)),
         );
-        list.glyph(Glyph::new(GlyphKind::Bolt, beside, Tone::Hue(Hue::Red)).size(11.0 * geometry.scale));
+        list.glyph(Glyph::new(GlyphKind::Bolt, badge_centre, Tone::Hue(Hue::Red)).size(11.0 * geometry.scale));
     }
     if host.state.is_some() {
         draw_timer(list, input, geometry, host, at);
@@ -74,11 +74,11 @@ pub(super) fn draw_details(
     geometry: &ArenaGeometry,
     process: ProcessId,
 ) -> Option<Rect> {
-    let (host, place) = (input.world.host(process)?, geometry.places.get(process.index())?);
+    let (host, anchor) = (input.world.host(process)?, geometry.places.get(process.index())?);
     if input.viewpoint().is_some_and(|viewpoint| viewpoint.never_heard_of(process)) {
         return None;
     }
-    let state = host.state.as_ref().filter(|_| place.room >= 40.0 * geometry.scale)?;
+    let state = host.state.as_ref().filter(|_| anchor.room >= 40.0 * geometry.scale)?;
     let summary = input.world.algorithm().summary(&**state, input.process_count());
     let s = geometry.scale;
     if summary.recorded {
@@ -98,8 +98,8 @@ pub(super) fn draw_details(
         }
     }
     let erased = erased(input, process, &summary);
-    let about = DetailRows { portrait: &summary, process, coming, erased };
-    Some(details(list, input, &about, *place, if list.height < 260.0 * s { 1 } else { 2 }))
+    let rows = DetailRows { portrait: &summary, process, coming, erased };
+    Some(details(list, input, &rows, *anchor, if list.height < 260.0 * s { 1 } else { 2 }))
 }
 
 /// The entries of a log that the newest step has taken out, or put others in the place of.
@@ -126,26 +126,26 @@ pub(super) fn draw_ring_names(list: &mut DisplayList, input: &SceneInput<'_>, ge
     }
     let middle = pt(list.width / 2.0, list.height / 2.0);
     let font = Font::MARK.scaled(geometry.scale);
-    let mut last: Option<Point> = None;
+    let mut last_name_at: Option<Point> = None;
     for (index, at) in geometry.centres.iter().enumerate() {
-        let out = pt((at.x - middle.x) / (middle.x * middle.x), (at.y - middle.y) / (middle.y * middle.y)).unit();
-        let place = *at + out * (geometry.disc + 13.0 * geometry.scale);
-        let near = |other: Point| place.distance(other) < 44.0 * geometry.scale;
+        let outward = pt((at.x - middle.x) / (middle.x * middle.x), (at.y - middle.y) / (middle.y * middle.y)).unit();
+        let name_at = *at + outward * (geometry.disc + 13.0 * geometry.scale);
+        let is_near = |other: Point| name_at.distance(other) < 44.0 * geometry.scale;
         let is_near_first = geometry
             .centres
             .first()
             .is_some_and(|is_near_first| index > 0 && is_near_first.distance(*at) < 44.0 * geometry.scale);
-        if last.is_some_and(near) || is_near_first {
+        if last_name_at.is_some_and(is_near) || is_near_first {
             continue;
         }
-        last = Some(place);
+        last_name_at = Some(name_at);
         let name = ProcessId(index as u16).to_string();
         let tone = if input.world.host(ProcessId(index as u16)).is_some_and(|host| host.state.is_none()) {
             Tone::Ink2
         } else {
             Tone::Ink1
         };
-        list.text(Text::new(name, place + pt(0.0, font.baseline_offset()), font, tone).middle());
+        list.text(Text::new(name, name_at + pt(0.0, font.baseline_offset()), font, tone).middle());
     }
 }
 
@@ -186,9 +186,9 @@ fn draw_dot(
         let name = process.to_string();
         let font = Font::MARK.weight(FontWeight::Label).scaled(geometry.scale);
         // A long name is written smaller, as long as it can be read.
-        let fitting = (2.0 * r / input.measure.width(&name, font)).min(1.0);
-        if font.size * fitting >= MIN_FONT_SIZE {
-            let font = font.scaled(fitting);
+        let shrink_factor = (2.0 * r / input.measure.width(&name, font)).min(1.0);
+        if font.size * shrink_factor >= MIN_FONT_SIZE {
+            let font = font.scaled(shrink_factor);
             list.text(Text::new(name, at + pt(0.0, font.baseline_offset()), font, ink).middle());
         }
     }
@@ -262,8 +262,8 @@ fn draw_disc(
 /// Timer that is due next, as an arc of the time that is left, with a hand.
 fn draw_timer(list: &mut DisplayList, input: &SceneInput<'_>, geometry: &ArenaGeometry, host: &Host, at: Point) {
     let Some(armed) = input.next_timer(host) else { return };
-    let whole = armed.due.since(armed.set).max(1);
-    let remaining = armed.due.since(input.world.now()) as f32 / whole as f32;
+    let duration = armed.due.since(armed.set).max(1);
+    let remaining = armed.due.since(input.world.now()) as f32 / duration as f32;
     let radius = geometry.disc + 10.0 * geometry.scale;
     list.circle(at, radius, None, Some(Stroke::new(Tone::Hairline, 1.0)));
     let remaining = remaining.clamp(0.0, 1.0);

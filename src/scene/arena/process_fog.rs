@@ -14,20 +14,20 @@ pub fn draw_process_fog(
     input: &SceneInput<'_>,
     process: ProcessId,
     (at, radius): (Point, f32),
-    detailed: bool,
+    is_card: bool,
 ) {
     let Some(viewpoint) = input.viewpoint().filter(|viewpoint| viewpoint.process != process) else { return };
     let s = input.scale;
     list.faded(0.55, |list| list.circle(at, radius + 6.0 * s, Some(Fill::DOTS), None));
     list.circle(at, radius + 6.0 * s, None, Some(Stroke::new(Tone::Ink2, 1.0).dash(Dash::Dots)));
-    if !detailed {
+    if !is_card {
         return;
     }
     let font = Font::MARK.scaled(s);
     if viewpoint.never_heard_of(process) {
-        let name = Font::NODE.scaled(s);
+        let name_font = Font::NODE.scaled(s);
         list.text(
-            Text::new(process.to_string(), at + pt(0.0, name.baseline_offset()), name, Tone::Ink2)
+            Text::new(process.to_string(), at + pt(0.0, name_font.baseline_offset()), name_font, Tone::Ink2)
                 .middle()
                 .halo(Tone::Canvas),
         );

@@ -30,17 +30,17 @@ pub(super) fn draw(list: &mut DisplayList, input: &SceneInput<'_>, geometry: &Ar
     for (process, hatch, hue) in shown {
         let state = process.and_then(|process| input.world.host(process)).and_then(|host| host.state.as_ref());
         let Some(state) = state else { continue };
-        let blank =
+        let is_unknown =
             |viewpoint: &crate::trace::Viewpoint| process.is_none_or(|process| viewpoint.never_heard_of(process));
-        if input.viewpoint().is_some_and(blank) {
+        if input.viewpoint().is_some_and(is_unknown) {
             continue;
         }
         let summary = input.world.algorithm().summary(&**state, input.process_count());
-        let Some(row) = summary.pips.last().filter(|_| !summary.quorum.is_empty()) else { continue };
-        let label = format!("{}: {} of {}", row.label, row.have, row.of);
+        let Some(progress) = summary.pips.last().filter(|_| !summary.quorum.is_empty()) else { continue };
+        let label = format!("{}: {} of {}", progress.label, progress.have, progress.of);
         let edge = Stroke::new(Tone::Hue(hue), 2.0);
         // The outline is solid once the quorum is reached.
-        let edge = if row.have >= row.enough { edge } else { edge.dash(Dash::Slow) };
+        let edge = if progress.have >= progress.enough { edge } else { edge.dash(Dash::Slow) };
         let hull = draw_area(list, input, geometry, &summary.quorum, (hatch, hue, edge));
         labels.push(QuorumLabel { text: label, hue, hull });
     }
@@ -54,17 +54,17 @@ fn draw_area(
     members: &[ProcessId],
     (hatch, hue, edge): (Hatch, Hue, Stroke),
 ) -> Vec<Point> {
-    let reach = geometry.disc + 16.0 * geometry.scale;
+    let radius = geometry.disc + 16.0 * geometry.scale;
     let centres: Vec<Point> =
         members.iter().filter_map(|member| geometry.centres.get(member.index()).copied()).collect();
     let circle = |at: &Point| {
         let at = *at;
-        (0..CIRCLE_POINTS).map(move |part| at + Point::at_turn(f32::from(part) / f32::from(CIRCLE_POINTS)) * reach)
+        (0..CIRCLE_POINTS).map(move |index| at + Point::at_turn(f32::from(index) / f32::from(CIRCLE_POINTS)) * radius)
     };
     let hull = convex_hull(centres.iter().flat_map(circle).collect());
     let mut others = ProcessId::all(input.process_count()).filter(|process| !members.contains(process));
     let covers_non_member = others.any(|process| is_inside(&hull, geometry.centres[process.index()]));
-    let solid = |list: &mut DisplayList, path: Path| {
+    let draw_region = |list: &mut DisplayList, path: Path| {
         list.faded(0.12, |list| list.fill_path(path.clone(), Fill::Solid(Tone::Hue(hue))));
         list.faded(0.35, |list| list.fill_path(path.clone(), Fill::Hatch(hatch, Tone::Hue(hue))));
         list.stroke_path(path, edge);
@@ -72,10 +72,10 @@ fn draw_area(
     if covers_non_member {
         // An area would take in somebody who does not belong to it.
         for at in &centres {
-            solid(list, Path::circle(*at, reach));
+            draw_region(list, Path::circle(*at, radius));
         }
     } else {
-        solid(list, Path::polygon(&hull));
+        draw_region(list, Path::polygon(&hull));
     }
     hull
 }
@@ -101,19 +101,19 @@ impl QuorumLabel {
         let count = self.hull.len().max(1) as f32;
         let sum = self.hull.iter().fold(pt(0.0, 0.0), |sum, at| sum + *at);
         let middle = sum * (1.0 / count);
-        let places = self.hull.iter().map(|at| {
-            let out = (*at - middle).unit();
-            Rect::centred(*at + pt(out.x * (w / 2.0 + 4.0), out.y * (h / 2.0 + 4.0)), w, h)
+        let candidates = self.hull.iter().map(|at| {
+            let outward = (*at - middle).unit();
+            Rect::centred(*at + pt(outward.x * (w / 2.0 + 4.0), outward.y * (h / 2.0 + 4.0)), w, h)
         });
-        let inside =
+        let is_in_picture =
             |area: &Rect| area.x >= 0.0 && area.y >= 0.0 && area.right() <= list.width && area.bottom() <= list.height;
-        let reach = (super::layouts::TIMER_RADIUS + 2.0) * geometry.scale;
+        let radius = (super::layouts::TIMER_RADIUS + 2.0) * geometry.scale;
         let is_free = |area: &Rect| {
-            geometry.centres.iter().all(|at| area.distance(*at) > reach)
+            geometry.centres.iter().all(|at| area.distance(*at) > radius)
                 && !taken.iter().any(|other| other.intersects(area))
         };
-        let places: Vec<Rect> = places.filter(inside).collect();
-        let Some(area) = places.iter().find(|area| is_free(area)).or(places.first()).copied() else { return };
+        let candidates: Vec<Rect> = candidates.filter(is_in_picture).collect();
+        let Some(area) = candidates.iter().find(|area| is_free(area)).or(candidates.first()).copied() else { return };
         let at = pt(area.centre().x, area.centre().y + font.baseline_offset());
         list.text(Text::new(self.text.as_str(), at, font, Tone::TextHue(self.hue)).middle().halo(Tone::Canvas));
         taken.push(area);

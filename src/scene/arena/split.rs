@@ -9,14 +9,14 @@ use crate::scene::input::scene_input::SceneInput;
 
 /// The processes on that side of the line through these points where the first process is.
 pub fn side(input: &SceneInput<'_>, [from, to]: [Point; 2], width: f32, height: f32) -> Vec<ProcessId> {
-    let across = (to - from).perp();
-    let is_left = |at: &Point| (*at - from).x * across.x + (*at - from).y * across.y > 0.0;
+    let normal = (to - from).perp();
+    let is_left = |at: &Point| (*at - from).x * normal.x + (*at - from).y * normal.y > 0.0;
     let centres = arena_geometry(input, width, height).centres;
-    let first = centres.first().map(is_left);
+    let first_side = centres.first().map(is_left);
     ProcessId::all(input.process_count())
         .zip(&centres)
-        .filter(|(_, at)| Some(is_left(at)) == first)
-        .map(|(who, _)| who)
+        .filter(|(_, at)| Some(is_left(at)) == first_side)
+        .map(|(process, _)| process)
         .collect()
 }
 
@@ -29,8 +29,8 @@ pub fn draw(list: &mut DisplayList, input: &SceneInput<'_>, group: &[ProcessId],
     }
     if let Some([from, to]) = line {
         // The network is split along all of it, not only where the pointer was.
-        let beyond = (to - from).unit() * (list.width + list.height);
-        list.line(from - beyond, to + beyond, stroke.dash(Dash::Dots));
+        let extension = (to - from).unit() * (list.width + list.height);
+        list.line(from - extension, to + extension, stroke.dash(Dash::Dots));
         list.line(from, to, stroke);
         for end in [from, to] {
             list.circle(end, 5.0 * geometry.scale, Some(Fill::Solid(Tone::Canvas)), Some(stroke));

@@ -25,7 +25,7 @@ pub struct Chart<'a> {
     /// Does a moment have the same position on all lanes?
     pub is_axis_shared: bool,
     /// End of the past, along the axis.
-    pub playhead: f32,
+    pub playhead_px: f32,
     /// Messages in flight in all samples, and their greatest number.
     pub in_flight: Vec<InFlightSpan>,
     pub max_in_flight: u32,
@@ -56,7 +56,7 @@ impl Chart<'_> {
     /// End of the past on a lane.
     pub fn playhead_on(&self, process: ProcessId) -> f32 {
         match self.is_axis_shared {
-            true => self.playhead,
+            true => self.playhead_px,
             false => self.clamp_to_view(
                 self.geometry.along(self.input.time_scale().position_on_lane(self.input.moment, process)),
             ),
@@ -64,8 +64,15 @@ impl Chart<'_> {
     }
 
     /// Draws what has happened before this place, or what will after it.
-    pub fn draw_clipped(&self, list: &mut DisplayList, head: f32, past: bool, draw: impl FnOnce(&mut DisplayList)) {
-        let (from, to) = if past { (self.geometry.near_edge(), head) } else { (head, self.geometry.far_edge()) };
+    pub fn draw_clipped(
+        &self,
+        list: &mut DisplayList,
+        playhead: f32,
+        is_past: bool,
+        draw: impl FnOnce(&mut DisplayList),
+    ) {
+        let (from, to) =
+            if is_past { (self.geometry.near_edge(), playhead) } else { (playhead, self.geometry.far_edge()) };
         if to > from {
             let (a, b) = (self.geometry.screen_point(from, 0.0), self.geometry.screen_point(to, self.space.taken));
             list.group(ItemGroup::Clip(Rect::new(a.x, a.y, b.x - a.x, b.y - a.y)), draw);
@@ -77,12 +84,12 @@ impl Chart<'_> {
         &self,
         list: &mut DisplayList,
         process: ProcessId,
-        past: bool,
+        is_past: bool,
         draw: impl FnOnce(&mut DisplayList),
     ) {
         match self.is_axis_shared {
             true => draw(list),
-            false => self.draw_clipped(list, self.playhead_on(process), past, draw),
+            false => self.draw_clipped(list, self.playhead_on(process), is_past, draw),
         }
     }
 
@@ -112,19 +119,19 @@ impl Chart<'_> {
     /// Samples of a process, each with the start and the end of the time for which it holds.
     pub fn sample_spans(&self, process: ProcessId) -> Vec<(f32, f32, &ChartSample)> {
         let mut spans: Vec<(f32, f32, &ChartSample)> = Vec::new();
-        let history = is_sampled_by_lane(self.input).then(|| self.input.recording.causal_order());
-        let lane = history.as_ref().map(|history| history.events_of(process));
-        let mut known = None;
+        let causal_order = is_sampled_by_lane(self.input).then(|| self.input.recording.causal_order());
+        let lane = causal_order.as_ref().map(|causal_order| causal_order.events_of(process));
+        let mut previous_event = None;
         for sample in self.samples {
-            let own = lane.map_or(Some(sample.event), |lane| {
-                let own = lane.partition_point(|own| *own <= sample.event).checked_sub(1)?;
-                Some(lane[own])
+            let own_event = lane.map_or(Some(sample.event), |lane| {
+                let own_event = lane.partition_point(|own_event| *own_event <= sample.event).checked_sub(1)?;
+                Some(lane[own_event])
             });
-            if own.is_none() || own == known {
+            if own_event.is_none() || own_event == previous_event {
                 continue;
             }
-            known = own;
-            let start = self.event_px(own.unwrap_or(0), process);
+            previous_event = own_event;
+            let start = self.event_px(own_event.unwrap_or(0), process);
             if let Some(last) = spans.last_mut() {
                 last.1 = start;
             }

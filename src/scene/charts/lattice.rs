@@ -10,16 +10,16 @@ use crate::scene::draw::theme::{Hue, Tone};
 const LEVEL_PITCH: f32 = 54.0;
 const ROW_PITCH: f32 = 34.0;
 const MARGIN: f32 = 28.0;
-const RADIUS: f32 = 7.0;
+const NODE_RADIUS: f32 = 7.0;
 /// Levels wider than this are drawn closer together.
 const MAX_LEVEL_HEIGHT: f32 = 420.0;
 
-/// Draws the lattice, levels from left to right. `path` has the indices of the cuts that the run went through, `broken`
+/// Draws the lattice, levels from left to right. `path` has the indices of the cuts that the run went through, `violating`
 /// of those at which a property is violated. The hit target of a cut is a handle with its index.
-pub fn lattice(history: &CausalOrder, lattice: &CutLattice, path: &[usize], broken: &[usize]) -> DisplayList {
-    let widest = (0..lattice.levels.len()).map(|level| lattice.level(level).len()).max().unwrap_or(1) as f32;
-    let pitch = ROW_PITCH.min(MAX_LEVEL_HEIGHT / widest);
-    let height = 2.0 * MARGIN + pitch * (widest - 1.0).max(1.0);
+pub fn lattice(causal_order: &CausalOrder, lattice: &CutLattice, path: &[usize], violating: &[usize]) -> DisplayList {
+    let max_level_size = (0..lattice.levels.len()).map(|level| lattice.level(level).len()).max().unwrap_or(1) as f32;
+    let pitch = ROW_PITCH.min(MAX_LEVEL_HEIGHT / max_level_size);
+    let height = 2.0 * MARGIN + pitch * (max_level_size - 1.0).max(1.0);
     let mut list = DisplayList::new(2.0 * MARGIN + LEVEL_PITCH * (lattice.levels.len() as f32 - 1.0).max(1.0), height);
     let mut centres: Vec<Point> = Vec::with_capacity(lattice.len());
     for level in 0..lattice.levels.len() {
@@ -37,21 +37,21 @@ pub fn lattice(history: &CausalOrder, lattice: &CutLattice, path: &[usize], brok
     }
     let font = Font::MARK;
     for (index, at) in centres.iter().enumerate() {
-        let (is_violated, is_on_path) = (broken.contains(&index), path.contains(&index));
+        let (is_violated, is_on_path) = (violating.contains(&index), path.contains(&index));
         let fill = if is_on_path { Tone::Ink0 } else { Tone::Canvas };
         let edge = if is_violated { Stroke::new(Tone::Hue(Hue::Red), 3.0) } else { Stroke::new(Tone::Ink0, 1.5) };
-        let radius = RADIUS.min(pitch / 2.5);
+        let radius = NODE_RADIUS.min(pitch / 2.5);
         list.circle(*at, radius, Some(Fill::Solid(fill)), Some(edge));
         if is_violated {
             // Not by colour alone.
-            let (across, down) = (pt(radius + 3.0, radius + 3.0), pt(radius + 3.0, -radius - 3.0));
-            list.line(*at - across, *at + across, Stroke::new(Tone::Hue(Hue::Red), 1.5));
-            list.line(*at - down, *at + down, Stroke::new(Tone::Hue(Hue::Red), 1.5));
+            let (diagonal, antidiagonal) = (pt(radius + 3.0, radius + 3.0), pt(radius + 3.0, -radius - 3.0));
+            list.line(*at - diagonal, *at + diagonal, Stroke::new(Tone::Hue(Hue::Red), 1.5));
+            list.line(*at - antidiagonal, *at + antidiagonal, Stroke::new(Tone::Hue(Hue::Red), 1.5));
         }
         list.hit(
             HitShape::Circle(*at, radius),
             HitTarget::Handle(index as u32),
-            sentence(history, lattice, index, is_on_path, is_violated),
+            describe_cut(causal_order, lattice, index, is_on_path, is_violated),
         );
     }
     for (level, at) in lattice.levels.iter().map(|first| centres[*first]).enumerate() {
@@ -63,16 +63,22 @@ pub fn lattice(history: &CausalOrder, lattice: &CutLattice, path: &[usize], brok
 }
 
 /// Global state in words.
-fn sentence(history: &CausalOrder, lattice: &CutLattice, index: usize, is_on_path: bool, is_violated: bool) -> String {
+fn describe_cut(
+    causal_order: &CausalOrder,
+    lattice: &CutLattice,
+    index: usize,
+    is_on_path: bool,
+    is_violated: bool,
+) -> String {
     let (first, cut) = (&lattice.cuts[0], &lattice.cuts[index]);
-    let newest = |process: ProcessId| {
+    let last_step_text = |process: ProcessId| {
         let moved = cut.of(process) > first.of(process);
-        let last = history.nth_of(process, cut.of(process)).filter(|_| moved)?;
+        let last = causal_order.nth_of(process, cut.of(process)).filter(|_| moved)?;
         Some(format!("{process} at step {}", last.event))
     };
-    let moved: Vec<String> = ProcessId::all(history.processes()).filter_map(newest).collect();
+    let moved: Vec<String> = ProcessId::all(causal_order.processes()).filter_map(last_step_text).collect();
     let moved = match moved.is_empty() {
-        true if first.0.iter().all(|places| *places == 1) => "the initial state".to_owned(),
+        true if first.0.iter().all(|count| *count == 1) => "the initial state".to_owned(),
         true => "the first of these global states".to_owned(),
         false => moved.join(", "),
     };

@@ -42,20 +42,20 @@ pub struct HistoryPicture<'a> {
 pub struct HistoryScale {
     /// Place of the first event, and the distance to the next one.
     left: f32,
-    step: f32,
+    event_pitch: f32,
     pub width: f32,
     pub height: f32,
 }
 
 impl HistoryScale {
     pub fn new(history: &History, measure: &dyn TextMeasure, step: f32) -> HistoryScale {
-        let names = history.clients.iter().map(|name| measure.width(name, Font::LANE).min(MAX_NAME_WIDTH));
-        let near = 2.0 * MARGIN + names.fold(0.0, f32::max);
+        let name_widths = history.clients.iter().map(|name| measure.width(name, Font::LANE).min(MAX_NAME_WIDTH));
+        let left = 2.0 * MARGIN + name_widths.fold(0.0, f32::max);
         let step = step.clamp(STEP_RANGE.0, STEP_RANGE.1);
-        let width = near + step * history.events.max(8) as f32 + TAIL_WIDTH;
+        let width = left + step * history.events.max(8) as f32 + TAIL_WIDTH;
         HistoryScale {
-            left: near,
-            step,
+            left,
+            event_pitch: step,
             width,
             height: TOP_MARGIN + LANE_HEIGHT * history.clients.len() as f32 + MARGIN,
         }
@@ -64,23 +64,23 @@ impl HistoryScale {
     /// With events as far apart as fills this width, but not closer than usual.
     pub fn filling(history: &History, measure: &dyn TextMeasure, width: f32) -> HistoryScale {
         let usual = HistoryScale::new(history, measure, STEP);
-        let room = (width - usual.left - TAIL_WIDTH) / history.events.max(8) as f32;
-        HistoryScale::new(history, measure, room.max(STEP))
+        let filling_step = (width - usual.left - TAIL_WIDTH) / history.events.max(8) as f32;
+        HistoryScale::new(history, measure, filling_step.max(STEP))
     }
 
     /// Scale with events `times` as far apart.
     pub fn zoomed(self, history: &History, measure: &dyn TextMeasure, times: f32) -> HistoryScale {
-        HistoryScale::new(history, measure, self.step * times)
+        HistoryScale::new(history, measure, self.event_pitch * times)
     }
 
     /// The x of a position on the axis of events, px.
     pub fn along(&self, position: f32) -> f32 {
-        self.left + self.step * (position + 0.5)
+        self.left + self.event_pitch * (position + 0.5)
     }
 
     /// The position on the axis of events at this x.
     pub fn place(&self, along: f32) -> f32 {
-        (along - self.left) / self.step - 0.5
+        (along - self.left) / self.event_pitch - 0.5
     }
 
     pub fn lane(&self, client: u32) -> f32 {
@@ -89,42 +89,41 @@ impl HistoryScale {
 }
 
 /// The picture. The hit of an operation is a handle with its number.
-pub fn bars(bars: &HistoryPicture<'_>) -> DisplayList {
-    let scale = HistoryScale::new(bars.history, bars.measure, STEP);
-    window(bars, scale, Rect::new(0.0, 0.0, scale.width, scale.height))
+pub fn bars(input: &HistoryPicture<'_>) -> DisplayList {
+    let scale = HistoryScale::new(input.history, input.measure, STEP);
+    window(input, scale, Rect::new(0.0, 0.0, scale.width, scale.height))
 }
 
 /// The part of the picture that is seen through a window, with the names of clients at its edge.
-pub fn window(bars: &HistoryPicture<'_>, scale: HistoryScale, viewport: Rect) -> DisplayList {
+pub fn window(input: &HistoryPicture<'_>, scale: HistoryScale, viewport: Rect) -> DisplayList {
     let mut list = DisplayList::new(viewport.w, viewport.h);
-    let order = bars.points.map_or(Vec::new(), LinearizationPoints::order);
-    let mut nth = vec![0; bars.history.operations.len()];
-    for (place, number) in (1..).zip(&order) {
-        nth[*number as usize] = place;
+    let order = input.points.map_or(Vec::new(), LinearizationPoints::order);
+    let mut ranks = vec![0; input.history.operations.len()];
+    for (rank, index) in (1..).zip(&order) {
+        ranks[*index as usize] = rank;
     }
-    let inner =
-        Rect::new(scale.left - POINT_RADIUS, 0.0, (viewport.w - scale.left + POINT_RADIUS).max(0.0), viewport.h);
-    let picture = Picture { input: bars, order, ranks: nth, scale, viewport };
+    let clip = Rect::new(scale.left - POINT_RADIUS, 0.0, (viewport.w - scale.left + POINT_RADIUS).max(0.0), viewport.h);
+    let picture = HistoryDrawer { input, order, ranks, scale, viewport };
     picture.draw_lanes(&mut list);
-    let drawn = |list: &mut DisplayList| {
+    let draw_content = |list: &mut DisplayList| {
         picture.connect_points(list);
-        let each = 0..bars.history.operations.len() as u32;
-        each.clone().for_each(|number| picture.draw_operation(list, number));
+        let indices = 0..input.history.operations.len() as u32;
+        indices.clone().for_each(|index| picture.draw_operation(list, index));
         // The line lies under the words, which have a halo.
         picture.draw_prefix_line(list);
-        each.for_each(|number| picture.draw_label(list, number));
+        indices.for_each(|index| picture.draw_label(list, index));
         picture.draw_points(list);
     };
     if viewport.x > 0.0 {
-        list.group(ItemGroup::Clip(inner), drawn)
+        list.group(ItemGroup::Clip(clip), draw_content)
     } else {
-        drawn(&mut list)
+        draw_content(&mut list)
     }
     picture.draw_prefix_caption(&mut list);
     list
 }
 
-struct Picture<'a> {
+struct HistoryDrawer<'a> {
     input: &'a HistoryPicture<'a>,
     /// Order in which operations take effect, and the rank of each in it, from 1.
     order: Vec<u32>,
@@ -133,7 +132,7 @@ struct Picture<'a> {
     viewport: Rect,
 }
 
-impl Picture<'_> {
+impl HistoryDrawer<'_> {
     fn x_of(&self, position: f32) -> f32 {
         self.scale.along(position) - self.viewport.x
     }
@@ -142,7 +141,7 @@ impl Picture<'_> {
         self.scale.lane(client) - self.viewport.y
     }
 
-    fn right(&self) -> f32 {
+    fn right_edge(&self) -> f32 {
         self.scale.width - MARGIN - self.viewport.x
     }
 
@@ -156,20 +155,20 @@ impl Picture<'_> {
         for (client, name) in (0..).zip(&self.input.history.clients).filter(|(client, _)| self.is_lane_visible(*client))
         {
             let y = self.lane_y(client);
-            list.line(pt(self.scale.left, y), pt(self.right(), y), Stroke::new(Tone::Hairline, 1.0));
+            list.line(pt(self.scale.left, y), pt(self.right_edge(), y), Stroke::new(Tone::Hairline, 1.0));
             let name = fit(self.input.measure, name, Font::LANE, MAX_NAME_WIDTH);
             list.text(Text::new(name, pt(MARGIN, y + Font::LANE.baseline_offset()), Font::LANE, Tone::Ink0));
         }
     }
 
     /// End of the refused prefix, if it is in sight. Later operations are not needed to refuse the history.
-    fn prefix_end(&self) -> Option<f32> {
+    fn refused_prefix_x(&self) -> Option<f32> {
         let x = self.x_of(self.input.refusal?.prefix as f32 - 0.5);
         (x >= self.scale.left && x <= self.viewport.w + TAIL_WIDTH).then_some(x)
     }
 
     fn draw_prefix_line(&self, list: &mut DisplayList) {
-        let Some(x) = self.prefix_end() else { return };
+        let Some(x) = self.refused_prefix_x() else { return };
         let (top, bottom) = (
             TOP_MARGIN - self.viewport.y,
             TOP_MARGIN - self.viewport.y + LANE_HEIGHT * self.input.history.clients.len() as f32,
@@ -179,19 +178,19 @@ impl Picture<'_> {
 
     /// Writes the caption of the line above the first lane or, if that is out of sight, at the upper edge.
     fn draw_prefix_caption(&self, list: &mut DisplayList) {
-        let Some(x) = self.prefix_end() else { return };
+        let Some(x) = self.refused_prefix_x() else { return };
         let text = "no order explains what was answered up to here";
         let width = self.input.measure.width(text, Font::SECONDARY);
         let (left, y) = ((x - width - 6.0).max(MARGIN), (TOP_MARGIN - 12.0 - self.viewport.y).max(TOP_MARGIN - 12.0));
         if self.viewport.y > 0.0 {
-            let plate = Rect::new(left - 6.0, 0.0, width + 12.0, TOP_MARGIN - 6.0);
-            list.fill_rect(plate, Fill::Solid(Tone::Canvas));
+            let background = Rect::new(left - 6.0, 0.0, width + 12.0, TOP_MARGIN - 6.0);
+            list.fill_rect(background, Fill::Solid(Tone::Canvas));
         }
         list.text(Text::new(text, pt(left, y), Font::SECONDARY, Tone::Ink0));
     }
 
     fn bar(&self, operation: &Operation) -> Rect {
-        let end = operation.answer.map_or(self.right() - TOOTH_LENGTH, |answer| self.x_of(answer as f32));
+        let end = operation.answer.map_or(self.right_edge() - TOOTH_LENGTH, |answer| self.x_of(answer as f32));
         let start = self.x_of(operation.call as f32);
         Rect::new(start, self.lane_y(operation.client) - BAR_HEIGHT / 2.0, end - start, BAR_HEIGHT)
     }
@@ -200,19 +199,19 @@ impl Picture<'_> {
     fn visible_bar(&self, operation: &Operation) -> Option<Rect> {
         let bar = self.bar(operation);
         // Its words may go on behind it, but not far.
-        let seen = bar.x <= self.viewport.w && bar.right() >= self.scale.left - 2.0 * TAIL_WIDTH;
-        (seen && self.is_lane_visible(operation.client)).then_some(bar)
+        let is_visible = bar.x <= self.viewport.w && bar.right() >= self.scale.left - 2.0 * TAIL_WIDTH;
+        (is_visible && self.is_lane_visible(operation.client)).then_some(bar)
     }
 
-    fn draw_operation(&self, list: &mut DisplayList, number: u32) {
+    fn draw_operation(&self, list: &mut DisplayList, index: u32) {
         let HistoryPicture { history, refusal, wrong, chosen, .. } = self.input;
-        let operation = &history.operations[number as usize];
+        let operation = &history.operations[index as usize];
         let Some(bar) = self.visible_bar(operation) else { return };
-        let refused = refusal.is_some_and(|refusal| refusal.operation == number);
-        let wrong = *wrong == Some(number);
-        let later = refusal.is_some_and(|refusal| operation.call >= refusal.prefix);
-        let edge = Stroke::new(if later { Tone::Ink2 } else { Tone::Ink0 }, 1.25);
-        if *chosen == Some(number) {
+        let is_refused = refusal.is_some_and(|refusal| refusal.operation == index);
+        let wrong = *wrong == Some(index);
+        let is_after_prefix = refusal.is_some_and(|refusal| operation.call >= refusal.prefix);
+        let edge = Stroke::new(if is_after_prefix { Tone::Ink2 } else { Tone::Ink0 }, 1.25);
+        if *chosen == Some(index) {
             list.rect(bar.inflate(5.0), 4.0, Some(Fill::Solid(Tone::Selection)), None);
         }
         match operation.outcome {
@@ -232,68 +231,68 @@ impl Picture<'_> {
                 list.polyline(outline, edge);
             }
         }
-        if refused || wrong {
+        if is_refused || wrong {
             list.rect(bar.inflate(3.0), 0.0, None, Some(Stroke::new(Tone::Hue(Hue::Red), 3.0)));
         }
-        if refused {
+        if is_refused {
             for (from, to) in [(bar.y, bar.bottom()), (bar.bottom(), bar.y)] {
                 list.line(pt(bar.x, from), pt(bar.right(), to), Stroke::new(Tone::Hue(Hue::Red), 1.5));
             }
         }
-        list.hit(HitShape::Rect(bar), HitTarget::Handle(number), self.sentence(number));
+        list.hit(HitShape::Rect(bar), HitTarget::Handle(index), self.sentence(index));
     }
 
     /// The next operation of the same client.
-    fn next_of_client(&self, number: u32) -> Option<u32> {
+    fn next_of_client(&self, index: u32) -> Option<u32> {
         let operations = &self.input.history.operations;
-        let client = operations[number as usize].client;
-        (number + 1..operations.len() as u32).find(|other| operations[*other as usize].client == client)
+        let client = operations[index as usize].client;
+        (index + 1..operations.len() as u32).find(|other| operations[*other as usize].client == client)
     }
 
     /// Text over a bar, its font, its start and its farthest end. A text that does not fit moves to the left, and the
     /// words before it give way.
-    fn lay_out_label(&self, number: u32) -> (String, Font, f32, f32) {
+    fn lay_out_label(&self, index: u32) -> (String, Font, f32, f32) {
         let HistoryPicture { history, refusal, measure, wrong, .. } = self.input;
-        let operation = &history.operations[number as usize];
+        let operation = &history.operations[index as usize];
         let bar = self.bar(operation);
-        let text = match (refusal.is_some_and(|refusal| refusal.operation == number), *wrong == Some(number)) {
+        let text = match (refusal.is_some_and(|refusal| refusal.operation == index), *wrong == Some(index)) {
             (true, _) => format!("refused: {operation}"),
             (_, true) => format!("≠ {operation}"),
             _ => return (operation.to_string(), Font::MARK, bar.x, f32::MAX),
         };
         let font = Font::MARK.weight(FontWeight::Strong);
         let next_call = self
-            .next_of_client(number)
+            .next_of_client(index)
             .map_or(f32::MAX, |other| self.x_of(history.operations[other as usize].call as f32));
         // The label of a visible bar stays inside the viewport.
-        let end = (next_call - 6.0).min(self.right()).min((self.viewport.w - 6.0).max(bar.x + BAR_HEIGHT));
+        let end = (next_call - 6.0).min(self.right_edge()).min((self.viewport.w - 6.0).max(bar.x + BAR_HEIGHT));
         let left = bar.x.min(end - measure.width(&text, font).ceil()).max(self.scale.left.min(bar.x));
         (text, font, left, end)
     }
 
-    fn draw_label(&self, list: &mut DisplayList, number: u32) {
+    fn draw_label(&self, list: &mut DisplayList, index: u32) {
         let HistoryPicture { history, refusal, measure, .. } = self.input;
-        let operation = &history.operations[number as usize];
+        let operation = &history.operations[index as usize];
         let Some(bar) = self.visible_bar(operation) else { return };
         // Words may be as long as there is room until those of the client's next call.
-        let (text, font, left, end) = self.lay_out_label(number);
+        let (text, font, left, end) = self.lay_out_label(index);
         let left = left.max(self.scale.left.min(bar.right()));
         let available_width = self
-            .next_of_client(number)
-            .map_or(self.right(), |other| self.lay_out_label(other).2 - 6.0)
+            .next_of_client(index)
+            .map_or(self.right_edge(), |other| self.lay_out_label(other).2 - 6.0)
             .min(end.max(left))
             - left;
-        let later = refusal.is_some_and(|refusal| operation.call >= refusal.prefix);
-        let tone = if later { Tone::Ink1 } else { Tone::Ink0 };
+        let is_after_prefix = refusal.is_some_and(|refusal| operation.call >= refusal.prefix);
+        let tone = if is_after_prefix { Tone::Ink1 } else { Tone::Ink0 };
         list.text(
             Text::new(fit(*measure, &text, font, available_width), pt(left, bar.y - 5.0), font, tone)
                 .halo(Tone::Canvas),
         );
     }
 
-    fn point(&self, points: &LinearizationPoints, number: u32) -> Option<Point> {
-        let operation = &self.input.history.operations[number as usize];
-        Some(pt(self.x_of(points.at(number)?), self.lane_y(operation.client)))
+    fn point(&self, points: &LinearizationPoints, index: u32) -> Option<Point> {
+        let operation = &self.input.history.operations[index as usize];
+        Some(pt(self.x_of(points.at(index)?), self.lane_y(operation.client)))
     }
 
     /// Range of the places that can be in sight, with a margin.
@@ -303,52 +302,54 @@ impl Picture<'_> {
 
     /// Draws a dotted line from each linearization point to the next.
     fn connect_points(&self, list: &mut DisplayList) {
-        let (Some(points), sight) = (self.input.points, self.visible_range()) else { return };
-        let mut before: Option<Point> = None;
-        for at in self.order.iter().filter_map(|number| self.point(points, *number)) {
-            if let Some(from) = before.filter(|from| from.x < sight.1 && at.x > sight.0) {
+        let (Some(points), visible) = (self.input.points, self.visible_range()) else { return };
+        let mut previous: Option<Point> = None;
+        for at in self.order.iter().filter_map(|index| self.point(points, *index)) {
+            if let Some(from) = previous.filter(|from| from.x < visible.1 && at.x > visible.0) {
                 list.line(from, at, Stroke::new(Tone::Ink1, 1.0).dash(Dash::Dots));
             }
-            before = Some(at);
+            previous = Some(at);
         }
     }
 
     /// Draws the linearization point of each bar, with its rank.
     fn draw_points(&self, list: &mut DisplayList) {
         let Some(points) = self.input.points else { return };
-        let sight = self.visible_range();
-        for number in self.order.iter().copied() {
-            let Some(at) = self.point(points, number).filter(|at| (sight.0..sight.1).contains(&at.x)) else { continue };
+        let visible = self.visible_range();
+        for index in self.order.iter().copied() {
+            let Some(at) = self.point(points, index).filter(|at| (visible.0..visible.1).contains(&at.x)) else {
+                continue;
+            };
             let (top, bottom) = (pt(at.x, at.y - BAR_HEIGHT / 2.0 - 3.0), pt(at.x, at.y + BAR_HEIGHT / 2.0 + 3.0));
             list.line(top, bottom, Stroke::new(Tone::Ink0, 2.5));
             let (fill, ink) = (Fill::Solid(Tone::Canvas), Stroke::new(Tone::Ink0, 2.0));
             list.circle(at, POINT_RADIUS, Some(fill), Some(ink));
-            let (text, font) = (self.ranks[number as usize].to_string(), Font::MARK.mono());
+            let (text, font) = (self.ranks[index as usize].to_string(), Font::MARK.mono());
             let text = Text::new(text, pt(at.x, at.y + BAR_HEIGHT / 2.0 + 14.0), font, Tone::Ink1).middle();
             list.text(text.halo(Tone::Canvas));
         }
     }
 
-    fn sentence(&self, number: u32) -> String {
+    fn sentence(&self, index: u32) -> String {
         let HistoryPicture { history, refusal, wrong, .. } = self.input;
-        let operation = &history.operations[number as usize];
+        let operation = &history.operations[index as usize];
         let client = &history.clients[operation.client as usize];
-        let end = match operation.outcome {
+        let outcome_text = match operation.outcome {
             OperationOutcome::Ok(_) => "",
             OperationOutcome::Fail => " It did not happen.",
             OperationOutcome::Open => {
                 " It was never answered, so it may take effect at any time after its call, or never."
             }
         };
-        let nth = match self.ranks[number as usize] {
+        let rank = match self.ranks[index as usize] {
             0 => String::new(),
-            nth => format!(" It takes effect as number {nth}."),
+            rank => format!(" It takes effect as number {rank}."),
         };
-        let wrong = if *wrong == Some(number) { " Its answer does not fit there." } else { "" };
+        let wrong = if *wrong == Some(index) { " Its answer does not fit there." } else { "" };
         let refused = match refusal {
-            Some(refusal) if refusal.operation == number => format!(" Refused: {}", refusal.why),
+            Some(refusal) if refusal.operation == index => format!(" Refused: {}", refusal.why),
             _ => String::new(),
         };
-        format!("Process {client}: {operation}.{end}{nth}{wrong}{refused}")
+        format!("Process {client}: {operation}.{outcome_text}{rank}{wrong}{refused}")
     }
 }

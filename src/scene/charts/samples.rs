@@ -57,14 +57,14 @@ impl ChartSample {
     /// Sample of a world. With a `viewpoint`, what its process cannot know is left out.
     pub fn of(recording: &Recording, world: &World, event: u32, viewpoint: Option<&Viewpoint>) -> ChartSample {
         let algorithm = world.algorithm();
-        let hides = |serial| {
+        let is_hidden = |serial| {
             viewpoint.is_some_and(|viewpoint| recording.message(serial).is_none_or(|row| !viewpoint.knows(row)))
         };
         let kinds = algorithm.kinds();
         let mut flying = [0; 5];
         for pending in world.pending() {
             let PendingEvent::Message(message) = &pending.what else { continue };
-            if hides(message.serial) {
+            if is_hidden(message.serial) {
                 continue;
             }
             let family = kinds.get(usize::from(message.kind)).map_or(model::MessageFamily::Control, |kind| kind.family);
@@ -89,7 +89,7 @@ impl ChartSample {
 
 impl ChartSamples {
     /// Reads what is needed to draw what lies between two events, and returns it.
-    pub(super) fn read(
+    pub(super) fn samples_between(
         &mut self,
         input: &SceneInput<'_>,
         geometry: &DiagramGeometry,
@@ -121,14 +121,14 @@ impl ChartSamples {
     fn push_sample(&mut self, input: &SceneInput<'_>, event: u32, use_keyframe: bool, samples: &mut Vec<ChartSample>) {
         let recording = input.recording;
         let keyframe = use_keyframe.then(|| recording.keyframe_before(event));
-        let at = keyframe.map_or(event, |(at, _)| at);
-        if samples.last().is_some_and(|last| last.event >= at) {
+        let sampled_event = keyframe.map_or(event, |(sampled_event, _)| sampled_event);
+        if samples.last().is_some_and(|last| last.event >= sampled_event) {
             return;
         }
-        let index = self.0.binary_search_by_key(&at, |sample| sample.event);
+        let index = self.0.binary_search_by_key(&sampled_event, |sample| sample.event);
         let index = index.unwrap_or_else(|index| {
-            let world = keyframe.map_or_else(|| recording.world_at(at), |(_, world)| world.clone());
-            self.0.insert(index, ChartSample::of(recording, &world, at, input.viewpoint()));
+            let world = keyframe.map_or_else(|| recording.world_at(sampled_event), |(_, world)| world.clone());
+            self.0.insert(index, ChartSample::of(recording, &world, sampled_event, input.viewpoint()));
             index
         });
         samples.push(self.0[index].clone());
@@ -148,10 +148,10 @@ fn lane_events(input: &SceneInput<'_>, geometry: &DiagramGeometry) -> Set<u32> {
     let mut events = Set::new();
     for process in ProcessId::all(input.process_count()) {
         let [first, end] = [from, to].map(|place| input.time_scale().first_event_at(process, place));
-        let history = input.recording.causal_order();
-        let lane = history.events_of(process);
-        let first = lane.partition_point(|own| *own < first).saturating_sub(1);
-        let end = lane.partition_point(|own| *own < end);
+        let causal_order = input.recording.causal_order();
+        let lane = causal_order.events_of(process);
+        let first = lane.partition_point(|event| *event < first).saturating_sub(1);
+        let end = lane.partition_point(|event| *event < end);
         let stride = (end.saturating_sub(first) / max_per_lane).max(1).next_power_of_two();
         for place in (first / stride * stride..end).step_by(stride).chain(end.checked_sub(1)) {
             events.insert(lane[place]);
@@ -163,11 +163,11 @@ fn lane_events(input: &SceneInput<'_>, geometry: &DiagramGeometry) -> Set<u32> {
 /// Number of charts for this algorithm.
 pub fn chart_count(input: &SceneInput<'_>) -> usize {
     let algorithm = input.recording.algorithm();
-    first_measure_row(input) + algorithm.charted().len() + usize::from(!algorithm.ends_request().is_empty())
+    first_value_row(input) + algorithm.charted().len() + usize::from(!algorithm.ends_request().is_empty())
 }
 
 /// The charts before those that an algorithm names: what is in flight, and who leads where somebody may.
-pub(super) fn first_measure_row(input: &SceneInput<'_>) -> usize {
+pub(super) fn first_value_row(input: &SceneInput<'_>) -> usize {
     1 + usize::from(input.recording.algorithm().has_leader())
 }
 
@@ -178,7 +178,7 @@ pub(super) fn next_result(input: &SceneInput<'_>, process: ProcessId, from: u32)
     let algorithm = input.recording.algorithm();
     later.iter().take(4_000).find_map(|event| {
         let row = input.recording.row(*event).filter(|row| row.process == process)?;
-        let mark = row.mark.filter(|mark| algorithm.ends_request().contains(mark))?;
-        Some((*event, mark != IndicationKind::Abort))
+        let indication = row.mark.filter(|indication| algorithm.ends_request().contains(indication))?;
+        Some((*event, indication != IndicationKind::Abort))
     })
 }

@@ -33,20 +33,22 @@ pub struct ChartSpace {
 impl ChartSpace {
     /// In a picture of this size. `None`: there is room for the diagram only.
     pub fn of(input: &SceneInput<'_>, view: Viewport, (width, height): (f32, f32)) -> Option<ChartSpace> {
-        let side = usize::from(view.vertical);
+        let orientation = usize::from(view.vertical);
         let space = (if view.vertical { width } else { height }) / input.scale;
-        let gaps = f32::from(DiagramGeometry::of(input, view, width, height).lanes().max(2) - 1);
+        let lane_gaps = f32::from(DiagramGeometry::of(input, view, width, height).lanes().max(2) - 1);
         let margins = if view.vertical { 108.0 } else { 110.0 };
-        let min_diagram = (margins + gaps * MIN_LANE_PITCH[side])
+        let min_diagram = (margins + lane_gaps * MIN_LANE_PITCH[orientation])
             .clamp(space * MIN_DIAGRAM_SHARE, space * (1.0 - CHARTS_SHARE))
             .max(MIN_DIAGRAM_SIZE);
-        let all = chart_count(input);
-        let rows = (((space - min_diagram - GAP) / (MIN_CHART_SIZE[side] + GAP)).max(0.0) as usize).min(all);
+        let wanted_rows = chart_count(input);
+        let rows =
+            (((space - min_diagram - GAP) / (MIN_CHART_SIZE[orientation] + GAP)).max(0.0) as usize).min(wanted_rows);
         if rows == 0 {
             return None;
         }
-        let diagram = (margins + gaps * FULL_LANE_PITCH).max(space * MIN_DIAGRAM_SHARE);
-        let size = ((space - diagram - GAP) / rows as f32 - GAP).clamp(MIN_CHART_SIZE[side], MAX_CHART_SIZE[side]);
+        let diagram_size = (margins + lane_gaps * FULL_LANE_PITCH).max(space * MIN_DIAGRAM_SHARE);
+        let size = ((space - diagram_size - GAP) / rows as f32 - GAP)
+            .clamp(MIN_CHART_SIZE[orientation], MAX_CHART_SIZE[orientation]);
         let taken = rows as f32 * (size + GAP) + GAP;
         Some(ChartSpace { rows, size: size * input.scale, taken: taken * input.scale })
     }

@@ -4,7 +4,7 @@
 //! Everything is read off the worlds of a few moments ([`super::samples`]).
 
 use super::chart::{Chart, InFlightSpan};
-use super::samples::{ChartSample, ChartSamples, FAMILY_FILLS, chart_count, first_measure_row, next_result};
+use super::samples::{ChartSample, ChartSamples, FAMILY_FILLS, chart_count, first_value_row, next_result};
 use super::space::ChartSpace;
 use crate::model::{self, ProcessId, Set};
 use crate::scene::draw::display_list::{Anchor, Dash, DisplayList, Fill, HitShape, HitTarget, Stroke, Text};
@@ -40,60 +40,60 @@ pub fn charts(
     let (start, end) = if vertical { (pt(0.5, 0.0), pt(0.5, height)) } else { (pt(0.0, 0.5), pt(width, 0.5)) };
     list.line(start, end, Stroke::new(Tone::Hairline, 1.0));
     let visible_events = input.time_scale().visible_events(geometry);
-    let read = samples.read(input, geometry, visible_events);
-    let shared = input.time_scale().axis.is_shared();
+    let visible_samples = samples.samples_between(input, geometry, visible_events);
+    let is_axis_shared = input.time_scale().axis.is_shared();
     let mut chart = Chart {
         input,
         geometry,
         space,
         visible_events,
-        samples: &read,
-        is_axis_shared: shared,
-        playhead: 0.0,
+        samples: &visible_samples,
+        is_axis_shared,
+        playhead_px: 0.0,
         in_flight: Vec::new(),
         max_in_flight: 1,
     };
-    let all = ProcessId::all(input.process_count());
-    chart.playhead = match (shared, input.viewpoint()) {
+    let processes = ProcessId::all(input.process_count());
+    chart.playhead_px = match (is_axis_shared, input.viewpoint()) {
         (true, _) => chart.clamp_to_view(geometry.along(input.time_scale().position_of_event(input.moment))),
         (false, Some(_)) => geometry.far_edge(),
         // Where lanes have got to different places, what has happened ends with the one that is furthest on.
-        (false, None) => all.map(|process| chart.playhead_on(process)).fold(geometry.near_edge(), f32::max),
+        (false, None) => processes.map(|process| chart.playhead_on(process)).fold(geometry.near_edge(), f32::max),
     };
     chart.in_flight = chart.count_in_flight(u32::MAX);
     chart.max_in_flight = chart.in_flight.iter().map(|step| step.2.iter().sum()).max().unwrap_or(0).max(1);
     let (bands, bars) = (chart.leader_bands(), chart.request_bars());
-    for past in [true, false] {
-        list.faded(if past { 1.0 } else { FUTURE_OPACITY }, |list| {
+    for is_past in [true, false] {
+        list.faded(if is_past { 1.0 } else { FUTURE_OPACITY }, |list| {
             let draw = |list: &mut DisplayList| {
-                chart.draw_leaders(list, &bands, past);
-                for measure in 0..input.recording.algorithm().charted().len() {
-                    chart.draw_measure(list, measure, past);
+                chart.draw_leaders(list, &bands, is_past);
+                for value_index in 0..input.recording.algorithm().charted().len() {
+                    chart.draw_value_lines(list, value_index, is_past);
                 }
-                bars.iter().for_each(|bar| chart.draw_bar(list, bar, past));
+                bars.iter().for_each(|bar| chart.draw_bar(list, bar, is_past));
             };
-            chart.draw_clipped(list, chart.playhead, past, |list| {
-                chart.draw_in_flight(list, past);
-                if shared {
+            chart.draw_clipped(list, chart.playhead_px, is_past, |list| {
+                chart.draw_in_flight(list, is_past);
+                if is_axis_shared {
                     draw(list);
                 }
             });
-            if !shared {
+            if !is_axis_shared {
                 draw(list);
             }
         });
     }
     chart.draw_names(&mut list);
-    if shared {
+    if is_axis_shared {
         let (from, to) =
-            (geometry.screen_point(chart.playhead, 0.0), geometry.screen_point(chart.playhead, space.taken));
+            (geometry.screen_point(chart.playhead_px, 0.0), geometry.screen_point(chart.playhead_px, space.taken));
         list.line(from, to, Stroke::new(Tone::Ink0, 1.5));
     }
     list
 }
 
 /// Leadership of one process in one term: from one place to another, in this row.
-struct Band {
+struct LeaderBand {
     from: f32,
     to: f32,
     process: ProcessId,
@@ -102,13 +102,13 @@ struct Band {
 }
 
 /// A request, where its bar lies, and the event of its result, which may be a bad one.
-struct Bar {
+struct RequestBar {
     event: u32,
     process: ProcessId,
     from: f32,
     to: f32,
     row: usize,
-    ignored: bool,
+    is_ignored: bool,
     result: Option<(u32, bool)>,
 }
 
@@ -121,29 +121,29 @@ impl Chart<'_> {
     fn count_in_flight(&self, last_event: u32) -> Vec<InFlightSpan> {
         let input = self.input;
         if self.is_axis_shared || self.visible_events.1 - self.visible_events.0 > MAX_SCANNED_EVENTS {
-            let mut reached = f32::NEG_INFINITY;
-            let mut place = |event: u32| {
-                reached = reached.max(self.geometry.along(input.time_scale().position_of_event(event as f32)));
-                reached
+            let mut max_px = f32::NEG_INFINITY;
+            let mut monotonic_px = |event: u32| {
+                max_px = max_px.max(self.geometry.along(input.time_scale().position_of_event(event as f32)));
+                max_px
             };
-            let mut counted: Vec<InFlightSpan> = Vec::new();
+            let mut spans: Vec<InFlightSpan> = Vec::new();
             for sample in self.samples {
-                let from = place(sample.event);
-                if let Some(last) = counted.last_mut() {
+                let from = monotonic_px(sample.event);
+                if let Some(last) = spans.last_mut() {
                     last.1 = from;
                 }
-                counted.push((from, from, sample.flying));
+                spans.push((from, from, sample.flying));
             }
-            if let Some(last) = counted.last_mut() {
-                last.1 = place(self.visible_events.1.max(1));
+            if let Some(last) = spans.last_mut() {
+                last.1 = monotonic_px(self.visible_events.1.max(1));
             }
-            return counted;
+            return spans;
         }
         // Between the event of one lane and that of another: each message by itself, in columns.
         let near = self.geometry.near_edge();
         let columns = ((self.geometry.far_edge() - near) / COLUMN_PX).max(0.0) as usize;
         let column = |along: f32| (((along - near) / COLUMN_PX).round().max(0.0) as usize).min(columns);
-        let mut changes = vec![[0i32; 5]; columns + 1];
+        let mut deltas = vec![[0i32; 5]; columns + 1];
         let kinds = input.recording.algorithm().kinds();
         for serial in input.messages_between(self.visible_events.0, self.visible_events.1) {
             let Some(row) =
@@ -152,47 +152,50 @@ impl Chart<'_> {
                 continue;
             };
             let from = column(self.event_px(row.sent, row.id.from));
-            let open = row.ended == NEVER || row.ended > last_event;
-            let to = if open { columns } else { column(self.event_px(row.ended, row.id.to)) };
+            let is_in_flight = row.ended == NEVER || row.ended > last_event;
+            let to = if is_in_flight { columns } else { column(self.event_px(row.ended, row.id.to)) };
             let family = kinds.get(usize::from(row.kind)).map_or(model::MessageFamily::Control, |kind| kind.family);
             if to > from {
-                changes[from][family as usize] += 1;
-                changes[to][family as usize] -= 1;
+                deltas[from][family as usize] += 1;
+                deltas[to][family as usize] -= 1;
             }
         }
         let mut flying = [0i32; 5];
-        let mut counted: Vec<InFlightSpan> = Vec::new();
-        for (column, change) in changes.iter().enumerate() {
+        let mut spans: Vec<InFlightSpan> = Vec::new();
+        for (column, change) in deltas.iter().enumerate() {
             let along = near + column as f32 * COLUMN_PX;
-            if let Some(last) = counted.last_mut() {
+            if let Some(last) = spans.last_mut() {
                 last.1 = along;
             }
             if column == 0 || change.iter().any(|change| *change != 0) {
                 flying.iter_mut().zip(change).for_each(|(flying, change)| *flying += change);
-                counted.push((along, along, flying.map(|flying| flying.max(0) as u32)));
+                spans.push((along, along, flying.map(|flying| flying.max(0) as u32)));
             }
         }
-        counted
+        spans
     }
 
     /// Draws the messages in flight as a stacked step chart.
-    fn draw_in_flight(&self, list: &mut DisplayList, past: bool) {
+    fn draw_in_flight(&self, list: &mut DisplayList, is_past: bool) {
         let Some(offset) = self.row_offset(0) else { return };
-        let until_now = (past && !self.is_axis_shared).then(|| self.count_in_flight(self.input.event));
+        let until_now = (is_past && !self.is_axis_shared).then(|| self.count_in_flight(self.input.event));
         let flying = until_now.as_ref().unwrap_or(&self.in_flight);
         let max_value = self.max_in_flight as f32;
-        let mut up = vec![0.0; flying.len()];
-        for (family, (_, under, fill)) in FAMILY_FILLS.iter().enumerate() {
-            for fill in under.iter().chain([fill]) {
-                for ((start, end, counts), up) in flying.iter().zip(&up) {
-                    let high = self.space.size * counts[family] as f32 / max_value;
-                    if high > 0.0 && end > start {
-                        list.fill_rect(self.rect(offset, (*start, *end), (*up, up + high)), *fill);
+        let mut stacked_height = vec![0.0; flying.len()];
+        for (family, (_, background, fill)) in FAMILY_FILLS.iter().enumerate() {
+            for fill in background.iter().chain([fill]) {
+                for ((start, end, counts), stacked_height) in flying.iter().zip(&stacked_height) {
+                    let height = self.space.size * counts[family] as f32 / max_value;
+                    if height > 0.0 && end > start {
+                        list.fill_rect(
+                            self.rect(offset, (*start, *end), (*stacked_height, stacked_height + height)),
+                            *fill,
+                        );
                     }
                 }
             }
-            for ((.., counts), up) in flying.iter().zip(&mut up) {
-                *up += self.space.size * counts[family] as f32 / max_value;
+            for ((.., counts), stacked_height) in flying.iter().zip(&mut stacked_height) {
+                *stacked_height += self.space.size * counts[family] as f32 / max_value;
             }
         }
         self.draw_baseline(list, offset, Tone::Ink1);
@@ -205,50 +208,51 @@ impl Chart<'_> {
     }
 
     /// Leaderships, each with its start and its end. Processes that lead at once have rows of their own.
-    fn leader_bands(&self) -> Vec<Band> {
-        let mut bands: Vec<Band> = Vec::new();
+    fn leader_bands(&self) -> Vec<LeaderBand> {
+        let mut bands: Vec<LeaderBand> = Vec::new();
         let leaders: Set<ProcessId> =
             self.samples.iter().flat_map(|sample| sample.leaders.iter().map(|(process, _)| *process)).collect();
         for process in leaders.iter().copied() {
-            let mut open: Option<usize> = None;
+            let mut current_band: Option<usize> = None;
             for (from, to, sample) in self.sample_spans(process) {
                 let badge = sample.leaders.iter().find(|(leader, _)| *leader == process).map(|(_, badge)| *badge);
                 let Some(badge) = badge else {
-                    open = None;
+                    current_band = None;
                     continue;
                 };
-                match open.filter(|band| bands[*band].badge == badge) {
+                match current_band.filter(|band| bands[*band].badge == badge) {
                     Some(band) => bands[band].to = to,
                     None => {
-                        open = Some(bands.len());
-                        bands.push(Band { from, to, process, badge, row: 0 });
+                        current_band = Some(bands.len());
+                        bands.push(LeaderBand { from, to, process, badge, row: 0 });
                     }
                 }
             }
         }
         for band in 0..bands.len() {
             let (from, to) = (bands[band].from, bands[band].to);
-            let beside = |other: &Band, row| other.row == row && other.from < to && from < other.to;
-            bands[band].row = (0..).find(|row| !bands[..band].iter().any(|other| beside(other, *row))).unwrap_or(0);
+            let overlaps_in_row = |other: &LeaderBand, row| other.row == row && other.from < to && from < other.to;
+            bands[band].row =
+                (0..).find(|row| !bands[..band].iter().any(|other| overlaps_in_row(other, *row))).unwrap_or(0);
         }
         bands
     }
 
     /// A band for each leader, tinted and named by its term.
-    fn draw_leaders(&self, list: &mut DisplayList, bands: &[Band], past: bool) {
+    fn draw_leaders(&self, list: &mut DisplayList, bands: &[LeaderBand], is_past: bool) {
         let Some(offset) = self.row_offset(1).filter(|_| self.input.recording.algorithm().has_leader()) else { return };
         let font = Font::MARK.mono().weight(FontWeight::Strong).scaled(self.input.scale);
         let letter = crate::scene::words::short::badge_letter(self.input);
         let rows = bands.iter().map(|band| band.row + 1).max().unwrap_or(1);
         let row_height = self.space.size / rows as f32;
-        for Band { from, to, process, badge, row } in bands {
+        for LeaderBand { from, to, process, badge, row } in bands {
             let up = (rows - 1 - row) as f32 * row_height;
             let band = self.rect(offset, (*from, *to), (up, up + row_height - 1.0));
-            let (family, hatched) = tint_of((*badge).max(1));
-            self.draw_on_lane(list, *process, past, |list| {
-                list.rect(band, 0.0, Some(Fill::Solid(Tone::Tint(family))), Some(Stroke::new(Tone::Ink1, 1.0)));
+            let (hue, hatched) = tint_of((*badge).max(1));
+            self.draw_on_lane(list, *process, is_past, |list| {
+                list.rect(band, 0.0, Some(Fill::Solid(Tone::Tint(hue))), Some(Stroke::new(Tone::Ink1, 1.0)));
                 if hatched {
-                    list.faded(0.3, |list| list.fill_rect(band, Fill::hatched(family)));
+                    list.faded(0.3, |list| list.fill_rect(band, Fill::hatched(hue)));
                 }
                 let name = process.to_string();
                 let text = if *badge > 0 { format!("{process} · {letter}{badge}") } else { name.clone() };
@@ -256,25 +260,26 @@ impl Chart<'_> {
                     true => (band.x + 3.0, self.clamp_to_view(*from)),
                     false => (self.clamp_to_view(*from) + 4.0, band.y),
                 };
-                let (wide, high) = (band.right().min(self.geometry.width) - left - 4.0, band.bottom() - top);
-                let fits = |text: &String| self.input.measure.width(text, font) < wide && high > font.size;
+                let (free_width, free_height) =
+                    (band.right().min(self.geometry.width) - left - 4.0, band.bottom() - top);
+                let fits = |text: &String| self.input.measure.width(text, font) < free_width && free_height > font.size;
                 if let Some(text) = [text, name].into_iter().find(fits) {
-                    let line = if self.geometry.view.vertical {
+                    let baseline = if self.geometry.view.vertical {
                         top + font.size
                     } else {
                         band.centre().y + font.baseline_offset()
                     };
-                    list.text(Text::new(text, pt(left, line), font, Tone::Ink0));
+                    list.text(Text::new(text, pt(left, baseline), font, Tone::Ink0));
                 }
             });
         }
-        if self.is_axis_shared || past {
+        if self.is_axis_shared || is_past {
             self.draw_leaderless(list, offset, bands);
         }
     }
 
     /// Dots where nobody leads.
-    fn draw_leaderless(&self, list: &mut DisplayList, offset: f32, bands: &[Band]) {
+    fn draw_leaderless(&self, list: &mut DisplayList, offset: f32, bands: &[LeaderBand]) {
         let mut from = self.geometry.near_edge();
         let far = self.geometry.far_edge();
         while from < far {
@@ -293,22 +298,22 @@ impl Chart<'_> {
     }
 
     /// Height of a value. Lines of one height lie beside each other.
-    fn height(&self, value: u32, max_value: u32, process: ProcessId) -> f32 {
+    fn value_height(&self, value: u32, max_value: u32, process: ProcessId) -> f32 {
         (self.space.size - 8.0) * value as f32 / max_value as f32 + f32::from(process.0.min(MAX_LINES))
     }
 
     /// A stepped line for each process, broken while it is down.
-    fn draw_measure(&self, list: &mut DisplayList, measure: usize, past: bool) {
-        let Some(offset) = self.row_offset(first_measure_row(self.input) + measure) else { return };
-        let max_value = self.max_value(measure);
+    fn draw_value_lines(&self, list: &mut DisplayList, value_index: usize, is_past: bool) {
+        let Some(offset) = self.row_offset(first_value_row(self.input) + value_index) else { return };
+        let max_value = self.max_value(value_index);
         for process in self.charted_processes() {
-            self.draw_on_lane(list, process, past, |list| {
-                let stroke = stroke(process);
+            self.draw_on_lane(list, process, is_past, |list| {
+                let stroke = process_stroke(process);
                 let mut line: Vec<Point> = Vec::new();
                 for (start, end, sample) in self.sample_spans(process) {
                     match &sample.chart_values()[process.index()] {
                         Some(values) => {
-                            let up = self.height(values[measure], max_value, process);
+                            let up = self.value_height(values[value_index], max_value, process);
                             line.extend([self.point(offset, start, up), self.point(offset, end, up)]);
                         }
                         None if line.is_empty() => {}
@@ -320,7 +325,7 @@ impl Chart<'_> {
                 }
             });
         }
-        if past || self.is_axis_shared {
+        if is_past || self.is_axis_shared {
             self.draw_baseline(list, offset, Tone::Hairline);
         }
     }
@@ -329,29 +334,29 @@ impl Chart<'_> {
         ProcessId::all(self.input.process_count().min(MAX_LINES))
     }
 
-    fn max_value(&self, measure: usize) -> u32 {
+    fn max_value(&self, value_index: usize) -> u32 {
         let max_value =
-            |sample: &ChartSample| sample.chart_values().iter().flatten().map(|values| values[measure]).max();
+            |sample: &ChartSample| sample.chart_values().iter().flatten().map(|values| values[value_index]).max();
         self.samples.iter().filter_map(max_value).max().unwrap_or(0).max(1)
     }
 
     /// From handing in a request to the next result that its process tells of.
-    fn request_bars(&self) -> Vec<Bar> {
+    fn request_bars(&self) -> Vec<RequestBar> {
         let mut bars = Vec::new();
         if self.input.recording.algorithm().ends_request().is_empty() {
             return bars;
         }
         let (near, far) = (self.geometry.near_edge(), self.geometry.far_edge());
-        let mut free = [f32::NEG_INFINITY; MAX_BAR_ROWS];
+        let mut row_free_from = [f32::NEG_INFINITY; MAX_BAR_ROWS];
         // Those that began before the picture may still be open.
-        let acts = self.input.recording.acts(self.visible_events.0.saturating_sub(2_000), self.visible_events.1);
-        for (event, action) in acts.iter().rev().take(400).rev() {
+        let actions = self.input.recording.acts(self.visible_events.0.saturating_sub(2_000), self.visible_events.1);
+        for (event, action) in actions.iter().rev().take(400).rev() {
             let row = self.input.recording.row(*event);
             let (&Action::Request { process, .. }, Some(row)) = (action, row) else { continue };
             let ignored = row.has(flags::IGNORED);
-            let done = (!ignored).then(|| next_result(self.input, process, *event)).flatten();
+            let result = (!ignored).then(|| next_result(self.input, process, *event)).flatten();
             let from = self.event_px(*event, process);
-            let to = match done {
+            let to = match result {
                 _ if ignored => from + 6.0 * self.input.scale,
                 Some((event, _)) => self.event_px(event, process),
                 None => self.line_end(process),
@@ -359,22 +364,22 @@ impl Chart<'_> {
             if to.max(from) < near || from > far {
                 continue;
             }
-            let Some(row) = free.iter().position(|free| *free <= from) else { continue };
-            free[row] = to + 2.0;
-            bars.push(Bar { event: *event, process, from, to, row, ignored, result: done });
+            let Some(row) = row_free_from.iter().position(|row_free_from| *row_free_from <= from) else { continue };
+            row_free_from[row] = to + 2.0;
+            bars.push(RequestBar { event: *event, process, from, to, row, is_ignored: ignored, result });
         }
         bars
     }
 
     /// Draws the bar of a request, with a ragged end while there is no result.
-    fn draw_bar(&self, list: &mut DisplayList, bar: &Bar, past: bool) {
+    fn draw_bar(&self, list: &mut DisplayList, bar: &RequestBar, is_past: bool) {
         let Some(offset) = self.row_offset(chart_count(self.input) - 1) else { return };
-        let last_event = if past { self.input.event } else { u32::MAX };
+        let last_event = if is_past { self.input.event } else { u32::MAX };
         if bar.event > last_event {
             return;
         }
-        let done = bar.result.filter(|(event, _)| *event <= last_event);
-        let to = if done.is_none() && !bar.ignored && past {
+        let result = bar.result.filter(|(event, _)| *event <= last_event);
+        let to = if result.is_none() && !bar.is_ignored && is_past {
             self.line_end(bar.process).min(self.playhead_on(bar.process))
         } else {
             bar.to
@@ -385,30 +390,30 @@ impl Chart<'_> {
         let (from, to) = (bar.from, to.max(bar.from + 2.0));
         let area = self.rect(offset, (from, to), (low, high));
         let at = |along: f32, up: f32| self.point(offset, along, up);
-        self.draw_on_lane(list, bar.process, past, |list| match done {
-            Some((_, good)) => {
-                let family = if good { Hue::Green } else { Hue::Red };
-                list.fill_rect(area, Fill::Solid(Tone::Tint(family)));
-                let stroke = Stroke::new(Tone::Hue(family), 1.25);
+        self.draw_on_lane(list, bar.process, is_past, |list| match result {
+            Some((_, succeeded)) => {
+                let hue = if succeeded { Hue::Green } else { Hue::Red };
+                list.fill_rect(area, Fill::Solid(Tone::Tint(hue)));
+                let stroke = Stroke::new(Tone::Hue(hue), 1.25);
                 list.rect(area, 0.0, None, Some(stroke));
-                if !good {
+                if !succeeded {
                     list.line(at(from, low), at(to, high), stroke);
                 }
             }
-            None if bar.ignored => list.rect(area, 0.0, None, Some(Stroke::new(Tone::Ink2, 1.0))),
+            None if bar.is_ignored => list.rect(area, 0.0, None, Some(Stroke::new(Tone::Ink2, 1.0))),
             None => {
                 list.fill_rect(area, Fill::DIAGONAL);
                 list.line(at(from, low), at(from, high), Stroke::new(Tone::Ink0, 1.5));
                 let teeth = [0.0, 0.25, 0.5, 0.75, 1.0].map(|part| {
-                    let out = if (part * 4.0) as i32 % 2 == 0 { 0.0 } else { 4.0 };
-                    at(to - out, low + (high - low) * part)
+                    let notch = if (part * 4.0) as i32 % 2 == 0 { 0.0 } else { 4.0 };
+                    at(to - notch, low + (high - low) * part)
                 });
                 list.polyline(teeth.to_vec(), Stroke::new(Tone::Ink0, 1.25));
             }
         });
-        if past {
-            let outcome = match done {
-                _ if bar.ignored => "Ignored.".to_owned(),
+        if is_past {
+            let outcome = match result {
+                _ if bar.is_ignored => "Ignored.".to_owned(),
                 Some((event, true)) => format!("Its result is there at step {event}."),
                 Some((event, false)) => format!("It fails at step {event}."),
                 None => "No result yet.".to_owned(),
@@ -426,47 +431,48 @@ impl Chart<'_> {
         if algorithm.has_leader() {
             self.draw_name(list, 1, "leader", "");
         }
-        for (measure, word) in algorithm.charted().iter().enumerate() {
+        for (value_index, name) in algorithm.charted().iter().enumerate() {
             self.draw_name(
                 list,
-                first_measure_row(self.input) + measure,
-                word,
-                &format!("0–{}", self.max_value(measure)),
+                first_value_row(self.input) + value_index,
+                name,
+                &format!("0–{}", self.max_value(value_index)),
             );
-            self.label_line_ends(list, measure);
+            self.label_line_ends(list, value_index);
         }
         if !algorithm.ends_request().is_empty() {
             self.draw_name(list, chart_count(self.input) - 1, "requests", "");
         }
     }
 
-    fn draw_name(&self, list: &mut DisplayList, row: usize, word: &str, range: &str) {
+    fn draw_name(&self, list: &mut DisplayList, row: usize, text: &str, range: &str) {
         let Some(offset) = self.row_offset(row) else { return };
         let s = self.input.scale;
         let font = Font::MARK.scaled(s);
-        for (line, (word, tone)) in [(word, Tone::Ink0), (range, Tone::Ink1)].into_iter().enumerate() {
+        for (line, (text, tone)) in [(text, Tone::Ink0), (range, Tone::Ink1)].into_iter().enumerate() {
             let at = match self.geometry.view.vertical {
                 true => pt(offset, (11.0 + 12.0 * line as f32) * s),
                 false => pt(6.0 * s, offset + (12.0 + (self.space.size / s - 24.0).clamp(8.0, 14.0) * line as f32) * s),
             };
-            let room = if self.geometry.view.vertical { self.space.size + 6.0 * s } else { self.geometry.near_edge() };
-            let word = fit(self.input.measure, word, font, room).into_owned();
-            list.text(Text::new(word, at, font, tone));
+            let available_width =
+                if self.geometry.view.vertical { self.space.size + 6.0 * s } else { self.geometry.near_edge() };
+            let text = fit(self.input.measure, text, font, available_width).into_owned();
+            list.text(Text::new(text, at, font, tone));
         }
     }
 
-    fn label_line_ends(&self, list: &mut DisplayList, measure: usize) {
-        let Some(offset) = self.row_offset(first_measure_row(self.input) + measure) else { return };
+    fn label_line_ends(&self, list: &mut DisplayList, value_index: usize) {
+        let Some(offset) = self.row_offset(first_value_row(self.input) + value_index) else { return };
         let s = self.input.scale;
         let font = Font::MARK.mono().weight(FontWeight::Strong).scaled(s);
-        let max_value = self.max_value(measure);
+        let max_value = self.max_value(value_index);
         // Processes whose lines end at one height and place share a label.
         let mut ends: Vec<(f32, u32, String)> = Vec::new();
         for process in self.charted_processes() {
             let spans = self.sample_spans(process);
             let Some((_, end, sample)) = spans.last() else { continue };
             let Some(values) = &sample.chart_values()[process.index()] else { continue };
-            let (end, value) = (end.min(self.geometry.far_edge()), values[measure]);
+            let (end, value) = (end.min(self.geometry.far_edge()), values[value_index]);
             match ends.iter_mut().find(|(at, other, _)| *other == value && (at - end).abs() < 30.0 * s) {
                 Some((at, _, names)) => {
                     *at = at.max(end);
@@ -493,7 +499,7 @@ impl Chart<'_> {
 }
 
 /// Lines are told apart by their dashes, by their widths and by where they end; the hue only helps.
-fn stroke(process: ProcessId) -> Stroke {
+fn process_stroke(process: ProcessId) -> Stroke {
     const STYLES: [(Hue, Dash); 5] = [
         (Hue::Blue, Dash::None),
         (Hue::Amber, Dash::Of(9.0, 2.0)),
@@ -501,7 +507,7 @@ fn stroke(process: ProcessId) -> Stroke {
         (Hue::Magenta, Dash::Of(2.5, 1.5)),
         (Hue::Slate, Dash::Of(14.0, 4.0)),
     ];
-    let (family, dash) = STYLES[process.index() % STYLES.len()];
+    let (hue, dash) = STYLES[process.index() % STYLES.len()];
     let width = 1.5 + 0.75 * (process.index() / STYLES.len()) as f32;
-    Stroke::new(Tone::Hue(family), width).dash(dash)
+    Stroke::new(Tone::Hue(hue), width).dash(dash)
 }

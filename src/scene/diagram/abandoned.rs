@@ -48,12 +48,12 @@ pub(super) fn draw_other_run(
     let events = &abandoned.events;
     let visible = &events[events.partition_point(|event| *event < from)..events.partition_point(|event| *event <= to)];
     let glyph_scale = geometry.glyph_scale();
-    let aside = other_run_offset(geometry);
+    let offset = other_run_offset(geometry);
     let at = |event: u32, process: ProcessId| {
-        let place = time_scale.position_on_lane(event as f32, process);
-        geometry.point(place, process.0) + aside
+        let position = time_scale.position_on_lane(event as f32, process);
+        geometry.point(position, process.0) + offset
     };
-    let is_own = |event: u32| events.binary_search(&event).is_ok();
+    let is_only_in_other = |event: u32| events.binary_search(&event).is_ok();
     let opacity = |event: u32| if event as f32 > moment { FUTURE_OPACITY } else { 1.0 };
     draw_lanes(list, geometry, abandoned, &at);
     if !geometry.is_crowded() {
@@ -61,7 +61,7 @@ pub(super) fn draw_other_run(
             let Some(row) = abandoned.recording.message(message) else { continue };
             let arrives = matches!(row.fate, DeliveryStatus::Delivered | DeliveryStatus::Ignored) && row.ended != NEVER;
             let is_shown = geometry.has_lane(row.id.from.0) && geometry.has_lane(row.id.to.0);
-            if arrives && is_shown && (is_own(row.sent) || is_own(row.ended)) {
+            if arrives && is_shown && (is_only_in_other(row.sent) || is_only_in_other(row.ended)) {
                 let (start, end) = (at(row.sent, row.id.from), at(row.ended, row.id.to));
                 list.faded(opacity(row.ended), |list| draw_message(list, start, end, glyph_scale));
             }
@@ -86,9 +86,9 @@ fn draw_lanes(
     abandoned: &AbandonedFuture<'_>,
     at: &impl Fn(u32, ProcessId) -> Point,
 ) {
-    let history = abandoned.recording.causal_order();
+    let causal_order = abandoned.recording.causal_order();
     for process in ProcessId::all(abandoned.recording.plan().processes).filter(|process| geometry.has_lane(process.0)) {
-        let lane = history.events_of(process);
+        let lane = causal_order.events_of(process);
         let Some(&last) = lane.last().filter(|last| **last > abandoned.base) else { continue };
         let stroke = Stroke::new(Tone::Ink1, 1.25).dash(Dash::Dots);
         list.line(at(abandoned.base, process), at(last, process), stroke);
@@ -124,8 +124,8 @@ fn draw_fork_label(
     let font = Font::MARK.weight(FontWeight::Strong).scaled(geometry.scale);
     let text = fit(input.measure, &format!("was: {}", abandoned.name), font, 190.0 * geometry.scale).into_owned();
     // Beside the playhead, not under it.
-    let beside = geometry.along(input.time_scale().position_of_event(input.moment)).max(along) + 8.0 * geometry.scale;
-    let at = geometry.screen_point(beside, end + 4.0 * geometry.scale);
+    let label_px = geometry.along(input.time_scale().position_of_event(input.moment)).max(along) + 8.0 * geometry.scale;
+    let at = geometry.screen_point(label_px, end + 4.0 * geometry.scale);
     let width = input.measure.width(&text, font);
     let background = Rect::new(at.x - 3.0, at.y - font.size, width + 6.0, font.size + 5.0);
     list.rect(background, 3.0, Some(Fill::Solid(Tone::Canvas)), Some(Stroke::new(Tone::Ink2, 1.0).dash(Dash::Dots)));

@@ -74,12 +74,12 @@ pub fn original_arrival(
     serial: u32,
     row: &MessageRow,
 ) -> Option<Point> {
-    let delayed = delayed(input, serial, row)?;
-    let before = input.recording.world_at(delayed.checked_sub(1)?);
+    let delay_event = delayed(input, serial, row)?;
+    let before = input.recording.world_at(delay_event.checked_sub(1)?);
     let is_this_message =
         |waiting: &PendingEvent| matches!(waiting, PendingEvent::Message(message) if message.serial == serial);
     let due = before.pending().iter().find(|pending| is_this_message(&pending.what))?.due;
-    let event = input.recording.last_event_before(due).max(delayed) as f32 + 0.5;
+    let event = input.recording.last_event_before(due).max(delay_event) as f32 + 0.5;
     Some(geometry.point(input.time_scale().position_on_lane(event.min(row.ended as f32 - 0.5), row.id.to), row.id.to.0))
 }
 
@@ -92,8 +92,8 @@ pub(in crate::scene) fn seam_progress(input: &SceneInput<'_>, row: &MessageRow) 
         lanes.reverse();
     }
     let crossed_lanes = &lanes[index_of(&lanes, row.id.from)..=index_of(&lanes, row.id.to)];
-    let cut = |pair: &[_]| world.is_cut(pair[0], pair[1]) || world.is_cut(pair[1], pair[0]);
-    let crossed = crossed_lanes.windows(2).position(cut);
+    let is_cut = |pair: &[_]| world.is_cut(pair[0], pair[1]) || world.is_cut(pair[1], pair[0]);
+    let crossed = crossed_lanes.windows(2).position(is_cut);
     crossed.map_or(0.5, |crossed| (crossed as f32 + 0.5) / (crossed_lanes.len() - 1) as f32)
 }
 
@@ -118,13 +118,14 @@ pub fn target_at_seam(
     let cut = events[..until].iter().rev().take(MAX_FAULT_LOOKBACK).copied().find(is_cut);
     let Some(cut) = cut.filter(|cut| *cut > row.sent) else { return to };
     let progress = (seam - before_seam(geometry, from, to)).max(0.04);
-    let (stops, begins) =
+    let (stop_point, seam_start_px) =
         (from.lerp(to, progress), geometry.along(input.time_scale().position_on_lane(cut as f32 + 0.4, row.id.to)));
-    if geometry.along_of(stops) >= begins {
+    if geometry.along_of(stop_point) >= seam_start_px {
         return to;
     }
-    let stops = geometry.screen_point(begins, if geometry.view.vertical { stops.x } else { stops.y });
-    from + (stops - from) * (1.0 / progress)
+    let stop_point =
+        geometry.screen_point(seam_start_px, if geometry.view.vertical { stop_point.x } else { stop_point.y });
+    from + (stop_point - from) * (1.0 / progress)
 }
 
 /// Message of a link: its number there, its serial, the event of its arrival, and both ends of its line.
@@ -149,7 +150,7 @@ pub fn overtakers(geometry: &DiagramGeometry, input: &SceneInput<'_>, serials: &
         let link = links.get_or_insert_with((row.id.from, row.id.to), Vec::new);
         if let Some(crossing) = link.iter().find_map(|&(nth, _, ended, a, b)| {
             // The earlier one was sent before, and arrived later.
-            (nth < row.id.nth && ended > row.ended).then(|| crossing((a, b), (from, to)))
+            (nth < row.id.nth && ended > row.ended).then(|| intersection((a, b), (from, to)))
         }) {
             found.push((serial, crossing));
         }
@@ -165,7 +166,7 @@ fn line_ends(geometry: &DiagramGeometry, time_scale: &TimeScale<'_>, row: &Messa
 }
 
 /// Intersection of two lines; if they do not cross, the point between their middles.
-fn crossing((a, b): (Point, Point), (c, d): (Point, Point)) -> Point {
+fn intersection((a, b): (Point, Point), (c, d): (Point, Point)) -> Point {
     let (r, s) = (b - a, d - c);
     let det = r.x * s.y - r.y * s.x;
     let t = ((c.x - a.x) * s.y - (c.y - a.y) * s.x) / det;

@@ -28,23 +28,23 @@ pub fn draw(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInp
     let mut bottom = geometry.height - if input.time_scale().axis.is_shared() { 4.0 } else { 20.0 } * s;
     for caption in captions {
         let available_width = right - left - 24.0 * s;
-        let sign = input.measure.width(&caption.sign, sign_font);
+        let sign_width = input.measure.width(&caption.sign, sign_font);
         let gap = if caption.sign.is_empty() || caption.text.is_empty() { 0.0 } else { 10.0 * s };
-        let text = fit(input.measure, &caption.text, font, available_width - sign - gap);
-        let width = sign + gap + input.measure.width(&text, font) + 20.0 * s;
+        let text = fit(input.measure, &caption.text, font, available_width - sign_width - gap);
+        let width = sign_width + gap + input.measure.width(&text, font) + 20.0 * s;
         let height = if caption.sign.is_empty() { 22.0 } else { 30.0 } * s;
         let middle = if geometry.view.vertical { (left + right) / 2.0 } else { caption.along };
         let x = (middle - width / 2.0).min(right - width).max(left);
-        let plate = Rect::new(x, bottom - height, width, height);
-        list.rect(plate, 6.0 * s, Some(Fill::Solid(Tone::Canvas)), Some(Stroke::new(caption.edge, 2.0)));
-        let start = pt(x + 10.0 * s, plate.centre().y);
+        let frame = Rect::new(x, bottom - height, width, height);
+        list.rect(frame, 6.0 * s, Some(Fill::Solid(Tone::Canvas)), Some(Stroke::new(caption.edge, 2.0)));
+        let start = pt(x + 10.0 * s, frame.centre().y);
         list.text(Text::new(
             caption.sign.as_str(),
             start + pt(0.0, sign_font.baseline_offset()),
             sign_font,
             Tone::Ink0,
         ));
-        list.text(Text::new(text, start + pt(sign + gap, font.baseline_offset()), font, Tone::Ink0));
+        list.text(Text::new(text, start + pt(sign_width + gap, font.baseline_offset()), font, Tone::Ink0));
         bottom -= height + 4.0 * s;
     }
 }

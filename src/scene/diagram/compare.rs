@@ -43,16 +43,16 @@ pub fn compare(
     height: f32,
 ) -> (DisplayList, DiagramGeometry) {
     let scale = moments.looks[0].scale;
-    let (title, verdict_height) =
+    let (title_height, verdict_height) =
         (TITLE_HEIGHT * scale, if moments.twin.is_some() { VERDICT_HEIGHT * scale } else { 0.0 });
-    let half = ((height - 2.0 * title - verdict_height) / 2.0).max(60.0);
-    let tops = [title, title + half + verdict_height + title];
-    let geometry = DiagramGeometry::of(&moments.looks[0], view, width, half);
+    let half_height = ((height - 2.0 * title_height - verdict_height) / 2.0).max(60.0);
+    let tops = [title_height, title_height + half_height + verdict_height + title_height];
+    let geometry = DiagramGeometry::of(&moments.looks[0], view, width, half_height);
     let mut list = DisplayList::new(width, height);
     if geometry.far_edge() < geometry.near_edge() + FOLD {
         // There is room for no diagram.
         for (side, top) in tops.into_iter().enumerate() {
-            draw_title(&mut list, moments, side, Rect::new(0.0, top - title, width, title));
+            draw_title(&mut list, moments, side, Rect::new(0.0, top - title_height, width, title_height));
         }
         return (list, geometry);
     }
@@ -60,11 +60,13 @@ pub fn compare(
         + 0.5 * view.per_step;
     for (side, top) in tops.into_iter().enumerate() {
         if let Some((process, _)) = &moments.twin {
-            let band = geometry.pitch.min(26.0 * scale);
-            let across = top + geometry.across(process.0) - band / 2.0;
-            list.faded(0.5, |list| list.fill_rect(Rect::new(0.0, across, width, band), Fill::Solid(Tone::Selection)));
+            let band_height = geometry.pitch.min(26.0 * scale);
+            let across = top + geometry.across(process.0) - band_height / 2.0;
+            list.faded(0.5, |list| {
+                list.fill_rect(Rect::new(0.0, across, width, band_height), Fill::Solid(Tone::Selection))
+            });
         }
-        let mut picture = space_time(&moments.looks[side], view, width, half);
+        let mut picture = space_time(&moments.looks[side], view, width, half_height);
         draw_differences(&mut picture, &geometry, moments, side, pt(0.0, 15.0 * geometry.glyph_scale()));
         draw_shared_prefix(&mut picture, &geometry, moments, side, divergence_x);
         if side == 1 {
@@ -76,15 +78,15 @@ pub fn compare(
             }
         }
         list.place(picture, pt(0.0, top));
-        draw_title(&mut list, moments, side, Rect::new(0.0, top - title, width, title));
+        draw_title(&mut list, moments, side, Rect::new(0.0, top - title_height, width, title_height));
     }
     tops.into_iter().for_each(|top| draw_divergence(&mut list, &geometry, divergence_x, top));
     connect_counterparts(&mut list, &geometry, moments, tops);
     if let Some((_, verdict)) = &moments.twin {
         let font = Font::SECONDARY.weight(FontWeight::Strong).scaled(scale);
-        let at = pt(12.0 * scale, tops[0] + half + verdict_height / 2.0 + font.baseline_offset());
+        let at = pt(12.0 * scale, tops[0] + half_height + verdict_height / 2.0 + font.baseline_offset());
         let verdict = fit(moments.looks[0].measure, verdict, font, width - 24.0 * scale);
-        list.fill_rect(Rect::new(0.0, tops[0] + half, width, verdict_height), Fill::Solid(Tone::Raised));
+        list.fill_rect(Rect::new(0.0, tops[0] + half_height, width, verdict_height), Fill::Solid(Tone::Raised));
         list.text(Text::new(verdict, at, font, Tone::Ink0));
     }
     (list, geometry)
@@ -101,14 +103,14 @@ pub fn overlay(
 ) -> (DisplayList, DiagramGeometry) {
     let scale = moments.looks[0].scale;
     let top = 2.0 * TITLE_HEIGHT * scale;
-    let below = (height - top).max(60.0);
-    let geometry = DiagramGeometry::of(&moments.looks[0], view, width, below);
+    let diagram_height = (height - top).max(60.0);
+    let geometry = DiagramGeometry::of(&moments.looks[0], view, width, diagram_height);
     let mut list = DisplayList::new(width, height);
     if geometry.far_edge() >= geometry.near_edge() + FOLD {
         let divergence_x = geometry
             .along(moments.looks[0].time_scale().position_of_event(moments.comparison.base as f32))
             + 0.5 * view.per_step;
-        let mut picture = space_time(&moments.looks[0], view, width, below);
+        let mut picture = space_time(&moments.looks[0], view, width, diagram_height);
         let (second, first_hit) = (&moments.looks[1], picture.hits.len());
         picture.group(ItemGroup::Clip(geometry.plot()), |list| {
             super::abandoned::draw_other_run(list, &geometry, other, second.time_scale(), second.moment);
@@ -150,15 +152,15 @@ fn draw_title(list: &mut DisplayList, moments: &ComparedMoments<'_>, side: Compa
     let (strong, font) = (Font::BODY.weight(FontWeight::Strong).scaled(scale), Font::SECONDARY.scaled(scale));
     let baseline = row.y + row.h / 2.0 + strong.baseline_offset();
     draw_diamond(list, pt(20.0 * scale, row.y + row.h / 2.0), 9.0 * scale, Some(RUN_NUMBERS[side]), scale);
-    let (name, first) = &moments.titles[side];
+    let (name, first_difference) = &moments.titles[side];
     let name = fit(input.measure, name, strong, row.w * 0.34).into_owned();
     let mut x = 36.0 * scale;
     let name_width = input.measure.width(&name, strong);
     list.text(Text::new(name, pt(x, baseline), strong, Tone::Ink0));
     x += name_width + 12.0 * scale;
-    let rest = format!("step {}, {}.  {first}", input.event, input.world.now());
-    let rest = fit(input.measure, &rest, font, row.w - x - 12.0 * scale);
-    list.text(Text::new(rest, pt(x, baseline), font, Tone::Ink1));
+    let details = format!("step {}, {}.  {first_difference}", input.event, input.world.now());
+    let details = fit(input.measure, &details, font, row.w - x - 12.0 * scale);
+    list.text(Text::new(details, pt(x, baseline), font, Tone::Ink1));
 }
 
 /// Names of the first and the second run. Letters would look like processes.
@@ -188,8 +190,9 @@ fn draw_shared_prefix(
         list.line(pt(near, across), pt(right, across), Stroke::new(Tone::Ink2, 1.0));
     }
     let base = moments.comparison.base;
-    let words = if side == 0 { [format!("0–{base}"), "one run".to_owned()] } else { [String::new(), String::new()] };
-    for (line, text) in words.into_iter().enumerate() {
+    let caption_lines =
+        if side == 0 { [format!("0–{base}"), "one run".to_owned()] } else { [String::new(), String::new()] };
+    for (line, text) in caption_lines.into_iter().enumerate() {
         let font = Font::MARK.weight(FontWeight::Label).scaled(scale);
         let at = pt((near + right) / 2.0, start - (20.0 - 12.0 * line as f32) * scale);
         list.text(Text::new(text, at, font, Tone::Ink1).middle());
@@ -224,15 +227,15 @@ fn draw_differences(
         let to = to.min(moments.comparison.last(side));
         for (event, row) in input.recording.rows(from.max(moments.comparison.base + 1), to) {
             let Some(process) = row.at_process().filter(|process| geometry.has_lane(process.0)) else { continue };
-            let step = input.time_scale().position_of_event(event as f32);
+            let position = input.time_scale().position_of_event(event as f32);
             // What is visible goes one event further than the picture, for its arrows; a mark has no place there.
-            if !input.shows(row) || geometry.along(step) > geometry.far_edge() + 6.0 * geometry.scale {
+            if !input.shows(row) || geometry.along(position) > geometry.far_edge() + 6.0 * geometry.scale {
                 continue;
             }
-            let at = geometry.point(step, process.0) + offset;
-            let future = event as f32 > input.moment;
-            let (opacity, radius) = if future { (0.6, 4.5) } else { (1.0, 6.5) };
-            let number = (shows_numbers && !future).then(|| RUN_NUMBERS[side]);
+            let at = geometry.point(position, process.0) + offset;
+            let is_future = event as f32 > input.moment;
+            let (opacity, radius) = if is_future { (0.6, 4.5) } else { (1.0, 6.5) };
+            let number = (shows_numbers && !is_future).then(|| RUN_NUMBERS[side]);
             list.faded(opacity, |list| match moments.comparison.pairing(side, event) {
                 EventMatch::Same(_) => {}
                 EventMatch::Only => draw_diamond(list, at, radius * glyph_scale.max(0.7), number, glyph_scale.max(0.8)),
@@ -261,7 +264,7 @@ fn connect_counterparts(
         let at = geometry.point(input.time_scale().position_of_event(event as f32), process.0);
         (at.x >= geometry.near_edge() && at.x <= geometry.far_edge()).then_some(at + pt(0.0, tops[side]))
     };
-    let mut draw = |one: u32, other: u32, text: &str, bold: bool| {
+    let mut connect = |one: u32, other: u32, text: &str, bold: bool| {
         let (Some(from), Some(to)) = (at(0, one), at(1, other)) else { return };
         let stroke = Stroke::new(Tone::Ink0, if bold { 1.5 } else { 1.0 }).dash(Dash::Dots);
         let gap = pt(0.0, 10.0 * geometry.scale);
@@ -281,7 +284,7 @@ fn connect_counterparts(
             if let EventMatch::Same(other) = moments.comparison.pairing(0, event)
                 && other <= moments.looks[1].event
             {
-                draw(event, other, "≡", false);
+                connect(event, other, "≡", false);
             }
         }
     }
@@ -294,7 +297,7 @@ fn connect_counterparts(
         };
         if let Some(other) = pairing.other() {
             let (one, other) = if side == 0 { (event, other) } else { (other, event) };
-            draw(one, other, text, true);
+            connect(one, other, text, true);
         }
     }
 }

@@ -20,8 +20,8 @@ impl CutOverlay {
         let high = next.map(|next| at(next as f32));
         let margin = high.map_or(0.5, |high| ((high - low) / 2.0).clamp(0.0, 0.5));
         let anchor = at(self.anchor as f32) + 0.5;
-        let least = anchor.max(low + margin);
-        high.map_or(least, |high| least.min(high - margin))
+        let position = anchor.max(low + margin);
+        high.map_or(position, |high| position.min(high - margin))
     }
 
     fn tone(&self) -> Tone {
@@ -73,8 +73,8 @@ pub fn draw(
     }
     // Crowded lanes have no handles; the keyboard still moves the cut.
     for (process, &at) in input.lanes().into_iter().zip(points.iter().skip(1)).filter(|_| !geometry.is_crowded()) {
-        let chosen = input.selection == Selection::Process(process);
-        let fill = if chosen || input.hover == Some(HitTarget::Handle(u32::from(process.0))) {
+        let is_selected = input.selection == Selection::Process(process);
+        let fill = if is_selected || input.hover == Some(HitTarget::Handle(u32::from(process.0))) {
             Tone::Selection
         } else {
             Tone::Canvas

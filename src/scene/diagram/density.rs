@@ -60,12 +60,12 @@ type ConditionSpans = Vec<(f32, ProcessCondition)>;
 pub fn draw(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInput<'_>, from: u32, to: u32) {
     let visible = VisibleColumns::new(geometry, input, from, to);
     let mut batch = MarkBatch::default();
-    for group in 0..visible.groups {
+    for group in 0..visible.group_count {
         visible.draw_lane(list, group);
     }
     visible.draw_bars(&mut batch);
     batch.draw(list);
-    for group in 0..visible.groups {
+    for group in 0..visible.group_count {
         visible.draw_decisions(list, group);
     }
     visible.draw_pins(list, from, to);
@@ -75,12 +75,12 @@ pub fn draw(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInp
 struct VisibleColumns<'a> {
     geometry: &'a DiagramGeometry,
     input: &'a SceneInput<'a>,
-    groups: usize,
+    group_count: usize,
     /// Processes in a group.
     group_size: u16,
     /// Pixels of a column, and how many there are.
     column_width: f32,
-    columns: usize,
+    column_count: usize,
     /// Group by group.
     cells: Vec<Cell>,
     conditions: Vec<ConditionSpans>,
@@ -99,13 +99,13 @@ impl<'a> VisibleColumns<'a> {
         let mut visible = VisibleColumns {
             geometry,
             input,
-            groups,
+            group_count: groups,
             group_size,
             column_width: width,
-            columns,
+            column_count: columns,
             cells: vec![EMPTY_CELL; columns * groups],
             conditions: vec![ConditionSpans::new(); groups],
-            strips: (0..groups).map(|group| strip(geometry, group as u16 * group_size, group_size)).collect(),
+            strips: (0..groups).map(|group| strip_extent(geometry, group as u16 * group_size, group_size)).collect(),
         };
         if to - from <= MAX_SCANNED_EVENTS {
             visible.count_events(from, to)
@@ -117,7 +117,7 @@ impl<'a> VisibleColumns<'a> {
 
     fn column_at(&self, position: f32) -> Option<usize> {
         let column = (self.geometry.along(position) - self.geometry.near_edge()) / self.column_width;
-        (column >= 0.0 && column < self.columns as f32).then_some(column as usize)
+        (column >= 0.0 && column < self.column_count as f32).then_some(column as usize)
     }
 
     /// Records a change of condition. Changes less than 3 px apart are merged into the last of them.
@@ -133,10 +133,10 @@ impl<'a> VisibleColumns<'a> {
     /// The first event in each column, and the first behind the last column, on the lane of a process.
     fn boundary_events(&self, process: ProcessId) -> Vec<u32> {
         let edge = |column: usize| {
-            let place = self.geometry.screen_point(self.column_start(column), 0.0);
-            self.input.time_scale().first_event_at(process, self.geometry.step_at(place))
+            let point = self.geometry.screen_point(self.column_start(column), 0.0);
+            self.input.time_scale().first_event_at(process, self.geometry.step_at(point))
         };
-        (0..=self.columns).map(edge).collect()
+        (0..=self.column_count).map(edge).collect()
     }
 
     fn column_start(&self, column: usize) -> f32 {
@@ -146,40 +146,41 @@ impl<'a> VisibleColumns<'a> {
     fn count_events(&mut self, from: u32, to: u32) {
         let (recording, time_scale) = (self.input.recording, self.input.time_scale());
         let density = recording.density();
-        let (near, block) = (self.geometry.near_edge(), from / density.block_len() * density.block_len());
-        let mut now: Vec<ProcessCondition> = (0..self.groups).map(|group| density.condition(group, block)).collect();
+        let (near, block_start) = (self.geometry.near_edge(), from / density.block_len() * density.block_len());
+        let mut current: Vec<ProcessCondition> =
+            (0..self.group_count).map(|group| density.condition(group, block_start)).collect();
         // On other axes a column begins elsewhere on each lane.
-        let edges = time_scale.axis.is_shared().then(|| self.boundary_events(ProcessId(0)));
-        let mut passed = 0;
-        for (event, tag) in density.tags(block, to + 1) {
+        let boundaries = time_scale.axis.is_shared().then(|| self.boundary_events(ProcessId(0)));
+        let mut passed_count = 0;
+        for (event, tag) in density.tags(block_start, to + 1) {
             let Some(group) = tag.group() else { continue };
             let position = || recording.row(event).map(|row| (time_scale.position_of_row(event, row), row));
             if tag.changed()
                 && let Some((position, row)) = position()
             {
-                let before = now[group];
-                now[group] = before.after(row);
+                let before = current[group];
+                current[group] = before.after(row);
                 if event > from {
                     if self.conditions[group].is_empty() {
                         self.push_condition(group, near, before);
                     }
-                    self.push_condition(group, self.geometry.along(position).max(near), now[group]);
+                    self.push_condition(group, self.geometry.along(position).max(near), current[group]);
                 }
             }
             if event <= from {
                 continue;
             }
-            let column = match &edges {
-                Some(edges) => {
-                    while edges.get(passed).is_some_and(|edge| *edge <= event) {
-                        passed += 1;
+            let column = match &boundaries {
+                Some(boundaries) => {
+                    while boundaries.get(passed_count).is_some_and(|edge| *edge <= event) {
+                        passed_count += 1;
                     }
-                    passed.checked_sub(1)
+                    passed_count.checked_sub(1)
                 }
                 None => position().and_then(|(position, _)| self.column_at(position)),
             };
-            let Some(column) = column.filter(|column| *column < self.columns) else { continue };
-            let cell = &mut self.cells[group * self.columns + column];
+            let Some(column) = column.filter(|column| *column < self.column_count) else { continue };
+            let cell = &mut self.cells[group * self.column_count + column];
             if let Some(class) = tag.class() {
                 cell.counts[class] += 1;
             }
@@ -188,7 +189,7 @@ impl<'a> VisibleColumns<'a> {
                 cell.decision = cell.decision.or(Some(event));
             }
         }
-        for (group, condition) in now.into_iter().enumerate() {
+        for (group, condition) in current.into_iter().enumerate() {
             if self.conditions[group].is_empty() {
                 self.push_condition(group, near, condition);
             }
@@ -197,33 +198,33 @@ impl<'a> VisibleColumns<'a> {
 
     fn count_from_index(&mut self) {
         let density = self.input.recording.density();
-        let shared = self.input.time_scale().axis.is_shared();
+        let is_axis_shared = self.input.time_scale().axis.is_shared();
         let mut boundaries = self.boundary_events(ProcessId(0));
-        for group in 0..self.groups {
-            if !shared && group > 0 {
+        for group in 0..self.group_count {
+            if !is_axis_shared && group > 0 {
                 boundaries = self.boundary_events(ProcessId(group as u16 * self.group_size));
             }
             let mut before = density.counts_before(group, boundaries[0]);
-            for column in 0..self.columns {
+            for column in 0..self.column_count {
                 if column == 0 || boundaries[column + 1] > boundaries[column] {
                     self.push_condition(group, self.column_start(column), density.condition(group, boundaries[column]));
                 }
                 let after = density.counts_before(group, boundaries[column + 1]);
-                self.cells[group * self.columns + column].counts =
+                self.cells[group * self.column_count + column].counts =
                     std::array::from_fn(|class| after[class].saturating_sub(before[class]));
                 before = after;
             }
         }
     }
 
-    /// Rectangle along a strip, `up` px above its baseline and `high` px high.
-    fn area(&self, group: usize, (from, to): (f32, f32), up: f32, high: f32) -> Rect {
+    /// Rectangle along a strip, `up` px above its baseline and `height` px high.
+    fn area(&self, group: usize, (from, to): (f32, f32), up: f32, height: f32) -> Rect {
         let (across, thickness) = self.strips[group];
-        let ground = across + thickness / 2.0;
+        let baseline = across + thickness / 2.0;
         if self.geometry.view.vertical {
-            Rect::new(across - thickness / 2.0 + up, from, high, to - from)
+            Rect::new(across - thickness / 2.0 + up, from, height, to - from)
         } else {
-            Rect::new(from, ground - up - high, to - from, high)
+            Rect::new(from, baseline - up - height, to - from, height)
         }
     }
 
@@ -250,12 +251,12 @@ impl<'a> VisibleColumns<'a> {
             if end <= *start {
                 continue;
             }
-            let whole = self.area(group, (*start, end), 0.0, thickness);
+            let band = self.area(group, (*start, end), 0.0, thickness);
             if condition.badge > 0 && self.group_size == 1 && condition.status == ProcessStatus::Up {
                 let (hue, hatched) = tint_of(condition.badge);
-                list.fill_rect(whole, Fill::Solid(Tone::Wash(hue)));
+                list.fill_rect(band, Fill::Solid(Tone::Wash(hue)));
                 if hatched {
-                    list.faded(0.25, |list| list.fill_rect(whole, Fill::hatched(hue)));
+                    list.faded(0.25, |list| list.fill_rect(band, Fill::hatched(hue)));
                 }
             }
             let is_new_badge = index > 0 && spans[index - 1].1.badge != condition.badge;
@@ -324,51 +325,56 @@ impl<'a> VisibleColumns<'a> {
 
     /// Draws the counts as stacked bars, on a logarithmic scale.
     fn draw_bars(&self, batch: &mut MarkBatch) {
-        let shown = |class: EventClass| class != EventClass::Below || !self.input.folded;
+        let is_shown = |class: EventClass| class != EventClass::Below || !self.input.folded;
         let total = |counts: &ClassCounts| -> u32 {
-            FILLS.iter().filter(|(class, ..)| shown(*class)).map(|(class, ..)| counts[*class as usize]).sum()
+            FILLS.iter().filter(|(class, ..)| is_shown(*class)).map(|(class, ..)| counts[*class as usize]).sum()
         };
         // A round number, so that the scale does not change with every shift.
         let max_count = self.cells.iter().map(|cell| total(&cell.counts)).max().unwrap_or(0).next_power_of_two();
         let scale = 1.0 / libm::log2f(1.0 + max_count as f32);
-        for group in 0..self.groups {
+        for group in 0..self.group_count {
             let (thickness, playhead) = (self.strips[group].1, self.playhead_on(group));
             // Adjacent bars of one class and height are merged.
-            let mut open: [Option<(f32, f32, f32, f32)>; FILLS.len()] = [None; FILLS.len()];
-            let close = |batch: &mut MarkBatch, index: usize, bar: Option<(f32, f32, f32, f32)>| {
-                let Some((start, end, up, high)) = bar else { return };
-                let (_, ground, fill) = FILLS[index];
+            let mut pending_bars: [Option<(f32, f32, f32, f32)>; FILLS.len()] = [None; FILLS.len()];
+            let flush = |batch: &mut MarkBatch, index: usize, bar: Option<(f32, f32, f32, f32)>| {
+                let Some((start, end, up, bar_height)) = bar else { return };
+                let (_, background, fill) = FILLS[index];
                 let middle = playhead.max(start).min(end);
                 for (from, to, opacity) in [(start, middle, 1.0), (middle, end, FUTURE_OPACITY)] {
                     if from < to {
-                        let rect = self.area(group, (from, to), up, high);
-                        batch.area(opacity, rect, ground, fill);
+                        let rect = self.area(group, (from, to), up, bar_height);
+                        batch.area(opacity, rect, background, fill);
                     }
                 }
             };
-            for column in 0..self.columns {
-                let counts = &self.cells[group * self.columns + column].counts;
-                let all = total(counts);
-                let height = thickness * libm::log2f(1.0 + all as f32) * scale;
+            for column in 0..self.column_count {
+                let counts = &self.cells[group * self.column_count + column].counts;
+                let event_count = total(counts);
+                let height = thickness * libm::log2f(1.0 + event_count as f32) * scale;
                 let start = self.column_start(column);
                 let end = (start + self.column_width).min(self.geometry.far_edge());
                 let mut up = 0.0;
                 for (index, (class, ..)) in FILLS.iter().enumerate() {
-                    let count = if shown(*class) { counts[*class as usize] } else { 0 };
-                    let high = if count == 0 { 0.0 } else { (height * count as f32 / all as f32).max(1.0) };
-                    let high = (high * 2.0).round() / 2.0;
-                    match &mut open[index] {
-                        Some((_, until, at, tall)) if *at == up && *tall == high => *until = end,
+                    let count = if is_shown(*class) { counts[*class as usize] } else { 0 };
+                    let bar_height =
+                        if count == 0 { 0.0 } else { (height * count as f32 / event_count as f32).max(1.0) };
+                    let bar_height = (bar_height * 2.0).round() / 2.0;
+                    match &mut pending_bars[index] {
+                        Some((_, until, pending_up, pending_height))
+                            if *pending_up == up && *pending_height == bar_height =>
+                        {
+                            *until = end
+                        }
                         bar => {
-                            close(batch, index, bar.take());
-                            *bar = (high > 0.0).then_some((start, end, up, high));
+                            flush(batch, index, bar.take());
+                            *bar = (bar_height > 0.0).then_some((start, end, up, bar_height));
                         }
                     }
-                    up += high;
+                    up += bar_height;
                 }
             }
-            for (index, bar) in open.into_iter().enumerate() {
-                close(batch, index, bar);
+            for (index, bar) in pending_bars.into_iter().enumerate() {
+                flush(batch, index, bar);
             }
         }
     }
@@ -379,14 +385,14 @@ impl<'a> VisibleColumns<'a> {
         let across = self.across_at_height(group, thickness * 0.5);
         let size = (geometry.pitch * f32::from(self.group_size) * 0.5).max(7.0).min(13.0 * geometry.scale);
         let centre_of = |column: usize| geometry.near_edge() + (column as f32 + 0.5) * self.column_width;
-        let cells = &self.cells[group * self.columns..(group + 1) * self.columns];
-        let decided = |cell: &Cell| cell.counts[EventClass::Decision as usize] > 0;
-        let gap = (size * 1.2 / self.column_width).ceil() as usize;
+        let cells = &self.cells[group * self.column_count..(group + 1) * self.column_count];
+        let has_decision = |cell: &Cell| cell.counts[EventClass::Decision as usize] > 0;
+        let min_gap_columns = (size * 1.2 / self.column_width).ceil() as usize;
         let mut column = 0;
-        while let Some(first) = cells[column..].iter().position(decided).map(|place| place + column) {
+        while let Some(first) = cells[column..].iter().position(has_decision).map(|offset| offset + column) {
             // Decisions whose stars would overlap share one.
             let mut last = first;
-            while let Some(next) = cells[last + 1..].iter().take(gap).position(decided) {
+            while let Some(next) = cells[last + 1..].iter().take(min_gap_columns).position(has_decision) {
                 last += next + 1;
             }
             let along = match cells[first].decision {
@@ -428,12 +434,12 @@ impl<'a> VisibleColumns<'a> {
     fn draw_pins(&self, list: &mut DisplayList, from: u32, to: u32) {
         let (geometry, input) = (self.geometry, self.input);
         let top = geometry.extent().0;
-        let lanes = usize::from(input.process_count());
-        let mut last_pins = vec![f32::NEG_INFINITY; (lanes + 1) * PIN_KINDS];
+        let lane_count = usize::from(input.process_count());
+        let mut last_pins = vec![f32::NEG_INFINITY; (lane_count + 1) * PIN_KINDS];
         let density = input.recording.density();
         for &event in density.rare(from.saturating_sub(1), to) {
             let Some(row) = input.recording.row(event).filter(|row| self.is_known(event, row)) else { continue };
-            let process = row.at_process().filter(|process| usize::from(process.0) < lanes);
+            let process = row.at_process().filter(|process| usize::from(process.0) < lane_count);
             let along = geometry.along(match process {
                 Some(_) => input.time_scale().position_of_row(event, row),
                 None => input.time_scale().position_of_event(event as f32),
@@ -441,7 +447,7 @@ impl<'a> VisibleColumns<'a> {
             if along < geometry.near_edge() - MIN_PIN_GAP || along > geometry.far_edge() + MIN_PIN_GAP {
                 continue;
             }
-            let lane = process.map_or(lanes, |process| process.index());
+            let lane = process.map_or(lane_count, |process| process.index());
             for (kind, tone, kind_index) in pins_of(row) {
                 let last_pin = &mut last_pins[lane * PIN_KINDS + kind_index];
                 if along - *last_pin < MIN_PIN_GAP && along >= *last_pin {
@@ -480,12 +486,12 @@ impl<'a> VisibleColumns<'a> {
 }
 
 /// Middle and thickness of the strip for a group of lanes, px.
-fn strip(geometry: &DiagramGeometry, first: u16, lanes: u16) -> (f32, f32) {
-    let mut shown = (first..first + lanes).filter(|process| geometry.has_lane(*process));
+fn strip_extent(geometry: &DiagramGeometry, first: u16, lane_count: u16) -> (f32, f32) {
+    let mut shown = (first..first + lane_count).filter(|process| geometry.has_lane(*process));
     let first = shown.next().unwrap_or(first);
     let last = shown.next_back().unwrap_or(first);
     let across = (geometry.across(first) + geometry.across(last)) / 2.0;
-    (across, (geometry.pitch * f32::from(lanes) * 0.62).clamp(1.5, 30.0 * geometry.scale))
+    (across, (geometry.pitch * f32::from(lane_count) * 0.62).clamp(1.5, 30.0 * geometry.scale))
 }
 
 /// Kinds of pins.

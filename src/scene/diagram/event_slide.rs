@@ -18,14 +18,15 @@ pub fn draw(
     let MovedEvent { event, process, to } = slide.shift;
     let (s, lane) = (geometry.scale, process.0);
     let across = geometry.across(lane) + (14.0 * s).min(geometry.pitch * 0.4);
-    let within = |place: f32| geometry.along(place).max(geometry.near_edge() - 20.0).min(geometry.far_edge() + 20.0);
-    let (first, last) = (within(slide.room.0 as f32), within(slide.room.1 as f32));
-    let (line, bar) = (Stroke::new(Tone::Focus, 1.5), 5.0 * s);
+    let clamped_px =
+        |position: f32| geometry.along(position).max(geometry.near_edge() - 20.0).min(geometry.far_edge() + 20.0);
+    let (first, last) = (clamped_px(slide.room.0 as f32), clamped_px(slide.room.1 as f32));
+    let (line, half_tick) = (Stroke::new(Tone::Focus, 1.5), 5.0 * s);
     list.line(geometry.screen_point(first, across), geometry.screen_point(last, across), line);
     for end in [first, last] {
         list.line(
-            geometry.screen_point(end, across - bar),
-            geometry.screen_point(end, across + bar),
+            geometry.screen_point(end, across - half_tick),
+            geometry.screen_point(end, across + half_tick),
             Stroke::new(Tone::Focus, 3.0),
         );
     }
@@ -34,11 +35,11 @@ pub fn draw(
         list.circle(origin, 7.0 * s, None, Some(Stroke::new(Tone::Ink1, 1.25).dash(Dash::Dots)));
     }
     let along = geometry.along(to as f32);
-    if let Some(by) = slide.blocked {
-        let by_lane = input.recording.row(by).and_then(|row| row.at_process()).unwrap_or(process);
-        let at = geometry.point(input.time_scale().position_on_lane(by as f32, by_lane), by_lane.0);
+    if let Some(blocker) = slide.blocked {
+        let blocker_lane = input.recording.row(blocker).and_then(|row| row.at_process()).unwrap_or(process);
+        let at = geometry.point(input.time_scale().position_on_lane(blocker as f32, blocker_lane), blocker_lane.0);
         let red = Stroke::new(Tone::Hue(Hue::Red), 4.0);
-        if by_lane == process {
+        if blocker_lane == process {
             list.line(at, geometry.screen_point(along, geometry.across(lane)), red);
         }
         list.circle(at, 12.0 * geometry.glyph_scale(), None, Some(Stroke { width: 2.5, ..red }));

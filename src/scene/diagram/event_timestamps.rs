@@ -19,22 +19,24 @@ pub fn stamp(
     at: Point,
     labels: &mut LabelLayout<'_>,
 ) {
-    let Some((stamp, cache)) = input.stamps else { return };
+    let Some((kind, cache)) = input.stamps else { return };
     let (recording, is_vertical) = (input.recording, geometry.view.vertical);
     let Some(point) = recording.causal_order().point(event) else { return };
-    if stamp == TimestampKind::Physical {
+    if kind == TimestampKind::Physical {
         let millis = recording.clock(event, point.process).0 / MILLISECOND;
         return labels.stamp(format!("{millis} ms"), at, is_vertical);
     }
-    let timestamp = match stamp {
+    let timestamp = match kind {
         _ if !recording.causal_order().is_counted(point) => None,
-        _ if stamp == TimestampKind::default_for(&**recording.algorithm()) => own_timestamp(recording, event),
+        _ if kind == TimestampKind::default_for(&**recording.algorithm()) => own_timestamp(recording, event),
         TimestampKind::None | TimestampKind::Physical => None,
         TimestampKind::Lamport => Some(Timestamp::Lamport(row.lamport.into())),
         TimestampKind::Vector => {
-            cache.borrow_mut().read(recording, event).map(|of| Timestamp::Vector(of.vector.clone()))
+            cache.borrow_mut().read(recording, event).map(|clocks| Timestamp::Vector(clocks.vector.clone()))
         }
-        TimestampKind::Hybrid => cache.borrow_mut().read(recording, event).map(|of| Timestamp::Hybrid(of.hybrid)),
+        TimestampKind::Hybrid => {
+            cache.borrow_mut().read(recording, event).map(|clocks| Timestamp::Hybrid(clocks.hybrid))
+        }
     };
     match timestamp {
         None => {}

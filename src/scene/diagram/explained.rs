@@ -62,17 +62,17 @@ pub fn highlight(list: &mut DisplayList, input: &SceneInput<'_>, view: Viewport,
 /// The messages on the shortest causal path from each of the events to those that it has influenced, and none of the others
 /// on the way.
 fn connecting_messages(input: &SceneInput<'_>, events: &[u32]) -> Vec<u32> {
-    let history = input.recording.causal_order();
+    let causal_order = input.recording.causal_order();
     let mut messages = Vec::new();
-    let points: Vec<_> = events.iter().filter_map(|event| history.point(*event)).collect();
+    let points: Vec<_> = events.iter().filter_map(|event| causal_order.point(*event)).collect();
     for (index, from) in points.iter().enumerate() {
-        for (until, to) in points.iter().enumerate().skip(index + 1) {
-            let between = &points[index + 1..until];
-            let passes = |by: &_| history.precedes(*from, *by) && history.precedes(*by, *to);
-            if !history.precedes(*from, *to) || between.iter().any(passes) {
+        for (to_index, to) in points.iter().enumerate().skip(index + 1) {
+            let between = &points[index + 1..to_index];
+            let is_between = |via: &_| causal_order.precedes(*from, *via) && causal_order.precedes(*via, *to);
+            if !causal_order.precedes(*from, *to) || between.iter().any(is_between) {
                 continue;
             }
-            for hop in history.path(*from, *to).unwrap_or_default() {
+            for hop in causal_order.path(*from, *to).unwrap_or_default() {
                 messages.extend(input.recording.row(hop.received.event).map(|row| row.message));
             }
         }

@@ -13,28 +13,30 @@ use crate::trace::MessageRow;
 /// Covers what lies beyond the last that was heard of each process.
 pub fn draw_fog(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInput<'_>) {
     let Some(viewpoint) = input.viewpoint() else { return };
-    let half = (geometry.pitch / 2.0).min(26.0 * geometry.scale);
+    let half_band = (geometry.pitch / 2.0).min(26.0 * geometry.scale);
     for process in ProcessId::all(input.process_count()) {
-        let own = process == viewpoint.process;
+        let is_own_lane = process == viewpoint.process;
         let from = match viewpoint.last_heard(process) {
             Some(heard) => {
-                input.time_scale().position_on_lane(heard.event as f32, process) + if own { 0.55 } else { 0.45 }
+                input.time_scale().position_on_lane(heard.event as f32, process) + if is_own_lane { 0.55 } else { 0.45 }
             }
             None => geometry.view.first - 1.0,
         };
         let far = geometry.step_at(geometry.screen_point(geometry.far_edge() + 12.0 * geometry.scale, 0.0));
         let across = geometry.across(process.0);
-        let band = geometry.span(from, far, across - half, 2.0 * half);
+        let band = geometry.span(from, far, across - half_band, 2.0 * half_band);
         if band.w <= 0.0 || band.h <= 0.0 {
             continue;
         }
         list.fill_rect(band, Fill::Solid(Tone::Canvas));
         list.faded(0.5, |list| list.fill_rect(band, Fill::DOTS));
         // The edge of what is known.
-        if viewpoint.last_heard(process).is_some() && !own {
+        if viewpoint.last_heard(process).is_some() && !is_own_lane {
             let at = geometry.along(from);
-            let (a, b) =
-                (geometry.screen_point(at, across - half * 0.7), geometry.screen_point(at, across + half * 0.7));
+            let (a, b) = (
+                geometry.screen_point(at, across - half_band * 0.7),
+                geometry.screen_point(at, across + half_band * 0.7),
+            );
             list.line(a, b, Stroke::new(Tone::Ink2, 1.0).dash(Dash::Dots));
         }
     }
@@ -63,14 +65,15 @@ pub fn draw_departure(
     serial: u32,
     row: &MessageRow,
     (from, to): (Point, Point),
-    s: f32,
+    scale: f32,
 ) {
     let tone = family_of(input.recording.algorithm().kinds(), row).tone();
     let path = to - from;
     let length = from.distance(to).max(1.0);
-    let (start, end) = (from + path * (8.0 * s / length), from + path * ((34.0 * s).min(length * 0.45) / length));
+    let (start, end) =
+        (from + path * (8.0 * scale / length), from + path * ((34.0 * scale).min(length * 0.45) / length));
     let middle = start.lerp(end, 0.55);
-    list.line(start, middle, Stroke::new(tone, 1.5 * s));
-    list.faded(HEARSAY_OPACITY, |list| list.line(middle, end, Stroke::new(tone, 1.5 * s).dash(Dash::Dots)));
+    list.line(start, middle, Stroke::new(tone, 1.5 * scale));
+    list.faded(HEARSAY_OPACITY, |list| list.line(middle, end, Stroke::new(tone, 1.5 * scale).dash(Dash::Dots)));
     list.hit(HitShape::Segment(start, end), HitTarget::Message(serial), sentence::message(input, serial));
 }

@@ -13,12 +13,12 @@ pub fn draw(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInp
     let (start, end) = geometry.extent();
     let s = geometry.scale;
     let font = Font::MARK.scaled(s);
-    let begin = folds.stretches.partition_point(|run| run.last < from);
-    for run in folds.stretches[begin..].iter().take_while(|run| run.first <= to) {
-        let (a, b) = (folds.place(run.first) - 0.3, folds.place(run.last) + 0.3);
+    let first_index = folds.stretches.partition_point(|stretch| stretch.last < from);
+    for stretch in folds.stretches[first_index..].iter().take_while(|stretch| stretch.first <= to) {
+        let (a, b) = (folds.place(stretch.first) - 0.3, folds.place(stretch.last) + 0.3);
         let band = geometry.span(a, b, start, end - start);
         list.fill_rect(band, Fill::Solid(Tone::Raised));
-        let count = format!("×{}", run.last - run.first + 1);
+        let count = format!("×{}", stretch.last - stretch.first + 1);
         let middle = geometry.along((a + b) / 2.0);
         let at = geometry.screen_point(middle, start - 8.0 * s);
         let width = input.measure.width(&count, font) + 6.0 * s;
@@ -27,10 +27,10 @@ pub fn draw(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInp
         list.text(Text::new(count, at + pt(0.0, font.baseline_offset()), font, Tone::Ink0).middle());
         let description = format!(
             "Steps {} to {}: {} events of single processes and heartbeats, folded. Click to unfold.",
-            run.first,
-            run.last,
-            run.last - run.first + 1
+            stretch.first,
+            stretch.last,
+            stretch.last - stretch.first + 1
         );
-        list.hit(HitShape::Rect(pill), HitTarget::Fold(run.first), description);
+        list.hit(HitShape::Rect(pill), HitTarget::Fold(stretch.first), description);
     }
 }

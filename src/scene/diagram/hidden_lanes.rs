@@ -23,26 +23,26 @@ struct HiddenPath<'a> {
     /// Senders at the start of the path: of each process the latest message, by its serial.
     sources: Vec<(ProcessId, u32)>,
     fuel: u32,
-    through: Vec<ProcessId>,
+    hidden_processes: Vec<ProcessId>,
 }
 
 impl HiddenPath<'_> {
     /// Follows what reached a hidden process before it sent at `event`, back to where its last message to the same
     /// receiver carried on already.
     fn trace_back(&mut self, process: ProcessId, event: u32) {
-        if !self.through.contains(&process) {
-            self.through.push(process);
+        if !self.hidden_processes.contains(&process) {
+            self.hidden_processes.push(process);
         }
-        let (recording, history) = (self.input.recording, self.input.recording.causal_order());
-        let lane = history.events_of(process);
-        let until = lane.partition_point(|own| *own <= event);
-        for &own in lane[..until].iter().rev() {
+        let (recording, causal_order) = (self.input.recording, self.input.recording.causal_order());
+        let lane = causal_order.events_of(process);
+        let until = lane.partition_point(|own_event| *own_event <= event);
+        for &own_event in lane[..until].iter().rev() {
             self.fuel = self.fuel.saturating_sub(1);
-            let Some(row) = recording.row(own).filter(|_| self.fuel > 0) else { return };
+            let Some(row) = recording.row(own_event).filter(|_| self.fuel > 0) else { return };
             let sends = row.first_sent..row.first_sent + u32::from(row.sent);
             let reached_receiver =
-                |serial: u32| recording.message(serial).is_some_and(|sent| sent.id.to == self.to && arrived(sent));
-            if own < event && sends.into_iter().any(reached_receiver) {
+                |serial: u32| recording.message(serial).is_some_and(|sent| sent.id.to == self.to && has_arrived(sent));
+            if own_event < event && sends.into_iter().any(reached_receiver) {
                 return;
             }
             let Some(message) = recording.message(row.message).filter(|_| row.kind == EventKind::Deliver) else {
@@ -58,7 +58,7 @@ impl HiddenPath<'_> {
     }
 }
 
-fn arrived(row: &MessageRow) -> bool {
+fn has_arrived(row: &MessageRow) -> bool {
     use crate::sim::DeliveryStatus::{Delivered, Ignored};
     matches!(row.fate, Delivered | Ignored)
 }
@@ -70,24 +70,31 @@ pub fn draw(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInp
     }
     for (event, row) in input.recording.rows(from, to) {
         let received = input.recording.message(row.message).filter(|_| row.kind == EventKind::Deliver);
-        let Some(last) = received.filter(|last| input.is_hidden(last.id.from) && !input.is_hidden(last.id.to)) else {
+        let Some(last_hop) =
+            received.filter(|last_hop| input.is_hidden(last_hop.id.from) && !input.is_hidden(last_hop.id.to))
+        else {
             continue;
         };
-        let mut path =
-            HiddenPath { input, to: last.id.to, sources: Vec::new(), fuel: MAX_SEARCHED_EVENTS, through: Vec::new() };
-        path.trace_back(last.id.from, last.sent);
-        let names: Vec<String> = path.through.iter().map(ToString::to_string).collect();
+        let mut path = HiddenPath {
+            input,
+            to: last_hop.id.to,
+            sources: Vec::new(),
+            fuel: MAX_SEARCHED_EVENTS,
+            hidden_processes: Vec::new(),
+        };
+        path.trace_back(last_hop.id.from, last_hop.sent);
+        let names: Vec<String> = path.hidden_processes.iter().map(ToString::to_string).collect();
         for (source, serial) in path.sources {
-            let Some(first) = input.recording.message(serial).filter(|_| serial != NO_MESSAGE) else { continue };
+            let Some(first_hop) = input.recording.message(serial).filter(|_| serial != NO_MESSAGE) else { continue };
             let presence = if event as f32 > input.moment { ArrowPresence::Future } else { ArrowPresence::Full };
-            let a = geometry.point(input.time_scale().position_on_lane(first.sent as f32, source), source.0);
-            let b = geometry.point(input.time_scale().position_on_lane(event as f32, last.id.to), last.id.to.0);
+            let a = geometry.point(input.time_scale().position_on_lane(first_hop.sent as f32, source), source.0);
+            let b = geometry.point(input.time_scale().position_on_lane(event as f32, last_hop.id.to), last_hop.id.to.0);
             draw_arrow(list, geometry, (a, b), presence);
             let description = format!(
                 "Through {}: what {source} sent at step {} could have influenced what {} received at step {event}.",
                 names.join(", "),
-                first.sent,
-                last.id.to
+                first_hop.sent,
+                last_hop.id.to
             );
             list.hit(HitShape::Segment(a, b), HitTarget::Message(row.message), description);
         }

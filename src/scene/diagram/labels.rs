@@ -37,19 +37,25 @@ struct PendingLabel {
 const COLUMN_WIDTH: f32 = 6.0;
 
 /// Draws a vector clock as columns, scaled to its greatest component.
-fn draw_vector(list: &mut DisplayList, area: Rect, values: &[u32], own_index: usize, (shows_numbers, s): (bool, f32)) {
+fn draw_vector(
+    list: &mut DisplayList,
+    area: Rect,
+    values: &[u32],
+    own_index: usize,
+    (shows_numbers, scale): (bool, f32),
+) {
     let column_width = area.w / values.len().max(1) as f32;
     let max_value = values.iter().copied().max().unwrap_or(1).max(1);
-    let (foot, max_height) = (area.bottom(), 9.0 * s);
-    let font = Font::new(9.5).mono().scaled(s);
+    let (base_y, max_height) = (area.bottom(), 9.0 * scale);
+    let font = Font::new(9.5).mono().scaled(scale);
     list.rect(area.inflate(1.0), 2.0, Some(Fill::Solid(Tone::Canvas)), None);
     for (index, value) in values.iter().enumerate() {
         let x = area.x + column_width * index as f32;
-        let high = (max_height * *value as f32 / max_value as f32).max(if *value > 0 { 1.5 } else { 0.0 });
+        let height = (max_height * *value as f32 / max_value as f32).max(if *value > 0 { 1.5 } else { 0.0 });
         let tone = if index == own_index { Tone::Hue(Hue::Blue) } else { Tone::Ink2 };
-        list.fill_rect(Rect::new(x + 1.0, foot - high, column_width - 2.0, high), Fill::Solid(tone));
+        list.fill_rect(Rect::new(x + 1.0, base_y - height, column_width - 2.0, height), Fill::Solid(tone));
         if shows_numbers {
-            let at = pt(x + column_width / 2.0, area.y + 6.0 * s + font.baseline_offset());
+            let at = pt(x + column_width / 2.0, area.y + 6.0 * scale + font.baseline_offset());
             list.text(Text::new(value.to_string(), at, font, Tone::Ink0).middle());
         }
         if index == own_index {
@@ -89,28 +95,28 @@ impl<'a> LabelLayout<'a> {
 
     /// To the right of a point, under or over it, or to its left.
     pub fn add_beside(&mut self, kind: LabelKind, text: String, at: Point) {
-        let rows = [0.0, 14.0, -14.0].map(|shift| shift * self.input.scale);
-        self.add_label(kind, (String::new(), text), at, 10.0, &rows, false);
+        let y_offsets = [0.0, 14.0, -14.0].map(|shift| shift * self.input.scale);
+        self.add_label(kind, (String::new(), text), at, 10.0, &y_offsets, false);
     }
 
     /// Writes beside a point a text that was replaced, struck through, and the text in its place.
-    pub fn add_replacement(&mut self, was: String, is: String, at: Point) {
-        let rows = [0.0, 14.0, -14.0].map(|shift| shift * self.input.scale);
-        self.add_label(LabelKind::Loss, (was, is), at, 10.0, &rows, false);
+    pub fn add_replacement(&mut self, old_text: String, new_text: String, at: Point) {
+        let y_offsets = [0.0, 14.0, -14.0].map(|shift| shift * self.input.scale);
+        self.add_label(LabelKind::Loss, (old_text, new_text), at, 10.0, &y_offsets, false);
     }
 
     /// Adds a label at one of two vertical offsets from a point, clear of the lane's rail and background.
-    pub fn add_off_lane(&mut self, kind: LabelKind, text: String, at: Point, rows: [f32; 2]) {
-        self.add_label(kind, (String::new(), text), at, 3.0, &rows, true);
+    pub fn add_off_lane(&mut self, kind: LabelKind, text: String, at: Point, y_offsets: [f32; 2]) {
+        self.add_label(kind, (String::new(), text), at, 3.0, &y_offsets, true);
     }
 
     /// Under a point or over it, or beside it where time runs down.
     pub fn stamp(&mut self, text: String, at: Point, is_vertical: bool) {
         let font = self.font(LabelKind::Stamp);
         let size = (self.input.measure.width(&text, font), font.size * 1.1);
-        let was = String::new();
+        let old_text = String::new();
         self.add_around(
-            PendingLabel { kind: LabelKind::Stamp, text, old_text: was, vector: None, candidates: Vec::new() },
+            PendingLabel { kind: LabelKind::Stamp, text, old_text, vector: None, candidates: Vec::new() },
             at,
             size,
             is_vertical,
@@ -135,24 +141,22 @@ impl<'a> LabelLayout<'a> {
             .unwrap_or(1);
         let column_width = if shows_numbers { 3.0 + 5.6 * digits as f32 } else { COLUMN_WIDTH };
         let size = (values.len() as f32 * column_width * s, if shows_numbers { 21.0 } else { 13.0 } * s);
-        let (text, was, columns) = (String::new(), String::new(), Some((values, own_index, shows_numbers)));
-        let label =
-            PendingLabel { kind: LabelKind::Stamp, text, old_text: was, vector: columns, candidates: Vec::new() };
+        let (text, old_text, columns) = (String::new(), String::new(), Some((values, own_index, shows_numbers)));
+        let label = PendingLabel { kind: LabelKind::Stamp, text, old_text, vector: columns, candidates: Vec::new() };
         self.add_around(label, at, size, is_vertical);
     }
 
     fn add_around(&mut self, label: PendingLabel, at: Point, (w, h): (f32, f32), is_vertical: bool) {
         let s = self.input.scale;
-        let off = 10.0 * s + h / 2.0;
-        let aside = 11.0 * s + w / 2.0;
-        let below = [pt(0.0, off), pt(0.0, -off), pt(aside, off), pt(-aside, off), pt(aside, -off), pt(-aside, -off)];
-        let beside =
-            [pt(aside, 0.0), pt(-aside, 0.0), pt(aside, off), pt(-aside, off), pt(aside, -off), pt(-aside, -off)];
+        let dy = 10.0 * s + h / 2.0;
+        let dx = 11.0 * s + w / 2.0;
+        let below = [pt(0.0, dy), pt(0.0, -dy), pt(dx, dy), pt(-dx, dy), pt(dx, -dy), pt(-dx, -dy)];
+        let beside = [pt(dx, 0.0), pt(-dx, 0.0), pt(dx, dy), pt(-dx, dy), pt(dx, -dy), pt(-dx, -dy)];
         let centres = if is_vertical { beside } else { below };
         let areas = centres.map(|by| Rect::centred(at + by, w, h));
         let Rect { x, y, w, h } = self.bounds;
-        let inside = |area: &Rect| area.x >= x && area.right() <= x + w && area.y >= y && area.bottom() <= y + h;
-        self.pending.push(PendingLabel { candidates: areas.into_iter().filter(inside).collect(), ..label });
+        let is_inside = |area: &Rect| area.x >= x && area.right() <= x + w && area.y >= y && area.bottom() <= y + h;
+        self.pending.push(PendingLabel { candidates: areas.into_iter().filter(is_inside).collect(), ..label });
     }
 
     fn font(&self, kind: LabelKind) -> Font {
@@ -169,31 +173,32 @@ impl<'a> LabelLayout<'a> {
     fn add_label(
         &mut self,
         kind: LabelKind,
-        (was, text): (String, String),
+        (old_text, text): (String, String),
         at: Point,
         gap: f32,
-        rows: &[f32],
+        y_offsets: &[f32],
         by_row: bool,
     ) {
         let font = self.font(kind);
-        let width = self.input.measure.width(&text, font) + self.input.old_text_width(&was, font, self.input.scale);
+        let width =
+            self.input.measure.width(&text, font) + self.input.old_text_width(&old_text, font, self.input.scale);
         let gap = gap * self.input.scale;
         let Rect { x, y, w, h } = self.bounds;
         let mut candidates = Vec::new();
-        for attempt in 0..2 * rows.len() {
-            let (row, left) = if by_row {
-                (rows[attempt / 2], attempt % 2 == 1)
+        for attempt in 0..2 * y_offsets.len() {
+            let (y_offset, is_left) = if by_row {
+                (y_offsets[attempt / 2], attempt % 2 == 1)
             } else {
-                (rows[attempt % rows.len()], attempt >= rows.len())
+                (y_offsets[attempt % y_offsets.len()], attempt >= y_offsets.len())
             };
-            let start = if left { at.x - gap - width } else { at.x + gap };
-            let area = Rect::new(start, at.y + row - font.size * 0.55, width, font.size * 1.1);
-            let inside = area.x >= x && area.right() <= x + w && area.y >= y && area.bottom() <= y + h;
-            if inside {
+            let start = if is_left { at.x - gap - width } else { at.x + gap };
+            let area = Rect::new(start, at.y + y_offset - font.size * 0.55, width, font.size * 1.1);
+            let is_inside = area.x >= x && area.right() <= x + w && area.y >= y && area.bottom() <= y + h;
+            if is_inside {
                 candidates.push(area);
             }
         }
-        self.pending.push(PendingLabel { kind, text, old_text: was, vector: None, candidates });
+        self.pending.push(PendingLabel { kind, text, old_text, vector: None, candidates });
     }
 
     /// Writes what there is room for.

@@ -12,8 +12,8 @@ use crate::scene::words::short::short_duration;
 
 /// Draws the names of the lanes and their groups in a partition, and adds the lanes' hit areas.
 pub fn draw_names(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInput<'_>) {
-    let last = ProcessId(input.process_count().saturating_sub(1)).to_string();
-    let space = if geometry.view.vertical { input.measure.width(&last, Font::MARK) + 5.0 } else { 14.0 };
+    let last_name = ProcessId(input.process_count().saturating_sub(1)).to_string();
+    let space = if geometry.view.vertical { input.measure.width(&last_name, Font::MARK) + 5.0 } else { 14.0 };
     let name_stride = (space * geometry.scale / geometry.pitch).ceil().max(1.0) as u16;
     let lanes = input.lanes();
     draw_group_brackets(list, geometry, input, &lanes);
@@ -30,12 +30,12 @@ pub fn draw_names(list: &mut DisplayList, geometry: &DiagramGeometry, input: &Sc
         if index % usize::from(name_stride) != 0 {
             continue;
         }
-        let chosen = input.selection == Selection::Process(process);
+        let is_selected = input.selection == Selection::Process(process);
         let font = if name_stride > 1 { Font::MARK } else { Font::LANE }.scaled(geometry.scale);
         let middle = geometry.screen_point(if geometry.view.vertical { 15.0 } else { 40.0 } * geometry.scale, across);
-        let name = Rect::centred(middle, 30.0 * geometry.scale, 24.0 * geometry.scale);
-        if chosen {
-            list.rect(name, 6.0 * geometry.scale, Some(Fill::Solid(Tone::Selection)), None);
+        let name_area = Rect::centred(middle, 30.0 * geometry.scale, 24.0 * geometry.scale);
+        if is_selected {
+            list.rect(name_area, 6.0 * geometry.scale, Some(Fill::Solid(Tone::Selection)), None);
         }
         let crashed = input.world.host(process).is_some_and(|host| host.state.is_none());
         let tone = if crashed { Tone::Ink2 } else { Tone::Ink0 };
@@ -47,7 +47,7 @@ pub fn draw_names(list: &mut DisplayList, geometry: &DiagramGeometry, input: &Sc
         let overhang = if geometry.view.vertical { 0.0 } else { (end - 62.0 * geometry.scale).max(0.0) };
         let at = middle + pt(-overhang, font.baseline_offset());
         list.text(Text::new(name_text, at, font, tone).middle());
-        list.hit(HitShape::Rect(name), HitTarget::Process(process.0), format!("process {process}"));
+        list.hit(HitShape::Rect(name_area), HitTarget::Process(process.0), format!("process {process}"));
         if let Some((text, badge)) = skew(geometry, input, process) {
             let (font, middle) = (skew_font(geometry), badge.centre());
             list.rect(badge, 3.0 * geometry.scale, Some(Fill::Solid(Tone::Raised)), None);
@@ -62,14 +62,14 @@ fn skew_font(geometry: &DiagramGeometry) -> Font {
 
 /// Error of a process's clock, and the place of that text under the name of the process; `None` if the clock is right.
 pub fn skew(geometry: &DiagramGeometry, input: &SceneInput<'_>, process: ProcessId) -> Option<(String, Rect)> {
-    let has_room = geometry.pitch >= 36.0 * geometry.scale && input.viewpoint().is_none();
-    let clock = input.world.clock(process).filter(|_| has_room)?;
-    let truth = input.world.true_time();
-    let error = clock.0.abs_diff(truth.0);
+    let has_space = geometry.pitch >= 36.0 * geometry.scale && input.viewpoint().is_none();
+    let clock = input.world.clock(process).filter(|_| has_space)?;
+    let true_time = input.world.true_time();
+    let error = clock.0.abs_diff(true_time.0);
     if error < MILLISECOND {
         return None;
     }
-    let text = format!("{}{}", if clock > truth { "+" } else { "−" }, short_duration(error));
+    let text = format!("{}{}", if clock > true_time { "+" } else { "−" }, short_duration(error));
     let s = geometry.scale;
     let width = input.measure.width(&text, skew_font(geometry)) + 6.0 * s;
     let at = geometry.screen_point(if geometry.view.vertical { 31.0 } else { 0.0 } * s, geometry.across(process.0));
@@ -93,21 +93,21 @@ fn draw_group_brackets(
     let font = Font::SECONDARY.scaled(s);
     let mut from = 0;
     while let Some(first) = lanes.get(from) {
-        let same = lanes[from..].iter().take_while(|lane| letter(lane) == letter(first)).count();
-        let (start, end) = (geometry.lane(from as u16), geometry.lane((from + same - 1) as u16));
+        let lane_count = lanes[from..].iter().take_while(|lane| letter(lane) == letter(first)).count();
+        let (start, end) = (geometry.lane(from as u16), geometry.lane((from + lane_count - 1) as u16));
         let middle = start.midpoint(end);
-        from += same;
+        from += lane_count;
         if geometry.view.vertical {
             // Between two names, or beside the only one.
-            let across = if same == 1 { start + 18.0 * s } else { start + geometry.pitch / 2.0 };
+            let across = if lane_count == 1 { start + 18.0 * s } else { start + geometry.pitch / 2.0 };
             list.text(
                 Text::new(letter(first), pt(across, 15.0 * s + font.baseline_offset()), font, Tone::Ink1).middle(),
             );
             continue;
         }
-        let (x, half, gap) = (18.0 * s, (16.0 * s).min(geometry.pitch * 0.4), 9.0 * s);
+        let (x, overhang, gap) = (18.0 * s, (16.0 * s).min(geometry.pitch * 0.4), 9.0 * s);
         let stroke = Stroke::new(Tone::Ink2, 1.0);
-        let (top, bottom) = (start - half, end + half);
+        let (top, bottom) = (start - overhang, end + overhang);
         let hooks = [(top, middle - gap), (bottom, middle + gap)];
         for (outer, inner) in hooks {
             list.polyline(vec![pt(x + 4.0 * s, outer), pt(x, outer), pt(x, inner)], stroke);

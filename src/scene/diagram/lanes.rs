@@ -32,33 +32,41 @@ struct Stretch {
     status: ProcessStatus,
     /// Duration of every step in percent of the usual one.
     duration_percent: u32,
-    byzantine: bool,
+    is_byzantine: bool,
     role: RoleStyle,
-    superseded: bool,
+    is_superseded: bool,
     badge: u32,
     /// Did the badge change at the start of this stretch, or does the picture begin here?
-    fresh_badge: bool,
+    is_new_badge: bool,
     /// Whether the speed changed at the start of this stretch, or the picture begins here.
-    fresh_speed: bool,
+    is_new_speed: bool,
     /// Whether the text of the rail changed at the start of this stretch, or the picture begins here.
-    fresh_role: bool,
+    is_new_role: bool,
     /// Has it heard from nobody since it recovered?
-    catching_up: bool,
+    is_catching_up: bool,
 }
 
 impl Stretch {
     /// Same stretch with both ends converted from moments to axis positions.
-    fn map_ends(self, place: impl Fn(f32) -> f32) -> Stretch {
-        Stretch { from: place(self.from), to: place(self.to), ..self }
+    fn map_ends(self, position_of: impl Fn(f32) -> f32) -> Stretch {
+        Stretch { from: position_of(self.from), to: position_of(self.to), ..self }
     }
 
     /// Is the process in the same condition, role and term in both?
     fn has_same_state(&self, other: &Stretch) -> bool {
-        let lasting = |stretch: &Stretch| {
-            let Stretch { status, duration_percent: percent, byzantine, role, superseded, badge, .. } = *stretch;
+        let state_of = |stretch: &Stretch| {
+            let Stretch {
+                status,
+                duration_percent: percent,
+                is_byzantine: byzantine,
+                role,
+                is_superseded: superseded,
+                badge,
+                ..
+            } = *stretch;
             (status, percent, byzantine, role, superseded, badge)
         };
-        lasting(self) == lasting(other)
+        state_of(self) == state_of(other)
     }
 }
 
@@ -92,25 +100,25 @@ pub fn draw(
             draw_term_background(list, geometry, process, &stretch.map_ends(position_of));
         }
         for stretch in &stretches {
-            for (from, to, future) in split_at_playhead(stretch, input.moment) {
+            for (from, to, is_future) in split_at_playhead(stretch, input.moment) {
                 let part = Stretch { from, to, ..*stretch }.map_ends(position_of);
-                list.faded(if future { FUTURE_OPACITY } else { 1.0 }, |list| {
-                    draw_lifeline(list, geometry, process, &part, future);
+                list.faded(if is_future { FUTURE_OPACITY } else { 1.0 }, |list| {
+                    draw_lifeline(list, geometry, process, &part, is_future);
                     draw_role_rail(list, geometry, process, &part);
                 });
             }
-            let begun = stretch.from <= input.moment;
-            let placed = stretch.map_ends(position_of);
-            list.faded(if begun { 1.0 } else { FUTURE_OPACITY }, |list| {
-                draw_role_signs(list, geometry, process, &placed, label_layout)
+            let has_begun = stretch.from <= input.moment;
+            let on_axis = stretch.map_ends(position_of);
+            list.faded(if has_begun { 1.0 } else { FUTURE_OPACITY }, |list| {
+                draw_role_signs(list, geometry, process, &on_axis, label_layout)
             });
             let along = geometry.along(position_of(stretch.from)).max(geometry.near_edge());
-            let known = input.viewpoint().is_none_or(|viewpoint| !viewpoint.never_heard_of(process));
-            if known && shows_labels && along <= geometry.far_edge() && stretch.from <= input.moment {
-                let badge = stretch.fresh_badge && stretch.badge > 0;
+            let is_known = input.viewpoint().is_none_or(|viewpoint| !viewpoint.never_heard_of(process));
+            if is_known && shows_labels && along <= geometry.far_edge() && stretch.from <= input.moment {
+                let shows_badge = stretch.is_new_badge && stretch.badge > 0;
                 let texts = [
-                    badge.then(|| format!("{letter}{}", stretch.badge)),
-                    stretch.fresh_speed.then(|| speed(stretch.duration_percent)),
+                    shows_badge.then(|| format!("{letter}{}", stretch.badge)),
+                    stretch.is_new_speed.then(|| speed(stretch.duration_percent)),
                 ];
                 labels.extend(texts.into_iter().flatten().map(|text| LaneLabel { along, process, text }));
             }
@@ -130,7 +138,7 @@ pub(in crate::scene) fn worlds_at_changes(
     use crate::sim::flags::{BADGE, CRASHED, ROLE};
     let mut worlds = vec![(from, input.recording.world_at(from))];
     for (event, row) in input.recording.rows(from + 1, to) {
-        let lasting = matches!(
+        let changes_condition = matches!(
             row.kind,
             EventKind::Crash
                 | EventKind::Recover
@@ -141,7 +149,7 @@ pub(in crate::scene) fn worlds_at_changes(
                 | EventKind::Cut
                 | EventKind::Heal
         );
-        if lasting || row.has(ROLE | BADGE | CRASHED) {
+        if changes_condition || row.has(ROLE | BADGE | CRASHED) {
             worlds.push((event, input.recording.world_at(event)));
         }
     }
@@ -164,17 +172,17 @@ fn stretches(
             to: to as f32 + 0.7,
             status: host.status(),
             duration_percent: host.percent,
-            byzantine: input.viewpoint().is_none() && host.is_byzantine(),
+            is_byzantine: input.viewpoint().is_none() && host.is_byzantine(),
             role: world.style(process),
-            superseded: input.is_superseded(world, process),
+            is_superseded: input.is_superseded(world, process),
             badge,
-            fresh_badge: stretches.last().is_none_or(|last| last.badge != badge),
-            fresh_speed: stretches.last().map_or(100, |last| last.duration_percent) != host.percent,
-            fresh_role: false,
-            catching_up: false,
+            is_new_badge: stretches.last().is_none_or(|last| last.badge != badge),
+            is_new_speed: stretches.last().map_or(100, |last| last.duration_percent) != host.percent,
+            is_new_role: false,
+            is_catching_up: false,
         };
-        let rail = |stretch: &Stretch| (stretch.role, stretch.superseded);
-        let next = Stretch { fresh_role: stretches.last().is_none_or(|last| rail(last) != rail(&next)), ..next };
+        let role_of = |stretch: &Stretch| (stretch.role, stretch.is_superseded);
+        let next = Stretch { is_new_role: stretches.last().is_none_or(|last| role_of(last) != role_of(&next)), ..next };
         match stretches.last_mut() {
             Some(last) if next.has_same_state(last) => {}
             Some(last) => {
@@ -192,16 +200,16 @@ fn stretches(
 fn split_at_catch_up(input: &SceneInput<'_>, process: ProcessId, stretches: Vec<Stretch>) -> Vec<Stretch> {
     let mut split = Vec::with_capacity(stretches.len());
     for stretch in stretches {
-        let up = stretch.status == ProcessStatus::Up;
-        let heard = catching_up(input, process, stretch.from as u32).filter(|_| up).map(|event| event as f32);
-        let Some(heard) = heard else {
+        let is_up = stretch.status == ProcessStatus::Up;
+        let caught_up_at = catching_up(input, process, stretch.from as u32).filter(|_| is_up).map(|event| event as f32);
+        let Some(caught_up_at) = caught_up_at else {
             split.push(stretch);
             continue;
         };
-        let until = heard.min(stretch.to);
-        split.push(Stretch { to: until, catching_up: true, ..stretch });
+        let until = caught_up_at.min(stretch.to);
+        split.push(Stretch { to: until, is_catching_up: true, ..stretch });
         if until < stretch.to {
-            let rest = Stretch { from: until, fresh_badge: false, fresh_speed: false, fresh_role: false, ..stretch };
+            let rest = Stretch { from: until, is_new_badge: false, is_new_speed: false, is_new_role: false, ..stretch };
             split.push(rest);
         }
     }
@@ -232,7 +240,7 @@ fn draw_lifeline(
     geometry: &DiagramGeometry,
     process: ProcessId,
     stretch: &Stretch,
-    future: bool,
+    is_future: bool,
 ) {
     let across = geometry.across(process.0);
     let (from, to) =
@@ -244,14 +252,14 @@ fn draw_lifeline(
     let width = (2.0 * geometry.glyph_scale() / geometry.scale).clamp(0.6, 2.0);
     match stretch.status {
         ProcessStatus::Crashed => {
-            let thick = (10.0 * geometry.scale).min(geometry.pitch * 0.5);
-            let band = geometry.span(stretch.from, stretch.to, across - thick / 2.0, thick);
+            let thickness = (10.0 * geometry.scale).min(geometry.pitch * 0.5);
+            let band = geometry.span(stretch.from, stretch.to, across - thickness / 2.0, thickness);
             list.faded(0.6, |list| list.fill_rect(band, Fill::CROSS));
             list.line(a, b, Stroke::new(Tone::Ink2, 1.0).dash(Dash::Absent));
         }
         ProcessStatus::Paused => {
-            let thick = (10.0 * geometry.scale).min(geometry.pitch * 0.5);
-            let band = geometry.span(stretch.from, stretch.to, across - thick / 2.0, thick);
+            let thickness = (10.0 * geometry.scale).min(geometry.pitch * 0.5);
+            let band = geometry.span(stretch.from, stretch.to, across - thickness / 2.0, thickness);
             list.faded(0.6, |list| list.fill_rect(band, Fill::Hatch(Hatch::Diagonal, Tone::Hue(Hue::Amber))));
             for side in [-2.0, 2.0] {
                 let shift = geometry.screen_point(0.0, side * geometry.scale);
@@ -259,15 +267,15 @@ fn draw_lifeline(
             }
         }
         ProcessStatus::Up => {
-            let dash = match (future, stretch.duration_percent) {
+            let dash = match (is_future, stretch.duration_percent) {
                 (true, _) => Dash::Dots,
-                (false, _) if stretch.catching_up => Dash::CatchUp,
+                (false, _) if stretch.is_catching_up => Dash::CatchUp,
                 (false, 100) => Dash::None,
                 (false, _) => Dash::Slow,
             };
             let width = if dash == Dash::CatchUp { 2.0 * width } else { width };
             let stroke = Stroke::new(Tone::Ink0, width).dash(dash);
-            match stretch.byzantine {
+            match stretch.is_byzantine {
                 true => list.stroke_path(wave(a, b, 2.5 * geometry.glyph_scale(), 4.0), stroke),
                 false => list.line(a, b, stroke),
             }
@@ -287,20 +295,20 @@ fn draw_crowded(list: &mut DisplayList, geometry: &DiagramGeometry, input: &Scen
     let mut batch = MarkBatch::default();
     // The last line before the playhead, and beyond it: where lanes stand closer than lines are wide, one is enough for
     // neighbours in the same state.
-    let mut last = [(f32::NAN, 0.0, 0.0, Stroke::new(Tone::Ink0, 0.0)); 2];
+    let mut last_lines = [(f32::NAN, 0.0, 0.0, Stroke::new(Tone::Ink0, 0.0)); 2];
     let mut draw = |process: ProcessId, start: f32, end: f32, (status, role): (ProcessStatus, RoleStyle)| {
         if input.is_hidden(process) {
             return;
         }
         let across = geometry.across(process.0);
         let middle = input.moment.max(start).min(end);
-        for (start, end, future) in [(start, middle, false), (middle, end, true)] {
+        for (start, end, is_future) in [(start, middle, false), (middle, end, true)] {
             let along = |moment| geometry.along(input.time_scale().position_on_lane(moment, process));
             let (a, b) = (along(start).max(geometry.near_edge()), along(end).min(geometry.far_edge()));
             if start < end && a < b {
-                let stroke = thin_stroke(geometry, status, role, future);
-                let opacity = if future { FUTURE_OPACITY } else { 1.0 };
-                let before = &mut last[usize::from(future)];
+                let stroke = thin_stroke(geometry, status, role, is_future);
+                let opacity = if is_future { FUTURE_OPACITY } else { 1.0 };
+                let before = &mut last_lines[usize::from(is_future)];
                 if (across - before.0).abs() < MIN_LINE_GAP && (a, b, stroke) == (before.1, before.2, before.3) {
                     continue;
                 }
@@ -337,7 +345,7 @@ pub fn breadth(geometry: &DiagramGeometry) -> f32 {
     (geometry.pitch * 0.55).clamp(1.0, 5.0)
 }
 
-fn thin_stroke(geometry: &DiagramGeometry, status: ProcessStatus, role: RoleStyle, future: bool) -> Stroke {
+fn thin_stroke(geometry: &DiagramGeometry, status: ProcessStatus, role: RoleStyle, is_future: bool) -> Stroke {
     let role_width = breadth(geometry);
     let (tone, width) = match (status, role) {
         (ProcessStatus::Crashed, _) => (Tone::Hue(Hue::Red), 0.75),
@@ -350,7 +358,7 @@ fn thin_stroke(geometry: &DiagramGeometry, status: ProcessStatus, role: RoleStyl
         (_, RoleStyle::Retired) => (Tone::Ink2, role_width * 0.7),
         (_, RoleStyle::Plain) => (Tone::Hairline, 0.75),
     };
-    let absent = status == ProcessStatus::Crashed || (future && role == RoleStyle::Plain);
+    let absent = status == ProcessStatus::Crashed || (is_future && role == RoleStyle::Plain);
     Stroke::new(tone, width).dash(if absent { Dash::Absent } else { Dash::None })
 }
 
@@ -365,12 +373,12 @@ fn draw_role_rail(list: &mut DisplayList, geometry: &DiagramGeometry, process: P
     if from >= to {
         return;
     }
-    let beside = geometry.across(process.0) - offset;
-    let (a, b) = (geometry.screen_point(from, beside), geometry.screen_point(to, beside));
+    let rail_across = geometry.across(process.0) - offset;
+    let (a, b) = (geometry.screen_point(from, rail_across), geometry.screen_point(to, rail_across));
     let amber = Stroke::new(Tone::Hue(Hue::Amber), 3.0);
     let magenta = Stroke::new(Tone::Hue(Hue::Magenta), 3.0);
     match stretch.role {
-        RoleStyle::Leader if stretch.superseded => list.line(a, b, amber.dash(Dash::Gaps)),
+        RoleStyle::Leader if stretch.is_superseded => list.line(a, b, amber.dash(Dash::Gaps)),
         RoleStyle::Leader => list.line(a, b, amber),
         RoleStyle::Coordinator => list.line(a, b, Stroke::new(Tone::Hue(Hue::Slate), 1.25)),
         RoleStyle::Candidate => list.line(a, b, magenta.dash(Dash::Candidate)),
@@ -398,15 +406,15 @@ fn draw_role_signs(
     if stretch.status == ProcessStatus::Crashed {
         return;
     }
-    let beside = geometry.across(process.0) - (9.0 * geometry.scale).min(geometry.pitch * 0.3);
+    let rail_across = geometry.across(process.0) - (9.0 * geometry.scale).min(geometry.pitch * 0.3);
     let kind = match stretch.role {
-        RoleStyle::Leader if stretch.superseded => GlyphKind::CrownHollow,
+        RoleStyle::Leader if stretch.is_superseded => GlyphKind::CrownHollow,
         RoleStyle::Leader => GlyphKind::Crown,
         RoleStyle::Candidate => GlyphKind::Hand,
         _ => return,
     };
-    let mut sign = |along: f32| {
-        let at = geometry.screen_point(along, beside - 9.0 * geometry.scale);
+    let mut draw_sign = |along: f32| {
+        let at = geometry.screen_point(along, rail_across - 9.0 * geometry.scale);
         list.glyph(Glyph::new(kind, at, kind.tone()).size(16.0 * geometry.scale));
         label_layout.block(at, 15.0 * geometry.scale);
     };
@@ -414,14 +422,14 @@ fn draw_role_signs(
     if to <= geometry.near_edge() {
         return;
     }
-    if stretch.fresh_role && start >= geometry.near_edge() - 24.0 {
-        sign(start.max(geometry.near_edge() + 8.0));
+    if stretch.is_new_role && start >= geometry.near_edge() - 24.0 {
+        draw_sign(start.max(geometry.near_edge() + 8.0));
     }
-    let every = CROWN_INTERVAL * geometry.view.per_step;
-    let mut next = start + ((geometry.near_edge() - start) / every).floor().max(0.0) * every + every;
+    let interval_px = CROWN_INTERVAL * geometry.view.per_step;
+    let mut next = start + ((geometry.near_edge() - start) / interval_px).floor().max(0.0) * interval_px + interval_px;
     while kind != GlyphKind::Hand && next < to - 20.0 {
-        sign(next);
-        next += every;
+        draw_sign(next);
+        next += interval_px;
     }
 }
 
@@ -474,14 +482,14 @@ fn draw_directed_seam(
         return;
     }
     let s = geometry.scale;
-    let open = geometry.screen_point(0.0, if is_cut_forward { -1.0 } else { 1.0 });
+    let uncut_direction = geometry.screen_point(0.0, if is_cut_forward { -1.0 } else { 1.0 });
     let (length, along) = (a.distance(b), (b - a).unit());
     let mut at = (14.0 * s).min(length / 2.0);
     while at < length {
         let middle = a + along * at;
-        let (tail, tip) = (middle - open * (9.0 * s), middle + open * (9.0 * s));
+        let (tail, tip) = (middle - uncut_direction * (9.0 * s), middle + uncut_direction * (9.0 * s));
         let wing = along * (4.0 * s);
-        let barb = tip - open * (6.0 * s);
+        let barb = tip - uncut_direction * (6.0 * s);
         list.line(tail, tip, Stroke::new(Tone::Canvas, 5.0));
         list.line(tail, tip, Stroke::new(Tone::Ink0, 1.5));
         list.polyline(vec![barb + wing, tip, barb - wing], Stroke::new(Tone::Ink0, 1.5).round());

@@ -34,8 +34,9 @@ pub(super) fn draw(
         (input.time_scale().position_on_lane(sent, row.id.from), input.time_scale().end_of(input, serial, row));
     // A clock may be so wrong that the other end is days off: the arrow leaves the picture on that lane.
     let (near, far) = geometry.window();
-    let within = |place: f32| place.clamp(near - geometry.steps(), far + geometry.steps());
-    let (from, to) = (geometry.point(within(start), row.id.from.0), geometry.point(within(end), row.id.to.0));
+    let clamp_position = |position: f32| position.clamp(near - geometry.steps(), far + geometry.steps());
+    let (from, to) =
+        (geometry.point(clamp_position(start), row.id.from.0), geometry.point(clamp_position(end), row.id.to.0));
     let kinds = input.recording.algorithm().kinds();
     if input.is_end_unknown(row) {
         let towards = geometry.point(start + 3.0, row.id.to.0);
@@ -47,12 +48,12 @@ pub(super) fn draw(
     let progress = input.time_scale().progress(input, serial, row);
     let glyph_scale = geometry.glyph_scale();
     let crossing = || overtakers.iter().find(|(other, _)| *other == serial).map(|(_, at)| *at);
-    let fate = arrow_states::fate(geometry, input, (serial, row), crossing());
-    let to = match fate {
+    let arrow_state = arrow_states::fate(geometry, input, (serial, row), crossing());
+    let to = match arrow_state {
         ArrowState::Cut { seam, .. } => arrow_states::target_at_seam(geometry, input, row, (from, to), seam),
         _ => to,
     };
-    let progress = match fate {
+    let progress = match arrow_state {
         ArrowState::Lost => PROGRESS_AT_LOSS,
         ArrowState::Cut { seam, .. } => (seam - arrow_states::before_seam(geometry, from, to)).max(0.04),
         // What is still to be sent is drawn with the whole of its way.
@@ -60,8 +61,8 @@ pub(super) fn draw(
         _ => progress.max(0.04),
     };
     // Copies lie beside each other.
-    let aside = (to - from).unit().perp() * (5.0 * glyph_scale * f32::from(row.id.copy));
-    let from = from + aside;
+    let duplicate_offset = (to - from).unit().perp() * (5.0 * glyph_scale * f32::from(row.id.copy));
+    let from = from + duplicate_offset;
     if geometry.is_crowded() || level < DetailLevel::Marks {
         return draw_thin_message(list, geometry, input, (serial, row), (from, to), progress, batch);
     }
@@ -79,7 +80,7 @@ pub(super) fn draw(
             end_clearance(geometry, input, row.ended)
         },
         verdict: verdict_of(row.sign).filter(|_| geometry.view.per_step >= 8.0 && glyph_scale > 0.6),
-        fate,
+        fate: arrow_state,
         progress,
         original: if ended { None } else { arrow_states::original_arrival(geometry, input, serial, row) },
         presence,
@@ -90,14 +91,14 @@ pub(super) fn draw(
     if selected || hovered {
         let width = if selected { 9.0 } else { 7.0 };
         let tone = if selected { Tone::Selection } else { Tone::Raised };
-        list.line(from, spec_end(&spec, ended), Stroke::new(tone, width * glyph_scale).round());
+        list.line(from, drawn_end(&spec, ended), Stroke::new(tone, width * glyph_scale).round());
     }
     arrow(list, &spec);
     labels.avoid(from, if ended { spec.end() } else { to });
     if sent <= moment {
         add_labels(geometry, input, (serial, row), &spec, selected || hovered || level == DetailLevel::Words, labels);
     }
-    let visible_end = match fate {
+    let visible_end = match arrow_state {
         ArrowState::Cut { .. } | ArrowState::Lost => spec.end(),
         _ if ended || sent > moment => to,
         _ => from.lerp(to, progress),
@@ -114,31 +115,32 @@ pub(super) fn draw(
     }
 }
 
-/// Adds the labels of a message that has been sent. A loss or a forgery has one even if none `is_wanted`.
+/// Adds the labels of a message that has been sent. A loss or a forgery has one even without `shows_name`.
 fn add_labels(
     geometry: &DiagramGeometry,
     input: &SceneInput<'_>,
     (serial, row): (u32, &MessageRow),
     spec: &ArrowSpec<'_>,
-    is_wanted: bool,
+    shows_name: bool,
     labels: &mut LabelLayout<'_>,
 ) {
-    let ArrowSpec { from, to, fate, .. } = *spec;
+    let ArrowSpec { from, to, fate: arrow_state, .. } = *spec;
     if row.id.copy > 0 {
         labels.add_beside(labels::LabelKind::Lane, format!("×{}", row.id.copy + 1), from.lerp(to, 0.25));
     }
-    let at_end = matches!(row.fate, DeliveryStatus::ReceiverDown | DeliveryStatus::Corrupted);
-    let lost = (matches!(row.fate, DeliveryStatus::Lost | DeliveryStatus::Dropped | DeliveryStatus::Omitted) || at_end)
+    let is_lost_on_arrival = matches!(row.fate, DeliveryStatus::ReceiverDown | DeliveryStatus::Corrupted);
+    let lost = (matches!(row.fate, DeliveryStatus::Lost | DeliveryStatus::Dropped | DeliveryStatus::Omitted)
+        || is_lost_on_arrival)
         && input.has_ended(row);
     let shows_forgery = forged::is_shown(input, serial, row);
-    if (lost || shows_forgery || is_wanted) && geometry.pitch > 24.0 {
-        let at = match fate {
+    if (lost || shows_forgery || shows_name) && geometry.pitch > 24.0 {
+        let at = match arrow_state {
             // In the middle of what there is of it.
             ArrowState::Cut { .. } => from.lerp(spec.end(), 0.5),
             _ => from.lerp(to, if lost { PROGRESS_AT_LOSS } else { 0.5 }),
         };
-        let short = input.recording.algorithm().kinds().get(usize::from(row.kind)).map_or("", |kind| kind.short);
-        let what = match row.fate {
+        let short_name = input.recording.algorithm().kinds().get(usize::from(row.kind)).map_or("", |kind| kind.short);
+        let loss_text = match row.fate {
             DeliveryStatus::Corrupted => "damaged",
             DeliveryStatus::Omitted => "omitted",
             _ => "lost",
@@ -146,15 +148,17 @@ fn add_labels(
         let lie = shows_forgery.then(|| forged::lie(input, serial)).flatten();
         match lie {
             Some(lie) => labels.add_replacement(lie.was, lie.is, at),
-            None if lost => {
-                labels.add_beside(labels::LabelKind::Loss, format!("{short} {what}"), if at_end { to } else { at })
-            }
-            None => labels.add_beside(labels::LabelKind::Message, short.to_owned(), at),
+            None if lost => labels.add_beside(
+                labels::LabelKind::Loss,
+                format!("{short_name} {loss_text}"),
+                if is_lost_on_arrival { to } else { at },
+            ),
+            None => labels.add_beside(labels::LabelKind::Message, short_name.to_owned(), at),
         }
     }
 }
 
-fn spec_end(spec: &ArrowSpec<'_>, ended: bool) -> Point {
+fn drawn_end(spec: &ArrowSpec<'_>, ended: bool) -> Point {
     if ended { spec.end() } else { spec.from.lerp(spec.to, spec.progress) }
 }
 
@@ -178,14 +182,14 @@ fn draw_thin_message(
     let kinds = input.recording.algorithm().kinds();
     let family = family_of(kinds, row);
     let ended = input.has_ended(row);
-    let sent = row.sent as f32 <= input.moment;
-    let pointed = input.hover == Some(HitTarget::Message(serial)) || input.is_copy_of_selected(serial, row);
-    let chosen = input.selection == Selection::Message(serial) || pointed;
-    let lost = (ended || !sent)
+    let is_sent = row.sent as f32 <= input.moment;
+    let is_hovered = input.hover == Some(HitTarget::Message(serial)) || input.is_copy_of_selected(serial, row);
+    let is_highlighted = input.selection == Selection::Message(serial) || is_hovered;
+    let lost = (ended || !is_sent)
         && !matches!(row.fate, DeliveryStatus::InFlight | DeliveryStatus::Delivered | DeliveryStatus::Ignored);
-    let here = if ended && !lost { to } else { from.lerp(to, progress) };
-    let opacity = match (sent, ended) {
-        _ if chosen => 1.0,
+    let tip = if ended && !lost { to } else { from.lerp(to, progress) };
+    let opacity = match (is_sent, ended) {
+        _ if is_highlighted => 1.0,
         (false, _) => 0.16,
         (true, true) => 0.4,
         (true, false) => 0.8,
@@ -196,43 +200,48 @@ fn draw_thin_message(
         Some(ArrowEmphasis::Offending) => (1.0, Tone::Hue(Hue::Red)),
         Some(emphasis) => (opacity, emphasis.tone().unwrap_or(family.tone())),
     };
-    let side = geometry.time_direction() * TAB_LENGTH;
-    let token = |batch: &mut MarkBatch, radius: f32| match causal_emphasis {
-        None => batch.ring(2.0 * CONCURRENT_OPACITY, here, radius, tone),
+    let tab_offset = geometry.time_direction() * TAB_LENGTH;
+    let draw_token = |batch: &mut MarkBatch, radius: f32| match causal_emphasis {
+        None => batch.ring(2.0 * CONCURRENT_OPACITY, tip, radius, tone),
         Some(ArrowEmphasis::Past) => {
-            batch.causal_tab(here, side * -1.0, radius, tone);
-            batch.token(1.0, here, radius, family, tone);
+            batch.causal_tab(tip, tab_offset * -1.0, radius, tone);
+            batch.token(1.0, tip, radius, family, tone);
         }
         Some(ArrowEmphasis::Future) => {
-            batch.causal_tab(here, side, radius, tone);
-            batch.token(1.0, here, radius, family, tone);
+            batch.causal_tab(tip, tab_offset, radius, tone);
+            batch.token(1.0, tip, radius, family, tone);
         }
-        Some(_) => batch.token(1.0, here, radius, family, tone),
+        Some(_) => batch.token(1.0, tip, radius, family, tone),
     };
     // Where steps stand too close for arrows, hundreds of lines would hide each other: only where messages are is shown.
     let violates_cut = causal_emphasis == Some(ArrowEmphasis::Offending);
-    let draws_lines = chosen || violates_cut || geometry.view.per_step >= MIN_STEP_PX_FOR_LINES;
-    let width = if chosen || violates_cut { 2.0 } else { 0.75 };
+    let draws_lines = is_highlighted || violates_cut || geometry.view.per_step >= MIN_STEP_PX_FOR_LINES;
+    let width = if is_highlighted || violates_cut { 2.0 } else { 0.75 };
     if draws_lines {
-        batch.line(opacity, from, here, Stroke::new(tone, width));
+        batch.line(opacity, from, tip, Stroke::new(tone, width));
     }
     if lost && row.fate == DeliveryStatus::Cut {
         // As with an arrow, a bar along the seam.
-        let half = geometry.time_direction() * (3.0 * geometry.scale);
-        batch.line(if sent { opacity.max(0.8) } else { opacity }, here - half, here + half, Stroke::new(tone, 1.75));
+        let half_bar = geometry.time_direction() * (3.0 * geometry.scale);
+        batch.line(
+            if is_sent { opacity.max(0.8) } else { opacity },
+            tip - half_bar,
+            tip + half_bar,
+            Stroke::new(tone, 1.75),
+        );
     } else if lost {
-        batch.dot(if sent { 1.0 } else { opacity }, here, 1.8, Fill::Solid(Tone::Hue(Hue::Red)));
+        batch.dot(if is_sent { 1.0 } else { opacity }, tip, 1.8, Fill::Solid(Tone::Hue(Hue::Red)));
     }
-    if sent && !ended {
+    if is_sent && !ended {
         if draws_lines {
-            batch.line(0.4, here, to, Stroke::new(tone, 0.75).dash(Dash::Flight));
-            token(batch, 2.2);
+            batch.line(0.4, tip, to, Stroke::new(tone, 0.75).dash(Dash::Flight));
+            draw_token(batch, 2.2);
         } else {
-            token(batch, 1.6);
+            draw_token(batch, 1.6);
         }
-        list.hit(HitShape::Circle(here, 4.0), HitTarget::Message(serial), "");
+        list.hit(HitShape::Circle(tip, 4.0), HitTarget::Message(serial), "");
     }
     if draws_lines {
-        list.hit(HitShape::Segment(from, here), HitTarget::Message(serial), "");
+        list.hit(HitShape::Segment(from, tip), HitTarget::Message(serial), "");
     }
 }

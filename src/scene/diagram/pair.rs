@@ -22,20 +22,21 @@ pub fn draw_path(list: &mut DisplayList, geometry: &DiagramGeometry, input: &Sce
     let at = |event: u32, process: ProcessId| {
         geometry.point(input.time_scale().position_on_lane(event as f32, process), process.0)
     };
-    let visible = |from: u32, to: u32, process: ProcessId, other: ProcessId| {
+    let is_visible = |from: u32, to: u32, process: ProcessId, other: ProcessId| {
         let along = |event, process| geometry.along(input.time_scale().position_on_lane(event as f32, process));
         let (a, b) = (along(from, process), along(to, other));
         a.max(b) >= geometry.near_edge() && a.min(b) <= geometry.far_edge()
     };
-    let (broad, line) = (Stroke::new(Tone::Selection, 12.0 * s.max(0.6)).round(), Stroke::new(Tone::Ink0, 4.0));
+    let (highlight, line) = (Stroke::new(Tone::Selection, 12.0 * s.max(0.6)).round(), Stroke::new(Tone::Ink0, 4.0));
     let lane_segments: Vec<_> =
-        pair.lane_segments().into_iter().filter(|(who, from, to)| visible(*from, *to, *who, *who)).collect();
-    let seen = |hop: &&CausalHop| visible(hop.sent.event, hop.received.event, hop.sent.process, hop.received.process);
+        pair.lane_segments().into_iter().filter(|(who, from, to)| is_visible(*from, *to, *who, *who)).collect();
+    let is_hop_visible =
+        |hop: &&CausalHop| is_visible(hop.sent.event, hop.received.event, hop.sent.process, hop.received.process);
     let ends = |hop: &CausalHop| (at(hop.sent.event, hop.sent.process), at(hop.received.event, hop.received.process));
-    let hops: Vec<_> = pair.hops.iter().filter(seen).map(ends).collect();
+    let hops: Vec<_> = pair.hops.iter().filter(is_hop_visible).map(ends).collect();
     let lane_segments: Vec<_> = lane_segments.iter().map(|(who, from, to)| (at(*from, *who), at(*to, *who))).collect();
     for (from, to) in lane_segments.iter().chain(&hops) {
-        list.line(*from, *to, broad);
+        list.line(*from, *to, highlight);
     }
     for (from, to) in &lane_segments {
         list.line(*from, *to, line);
@@ -92,8 +93,8 @@ fn draw_endpoint(
 ) -> Option<f32> {
     let (position, lane) = (input.time_scale().position_of_event(event as f32), lane_of(input, event));
     let (along, s) = (geometry.along(position), geometry.scale);
-    let before = along < geometry.near_edge();
-    if !before && along <= geometry.far_edge() {
+    let is_before_view = along < geometry.near_edge();
+    if !is_before_view && along <= geometry.far_edge() {
         let radius = 12.0 * geometry.glyph_scale().max(0.5 * s);
         for radius in [radius, radius + 3.5 * s].into_iter().filter(|_| is_pinned) {
             list.circle(geometry.point(position, lane), radius, None, Some(Stroke::new(Tone::Ink0, 1.5)));
@@ -102,22 +103,22 @@ fn draw_endpoint(
     }
     // An arrowhead along the axis, and the number of the step.
     let (edge, direction) =
-        if before { (geometry.near_edge() + 4.0 * s, 1.0) } else { (geometry.far_edge() + 2.0 * s, -1.0) };
+        if is_before_view { (geometry.near_edge() + 4.0 * s, 1.0) } else { (geometry.far_edge() + 2.0 * s, -1.0) };
     let corner =
         |back: f32, aside: f32| geometry.screen_point(edge + direction * back * s, geometry.across(lane) + aside * s);
     list.fill_path(Path::polygon(&[corner(0.0, 0.0), corner(11.0, -7.0), corner(11.0, 7.0)]), Fill::Solid(Tone::Ink0));
     let font = Font::SECONDARY.weight(FontWeight::Strong).scaled(s);
     let text = if is_pinned { format!("pinned {event}") } else { event.to_string() };
     let (at, width) = (corner(15.0, 0.0), input.measure.width(&text, font));
-    let at = match (geometry.view.vertical, before) {
-        (true, _) => at + pt(-width / 2.0, if before { 8.0 * s } else { 0.0 }),
+    let at = match (geometry.view.vertical, is_before_view) {
+        (true, _) => at + pt(-width / 2.0, if is_before_view { 8.0 * s } else { 0.0 }),
         (false, true) => at,
         (false, false) => at - pt(width, 0.0),
     };
     // On a plate, since the causal path may lie under it.
-    let plate = Rect::new(at.x - 3.0 * s, at.y - 9.0 * s, width + 6.0 * s, 18.0 * s);
-    list.rect(plate, 4.0 * s, Some(Fill::Solid(Tone::Canvas)), None);
-    labels.keep_off(plate);
+    let background = Rect::new(at.x - 3.0 * s, at.y - 9.0 * s, width + 6.0 * s, 18.0 * s);
+    list.rect(background, 4.0 * s, Some(Fill::Solid(Tone::Canvas)), None);
+    labels.keep_off(background);
     list.text(Text::new(text, at + pt(0.0, font.baseline_offset()), font, Tone::Ink0));
     None
 }

@@ -31,19 +31,19 @@ pub fn signs(
 ) {
     let (s, at) = (geometry.glyph_scale(), glyph.centre);
     let step_px = geometry.view.per_step;
-    let off = |along: f32, across: f32| at + geometry.screen_point(along * s, across * s);
-    let mut sign = |kind: GlyphKind, at: Point, tone: Tone, size: f32| {
+    let offset_by = |along: f32, across: f32| at + geometry.screen_point(along * s, across * s);
+    let mut draw_sign = |kind: GlyphKind, at: Point, tone: Tone, size: f32| {
         list.glyph(Glyph::new(kind, at, tone).size(size * s));
         labels.block(at, size * s);
     };
     if step_px >= MIN_STEP_PX_FOR_NOTES && geometry.pitch > 30.0 * geometry.scale {
         if row.has(flags::STORED) {
-            sign(GlyphKind::Disk, off(0.0, 13.0), Tone::Hue(Hue::Slate), 13.0);
+            draw_sign(GlyphKind::Disk, offset_by(0.0, 13.0), Tone::Hue(Hue::Slate), 13.0);
         }
         // Beside the first mark at the edge there is no room for it.
-        let within = geometry.along_of(at) - 15.0 * s >= geometry.near_edge() - 4.0;
-        if row.mark == Some(IndicationKind::Note) && within {
-            sign(GlyphKind::Change, off(-9.0, -13.0), Tone::Ink0, 12.0);
+        let fits = geometry.along_of(at) - 15.0 * s >= geometry.near_edge() - 4.0;
+        if row.mark == Some(IndicationKind::Note) && fits {
+            draw_sign(GlyphKind::Change, offset_by(-9.0, -13.0), Tone::Ink0, 12.0);
         }
     }
     if step_px >= MIN_STEP_PX_FOR_ALL && geometry.pitch > 30.0 * geometry.scale {
@@ -53,15 +53,15 @@ pub fn signs(
             _ => Some(GlyphKind::TimerSet),
         };
         if let Some(kind) = timer {
-            sign(kind, off(13.0, 12.0), Tone::Hue(Hue::Slate), 11.0);
+            draw_sign(kind, offset_by(13.0, 12.0), Tone::Hue(Hue::Slate), 11.0);
         }
     }
     if glyph.kind != GlyphKind::Local {
         return add_ignore_reason(input, (event, row), at, labels);
     }
-    let received = (row.kind == EventKind::Deliver && !row.has(flags::IGNORED)).then_some(row.peer);
-    let first = input.recording.message(row.first_sent).filter(|_| row.sent > 0);
-    for (peer, is_outgoing) in [(received, false), (first.map(|sent| sent.id.to), true)] {
+    let sender = (row.kind == EventKind::Deliver && !row.has(flags::IGNORED)).then_some(row.peer);
+    let first_sent = input.recording.message(row.first_sent).filter(|_| row.sent > 0);
+    for (peer, is_outgoing) in [(sender, false), (first_sent.map(|sent| sent.id.to), true)] {
         let Some(peer) = peer.filter(|peer| peer.0 < input.process_count() && *peer != row.process) else { continue };
         if step_px >= MIN_STEP_PX_FOR_ALL || (step_px >= 8.0 && input.is_hidden(peer)) {
             draw_wedge(list, geometry, (at, row.process), peer, is_outgoing, glyph.tone);
@@ -83,13 +83,13 @@ fn add_ignore_reason(input: &SceneInput<'_>, (event, row): (u32, &EventRow), at:
 fn draw_wedge(
     list: &mut DisplayList,
     geometry: &DiagramGeometry,
-    (at, own): (Point, ProcessId),
+    (at, process): (Point, ProcessId),
     peer: ProcessId,
     is_outgoing: bool,
     tone: Tone,
 ) {
     let s = geometry.glyph_scale();
-    let side = if geometry.across(peer.0) < geometry.across(own.0) { -1.0 } else { 1.0 };
+    let side = if geometry.across(peer.0) < geometry.across(process.0) { -1.0 } else { 1.0 };
     let (tip, base) = if is_outgoing { (10.0, 5.2) } else { (4.2, 9.0) };
     let point = |along: f32, across: f32| at + geometry.screen_point(along * s, across * side * s);
     list.fill_path(Path::polygon(&[point(-3.2, base), point(3.2, base), point(0.0, tip)]), Fill::Solid(tone));

@@ -109,8 +109,8 @@ fn draw_marks(
     batch.draw(list);
     hidden_lanes::draw(list, geometry, input, from, to);
     let mut batch = MarkBatch::default();
-    let folded = |event| input.time_scale().folds.as_ref().is_some_and(|folds| folds.is_folded(event));
-    for (event, row) in input.recording.rows(from, to).filter(|(event, row)| input.shows(row) && !folded(*event)) {
+    let is_folded = |event| input.time_scale().folds.as_ref().is_some_and(|folds| folds.is_folded(event));
+    for (event, row) in input.recording.rows(from, to).filter(|(event, row)| input.shows(row) && !is_folded(*event)) {
         draw_event(list, geometry, input, event, row, level, (labels, &mut batch));
     }
     batch.draw(list);
@@ -147,8 +147,8 @@ fn draw_selection(
 /// Area in which labels may be placed.
 fn label_bounds(geometry: &DiagramGeometry) -> Rect {
     let plot = geometry.plot();
-    let axis = if geometry.view.vertical { 44.0 * geometry.scale } else { 0.0 };
-    Rect { x: plot.x + axis, w: plot.w - axis, ..plot }
+    let axis_width = if geometry.view.vertical { 44.0 * geometry.scale } else { 0.0 };
+    Rect { x: plot.x + axis_width, w: plot.w - axis_width, ..plot }
 }
 
 fn draw_event(
@@ -185,9 +185,9 @@ fn draw_event(
     if geometry.is_crowded() {
         return draw_thin_event(list, geometry, input, (event, row), glyph, batch);
     }
-    let matters =
+    let needs_glyph =
         is_rare(row) || is_decision(row) || matches!(row.mark, Some(IndicationKind::Enter | IndicationKind::Leave));
-    if level < DetailLevel::Marks && !matters && !matches!(state, MarkState::Selected | MarkState::Hovered) {
+    if level < DetailLevel::Marks && !needs_glyph && !matches!(state, MarkState::Selected | MarkState::Hovered) {
         return draw_tick(list, geometry, input, event, glyph, batch);
     }
     labels.block(at, 11.0 * glyph_scale);
@@ -245,14 +245,14 @@ fn draw_tick(
     batch: &mut MarkBatch,
 ) {
     let base_opacity = if event as f32 > input.moment { FUTURE_OPACITY } else { 1.0 };
-    let half = geometry.screen_point(0.0, (6.0 * geometry.scale).min(geometry.pitch * 0.3));
+    let half_tick = geometry.screen_point(0.0, (6.0 * geometry.scale).min(geometry.pitch * 0.3));
     let (opacity, tone, width) = match mark_state(input, event) {
         MarkState::Concurrent => (base_opacity * CONCURRENT_OPACITY, glyph.tone, 1.25),
         MarkState::Past => (1.0, Tone::Hue(Hue::Blue), 2.5),
         MarkState::Future => (1.0, Tone::Hue(Hue::Amber), 2.5),
         _ => (base_opacity, glyph.tone, 1.5),
     };
-    batch.line(opacity, glyph.centre - half, glyph.centre + half, Stroke::new(tone, width));
+    batch.line(opacity, glyph.centre - half_tick, glyph.centre + half_tick, Stroke::new(tone, width));
     list.hit(HitShape::Circle(glyph.centre, 3.0), HitTarget::Event(event), "");
 }
 
@@ -266,7 +266,7 @@ fn draw_thin_event(
     batch: &mut MarkBatch,
 ) {
     let at = glyph.centre;
-    let shown = matches!(row.kind, EventKind::Crash | EventKind::Recover)
+    let has_glyph = matches!(row.kind, EventKind::Crash | EventKind::Recover)
         || matches!(row.mark, Some(IndicationKind::Decide | IndicationKind::Elected | IndicationKind::Abort));
     let state = mark_state(input, event);
     if matches!(state, MarkState::Selected | MarkState::Hovered) {
@@ -280,13 +280,13 @@ fn draw_thin_event(
         MarkState::Future => (1.0, Tone::Hue(Hue::Amber)),
         _ => (base_opacity, glyph.tone),
     };
-    let side = geometry.time_direction() * (TAB_LENGTH + lanes::breadth(geometry) / 2.0);
+    let tab_offset = geometry.time_direction() * (TAB_LENGTH + lanes::breadth(geometry) / 2.0);
     match state {
-        MarkState::Past => batch.causal_tab(at, side * -1.0, radius, tone),
-        MarkState::Future => batch.causal_tab(at, side, radius, tone),
+        MarkState::Past => batch.causal_tab(at, tab_offset * -1.0, radius, tone),
+        MarkState::Future => batch.causal_tab(at, tab_offset, radius, tone),
         _ => {}
     }
-    if shown || row.has(flags::CRASHED) {
+    if has_glyph || row.has(flags::CRASHED) {
         let kind = if row.has(flags::CRASHED) { GlyphKind::Crash } else { glyph.kind };
         list.faded(opacity, |list| list.glyph(Glyph { kind, ..glyph }.size(9.0)));
     } else if state == MarkState::Concurrent {
@@ -344,12 +344,12 @@ fn draw_network_event(
     let (Some(&first), Some(&last)) = (lanes.first(), lanes.last()) else { return };
     let at = geometry.screen_point(along(first), start);
     let unaligned_lanes = if input.time_scale().is_shared() { &[] } else { &*lanes };
-    let mut through = vec![at];
-    through.extend(unaligned_lanes.iter().map(|lane| geometry.screen_point(along(*lane), geometry.across(lane.0))));
-    through.push(geometry.screen_point(along(last), end));
-    let future = event as f32 > input.moment;
-    list.faded(if future { 0.44 } else { 1.0 }, |list| {
-        list.polyline(through, Stroke::new(Tone::Ink1, 1.0).dash(Dash::Dots));
+    let mut points = vec![at];
+    points.extend(unaligned_lanes.iter().map(|lane| geometry.screen_point(along(*lane), geometry.across(lane.0))));
+    points.push(geometry.screen_point(along(last), end));
+    let is_future = event as f32 > input.moment;
+    list.faded(if is_future { 0.44 } else { 1.0 }, |list| {
+        list.polyline(points, Stroke::new(Tone::Ink1, 1.0).dash(Dash::Dots));
         let kind = if row.kind == EventKind::Cut { GlyphKind::IconKnife } else { GlyphKind::IconTick };
         let state = mark_state(input, event);
         mark(list, Glyph::new(kind, at, Tone::Ink0).size(14.0 * s), state, s, geometry.time_direction());
@@ -357,7 +357,7 @@ fn draw_network_event(
             list.glyph(Glyph::new(GlyphKind::UserTab, at - pt(6.0, 6.0) * s, Tone::Ink0).size(14.0 * s));
         }
     });
-    if !future {
+    if !is_future {
         let text = if row.kind == EventKind::Cut { "cut" } else { "healed" };
         labels.add_beside(labels::LabelKind::Act, text.to_owned(), at);
     }

@@ -18,20 +18,20 @@ const MAX_LOOKBACK: usize = 64;
 /// Until when a process that is up at `event` has heard from nobody since it recovered; `None` when it has, or never
 /// crashed.
 pub fn catching_up(input: &SceneInput<'_>, process: ProcessId, event: u32) -> Option<u32> {
-    let history = input.recording.causal_order();
-    let lane = history.events_of(process);
+    let causal_order = input.recording.causal_order();
+    let lane = causal_order.events_of(process);
     let kind = |event: u32| input.recording.row(event).map(|row| row.kind);
-    let until = lane.partition_point(|own| *own <= event);
-    let last = lane[..until].iter().rev().take(MAX_LOOKBACK).find_map(|own| match kind(*own) {
+    let until = lane.partition_point(|own_event| *own_event <= event);
+    let just_recovered = lane[..until].iter().rev().take(MAX_LOOKBACK).find_map(|own_event| match kind(*own_event) {
         Some(EventKind::Deliver) => Some(false),
         Some(EventKind::Recover) => Some(true),
         _ => None,
     });
-    if last != Some(true) {
+    if just_recovered != Some(true) {
         return None;
     }
-    let heard = lane[until..].iter().find(|own| kind(**own) == Some(EventKind::Deliver));
-    Some(heard.copied().unwrap_or(u32::MAX))
+    let next_delivery = lane[until..].iter().find(|own_event| kind(**own_event) == Some(EventKind::Deliver));
+    Some(next_delivery.copied().unwrap_or(u32::MAX))
 }
 
 /// Broken links between two neighbours, there and back: each change in order, with its event. `worlds` are those in
@@ -43,7 +43,7 @@ pub fn link_state_changes(
     to: u32,
 ) -> Vec<(u32, (bool, bool))> {
     let plan = input.recording.plan();
-    let flaps = plan.network.flap.is_some()
+    let any_link_flaps = plan.network.flap.is_some()
         || plan.links.iter().any(|rule| rule.network.is_some_and(|network| network.flap.is_some()));
     let severed = |world: &World, from: ProcessId, to: ProcessId| world.cuts().any(|(f, t, _)| (f, t) == (from, to));
     let mut changes: Vec<(u32, (bool, bool))> = Vec::new();
@@ -53,7 +53,7 @@ pub fn link_state_changes(
         }
     };
     for (index, (event, world)) in worlds.iter().enumerate() {
-        if !flaps {
+        if !any_link_flaps {
             add(*event, (world.is_cut(a, b), world.is_cut(b, a)));
             continue;
         }
@@ -90,7 +90,7 @@ pub fn draw_edit_bracket(
     let edge = if geometry.view.vertical { 48.0 } else { 38.0 } * s;
     let ends = [start.max(geometry.near_edge()), end.min(geometry.far_edge())];
     let points = [(ends[0], 5.0), (ends[0], 0.0), (ends[1], 0.0), (ends[1], 5.0)];
-    let points = points.map(|(along, in_by)| geometry.screen_point(along, edge + in_by * s)).to_vec();
+    let points = points.map(|(along, inset)| geometry.screen_point(along, edge + inset * s)).to_vec();
     list.polyline(points, Stroke::new(Tone::Ink0, 1.25));
     if start >= geometry.near_edge() {
         let corner = geometry.screen_point(start, edge);

@@ -48,16 +48,16 @@ fn next_round_number(floor: u64) -> u64 {
     [1, 2, 3]
         .into_iter()
         .map(|times| floor_round_number(below * times))
-        .find(|every| *every > floor)
+        .find(|interval| *interval > floor)
         .unwrap_or(below * 10)
 }
 
 /// Microseconds as milliseconds, without trailing zeros.
-fn milliseconds(micros: u64) -> String {
-    let (whole, part) = (micros / MILLISECOND, micros % MILLISECOND);
-    match part {
+fn format_millis(micros: u64) -> String {
+    let (whole, fraction) = (micros / MILLISECOND, micros % MILLISECOND);
+    match fraction {
         0 => whole.to_string(),
-        part => format!("{whole}.{part:03}").trim_end_matches('0').to_owned(),
+        fraction => format!("{whole}.{fraction:03}").trim_end_matches('0').to_owned(),
     }
 }
 
@@ -66,35 +66,35 @@ fn draw_axis(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneIn
     let font = Font::MARK.scaled(geometry.scale);
     let edge = if vertical { 44.0 } else { 16.0 } * geometry.scale;
     let timed = is_timed(time_scale.axis);
-    let every = label_interval(geometry, input);
+    let interval = label_interval(geometry, input);
     let unit = time_scale.axis.unit();
-    let name = pt(8.0, 16.0) * geometry.scale;
-    list.text(Text::new(unit, name + pt(0.0, font.baseline_offset()), font, Tone::Ink1));
+    let unit_at = pt(8.0, 16.0) * geometry.scale;
+    list.text(Text::new(unit, unit_at + pt(0.0, font.baseline_offset()), font, Tone::Ink1));
     let size = (input.measure.width(unit, font) + 4.0, 16.0 * geometry.scale);
-    let area = Rect::new(name.x - 2.0, name.y - size.1 / 2.0, size.0, size.1);
+    let area = Rect::new(unit_at.x - 2.0, unit_at.y - size.1 / 2.0, size.0, size.1);
     list.hit(HitShape::Rect(area), HitTarget::Unit, format!("{} Click to change it.", time_scale.axis.sentence()));
     let (near, far) = (geometry.near_edge(), geometry.far_edge());
-    let head = time_scale.position_of_event(input.moment);
+    let playhead = time_scale.position_of_event(input.moment);
     let (start, end) = geometry.window();
     // Between numbers, a tick for each count, or five.
-    let (minor, unit) = match timed {
-        true => ((every / 5).max(1), time_scale.micros as f32),
-        false if geometry.view.per_step < 8.0 => (every, 1.0),
+    let (tick_interval, unit) = match timed {
+        true => ((interval / 5).max(1), time_scale.micros as f32),
+        false if geometry.view.per_step < 8.0 => (interval, 1.0),
         false => (1, 1.0),
     };
     let (first, last) = match time_scale.axis {
-        TimeAxis::Step => (u64::from(from) / minor, u64::from(to) / minor),
+        TimeAxis::Step => (u64::from(from) / tick_interval, u64::from(to) / tick_interval),
         axis => {
             let limit = if axis == TimeAxis::Logical { end.min(time_scale.end()) } else { end };
-            let count = |position: f32| ((position.max(0.0) * unit) as u64 + time_scale.base) / minor;
-            (count(start), count(limit))
+            let tick_index = |position: f32| ((position.max(0.0) * unit) as u64 + time_scale.base) / tick_interval;
+            (tick_index(start), tick_index(limit))
         }
     };
     // Numbers keep off the one at the playhead.
     let half_width = input.measure.width(&playhead_text(input), font.weight(FontWeight::Strong)) / 2.0;
     let clearance = if vertical { 18.0 } else { half_width.max(10.0) + 16.0 } * geometry.scale;
     for tick in first..=last {
-        let value = tick * minor;
+        let value = tick * tick_interval;
         let folded = time_scale.folds.as_ref().is_some_and(|folds| folds.is_folded(value as u32));
         let position = match time_scale.axis {
             TimeAxis::Step if folded => continue,
@@ -104,26 +104,26 @@ fn draw_axis(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneIn
             _ => (value as f32 - time_scale.base as f32) / unit,
         };
         let along = geometry.along(position);
-        let numbered = value % every == 0;
+        let has_label = value % interval == 0;
         if along < near || along > far {
             continue;
         }
-        let numbered = numbered && (value > 0 || timed);
-        let length = if numbered { 6.0 } else { 4.0 } * geometry.scale;
+        let has_label = has_label && (value > 0 || timed);
+        let length = if has_label { 6.0 } else { 4.0 } * geometry.scale;
         let tick = edge + if vertical { -8.0 } else { 10.0 } * geometry.scale;
         list.line(
             geometry.screen_point(along, tick),
             geometry.screen_point(along, tick + length),
             Stroke::new(Tone::Hairline, 1.0),
         );
-        if numbered && (head - position).abs() * geometry.view.per_step > clearance {
+        if has_label && (playhead - position).abs() * geometry.view.per_step > clearance {
             let anchor = if vertical { Anchor::End } else { Anchor::Middle };
             let at = if vertical {
                 pt(edge - 12.0, along + font.baseline_offset())
             } else {
                 pt(along, edge + font.baseline_offset())
             };
-            let number = if timed { milliseconds(value) } else { value.to_string() };
+            let number = if timed { format_millis(value) } else { value.to_string() };
             list.text(Text::new(number, at, font, Tone::Ink1).anchor(anchor));
         }
     }
@@ -141,19 +141,23 @@ pub fn ticks(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneIn
     if time_scale.axis != TimeAxis::Local || geometry.is_crowded() {
         return;
     }
-    let every = label_interval(geometry, input);
-    let at = |event| recording.row(event).map_or(0, |row| row.at.0);
-    for tick in at(from).div_ceil(every)..=(at(to) / every).min(at(from) / every + MAX_TICKS) {
-        let time = tick * every;
+    let interval = label_interval(geometry, input);
+    let time_of = |event| recording.row(event).map_or(0, |row| row.at.0);
+    for tick in time_of(from).div_ceil(interval)..=(time_of(to) / interval).min(time_of(from) / interval + MAX_TICKS) {
+        let time = tick * interval;
         // Between the last event until then and the next.
         let event = recording.last_event_before(Time(time + 1));
-        let span = at(event + 1).saturating_sub(at(event)).max(1) as f32;
-        let moment = event as f32 + (time.saturating_sub(at(event)) as f32 / span).min(1.0);
+        let span = time_of(event + 1).saturating_sub(time_of(event)).max(1) as f32;
+        let moment = event as f32 + (time.saturating_sub(time_of(event)) as f32 / span).min(1.0);
         for process in input.lanes() {
             let along = geometry.along(time_scale.position_on_lane(moment, process));
             if along >= geometry.near_edge() && along <= geometry.far_edge() {
-                let (across, half) = (geometry.across(process.0), (6.0 * geometry.scale).min(geometry.pitch * 0.3));
-                let ends = (geometry.screen_point(along, across - half), geometry.screen_point(along, across + half));
+                let (across, half_tick) =
+                    (geometry.across(process.0), (6.0 * geometry.scale).min(geometry.pitch * 0.3));
+                let ends = (
+                    geometry.screen_point(along, across - half_tick),
+                    geometry.screen_point(along, across + half_tick),
+                );
                 list.line(ends.0, ends.1, Stroke::new(Tone::Ink2, 1.0));
             }
         }
@@ -167,8 +171,8 @@ fn draw_footnote(list: &mut DisplayList, geometry: &DiagramGeometry, input: &Sce
         TimeAxis::Logical if geometry.view.vertical => "same row = same depth, not same time".to_owned(),
         TimeAxis::Logical => "same column = same depth, not same time".to_owned(),
         TimeAxis::Local => {
-            let every = milliseconds(label_interval(geometry, input));
-            format!("each lane by its own clock; one tick on it is {every} ms of true time")
+            let interval = format_millis(label_interval(geometry, input));
+            format!("each lane by its own clock; one tick on it is {interval} ms of true time")
         }
     };
     let font = Font::MARK.scaled(geometry.scale);
@@ -184,8 +188,8 @@ fn draw_offscreen_clocks(list: &mut DisplayList, geometry: &DiagramGeometry, inp
     if input.time_scale().axis != TimeAxis::Local || geometry.is_crowded() || input.viewpoint().is_some() {
         return;
     }
-    let here = input.acting_process().filter(|process| process.0 < input.process_count());
-    let Some(here) = here.and_then(|process| input.world.clock(process)) else { return };
+    let reference = input.acting_process().filter(|process| process.0 < input.process_count());
+    let Some(reference) = reference.and_then(|process| input.world.clock(process)) else { return };
     let font = Font::MARK.weight(FontWeight::Label).scaled(geometry.scale);
     for process in input.lanes() {
         let along = geometry.along(input.time_scale().position_on_lane(input.moment, process));
@@ -194,17 +198,17 @@ fn draw_offscreen_clocks(list: &mut DisplayList, geometry: &DiagramGeometry, inp
         if !behind && !ahead {
             continue;
         }
-        let skew = short_duration(clock.0.abs_diff(here.0));
-        let far = if ahead { geometry.far_edge() } else { geometry.near_edge() };
+        let skew = short_duration(clock.0.abs_diff(reference.0));
+        let edge = if ahead { geometry.far_edge() } else { geometry.near_edge() };
         let across = geometry.across(process.0);
         let (text, at, anchor) = match (geometry.view.vertical, ahead) {
-            (true, true) => (format!("{skew} ahead ↓"), pt(across, far - 16.0 * geometry.scale), Anchor::Middle),
-            (true, false) => (format!("↑ {skew} behind"), pt(across, far + 14.0 * geometry.scale), Anchor::Middle),
+            (true, true) => (format!("{skew} ahead ↓"), pt(across, edge - 16.0 * geometry.scale), Anchor::Middle),
+            (true, false) => (format!("↑ {skew} behind"), pt(across, edge + 14.0 * geometry.scale), Anchor::Middle),
             (false, true) => {
-                (format!("{process}: {skew} ahead →"), pt(far, across + font.baseline_offset()), Anchor::End)
+                (format!("{process}: {skew} ahead →"), pt(edge, across + font.baseline_offset()), Anchor::End)
             }
             (false, false) => {
-                (format!("← {process}: {skew} behind"), pt(far, across + font.baseline_offset()), Anchor::Start)
+                (format!("← {process}: {skew} behind"), pt(edge, across + font.baseline_offset()), Anchor::Start)
             }
         };
         list.text(Text::new(text, at, font, Tone::Ink1).anchor(anchor).halo(Tone::Canvas));
@@ -215,11 +219,12 @@ fn draw_offscreen_clocks(list: &mut DisplayList, geometry: &DiagramGeometry, inp
 fn playhead_text(input: &SceneInput<'_>) -> String {
     match input.time_scale().axis {
         TimeAxis::Step => input.event.to_string(),
-        TimeAxis::Real => milliseconds(input.world.now().0),
+        TimeAxis::Real => format_millis(input.world.now().0),
         TimeAxis::Logical => (input.time_scale().position_of_event(input.event as f32) as u32).to_string(),
         TimeAxis::Local => {
-            let own = input.time_scale().position_of_event(input.event as f32) * input.time_scale().micros as f32;
-            milliseconds(input.time_scale().base + own.max(0.0) as u64)
+            let local_micros =
+                input.time_scale().position_of_event(input.event as f32) * input.time_scale().micros as f32;
+            format_millis(input.time_scale().base + local_micros.max(0.0) as u64)
         }
     }
 }
@@ -250,22 +255,30 @@ pub fn draw_playhead_line(
 fn draw_playhead_handle(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInput<'_>) {
     let Some(along) = playhead_px(geometry, input) else { return };
     let s = geometry.scale;
-    let head = geometry.screen_point(along, 16.0 * s);
+    let centre = geometry.screen_point(along, 16.0 * s);
     let font = Font::SECONDARY.weight(FontWeight::Strong).scaled(s);
     let number = playhead_text(input);
     let (w, h) = ((input.measure.width(&number, font) + 10.0 * s).max(32.0 * s), 20.0 * s);
     // A long number begins at the edge where time runs down.
-    let head = if geometry.view.vertical { pt(head.x.max(w / 2.0), head.y) } else { head };
-    let rect = Rect::centred(head, w, h);
+    let centre = if geometry.view.vertical { pt(centre.x.max(w / 2.0), centre.y) } else { centre };
+    let rect = Rect::centred(centre, w, h);
     list.rect(rect, 4.0 * s, Some(Fill::Solid(Tone::Ink0)), None);
-    let (tip, wide) = (6.0 * s, 5.0 * s);
-    let nose = if geometry.view.vertical {
-        [pt(rect.right(), head.y - wide), pt(rect.right(), head.y + wide), pt(rect.right() + tip, head.y)]
+    let (tip, half_base) = (6.0 * s, 5.0 * s);
+    let pointer = if geometry.view.vertical {
+        [
+            pt(rect.right(), centre.y - half_base),
+            pt(rect.right(), centre.y + half_base),
+            pt(rect.right() + tip, centre.y),
+        ]
     } else {
-        [pt(head.x - wide, rect.bottom()), pt(head.x + wide, rect.bottom()), pt(head.x, rect.bottom() + tip)]
+        [
+            pt(centre.x - half_base, rect.bottom()),
+            pt(centre.x + half_base, rect.bottom()),
+            pt(centre.x, rect.bottom() + tip),
+        ]
     };
-    list.fill_path(Path::polygon(&nose), Fill::Solid(Tone::Ink0));
-    list.text(Text::new(number, head + pt(0.0, font.baseline_offset()), font, Tone::Canvas).middle());
+    list.fill_path(Path::polygon(&pointer), Fill::Solid(Tone::Ink0));
+    list.text(Text::new(number, centre + pt(0.0, font.baseline_offset()), font, Tone::Canvas).middle());
     list.hit(HitShape::Rect(rect), HitTarget::Playhead, format!("step {}", input.event));
 }
 
@@ -279,14 +292,14 @@ fn draw_frontier(list: &mut DisplayList, geometry: &DiagramGeometry, input: &Sce
         geometry.screen_point(along, across),
         Stroke::new(Tone::Ink0, 2.0),
     );
-    let reached = |process: ProcessId| {
+    let playhead_point = |process: ProcessId| {
         let along = geometry
             .along(input.time_scale().position_on_lane(input.moment, process))
             .max(geometry.near_edge())
             .min(geometry.far_edge());
         geometry.screen_point(along, geometry.across(process.0))
     };
-    let points = input.lanes().into_iter().map(reached).collect();
+    let points = input.lanes().into_iter().map(playhead_point).collect();
     list.polyline(points, Stroke::new(Tone::Ink1, 1.25).dash(Dash::Dots));
 }
 
@@ -299,8 +312,8 @@ pub fn mark_if_backwards(
     (from, to): (Point, Point),
     labels: &mut LabelLayout<'_>,
 ) {
-    let back = if geometry.view.vertical { from.y - to.y } else { from.x - to.x };
-    if input.time_scale().axis != TimeAxis::Local || !input.has_ended(row) || back <= 0.0 {
+    let backwards_px = if geometry.view.vertical { from.y - to.y } else { from.x - to.x };
+    if input.time_scale().axis != TimeAxis::Local || !input.has_ended(row) || backwards_px <= 0.0 {
         return;
     }
     let (at, s) = (from.lerp(to, 0.5), geometry.glyph_scale().max(0.6));
@@ -322,11 +335,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn numbers_have_the_room_that_they_need_and_not_much_more() {
+    fn the_next_round_number_is_greater_but_close() {
         for least in 0..12_000 {
-            let every = next_round_number(least);
-            assert!(every > least && 2 * every <= 5 * (least + 1), "{every} where {least} is too near");
-            assert_eq!(floor_round_number(every), every, "{every} is no round number");
+            let interval = next_round_number(least);
+            assert!(interval > least && 2 * interval <= 5 * (least + 1), "{interval} where {least} is too near");
+            assert_eq!(floor_round_number(interval), interval, "{interval} is no round number");
         }
     }
 }

@@ -26,13 +26,14 @@ pub fn turning(horizontal: DrawnDiagram<'_>, vertical: DrawnDiagram<'_>, progres
     }
     let progress = (progress - TEXT_FADE_SHARE) / (1.0 - 2.0 * TEXT_FADE_SHARE);
     let eased = progress * progress * (3.0 - 2.0 * progress);
-    let moved = |at: Point| {
-        let (place, lane) = horizontal.1.position(at);
-        at.lerp(vertical.1.screen_point(vertical.1.along(place), vertical.1.across_at(lane)), eased)
+    let interpolate = |at: Point| {
+        let (position, lane) = horizontal.1.position(at);
+        at.lerp(vertical.1.screen_point(vertical.1.along(position), vertical.1.across_at(lane)), eased)
     };
     let mut list = DisplayList::new(horizontal.0.width, horizontal.0.height);
-    let parts =
-        |item: &DrawItem| [hatch_background(item).and_then(|item| map_points(&item, &moved)), map_points(item, &moved)];
+    let parts = |item: &DrawItem| {
+        [hatch_background(item).and_then(|item| map_points(&item, &interpolate)), map_points(item, &interpolate)]
+    };
     list.items = horizontal.0.items.iter().flat_map(parts).flatten().collect();
     list
 }
@@ -56,26 +57,30 @@ fn hatch_background(item: &DrawItem) -> Option<DrawItem> {
 }
 
 /// Moves an item without words to another place. Marks keep their form.
-fn map_points(item: &DrawItem, to: &dyn Fn(Point) -> Point) -> Option<DrawItem> {
+fn map_points(item: &DrawItem, transform: &dyn Fn(Point) -> Point) -> Option<DrawItem> {
     Some(match item {
-        DrawItem::Line { from, to: end, stroke } => DrawItem::Line { from: to(*from), to: to(*end), stroke: *stroke },
-        DrawItem::Polyline { points, stroke } => {
-            DrawItem::Polyline { points: points.iter().copied().map(to).collect(), stroke: *stroke }
+        DrawItem::Line { from, to: end, stroke } => {
+            DrawItem::Line { from: transform(*from), to: transform(*end), stroke: *stroke }
         }
-        DrawItem::Path { path, fill, stroke } => DrawItem::Path { path: path.map(to), fill: *fill, stroke: *stroke },
+        DrawItem::Polyline { points, stroke } => {
+            DrawItem::Polyline { points: points.iter().copied().map(transform).collect(), stroke: *stroke }
+        }
+        DrawItem::Path { path, fill, stroke } => {
+            DrawItem::Path { path: path.map(transform), fill: *fill, stroke: *stroke }
+        }
         DrawItem::Rect { rect, fill, stroke, .. } => {
-            DrawItem::Path { path: Path::boxes(&[*rect]).map(to), fill: *fill, stroke: *stroke }
+            DrawItem::Path { path: Path::boxes(&[*rect]).map(transform), fill: *fill, stroke: *stroke }
         }
         DrawItem::Boxes { rects, fill, .. } => {
-            DrawItem::Path { path: Path::boxes(rects).map(to), fill: Some(*fill), stroke: None }
+            DrawItem::Path { path: Path::boxes(rects).map(transform), fill: Some(*fill), stroke: None }
         }
         DrawItem::Circle { centre, radius, fill, stroke } => {
-            DrawItem::Circle { centre: to(*centre), radius: *radius, fill: *fill, stroke: *stroke }
+            DrawItem::Circle { centre: transform(*centre), radius: *radius, fill: *fill, stroke: *stroke }
         }
         DrawItem::Arc { centre, radius, start, sweep, stroke } => {
-            DrawItem::Arc { centre: to(*centre), radius: *radius, start: *start, sweep: *sweep, stroke: *stroke }
+            DrawItem::Arc { centre: transform(*centre), radius: *radius, start: *start, sweep: *sweep, stroke: *stroke }
         }
-        DrawItem::Glyph(glyph) => DrawItem::Glyph(Glyph { centre: to(glyph.centre), ..*glyph }),
+        DrawItem::Glyph(glyph) => DrawItem::Glyph(Glyph { centre: transform(glyph.centre), ..*glyph }),
         DrawItem::Text(_) => return None,
         // What is clipped moves; nothing else shifts within the diagram.
         DrawItem::Push(ItemGroup::Clip(rect)) => DrawItem::Push(ItemGroup::Clip(rect.inflate(1.0e4))),
@@ -90,7 +95,7 @@ pub fn upward(picture: &DisplayList) -> DisplayList {
     let height = picture.height;
     let flip = |at: Point| pt(at.x, height - at.y);
     let flip_rect = |rect: &Rect| Rect::new(rect.x, height - rect.bottom(), rect.w, rect.h);
-    let turned = |item: &DrawItem| match item {
+    let flip_item = |item: &DrawItem| match item {
         DrawItem::Text(text) => {
             let mut text = text.clone();
             text.at.y = height - text.at.y + 2.0 * text.face.baseline_offset();
@@ -113,14 +118,14 @@ pub fn upward(picture: &DisplayList) -> DisplayList {
         DrawItem::Push(ItemGroup::Shift(by)) => Some(DrawItem::Push(ItemGroup::Shift(pt(by.x, -by.y)))),
         other => map_points(other, &flip),
     };
-    let shape = |shape: &HitShape| match shape {
+    let flip_shape = |flip_shape: &HitShape| match flip_shape {
         HitShape::Rect(rect) => HitShape::Rect(flip_rect(rect)),
         HitShape::Segment(a, b) => HitShape::Segment(flip(*a), flip(*b)),
         HitShape::Circle(centre, radius) => HitShape::Circle(flip(*centre), *radius),
     };
     let mut list = DisplayList::new(picture.width, height);
-    list.items = picture.items.iter().filter_map(turned).collect();
-    list.hits = picture.hits.iter().map(|hit| Hit { shape: shape(&hit.shape), ..hit.clone() }).collect();
+    list.items = picture.items.iter().filter_map(flip_item).collect();
+    list.hits = picture.hits.iter().map(|hit| Hit { shape: flip_shape(&hit.shape), ..hit.clone() }).collect();
     list
 }
 
@@ -132,7 +137,7 @@ mod tests {
     use crate::scene::draw::theme::Tone;
     use crate::scene::input::geometry::Viewport;
 
-    fn pictured(vertical: bool) -> (DisplayList, DiagramGeometry) {
+    fn sample_diagram(vertical: bool) -> (DisplayList, DiagramGeometry) {
         let geometry = DiagramGeometry::new(Viewport { first: 4.0, per_step: 20.0, vertical }, 600.0, 500.0, 4, 1.0);
         let mut list = DisplayList::new(600.0, 500.0);
         list.line(geometry.point(5.0, 0), geometry.point(9.0, 3), Stroke::new(Tone::Ink0, 1.0));
@@ -141,27 +146,29 @@ mod tests {
     }
 
     #[test]
-    fn a_turn_begins_as_the_one_picture_and_ends_as_the_other() {
-        let (lying, standing) = (pictured(false), pictured(true));
-        let at = |part| turning((&lying.0, &lying.1), (&standing.0, &standing.1), part);
-        assert_eq!(at(0.0).items, lying.0.items);
-        assert_eq!(at(1.0).items, standing.0.items);
-        let Some(DrawItem::Line { from, to, .. }) = at(1.0 - TEXT_FADE_SHARE - 1.0e-4).items.first().cloned() else {
+    fn the_rotation_begins_horizontal_and_ends_vertical() {
+        let (horizontal, vertical) = (sample_diagram(false), sample_diagram(true));
+        let frame_at = |progress| turning((&horizontal.0, &horizontal.1), (&vertical.0, &vertical.1), progress);
+        assert_eq!(frame_at(0.0).items, horizontal.0.items);
+        assert_eq!(frame_at(1.0).items, vertical.0.items);
+        let Some(DrawItem::Line { from, to, .. }) = frame_at(1.0 - TEXT_FADE_SHARE - 1.0e-4).items.first().cloned()
+        else {
             panic!("a line")
         };
-        let Some(DrawItem::Line { from: a, to: b, .. }) = standing.0.items.first().cloned() else { panic!("a line") };
+        let Some(DrawItem::Line { from: a, to: b, .. }) = vertical.0.items.first().cloned() else { panic!("a line") };
         assert!(from.distance(a) < 0.1 && to.distance(b) < 0.1, "events land where they stand");
-        assert!(at(0.5).items.iter().all(|item| !matches!(item, DrawItem::Text(_))), "words do not fly");
+        assert!(frame_at(0.5).items.iter().all(|item| !matches!(item, DrawItem::Text(_))), "words do not fly");
     }
 
     #[test]
-    fn what_is_turned_up_twice_is_what_it_was() {
-        let (list, _) = pictured(true);
+    fn flipping_twice_restores_the_picture() {
+        let (list, _) = sample_diagram(true);
         let again = upward(&upward(&list));
-        let (Some(DrawItem::Text(text)), Some(DrawItem::Text(kept))) = (again.items.last(), list.items.last()) else {
+        let (Some(DrawItem::Text(text)), Some(DrawItem::Text(original))) = (again.items.last(), list.items.last())
+        else {
             panic!("a line and a word")
         };
-        assert!(text.at.distance(kept.at) < 0.001, "{:?} is not {:?}", text.at, kept.at);
+        assert!(text.at.distance(original.at) < 0.001, "{:?} is not {:?}", text.at, original.at);
         assert_eq!(again.items[0], list.items[0]);
     }
 }

@@ -167,8 +167,8 @@ impl Fill {
     pub const DOTS: Fill = Fill::Hatch(Hatch::Dots, Tone::Ink2);
 
     /// The second round of a term's tints.
-    pub const fn hatched(family: Hue) -> Fill {
-        Fill::Hatch(Hatch::Diagonal, Tone::Hue(family))
+    pub const fn hatched(hue: Hue) -> Fill {
+        Fill::Hatch(Hatch::Diagonal, Tone::Hue(hue))
     }
 }
 
@@ -208,8 +208,8 @@ impl Glyph {
         Glyph { size, ..self }
     }
 
-    pub const fn on(self, ground: Tone) -> Glyph {
-        Glyph { ground, ..self }
+    pub const fn on(self, background: Tone) -> Glyph {
+        Glyph { ground: background, ..self }
     }
 
     pub const fn flip(self, flip: bool) -> Glyph {
@@ -261,8 +261,8 @@ impl Text {
         self.anchor(Anchor::End)
     }
 
-    pub fn halo(self, ground: Tone) -> Text {
-        Text { halo: Some(ground), ..self }
+    pub fn halo(self, background: Tone) -> Text {
+        Text { halo: Some(background), ..self }
     }
 
     pub fn strike(self) -> Text {
@@ -404,8 +404,8 @@ impl DisplayList {
     /// Clips the hit areas from index `first` on to `area`.
     pub fn clip_hits(&mut self, first: usize, area: &Rect) {
         let clipped = self.hits.split_off(first);
-        let within = |hit: Hit| hit.shape.within(area).map(|shape| Hit { shape, ..hit });
-        self.hits.extend(clipped.into_iter().filter_map(within));
+        let clip = |hit: Hit| hit.shape.within(area).map(|shape| Hit { shape, ..hit });
+        self.hits.extend(clipped.into_iter().filter_map(clip));
     }
 
     /// Puts a whole picture into this one.
@@ -421,9 +421,9 @@ impl DisplayList {
         self.hit_at(pt(x, y), MIN_HIT_SIZE).map(|hit| hit.id)
     }
 
-    /// The nearest hit whose target is `target` px across at least (see [`super::hit::nearest`]).
-    pub fn hit_at(&self, p: Point, target: f32) -> Option<&Hit> {
-        nearest(&self.hits, p, target)
+    /// The nearest hit whose target is `min_size` px across at least (see [`super::hit::nearest`]).
+    pub fn hit_at(&self, p: Point, min_size: f32) -> Option<&Hit> {
+        nearest(&self.hits, p, min_size)
     }
 
     /// The sentence of a hit.
@@ -437,7 +437,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_nearest_mark_is_hit_and_ground_comes_last() {
+    fn the_nearest_mark_is_hit_and_the_background_comes_last() {
         let mut list = DisplayList::new(100.0, 100.0);
         list.hit(HitShape::Segment(pt(10.0, 50.0), pt(90.0, 50.0)), HitTarget::Message(1), "A asks B");
         list.hit(HitShape::Circle(pt(10.0, 50.0), 4.0), HitTarget::Event(7), "A sends");

@@ -32,10 +32,10 @@ pub enum GlyphInk {
 }
 
 impl GlyphInk {
-    pub fn tone(self, current: Tone, ground: Tone) -> Tone {
+    pub fn tone(self, current: Tone, background: Tone) -> Tone {
         match self {
             GlyphInk::Current => current,
-            GlyphInk::Ground => ground,
+            GlyphInk::Ground => background,
             GlyphInk::Ink0 => Tone::Ink0,
             GlyphInk::Green => Tone::Hue(Hue::Green),
             GlyphInk::Red => Tone::Hue(Hue::Red),
@@ -67,29 +67,33 @@ pub struct GlyphLayer {
 }
 
 struct LayerSource {
-    data: &'static str,
+    path_data: &'static str,
     fill: Option<GlyphInk>,
     edge: Option<GlyphOutline>,
 }
 
 const fn fill(ink: GlyphInk, data: &'static str) -> LayerSource {
-    LayerSource { data, fill: Some(ink), edge: None }
+    LayerSource { path_data: data, fill: Some(ink), edge: None }
 }
 
 const fn line(ink: GlyphInk, width: f32, data: &'static str) -> LayerSource {
-    LayerSource { data, fill: None, edge: Some(GlyphOutline { ink, width, round: false, dashed: false }) }
+    LayerSource { path_data: data, fill: None, edge: Some(GlyphOutline { ink, width, round: false, dashed: false }) }
 }
 
 const fn round(ink: GlyphInk, width: f32, data: &'static str) -> LayerSource {
-    LayerSource { data, fill: None, edge: Some(GlyphOutline { ink, width, round: true, dashed: false }) }
+    LayerSource { path_data: data, fill: None, edge: Some(GlyphOutline { ink, width, round: true, dashed: false }) }
 }
 
 const fn dashed(ink: GlyphInk, width: f32, data: &'static str) -> LayerSource {
-    LayerSource { data, fill: None, edge: Some(GlyphOutline { ink, width, round: false, dashed: true }) }
+    LayerSource { path_data: data, fill: None, edge: Some(GlyphOutline { ink, width, round: false, dashed: true }) }
 }
 
 const fn outlined(inside: GlyphInk, ink: GlyphInk, width: f32, data: &'static str) -> LayerSource {
-    LayerSource { data, fill: Some(inside), edge: Some(GlyphOutline { ink, width, round: true, dashed: false }) }
+    LayerSource {
+        path_data: data,
+        fill: Some(inside),
+        edge: Some(GlyphOutline { ink, width, round: true, dashed: false }),
+    }
 }
 
 macro_rules! glyphs {
@@ -281,8 +285,9 @@ impl GlyphKind {
     /// Outline of the mark, for an event that is concurrent with the selection.
     pub fn hollow_layers(self) -> &'static [GlyphLayer] {
         static SHEET: OnceLock<Vec<Vec<GlyphLayer>>> = OnceLock::new();
-        let sheet = SHEET
-            .get_or_init(|| GlyphKind::ALL.iter().map(|kind| kind.layers().iter().map(hollow).collect()).collect());
+        let sheet = SHEET.get_or_init(|| {
+            GlyphKind::ALL.iter().map(|kind| kind.layers().iter().map(hollow_layer).collect()).collect()
+        });
         &sheet[self as usize]
     }
 
@@ -330,7 +335,7 @@ impl GlyphKind {
     }
 }
 
-fn hollow(layer: &GlyphLayer) -> GlyphLayer {
+fn hollow_layer(layer: &GlyphLayer) -> GlyphLayer {
     if layer.fill != Some(GlyphInk::Current) {
         return layer.clone();
     }
@@ -341,7 +346,7 @@ fn hollow(layer: &GlyphLayer) -> GlyphLayer {
 fn parse_layers(kind: GlyphKind) -> Vec<GlyphLayer> {
     let layer = |source: &LayerSource| GlyphLayer {
         // The data are our own and a test reads all of them: a failure here is our bug.
-        path: Path::parse(source.data).unwrap_or_else(|error| panic!("{kind:?}: {error}")),
+        path: Path::parse(source.path_data).unwrap_or_else(|error| panic!("{kind:?}: {error}")),
         fill: source.fill,
         edge: source.edge,
     };
@@ -358,8 +363,8 @@ mod tests {
             let bounds = kind.bounds();
             assert!(bounds.w > 1.0 || bounds.h > 1.0, "{kind:?} is empty");
             // A violation and a loop arrow may hang out a little: their box is 20.
-            let room = Rect::new(-9.0, -9.0, 18.0, 18.0);
-            let inside = bounds.x >= room.x && bounds.y >= room.y && bounds.right() <= 9.0 && bounds.bottom() <= 9.0;
+            let limit = Rect::new(-9.0, -9.0, 18.0, 18.0);
+            let inside = bounds.x >= limit.x && bounds.y >= limit.y && bounds.right() <= 9.0 && bounds.bottom() <= 9.0;
             assert!(inside, "{kind:?} leaves its box: {bounds:?}");
             assert!(!kind.meaning().is_empty());
         }

@@ -70,13 +70,13 @@ impl HitShape {
     /// Part of the shape inside an area, if there is one.
     pub fn within(&self, area: &Rect) -> Option<HitShape> {
         if let HitShape::Segment(a, b) = *self {
-            return area.part_of(a, b).map(|(from, to)| HitShape::Segment(a.lerp(b, from), a.lerp(b, to)));
+            return area.clip_segment(a, b).map(|(from, to)| HitShape::Segment(a.lerp(b, from), a.lerp(b, to)));
         }
         let bounds = self.bounds();
         let (x, y) = (bounds.x.max(area.x), bounds.y.max(area.y));
         let (right, bottom) = (bounds.right().min(area.right()), bounds.bottom().min(area.bottom()));
-        let whole = (x, y, right, bottom) == (bounds.x, bounds.y, bounds.right(), bounds.bottom());
-        match whole {
+        let is_inside = (x, y, right, bottom) == (bounds.x, bounds.y, bounds.right(), bounds.bottom());
+        match is_inside {
             true => Some(*self),
             false => (x < right && y < bottom).then(|| HitShape::Rect(Rect::new(x, y, right - x, bottom - y))),
         }
@@ -87,10 +87,10 @@ impl HitShape {
         let fractions = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8, 0.1, 0.9, 0.0, 1.0];
         let area = self.bounds().inflate(self.slack(min_size));
         let at = |x: f32, y: f32| pt(area.x + x * area.w, area.y + y * area.h);
-        let around = fractions.iter().flat_map(|y| fractions.map(|x| at(x, *y)));
+        let grid = fractions.iter().flat_map(|y| fractions.map(|x| at(x, *y)));
         match *self {
-            HitShape::Segment(a, b) => fractions.map(|part| a.lerp(b, part)).into_iter().chain(around).collect(),
-            _ => around.collect(),
+            HitShape::Segment(a, b) => fractions.map(|part| a.lerp(b, part)).into_iter().chain(grid).collect(),
+            _ => grid.collect(),
         }
     }
 
@@ -128,29 +128,30 @@ pub const MIN_TOUCH_HIT_SIZE: f32 = 44.0;
 /// The nearest hit whose area, enlarged to at least `min_size` px across, contains the point. Among equally near ones
 /// the later wins; background areas count only when no mark is near.
 pub fn nearest(hits: &[Hit], p: Point, min_size: f32) -> Option<&Hit> {
-    let near = |is_background: bool| {
+    let nearest_among = |is_background: bool| {
         let mut best: Option<(&Hit, f32)> = None;
         for hit in hits.iter().filter(|hit| hit.id.is_ground() == is_background) {
             let distance = hit.shape.distance(p);
-            if distance <= hit.shape.slack(min_size) && best.is_none_or(|(_, least)| distance <= least) {
+            if distance <= hit.shape.slack(min_size) && best.is_none_or(|(_, min_distance)| distance <= min_distance) {
                 best = Some((hit, distance));
             }
         }
         best.map(|(hit, _)| hit)
     };
-    near(false).or_else(|| near(true))
+    nearest_among(false).or_else(|| nearest_among(true))
 }
 
 /// Each mark that the pointer can be on, with a point inside the area where it is. A mark that others cover is left out.
-pub fn reachable<'a>(hits: &'a [Hit], area: &Rect) -> Vec<(Point, &'a Hit)> {
+pub fn reachable_hits<'a>(hits: &'a [Hit], area: &Rect) -> Vec<(Point, &'a Hit)> {
     let mut found: Vec<(Point, &Hit)> = Vec::new();
     for hit in hits.iter().filter(|hit| !hit.id.is_ground()) {
         if found.iter().any(|(_, other)| other.id == hit.id) {
             continue;
         }
         let points = hit.shape.probe_points(MIN_HIT_SIZE).into_iter().filter(|point| area.distance(*point) <= 0.0);
-        let on = |point| nearest(hits, point, MIN_HIT_SIZE).filter(|near| near.id == hit.id).map(|near| (point, near));
-        found.extend(points.into_iter().find_map(on));
+        let probe =
+            |point| nearest(hits, point, MIN_HIT_SIZE).filter(|near| near.id == hit.id).map(|near| (point, near));
+        found.extend(points.into_iter().find_map(probe));
     }
     found
 }

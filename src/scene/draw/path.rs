@@ -120,21 +120,21 @@ impl Rect {
 
     /// Does the line from `a` to `b` go through it?
     pub fn is_crossed(&self, a: Point, b: Point) -> bool {
-        self.part_of(a, b).is_some()
+        self.clip_segment(a, b).is_some()
     }
 
     /// The fractions of the segment from `a` to `b` at which it enters and leaves the rectangle, if it meets it.
-    pub fn part_of(&self, a: Point, b: Point) -> Option<(f32, f32)> {
+    pub fn clip_segment(&self, a: Point, b: Point) -> Option<(f32, f32)> {
         let (mut enter, mut leave) = (0.0f32, 1.0f32);
         let slabs = [(a.x, b.x - a.x, self.x, self.right()), (a.y, b.y - a.y, self.y, self.bottom())];
-        for (start, run, low, high) in slabs {
-            if run.abs() < 1e-6 {
+        for (start, delta, low, high) in slabs {
+            if delta.abs() < 1e-6 {
                 if start < low || start > high {
                     return None;
                 }
                 continue;
             }
-            let (one, other) = ((low - start) / run, (high - start) / run);
+            let (one, other) = ((low - start) / delta, (high - start) / delta);
             (enter, leave) = (enter.max(one.min(other)), leave.min(one.max(other)));
         }
         (enter <= leave).then_some((enter, leave))
@@ -151,8 +151,8 @@ impl Rect {
 /// Distance of `p` from the segment `a`–`b`.
 pub fn segment_distance(p: Point, a: Point, b: Point) -> f32 {
     let ab = b - a;
-    let square = ab.x * ab.x + ab.y * ab.y;
-    let t = if square < 1e-9 { 0.0 } else { ((p - a).x * ab.x + (p - a).y * ab.y) / square };
+    let length_squared = ab.x * ab.x + ab.y * ab.y;
+    let t = if length_squared < 1e-9 { 0.0 } else { ((p - a).x * ab.x + (p - a).y * ab.y) / length_squared };
     p.distance(a.lerp(b, t.clamp(0.0, 1.0)))
 }
 
@@ -182,7 +182,7 @@ pub enum PathError {
 }
 
 impl Path {
-    pub fn open(points: &[Point]) -> Path {
+    pub fn polyline(points: &[Point]) -> Path {
         Path(
             points
                 .iter()
@@ -202,7 +202,7 @@ impl Path {
     }
 
     pub fn polygon(points: &[Point]) -> Path {
-        let mut path = Path::open(points);
+        let mut path = Path::polyline(points);
         path.0.push(PathSegment::Close);
         path
     }
@@ -217,10 +217,10 @@ impl Path {
     pub fn arc(centre: Point, radius: f32, start: f32, sweep: f32) -> Path {
         let at = |turn: f32| centre + Point::at_turn(turn) * radius;
         let mut segs = vec![PathSegment::Move(at(start))];
-        push_arc_cubics(&mut segs, sweep * TAU, |k, pull| {
+        push_arc_cubics(&mut segs, sweep * TAU, |k, handle| {
             // The tangent of a clockwise circle is the radius a quarter turn on.
             let turn = start + sweep * k;
-            at(turn) + Point::at_turn(turn).perp() * (radius * pull)
+            at(turn) + Point::at_turn(turn).perp() * (radius * handle)
         });
         Path(segs)
     }
@@ -243,15 +243,15 @@ impl Path {
     /// Bounds of the control polygon: never too small, which is what placing needs.
     pub fn bounds(&self) -> Rect {
         let (mut lo, mut hi) = (pt(f32::MAX, f32::MAX), pt(f32::MIN, f32::MIN));
-        let mut take = |p: Point| {
+        let mut include = |p: Point| {
             lo = pt(lo.x.min(p.x), lo.y.min(p.y));
             hi = pt(hi.x.max(p.x), hi.y.max(p.y));
         };
         for seg in &self.0 {
             match *seg {
-                PathSegment::Move(p) | PathSegment::Line(p) => take(p),
-                PathSegment::Quad(a, p) => [a, p].into_iter().for_each(&mut take),
-                PathSegment::Cubic(a, b, p) => [a, b, p].into_iter().for_each(&mut take),
+                PathSegment::Move(p) | PathSegment::Line(p) => include(p),
+                PathSegment::Quad(a, p) => [a, p].into_iter().for_each(&mut include),
+                PathSegment::Cubic(a, b, p) => [a, b, p].into_iter().for_each(&mut include),
                 PathSegment::Close => {}
             }
         }
@@ -260,128 +260,128 @@ impl Path {
 
     /// Reads SVG path data with the commands M L H V C Q A Z, absolute or relative.
     pub fn parse(text: &str) -> Result<Path, PathError> {
-        PathParser { bytes: text.as_bytes(), at: 0 }.parse_path()
+        PathParser { bytes: text.as_bytes(), offset: 0 }.parse_path()
     }
 }
 
-/// Cubic pieces of at most a quarter turn. `f(k, pull)` is the point `k` of the way, moved `pull` radii along its tangent.
-fn push_arc_cubics(out: &mut Vec<PathSegment>, sweep: f32, f: impl Fn(f32, f32) -> Point) {
+/// Cubic pieces of at most a quarter turn. `f(k, handle)` is the point `k` of the way, moved `handle` radii along its tangent.
+fn push_arc_cubics(out: &mut Vec<PathSegment>, sweep: f32, point_at: impl Fn(f32, f32) -> Point) {
     // A sweep of exactly a quarter must not become two pieces because of rounding.
     let pieces = libm::ceilf((sweep / (PI / 2.0)).abs() - 1e-3).max(1.0);
-    let pull = 4.0 / 3.0 * libm::tanf(sweep / pieces / 4.0);
+    let handle = 4.0 / 3.0 * libm::tanf(sweep / pieces / 4.0);
     for i in 0..pieces as u32 {
         let (a, b) = (i as f32 / pieces, (i + 1) as f32 / pieces);
-        out.push(PathSegment::Cubic(f(a, pull), f(b, -pull), f(b, 0.0)));
+        out.push(PathSegment::Cubic(point_at(a, handle), point_at(b, -handle), point_at(b, 0.0)));
     }
 }
 
 struct PathParser<'a> {
     bytes: &'a [u8],
-    at: usize,
+    offset: usize,
 }
 
 impl PathParser<'_> {
     fn parse_path(&mut self) -> Result<Path, PathError> {
         let mut segs = Vec::new();
-        let (mut here, mut start) = (Point::default(), Point::default());
+        let (mut current, mut start) = (Point::default(), Point::default());
         let mut command = 0u8;
         loop {
             self.skip_separators();
-            let Some(&byte) = self.bytes.get(self.at) else { return Ok(Path(segs)) };
+            let Some(&byte) = self.bytes.get(self.offset) else { return Ok(Path(segs)) };
             if byte.is_ascii_alphabetic() {
                 command = byte;
-                self.at += 1;
+                self.offset += 1;
             } else if matches!(command, b'Z' | b'z') || command == 0 {
-                return Err(PathError::Command(self.at));
+                return Err(PathError::Command(self.offset));
             }
             if segs.is_empty() && !matches!(command, b'M' | b'm') {
                 return Err(PathError::NoMove);
             }
-            let base = if command.is_ascii_lowercase() { here } else { Point::default() };
+            let base = if command.is_ascii_lowercase() { current } else { Point::default() };
             match command.to_ascii_uppercase() {
                 b'M' => {
-                    here = self.point(base)?;
-                    start = here;
-                    segs.push(PathSegment::Move(here));
+                    current = self.parse_point(base)?;
+                    start = current;
+                    segs.push(PathSegment::Move(current));
                     // Further pairs after a move are lines.
                     command = if command == b'm' { b'l' } else { b'L' };
                 }
                 b'L' => {
-                    here = self.point(base)?;
-                    segs.push(PathSegment::Line(here));
+                    current = self.parse_point(base)?;
+                    segs.push(PathSegment::Line(current));
                 }
                 b'H' => {
-                    here.x = base.x + self.number()?;
-                    segs.push(PathSegment::Line(here));
+                    current.x = base.x + self.parse_number()?;
+                    segs.push(PathSegment::Line(current));
                 }
                 b'V' => {
-                    here.y = base.y + self.number()?;
-                    segs.push(PathSegment::Line(here));
+                    current.y = base.y + self.parse_number()?;
+                    segs.push(PathSegment::Line(current));
                 }
                 b'Q' => {
-                    let a = self.point(base)?;
-                    here = self.point(base)?;
-                    segs.push(PathSegment::Quad(a, here));
+                    let a = self.parse_point(base)?;
+                    current = self.parse_point(base)?;
+                    segs.push(PathSegment::Quad(a, current));
                 }
                 b'C' => {
-                    let (a, b) = (self.point(base)?, self.point(base)?);
-                    here = self.point(base)?;
-                    segs.push(PathSegment::Cubic(a, b, here));
+                    let (a, b) = (self.parse_point(base)?, self.parse_point(base)?);
+                    current = self.parse_point(base)?;
+                    segs.push(PathSegment::Cubic(a, b, current));
                 }
                 b'A' => {
-                    let radii = pt(self.number()?, self.number()?);
-                    let tilt = self.number()?;
-                    let (large, clockwise) = (self.flag()?, self.flag()?);
-                    let to = self.point(base)?;
-                    push_elliptic_arc(&mut segs, here, to, radii, tilt, large, clockwise);
-                    here = to;
+                    let radii = pt(self.parse_number()?, self.parse_number()?);
+                    let tilt = self.parse_number()?;
+                    let (large, clockwise) = (self.parse_flag()?, self.parse_flag()?);
+                    let to = self.parse_point(base)?;
+                    push_elliptic_arc(&mut segs, current, to, radii, tilt, large, clockwise);
+                    current = to;
                 }
                 b'Z' => {
-                    here = start;
+                    current = start;
                     segs.push(PathSegment::Close);
                 }
-                _ => return Err(PathError::Command(self.at - 1)),
+                _ => return Err(PathError::Command(self.offset - 1)),
             }
         }
     }
 
     fn skip_separators(&mut self) {
-        while self.bytes.get(self.at).is_some_and(|b| b.is_ascii_whitespace() || *b == b',') {
-            self.at += 1;
+        while self.bytes.get(self.offset).is_some_and(|b| b.is_ascii_whitespace() || *b == b',') {
+            self.offset += 1;
         }
     }
 
-    fn point(&mut self, base: Point) -> Result<Point, PathError> {
-        Ok(base + pt(self.number()?, self.number()?))
+    fn parse_point(&mut self, base: Point) -> Result<Point, PathError> {
+        Ok(base + pt(self.parse_number()?, self.parse_number()?))
     }
 
-    fn flag(&mut self) -> Result<bool, PathError> {
+    fn parse_flag(&mut self) -> Result<bool, PathError> {
         self.skip_separators();
-        match self.bytes.get(self.at) {
+        match self.bytes.get(self.offset) {
             Some(b @ (b'0' | b'1')) => {
-                self.at += 1;
+                self.offset += 1;
                 Ok(*b == b'1')
             }
-            _ => Err(PathError::Number(self.at)),
+            _ => Err(PathError::Number(self.offset)),
         }
     }
 
-    fn number(&mut self) -> Result<f32, PathError> {
+    fn parse_number(&mut self) -> Result<f32, PathError> {
         self.skip_separators();
-        let from = self.at;
-        let mut dot = false;
-        if matches!(self.bytes.get(self.at), Some(b'-' | b'+')) {
-            self.at += 1;
+        let from = self.offset;
+        let mut has_dot = false;
+        if matches!(self.bytes.get(self.offset), Some(b'-' | b'+')) {
+            self.offset += 1;
         }
-        while let Some(&byte) = self.bytes.get(self.at) {
+        while let Some(&byte) = self.bytes.get(self.offset) {
             // A second dot starts the next number: "1.5.5" is two of them.
-            if !(byte.is_ascii_digit() || byte == b'.' && !dot) {
+            if !(byte.is_ascii_digit() || byte == b'.' && !has_dot) {
                 break;
             }
-            dot |= byte == b'.';
-            self.at += 1;
+            has_dot |= byte == b'.';
+            self.offset += 1;
         }
-        let text = std::str::from_utf8(&self.bytes[from..self.at]).unwrap_or("");
+        let text = std::str::from_utf8(&self.bytes[from..self.offset]).unwrap_or("");
         parse_decimal(text).ok_or(PathError::Number(from))
     }
 }
@@ -415,22 +415,22 @@ fn push_elliptic_arc(
     clockwise: bool,
 ) {
     let tilt = tilt * PI / 180.0;
-    let half = ((from - to) * 0.5).rotated(-tilt);
+    let half_chord = ((from - to) * 0.5).rotated(-tilt);
     let (mut rx, mut ry) = (radii.x.abs(), radii.y.abs());
     if rx < 1e-6 || ry < 1e-6 {
         out.push(PathSegment::Line(to));
         return;
     }
-    let grow = (half.x / rx) * (half.x / rx) + (half.y / ry) * (half.y / ry);
-    if grow > 1.0 {
-        rx *= libm::sqrtf(grow);
-        ry *= libm::sqrtf(grow);
+    let lambda = (half_chord.x / rx) * (half_chord.x / rx) + (half_chord.y / ry) * (half_chord.y / ry);
+    if lambda > 1.0 {
+        rx *= libm::sqrtf(lambda);
+        ry *= libm::sqrtf(lambda);
     }
-    let shrink = (1.0 / grow.clamp(1e-9, 1.0) - 1.0).max(0.0);
-    let k = libm::sqrtf(shrink) * if large == clockwise { -1.0 } else { 1.0 };
-    let middle = pt(k * rx * half.y / ry, -k * ry * half.x / rx);
+    let radicand = (1.0 / lambda.clamp(1e-9, 1.0) - 1.0).max(0.0);
+    let k = libm::sqrtf(radicand) * if large == clockwise { -1.0 } else { 1.0 };
+    let middle = pt(k * rx * half_chord.y / ry, -k * ry * half_chord.x / rx);
     let angle = |p: Point| libm::atan2f((p.y - middle.y) / ry, (p.x - middle.x) / rx);
-    let (a, b) = (angle(half), angle(half * -1.0));
+    let (a, b) = (angle(half_chord), angle(half_chord * -1.0));
     let mut sweep = b - a;
     if clockwise && sweep < 0.0 {
         sweep += TAU;
@@ -438,29 +438,29 @@ fn push_elliptic_arc(
         sweep -= TAU;
     }
     let centre = middle.rotated(tilt) + from.lerp(to, 0.5);
-    let first = out.len();
-    push_arc_cubics(out, sweep, |t, pull| {
+    let old_len = out.len();
+    push_arc_cubics(out, sweep, |t, handle| {
         let (s, c) = (libm::sinf(a + sweep * t), libm::cosf(a + sweep * t));
-        centre + pt(rx * (c - pull * s), ry * (s + pull * c)).rotated(tilt)
+        centre + pt(rx * (c - handle * s), ry * (s + handle * c)).rotated(tilt)
     });
-    debug_assert!(out.len() > first);
+    debug_assert!(out.len() > old_len);
     // The end is given, not computed, so that a closed outline closes.
     if let Some(PathSegment::Cubic(_, _, end)) = out.last_mut() {
         *end = to;
     }
 }
 
-/// A zigzag from `from` to `to`: `amplitude` to either side, a corner every `half` px (stretched to come out even).
-pub fn zigzag(from: Point, to: Point, amplitude: f32, half: f32) -> Vec<Point> {
-    let count = libm::roundf(from.distance(to) / half).max(1.0);
+/// A zigzag from `from` to `to`: `amplitude` to either side, a corner every `half_wavelength` px (stretched to come out even).
+pub fn zigzag(from: Point, to: Point, amplitude: f32, half_wavelength: f32) -> Vec<Point> {
+    let count = libm::roundf(from.distance(to) / half_wavelength).max(1.0);
     let side = (to - from).unit().perp() * amplitude;
-    let turn = |i: u32| from.lerp(to, i as f32 / count) + side * if i.is_multiple_of(2) { -1.0 } else { 1.0 };
-    (0..=count as u32).map(turn).collect()
+    let corner = |i: u32| from.lerp(to, i as f32 / count) + side * if i.is_multiple_of(2) { -1.0 } else { 1.0 };
+    (0..=count as u32).map(corner).collect()
 }
 
-/// A wavy line, as for the lane of a Byzantine process: a quarter of a wave is `quarter` px long.
-pub fn wave(from: Point, to: Point, amplitude: f32, quarter: f32) -> Path {
-    let count = libm::roundf(from.distance(to) / (2.0 * quarter)).max(1.0);
+/// A wavy line, as for the lane of a Byzantine process: a quarter of a wave is `quarter_wavelength` px long.
+pub fn wave(from: Point, to: Point, amplitude: f32, quarter_wavelength: f32) -> Path {
+    let count = libm::roundf(from.distance(to) / (2.0 * quarter_wavelength)).max(1.0);
     let side = (to - from).unit().perp() * amplitude;
     let mut segs = vec![PathSegment::Move(from)];
     for i in 0..count as u32 {
@@ -501,18 +501,18 @@ mod tests {
     #[test]
     fn arcs_stay_on_their_circle() {
         for path in [Path::arc(pt(3.0, 4.0), 10.0, 0.1, 0.8), Path::parse("M3 -6A10 10 0 1 1 -7 4").unwrap()] {
-            let mut here = pt(0.0, 0.0);
+            let mut current = pt(0.0, 0.0);
             for seg in &path.0 {
                 match *seg {
-                    PathSegment::Move(p) => here = p,
+                    PathSegment::Move(p) => current = p,
                     PathSegment::Cubic(a, b, p) => {
                         for i in 0..=8 {
                             let (t, u) = (i as f32 / 8.0, 1.0 - i as f32 / 8.0);
                             let at =
-                                here * (u * u * u) + a * (3.0 * u * u * t) + b * (3.0 * u * t * t) + p * (t * t * t);
+                                current * (u * u * u) + a * (3.0 * u * u * t) + b * (3.0 * u * t * t) + p * (t * t * t);
                             assert!((at.distance(pt(3.0, 4.0)) - 10.0).abs() < 0.01, "{at:?}");
                         }
-                        here = p;
+                        current = p;
                     }
                     _ => panic!("an arc is cubics"),
                 }

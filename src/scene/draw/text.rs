@@ -102,8 +102,9 @@ impl TextMeasure for FontTable {
 }
 
 fn inter_width(c: char, weight: FontWeight) -> f32 {
-    let known = u16::try_from(u32::from(c)).ok().and_then(|c| INTER.binary_search_by_key(&c, |entry| entry.0).ok());
-    match known {
+    let table_index =
+        u16::try_from(u32::from(c)).ok().and_then(|c| INTER.binary_search_by_key(&c, |entry| entry.0).ok());
+    match table_index {
         Some(at) => {
             let (_, regular, bold) = INTER[at];
             let t = f32::from(weight.value() - 400) / 300.0;
@@ -127,11 +128,11 @@ fn fallback_width(c: char) -> f32 {
 pub fn fit_name<'a>(measure: &dyn TextMeasure, name: &'a str, font: Font, width: f32) -> (Font, Cow<'a, str>) {
     /// Smallest size of a name, px.
     const MIN_SIZE: f32 = 10.0;
-    let whole = measure.width(name, font);
-    if whole <= width {
+    let full_width = measure.width(name, font);
+    if full_width <= width {
         return (font, Cow::Borrowed(name));
     }
-    let font = Font { size: (font.size * width / whole).max(MIN_SIZE.min(font.size)), ..font };
+    let font = Font { size: (font.size * width / full_width).max(MIN_SIZE.min(font.size)), ..font };
     (font, fit(measure, name, font, width + 0.5))
 }
 
@@ -141,13 +142,13 @@ pub fn fit<'a>(measure: &dyn TextMeasure, text: &'a str, font: Font, max_width: 
         return Cow::Borrowed(text);
     }
     let ends: Vec<usize> = text.char_indices().map(|(at, _)| at).collect();
-    let short = |&end: &usize| format!("{}…", text[..end].trim_end());
+    let truncated = |&end: &usize| format!("{}…", text[..end].trim_end());
     // Widths grow with the number of characters, so the longest beginning that fits can be bisected.
-    let fitting = ends.partition_point(|end| measure.width(&short(end), font) <= max_width);
-    match fitting {
+    let fitting_count = ends.partition_point(|end| measure.width(&truncated(end), font) <= max_width);
+    match fitting_count {
         // An ellipsis alone says nothing.
         0 | 1 => Cow::Borrowed(""),
-        n => Cow::Owned(short(&ends[n - 1])),
+        n => Cow::Owned(truncated(&ends[n - 1])),
     }
 }
 
@@ -163,7 +164,7 @@ pub struct LabelPlacer {
     /// Lines that had better not be covered, nor cross a label.
     lines: Vec<(Point, Point)>,
     gap: f32,
-    remaining: usize,
+    labels_left: usize,
 }
 
 impl LabelPlacer {
@@ -172,7 +173,7 @@ impl LabelPlacer {
 
     /// `gap`: the least distance between two labels.
     pub fn new(gap: f32) -> LabelPlacer {
-        LabelPlacer { taken: Vec::new(), lines: Vec::new(), gap, remaining: Self::LIMIT }
+        LabelPlacer { taken: Vec::new(), lines: Vec::new(), gap, labels_left: Self::LIMIT }
     }
 
     /// Keeps labels off a mark.
@@ -187,20 +188,20 @@ impl LabelPlacer {
 
     /// Reserves the free candidate that the fewest lines cross, the first of equals, and returns its index.
     pub fn place_clear(&mut self, candidates: &[Rect]) -> Option<usize> {
-        if self.remaining == 0 {
+        if self.labels_left == 0 {
             return None;
         }
-        let crossed = |area: &Rect| self.lines.iter().filter(|(from, to)| area.is_crossed(*from, *to)).count();
+        let crossing_count = |area: &Rect| self.lines.iter().filter(|(from, to)| area.is_crossed(*from, *to)).count();
         let free = candidates.iter().enumerate().filter(|(_, area)| self.is_free(area));
-        let (found, _) = free.min_by_key(|(_, area)| crossed(area))?;
+        let (found, _) = free.min_by_key(|(_, area)| crossing_count(area))?;
         self.taken.push(candidates[found]);
-        self.remaining -= 1;
+        self.labels_left -= 1;
         Some(found)
     }
 
     pub fn is_free(&self, area: &Rect) -> bool {
-        let wide = area.inflate(self.gap);
-        !self.taken.iter().any(|taken| taken.intersects(&wide))
+        let padded = area.inflate(self.gap);
+        !self.taken.iter().any(|taken| taken.intersects(&padded))
     }
 }
 
@@ -240,7 +241,7 @@ mod tests {
     }
 
     #[test]
-    fn table_is_sorted_and_strangers_are_counted() {
+    fn the_table_is_sorted_and_missing_characters_have_a_width() {
         assert!(INTER.windows(2).all(|pair| pair[0].0 < pair[1].0));
         assert!((FontTable.width("漢", Font::new(10.0)) - 10.0).abs() < 1e-6);
         assert!((FontTable.width("й", Font::new(10.0)) - 6.5).abs() < 1e-6);
@@ -258,19 +259,19 @@ mod tests {
 
     #[test]
     fn a_label_goes_where_the_fewest_lines_are() {
-        let places =
+        let candidates =
             [Rect::new(0.0, 0.0, 10.0, 10.0), Rect::new(20.0, 0.0, 10.0, 10.0), Rect::new(40.0, 0.0, 10.0, 10.0)];
         let mut placer = LabelPlacer::new(1.0);
         placer.avoid(Point { x: 5.0, y: -5.0 }, Point { x: 5.0, y: 50.0 });
         placer.avoid(Point { x: -5.0, y: 12.0 }, Point { x: 70.0, y: 11.0 });
-        placer.block(places[2]);
-        assert_eq!(placer.place_clear(&places), Some(1));
-        assert_eq!(placer.place_clear(&places), Some(0), "a crossed place is better than none");
-        assert_eq!(placer.place_clear(&places), None);
+        placer.block(candidates[2]);
+        assert_eq!(placer.place_clear(&candidates), Some(1));
+        assert_eq!(placer.place_clear(&candidates), Some(0), "a crossed place is better than none");
+        assert_eq!(placer.place_clear(&candidates), None);
     }
 
     #[test]
-    fn the_more_important_label_gets_the_room() {
+    fn the_label_placed_first_keeps_its_area() {
         let a = Rect::new(0.0, 0.0, 10.0, 10.0);
         let mut placer = LabelPlacer::new(1.0);
         placer.block(Rect::new(30.0, 0.0, 10.0, 10.0));

@@ -78,11 +78,11 @@ impl Tone {
             Tone::Hairline => 6,
             Tone::Focus => 7,
             Tone::Selection => 8,
-            Tone::Hue(family) => 9 + family as usize,
-            Tone::Tint(family) => 15 + family as usize,
-            Tone::Wash(family) => 21 + family as usize,
-            Tone::TextHue(family) => 27 + family as usize,
-            Tone::OnHue(family) => 33 + family as usize,
+            Tone::Hue(hue) => 9 + hue as usize,
+            Tone::Tint(hue) => 15 + hue as usize,
+            Tone::Wash(hue) => 21 + hue as usize,
+            Tone::TextHue(hue) => 27 + hue as usize,
+            Tone::OnHue(hue) => 33 + hue as usize,
         }
     }
 
@@ -92,7 +92,7 @@ impl Tone {
             Tone::Ink1 | Tone::Ink2 => Tone::Ink0,
             Tone::Hairline => Tone::Ink0,
             Tone::Panel => Tone::Canvas,
-            Tone::Hue(family) => Tone::TextHue(family),
+            Tone::Hue(hue) => Tone::TextHue(hue),
             Tone::OnHue(_) => Tone::Canvas,
             other => other,
         }
@@ -110,11 +110,11 @@ impl Tone {
             Tone::Hairline => "--hairline".into(),
             Tone::Focus => "--focus".into(),
             Tone::Selection => "--selection".into(),
-            Tone::Hue(family) => format!("--hue-{}", family.name()),
-            Tone::Tint(family) => format!("--tint-{}", family.name()),
-            Tone::Wash(family) => format!("--wash-{}", family.name()),
-            Tone::TextHue(family) => format!("--text-{}", family.name()),
-            Tone::OnHue(family) => format!("--on-{}", family.name()),
+            Tone::Hue(hue) => format!("--hue-{}", hue.name()),
+            Tone::Tint(hue) => format!("--tint-{}", hue.name()),
+            Tone::Wash(hue) => format!("--wash-{}", hue.name()),
+            Tone::TextHue(hue) => format!("--text-{}", hue.name()),
+            Tone::OnHue(hue) => format!("--on-{}", hue.name()),
         }
     }
 }
@@ -227,13 +227,13 @@ impl Theme {
 mod tests {
     use super::*;
 
-    fn channel(value: u8) -> f64 {
+    fn linear_channel(value: u8) -> f64 {
         let v = f64::from(value) / 255.0;
         if v <= 0.03928 { v / 12.92 } else { ((v + 0.055) / 1.055).powf(2.4) }
     }
 
     fn luminance(colour: &str) -> f64 {
-        let part = |at: usize| channel(u8::from_str_radix(&colour[at..at + 2], 16).expect("two hex digits"));
+        let part = |at: usize| linear_channel(u8::from_str_radix(&colour[at..at + 2], 16).expect("two hex digits"));
         0.2126 * part(1) + 0.7152 * part(3) + 0.0722 * part(5)
     }
 
@@ -243,9 +243,9 @@ mod tests {
         (a.max(b) + 0.05) / (a.min(b) + 0.05)
     }
 
-    fn demand(theme: Theme, mark: Tone, on: Tone, least: f64) {
-        let ratio = contrast(theme.colour(mark), theme.colour(on));
-        assert!(ratio >= least, "{theme:?}: {mark:?} on {on:?} is {ratio:.2}, promised {least}");
+    fn assert_contrast(theme: Theme, mark: Tone, background: Tone, min_ratio: f64) {
+        let ratio = contrast(theme.colour(mark), theme.colour(background));
+        assert!(ratio >= min_ratio, "{theme:?}: {mark:?} on {background:?} is {ratio:.2}, promised {min_ratio}");
     }
 
     const SURFACES: [Tone; 3] = [Tone::Canvas, Tone::Panel, Tone::Raised];
@@ -259,19 +259,19 @@ mod tests {
     }
 
     #[test]
-    fn marks_stand_out_from_every_ground() {
+    fn marks_stand_out_from_every_background() {
         for theme in Theme::ALL {
-            for family in Hue::ALL {
+            for hue in Hue::ALL {
                 for surface in SURFACES {
-                    demand(theme, Tone::Hue(family), surface, 3.0);
+                    assert_contrast(theme, Tone::Hue(hue), surface, 3.0);
                 }
                 // A message may cross any lane's wash.
                 for wash in Hue::ALL {
-                    demand(theme, Tone::Hue(family), Tone::Wash(wash), 3.0);
+                    assert_contrast(theme, Tone::Hue(hue), Tone::Wash(wash), 3.0);
                 }
             }
             for surface in SURFACES {
-                demand(theme, Tone::Focus, surface, 3.0);
+                assert_contrast(theme, Tone::Focus, surface, 3.0);
             }
         }
     }
@@ -279,28 +279,28 @@ mod tests {
     #[test]
     fn text_can_be_read() {
         for theme in Theme::ALL {
-            for family in Hue::ALL {
+            for hue in Hue::ALL {
                 for surface in SURFACES {
-                    demand(theme, Tone::TextHue(family), surface, 4.5);
+                    assert_contrast(theme, Tone::TextHue(hue), surface, 4.5);
                 }
-                demand(theme, Tone::OnHue(family), Tone::Hue(family), 4.5);
-                demand(theme, Tone::Ink0, Tone::Tint(family), 11.0);
-                demand(theme, Tone::Ink0, Tone::Wash(family), 11.0);
+                assert_contrast(theme, Tone::OnHue(hue), Tone::Hue(hue), 4.5);
+                assert_contrast(theme, Tone::Ink0, Tone::Tint(hue), 11.0);
+                assert_contrast(theme, Tone::Ink0, Tone::Wash(hue), 11.0);
             }
             for surface in SURFACES {
-                demand(theme, Tone::Ink0, surface, 7.0);
-                demand(theme, Tone::Ink1, surface, 4.5);
+                assert_contrast(theme, Tone::Ink0, surface, 7.0);
+                assert_contrast(theme, Tone::Ink1, surface, 4.5);
             }
             // The third ink is promised for the canvas and the panel; on raised surfaces it may only be large.
-            demand(theme, Tone::Ink2, Tone::Canvas, 4.5);
-            demand(theme, Tone::Ink2, Tone::Panel, 4.5);
-            demand(theme, Tone::Ink2, Tone::Raised, 3.0);
-            demand(theme, Tone::Ink0, Tone::Selection, 7.0);
+            assert_contrast(theme, Tone::Ink2, Tone::Canvas, 4.5);
+            assert_contrast(theme, Tone::Ink2, Tone::Panel, 4.5);
+            assert_contrast(theme, Tone::Ink2, Tone::Raised, 3.0);
+            assert_contrast(theme, Tone::Ink0, Tone::Selection, 7.0);
         }
     }
 
     #[test]
-    fn more_contrast_is_more() {
+    fn high_contrast_tones_have_more_contrast() {
         for theme in Theme::ALL {
             let stronger = |tone: Tone| theme.colour(tone.high_contrast());
             for tone in Tone::all().filter(|tone| *tone != tone.high_contrast()) {
@@ -308,14 +308,14 @@ mod tests {
                     continue;
                 }
                 let (before, after) = (theme.colour(tone), theme.colour(tone.high_contrast()));
-                let ground = theme.colour(Tone::Canvas);
+                let background = theme.colour(Tone::Canvas);
                 // Beyond 7 it is enough for anybody.
-                assert!(contrast(after, ground) >= contrast(before, ground).min(7.0), "{theme:?} {tone:?}");
+                assert!(contrast(after, background) >= contrast(before, background).min(7.0), "{theme:?} {tone:?}");
             }
             for family in Hue::ALL {
                 let hue = stronger(Tone::Hue(family));
-                for ground in [Tone::Canvas, Tone::Panel, Tone::Raised, Tone::OnHue(family)] {
-                    assert!(contrast(hue, stronger(ground)) >= 4.5, "{theme:?}: {family:?} on {ground:?}");
+                for background in [Tone::Canvas, Tone::Panel, Tone::Raised, Tone::OnHue(family)] {
+                    assert!(contrast(hue, stronger(background)) >= 4.5, "{theme:?}: {family:?} on {background:?}");
                 }
                 for wash in Hue::ALL {
                     assert!(contrast(hue, stronger(Tone::Wash(wash))) >= 4.5, "{theme:?}: {family:?} on {wash:?}");
@@ -337,7 +337,7 @@ mod tests {
     }
 
     #[test]
-    fn measured_as_published() {
+    fn the_contrast_formula_gives_known_ratios() {
         // A few numbers of the visual grammar (5.9), so that the formula itself is tested.
         for (a, b, ratio) in [("#2B7CF0", "#FFFFFF", 4.00), ("#A8800F", "#EDF0F4", 3.19), ("#F0471C", "#0F141A", 4.95)]
         {
@@ -349,8 +349,8 @@ mod tests {
     fn the_page_has_the_same_values() {
         let css = include_str!("../../../static/tokens.css");
         for theme in Theme::ALL {
-            let head = format!("[data-theme=\"{}\"] {{", theme.name());
-            let block = css.split(&head).nth(1).and_then(|rest| rest.split('}').next()).expect("a block per theme");
+            let selector = format!("[data-theme=\"{}\"] {{", theme.name());
+            let block = css.split(&selector).nth(1).and_then(|rest| rest.split('}').next()).expect("a block per theme");
             for tone in Tone::all() {
                 let key = format!("{}: ", tone.property());
                 let value = block.split(&key).nth(1).and_then(|rest| rest.split(';').next());

@@ -21,8 +21,8 @@ impl Conditions {
         let mut conditions = Conditions::default();
         for process in ProcessId::all(world.plan().processes) {
             match world.host(process).map(|host| host.status()) {
-                Some(ProcessStatus::Crashed) => conditions.begin(process, DOWN, 0),
-                Some(ProcessStatus::Paused) => conditions.begin(process, PAUSED, 0),
+                Some(ProcessStatus::Crashed) => conditions.begin_span(process, DOWN, 0),
+                Some(ProcessStatus::Paused) => conditions.begin_span(process, PAUSED, 0),
                 _ => {}
             }
         }
@@ -30,50 +30,50 @@ impl Conditions {
         conditions
     }
 
-    fn begin(&mut self, process: ProcessId, text: &str, from: u32) {
+    fn begin_span(&mut self, process: ProcessId, text: &str, from: u32) {
         self.spans.push(Span { process, words: text.to_owned(), from, to: None, times: (None, None) });
     }
 
-    fn end(&mut self, process: ProcessId, matches_text: impl Fn(&str) -> bool, to: u32) {
+    fn end_span(&mut self, process: ProcessId, matches_text: impl Fn(&str) -> bool, to: u32) {
         let is_open = |span: &&mut Span| span.process == process && span.to.is_none() && matches_text(&span.words);
         if let Some(span) = self.spans.iter_mut().rev().find(is_open) {
             span.to = Some(to);
         }
     }
 
-    /// Follows an event of the run. `drawn`: how many events of a process are drawn up to it.
-    pub fn apply_event(&mut self, recording: &Recording, event: u32, drawn: &dyn Fn(ProcessId) -> u32) {
+    /// Follows an event of the run. `drawn_count`: how many events of a process are drawn up to it.
+    pub fn apply_event(&mut self, recording: &Recording, event: u32, drawn_count: &dyn Fn(ProcessId) -> u32) {
         let Some(row) = recording.row(event) else { return };
         let process = row.process;
         match row.kind {
             EventKind::Crash => {
-                self.end(process, |text| text == PAUSED, drawn(process));
-                self.begin(process, DOWN, drawn(process));
+                self.end_span(process, |text| text == PAUSED, drawn_count(process));
+                self.begin_span(process, DOWN, drawn_count(process));
             }
-            EventKind::Pause => self.begin(process, PAUSED, drawn(process)),
-            EventKind::Resume => self.end(process, |text| text == PAUSED, drawn(process)),
-            EventKind::Recover => self.end(process, |text| text == DOWN, drawn(process)),
-            EventKind::Cut | EventKind::Heal => self.update_cuts(&recording.world_at(event), drawn),
+            EventKind::Pause => self.begin_span(process, PAUSED, drawn_count(process)),
+            EventKind::Resume => self.end_span(process, |text| text == PAUSED, drawn_count(process)),
+            EventKind::Recover => self.end_span(process, |text| text == DOWN, drawn_count(process)),
+            EventKind::Cut | EventKind::Heal => self.update_cuts(&recording.world_at(event), drawn_count),
             // In the middle of its step.
-            _ if row.has(flags::CRASHED) => self.begin(process, DOWN, drawn(process)),
+            _ if row.has(flags::CRASHED) => self.begin_span(process, DOWN, drawn_count(process)),
             _ => {}
         }
     }
 
     /// Updates the spans that say which process is cut off from which.
-    fn update_cuts(&mut self, world: &World, drawn: &dyn Fn(ProcessId) -> u32) {
+    fn update_cuts(&mut self, world: &World, drawn_count: &dyn Fn(ProcessId) -> u32) {
         const CUT_PREFIX: &str = "cut off from ";
-        let now = cover_cut_links(world);
+        let cut_off_from = cover_cut_links(world);
         for process in ProcessId::all(world.plan().processes) {
-            let text = now.get(&process).map(|others| format!("{CUT_PREFIX}{}", sentence::names(others)));
+            let text = cut_off_from.get(&process).map(|others| format!("{CUT_PREFIX}{}", sentence::names(others)));
             let is_open =
                 |span: &Span| span.process == process && span.to.is_none() && Some(&span.words) == text.as_ref();
             if self.spans.iter().any(is_open) {
                 continue;
             }
-            self.end(process, |text| text.starts_with(CUT_PREFIX), drawn(process));
+            self.end_span(process, |text| text.starts_with(CUT_PREFIX), drawn_count(process));
             if let Some(text) = text {
-                self.begin(process, &text, drawn(process));
+                self.begin_span(process, &text, drawn_count(process));
             }
         }
     }

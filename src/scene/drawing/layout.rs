@@ -33,7 +33,7 @@ pub struct DrawingLayout {
     pub pitch: f32,
     /// Height of the first lane.
     pub top: f32,
-    processes: u16,
+    process_count: u16,
     last_column: u32,
 }
 
@@ -45,45 +45,51 @@ impl DrawingLayout {
         (width, height): (f32, f32),
     ) -> DrawingLayout {
         let role = |role: &str| measure.width(role, LABEL_FONT);
-        let names =
+        let name_widths =
             run.processes.iter().map(|process| measure.width(&process.name, NAME_FONT).max(role(&process.role)));
-        let start = 24.0 + names.fold(24.0, f32::max).min(MAX_NAME_WIDTH) + 16.0;
-        let last = run.events.iter().map(|event| event.place).max().unwrap_or(0) + u32::from(options.next.is_some());
-        let processes = run.processes.len() as u16;
+        let start = 24.0 + name_widths.fold(24.0, f32::max).min(MAX_NAME_WIDTH) + 16.0;
+        let last_column =
+            run.events.iter().map(|event| event.place).max().unwrap_or(0) + u32::from(options.next.is_some());
+        let process_count = run.processes.len() as u16;
         // A timestamp has room beside its neighbour's.
-        let stamp = options.stamps.map_or(0.0, |rule| {
-            let digits = (last + 1).to_string().len() as f32;
-            let numbers = match rule.clock {
+        let stamp_width = options.stamps.map_or(0.0, |rule| {
+            let digits = (last_column + 1).to_string().len() as f32;
+            let entry_count = match rule.clock {
                 LogicalClock::Lamport => 1.0,
-                LogicalClock::Vector => f32::from(processes),
-                LogicalClock::Matrix => f32::from(processes).powi(2),
+                LogicalClock::Vector => f32::from(process_count),
+                LogicalClock::Matrix => f32::from(process_count).powi(2),
                 LogicalClock::Hybrid => 2.0,
             };
-            measure.width("0", STAMP_FONT) * (numbers * (digits + 1.0) + 2.0)
+            measure.width("0", STAMP_FONT) * (entry_count * (digits + 1.0) + 2.0)
         });
-        let columns = (last + 1) as f32;
+        let columns = (last_column + 1) as f32;
         // A box needs more, with its tick.
         let gap = if options.blanks == Blanks::None { 16.0 } else { 28.0 };
         // Timestamps that are wider than the widest step take turns over and under the lane.
-        let min_step = (stamp + gap).clamp(STEP_RANGE.0, STEP_RANGE.1).max(stamp * 0.62);
+        let min_step = (stamp_width + gap).clamp(STEP_RANGE.0, STEP_RANGE.1).max(stamp_width * 0.62);
         let step = ((width - start - 24.0) / columns).clamp(min_step, min_step.max(STEP_RANGE.1));
-        let head = match (options.title.is_empty(), options.rule.is_empty()) {
+        let header_height = match (options.title.is_empty(), options.rule.is_empty()) {
             (true, true) => 0.0,
             (false, false) => 62.0,
             _ => 36.0,
         };
-        let foot = 18.0 * run.notes.len() as f32;
-        let gaps = f32::from(processes.saturating_sub(1)).max(1.0);
-        let pitch = ((height - head - foot - 2.0 * VERTICAL_MARGIN) / gaps).clamp(PITCH_RANGE.0, PITCH_RANGE.1);
+        let footer_height = 18.0 * run.notes.len() as f32;
+        let gaps = f32::from(process_count.saturating_sub(1)).max(1.0);
+        let pitch = ((height - header_height - footer_height - 2.0 * VERTICAL_MARGIN) / gaps)
+            .clamp(PITCH_RANGE.0, PITCH_RANGE.1);
         DrawingLayout {
             width: (start + step * columns + 24.0).max(width),
-            height: (head + foot + 2.0 * VERTICAL_MARGIN + pitch * f32::from(processes.saturating_sub(1))).max(height),
+            height: (header_height
+                + footer_height
+                + 2.0 * VERTICAL_MARGIN
+                + pitch * f32::from(process_count.saturating_sub(1)))
+            .max(height),
             start,
             step,
             pitch,
-            top: head + VERTICAL_MARGIN,
-            processes,
-            last_column: last,
+            top: header_height + VERTICAL_MARGIN,
+            process_count,
+            last_column,
         }
     }
 
@@ -93,8 +99,8 @@ impl DrawingLayout {
     }
 
     /// Distance of a place from the left.
-    pub fn along(&self, place: f32) -> f32 {
-        self.start + self.step * place
+    pub fn along(&self, column: f32) -> f32 {
+        self.start + self.step * column
     }
 
     pub fn end(&self) -> f32 {
@@ -102,13 +108,14 @@ impl DrawingLayout {
     }
 
     pub fn event(&self, run: &RecordedRun, event: u32) -> Point {
-        run.event(event).map_or(pt(0.0, 0.0), |known| pt(self.along(known.place as f32), self.lane(known.process)))
+        run.event(event)
+            .map_or(pt(0.0, 0.0), |recorded| pt(self.along(recorded.place as f32), self.lane(recorded.process)))
     }
 
     /// Process at this height.
     pub fn process_at(&self, y: f32) -> Option<ProcessId> {
-        let place = ((y - self.top) / self.pitch).round();
-        (place >= 0.0 && place < f32::from(self.processes)).then_some(ProcessId(place as u16))
+        let lane = ((y - self.top) / self.pitch).round();
+        (lane >= 0.0 && lane < f32::from(self.process_count)).then_some(ProcessId(lane as u16))
     }
 
     /// Number of events of a process that stand left of this point.
@@ -130,11 +137,11 @@ impl DrawingLayout {
     }
 
     /// Point of a cut on a lane: between the last event inside and the next one.
-    pub(super) fn cut_point(&self, run: &RecordedRun, process: ProcessId, inside: u32) -> Point {
+    pub(super) fn cut_point(&self, run: &RecordedRun, process: ProcessId, inside_count: u32) -> Point {
         let lane = run.lane(process);
-        let place = |event: Option<&u32>| event.and_then(|event| run.event(*event)).map(|event| event.place as f32);
-        let before = inside.checked_sub(1).and_then(|last| place(lane.get(last as usize))).unwrap_or(0.0);
-        let next = place(lane.get(inside as usize)).unwrap_or(before + 1.0);
+        let column_of = |event: Option<&u32>| event.and_then(|event| run.event(*event)).map(|event| event.place as f32);
+        let before = inside_count.checked_sub(1).and_then(|last| column_of(lane.get(last as usize))).unwrap_or(0.0);
+        let next = column_of(lane.get(inside_count as usize)).unwrap_or(before + 1.0);
         pt(self.along(before + (next - before).min(1.0) / 2.0), self.lane(process))
     }
 }

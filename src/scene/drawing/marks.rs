@@ -41,8 +41,8 @@ pub fn draw_spans(list: &mut DisplayList, run: &RecordedRun, layout: &DrawingLay
             list.fill_rect(Rect::new(from.x, from.y - 6.0, to.x - from.x, 12.0), Fill::CROSS);
             list.glyph(Glyph::new(GlyphKind::Crash, from, Tone::Hue(Hue::Red)));
         } else {
-            let aside = pt(0.0, -5.0);
-            list.line(from + aside, to + aside, Stroke::new(Tone::Hue(Hue::Magenta), 4.0));
+            let offset = pt(0.0, -5.0);
+            list.line(from + offset, to + offset, Stroke::new(Tone::Hue(Hue::Magenta), 4.0));
         }
         labels.add_span(&span.words, from, to);
     }
@@ -87,8 +87,8 @@ pub fn is_consistent(run: &RecordedRun, cut: &RecordedCut) -> bool {
     let inside = |event: u32| {
         let process = run.event(event).map(|event| event.process);
         process.is_some_and(|process| {
-            let place = run.lane(process).partition_point(|other| *other <= event) as u32;
-            cut.inside.get(process.index()).is_some_and(|inside| place <= *inside)
+            let nth = run.lane(process).partition_point(|other| *other <= event) as u32;
+            cut.inside.get(process.index()).is_some_and(|inside| nth <= *inside)
         })
     };
     run.messages.iter().all(|message| {
@@ -105,7 +105,7 @@ pub fn draw_messages(
     for (number, message) in (0u32..).zip(&run.messages) {
         let blue = Tone::Hue(Hue::Blue);
         let at = |event: u32| layout.event(run, event);
-        let mut ends: Vec<(Point, Point, Stroke, bool)> = Vec::new();
+        let mut arrows: Vec<(Point, Point, Stroke, bool)> = Vec::new();
         let solid = Stroke::new(blue, 2.0);
         match (message.sent, message.received.as_slice()) {
             (Some(sent), []) => {
@@ -113,14 +113,14 @@ pub fn draw_messages(
                 let towards = message
                     .to
                     .map_or(from + pt(layout.step, 0.4 * layout.pitch), |to| pt(from.x + layout.step, layout.lane(to)));
-                ends.push((from, from.lerp(towards, PROGRESS_AT_LOSS), solid.dash(Dash::Of(6.0, 4.0)), message.lost));
+                arrows.push((from, from.lerp(towards, PROGRESS_AT_LOSS), solid.dash(Dash::Of(6.0, 4.0)), message.lost));
             }
-            (Some(sent), received) => ends.extend(received.iter().map(|event| (at(sent), at(*event), solid, false))),
+            (Some(sent), received) => arrows.extend(received.iter().map(|event| (at(sent), at(*event), solid, false))),
             (None, received) => {
                 for event in received {
                     let to = at(*event);
                     let rise = if to.y > layout.top { -0.4 } else { 0.4 };
-                    ends.push((
+                    arrows.push((
                         to + pt(-0.6 * layout.step, rise * layout.pitch),
                         to,
                         solid.dash(Dash::Of(6.0, 4.0)),
@@ -131,9 +131,9 @@ pub fn draw_messages(
         }
         if let (Some(sent), Some(event)) = (message.sent, message.contradiction) {
             // It would have to arrive before it was sent.
-            ends.push((at(sent), at(event), Stroke::new(Tone::Hue(Hue::Red), 2.0).dash(Dash::Of(2.0, 4.0)), false));
+            arrows.push((at(sent), at(event), Stroke::new(Tone::Hue(Hue::Red), 2.0).dash(Dash::Of(2.0, 4.0)), false));
         }
-        for (from, to, stroke, lost) in ends {
+        for (from, to, stroke, lost) in arrows {
             let direction = (to - from).unit();
             let (start, tip) =
                 (from + direction * (EVENT_RADIUS + 1.0), to - direction * if lost { 0.0 } else { EVENT_RADIUS + 1.0 });
@@ -141,8 +141,8 @@ pub fn draw_messages(
             if lost {
                 list.glyph(Glyph::new(GlyphKind::Lost, to, Tone::Hue(Hue::Red)));
             } else {
-                let (foot, side) = (tip - direction * 11.0, direction.perp() * 4.5);
-                list.fill_path(Path::polygon(&[tip, foot + side, foot - side]), Fill::Solid(stroke.tone));
+                let (head_base, side) = (tip - direction * 11.0, direction.perp() * 4.5);
+                list.fill_path(Path::polygon(&[tip, head_base + side, head_base - side]), Fill::Solid(stroke.tone));
             }
             labels.avoid(from, to);
             let label = match (message.from, message.to) {
@@ -157,9 +157,9 @@ pub fn draw_messages(
 pub fn draw_events(list: &mut DisplayList, run: &RecordedRun, layout: &DrawingLayout, options: &DrawingOptions) {
     if let Some((process, after)) = options.next {
         let lane = run.lane(process);
-        let place = |event: Option<&u32>| event.and_then(|event| run.event(*event)).map(|event| event.place as f32);
-        let before = after.checked_sub(1).and_then(|last| place(lane.get(last as usize))).unwrap_or(0.0);
-        let at = match place(lane.get(after as usize)) {
+        let column_of = |event: Option<&u32>| event.and_then(|event| run.event(*event)).map(|event| event.place as f32);
+        let before = after.checked_sub(1).and_then(|last| column_of(lane.get(last as usize))).unwrap_or(0.0);
+        let at = match column_of(lane.get(after as usize)) {
             Some(next) => f32::midpoint(before, next),
             None => before + 1.0,
         };
@@ -177,8 +177,8 @@ pub fn draw_events(list: &mut DisplayList, run: &RecordedRun, layout: &DrawingLa
             list.circle(at, EVENT_RADIUS + 5.0, Some(Fill::Solid(Tone::Raised)), Some(Stroke::new(Tone::Ink2, 1.0)));
         }
         list.circle(at, EVENT_RADIUS, Some(Fill::Solid(tone)), None);
-        let what = if event.words.is_empty() { String::new() } else { format!(": {}", event.words) };
-        let label = format!("{} of {}{what}", run.label(number), run.name_of(event.process));
+        let suffix = if event.words.is_empty() { String::new() } else { format!(": {}", event.words) };
+        let label = format!("{} of {}{suffix}", run.label(number), run.name_of(event.process));
         list.hit(HitShape::Circle(at, EVENT_RADIUS + 3.0), HitTarget::Event(number), label);
     }
 }

@@ -43,12 +43,12 @@ impl Blanks {
 
     /// Whether the timestamp of this event is left blank.
     pub fn has(self, run: &RecordedRun, event: u32) -> bool {
-        let Some(known) = run.event(event) else { return false };
+        let Some(recorded) = run.event(event) else { return false };
         match self {
             Blanks::None => false,
             Blanks::All => true,
-            Blanks::AfterFirst => run.lane(known.process).first() != Some(&event),
-            Blanks::Receipts => !known.receives.is_empty(),
+            Blanks::AfterFirst => run.lane(recorded.process).first() != Some(&event),
+            Blanks::Receipts => !recorded.receives.is_empty(),
         }
     }
 }
@@ -86,17 +86,17 @@ pub fn drawing(
 ) -> (DisplayList, DrawingLayout) {
     let layout = DrawingLayout::new(run, options, measure, space);
     let mut list = DisplayList::new(layout.width, layout.height);
-    let mut words = words::DrawingLabels::new(measure, &layout);
-    words.draw_title(&mut list, options);
+    let mut labels = words::DrawingLabels::new(measure, &layout);
+    labels.draw_title(&mut list, options);
     marks::draw_lanes(&mut list, run, &layout, measure);
-    marks::draw_spans(&mut list, run, &layout, &mut words);
+    marks::draw_spans(&mut list, run, &layout, &mut labels);
     if options.cuts {
-        marks::draw_cuts(&mut list, run, &layout, options, &mut words);
+        marks::draw_cuts(&mut list, run, &layout, options, &mut labels);
     }
-    marks::draw_messages(&mut list, run, &layout, &mut words);
+    marks::draw_messages(&mut list, run, &layout, &mut labels);
     marks::draw_events(&mut list, run, &layout, options);
-    words.label_events(&mut list, run, options);
-    words.label_messages(&mut list, run);
-    words.draw_notes(&mut list, run);
+    labels.label_events(&mut list, run, options);
+    labels.label_messages(&mut list, run);
+    labels.draw_notes(&mut list, run);
     (list, layout)
 }

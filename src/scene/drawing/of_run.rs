@@ -22,13 +22,13 @@ pub fn record_without(
     recording: &Recording,
     title: &str,
     (from, to): (u32, u32),
-    without: &[String],
+    excluded_words: &[String],
 ) -> Result<RecordedRun, RecordedError> {
     if let Some(run) = recording.algorithm().recorded() {
         return Ok(run.clone());
     }
     let from = from.max(1);
-    let filter = EventFilter { recording, excluded_words: without };
+    let filter = EventFilter { recording, excluded_words };
     let event_count = recording
         .rows(from, to)
         .filter(|(event, row)| filter.includes(*event, row))
@@ -41,22 +41,23 @@ pub fn record_without(
     }
     let mut builder = RunBuilder::default();
     builder.run.title = title.to_owned();
-    let count = recording.plan().processes;
+    let process_count = recording.plan().processes;
     let start = recording.world_at(from);
-    for process in ProcessId::all(count) {
+    for process in ProcessId::all(process_count) {
         builder.intern_process(&process.to_string());
         let role = start.role(process).map_or("", |role| role.name);
         builder.run.processes[process.index()].role = role.to_owned();
     }
     let mut conditions = Conditions::initial(&recording.world_at(from - 1));
     // Events of the drawing by their numbers in the run, and how many each process has so far.
-    let mut events: Map<u32, u32> = Map::new();
-    let mut lanes = vec![0u32; usize::from(count)];
+    let mut drawn_index_of: Map<u32, u32> = Map::new();
+    let mut lane_lengths = vec![0u32; usize::from(process_count)];
     for (event, row) in recording.rows(from, to) {
         // Its first event is the recovery itself.
         let recovers = row.kind == EventKind::Recover;
         if recovers {
-            conditions.apply_event(recording, event, &|process| lanes.get(process.index()).copied().unwrap_or(0));
+            conditions
+                .apply_event(recording, event, &|process| lane_lengths.get(process.index()).copied().unwrap_or(0));
         }
         if filter.includes(event, row) {
             let words = event_text(recording, event, row);
@@ -65,19 +66,20 @@ pub fn record_without(
                 words: words.into(),
                 ..RecordedEvent::default()
             });
-            events.insert(event, number);
-            lanes[row.process.index()] += 1;
+            drawn_index_of.insert(event, number);
+            lane_lengths[row.process.index()] += 1;
         }
         if !recovers {
-            conditions.apply_event(recording, event, &|process| lanes.get(process.index()).copied().unwrap_or(0));
+            conditions
+                .apply_event(recording, event, &|process| lane_lengths.get(process.index()).copied().unwrap_or(0));
         }
     }
     builder.run.spans = conditions.spans;
-    for (event, number) in events.clone().iter() {
+    for (event, number) in drawn_index_of.clone().iter() {
         for serial in recording.sent_between(*event, *event) {
             let Some(row) = recording.message(serial).filter(|row| !filter.leaves_out(row)) else { continue };
             let arrived = matches!(row.fate, DeliveryStatus::Delivered | DeliveryStatus::Ignored);
-            let received = events.get(&row.ended).copied().filter(|_| arrived).into_iter().collect();
+            let received = drawn_index_of.get(&row.ended).copied().filter(|_| arrived).into_iter().collect();
             let lost = !arrived && row.fate != DeliveryStatus::InFlight;
             builder.add_message(RecordedMessage {
                 text: sentence::message_title(recording, row).into(),
@@ -90,9 +92,9 @@ pub fn record_without(
             });
         }
         // Sent before the part that is drawn.
-        let about = recording.row(*event).filter(|row| row.kind == EventKind::Deliver);
-        let row = about.and_then(|row| recording.message(row.message));
-        if let Some(row) = row.filter(|row| !events.contains_key(&row.sent) && !filter.leaves_out(row)) {
+        let delivery = recording.row(*event).filter(|row| row.kind == EventKind::Deliver);
+        let row = delivery.and_then(|row| recording.message(row.message));
+        if let Some(row) = row.filter(|row| !drawn_index_of.contains_key(&row.sent) && !filter.leaves_out(row)) {
             let text = sentence::message_title(recording, row).into();
             let (from, to) = (Some(row.id.from), Some(row.id.to));
             builder.add_message(RecordedMessage {
@@ -154,8 +156,8 @@ fn event_text(recording: &Recording, event: u32, row: &EventRow) -> String {
     }
     if row.mark.is_some() {
         let replayed = recording.replayed(event);
-        let done = replayed.step.effects.list.iter().take(replayed.step.done);
-        parts.extend(done.filter_map(|entry| match &entry.effect {
+        let applied_effects = replayed.step.effects.list.iter().take(replayed.step.done);
+        parts.extend(applied_effects.filter_map(|entry| match &entry.effect {
             Effect::Indicate { indication, .. } => Some(algorithm.indication(&**indication).2),
             _ => None,
         }));
@@ -163,7 +165,7 @@ fn event_text(recording: &Recording, event: u32, row: &EventRow) -> String {
     if row.has(flags::CRASHED) {
         parts.push("crashes".to_owned());
     }
-    let whole = parts.join("; ");
-    let short: String = whole.chars().take(MAX_TEXT_CHARS).collect();
-    if short.len() < whole.len() { format!("{}…", short.trim_end()) } else { whole }
+    let full_text = parts.join("; ");
+    let short: String = full_text.chars().take(MAX_TEXT_CHARS).collect();
+    if short.len() < full_text.len() { format!("{}…", short.trim_end()) } else { full_text }
 }

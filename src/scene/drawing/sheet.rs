@@ -6,7 +6,7 @@ use crate::scene::draw::display_list::DisplayList;
 use crate::scene::draw::text::FontTable;
 
 /// Width of a sheet, px, and its height for each process.
-const PAPER: (f32, f32) = (1060.0, 112.0);
+const SHEET_SIZE: (f32, f32) = (1060.0, 112.0);
 
 /// What stands on a sheet.
 #[derive(Clone, Copy, Debug, Default)]
@@ -35,7 +35,7 @@ impl DrawingSheet {
             rule: rule.map_or("", |rule| rule.counting.sentence()).to_owned(),
             ..DrawingOptions::default()
         };
-        drawing(run, &options, &FontTable, (PAPER.0, PAPER.1 * (run.processes.len() + 1) as f32)).0
+        drawing(run, &options, &FontTable, (SHEET_SIZE.0, SHEET_SIZE.1 * (run.processes.len() + 1) as f32)).0
     }
 
     /// Picture in TikZ, with a box for each blank.

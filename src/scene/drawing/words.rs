@@ -55,12 +55,12 @@ impl<'a> DrawingLabels<'a> {
 
     /// Writes the text of a span over it, or where another one is there already in a row above or below. It stays within the drawing.
     fn draw_span_label(&mut self, list: &mut DisplayList, text: &str, at: Point) {
-        const ROWS: [f32; 5] = [0.0, -17.0, 36.0, 53.0, -34.0];
+        const Y_OFFSETS: [f32; 5] = [0.0, -17.0, 36.0, 53.0, -34.0];
         let width = self.measure.width(text, LABEL_FONT);
         let x = (at.x - width / 2.0).min(self.layout.width - width - 4.0).max(4.0);
-        let candidates = ROWS.map(|down| Rect::new(x, at.y + down - LABEL_FONT.size, width, LABEL_FONT.size * 1.2));
-        let place = candidates[self.placer.place_clear(&candidates).unwrap_or(0)];
-        list.text(Text::new(text, pt(x, place.y + LABEL_FONT.size), LABEL_FONT, Tone::Ink1).halo(Tone::Canvas));
+        let candidates = Y_OFFSETS.map(|dy| Rect::new(x, at.y + dy - LABEL_FONT.size, width, LABEL_FONT.size * 1.2));
+        let area = candidates[self.placer.place_clear(&candidates).unwrap_or(0)];
+        list.text(Text::new(text, pt(x, area.y + LABEL_FONT.size), LABEL_FONT, Tone::Ink1).halo(Tone::Canvas));
     }
 
     /// Writes a text at the best place over or under a point, and returns its box.
@@ -73,13 +73,13 @@ impl<'a> DrawingLabels<'a> {
 
     /// Free box of this size near a mark: the first place that the fewest lines cross.
     fn reserve_near(&mut self, at: Point, width: f32, height: f32) -> Option<Rect> {
-        let off = EVENT_RADIUS + 5.0 + height / 2.0;
-        let side = width / 2.0;
-        let rows = [-off, off, -off - height - 2.0, off + height + 2.0];
-        let shifts = [0.0, side * 0.7, -side * 0.7, side + 4.0, -side - 4.0];
-        let candidates: Vec<Rect> = rows
+        let offset = EVENT_RADIUS + 5.0 + height / 2.0;
+        let half_width = width / 2.0;
+        let y_offsets = [-offset, offset, -offset - height - 2.0, offset + height + 2.0];
+        let x_offsets = [0.0, half_width * 0.7, -half_width * 0.7, half_width + 4.0, -half_width - 4.0];
+        let candidates: Vec<Rect> = y_offsets
             .iter()
-            .flat_map(|down| shifts.map(|right| Rect::centred(at + pt(right, *down), width, height)))
+            .flat_map(|dy| x_offsets.map(|right| Rect::centred(at + pt(right, *dy), width, height)))
             .filter(|area| {
                 area.x > 2.0
                     && area.right() < self.layout.width - 2.0
@@ -88,9 +88,9 @@ impl<'a> DrawingLabels<'a> {
             })
             .collect();
         // What stands nearer to a neighbour is read as the neighbour's, which is worse than a line through it.
-        let is_own = |area: &Rect| (area.centre().x - at.x).abs() < 0.45 * self.layout.step;
-        let (own, far): (Vec<Rect>, Vec<Rect>) = candidates.into_iter().partition(is_own);
-        [own, far].iter().find_map(|candidates| self.placer.place_clear(candidates).map(|place| candidates[place]))
+        let is_near = |area: &Rect| (area.centre().x - at.x).abs() < 0.45 * self.layout.step;
+        let (near, far): (Vec<Rect>, Vec<Rect>) = candidates.into_iter().partition(is_near);
+        [near, far].iter().find_map(|candidates| self.placer.place_clear(candidates).map(|index| candidates[index]))
     }
 
     pub fn label_events(&mut self, list: &mut DisplayList, run: &RecordedRun, options: &DrawingOptions) {
@@ -107,11 +107,11 @@ impl<'a> DrawingLabels<'a> {
                 self.draw_timestamp(list, run, options, event, stamp);
             }
         }
-        let mut letters = 0u32;
+        let mut letters_used = 0u32;
         for (event, recorded) in (0u32..).zip(&run.events) {
             let letter = if options.letters && recorded.name.is_empty() {
-                letters += 1;
-                letter_of(letters - 1, run.events.len())
+                letters_used += 1;
+                letter_of(letters_used - 1, run.events.len())
             } else {
                 recorded.name.to_string()
             };
@@ -143,9 +143,9 @@ impl<'a> DrawingLabels<'a> {
         }
         let answer = options.answers.get(&event);
         let text = answer.map_or("", |(text, _)| text.as_str());
-        let widest = self.measure.width(&correct, STAMP_FONT).max(self.measure.width(text, STAMP_FONT)) + 14.0;
-        let Some(area) = self.reserve_near(at, widest, 22.0) else { return };
-        let (tone, sign) = match answer.and_then(|(_, mark)| mark.as_ref()) {
+        let box_width = self.measure.width(&correct, STAMP_FONT).max(self.measure.width(text, STAMP_FONT)) + 14.0;
+        let Some(area) = self.reserve_near(at, box_width, 22.0) else { return };
+        let (tone, sign) = match answer.and_then(|(_, grade)| grade.as_ref()) {
             None => (Tone::Ink2, None),
             Some(StampGrade::Right) => (Tone::Hue(Hue::Green), Some("✓")),
             Some(StampGrade::Follows(_)) => (Tone::Hue(Hue::Green), Some("✓ →")),
@@ -182,10 +182,10 @@ impl<'a> DrawingLabels<'a> {
             let (width, height) = (self.measure.width(&text, LABEL_FONT), LABEL_FONT.size * 1.2);
             // On its arrow, which runs behind it.
             let candidates: Vec<Rect> = [0.5, 0.4, 0.6, 0.3, 0.7, 0.22, 0.78]
-                .map(|part| Rect::centred(from.lerp(to, part), width, height))
+                .map(|fraction| Rect::centred(from.lerp(to, fraction), width, height))
                 .to_vec();
-            let Some(place) = self.placer.place_clear(&candidates) else { continue };
-            let area = candidates[place];
+            let Some(index) = self.placer.place_clear(&candidates) else { continue };
+            let area = candidates[index];
             list.text(
                 Text::new(
                     text,
@@ -200,9 +200,9 @@ impl<'a> DrawingLabels<'a> {
 
     /// Notes under the drawing, each with a number at its events.
     pub fn draw_notes(&mut self, list: &mut DisplayList, run: &RecordedRun) {
-        let first = self.layout.height - 18.0 * run.notes.len() as f32;
+        let top = self.layout.height - 18.0 * run.notes.len() as f32;
         for (number, note) in (1u8..).zip(&run.notes) {
-            let y = first + 18.0 * f32::from(number - 1) + 8.0;
+            let y = top + 18.0 * f32::from(number - 1) + 8.0;
             let text = if note.events.is_empty() { note.text.clone() } else { format!("{number}  {}", note.text) };
             let text = fit(self.measure, &text, LABEL_FONT, self.layout.width - 48.0);
             list.text(Text::new(text, pt(24.0, y), LABEL_FONT, Tone::Ink1));
@@ -221,8 +221,8 @@ impl<'a> DrawingLabels<'a> {
 }
 
 /// Letters of a worksheet: a, b, c; with many events numbers too.
-fn letter_of(index: u32, events: usize) -> String {
-    if events > 26 {
+fn letter_of(index: u32, event_count: usize) -> String {
+    if event_count > 26 {
         return format!("e{}", index + 1);
     }
     u8::try_from(index).map_or(String::new(), |index| char::from(b'a' + index.min(25)).to_string())

@@ -76,8 +76,8 @@ impl ArenaLayout {
     }
 
     pub fn next(self) -> ArenaLayout {
-        let place = Self::ALL.iter().position(|other| *other == self).unwrap_or(0);
-        Self::ALL[(place + 1) % Self::ALL.len()]
+        let index = Self::ALL.iter().position(|other| *other == self).unwrap_or(0);
+        Self::ALL[(index + 1) % Self::ALL.len()]
     }
 }
 

@@ -24,8 +24,8 @@ pub struct CausalOverlay {
 
 impl CausalOverlay {
     /// Emphasis of a message; `None`: the message is faded.
-    pub fn of_message(&self, history: &CausalOrder, row: &MessageRow) -> Option<ArrowEmphasis> {
-        if self.cut.as_ref().is_some_and(|cut| cut.tears(history, row)) {
+    pub fn of_message(&self, causal_order: &CausalOrder, row: &MessageRow) -> Option<ArrowEmphasis> {
+        if self.cut.as_ref().is_some_and(|cut| cut.tears(causal_order, row)) {
             return Some(ArrowEmphasis::Offending);
         }
         let is_on_path = self.pair.as_ref().is_some_and(|pair| pair.carries(row));
@@ -33,7 +33,7 @@ impl CausalOverlay {
             return Some(ArrowEmphasis::Path);
         }
         match &self.cone {
-            Some(cone) => cone.carries(history, row),
+            Some(cone) => cone.carries(causal_order, row),
             None => Some(ArrowEmphasis::None),
         }
     }
@@ -54,16 +54,16 @@ pub struct CausalCone {
 impl CausalCone {
     /// One pass over the history backwards and one forwards.
     pub fn of(recording: &Recording, event: u32) -> CausalCone {
-        let history = recording.causal_order();
-        let point = history.point(event);
+        let causal_order = recording.causal_order();
+        let point = causal_order.point(event);
         let ends = match point {
-            Some(point) => history.bounds(&history.past(point)),
-            None => vec![0; usize::from(history.processes())],
+            Some(point) => causal_order.bounds(&causal_order.past(point)),
+            None => vec![0; usize::from(causal_order.processes())],
         };
         CausalCone {
             event,
             past_ends: ends,
-            future_starts: history.bounds(&recording.influence(event)),
+            future_starts: causal_order.bounds(&recording.influence(event)),
             has_process: point.is_some(),
         }
     }
@@ -95,12 +95,12 @@ impl CausalCone {
 
     /// Causal relation of a message to the chosen event: past if it was received there, future if it was sent there.
     /// `None` if it is neither.
-    pub fn carries(&self, history: &CausalOrder, row: &MessageRow) -> Option<ArrowEmphasis> {
+    pub fn carries(&self, causal_order: &CausalOrder, row: &MessageRow) -> Option<ArrowEmphasis> {
         let received = matches!(row.fate, DeliveryStatus::Delivered | DeliveryStatus::Ignored);
         if received && self.is_past(ProcessEvent { event: row.ended, process: row.id.to }) {
             return Some(ArrowEmphasis::Past);
         }
-        let sent = history.sending(ProcessEvent { event: row.sent, process: row.id.from });
+        let sent = causal_order.sending(ProcessEvent { event: row.sent, process: row.id.from });
         match self.is_future(sent) {
             true => Some(ArrowEmphasis::Future),
             false => (!self.has_process).then_some(ArrowEmphasis::None),
@@ -159,13 +159,13 @@ pub struct CutOverlay {
 }
 
 impl CutOverlay {
-    pub fn of(history: &CausalOrder, cut: &Frontier, anchor: u32) -> CutOverlay {
-        let event = |process, nth| history.nth_of(process, nth).map(|point| point.event);
+    pub fn of(causal_order: &CausalOrder, cut: &Frontier, anchor: u32) -> CutOverlay {
+        let event = |process, nth| causal_order.nth_of(process, nth).map(|point| point.event);
         let lane = |process| {
-            let count = cut.of(process).min(history.events_of(process).len() as u32);
+            let count = cut.of(process).min(causal_order.events_of(process).len() as u32);
             (event(process, count).unwrap_or(0), event(process, count + 1))
         };
-        let lanes = ProcessId::all(history.processes()).map(lane).collect();
+        let lanes = ProcessId::all(causal_order.processes()).map(lane).collect();
         CutOverlay { lanes, anchor, ..CutOverlay::default() }
     }
 
@@ -174,10 +174,10 @@ impl CutOverlay {
     }
 
     /// Is this message received before it is sent, according to the cut?
-    pub fn tears(&self, history: &CausalOrder, row: &MessageRow) -> bool {
+    pub fn tears(&self, causal_order: &CausalOrder, row: &MessageRow) -> bool {
         let point = |event, process| causality::ProcessEvent { event, process };
         matches!(row.fate, DeliveryStatus::Delivered | DeliveryStatus::Ignored)
             && self.contains(point(row.ended, row.id.to))
-            && !self.contains(history.sending(point(row.sent, row.id.from)))
+            && !self.contains(causal_order.sending(point(row.sent, row.id.from)))
     }
 }

@@ -24,8 +24,9 @@ pub fn delayed(input: &SceneInput<'_>, serial: u32, row: &MessageRow) -> Option<
 pub(in crate::scene) fn last_fault_event(input: &SceneInput<'_>, serial: u32, kind: EventKind) -> Option<u32> {
     let events = input.recording.interesting();
     let until = events.partition_point(|event| *event <= input.event);
-    let befell = |event: &u32| input.recording.row(*event).is_some_and(|row| row.kind == kind && row.message == serial);
-    events[..until].iter().rev().take(MAX_FAULT_LOOKBACK).copied().find(befell)
+    let is_fault =
+        |event: &u32| input.recording.row(*event).is_some_and(|row| row.kind == kind && row.message == serial);
+    events[..until].iter().rev().take(MAX_FAULT_LOOKBACK).copied().find(is_fault)
 }
 
 /// Number of recent interesting events that are searched for a fault.

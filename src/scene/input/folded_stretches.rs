@@ -32,8 +32,8 @@ pub struct FoldedStretches {
 }
 
 impl FoldedStretches {
-    pub fn new(opened: Set<u32>) -> FoldedStretches {
-        FoldedStretches { unfolded: opened, ..FoldedStretches::default() }
+    pub fn new(unfolded: Set<u32>) -> FoldedStretches {
+        FoldedStretches { unfolded, ..FoldedStretches::default() }
     }
 
     /// Looks at the events that have been recorded since the last time.
@@ -79,14 +79,15 @@ impl FoldedStretches {
 
     /// Place of an event on the step axis.
     pub fn place(&self, event: u32) -> f32 {
-        let after = self.stretches.partition_point(|stretch| stretch.last < event);
-        let before = after.checked_sub(1).map_or(0, |index| self.stretches[index].steps_saved);
-        match self.stretches.get(after).filter(|stretch| stretch.first <= event) {
+        let next_index = self.stretches.partition_point(|stretch| stretch.last < event);
+        let steps_saved = next_index.checked_sub(1).map_or(0, |index| self.stretches[index].steps_saved);
+        match self.stretches.get(next_index).filter(|stretch| stretch.first <= event) {
             // A folded stretch is as wide as one step.
             Some(stretch) => {
-                (stretch.first - before) as f32 + (event - stretch.first) as f32 / (stretch.last - stretch.first) as f32
+                (stretch.first - steps_saved) as f32
+                    + (event - stretch.first) as f32 / (stretch.last - stretch.first) as f32
             }
-            None => (event - before) as f32,
+            None => (event - steps_saved) as f32,
         }
     }
 }
@@ -101,16 +102,17 @@ pub(in crate::scene) fn is_quiet(recording: &Recording, row: &EventRow) -> bool 
     let is_heartbeat =
         |serial: u32| recording.message(serial).is_none_or(|message| family(message) == MessageFamily::Control);
     let is_idle = |serial: u32| {
-        let answers = |message: &MessageRow| {
-            let to = recording.row(message.sent).filter(|row| row.kind == EventKind::Deliver);
-            family(message) == MessageFamily::Answer && to.is_some_and(|row| is_heartbeat(row.message))
+        let answers_heartbeat = |message: &MessageRow| {
+            let trigger = recording.row(message.sent).filter(|row| row.kind == EventKind::Deliver);
+            family(message) == MessageFamily::Answer && trigger.is_some_and(|row| is_heartbeat(row.message))
         };
-        is_heartbeat(serial) || recording.message(serial).is_some_and(answers)
+        is_heartbeat(serial) || recording.message(serial).is_some_and(answers_heartbeat)
     };
-    let loud = flags::USER | flags::SCRIPT | flags::BADGE | flags::IGNORED | flags::CLOCK;
-    let plain = matches!(row.kind, EventKind::Deliver | EventKind::Fire | EventKind::Request | EventKind::Local);
-    let received = row.kind != EventKind::Deliver || is_idle(row.message);
+    let notable_flags = flags::USER | flags::SCRIPT | flags::BADGE | flags::IGNORED | flags::CLOCK;
+    let is_plain_kind =
+        matches!(row.kind, EventKind::Deliver | EventKind::Fire | EventKind::Request | EventKind::Local);
+    let is_receipt_idle = row.kind != EventKind::Deliver || is_idle(row.message);
     let sends = row.first_sent..row.first_sent + u32::from(row.sent);
-    let noted = row.is_interesting() || row.has(loud) || row.mark == Some(IndicationKind::Note);
-    plain && !noted && received && sends.into_iter().all(is_idle)
+    let is_notable = row.is_interesting() || row.has(notable_flags) || row.mark == Some(IndicationKind::Note);
+    is_plain_kind && !is_notable && is_receipt_idle && sends.into_iter().all(is_idle)
 }

@@ -41,19 +41,19 @@ pub struct DiagramGeometry {
     pub width: f32,
     pub height: f32,
     pub scale: f32,
-    lanes: u16,
+    lane_count: u16,
     lane_positions: LanePositions,
     /// Along the lanes: where step `view.first` is.
     origin: f32,
     /// Across the lanes: where the first lane is, and how far the next.
-    first_lane: f32,
+    first_lane_px: f32,
     /// Distance between neighbouring lanes, px.
     pub pitch: f32,
 }
 
 impl DiagramGeometry {
-    pub fn new(view: Viewport, width: f32, height: f32, lanes: u16, scale: f32) -> DiagramGeometry {
-        let (origin, before, after, max_pitch) = if view.vertical {
+    pub fn new(view: Viewport, width: f32, height: f32, lane_count: u16, scale: f32) -> DiagramGeometry {
+        let (origin, margin_before, margin_after, max_pitch) = if view.vertical {
             (40.0 * scale, 72.0 * scale, 36.0 * scale, 62.0 * scale)
         } else {
             (76.0 * scale, 76.0 * scale, 34.0 * scale, 60.0 * scale)
@@ -61,19 +61,29 @@ impl DiagramGeometry {
         let across = if view.vertical { width } else { height };
         // Where there is room, few lanes stand farther apart.
         let max_pitch = max_pitch.max((0.22 * across).min(110.0 * scale));
-        let gaps = f32::from(lanes.max(2) - 1);
-        let pitch = ((across - before - after) / gaps).min(max_pitch).max(0.05);
-        let slack = (across - before - after - pitch * gaps).max(0.0);
-        let first_lane = before + slack / 2.0;
-        let places = LanePositions::usual();
-        DiagramGeometry { view, width, height, scale, lanes, lane_positions: places, origin, first_lane, pitch }
+        let gaps = f32::from(lane_count.max(2) - 1);
+        let pitch = ((across - margin_before - margin_after) / gaps).min(max_pitch).max(0.05);
+        let slack = (across - margin_before - margin_after - pitch * gaps).max(0.0);
+        let first_lane = margin_before + slack / 2.0;
+        let lane_positions = LanePositions::usual();
+        DiagramGeometry {
+            view,
+            width,
+            height,
+            scale,
+            lane_count,
+            lane_positions,
+            origin,
+            first_lane_px: first_lane,
+            pitch,
+        }
     }
 
     /// The geometry with the lanes that are shown, of `count` processes, in their order.
     pub fn with_lanes(view: Viewport, (width, height): (f32, f32), order: &LaneOrder, count: u16, scale: f32) -> Self {
-        let lanes = if order.is_usual() { count } else { order.lanes(count).len() as u16 };
-        let places = LanePositions::of(order, count);
-        DiagramGeometry { lane_positions: places, ..DiagramGeometry::new(view, width, height, lanes, scale) }
+        let lane_count = if order.is_usual() { count } else { order.lanes(count).len() as u16 };
+        let lane_positions = LanePositions::of(order, count);
+        DiagramGeometry { lane_positions, ..DiagramGeometry::new(view, width, height, lane_count, scale) }
     }
 
     /// Size factor of glyphs. Glyphs are smaller where lanes stand close.
@@ -89,11 +99,11 @@ impl DiagramGeometry {
     }
 
     /// Level of detail for this number of visible events.
-    pub fn level(&self, events: u32) -> DetailLevel {
+    pub fn level(&self, event_count: u32) -> DetailLevel {
         // Crowded lanes have few events each, so steps may be narrower.
-        let closest = if self.is_crowded() { 1.0 } else { 4.0 };
+        let min_step_px = if self.is_crowded() { 1.0 } else { 4.0 };
         match self.view.per_step {
-            pixels if events > MAX_DRAWN_EVENTS || pixels < closest => DetailLevel::Density,
+            pixels if event_count > MAX_DRAWN_EVENTS || pixels < min_step_px => DetailLevel::Density,
             pixels if pixels < 16.0 => DetailLevel::Ticks,
             pixels if pixels < 40.0 => DetailLevel::Marks,
             _ => DetailLevel::Words,
@@ -122,25 +132,25 @@ impl DiagramGeometry {
 
     /// Position of the lane with this index across the time axis, px.
     pub fn lane(&self, lane: u16) -> f32 {
-        self.first_lane + f32::from(lane) * self.pitch
+        self.first_lane_px + f32::from(lane) * self.pitch
     }
 
     /// Place of a point on the time axis, and its lane. Between two lanes the lane has a fraction.
     pub fn position(&self, point: Point) -> (f32, f32) {
         let across = if self.view.vertical { point.x } else { point.y };
-        (self.step_at(point), (across - self.first_lane) / self.pitch)
+        (self.step_at(point), (across - self.first_lane_px) / self.pitch)
     }
 
     /// Across the axis: where a lane is, or something between lanes.
     pub fn across_at(&self, lane: f32) -> f32 {
-        self.first_lane + lane * self.pitch
+        self.first_lane_px + lane * self.pitch
     }
 
     /// Index of the lane nearest to a point.
     pub fn lane_at(&self, point: Point) -> u16 {
         let across = if self.view.vertical { point.x } else { point.y };
-        let lane = ((across - self.first_lane) / self.pitch).round().max(0.0) as u16;
-        lane.min(self.lanes.saturating_sub(1))
+        let lane = ((across - self.first_lane_px) / self.pitch).round().max(0.0) as u16;
+        lane.min(self.lane_count.saturating_sub(1))
     }
 
     pub fn point(&self, step: f32, process: u16) -> Point {
@@ -207,12 +217,12 @@ impl DiagramGeometry {
 
     /// Whether this process has a lane that is shown.
     pub(in crate::scene) fn has_lane(&self, process: u16) -> bool {
-        self.lane_positions.place(process).is_some_and(|lane| lane < self.lanes)
+        self.lane_positions.place(process).is_some_and(|lane| lane < self.lane_count)
     }
 
     /// Number of lanes that are shown.
     pub fn lanes(&self) -> u16 {
-        self.lanes
+        self.lane_count
     }
 
     /// The direction in which time runs.
@@ -222,18 +232,18 @@ impl DiagramGeometry {
 
     /// Across the axis, from the first lane half a pitch back to the last half a pitch on.
     pub fn extent(&self) -> (f32, f32) {
-        let half = (self.pitch / 2.0).min(24.0 * self.scale);
-        (self.lane(0) - half, self.lane(self.lanes.saturating_sub(1)) + half)
+        let margin = (self.pitch / 2.0).min(24.0 * self.scale);
+        (self.lane(0) - margin, self.lane(self.lane_count.saturating_sub(1)) + margin)
     }
 }
 
 /// The first step to show so that `playhead` can be seen with what comes before and a little of what comes after.
-pub fn follow(playhead: f32, last: f32, steps: f32) -> f32 {
-    let rest = last + 2.0;
-    if rest <= steps {
+pub fn follow(playhead: f32, last: f32, visible_steps: f32) -> f32 {
+    let run_length = last + 2.0;
+    if run_length <= visible_steps {
         return 0.0;
     }
-    (playhead - steps * 0.72).clamp(0.0, (rest - steps).max(0.0)).floor()
+    (playhead - visible_steps * 0.72).clamp(0.0, (run_length - visible_steps).max(0.0)).floor()
 }
 
 #[cfg(test)]
@@ -245,7 +255,7 @@ mod tests {
     }
 
     #[test]
-    fn steps_and_places_are_inverse() {
+    fn steps_and_points_are_inverse() {
         for vertical in [false, true] {
             let geometry = geometry(vertical);
             assert_eq!(geometry.step_at(geometry.point(17.0, 3)), 17.0);

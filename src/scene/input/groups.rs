@@ -19,20 +19,20 @@ pub fn group_numbers(world: &World) -> Vec<usize> {
         return Vec::new();
     }
     let mut group: Vec<Option<usize>> = vec![None; usize::from(count)];
-    let mut groups = 0;
+    let mut group_count = 0;
     for start in ProcessId::all(count) {
         if group[start.index()].is_some() {
             continue;
         }
         let mut stack = vec![start];
-        while let Some(at) = stack.pop() {
-            if group[at.index()].replace(groups).is_some() {
+        while let Some(process) = stack.pop() {
+            if group[process.index()].replace(group_count).is_some() {
                 continue;
             }
-            let is_connected = |other: &ProcessId| !world.is_cut(at, *other) || !world.is_cut(*other, at);
+            let is_connected = |other: &ProcessId| !world.is_cut(process, *other) || !world.is_cut(*other, process);
             stack.extend(ProcessId::all(count).filter(|other| group[other.index()].is_none()).filter(is_connected));
         }
-        groups += 1;
+        group_count += 1;
     }
-    if groups < 2 { Vec::new() } else { group.into_iter().map(|group| group.unwrap_or(0)).collect() }
+    if group_count < 2 { Vec::new() } else { group.into_iter().map(|group| group.unwrap_or(0)).collect() }
 }

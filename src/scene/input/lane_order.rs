@@ -15,16 +15,16 @@ pub struct LaneOrder {
 }
 
 impl LaneOrder {
-    /// Order with these lanes of `count` processes. Numbers of no process and repeated ones are left out; if nothing is
+    /// Order with these lanes of `process_count` processes. Numbers of no process and repeated ones are left out; if nothing is
     /// left, the order is the usual one.
-    pub fn of(shown: &[ProcessId], count: u16) -> LaneOrder {
+    pub fn of(shown: &[ProcessId], process_count: u16) -> LaneOrder {
         let mut order = LaneOrder::default();
-        for process in shown.iter().filter(|process| process.0 < count) {
+        for process in shown.iter().filter(|process| process.0 < process_count) {
             if !order.shown.contains(process) {
                 order.shown.push(*process);
             }
         }
-        if ProcessId::all(count).eq(order.shown.iter().copied()) {
+        if ProcessId::all(process_count).eq(order.shown.iter().copied()) {
             order.shown.clear();
         }
         order
@@ -39,11 +39,11 @@ impl LaneOrder {
         self.shown.is_empty()
     }
 
-    /// The shown lanes of `count` processes.
-    pub fn lanes(&self, count: u16) -> Vec<ProcessId> {
+    /// The shown lanes of `process_count` processes.
+    pub fn lanes(&self, process_count: u16) -> Vec<ProcessId> {
         match self.is_usual() {
-            true => ProcessId::all(count).collect(),
-            false => self.shown.iter().copied().filter(|process| process.0 < count).collect(),
+            true => ProcessId::all(process_count).collect(),
+            false => self.shown.iter().copied().filter(|process| process.0 < process_count).collect(),
         }
     }
 
@@ -52,44 +52,44 @@ impl LaneOrder {
     }
 
     /// Without the lane of this process. The last lane stays.
-    pub fn without(&self, process: ProcessId, count: u16) -> LaneOrder {
-        let mut lanes = self.lanes(count);
+    pub fn without(&self, process: ProcessId, process_count: u16) -> LaneOrder {
+        let mut lanes = self.lanes(process_count);
         if lanes.len() > 1 {
             lanes.retain(|lane| *lane != process);
         }
-        LaneOrder::of(&lanes, count)
+        LaneOrder::of(&lanes, process_count)
     }
 
     /// With all lanes: each that was hidden goes before the first shown one of a greater number.
-    pub fn whole(&self, count: u16) -> LaneOrder {
-        let mut lanes = self.lanes(count);
-        for process in ProcessId::all(count).filter(|process| self.hides(*process)) {
+    pub fn whole(&self, process_count: u16) -> LaneOrder {
+        let mut lanes = self.lanes(process_count);
+        for process in ProcessId::all(process_count).filter(|process| self.hides(*process)) {
             let index = lanes.iter().position(|lane| *lane > process).unwrap_or(lanes.len());
             lanes.insert(index, process);
         }
-        LaneOrder::of(&lanes, count)
+        LaneOrder::of(&lanes, process_count)
     }
 
     /// Order with the lane of this process moved `by` places; negative is towards the first.
-    pub fn moved(&self, process: ProcessId, by: i32, count: u16) -> LaneOrder {
-        let mut lanes = self.lanes(count);
+    pub fn moved(&self, process: ProcessId, by: i32, process_count: u16) -> LaneOrder {
+        let mut lanes = self.lanes(process_count);
         if let Some(index) = lanes.iter().position(|lane| *lane == process) {
             let last = lanes.len() as i32 - 1;
             let lane = lanes.remove(index);
             lanes.insert((index as i32 + by).clamp(0, last) as usize, lane);
         }
-        LaneOrder::of(&lanes, count)
+        LaneOrder::of(&lanes, process_count)
     }
 
     /// The lanes of one group next to each other, groups in the order of their first lane.
-    pub fn grouped(&self, group: impl Fn(ProcessId) -> usize, count: u16) -> LaneOrder {
-        let lanes = self.lanes(count);
+    pub fn grouped(&self, group_of: impl Fn(ProcessId) -> usize, process_count: u16) -> LaneOrder {
+        let lanes = self.lanes(process_count);
         let mut grouped: Vec<ProcessId> = Vec::new();
         for lane in &lanes {
-            let after = grouped.iter().rposition(|other| group(*other) == group(*lane));
+            let after = grouped.iter().rposition(|other| group_of(*other) == group_of(*lane));
             grouped.insert(after.map_or(grouped.len(), |index| index + 1), *lane);
         }
-        LaneOrder::of(&grouped, count)
+        LaneOrder::of(&grouped, process_count)
     }
 }
 
@@ -102,22 +102,22 @@ impl LanePositions {
         LanePositions(None)
     }
 
-    pub fn of(order: &LaneOrder, count: u16) -> LanePositions {
+    pub fn of(order: &LaneOrder, process_count: u16) -> LanePositions {
         if order.is_usual() {
             return LanePositions(None);
         }
-        let mut places = vec![HIDDEN; usize::from(count)];
-        for (index, process) in order.lanes(count).into_iter().enumerate() {
-            places[process.index()] = index as u16;
+        let mut indices = vec![HIDDEN; usize::from(process_count)];
+        for (index, process) in order.lanes(process_count).into_iter().enumerate() {
+            indices[process.index()] = index as u16;
         }
-        LanePositions(Some(places.into()))
+        LanePositions(Some(indices.into()))
     }
 
     /// Index of the lane of a process; `None` if it is hidden.
     pub fn place(&self, process: u16) -> Option<u16> {
         match &self.0 {
             None => Some(process),
-            Some(places) => places.get(usize::from(process)).copied().filter(|index| *index != HIDDEN),
+            Some(indices) => indices.get(usize::from(process)).copied().filter(|index| *index != HIDDEN),
         }
     }
 }
@@ -147,11 +147,11 @@ mod tests {
     }
 
     #[test]
-    fn an_order_from_outside_is_made_one() {
+    fn unknown_and_repeated_lanes_are_dropped() {
         let order = LaneOrder::of(&[ProcessId(9), ProcessId(3), ProcessId(3), ProcessId(0)], 5);
         assert_eq!(names(&order), "DA");
         assert!(LaneOrder::of(&[ProcessId(7)], 5).is_usual());
-        let places = LanePositions::of(&order, 5);
-        assert_eq!([0, 1, 3, 4, 90].map(|process| places.place(process)), [Some(1), None, Some(0), None, None]);
+        let indices = LanePositions::of(&order, 5);
+        assert_eq!([0, 1, 3, 4, 90].map(|process| indices.place(process)), [Some(1), None, Some(0), None, None]);
     }
 }

@@ -40,8 +40,8 @@ impl MovedEvent {
     }
 
     /// The event at a place.
-    pub fn event_at(self, place: u32) -> u32 {
-        match place {
+    pub fn event_at(self, position: u32) -> u32 {
+        match position {
             own if own == self.to => self.event,
             later if self.event <= later && later < self.to => later + 1,
             earlier if self.to < earlier && earlier <= self.event => earlier - 1,
@@ -64,7 +64,7 @@ pub struct EventSlide {
 impl EventSlide {
     /// Is it this message that holds it up?
     pub fn is_held_by(&self, row: &MessageRow) -> bool {
-        let (held, by) = (self.shift.event, self.blocked);
-        Some(row.sent) == by && row.ended == held || Some(row.ended) == by && row.sent == held
+        let (moved, blocker) = (self.shift.event, self.blocked);
+        Some(row.sent) == blocker && row.ended == moved || Some(row.ended) == blocker && row.sent == moved
     }
 }

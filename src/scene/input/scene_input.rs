@@ -203,8 +203,8 @@ impl<'a> SceneInput<'a> {
         }
         if self.folded {
             let kinds = self.recording.algorithm().kinds();
-            let is_own = |row: &MessageRow| kinds.get(usize::from(row.kind)).is_none_or(|kind| kind.layer == 0);
-            serials.retain(|&serial| self.recording.message(serial).is_none_or(is_own));
+            let is_top_layer = |row: &MessageRow| kinds.get(usize::from(row.kind)).is_none_or(|kind| kind.layer == 0);
+            serials.retain(|&serial| self.recording.message(serial).is_none_or(is_top_layer));
         }
         serials
     }
@@ -219,8 +219,9 @@ impl<'a> SceneInput<'a> {
         let selected = self.selection.hit();
         [self.hover, selected].into_iter().flatten().any(|id| {
             let HitTarget::Message(other) = id else { return false };
-            let same = |other: &MessageRow| MessageId { copy: 0, ..other.id } == MessageId { copy: 0, ..row.id };
-            other != serial && self.recording.message(other).is_some_and(same)
+            let is_duplicate =
+                |other: &MessageRow| MessageId { copy: 0, ..other.id } == MessageId { copy: 0, ..row.id };
+            other != serial && self.recording.message(other).is_some_and(is_duplicate)
         })
     }
 
@@ -235,8 +236,8 @@ impl<'a> SceneInput<'a> {
     /// Emphasis of a message by causality. `None`: it is concurrent with the chosen event.
     pub fn message_emphasis(&self, row: &MessageRow) -> Option<ArrowEmphasis> {
         if self.tied.is_some() {
-            let tied = self.is_in_both_runs(row.sent) && (row.ended == NEVER || self.is_in_both_runs(row.ended));
-            return (!tied).then_some(ArrowEmphasis::None);
+            let is_shared = self.is_in_both_runs(row.sent) && (row.ended == NEVER || self.is_in_both_runs(row.ended));
+            return (!is_shared).then_some(ArrowEmphasis::None);
         }
         match self.causal.as_deref() {
             Some(causal) => causal.of_message(&self.recording.causal_order(), row),
@@ -246,8 +247,8 @@ impl<'a> SceneInput<'a> {
 
     /// Does the fork beside this one have this event too?
     pub fn is_in_both_runs(&self, event: u32) -> bool {
-        let Some((base, tied)) = &self.tied else { return false };
-        event <= *base || tied.get((event - base - 1) as usize).copied().unwrap_or(false)
+        let Some((base, is_shared)) = &self.tied else { return false };
+        event <= *base || is_shared.get((event - base - 1) as usize).copied().unwrap_or(false)
     }
 
     /// The event at which a message ends as far as the picture is concerned: when it ends, or when it would.
@@ -283,14 +284,14 @@ impl<'a> SceneInput<'a> {
     /// Is this leader one whose time is over: does somebody lead in a later term?
     pub fn is_superseded(&self, world: &World, process: ProcessId) -> bool {
         let leads = |other: ProcessId| world.style(other) == RoleStyle::Leader;
-        let badge = |of: ProcessId| {
-            let state = world.host(of)?.state.as_ref()?;
+        let badge = |owner: ProcessId| {
+            let state = world.host(owner)?.state.as_ref()?;
             world.algorithm().badge(&**state)
         };
-        let Some(own) = badge(process) else { return false };
+        let Some(own_badge) = badge(process) else { return false };
         leads(process)
             && ProcessId::all(self.process_count())
-                .any(|other| leads(other) && badge(other).is_some_and(|badge| badge.number > own.number))
+                .any(|other| leads(other) && badge(other).is_some_and(|badge| badge.number > own_badge.number))
     }
 }
 

@@ -153,18 +153,18 @@ impl<'a> TimeScale<'a> {
             TimeAxis::Real => self.recording.row(event).map_or(0.0, |row| self.micros_to_units(row.at.0)),
             TimeAxis::Local => self.clock_position(self.recording.clock(event, process)),
             TimeAxis::Logical => {
-                let history = self.recording.causal_order();
-                let lane = history.events_of(process);
-                let own = lane[..lane.partition_point(|own| *own <= event)].last();
-                own.map_or(0.0, |own| self.logical_position(&history, *own, process))
+                let causal_order = self.recording.causal_order();
+                let lane = causal_order.events_of(process);
+                let own_event = lane[..lane.partition_point(|own_event| *own_event <= event)].last();
+                own_event.map_or(0.0, |own_event| self.logical_position(&causal_order, *own_event, process))
             }
         }
     }
 
     /// Lamport time of an event. A crash or a recovery does not advance it, and is placed a fraction after it.
-    fn logical_position(&self, history: &CausalOrder, own: u32, process: ProcessId) -> f32 {
-        let after = history.entries_since_counted(ProcessEvent { event: own, process }) as f32;
-        self.recording.row(own).map_or(0.0, |row| row.lamport as f32) + after / (after + 1.0)
+    fn logical_position(&self, causal_order: &CausalOrder, event: u32, process: ProcessId) -> f32 {
+        let uncounted = causal_order.entries_since_counted(ProcessEvent { event, process }) as f32;
+        self.recording.row(event).map_or(0.0, |row| row.lamport as f32) + uncounted / (uncounted + 1.0)
     }
 
     /// Position that a lane has reached at a moment, which may lie between two events or after the last.
@@ -172,19 +172,19 @@ impl<'a> TimeScale<'a> {
         self.interpolate(moment, |event| self.lane_position_at(event, process))
     }
 
-    fn interpolate(&self, moment: f32, at: impl Fn(u32) -> f32) -> f32 {
+    fn interpolate(&self, moment: f32, position_of: impl Fn(u32) -> f32) -> f32 {
         if self.is_plain_step_axis() && self.shift.is_none() {
             return moment;
         }
         let last = self.recording.last();
         let event = (moment.max(0.0) as u32).min(last);
-        let (here, fraction) = (at(event), moment - event as f32);
+        let (here, fraction) = (position_of(event), moment - event as f32);
         if fraction <= 0.0 {
             here
         } else if event == last {
             here + fraction
         } else {
-            here + (at(event + 1) - here) * fraction
+            here + (position_of(event + 1) - here) * fraction
         }
     }
 
@@ -224,11 +224,11 @@ impl<'a> TimeScale<'a> {
             }
             return (from, to);
         }
-        let lanes = if self.axis.is_shared() { 1 } else { self.recording.plan().processes };
+        let lane_count = if self.axis.is_shared() { 1 } else { self.recording.plan().processes };
         let first = |process| self.first_event_where(process, |position| position >= from).saturating_sub(1);
         let end = |process| self.first_event_where(process, |position| position > to).min(last);
-        let from = ProcessId::all(lanes).map(first).min().unwrap_or(0);
-        (from.min(last), ProcessId::all(lanes).map(end).max().unwrap_or(last))
+        let from = ProcessId::all(lane_count).map(first).min().unwrap_or(0);
+        (from.min(last), ProcessId::all(lane_count).map(end).max().unwrap_or(last))
     }
 
     /// The first event at which the position of a lane satisfies `reached`, by binary search.
@@ -260,11 +260,11 @@ impl<'a> TimeScale<'a> {
         match self.axis {
             TimeAxis::Step if self.is_plain_step_axis() => (position.max(0.0).ceil() as u32).min(self.recording.len()),
             TimeAxis::Logical => {
-                let history = self.recording.causal_order();
-                let lane = history.events_of(process);
-                let reached = |event: &u32| self.logical_position(&history, *event, process) >= position;
-                let own = lane.partition_point(|event| !reached(event));
-                lane.get(own).copied().unwrap_or(self.recording.len())
+                let causal_order = self.recording.causal_order();
+                let lane = causal_order.events_of(process);
+                let reached = |event: &u32| self.logical_position(&causal_order, *event, process) >= position;
+                let index = lane.partition_point(|event| !reached(event));
+                lane.get(index).copied().unwrap_or(self.recording.len())
             }
             TimeAxis::Step | TimeAxis::Real | TimeAxis::Local => self.first_event_where(process, |at| at >= position),
         }
@@ -351,9 +351,9 @@ fn extrapolate_column(event: u32, base: u32, columns: &[u32]) -> f32 {
 
 /// The greatest of 1, 2, 5, 10, 20, 50 … that is not greater.
 pub(in crate::scene) fn floor_round_number(number: u64) -> u64 {
-    let mut step = 1;
-    while step * 10 <= number {
-        step *= 10;
+    let mut power_of_ten = 1;
+    while power_of_ten * 10 <= number {
+        power_of_ten *= 10;
     }
-    [5, 2].into_iter().map(|times| times * step).find(|round| *round <= number).unwrap_or(step)
+    [5, 2].into_iter().map(|times| times * power_of_ten).find(|round| *round <= number).unwrap_or(power_of_ten)
 }

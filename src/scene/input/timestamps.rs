@@ -63,18 +63,18 @@ impl TimestampKind {
 pub struct TimestampCache {
     scan: Option<TimestampScan>,
     /// First event in `timestamps`.
-    first: u32,
+    first_event: u32,
     timestamps: std::collections::VecDeque<Option<EventTimestamps>>,
 }
 
 impl TimestampCache {
     /// The stamps of an event; `None` for one of no single process.
     pub fn read(&mut self, recording: &Recording, event: u32) -> Option<&EventTimestamps> {
-        if event < self.first || self.scan.is_none() {
+        if event < self.first_event || self.scan.is_none() {
             let scan = TimestampScan::new(recording.plan().processes, false);
             *self = TimestampCache { scan: Some(scan), ..TimestampCache::default() };
         }
-        let next = self.first + self.timestamps.len() as u32;
+        let next = self.first_event + self.timestamps.len() as u32;
         let scan = self.scan.as_mut().filter(|_| event < recording.len())?;
         for (number, row) in recording.rows(next, event).filter(|_| next <= event) {
             let clock = |process| recording.clock(number, process).0;
@@ -83,10 +83,10 @@ impl TimestampCache {
             self.timestamps.push_back(stamps.filter(|_| number + MAX_CACHED_EVENTS > event));
             if self.timestamps.len() as u32 > MAX_CACHED_EVENTS {
                 self.timestamps.pop_front();
-                self.first += 1;
+                self.first_event += 1;
             }
         }
-        self.timestamps.get((event - self.first) as usize)?.as_ref()
+        self.timestamps.get((event - self.first_event) as usize)?.as_ref()
     }
 }
 

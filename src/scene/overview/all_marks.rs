@@ -113,7 +113,7 @@ fn draw_states(list: &mut DisplayList, y: f32) {
     }
 }
 
-const FATES: [&str; 12] = [
+const ARROW_STATES: [&str; 12] = [
     "in flight",
     "delivered",
     "lost",
@@ -129,10 +129,10 @@ const FATES: [&str; 12] = [
 ];
 
 fn draw_message_table(list: &mut DisplayList, y: f32) -> f32 {
-    let left = 186.0;
-    let width = (INNER_WIDTH - left) / FATES.len() as f32;
-    for (column, name) in FATES.iter().enumerate() {
-        let at = pt(MARGIN + left + width * column as f32, y + 4.0);
+    let names_width = 186.0;
+    let column_width = (INNER_WIDTH - names_width) / ARROW_STATES.len() as f32;
+    for (column, name) in ARROW_STATES.iter().enumerate() {
+        let at = pt(MARGIN + names_width + column_width * column as f32, y + 4.0);
         list.text(Text::new(*name, at, Font::SECONDARY, Tone::Ink1));
     }
     for (row, family) in ArrowFamily::ALL.into_iter().enumerate() {
@@ -151,8 +151,8 @@ fn draw_message_table(list: &mut DisplayList, y: f32) -> f32 {
         let strong = Font::BODY.weight(FontWeight::Strong);
         list.text(Text::new(name, pt(MARGIN, top + 19.0), strong, Tone::Ink0));
         list.text(Text::new(examples, pt(MARGIN, top + 35.0), Font::MARK, Tone::Ink1));
-        for column in 0..FATES.len() {
-            let at = pt(MARGIN + left + width * column as f32, top);
+        for column in 0..ARROW_STATES.len() {
+            let at = pt(MARGIN + names_width + column_width * column as f32, top);
             list.group(ItemGroup::Shift(at), |list| draw_message(list, family, column));
         }
     }
@@ -162,34 +162,34 @@ fn draw_message_table(list: &mut DisplayList, y: f32) -> f32 {
 /// Message of the table, in a cell of 76 by 40, from the disc at the left to the lane at the right.
 fn draw_message(list: &mut DisplayList, family: ArrowFamily, column: usize) {
     let (from, to) = (pt(6.0, 20.0), pt(70.0, 20.0));
-    let disc = |list: &mut DisplayList, at: Point| list.glyph(Glyph::new(GlyphKind::Local, at, family.tone()));
-    let across = Stroke::new(Tone::Hue(Hue::Slate), 2.0);
+    let draw_disc = |list: &mut DisplayList, at: Point| list.glyph(Glyph::new(GlyphKind::Local, at, family.tone()));
+    let lifeline = Stroke::new(Tone::Hue(Hue::Slate), 2.0);
     let verdict = (family == ArrowFamily::Answer).then_some(Verdict::Yes);
     let mut spec = ArrowSpec { verdict, ..ArrowSpec::new(from, to, family) };
-    let mut end = Some(GlyphKind::Local);
-    if FATES[column] == "receiver down" {
+    let mut end_glyph = Some(GlyphKind::Local);
+    if ARROW_STATES[column] == "receiver down" {
         list.faded(0.55, |list| list.fill_rect(Rect::new(65.0, 2.0, 10.0, 36.0), Fill::CROSS));
         list.line(pt(70.0, 2.0), pt(70.0, 38.0), Stroke::new(Tone::Ink1, 1.0).dash(Dash::Absent));
     } else {
-        list.line(pt(70.0, 2.0), pt(70.0, 38.0), across);
+        list.line(pt(70.0, 2.0), pt(70.0, 38.0), lifeline);
     }
-    match FATES[column] {
+    match ARROW_STATES[column] {
         "in flight" => {
-            (spec.fate, spec.progress, end) = (ArrowState::InFlight, 0.5, None);
+            (spec.fate, spec.progress, end_glyph) = (ArrowState::InFlight, 0.5, None);
             spec.to_reach = 0.8;
         }
-        "lost" => (spec.fate, end) = (ArrowState::Lost, None),
+        "lost" => (spec.fate, end_glyph) = (ArrowState::Lost, None),
         "cut by a seam" => {
             seam(list, pt(49.0, 2.0), pt(49.0, 38.0), 1.0);
-            (spec.fate, end) = (ArrowState::Cut { seam: 43.0 / 64.0, along: pt(0.0, 1.0) }, None);
+            (spec.fate, end_glyph) = (ArrowState::Cut { seam: 43.0 / 64.0, along: pt(0.0, 1.0) }, None);
         }
-        "receiver down" => (spec.fate, end) = (ArrowState::ReceiverDown, None),
+        "receiver down" => (spec.fate, end_glyph) = (ArrowState::ReceiverDown, None),
         "duplicated" => {
             spec.to = pt(70.0, 14.0);
             spec.fate = ArrowState::Duplicated { second: pt(70.0, 26.0), count: 2 };
-            disc(list, pt(70.0, 26.0));
+            draw_disc(list, pt(70.0, 26.0));
         }
-        "held" => (spec.fate, end) = (ArrowState::Held { steps: 3 }, None),
+        "held" => (spec.fate, end_glyph) = (ArrowState::Held { steps: 3 }, None),
         "delayed" => {
             spec.to = pt(70.0, 33.0);
             spec.fate = ArrowState::Delayed { original: pt(70.0, 9.0) };
@@ -198,15 +198,15 @@ fn draw_message(list: &mut DisplayList, family: ArrowFamily, column: usize) {
             (spec.from, spec.to) = (pt(6.0, 9.0), pt(70.0, 29.5));
             let earlier = ArrowSpec::new(pt(6.0, 33.5), pt(70.0, 10.5), family);
             list.faded(0.45, |list| arrow(list, &earlier));
-            disc(list, pt(6.0, 33.5));
+            draw_disc(list, pt(6.0, 33.5));
             spec.fate = ArrowState::Overtook { crossing: pt(42.0, 20.5) };
         }
         "forged" => spec.fate = ArrowState::Forged,
-        "buffered" => (spec.fate, end) = (ArrowState::Buffered { delivered: true }, Some(GlyphKind::Deliver)),
-        "ignored" => (spec.fate, end) = (ArrowState::Ignored, Some(GlyphKind::Ignored)),
+        "buffered" => (spec.fate, end_glyph) = (ArrowState::Buffered { delivered: true }, Some(GlyphKind::Deliver)),
+        "ignored" => (spec.fate, end_glyph) = (ArrowState::Ignored, Some(GlyphKind::Ignored)),
         _ => {}
     }
-    if let Some(kind) = end {
+    if let Some(kind) = end_glyph {
         let tone = if kind == GlyphKind::Ignored { kind.tone() } else { family.tone() };
         let glyph = Glyph::new(kind, spec.to, tone);
         spec.to_reach = reach(&glyph, MarkState::Rest, 1.0);
@@ -215,5 +215,5 @@ fn draw_message(list: &mut DisplayList, family: ArrowFamily, column: usize) {
     } else {
         arrow(list, &spec);
     }
-    disc(list, spec.from);
+    draw_disc(list, spec.from);
 }

@@ -70,9 +70,9 @@ legend! {
     Unknown, "this process cannot know", fog();
     Violated, "violated", violation();
     Ghost, "replaced future: dotted", glyph(GlyphKind::IconFork, Tone::Hue(Hue::Slate));
-    OnlyHere, "only in this one of two runs", only_here();
-    Differs, "two runs part here, or come out differently", differs();
-    Shared, "both runs are one", shared();
+    OnlyHere, "only in this one of two runs", only_in_one_run();
+    Differs, "two runs part here, or come out differently", divergence();
+    Shared, "both runs are one", shared_prefix();
     Leads, "bar: leads", role_with_sign(GlyphKind::Crown, Dash::None);
     Superseded, "bar: thinks it leads", role_with_sign(GlyphKind::CrownHollow, Dash::Gaps);
     Asks, "bar: asks or waits", role_with_sign(GlyphKind::Hand, Dash::Candidate);
@@ -88,12 +88,12 @@ legend! {
     Healed, "links are healed", glyph(GlyphKind::IconTick, Tone::Ink0);
     Partition, "network split", partition();
     Lost, "lost", glyph(GlyphKind::Lost, Tone::Hue(Hue::Red));
-    Stopped, "stopped at a cut", message_in(ArrowState::Cut { seam: 0.9, along: pt(0.0, 1.0) }, 1.0);
-    Held, "held back", message_in(ArrowState::Held { steps: 0 }, 0.45);
-    Kept, "received, held back", message_in(ArrowState::Buffered { delivered: false }, 1.0);
+    Stopped, "stopped at a cut", message_in_state(ArrowState::Cut { seam: 0.9, along: pt(0.0, 1.0) }, 1.0);
+    Held, "held back", message_in_state(ArrowState::Held { steps: 0 }, 0.45);
+    Kept, "received, held back", message_in_state(ArrowState::Buffered { delivered: false }, 1.0);
     Forged, "forged", glyph(GlyphKind::Bolt, Tone::Hue(Hue::Red));
-    Delayed, "delayed", delayed();
-    Doubled, "duplicated", message_in(ArrowState::Duplicated { second: RIGHT, count: 2 }, 1.0);
+    Delayed, "delayed", delayed_message();
+    Doubled, "duplicated", message_in_state(ArrowState::Duplicated { second: RIGHT, count: 2 }, 1.0);
     Yes, "answer: yes", glyph(GlyphKind::Plus, Tone::Hue(Hue::Blue));
     No, "answer: no", glyph(GlyphKind::Minus, Tone::Hue(Hue::Blue));
     Timer, "timer fires", glyph(GlyphKind::TimerFires, Tone::Hue(Hue::Slate));
@@ -118,16 +118,16 @@ legend! {
     Payload, "carries data", message(ArrowFamily::Payload);
     Special, "marker, token", message(ArrowFamily::Special);
     Control, "control", message(ArrowFamily::Control);
-    Informed, "bar: has the value", role(Stroke::new(Tone::Hue(Hue::Green), 3.0));
-    Coordinates, "bar: coordinates", role(Stroke::new(Tone::Hue(Hue::Slate), 1.25));
-    Retired, "bar: no longer takes part", role(Stroke::new(Tone::Ink2, 1.25).dash(Dash::Dots));
+    Informed, "bar: has the value", role_rail(Stroke::new(Tone::Hue(Hue::Green), 3.0));
+    Coordinates, "bar: coordinates", role_rail(Stroke::new(Tone::Hue(Hue::Slate), 1.25));
+    Retired, "bar: no longer takes part", role_rail(Stroke::new(Tone::Ink2, 1.25).dash(Dash::Dots));
     Term, "band: a colour for each term or ballot", term_band();
-    Folded, "count of folded events", folded();
-    Votes, "have, on its way, missing; up to the bar is a quorum", votes();
+    Folded, "count of folded events", folded_stretch();
+    Votes, "have, on its way, missing; up to the bar is a quorum", quorum_dots();
     TimerLeft, "time left on a timer", timer_left();
     Density, "the higher, the more events", density();
     Tick, "an event, from afar", ticks();
-    InFlight, "on its way", message_in(ArrowState::InFlight, 1.0);
+    InFlight, "on its way", message_in_state(ArrowState::InFlight, 1.0);
     Now, "this step", playhead();
     NotYet, "not yet", future_lane();
     Holds, "property: holds so far", glyph(GlyphKind::LampOk, Tone::Hue(Hue::Green));
@@ -147,7 +147,7 @@ fn lifeline() -> Stroke {
     Stroke::new(Tone::Ink0, 2.0)
 }
 
-fn role(list: &mut DisplayList, bar: Stroke) {
+fn role_rail(list: &mut DisplayList, bar: Stroke) {
     list.line(LEFT - pt(0.0, 5.0), RIGHT - pt(0.0, 5.0), bar);
     list.line(LEFT + pt(0.0, 4.0), RIGHT + pt(0.0, 4.0), lifeline());
 }
@@ -169,7 +169,7 @@ fn message(list: &mut DisplayList, family: ArrowFamily) {
     arrow(list, &arrow_spec(family));
 }
 
-fn message_in(list: &mut DisplayList, state: ArrowState, scale: f32) {
+fn message_in_state(list: &mut DisplayList, state: ArrowState, scale: f32) {
     arrow(list, &ArrowSpec { fate: state, progress: 0.4, scale, ..arrow_spec(ArrowFamily::Ask) });
     // A sample has no room for the number of copies or steps.
     list.items.retain(|item| !matches!(item, DrawItem::Text(_)));
@@ -180,7 +180,7 @@ fn term_band(list: &mut DisplayList) {
     list.line(LEFT, RIGHT, lifeline());
 }
 
-fn delayed(list: &mut DisplayList) {
+fn delayed_message(list: &mut DisplayList) {
     let (to, original) = (pt(SAMPLE_SIZE.0 - 2.0, 14.0), pt(20.0, 14.0));
     let spec = ArrowSpec { from: pt(2.0, 2.0), to, ..arrow_spec(ArrowFamily::Ask) };
     arrow(list, &ArrowSpec { fate: ArrowState::Delayed { original }, ..spec });
@@ -228,19 +228,19 @@ fn ticks(list: &mut DisplayList) {
 }
 
 fn density(list: &mut DisplayList) {
-    for (x, high) in (0u8..6).map(f32::from).zip([3.0, 6.0, 12.0, 9.0, 4.0, 7.0]) {
-        let bar = Rect::new(3.0 + 5.0 * x, 14.0 - high, 4.0, high);
+    for (x, height) in (0u8..6).map(f32::from).zip([3.0, 6.0, 12.0, 9.0, 4.0, 7.0]) {
+        let bar = Rect::new(3.0 + 5.0 * x, 14.0 - height, 4.0, height);
         list.fill_rect(bar, Fill::Solid(Tone::Hue(Hue::Slate)));
     }
 }
 
-fn folded(list: &mut DisplayList) {
+fn folded_stretch(list: &mut DisplayList) {
     let pill = Rect::new(4.0, 1.0, 28.0, 14.0);
     list.rect(pill, 7.0, Some(Fill::Solid(Tone::Canvas)), Some(Stroke::new(Tone::Ink2, 1.0)));
     list.text(Text::new("×9", MIDDLE + pt(0.0, Font::MARK.baseline_offset()), Font::MARK, Tone::Ink0).middle());
 }
 
-fn votes(list: &mut DisplayList) {
+fn quorum_dots(list: &mut DisplayList) {
     let pips = [GlyphKind::PipHave, GlyphKind::PipWay, GlyphKind::PipNot];
     for (kind, x) in pips.into_iter().zip([6.0, 17.0, 30.0]) {
         list.glyph(Glyph::new(kind, pt(x, 8.0), Tone::Hue(Hue::Green)).size(14.0));
@@ -260,18 +260,18 @@ fn fog(list: &mut DisplayList) {
     list.line(pt(3.0, 1.0), pt(3.0, 15.0), Stroke::new(Tone::Ink2, 1.0).dash(Dash::Dots));
 }
 
-fn shared(list: &mut DisplayList) {
+fn shared_prefix(list: &mut DisplayList) {
     list.rect(BAND, 4.0, Some(Fill::Solid(Tone::Raised)), None);
     list.faded(0.5, |list| list.fill_rect(BAND, Fill::DOTS));
     list.line(LEFT, RIGHT, Stroke::new(Tone::Ink2, 1.0));
 }
 
-fn only_here(list: &mut DisplayList) {
+fn only_in_one_run(list: &mut DisplayList) {
     for (sign, x) in compare::RUN_NUMBERS.into_iter().zip([9.0, 27.0]) {
         badge::draw_diamond(list, pt(x, 8.0), 7.5, Some(sign), 1.0);
     }
 }
 
-fn differs(list: &mut DisplayList) {
+fn divergence(list: &mut DisplayList) {
     badge::draw_diamond(list, MIDDLE, 7.5, Some("≠"), 1.0);
 }

@@ -36,9 +36,9 @@ pub fn minimap(list: &mut DisplayList, input: &SceneInput<'_>, window: (u32, u32
     let range = libm::log2f(max_rate / min_rate).max(1.0);
     let mut outline = vec![pt(area.x, area.bottom())];
     for (column, rate) in rates.iter().enumerate() {
-        let up = area.h * (0.2 + 0.7 * libm::log2f(rate / min_rate) / range);
+        let height = area.h * (0.2 + 0.7 * libm::log2f(rate / min_rate) / range);
         let (start, end) = (column as f32 * area.w / columns as f32, (column + 1) as f32 * area.w / columns as f32);
-        outline.extend([pt(area.x + start, area.bottom() - up), pt(area.x + end, area.bottom() - up)]);
+        outline.extend([pt(area.x + start, area.bottom() - height), pt(area.x + end, area.bottom() - height)]);
     }
     outline.push(pt(area.right(), area.bottom()));
     list.faded(0.55, |list| list.fill_path(Path::polygon(&outline), Fill::Solid(Tone::Ink2)));
@@ -66,8 +66,8 @@ pub fn minimap(list: &mut DisplayList, input: &SceneInput<'_>, window: (u32, u32
     let playhead = x(input.moment);
     list.line(pt(playhead, area.y - 2.0), pt(playhead, area.bottom() + 2.0), Stroke::new(Tone::Ink0, 1.0));
     let (from, to) = (x(window.0 as f32), x((window.1 as f32).min(last)));
-    let spare = (MIN_FRAME_WIDTH - (to - from)).max(0.0) / 2.0;
-    let frame = Rect::new(from - spare, area.y - 1.0, to - from + 2.0 * spare, area.h + 2.0);
+    let padding = (MIN_FRAME_WIDTH - (to - from)).max(0.0) / 2.0;
+    let frame = Rect::new(from - padding, area.y - 1.0, to - from + 2.0 * padding, area.h + 2.0);
     list.faded(0.35, |list| list.fill_rect(frame, Fill::Solid(Tone::Selection)));
     list.rect(frame, 2.0, None, Some(Stroke::new(Tone::Ink0, 1.5)));
 }
@@ -76,13 +76,13 @@ pub fn minimap(list: &mut DisplayList, input: &SceneInput<'_>, window: (u32, u32
 fn rates(input: &SceneInput<'_>, columns: u32) -> Vec<f32> {
     let recording = input.recording;
     let (first, last) = (recording.first(), recording.last());
-    let at = |event: u32| recording.row(event.max(first)).map_or(0, |row| row.at.0);
+    let time_of = |event: u32| recording.row(event.max(first)).map_or(0, |row| row.at.0);
     let first_event = |column: u32| (u64::from(last) * u64::from(column) / u64::from(columns)) as u32;
     // A column takes in at least one step from an event to the next.
     let rate = |column| {
         let (from, to) = (first_event(column), first_event(column + 1).max(first_event(column) + 1).min(last.max(1)));
         let from = from.min(to - 1);
-        (to - from) as f32 / (at(to).saturating_sub(at(from))).max(1) as f32
+        (to - from) as f32 / (time_of(to).saturating_sub(time_of(from))).max(1) as f32
     };
     (0..columns).map(rate).collect()
 }

@@ -35,44 +35,44 @@ pub fn foot(entries: &[LegendEntry], width: f32, scale: f32) -> DisplayList {
     let mut list = DisplayList::new(width, 0.0);
     let (margin, font) = (MARGIN * scale, Font::SECONDARY.scaled(scale));
     let (mut x, mut y) = (margin, 0.0);
-    let row = 20.0 * scale;
+    let row_height = 20.0 * scale;
     for LegendEntry { mark, words } in entries {
-        let entry = SAMPLE_SIZE.0 + 6.0 * scale + FontTable.width(words, font);
-        if x > margin && x + entry > width - margin {
-            (x, y) = (margin, y + row);
+        let entry_width = SAMPLE_SIZE.0 + 6.0 * scale + FontTable.width(words, font);
+        if x > margin && x + entry_width > width - margin {
+            (x, y) = (margin, y + row_height);
         }
-        list.place(mark.sample(), pt(x, y + (row - SAMPLE_SIZE.1) / 2.0));
-        let at = pt(x + SAMPLE_SIZE.0 + 6.0 * scale, y + row / 2.0 + font.baseline_offset());
+        list.place(mark.sample(), pt(x, y + (row_height - SAMPLE_SIZE.1) / 2.0));
+        let at = pt(x + SAMPLE_SIZE.0 + 6.0 * scale, y + row_height / 2.0 + font.baseline_offset());
         list.text(Text::new(words.clone(), at, font, Tone::Ink0));
-        x += entry + 18.0 * scale;
+        x += entry_width + 18.0 * scale;
     }
     if !entries.is_empty() {
-        list.height = y + row + margin * 0.6;
+        list.height = y + row_height + margin * 0.6;
     }
     list
 }
 
 /// A small line of this size in pixels, and a large sentence under it, as the calm view has them.
-pub fn headline(line: &str, sentence: &str, width: f32, size: f32) -> DisplayList {
-    let mut list = DisplayList::new(width, 0.7 * size);
-    append(&mut list, line, Font::new(size), Tone::Ink1);
-    append(&mut list, sentence, Font::new(1.7 * size).weight(FontWeight::Strong), Tone::Ink0);
-    list.height += size;
+pub fn headline(line: &str, sentence: &str, width: f32, font_size: f32) -> DisplayList {
+    let mut list = DisplayList::new(width, 0.7 * font_size);
+    append_text(&mut list, line, Font::new(font_size), Tone::Ink1);
+    append_text(&mut list, sentence, Font::new(1.7 * font_size).weight(FontWeight::Strong), Tone::Ink0);
+    list.height += font_size;
     list
 }
 
 /// Paragraphs in type of this size in pixels.
-pub fn paragraphs(texts: &[String], width: f32, size: f32) -> DisplayList {
+pub fn paragraphs(texts: &[String], width: f32, font_size: f32) -> DisplayList {
     let mut list = DisplayList::new(width, 0.0);
     for text in texts {
-        append(&mut list, text, Font::new(size), Tone::Ink0);
-        list.height += 0.7 * size;
+        append_text(&mut list, text, Font::new(font_size), Tone::Ink0);
+        list.height += 0.7 * font_size;
     }
     list
 }
 
 /// Writes under what is there, and makes the picture higher by it.
-fn append(list: &mut DisplayList, text: &str, font: Font, tone: Tone) {
+fn append_text(list: &mut DisplayList, text: &str, font: Font, tone: Tone) {
     for line in wrap(&FontTable, text, font, list.width - 2.0 * CALM_MARGIN) {
         list.height += 1.35 * font.size;
         list.text(Text::new(line, pt(CALM_MARGIN, list.height), font, tone));
@@ -80,11 +80,12 @@ fn append(list: &mut DisplayList, text: &str, font: Font, tone: Tone) {
 }
 
 /// Numbered answers in boxes, side by side as far as there is room. One that came true has a tick in the place of its number.
-pub fn answers(answers: &[(&str, bool)], width: f32, size: f32) -> DisplayList {
+pub fn answers(answers: &[(&str, bool)], width: f32, font_size: f32) -> DisplayList {
     let mut list = DisplayList::new(width, 0.0);
-    let font = Font::new(1.15 * size).weight(FontWeight::Strong);
-    let (available_width, gap, indent, line_height) = (width - 2.0 * CALM_MARGIN, 0.7 * size, 2.6 * size, 1.5 * size);
-    let columns = ((available_width / (13.0 * size)) as usize).min(answers.len()).max(1);
+    let font = Font::new(1.15 * font_size).weight(FontWeight::Strong);
+    let (available_width, gap, indent, line_height) =
+        (width - 2.0 * CALM_MARGIN, 0.7 * font_size, 2.6 * font_size, 1.5 * font_size);
+    let columns = ((available_width / (13.0 * font_size)) as usize).min(answers.len()).max(1);
     let pitch = (available_width + gap) / columns as f32;
     for (row, answers) in answers.chunks(columns).enumerate() {
         let texts: Vec<_> =
@@ -93,13 +94,13 @@ pub fn answers(answers: &[(&str, bool)], width: f32, size: f32) -> DisplayList {
         for (column, (text, (_, happened))) in texts.into_iter().zip(answers).enumerate() {
             let frame = Rect::new(CALM_MARGIN + column as f32 * pitch, list.height + gap, pitch - gap, height);
             list.rect(frame, 6.0, None, Some(Stroke::new(Tone::Ink0, if *happened { 3.0 } else { 1.0 })));
-            let key = pt(frame.x + indent / 2.0, frame.y + gap + line_height / 2.0);
-            let baseline = key.y + font.baseline_offset();
+            let number_at = pt(frame.x + indent / 2.0, frame.y + gap + line_height / 2.0);
+            let baseline = number_at.y + font.baseline_offset();
             if *happened {
-                list.glyph(Glyph::new(GlyphKind::IconTick, key, Tone::Ink0).size(2.0 * size));
+                list.glyph(Glyph::new(GlyphKind::IconTick, number_at, Tone::Ink0).size(2.0 * font_size));
             } else {
                 let number = (row * columns + column + 1).to_string();
-                list.text(Text::new(number, pt(key.x, baseline), Font::new(font.size), Tone::Ink1).middle());
+                list.text(Text::new(number, pt(number_at.x, baseline), Font::new(font.size), Tone::Ink1).middle());
             }
             for (index, line) in text.into_iter().enumerate() {
                 list.text(Text::new(
@@ -113,7 +114,7 @@ pub fn answers(answers: &[(&str, bool)], width: f32, size: f32) -> DisplayList {
         list.height += height + gap;
     }
     if !answers.is_empty() {
-        list.height += size;
+        list.height += font_size;
     }
     list
 }
@@ -124,7 +125,7 @@ mod tests {
     use crate::scene::overview::legend::LegendMark;
 
     #[test]
-    fn a_long_sentence_takes_more_lines_and_none_takes_no_room() {
+    fn a_long_sentence_wraps_and_an_empty_head_has_no_height() {
         let text = "A sends the vote request to B, and B grants it because it has not voted in this term.";
         let rows = wrap(&FontTable, text, Font::BODY, 200.0);
         assert!(rows.len() > 2 && rows.iter().all(|row| FontTable.width(row, Font::BODY) <= 200.0), "{rows:?}");

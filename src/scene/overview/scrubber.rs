@@ -28,8 +28,8 @@ pub struct BranchTrack<'a> {
 }
 
 /// Pixels after the last event: with several tracks their names stand there.
-pub fn margin_after(tracks: usize, width: f32) -> f32 {
-    if tracks > 1 { (width * 0.3).min(190.0) } else { MARGIN }
+pub fn margin_after(track_count: usize, width: f32) -> f32 {
+    if track_count > 1 { (width * 0.3).min(190.0) } else { MARGIN }
 }
 
 /// The last event that has a place on the line.
@@ -39,12 +39,12 @@ pub fn span<'a>(tracks: impl IntoIterator<Item = BranchTrack<'a>>) -> u32 {
 
 /// Places on the strip.
 struct Scale {
-    per_step: f32,
+    px_per_step: f32,
 }
 
 impl Scale {
     fn x(&self, event: f32) -> f32 {
-        MARGIN + event * self.per_step
+        MARGIN + event * self.px_per_step
     }
 }
 
@@ -56,7 +56,7 @@ fn row_y(row: usize) -> f32 {
 pub fn strip(input: &SceneInput<'_>, tracks: &[BranchTrack<'_>], width: f32, height: f32) -> DisplayList {
     let mut list = DisplayList::new(width, height);
     let span = span(tracks.iter().copied()) as f32;
-    let scale = Scale { per_step: ((width - MARGIN - margin_after(tracks.len(), width)) / span).max(0.0) };
+    let scale = Scale { px_per_step: ((width - MARGIN - margin_after(tracks.len(), width)) / span).max(0.0) };
     let segments = current_segments(tracks);
     for (row, track) in tracks.iter().enumerate() {
         let last = track.recording.last() as f32;
@@ -72,11 +72,11 @@ pub fn strip(input: &SceneInput<'_>, tracks: &[BranchTrack<'_>], width: f32, hei
         }
         let corner = if row > 0 { 6.0 } else { 0.0 };
         let at = |event: f32| pt(scale.x(event).max(scale.x(from) + corner), row_y(row));
-        let here = input.moment.max(start).min(end);
+        let playhead = input.moment.max(start).min(end);
         list.line(at(end), at(last), Stroke::new(Tone::Ink2, 1.5));
         if segment.is_some() {
-            list.line(at(here), at(end), Stroke::new(Tone::Ink2, 2.0).dash(Dash::Dots));
-            list.line(at(start), at(here), Stroke::new(Tone::Ink0, 3.0));
+            list.line(at(playhead), at(end), Stroke::new(Tone::Ink2, 2.0).dash(Dash::Dots));
+            list.line(at(start), at(playhead), Stroke::new(Tone::Ink0, 3.0));
             draw_ticks(&mut list, &scale, input.moment, (start, end), row_y(row));
         }
         draw_landmarks(&mut list, &scale, input.moment, track, row);
@@ -117,7 +117,7 @@ fn fork_path(scale: &Scale, tracks: &[BranchTrack<'_>], row: usize) -> Option<Pa
 }
 
 fn draw_ticks(list: &mut DisplayList, scale: &Scale, moment: f32, (start, end): (f32, f32), y: f32) {
-    if scale.per_step < 6.0 {
+    if scale.px_per_step < 6.0 {
         return;
     }
     for event in start as u32 + 1..end as u32 {
@@ -138,13 +138,13 @@ fn draw_landmarks(list: &mut DisplayList, scale: &Scale, moment: f32, track: &Br
 
 /// Landmarks of a run after an event, each at its event. The weightiest come first, so that the least important ones
 /// are left out if there is no room.
-pub fn landmarks_of(recording: &Recording, from: u32, place: impl Fn(f32) -> Point) -> Vec<(u32, Glyph)> {
+pub fn landmarks_of(recording: &Recording, from: u32, point_of: impl Fn(f32) -> Point) -> Vec<(u32, Glyph)> {
     let events = recording.interesting();
     let mut found: Vec<(u32, Glyph, u8)> = Vec::new();
     for &event in thin_out(&events[events.partition_point(|event| *event <= from)..]).iter() {
         let Some(row) = recording.row(event) else { continue };
         if let Some((glyph, weight)) = landmark(row) {
-            found.push((event, Glyph { centre: place(event as f32), ..glyph }, weight));
+            found.push((event, Glyph { centre: point_of(event as f32), ..glyph }, weight));
         }
     }
     let mut taken: Vec<(u32, Glyph)> = Vec::new();
@@ -174,8 +174,8 @@ fn draw_playhead(list: &mut DisplayList, scale: &Scale, moment: f32, segments: &
 const MAX_WEIGHT: u8 = 9;
 /// At most 2,000 of them, evenly.
 fn thin_out(events: &[u32]) -> Vec<u32> {
-    let every = events.len() / 2_000 + 1;
-    events.iter().step_by(every).copied().collect()
+    let stride = events.len() / 2_000 + 1;
+    events.iter().step_by(stride).copied().collect()
 }
 
 fn landmark(row: &EventRow) -> Option<(Glyph, u8)> {
@@ -197,7 +197,7 @@ fn landmark(row: &EventRow) -> Option<(Glyph, u8)> {
         kind if kind == EventKind::Drop || kind.is_lost_arrival() => Some((GlyphKind::Lost, red, 4)),
         _ => None,
     };
-    let by_mark = row.mark.and_then(|mark| match mark {
+    let by_indication = row.mark.and_then(|indication| match indication {
         IndicationKind::Elected => Some((GlyphKind::Crown, Tone::Hue(Hue::Amber), 8)),
         IndicationKind::Decide => Some((GlyphKind::Star, Tone::Hue(Hue::Green), 6)),
         IndicationKind::Enter => Some((GlyphKind::Enter, Tone::Hue(Hue::Magenta), 6)),
@@ -208,5 +208,5 @@ fn landmark(row: &EventRow) -> Option<(Glyph, u8)> {
         IndicationKind::Abort => Some((GlyphKind::ReturnFail, Tone::Ink0, 6)),
         IndicationKind::Note => None,
     });
-    by_kind.or(by_mark).map(|(kind, tone, weight)| (glyph(kind, tone), weight))
+    by_kind.or(by_indication).map(|(kind, tone, weight)| (glyph(kind, tone), weight))
 }

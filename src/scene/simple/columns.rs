@@ -45,7 +45,7 @@ impl Column {
 
 /// Factors on the measures of a laptop.
 #[derive(Clone, Copy, Debug)]
-pub struct Scale {
+pub struct ColumnScale {
     pub steps: f32,
     pub marks: f32,
 }
@@ -56,12 +56,12 @@ pub fn event_columns(input: &SceneInput<'_>, lanes: &[(ProcessId, f32)], first: 
     let column = |event: u32| {
         // A crash that is only armed says nothing before it strikes.
         let row = input.recording.row(event).filter(|row| row.kind != EventKind::CrashArmed && input.shows(row))?;
-        let own = match row.at_process() {
+        let own_lane = match row.at_process() {
             Some(process) => Some(lane(process)?),
             None => None,
         };
         let from = sender(input, event, row).and_then(|(sent, process, kind)| Some((sent, lane(process)?, kind)));
-        Some(Column { first: event, last: event, position: 0.0, lane: own, sender: from })
+        Some(Column { first: event, last: event, position: 0.0, lane: own_lane, sender: from })
     };
     (first.max(1)..=input.event).filter_map(column).collect()
 }
@@ -74,7 +74,7 @@ fn sender(input: &SceneInput<'_>, event: u32, row: &EventRow) -> Option<(u32, Pr
 }
 
 /// Positions each column after the one before; the first is at 0.
-pub fn position_columns(columns: &mut [Column], scale: Scale) {
+pub fn position_columns(columns: &mut [Column], scale: ColumnScale) {
     for next in 0..columns.len() {
         let (before, column) = (&columns[..next], &columns[next]);
         columns[next].position =
@@ -84,40 +84,41 @@ pub fn position_columns(columns: &mut [Column], scale: Scale) {
 
 /// Width of the step to this column: the first that keeps its message clear of other events, and apart from what its sender
 /// sent to others.
-fn step_width(before: &[Column], last: &Column, column: &Column, scale: Scale) -> f32 {
+fn step_width(before: &[Column], last: &Column, column: &Column, scale: ColumnScale) -> f32 {
     let shares_lane = |other: &&Column| other.lane == column.lane || other.lane.is_none() || column.lane.is_none();
     let min_width = before
         .iter()
         .rfind(shares_lane)
         .map_or(0.0, |other| other.position + MIN_EVENT_GAP * scale.marks - last.position);
-    let usual = (PREFERRED_STEPS[0] * scale.steps).max(min_width);
-    let (Some((sent, a, _)), Some(b)) = (column.sender, column.lane) else { return usual };
-    let begin = before.partition_point(|other| other.last < sent);
-    let Some(sender) = before.get(begin).filter(|other| other.first <= sent) else { return usual };
+    let default_width = (PREFERRED_STEPS[0] * scale.steps).max(min_width);
+    let (Some((sent, from_lane, _)), Some(to_lane)) = (column.sender, column.lane) else { return default_width };
+    let sender_index = before.partition_point(|other| other.last < sent);
+    let Some(sender) = before.get(sender_index).filter(|other| other.first <= sent) else { return default_width };
     let clearance = MESSAGE_CLEARANCE * scale.marks.min(1.5 * scale.steps);
     let cost = |width: f32| {
         let at = last.position + width;
-        let crossed = before[begin + 1..].iter().filter_map(|other| {
-            let fraction = (other.lane? - a) / (b - a);
+        let crossing_costs = before[sender_index + 1..].iter().filter_map(|other| {
+            let fraction = (other.lane? - from_lane) / (to_lane - from_lane);
             let crosses = fraction > 0.01 && fraction < 0.99;
             crosses.then(|| {
                 (clearance - (sender.position + (at - sender.position) * fraction - other.position).abs()).max(0.0)
             })
         });
-        let direction = |lane: f32, at: f32| pt(at - sender.position, lane - a).unit();
-        let own = direction(b, at);
-        let siblings = before[begin + 1..].iter().filter(|other| other.sender == column.sender);
-        let close = siblings.filter_map(|other| {
+        let direction = |lane: f32, at: f32| pt(at - sender.position, lane - from_lane).unit();
+        let own_direction = direction(to_lane, at);
+        let siblings = before[sender_index + 1..].iter().filter(|other| other.sender == column.sender);
+        let angle_costs = siblings.filter_map(|other| {
             let other = direction(other.lane?, other.position);
-            let sine = (own.x * other.y - own.y * other.x).abs();
+            let sine = (own_direction.x * other.y - own_direction.y * other.x).abs();
             Some((MIN_FAN_SINE - sine).max(0.0) / MIN_FAN_SINE * 20.0 * clearance)
         });
-        crossed.sum::<f32>() + close.sum::<f32>()
+        crossing_costs.sum::<f32>() + angle_costs.sum::<f32>()
     };
-    let others = (1..=81u8).flat_map(|n| [1.0, -1.0].map(|side| PREFERRED_STEPS[0] + side * 2.0 * f32::from(n)));
-    let others = others.filter(|width| (MIN_STEP_PX..=MAX_STEP_PX).contains(width));
-    let mut best = (usual, f32::MAX);
-    for width in PREFERRED_STEPS.into_iter().chain(others).map(|width| (width * scale.steps).max(min_width)) {
+    let fallback_widths =
+        (1..=81u8).flat_map(|n| [1.0, -1.0].map(|side| PREFERRED_STEPS[0] + side * 2.0 * f32::from(n)));
+    let fallback_widths = fallback_widths.filter(|width| (MIN_STEP_PX..=MAX_STEP_PX).contains(width));
+    let mut best = (default_width, f32::MAX);
+    for width in PREFERRED_STEPS.into_iter().chain(fallback_widths).map(|width| (width * scale.steps).max(min_width)) {
         let cost = cost(width);
         if cost < 0.5 {
             return width;

@@ -60,9 +60,12 @@ fn draw_now_flag(list: &mut DisplayList, layout: &Layout) {
     let middle = pt(now, 0.5 * h);
     let body = Rect::centred(middle, w, h);
     list.rect(body, 4.0, Some(Fill::Solid(Tone::Ink0)), None);
-    let (tip, half) = (0.45 * sizes.label_font, 0.53 * sizes.label_font);
-    let corners =
-        [pt(now - half, body.bottom() - 0.5), pt(now + half, body.bottom() - 0.5), pt(now, body.bottom() + tip)];
+    let (tip, half_base) = (0.45 * sizes.label_font, 0.53 * sizes.label_font);
+    let corners = [
+        pt(now - half_base, body.bottom() - 0.5),
+        pt(now + half_base, body.bottom() - 0.5),
+        pt(now, body.bottom() + tip),
+    ];
     list.fill_path(Path::polygon(&corners), Fill::Solid(Tone::Ink0));
     list.text(Text::new("now", middle + pt(0.0, 0.9 * font.baseline_offset()), font, Tone::Canvas).middle());
     list.hit(HitShape::Rect(body), HitTarget::Playhead, "now");
@@ -84,11 +87,11 @@ pub fn draw_answered_line(
     };
     list.line(a, b, Stroke::new(Tone::Ink2, 1.25).dash(Dash::Of(3.0, 4.0)));
     labels.avoid(a, b);
-    let place = match layout.is_vertical() {
+    let label_at = match layout.is_vertical() {
         true => pt(layout.lanes().first().map_or(0.0, |lane| lane.1) + 14.0, at + 1.2 * size),
         false => pt(at + 8.0, sheet.y + 12.0 + 0.9 * size),
     };
-    labels.add_secondary("you answered here".to_owned(), place);
+    labels.add_secondary("you answered here".to_owned(), label_at);
 }
 
 /// Events and messages that may be chosen, with the number of the answer that each stands for. An event has a ring, the
@@ -104,26 +107,28 @@ pub fn draw_choices(
     let plot = layout.plot();
     for (choice, number) in &options.choices {
         // What has left the paper has no number any more.
-        let is_on_paper = |at: &Point| at.x >= plot.x && at.y >= plot.y;
-        let Some(at) = choice_point(list, input, layout, *choice).filter(is_on_paper) else { continue };
+        let is_in_plot = |at: &Point| at.x >= plot.x && at.y >= plot.y;
+        let Some(at) = choice_point(list, input, layout, *choice).filter(is_in_plot) else { continue };
         let chosen = options.chosen == Some(*choice);
         let stroke = Stroke::new(Tone::Ink0, if chosen { 2.5 } else { 1.5 });
         let stroke = if chosen { stroke.dash(Dash::Of(4.0, 3.0)) } else { stroke };
         let label = list.label(*choice).unwrap_or_default().to_owned();
-        let (ring, badge) = (RING_RADIUS * mark_scale, 0.72 * font.size + 2.0);
-        let sign = match choice {
+        let (ring_radius, badge_radius) = (RING_RADIUS * mark_scale, 0.72 * font.size + 2.0);
+        let badge_centre = match choice {
             HitTarget::Event(_) => {
-                list.circle(at, ring, None, Some(stroke));
-                labels.block(at, ring);
-                list.hit(HitShape::Circle(at, ring), *choice, label.clone());
-                at + pt(0.72, -0.72) * (ring + badge)
+                list.circle(at, ring_radius, None, Some(stroke));
+                labels.block(at, ring_radius);
+                list.hit(HitShape::Circle(at, ring_radius), *choice, label.clone());
+                at + pt(0.72, -0.72) * (ring_radius + badge_radius)
             }
             _ => at,
         };
-        list.circle(sign, badge, Some(Fill::Solid(Tone::Canvas)), Some(stroke));
-        list.text(Text::new(number.to_string(), sign + pt(0.0, font.baseline_offset()), font, Tone::Ink0).middle());
-        labels.block(sign, badge + 1.0);
-        list.hit(HitShape::Circle(sign, badge), *choice, label);
+        list.circle(badge_centre, badge_radius, Some(Fill::Solid(Tone::Canvas)), Some(stroke));
+        list.text(
+            Text::new(number.to_string(), badge_centre + pt(0.0, font.baseline_offset()), font, Tone::Ink0).middle(),
+        );
+        labels.block(badge_centre, badge_radius + 1.0);
+        list.hit(HitShape::Circle(badge_centre, badge_radius), *choice, label);
     }
 }
 

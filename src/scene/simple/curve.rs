@@ -13,11 +13,11 @@ const SEGMENTS: u8 = 24;
 pub struct Curve(Vec<Point>);
 
 impl Curve {
-    /// Quadratic Bézier curve between two discs, with control point `towards`. `clearance` is its distance from the
+    /// Quadratic Bézier curve between two discs, with control point `control`. `clearance` is its distance from the
     /// centre of each.
-    pub fn bent(from: Point, to: Point, towards: Point, clearance: (f32, f32)) -> Curve {
-        let (from, to) = (from + (towards - from).unit() * clearance.0, to + (towards - to).unit() * clearance.1);
-        Curve::sampled(|t| from.lerp(towards, t).lerp(towards.lerp(to, t), t))
+    pub fn quadratic(from: Point, to: Point, control: Point, clearance: (f32, f32)) -> Curve {
+        let (from, to) = (from + (control - from).unit() * clearance.0, to + (control - to).unit() * clearance.1);
+        Curve::sampled(|t| from.lerp(control, t).lerp(control.lerp(to, t), t))
     }
 
     /// Clockwise round a centre, from one turn to another.
@@ -55,14 +55,14 @@ impl Curve {
     }
 
     /// Draws the curve with an arrowhead of this length at its end.
-    pub fn draw_arrow(&self, list: &mut DisplayList, stroke: Stroke, head: f32) {
+    pub fn draw_arrow(&self, list: &mut DisplayList, stroke: Stroke, head_length: f32) {
         let length: f32 = self.segments().map(|(from, to)| from.distance(to)).sum();
-        let shaft = 1.0 - (0.8 * head / length.max(1.0)).min(0.8);
+        let shaft_fraction = 1.0 - (0.8 * head_length / length.max(1.0)).min(0.8);
         let mut points: Vec<Point> = self.0.clone();
-        points.truncate((shaft * f32::from(SEGMENTS)) as usize + 1);
-        points.push(self.at(shaft));
+        points.truncate((shaft_fraction * f32::from(SEGMENTS)) as usize + 1);
+        points.push(self.at(shaft_fraction));
         list.polyline(points, stroke);
-        self.draw_arrowhead(list, 1.0, stroke, head);
+        self.draw_arrowhead(list, 1.0, stroke, head_length);
     }
 
     /// Draws an arrowhead whose tip is at this fraction of the curve.

@@ -65,10 +65,10 @@ fn draw_on_playhead(
     }
     // The line of now ends at the disc.
     list.circle(at, radius + 2.0, Some(Fill::Solid(Tone::Panel)), None);
-    let crown = radius * 34.0 / 22.0;
+    let crown_height = radius * 34.0 / 22.0;
     let placement = DiscPlacement::Playhead {
         is_highlighted,
-        is_under_flag: at.y - crown < layout.now_flag_bottom(),
+        is_under_flag: at.y - crown_height < layout.now_flag_bottom(),
         is_presenting: layout.is_presenting(),
     };
     self::draw_process(list, input, process, (at, radius), placement);
@@ -119,10 +119,10 @@ pub fn draw_process(
         _ => Tone::Canvas,
     };
     let name_font = Font::new(0.82 * radius).weight(FontWeight::Id);
-    let length = input.measure.width(&process.to_string(), name_font);
+    let name_width = input.measure.width(&process.to_string(), name_font);
     if !matches!(placement, DiscPlacement::Shape { .. }) && process.to_string().chars().count() > MAX_DISC_LETTERS {
         // A long name stands in a box.
-        let area = Rect::centred(at, (length + 0.7 * radius).min(MAX_NAME_WIDTH * scale), 1.64 * radius);
+        let area = Rect::centred(at, (name_width + 0.7 * radius).min(MAX_NAME_WIDTH * scale), 1.64 * radius);
         let (fill, edge) = if is_down { role_style(RoleStyle::Retired) } else { role_style(style) };
         list.rect(area.inflate(2.0), 9.0, Some(Fill::Solid(Tone::Panel)), None);
         list.rect(area, 8.0, Some(fill), Some(edge));
@@ -155,7 +155,7 @@ pub fn draw_process(
 
 /// Look of a small disc or box by its role. Fill, edge and pattern tell roles apart, also without colours.
 pub fn role_style(style: RoleStyle) -> (Fill, Stroke) {
-    let slate = Stroke::new(Tone::Ink0, 1.5);
+    let ink = Stroke::new(Tone::Ink0, 1.5);
     let (tint, hue) = (|hue| Fill::Solid(Tone::Tint(hue)), |hue, width| Stroke::new(Tone::Hue(hue), width));
     match style {
         RoleStyle::Informed => (tint(Hue::Green), hue(Hue::Green, 1.75)),
@@ -163,13 +163,13 @@ pub fn role_style(style: RoleStyle) -> (Fill, Stroke) {
         RoleStyle::Holder => (tint(Hue::Magenta), hue(Hue::Magenta, 3.5)),
         RoleStyle::Candidate => (Fill::Solid(Tone::Canvas), hue(Hue::Magenta, 1.75).dash(Dash::Of(6.0, 3.0))),
         RoleStyle::Coordinator => (Fill::Solid(Tone::Canvas), Stroke::new(Tone::Ink0, 3.0)),
-        RoleStyle::Retired => (Fill::Solid(Tone::Raised), slate.dash(Dash::Dots)),
-        RoleStyle::Plain => (Fill::Solid(Tone::Canvas), slate.dash(Dash::Of(3.0, 2.5))),
+        RoleStyle::Retired => (Fill::Solid(Tone::Raised), ink.dash(Dash::Dots)),
+        RoleStyle::Plain => (Fill::Solid(Tone::Canvas), ink.dash(Dash::Of(3.0, 2.5))),
     }
 }
 
 /// Draws beside a process that it is down, pauses or is byzantine.
-fn draw_fault_sign(list: &mut DisplayList, input: &SceneInput<'_>, host: &Host, beside: Point, scale: f32) {
+fn draw_fault_sign(list: &mut DisplayList, input: &SceneInput<'_>, host: &Host, centre: Point, scale: f32) {
     let sign = match host.status() {
         ProcessStatus::Crashed => Some((GlyphKind::Crash, Hue::Red)),
         ProcessStatus::Paused => Some((GlyphKind::Pause, Hue::Amber)),
@@ -178,8 +178,8 @@ fn draw_fault_sign(list: &mut DisplayList, input: &SceneInput<'_>, host: &Host, 
         }
     };
     if let Some((kind, hue)) = sign {
-        list.circle(beside, 8.0 * scale, Some(Fill::Solid(Tone::Panel)), None);
-        list.glyph(Glyph::new(kind, beside, Tone::Hue(hue)).size(13.0 * scale));
+        list.circle(centre, 8.0 * scale, Some(Fill::Solid(Tone::Panel)), None);
+        list.glyph(Glyph::new(kind, centre, Tone::Hue(hue)).size(13.0 * scale));
     }
 }
 

@@ -26,9 +26,9 @@ pub fn draw(
         if column.is_folded() {
             let count = column.last - column.first + 1;
             if let Some((_, across)) = layout.lanes().first() {
-                let before = if layout.is_vertical() { -4.0 } else { 2.0 * layout.sizes().small_font };
+                let label_offset = if layout.is_vertical() { -4.0 } else { 2.0 * layout.sizes().small_font };
                 let at = layout.point(
-                    column.position - before,
+                    column.position - label_offset,
                     across + if layout.is_vertical() { 8.0 } else { -15.0 * layout.mark_scale },
                 );
                 labels.add_secondary(format!("{count} steps"), at);
@@ -49,17 +49,17 @@ fn draw_event(
     labels: &mut Labels<'_>,
 ) {
     let mark_scale = layout.mark_scale;
-    let on_a_lane = row.at_process().and_then(|process| layout.event(event, process));
-    let Some(at) = on_a_lane else { return draw_network_event(list, input, options, layout, (event, row), labels) };
+    let lane_point = row.at_process().and_then(|process| layout.event(event, process));
+    let Some(at) = lane_point else { return draw_network_event(list, input, options, layout, (event, row), labels) };
     let kinds = input.recording.algorithm().kinds();
     let subject = (row.message != NO_MESSAGE).then(|| input.recording.message(row.message)).flatten();
     // A request has the colour of the first message that it causes.
     let first_sent =
         (row.sent > 0 && row.kind == EventKind::Request).then(|| input.recording.message(row.first_sent)).flatten();
     let tone = subject.or(first_sent).map_or(Tone::Hue(Hue::Slate), |message| family_of(kinds, message).tone());
-    let on_link = row.kind.is_injected_fault() && row.peer != NO_PROCESS;
+    let is_link_fault = row.kind.is_injected_fault() && row.peer != NO_PROCESS;
     let mut glyph = glyph_of(row, at, tone);
-    if on_link {
+    if is_link_fault {
         glyph = Glyph::new(fault_icon(row.kind), at - layout.point(0.0, 12.0 * mark_scale), Tone::Ink0);
     } else if row.has(flags::CRASHED) {
         glyph = Glyph::new(GlyphKind::Crash, at, Tone::Hue(Hue::Red));
@@ -117,13 +117,13 @@ fn draw_network_event(
     let lanes = layout.lanes();
     let (Some((_, first)), Some((_, last))) = (lanes.first(), lanes.last()) else { return };
     let (mark_scale, along) = (layout.mark_scale, layout.position_of_event(event));
-    let half = 12.0 * mark_scale;
-    let (a, b) = (layout.point(along, first - half), layout.point(along, last + half));
+    let overhang = 12.0 * mark_scale;
+    let (a, b) = (layout.point(along, first - overhang), layout.point(along, last + overhang));
     list.line(a, b, Stroke::new(Tone::Ink1, 1.25).dash(Dash::Dots));
     if layout.is_thumbnail() {
         return;
     }
-    let top = layout.point(along, first - half - 6.0 * mark_scale);
+    let top = layout.point(along, first - overhang - 6.0 * mark_scale);
     let state = if options.lit.contains(&event) { MarkState::Selected } else { MarkState::Rest };
     let glyph = Glyph::new(fault_icon(row.kind), top, Tone::Ink0).size(14.0 * mark_scale);
     mark(list, glyph, state, mark_scale, layout.time_direction());

@@ -18,23 +18,23 @@ pub struct Departure {
 }
 
 /// Rotation of each message in flight, in radians, by its serial. Those that are far enough from others have none.
-pub fn fan_out(mut all: Vec<Departure>) -> Map<u32, f32> {
-    all.sort_by(|a, b| {
+pub fn fan_out(mut departures: Vec<Departure>) -> Map<u32, f32> {
+    departures.sort_by(|a, b| {
         (a.sent, a.angle, a.serial).partial_cmp(&(b.sent, b.angle, b.serial)).unwrap_or(a.sent.cmp(&b.sent))
     });
     let mut rotations = Map::new();
-    for siblings in all.chunk_by(|a, b| a.sent == b.sent) {
+    for siblings in departures.chunk_by(|a, b| a.sent == b.sent) {
         let mut adjusted = siblings.to_vec();
         for _ in 0..RELAXATION_ROUNDS {
             for next in 1..adjusted.len() {
-                let missing = MIN_ANGLE - (adjusted[next].angle - adjusted[next - 1].angle);
-                let (before, after) = (!adjusted[next - 1].is_fixed, !adjusted[next].is_fixed);
-                if missing <= 0.0 || !before && !after {
+                let missing_angle = MIN_ANGLE - (adjusted[next].angle - adjusted[next - 1].angle);
+                let (previous_moves, next_moves) = (!adjusted[next - 1].is_fixed, !adjusted[next].is_fixed);
+                if missing_angle <= 0.0 || !previous_moves && !next_moves {
                     continue;
                 }
-                let share = if before && after { 0.5 } else { 1.0 };
-                adjusted[next - 1].angle -= if before { share * missing } else { 0.0 };
-                adjusted[next].angle += if after { share * missing } else { 0.0 };
+                let share = if previous_moves && next_moves { 0.5 } else { 1.0 };
+                adjusted[next - 1].angle -= if previous_moves { share * missing_angle } else { 0.0 };
+                adjusted[next].angle += if next_moves { share * missing_angle } else { 0.0 };
             }
         }
         for (was, is) in siblings.iter().zip(&adjusted).filter(|(was, is)| was.angle != is.angle) {
@@ -48,27 +48,27 @@ pub fn fan_out(mut all: Vec<Departure>) -> Map<u32, f32> {
 mod tests {
     use super::*;
 
-    fn leaving(serial: u32, sent: u32, degrees: f32, is_fixed: bool) -> Departure {
+    fn departure(serial: u32, sent: u32, degrees: f32, is_fixed: bool) -> Departure {
         Departure { serial, sent, angle: degrees.to_radians(), is_fixed }
     }
 
     #[test]
     fn messages_of_one_event_leave_at_least_four_degrees_apart() {
-        let all = vec![
-            leaving(1, 7, 20.0, true),
-            leaving(2, 7, 20.5, false),
-            leaving(3, 7, 21.0, false),
-            leaving(4, 7, 60.0, false),
+        let departures = vec![
+            departure(1, 7, 20.0, true),
+            departure(2, 7, 20.5, false),
+            departure(3, 7, 21.0, false),
+            departure(4, 7, 60.0, false),
             // Of another event.
-            leaving(5, 8, 20.0, false),
+            departure(5, 8, 20.0, false),
         ];
-        let turns = fan_out(all.clone());
-        let mut after: Vec<f32> = all[..4]
+        let rotations = fan_out(departures.clone());
+        let mut after: Vec<f32> = departures[..4]
             .iter()
-            .map(|one| (one.angle + turns.get(&one.serial).copied().unwrap_or(0.0)).to_degrees())
+            .map(|one| (one.angle + rotations.get(&one.serial).copied().unwrap_or(0.0)).to_degrees())
             .collect();
         after.sort_by(f32::total_cmp);
         assert!(after.windows(2).all(|pair| pair[1] - pair[0] >= 4.0), "{after:?}");
-        assert_eq!((turns.get(&1), turns.get(&4), turns.get(&5)), (None, None, None));
+        assert_eq!((rotations.get(&1), rotations.get(&4), rotations.get(&5)), (None, None, None));
     }
 }

@@ -1,7 +1,7 @@
 //! Keeps the events that a question or a sentence names in view, by narrowing the steps and then by folding other
 //! events.
 
-use super::columns::{Column, MIN_STEP_PX, Scale, position_columns};
+use super::columns::{Column, ColumnScale, MIN_STEP_PX, position_columns};
 use crate::model::{IndicationKind, Set};
 use crate::scene::input::folded_stretches::is_quiet;
 use crate::scene::input::scene_input::SceneInput;
@@ -39,10 +39,10 @@ pub fn fit_columns(
     space: f32,
     mark_scale: f32,
 ) -> Vec<Column> {
-    let recent = events.get(events.len().saturating_sub(RECENT_EVENTS)).map_or(0, |column| column.first);
+    let first_recent = events.get(events.len().saturating_sub(RECENT_EVENTS)).map_or(0, |column| column.first);
     let first_named = named.iter().next().copied().unwrap_or(u32::MAX);
-    let first = first_named.min(recent);
-    let tries = [
+    let first = first_named.min(first_recent);
+    let attempts = [
         (0, FoldLevel::Nothing, if events.len() <= MAX_SHORT_RUN { 0.0 } else { CROWDED_FACTOR }),
         (first, FoldLevel::Nothing, 0.5),
         (first, FoldLevel::Quiet, CROWDED_FACTOR),
@@ -50,20 +50,20 @@ pub fn fit_columns(
         (first_named, FoldLevel::Unnamed, 0.0),
     ];
     let mut columns = Vec::new();
-    for (first, level, min_factor) in tries {
-        columns = fold(input, events, named, level, recent);
+    for (first, level, min_factor) in attempts {
+        columns = fold(input, events, named, level, first_recent);
         // A few columns before the first needed one are kept, to fill any space that is left.
-        let needed = columns.partition_point(|column| column.last < first);
-        columns.drain(..needed.saturating_sub(RECENT_EVENTS));
-        let needed = needed.min(RECENT_EVENTS);
-        let steps = columns.len().saturating_sub(needed + 1) as f32;
+        let first_needed = columns.partition_point(|column| column.last < first);
+        columns.drain(..first_needed.saturating_sub(RECENT_EVENTS));
+        let first_needed = first_needed.min(RECENT_EVENTS);
+        let step_count = columns.len().saturating_sub(first_needed + 1) as f32;
         for factor in STEP_FACTORS.into_iter().filter(|factor| *factor >= min_factor) {
-            if steps * MIN_STEP_PX * factor * mark_scale > space || (needed > 0 && factor > 0.64) {
+            if step_count * MIN_STEP_PX * factor * mark_scale > space || (first_needed > 0 && factor > 0.64) {
                 continue;
             }
-            position_columns(&mut columns, Scale { steps: factor * mark_scale, marks: mark_scale });
+            position_columns(&mut columns, ColumnScale { steps: factor * mark_scale, marks: mark_scale });
             if columns
-                .get(needed)
+                .get(first_needed)
                 .zip(columns.last())
                 .is_none_or(|(first, last)| last.position - first.position <= space)
             {
@@ -71,20 +71,26 @@ pub fn fit_columns(
             }
         }
     }
-    position_columns(&mut columns, Scale { steps: CROWDED_FACTOR * mark_scale, marks: mark_scale });
+    position_columns(&mut columns, ColumnScale { steps: CROWDED_FACTOR * mark_scale, marks: mark_scale });
     columns
 }
 
-/// The same events with stretches in place of those that are folded. From `recent` on they are the newest ones.
-fn fold(input: &SceneInput<'_>, events: &[Column], named: &Set<u32>, level: FoldLevel, recent: u32) -> Vec<Column> {
+/// The same events with stretches in place of those that are folded. From `first_recent` on they are the newest ones.
+fn fold(
+    input: &SceneInput<'_>,
+    events: &[Column],
+    named: &Set<u32>,
+    level: FoldLevel,
+    first_recent: u32,
+) -> Vec<Column> {
     let newest = events.last().map_or(0, |column| column.first);
     let is_folded = |column: &Column| {
         let event = column.first;
         let row = input.recording.row(event).filter(|_| event != newest && !named.contains(&event));
         row.is_some_and(|row| match level {
             FoldLevel::Nothing => false,
-            FoldLevel::Quiet => event < recent && is_quiet(input.recording, row),
-            FoldLevel::Minor => event < recent && !is_major(row),
+            FoldLevel::Quiet => event < first_recent && is_quiet(input.recording, row),
+            FoldLevel::Minor => event < first_recent && !is_major(row),
             FoldLevel::Unnamed => true,
         })
     };

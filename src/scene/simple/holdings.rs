@@ -18,7 +18,7 @@ const MAX_CELLS: usize = 5;
 const SECOND_ROW_OFFSET: f32 = 31.0;
 
 /// Area of one process right of the playhead, on a phone below it. Drawing into it advances `cursor`.
-pub struct HeldArea<'a> {
+pub struct HoldingsArea<'a> {
     pub input: &'a SceneInput<'a>,
     pub layout: &'a Layout,
     pub process: ProcessId,
@@ -37,30 +37,35 @@ pub struct HeldArea<'a> {
 
 /// Draws what a process holds, as far as it fits, and highlights cells that differ from `before`. Returns whether it
 /// holds anything.
-pub fn draw_held(list: &mut DisplayList, area: &mut HeldArea<'_>, held: &Holdings, before: Option<&Holdings>) -> bool {
-    if *held == Holdings::default() {
+pub fn draw_holdings(
+    list: &mut DisplayList,
+    area: &mut HoldingsArea<'_>,
+    holdings: &Holdings,
+    before: Option<&Holdings>,
+) -> bool {
+    if *holdings == Holdings::default() {
         return false;
     }
     if area.layout.is_vertical() {
-        area.draw_column(list, held);
+        area.draw_column(list, holdings);
         return true;
     }
     let start = area.cursor;
-    let has_line = !held.cells.is_empty() || !held.result.is_empty() || held.count.is_none();
-    if has_line {
-        area.draw_cells(list, &held.cells, before.map(|before| &before.cells[..]));
-        area.draw_state(list, held);
+    let has_first_row = !holdings.cells.is_empty() || !holdings.result.is_empty() || holdings.count.is_none();
+    if has_first_row {
+        area.draw_cells(list, &holdings.cells, before.map(|before| &before.cells[..]));
+        area.draw_state(list, holdings);
     }
-    let Some(count) = &held.count else { return true };
-    let label = if has_line || held.label.is_empty() { &count.label } else { &held.label };
-    if has_line && start.y + (SECOND_ROW_OFFSET + 12.0) * area.scale <= area.max_y {
+    let Some(count) = &holdings.count else { return true };
+    let label = if has_first_row || holdings.label.is_empty() { &count.label } else { &holdings.label };
+    if has_first_row && start.y + (SECOND_ROW_OFFSET + 12.0) * area.scale <= area.max_y {
         area.cursor = start + pt(0.0, SECOND_ROW_OFFSET * area.scale);
     }
     area.draw_count(list, count, label);
     true
 }
 
-impl HeldArea<'_> {
+impl HoldingsArea<'_> {
     /// Font that has this size on a laptop; at least 22 px when presenting.
     fn scaled_font(&self, size: f32) -> Font {
         Font::new(if self.layout.is_presenting() { (size * self.scale).max(22.0) } else { size * self.scale })
@@ -83,62 +88,62 @@ impl HeldArea<'_> {
     }
 
     /// What a process holds on a phone: line under line.
-    fn draw_column(&mut self, list: &mut DisplayList, held: &Holdings) {
+    fn draw_column(&mut self, list: &mut DisplayList, holdings: &Holdings) {
         let font = self.font;
-        for cell in held.cells.iter().rev().take(MAX_CELLS).rev() {
+        for cell in holdings.cells.iter().rev().take(MAX_CELLS).rev() {
             let tone = if cell.settled { Tone::Ink0 } else { Tone::Ink1 };
             self.draw_text_line(list, format!("{} {}", cell.name, cell.value).trim(), tone);
         }
-        if held.settled {
+        if holdings.settled {
             self.font = font.weight(FontWeight::Strong);
         }
-        let has_words = !held.label.is_empty() || !held.result.is_empty();
-        if has_words {
-            self.draw_text_line(list, &held.state_text(), if held.settled { Tone::Ink0 } else { Tone::Ink1 });
+        let has_text = !holdings.label.is_empty() || !holdings.result.is_empty();
+        if has_text {
+            self.draw_text_line(list, &holdings.state_text(), if holdings.settled { Tone::Ink0 } else { Tone::Ink1 });
         }
         self.font = font;
-        let Some(count) = &held.count else { return };
+        let Some(count) = &holdings.count else { return };
         self.draw_small_dots(list, count);
         self.draw_text_line(list, &format!("{} of {}", count.counted, count.total), Tone::Ink0);
     }
 
     /// Dots without letters, in one row.
     fn draw_small_dots(&mut self, list: &mut DisplayList, count: &HeldCount) {
-        let (step, radius) = (11.0, 4.5);
-        let bar = if count.threshold > 0 && count.threshold < count.total { 5.0 } else { 0.0 };
-        let width = step * f32::from(count.total) + bar;
+        let (pitch, radius) = (11.0, 4.5);
+        let bar_width = if count.threshold > 0 && count.threshold < count.total { 5.0 } else { 0.0 };
+        let width = pitch * f32::from(count.total) + bar_width;
         if width > 2.0 * (self.max_x - self.cursor.x) || self.cursor.y + 16.0 > self.max_y {
             return;
         }
-        let (first, line) = (self.cursor.x - 0.5 * width + 0.5 * step, self.cursor.y + 9.0);
+        let (first_x, centre_y) = (self.cursor.x - 0.5 * width + 0.5 * pitch, self.cursor.y + 9.0);
         for index in 0..count.total {
-            let bar_offset = if index >= count.threshold { bar } else { 0.0 };
-            let at = pt(first + step * f32::from(index) + bar_offset, line);
+            let bar_offset = if index >= count.threshold { bar_width } else { 0.0 };
+            let at = pt(first_x + pitch * f32::from(index) + bar_offset, centre_y);
             match index < count.counted {
                 true => list.circle(at, radius, Some(Fill::Solid(Tone::Hue(Hue::Green))), None),
                 false => list.circle(at, radius - 0.5, None, Some(Stroke::new(Tone::Ink1, 1.0))),
             }
         }
-        if bar > 0.0 {
-            let x = first + step * (f32::from(count.threshold) - 0.5) + 0.5 * bar;
-            list.line(pt(x, line - 6.5), pt(x, line + 6.5), Stroke::new(Tone::Ink0, 1.75));
+        if bar_width > 0.0 {
+            let x = first_x + pitch * (f32::from(count.threshold) - 0.5) + 0.5 * bar_width;
+            list.line(pt(x, centre_y - 6.5), pt(x, centre_y + 6.5), Stroke::new(Tone::Ink0, 1.75));
         }
         self.cursor.y += 16.0;
     }
 
     /// Draws the newest cells. One with a name has it before its value.
     fn draw_cells(&mut self, list: &mut DisplayList, cells: &[HeldCell], before: Option<&[HeldCell]>) {
-        let (small, s) = (self.scaled_font(11.0), self.scale);
+        let (name_font, s) = (self.scaled_font(11.0), self.scale);
         let is_named = cells.iter().any(|cell| !cell.name.is_empty());
         let size = if is_named { 17.0 } else { 13.0 };
         let font = self.scaled_font(size).weight(if is_named { FontWeight::Strong } else { FontWeight::Text });
         let measure = self.input.measure;
         let (min_width, height, gap) = if is_named { (50.0, 34.0, 8.0) } else { (26.0, 24.0, 4.0) };
-        let name =
-            |cell: &HeldCell| if cell.name.is_empty() { 0.0 } else { measure.width(&cell.name, small) + 7.0 * s };
+        let name_width =
+            |cell: &HeldCell| if cell.name.is_empty() { 0.0 } else { measure.width(&cell.name, name_font) + 7.0 * s };
         let width = |cell: &HeldCell| {
             let value = if cell.value.is_empty() { 0.0 } else { measure.width(&cell.value, font) };
-            (name(cell) + value + 14.0 * s).max(min_width * s)
+            (name_width(cell) + value + 14.0 * s).max(min_width * s)
         };
         // The oldest are left out.
         let mut first_index =
@@ -159,13 +164,13 @@ impl HeldArea<'_> {
                 tint => Tone::Tint(tint_of(tint).0),
             };
             list.rect(area, 3.0, Some(Fill::Solid(fill)), Some(edge));
-            let (line, ink) = (area.centre().y, if cell.settled { Tone::Ink0 } else { Tone::Ink1 });
+            let (centre_y, ink) = (area.centre().y, if cell.settled { Tone::Ink0 } else { Tone::Ink1 });
             if !cell.name.is_empty() {
-                let at = pt(area.x + 7.0 * s, line + small.baseline_offset());
-                list.text(Text::new(cell.name.clone(), at, small, Tone::Ink1));
+                let at = pt(area.x + 7.0 * s, centre_y + name_font.baseline_offset());
+                list.text(Text::new(cell.name.clone(), at, name_font, Tone::Ink1));
             }
-            let middle = if is_named { area.right() - 7.0 * s } else { area.centre().x };
-            let value = Text::new(cell.value.clone(), pt(middle, line + font.baseline_offset()), font, ink);
+            let value_x = if is_named { area.right() - 7.0 * s } else { area.centre().x };
+            let value = Text::new(cell.value.clone(), pt(value_x, centre_y + font.baseline_offset()), font, ink);
             list.text(if is_named { value.end() } else { value.middle() });
             self.used_right = area.right();
             self.cursor.x = area.right() + gap * s;
@@ -174,40 +179,46 @@ impl HeldArea<'_> {
     }
 
     /// Writes a state, or words with the result to which they lead.
-    fn draw_state(&mut self, list: &mut DisplayList, held: &Holdings) {
-        if held.label.is_empty() && held.result.is_empty() {
+    fn draw_state(&mut self, list: &mut DisplayList, holdings: &Holdings) {
+        if holdings.label.is_empty() && holdings.result.is_empty() {
             return;
         }
         let strong = self.font.weight(FontWeight::Strong);
-        let font = if held.settled { strong } else { self.font };
+        let font = if holdings.settled { strong } else { self.font };
         let measure = self.input.measure;
-        let large = strong.scaled(1.25);
-        let gap = if held.label.is_empty() || held.result.is_empty() { 0.0 } else { 0.35 * font.size };
-        let (width, result) = (measure.width(&held.label, font), measure.width(&held.result, large));
-        if self.cursor.x + width + gap + result > self.max_x {
+        let result_font = strong.scaled(1.25);
+        let gap = if holdings.label.is_empty() || holdings.result.is_empty() { 0.0 } else { 0.35 * font.size };
+        let (width, result_width) =
+            (measure.width(&holdings.label, font), measure.width(&holdings.result, result_font));
+        if self.cursor.x + width + gap + result_width > self.max_x {
             return;
         }
-        let ink = if held.settled { Tone::Ink0 } else { Tone::Ink1 };
-        let base = pt(0.0, font.baseline_offset());
-        if !held.label.is_empty() {
-            list.text(Text::new(held.label.clone(), self.cursor + base, font, ink));
+        let ink = if holdings.settled { Tone::Ink0 } else { Tone::Ink1 };
+        let to_baseline = pt(0.0, font.baseline_offset());
+        if !holdings.label.is_empty() {
+            list.text(Text::new(holdings.label.clone(), self.cursor + to_baseline, font, ink));
         }
-        if !held.result.is_empty() {
-            list.text(Text::new(held.result.clone(), self.cursor + base + pt(width + gap, 0.0), large, Tone::Ink0));
+        if !holdings.result.is_empty() {
+            list.text(Text::new(
+                holdings.result.clone(),
+                self.cursor + to_baseline + pt(width + gap, 0.0),
+                result_font,
+                Tone::Ink0,
+            ));
         }
-        self.used_right = self.cursor.x + width + gap + result;
+        self.used_right = self.cursor.x + width + gap + result_width;
         self.cursor.x = self.used_right + 14.0 * self.scale;
     }
 
     /// Draws a dot for each process that may be in a count, and a bar after the number that is enough. Who is on the way into
     /// it has a dashed dot with a letter.
     fn draw_count(&mut self, list: &mut DisplayList, count: &HeldCount, label: &str) {
-        let (radius, step) = (11.0 * self.scale, 25.0 * self.scale);
-        let bar = if count.threshold > 0 && count.threshold < count.total { 8.0 * self.scale } else { 0.0 };
+        let (radius, pitch) = (11.0 * self.scale, 25.0 * self.scale);
+        let bar_width = if count.threshold > 0 && count.threshold < count.total { 8.0 * self.scale } else { 0.0 };
         let measure = self.input.measure;
         let font = self.scaled_font(13.0);
-        let dots = step * f32::from(count.total) + bar;
-        if count.total > MAX_DOTS || self.cursor.x + dots > self.max_x {
+        let dots_width = pitch * f32::from(count.total) + bar_width;
+        if count.total > MAX_DOTS || self.cursor.x + dots_width > self.max_x {
             let short = format!("{} of {}", count.counted, count.total);
             let forms = [format!("{short} {label}"), short];
             let fits = |text: &&String| self.cursor.x + measure.width(text.trim(), self.font) <= self.max_x;
@@ -218,14 +229,14 @@ impl HeldArea<'_> {
             }
             return;
         }
-        let letter = self.scaled_font(12.0).weight(FontWeight::Id);
-        let coming = self.pending_members(count);
+        let letter_font = self.scaled_font(12.0).weight(FontWeight::Id);
+        let in_flight = self.pending_members(count);
         for index in 0..count.total {
-            let bar_offset = if index >= count.threshold { bar } else { 0.0 };
-            let middle = self.cursor + pt(radius + step * f32::from(index) + bar_offset, 0.0);
+            let bar_offset = if index >= count.threshold { bar_width } else { 0.0 };
+            let middle = self.cursor + pt(radius + pitch * f32::from(index) + bar_offset, 0.0);
             let member = match index.checked_sub(count.counted) {
                 None => count.members.get(usize::from(index)),
-                Some(index) => coming.get(usize::from(index)),
+                Some(index) => in_flight.get(usize::from(index)),
             };
             let is_highlighted = member.is_some_and(|member| count.highlighted.contains(member));
             let ink = match index < count.counted {
@@ -245,21 +256,21 @@ impl HeldArea<'_> {
                 }
             };
             if let Some(member) = member {
-                let at = middle + pt(0.0, letter.baseline_offset());
-                list.text(Text::new(member.to_string(), at, letter, ink).middle());
+                let at = middle + pt(0.0, letter_font.baseline_offset());
+                list.text(Text::new(member.to_string(), at, letter_font, ink).middle());
             }
         }
-        if bar > 0.0 {
-            let x = self.cursor.x + step * f32::from(count.threshold) + 0.5 * bar - 1.0;
-            let half = 13.0 * self.scale;
+        if bar_width > 0.0 {
+            let x = self.cursor.x + pitch * f32::from(count.threshold) + 0.5 * bar_width - 1.0;
+            let half_bar = 13.0 * self.scale;
             list.line(
-                pt(x, self.cursor.y - half),
-                pt(x, self.cursor.y + half),
+                pt(x, self.cursor.y - half_bar),
+                pt(x, self.cursor.y + half_bar),
                 Stroke::new(Tone::Ink0, 2.0 * self.scale),
             );
         }
-        self.used_right = self.cursor.x + dots;
-        self.cursor.x += dots + 8.0 * self.scale;
+        self.used_right = self.cursor.x + dots_width;
+        self.cursor.x += dots_width + 8.0 * self.scale;
         if self.cursor.x + measure.width(label, font) <= self.max_x {
             self.used_right = self.cursor.x + measure.width(label, font);
             list.text(Text::new(label, self.cursor + pt(0.0, font.baseline_offset()), font, Tone::Ink1));
@@ -272,18 +283,18 @@ impl HeldArea<'_> {
         let world = &self.input.world;
         let host = world.host(self.process).filter(|_| self.input.viewpoint().is_none());
         let Some(state) = host.and_then(|host| host.state.as_ref()) else { return Vec::new() };
-        let mut coming = Vec::new();
+        let mut in_flight = Vec::new();
         for pending in world.pending().iter().rev() {
             let PendingEvent::Message(message) = &pending.what else { continue };
             let from = message.id.from;
             if message.id.to == self.process
                 && !count.members.contains(&from)
-                && !coming.contains(&from)
+                && !in_flight.contains(&from)
                 && world.algorithm().counts_for(&**state, from, &*message.payload).is_some()
             {
-                coming.push(from);
+                in_flight.push(from);
             }
         }
-        coming
+        in_flight
     }
 }

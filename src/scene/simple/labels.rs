@@ -108,12 +108,13 @@ impl<'a> Labels<'a> {
             let forms = [vec![label.text.as_str()], split_in_two(&label.text)];
             let found =
                 forms.into_iter().filter_map(|lines| self.best_area(&label, &lines).map(|found| (found, lines)));
-            let Some(((crossed, area), lines)) = found.min_by_key(|((crossed, _), lines)| (*crossed, lines.len()))
+            let Some(((crossings, area), lines)) =
+                found.min_by_key(|((crossings, _), lines)| (*crossings, lines.len()))
             else {
                 continue;
             };
             // The sentence tells what matters: only a note is written over a line.
-            if crossed > 0 && label.rank < LabelRank::Note {
+            if crossings > 0 && label.rank < LabelRank::Note {
                 continue;
             }
             self.taken.push(area.inflate(3.0));
@@ -137,20 +138,21 @@ impl<'a> Labels<'a> {
     fn best_area(&self, label: &PendingLabel, lines: &[&str]) -> Option<(usize, Rect)> {
         let width = lines.iter().map(|line| self.measure.width(line, label.font)).fold(0.0, f32::max);
         let height = (1.0 + LINE_SPACING * (lines.len().checked_sub(1)? as f32)) * label.font.size;
-        let crossed = |area: &Rect| self.lines.iter().filter(|(a, b)| area.inflate(2.0).is_crossed(*a, *b)).count();
+        let crossings = |area: &Rect| self.lines.iter().filter(|(a, b)| area.inflate(2.0).is_crossed(*a, *b)).count();
         let free = self.candidate_areas(label, width, height).into_iter();
         let free = free.filter(|area| !self.taken.iter().any(|taken| taken.intersects(area)));
-        free.map(|area| (crossed(&area), area)).min_by_key(|(crossed, _)| *crossed)
+        free.map(|area| (crossings(&area), area)).min_by_key(|(crossings, _)| *crossings)
     }
 
     /// Places for a text of this width, the best place first. All of them are on the sheet.
     fn candidate_areas(&self, label: &PendingLabel, width: f32, height: f32) -> Vec<Rect> {
         let (size, at) = (label.font.size, label.at);
-        let off = label.radius + 0.35 * size;
+        let offset = label.radius + 0.35 * size;
         // The lines of its box: over the mark, under it, beside it.
-        let (over, under, beside) = (at.y - off - height, at.y + off + 0.1 * size, at.y - 0.5 * height - 0.05 * size);
+        let (over, under, beside) =
+            (at.y - offset - height, at.y + offset + 0.1 * size, at.y - 0.5 * height - 0.05 * size);
         let (left, middle, right) = (at.x - width - 0.95 * size, at.x - width / 2.0, at.x + 0.95 * size);
-        let places = match self.layout.is_vertical() {
+        let corners = match self.layout.is_vertical() {
             true => vec![
                 (right, beside),
                 (right, over + 0.35 * size),
@@ -181,11 +183,11 @@ impl<'a> Labels<'a> {
             ],
         };
         let sheet = self.layout.sheet();
-        let within = |area: &Rect| {
+        let is_on_sheet = |area: &Rect| {
             let (low, high) = (sheet.x + 1.0, sheet.right() - 5.0);
             let lead = 0.4 * self.layout.sizes().lead_in;
-            let lanes = if self.layout.is_vertical() { 0.0 } else { self.layout.sizes().lane_start - lead };
-            area.x >= low.max(lanes)
+            let lanes_start = if self.layout.is_vertical() { 0.0 } else { self.layout.sizes().lane_start - lead };
+            area.x >= low.max(lanes_start)
                 && area.right() <= high
                 && area.y >= sheet.y + 2.0
                 && area.bottom() <= sheet.bottom() - 3.0
@@ -196,7 +198,7 @@ impl<'a> Labels<'a> {
                 || label.rank == LabelRank::Note
                 || (area.centre().y - at.y).abs() <= 0.5 * self.layout.lane_pitch
         };
-        places.into_iter().map(|(x, y)| Rect::new(x, y, width, height)).filter(within).filter(is_near).collect()
+        corners.into_iter().map(|(x, y)| Rect::new(x, y, width, height)).filter(is_on_sheet).filter(is_near).collect()
     }
 }
 
@@ -233,14 +235,14 @@ pub fn ranked_label(input: &SceneInput<'_>, options: &Options, event: u32, row: 
         return (note.clone(), LabelRank::Note);
     }
     // A clock algorithm shows its timestamps instead of words.
-    if let Some(time) = options.now_panel.as_ref().and_then(|now| (now.renderer.timestamp_text)(input, event)) {
+    if let Some(time) = options.now_panel.as_ref().and_then(|panel| (panel.renderer.timestamp_text)(input, event)) {
         return (time, LabelRank::Note);
     }
     let text = describe_event(input, event, row);
     let text = if text.is_empty() { entered_state(input, event, row).unwrap_or_default() } else { text };
-    let matters =
+    let is_major =
         row.kind.is_fault() || row.has(flags::CRASHED) || row.mark.is_some_and(|mark| mark > IndicationKind::Deliver);
-    let rank = if matters || options.lit.contains(&event) { LabelRank::Major } else { LabelRank::Minor };
+    let rank = if is_major || options.lit.contains(&event) { LabelRank::Major } else { LabelRank::Minor };
     (text, rank)
 }
 
@@ -251,8 +253,8 @@ fn entered_state(input: &SceneInput<'_>, event: u32, row: &EventRow) -> Option<S
         let held = input.recording.world_at(event).holdings(process)?;
         (!held.label.is_empty()).then(|| held.state_text())
     };
-    let now = held(event).filter(|now| now.len() <= MAX_LABEL_BYTES)?;
-    (held(event - 1).as_ref() != Some(&now)).then_some(now)
+    let state = held(event).filter(|state| state.len() <= MAX_LABEL_BYTES)?;
+    (held(event - 1).as_ref() != Some(&state)).then_some(state)
 }
 
 /// Description of an event in the fewest words.
@@ -263,7 +265,7 @@ pub(super) fn describe_event(input: &SceneInput<'_>, event: u32, row: &EventRow)
     if row.has(flags::CRASHED) {
         return "crashes".to_owned();
     }
-    let what = match row.kind {
+    let fault_text = match row.kind {
         EventKind::Crash => "crashes",
         EventKind::Recover if has_new_disk(input.recording, event) => "has a new disk",
         EventKind::Recover => "recovers",
@@ -282,10 +284,10 @@ pub(super) fn describe_event(input: &SceneInput<'_>, event: u32, row: &EventRow)
         kind if kind.is_injected_fault() => return String::new(),
         _ => "",
     };
-    if !what.is_empty() {
-        return what.to_owned();
+    if !fault_text.is_empty() {
+        return fault_text.to_owned();
     }
-    let plain = match row.mark {
+    let generic_text = match row.mark {
         Some(IndicationKind::Elected) => return "becomes leader".to_owned(),
         Some(IndicationKind::Decide) => "decides",
         Some(IndicationKind::Learn) => "learns it",
@@ -296,22 +298,22 @@ pub(super) fn describe_event(input: &SceneInput<'_>, event: u32, row: &EventRow)
         Some(IndicationKind::Deliver) => "delivers",
         Some(IndicationKind::Note) | None => "",
     };
-    let said = describe_sends(input, &sentence::sent_by(input.recording, row));
-    if row.mark.is_some() && (said.is_empty() || row.mark > Some(IndicationKind::Note)) {
+    let sends_text = describe_sends(input, &sentence::sent_by(input.recording, row));
+    if row.mark.is_some() && (sends_text.is_empty() || row.mark > Some(IndicationKind::Note)) {
         let indication = indication_text(input, event, row);
-        let text = indication.as_deref().unwrap_or(plain);
+        let text = indication.as_deref().unwrap_or(generic_text);
         if !text.is_empty() {
             return text.to_owned();
         }
     }
-    said
+    sends_text
 }
 
 /// Algorithm's own indication of the event, if it is short.
 fn indication_text(input: &SceneInput<'_>, event: u32, row: &EventRow) -> Option<String> {
     let replayed = input.recording.replayed(event);
-    let done = replayed.step.effects.list.iter().take(replayed.step.done);
-    let indications = done.filter_map(|entry| match &entry.effect {
+    let applied_effects = replayed.step.effects.list.iter().take(replayed.step.done);
+    let indications = applied_effects.filter_map(|entry| match &entry.effect {
         Effect::Indicate { indication, .. } => Some(input.recording.algorithm().indication(&**indication)),
         _ => None,
     });
@@ -325,12 +327,12 @@ fn indication_text(input: &SceneInput<'_>, event: u32, row: &EventRow) -> Option
 
 /// Request of a client: “write 5”. Only a name of one letter stands before its value, as in “write x=1”.
 fn request_text(input: &SceneInput<'_>, event: u32) -> String {
-    let whole = sentence::request(input, event);
-    let Some((words, value)) = whole.rsplit_once('=') else { return whole };
+    let full_text = sentence::request(input, event);
+    let Some((before_value, value)) = full_text.rsplit_once('=') else { return full_text };
     let offers = input.recording.algorithm().offers();
     let names = offers.iter().filter_map(|offer| offer.argument.map(|argument| argument.name));
-    let named = names.filter(|name| name.chars().count() > 1).find_map(|name| words.strip_suffix(name));
-    named.map_or_else(|| whole.clone(), |asked| format!("{asked}{value}"))
+    let without_name = names.filter(|name| name.chars().count() > 1).find_map(|name| before_value.strip_suffix(name));
+    without_name.map_or_else(|| full_text.clone(), |verb| format!("{verb}{value}"))
 }
 
 /// Meaning of the messages that a process sends in one event.
@@ -341,15 +343,15 @@ fn describe_sends(input: &SceneInput<'_>, sent: &[&MessageRow]) -> String {
         // Its author has named it.
         return format!("sends {}", kind.name);
     }
-    let votes = kind.name.to_lowercase().contains("vote");
+    let is_vote = kind.name.to_lowercase().contains("vote");
     match (kind.family, first.sign) {
         (MessageFamily::Ask, _) => match sent {
             [one] => format!("asks {}", one.id.to),
             [one, other] => format!("asks {} and {}", one.id.to, other.id.to),
             _ => "asks the others".to_owned(),
         },
-        (_, Some(ReplyVerdict::Yes)) if votes => "votes yes".to_owned(),
-        (_, Some(ReplyVerdict::No)) if votes => "votes no".to_owned(),
+        (_, Some(ReplyVerdict::Yes)) if is_vote => "votes yes".to_owned(),
+        (_, Some(ReplyVerdict::No)) if is_vote => "votes no".to_owned(),
         (_, Some(ReplyVerdict::Yes)) => "says yes".to_owned(),
         (_, Some(ReplyVerdict::No)) => "says no".to_owned(),
         _ => String::new(),

@@ -20,15 +20,15 @@ pub fn draw_names(list: &mut DisplayList, input: &SceneInput<'_>, options: &Opti
     }
     let name_stride = (1.5 * layout.sizes().small_font / layout.lane_pitch).ceil().max(1.0) as usize;
     for (index, &(process, across)) in layout.lanes().iter().enumerate() {
-        let breadth = layout.lane_pitch.min(44.0);
-        let lane = layout.span(0.0, layout.playhead(), across, breadth);
+        let thickness = layout.lane_pitch.min(44.0);
+        let lane = layout.band_rect(0.0, layout.playhead(), across, thickness);
         #[expect(deprecated, reason = "other programs may set it")]
         let role = options.roles.get(&process).map_or(String::new(), |role| format!(", {role}"));
         let label = format!("process {process}{role}");
         list.hit(HitShape::Rect(lane), HitTarget::Lane(process.0), label.clone());
         if index % name_stride == 0 && !layout.is_vertical() {
             draw_lane_name(list, input, layout, process, across);
-            let name = layout.span(0.0, layout.sizes().lane_start - 8.0, across, breadth);
+            let name = layout.band_rect(0.0, layout.sizes().lane_start - 8.0, across, thickness);
             list.hit(HitShape::Rect(name), HitTarget::Process(process.0), label);
         }
     }
@@ -66,8 +66,12 @@ pub fn draw(list: &mut DisplayList, input: &SceneInput<'_>, layout: &Layout, lab
             from = to.max(from);
         }
         if until < layout.playhead() {
-            let fog =
-                layout.span(until.max(layout.sizes().lane_start), layout.playhead(), across, 0.5 * layout.lane_pitch);
+            let fog = layout.band_rect(
+                until.max(layout.sizes().lane_start),
+                layout.playhead(),
+                across,
+                0.5 * layout.lane_pitch,
+            );
             list.faded(0.5, |list| list.fill_rect(fog, Fill::DOTS));
         }
     }
@@ -88,7 +92,7 @@ fn draw_lifeline(
     let mark_scale = layout.mark_scale;
     let (a, b) = (layout.point(from, across), layout.point(to, across));
     let width = layout.sizes().lifeline_width * (mark_scale / layout.sizes().max_mark_scale).max(0.35);
-    let band = layout.span(from, to, across, 11.0 * mark_scale);
+    let band = layout.band_rect(from, to, across, 11.0 * mark_scale);
     match host.status() {
         ProcessStatus::Crashed => list.faded(0.75, |list| list.fill_rect(band, Fill::CROSS)),
         ProcessStatus::Paused => {
@@ -112,17 +116,21 @@ fn draw_role_rail(list: &mut DisplayList, layout: &Layout, role: RoleStyle, acro
         RoleStyle::Holder => Hue::Magenta,
         _ => return,
     };
-    let aside = across - 4.2 * layout.mark_scale;
-    list.line(layout.point(from, aside), layout.point(to, aside), Stroke::new(Tone::Hue(hue), 2.2 * layout.mark_scale));
+    let rail_across = across - 4.2 * layout.mark_scale;
+    list.line(
+        layout.point(from, rail_across),
+        layout.point(to, rail_across),
+        Stroke::new(Tone::Hue(hue), 2.2 * layout.mark_scale),
+    );
 }
 
 /// Draws a gap where events are left out.
 fn draw_fold(list: &mut DisplayList, layout: &Layout, at: f32) {
     let lanes = layout.lanes();
     let (Some((_, first)), Some((_, last))) = (lanes.first(), lanes.last()) else { return };
-    let (middle, breadth) = (f32::midpoint(*first, *last), last - first + 24.0 * layout.mark_scale);
-    let half = 0.25 * layout.sizes().min_step;
-    list.fill_rect(layout.span(at - half, at + half, middle, breadth), Fill::Solid(Tone::Raised));
+    let (middle, thickness) = (f32::midpoint(*first, *last), last - first + 24.0 * layout.mark_scale);
+    let half_width = 0.25 * layout.sizes().min_step;
+    list.fill_rect(layout.band_rect(at - half_width, at + half_width, middle, thickness), Fill::Solid(Tone::Raised));
 }
 
 /// Draws the seams of a split network, between two lanes.
@@ -137,10 +145,10 @@ fn draw_seams(
         let &[(before, a), (after, b)] = pair else { continue };
         let changes = link_state_changes(input, (before, after), worlds, input.event);
         let middle = f32::midpoint(a, b);
-        for (index, (event, (there, back))) in changes.iter().enumerate() {
+        for (index, (event, (is_cut_forward, is_cut_back))) in changes.iter().enumerate() {
             let from = layout.position_of_event(*event).max(layout.sizes().lane_start);
             let to = changes.get(index + 1).map_or(layout.playhead(), |(next, _)| layout.position_of_event(*next));
-            if (*there || *back) && from < to {
+            if (*is_cut_forward || *is_cut_back) && from < to {
                 let (from, to) = (layout.point(from, middle), layout.point(to, middle));
                 seam(list, from, to, layout.mark_scale);
                 labels.avoid(from, to);

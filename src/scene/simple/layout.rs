@@ -78,7 +78,7 @@ const PROJECTOR: Sizes = Sizes {
     button: [310.0, 80.0, 112.0, 24.0],
 };
 
-const CARD: Sizes = Sizes {
+const THUMBNAIL: Sizes = Sizes {
     max_mark_scale: 0.9,
     lifeline_width: 2.0,
     name_start: 0.0,
@@ -115,7 +115,7 @@ pub struct Layout {
     screen: Screen,
     sizes: &'static Sizes,
     /// Whether there is a now panel, with what the processes wait for or hold.
-    watched: bool,
+    is_watched: bool,
     width: f32,
     height: f32,
     /// Size of marks; 1 is their size in the workbench.
@@ -135,10 +135,10 @@ impl Layout {
     /// The geometry of [`super::simple`] for the same values.
     pub fn of(input: &SceneInput<'_>, options: &Options, width: f32, height: f32) -> Layout {
         let (screen, sizes) = (options.screen, sizes(options.screen));
-        let watched = options.now_panel.is_some();
-        let mut now_panel = if watched { NowPanel::for_run(input) } else { NowPanel::Rows };
+        let is_watched = options.now_panel.is_some();
+        let mut now_panel = if is_watched { NowPanel::for_run(input) } else { NowPanel::Rows };
         let playhead = playhead_position(options, now_panel.is_overview(), (width, height));
-        let shown = match watched {
+        let shown = match is_watched {
             true => {
                 paper::lanes(input, now_panel.is_overview(), (playhead - sizes.lane_start) * 1.6 / sizes.max_mark_scale)
             }
@@ -154,9 +154,9 @@ impl Layout {
             0.0
         };
         let pitch = ((across - flag_clearance) / count).min(sizes.max_lane_pitch);
-        let first = sizes.top_margin + (across + flag_clearance - pitch * (count - 1.0)) / 2.0;
+        let first_lane = sizes.top_margin + (across + flag_clearance - pitch * (count - 1.0)) / 2.0;
         let lanes: Vec<(ProcessId, f32)> =
-            shown.into_iter().zip(0u16..).map(|(process, n)| (process, first + f32::from(n) * pitch)).collect();
+            shown.into_iter().zip(0u16..).map(|(process, n)| (process, first_lane + f32::from(n) * pitch)).collect();
         let full_size_pitch = match screen {
             Screen::Card => 20.0,
             Screen::Room => 110.0,
@@ -164,17 +164,17 @@ impl Layout {
         };
         let mark_scale = (pitch / full_size_pitch).clamp(0.25, 1.0) * sizes.max_mark_scale;
         let columns = paper::columns(input, options, &lanes, playhead, sizes);
-        let beside = overview_area(
+        let overview = overview_area(
             screen,
-            options.now_panel.as_ref().map_or(0.0, |now| now.buttons_width),
+            options.now_panel.as_ref().map_or(0.0, |panel| panel.buttons_width),
             playhead,
             (width, height),
         );
-        now_panel.fit(&beside, screen);
+        now_panel.fit(&overview, screen);
         Layout {
             screen,
             sizes,
-            watched,
+            is_watched,
             width,
             height,
             mark_scale,
@@ -183,7 +183,7 @@ impl Layout {
             columns,
             playhead,
             now_panel,
-            overview_area: beside,
+            overview_area: overview,
         }
     }
 
@@ -193,7 +193,7 @@ impl Layout {
 
     /// Is the run watched, without a question?
     pub(super) fn is_watched(&self) -> bool {
-        self.watched
+        self.is_watched
     }
 
     pub(super) fn is_presenting(&self) -> bool {
@@ -244,11 +244,11 @@ impl Layout {
     }
 
     /// A box from its ends along time and its middle and breadth across.
-    pub(super) fn span(&self, from: f32, to: f32, middle: f32, breadth: f32) -> Rect {
+    pub(super) fn band_rect(&self, from: f32, to: f32, middle: f32, thickness: f32) -> Rect {
         let length = (to - from).max(0.0);
         match self.is_vertical() {
-            true => Rect::new(middle - breadth / 2.0, from, breadth, length),
-            false => Rect::new(from, middle - breadth / 2.0, length, breadth),
+            true => Rect::new(middle - thickness / 2.0, from, thickness, length),
+            false => Rect::new(from, middle - thickness / 2.0, length, thickness),
         }
     }
 
@@ -292,45 +292,48 @@ impl Layout {
     /// The first event of the picture.
     pub(super) fn first_event(&self) -> u32 {
         let start = self.sizes().lane_start;
-        let seen = self.columns.iter().find(|column| column.position >= start);
-        seen.or(self.columns.last()).map_or(0, |column| column.first)
+        let first_visible = self.columns.iter().find(|column| column.position >= start);
+        first_visible.or(self.columns.last()).map_or(0, |column| column.first)
     }
 
     /// Boxes of `count` buttons beyond the playhead. On a phone they form a row; elsewhere a column, centred on the
     /// lane of the process as far as it fits.
     pub fn buttons(&self, process: ProcessId, count: usize) -> Vec<Rect> {
-        let [width, height, pitch, edge] = self.sizes().button;
+        let [width, height, pitch, margin] = self.sizes().button;
         let count = count.max(1) as f32;
         if self.is_vertical() {
             let gap = pitch - width;
-            let width = (self.width - 2.0 * edge - gap * (count - 1.0)) / count;
-            let place = |n: f32| Rect::new(edge + n * (width + gap), self.playhead + PHONE_BUTTON_GAP, width, height);
-            return (0..count as u16).map(|n| place(f32::from(n))).collect();
+            let width = (self.width - 2.0 * margin - gap * (count - 1.0)) / count;
+            let button_at =
+                |n: f32| Rect::new(margin + n * (width + gap), self.playhead + PHONE_BUTTON_GAP, width, height);
+            return (0..count as u16).map(|n| button_at(f32::from(n))).collect();
         }
         let (top, space) = (self.sizes().top_margin + 8.0, self.height - self.sizes().top_margin - 16.0);
         let pitch = pitch.min(space / count);
         let height = height.min(pitch - 8.0);
         let length = pitch * (count - 1.0) + height;
         let middle = self.lane(process).unwrap_or(top + space / 2.0);
-        let first = (middle - length / 2.0).min(top + space - length).max(top);
-        let place = |n: f32| Rect::new(self.width - edge - width, first + n * pitch, width, height);
-        (0..count as u16).map(|n| place(f32::from(n))).collect()
+        let first_y = (middle - length / 2.0).min(top + space - length).max(top);
+        let button_at = |n: f32| Rect::new(self.width - margin - width, first_y + n * pitch, width, height);
+        (0..count as u16).map(|n| button_at(f32::from(n))).collect()
     }
 
     /// The box of a button on the lane of a process, beside those that are taken: on the nearest place that is free.
     pub fn button_beside(&self, process: ProcessId, taken: &[Rect]) -> Rect {
-        let Some(own) = self.buttons(process, 1).pop() else { return Rect::default() };
+        let Some(preferred) = self.buttons(process, 1).pop() else { return Rect::default() };
         if self.is_vertical() {
-            return taken.iter().fold(own, |own, other| Rect { y: own.y.max(other.bottom() + 12.0), ..own });
+            return taken
+                .iter()
+                .fold(preferred, |preferred, other| Rect { y: preferred.y.max(other.bottom() + 12.0), ..preferred });
         }
         let gap = self.sizes().button[2] - self.sizes().button[1];
-        let is_free = |place: &Rect| {
-            let within = place.y >= self.sizes().top_margin && place.bottom() <= self.height;
-            within && !taken.iter().any(|other| place.inflate(0.4 * gap).intersects(other))
+        let is_free = |area: &Rect| {
+            let within = area.y >= self.sizes().top_margin && area.bottom() <= self.height;
+            within && !taken.iter().any(|other| area.inflate(0.4 * gap).intersects(other))
         };
-        let beside = taken.iter().flat_map(|other| [other.y - gap - own.h, other.bottom() + gap]);
-        let places = [own.y].into_iter().chain(beside).map(|y| Rect { y, ..own }).filter(is_free);
-        places.min_by(|a, b| (a.y - own.y).abs().total_cmp(&(b.y - own.y).abs())).unwrap_or(own)
+        let adjacent_ys = taken.iter().flat_map(|other| [other.y - gap - preferred.h, other.bottom() + gap]);
+        let candidates = [preferred.y].into_iter().chain(adjacent_ys).map(|y| Rect { y, ..preferred }).filter(is_free);
+        candidates.min_by(|a, b| (a.y - preferred.y).abs().total_cmp(&(b.y - preferred.y).abs())).unwrap_or(preferred)
     }
 
     /// Lower end of the sign “now” over its line.
@@ -344,7 +347,7 @@ impl Layout {
     }
 
     /// End of the line to a button.
-    pub fn way_to(&self, button: &Rect) -> Point {
+    pub fn connector_end(&self, button: &Rect) -> Point {
         match self.is_vertical() {
             true => pt(button.centre().x, button.y - 2.0),
             false => pt(button.x - 1.0, button.centre().y),
@@ -353,18 +356,20 @@ impl Layout {
 }
 
 /// Area for one picture of all processes: after the discs on the playhead, below a heading, and before the buttons.
-fn overview_area(screen: Screen, buttons_width: f32, now: f32, (width, height): (f32, f32)) -> Rect {
-    let (gap, heading, edge) = match screen {
+fn overview_area(screen: Screen, buttons_width: f32, playhead: f32, (width, height): (f32, f32)) -> Rect {
+    let (gap, heading_height, margin) = match screen {
         Screen::Room => (62.0, 48.0, 24.0),
         _ => (44.0, 34.0, 10.0),
     };
     match screen {
-        Screen::Phone => Rect::new(12.0, now + gap, width - 24.0, (height - buttons_width - now - gap - 26.0).max(1.0)),
+        Screen::Phone => {
+            Rect::new(12.0, playhead + gap, width - 24.0, (height - buttons_width - playhead - gap - 26.0).max(1.0))
+        }
         _ => Rect::new(
-            now + gap,
-            heading,
-            (width - buttons_width.max(edge) - now - gap).max(1.0),
-            height - heading - edge,
+            playhead + gap,
+            heading_height,
+            (width - buttons_width.max(margin) - playhead - gap).max(1.0),
+            height - heading_height - margin,
         ),
     }
 }
@@ -374,26 +379,26 @@ fn sizes(screen: Screen) -> &'static Sizes {
         Screen::Laptop => &LAPTOP,
         Screen::Phone => &PHONE,
         Screen::Room => &PROJECTOR,
-        Screen::Card => &CARD,
+        Screen::Card => &THUMBNAIL,
     }
 }
 
 /// Position of the playhead along time, constant throughout a run. `has_overview`: the now panel is a picture of all
 /// processes.
 fn playhead_position(options: &Options, has_overview: bool, (width, height): (f32, f32)) -> f32 {
-    let [button_width, button_height, _, edge] = sizes(options.screen).button;
-    let answers = width - edge - button_width;
+    let [button_width, button_height, _, margin] = sizes(options.screen).button;
+    let answers_x = width - margin - button_width;
     match (options.screen, &options.now_panel) {
         (Screen::Card, _) => 0.75 * width,
         (Screen::Phone, None) if options.question.is_none() => height - 60.0,
         (Screen::Phone, None) => (height - PHONE_BUTTON_GAP - button_height - 42.0).max(0.5 * height),
         (_, None) if options.question.is_none() => (width - ANSWER_GAP).max(0.5 * width),
-        (Screen::Room, None) => (answers - PROJECTOR_ANSWER_GAP).max(0.4 * width),
-        (Screen::Laptop, None) => (answers - ANSWER_GAP).max(0.5 * width),
-        (Screen::Phone, Some(now)) if has_overview => {
-            (height - PHONE_OVERVIEW_HEIGHT - now.buttons_width).max(0.36 * height)
+        (Screen::Room, None) => (answers_x - PROJECTOR_ANSWER_GAP).max(0.4 * width),
+        (Screen::Laptop, None) => (answers_x - ANSWER_GAP).max(0.5 * width),
+        (Screen::Phone, Some(panel)) if has_overview => {
+            (height - PHONE_OVERVIEW_HEIGHT - panel.buttons_width).max(0.36 * height)
         }
-        (Screen::Phone, Some(now)) => (height - PHONE_PANEL_HEIGHT - now.buttons_width).max(0.5 * height),
+        (Screen::Phone, Some(panel)) => (height - PHONE_PANEL_HEIGHT - panel.buttons_width).max(0.5 * height),
         (Screen::Room, Some(_)) if has_overview => (1.0 - PROJECTOR_OVERVIEW_SHARE) * width,
         (Screen::Room, Some(_)) => (width - PROJECTOR_PANEL_WIDTH).max(0.5 * width),
         (Screen::Laptop, Some(_)) if has_overview => (width - OVERVIEW_WIDTH).max(0.4 * width),

@@ -69,14 +69,14 @@ pub fn draw(
     labels: &mut Labels<'_>,
 ) {
     // That a message will be ignored may be the answer to a question.
-    let idle = if layout.is_watched() { to_be_ignored(input) } else { Set::new() };
+    let idle = if layout.is_watched() { ignorable_messages(input) } else { Set::new() };
     let rotations = fan_rotations(input, layout);
     for serial in input.messages_between(layout.first_event(), input.event) {
         let Some(row) = input.recording.message(serial) else { continue };
         let ends = (layout.event(row.sent, row.id.from), layout.lane(row.id.to));
-        let is_named = options.choices.iter().any(|(choice, _)| *choice == HitTarget::Message(serial));
+        let is_choice = options.choices.iter().any(|(choice, _)| *choice == HitTarget::Message(serial));
         // What ends in a folded stretch is left out with it.
-        let is_folded = !is_named && row.ended <= input.event && layout.is_folded(row.ended);
+        let is_folded = !is_choice && row.ended <= input.event && layout.is_folded(row.ended);
         if let (Some(from), Some(lane), false) = (ends.0, ends.1, is_folded) {
             let rotation = rotations.get(&serial).copied().unwrap_or(0.0);
             let was_idle = layout.is_watched()
@@ -93,7 +93,7 @@ pub fn draw(
 
 /// Rotations, by serial, that keep the messages of one event apart.
 fn fan_rotations(input: &SceneInput<'_>, layout: &Layout) -> Map<u32, f32> {
-    let direction = |serial: u32| {
+    let departure = |serial: u32| {
         let row = input.recording.message(serial)?;
         let (from, lane) = (layout.event(row.sent, row.id.from)?, layout.lane(row.id.to)?);
         let (to, is_fixed) = match known_status(input, row) {
@@ -105,11 +105,11 @@ fn fan_rotations(input: &SceneInput<'_>, layout: &Layout) -> Map<u32, f32> {
         let (along, across) = if layout.is_vertical() { (offset.y, offset.x) } else { (offset.x, offset.y) };
         Some(Departure { serial, sent: row.sent, angle: libm::atan2f(across, along), is_fixed })
     };
-    fan_out(input.messages_between(layout.first_event(), input.event).into_iter().filter_map(direction).collect())
+    fan_out(input.messages_between(layout.first_event(), input.event).into_iter().filter_map(departure).collect())
 }
 
 /// Messages on their way that their receivers would ignore. Those of the newest event are what the sentence is about.
-fn to_be_ignored(input: &SceneInput<'_>) -> Set<u32> {
+fn ignorable_messages(input: &SceneInput<'_>) -> Set<u32> {
     let world = &input.world;
     if world.pending().len() > MAX_PENDING_TESTED
         || input.viewpoint().is_some()
@@ -117,12 +117,13 @@ fn to_be_ignored(input: &SceneInput<'_>) -> Set<u32> {
     {
         return Set::new();
     }
-    let idle = world.pending().iter().filter_map(|pending| match &pending.what {
+    let in_flight = world.pending().iter().filter_map(|pending| match &pending.what {
         PendingEvent::Message(message) => Some(message),
         PendingEvent::Timer { .. } => None,
     });
     let is_new = |serial: u32| input.recording.message(serial).is_none_or(|row| row.sent == input.event);
-    idle.filter(|message| !is_new(message.serial) && world.would_ignore(message))
+    in_flight
+        .filter(|message| !is_new(message.serial) && world.would_ignore(message))
         .map(|message| message.serial)
         .collect()
 }
@@ -137,11 +138,11 @@ fn draw_message(
     labels: &mut Labels<'_>,
 ) {
     let (mark_scale, sizes) = (layout.mark_scale, layout.sizes());
-    let known = known_status(input, row);
-    let (to, fate) = match known {
+    let status = known_status(input, row);
+    let (to, arrow_state) = match status {
         KnownStatus::InFlight => {
-            let process = (layout.point(layout.playhead(), lane), layout.disc_radius());
-            return draw_in_flight(list, input, layout, (serial, row), (from, rotation), process, labels);
+            let receiver_disc = (layout.point(layout.playhead(), lane), layout.disc_radius());
+            return draw_in_flight(list, input, layout, (serial, row), (from, rotation), receiver_disc, labels);
         }
         KnownStatus::Arrived(event) => (layout.point(layout.position_of_event(event), lane), arrival_state(input, row)),
         // The cross is where the message should have arrived, or where it was when it was lost.
@@ -151,13 +152,13 @@ fn draw_message(
         }
         KnownStatus::Stopped => {
             let seam = seam_progress(input, row).max(0.05);
-            let usual = if row.ended > row.sent {
+            let usual_distance = if row.ended > row.sent {
                 layout.position_of_event(row.ended) - layout.along_of(from)
             } else {
                 0.6 * sizes.usual_step * seam
             };
             let distance =
-                usual.max(8.0 * mark_scale).min(layout.playhead() - layout.along_of(from) - 3.0 * mark_scale);
+                usual_distance.max(8.0 * mark_scale).min(layout.playhead() - layout.along_of(from) - 3.0 * mark_scale);
             (
                 layout.point(layout.along_of(from) + distance / seam, lane),
                 ArrowState::Cut { seam, along: layout.time_direction() },
@@ -168,9 +169,9 @@ fn draw_message(
         // Both ends are in one quiet stretch.
         return;
     }
-    let aside = (to - from).unit().perp() * (5.0 * mark_scale * f32::from(row.id.copy));
-    let (from, to) = (from + aside, to + aside);
-    let offends = options.cuts.iter().any(|cut| cut.kind == CutKind::Inconsistent && violates_cut(&cut.last, row));
+    let duplicate_offset = (to - from).unit().perp() * (5.0 * mark_scale * f32::from(row.id.copy));
+    let (from, to) = (from + duplicate_offset, to + duplicate_offset);
+    let breaks_cut = options.cuts.iter().any(|cut| cut.kind == CutKind::Inconsistent && violates_cut(&cut.last, row));
     let kinds = input.recording.algorithm().kinds();
     let spec = ArrowSpec {
         from_reach: if row.sent == 0 || layout.is_folded(row.sent) {
@@ -178,26 +179,26 @@ fn draw_message(
         } else {
             arrow_clearance(input, options, layout, row.sent)
         },
-        to_reach: if let KnownStatus::Arrived(event) = known {
+        to_reach: if let KnownStatus::Arrived(event) = status {
             arrow_clearance(input, options, layout, event)
         } else {
             0.0
         },
         verdict: verdict_of(row.sign).filter(|_| mark_scale > 0.7),
-        fate,
+        fate: arrow_state,
         progress: PROGRESS_AT_LOSS,
-        emphasis: if offends { ArrowEmphasis::Offending } else { ArrowEmphasis::None },
+        emphasis: if breaks_cut { ArrowEmphasis::Offending } else { ArrowEmphasis::None },
         scale: mark_scale,
         ..ArrowSpec::new(from, to, family_of(kinds, row))
     };
     let end = spec.end();
     highlight(list, input, serial, (from, end), (mark_scale, layout.is_watched()));
-    let before = list.items.len();
+    let first_item = list.items.len();
     arrow(list, &spec);
-    thicken(list, before, (0.8 * mark_scale).max(0.5));
+    thicken(list, first_item, (0.8 * mark_scale).max(0.5));
     labels.avoid(from, end);
-    labels.block_items(&list.items[before..]);
-    if fate == ArrowState::Lost {
+    labels.block_items(&list.items[first_item..]);
+    if arrow_state == ArrowState::Lost {
         labels.add_label("lost".to_owned(), end, 6.0 * mark_scale, LabelRank::Minor);
     }
     list.hit(HitShape::Segment(from, end), HitTarget::Message(serial), sentence::message(input, serial));
@@ -218,14 +219,14 @@ fn arrival_state(input: &SceneInput<'_>, row: &MessageRow) -> ArrowState {
 
 /// Fraction of its path at which a message in flight is drawn. It is estimated from the usual delay, so as not to
 /// reveal the real arrival.
-pub fn progress(input: &SceneInput<'_>, (serial, row): (u32, &MessageRow)) -> f32 {
+pub fn flight_progress(input: &SceneInput<'_>, (serial, row): (u32, &MessageRow)) -> f32 {
     let sent = input.recording.row(row.sent);
     let elapsed = input.world.now().since(sent.map_or(row.due, |sent| sent.at)) as f32;
-    let usual = input.recording.plan().network.delay.typical_micros().max(1) as f32;
+    let typical_delay = input.recording.plan().network.delay.typical_micros().max(1) as f32;
     // Of a large broadcast every other message is ahead, so that none hides another.
     let is_ahead = sent.is_some_and(|sent| sent.sent > 3 && serial.wrapping_sub(sent.first_sent) % 2 == 1);
     let start = if is_ahead { 0.4 } else { 0.25 };
-    let travelled = start + (0.75 - start) * elapsed / (elapsed + usual);
+    let travelled = start + (0.75 - start) * elapsed / (elapsed + typical_delay);
     let step_progress = input.moment - input.event as f32;
     if row.ended == input.event + 1 { travelled + (1.0 - travelled) * step_progress } else { travelled }
 }
@@ -245,9 +246,9 @@ pub fn draw_to_grid(
             (from, grid.centre_of(row.id.to), known_status(input, row))
         {
             // Names stand before the lanes.
-            let hidden = (layout.sizes().lane_start - layout.along_of(from))
+            let hidden_fraction = (layout.sizes().lane_start - layout.along_of(from))
                 / (layout.along_of(to) - layout.along_of(from)).max(1.0);
-            let from = from.lerp(to, hidden.clamp(0.0, 1.0));
+            let from = from.lerp(to, hidden_fraction.clamp(0.0, 1.0));
             draw_in_flight(list, input, layout, (serial, row), (from, 0.0), (to, grid.radius), labels);
         }
     }
@@ -260,17 +261,17 @@ fn draw_in_flight(
     layout: &Layout,
     (serial, row): (u32, &MessageRow),
     (from, rotation): (Point, f32),
-    (process, radius): (Point, f32),
+    (disc_centre, radius): (Point, f32),
     labels: &mut Labels<'_>,
 ) {
     let mark_scale = layout.mark_scale;
-    let end = process - (process - from).unit() * (radius + 3.0 * mark_scale);
-    let fraction = progress(input, (serial, row));
+    let end = disc_centre - (disc_centre - from).unit() * (radius + 3.0 * mark_scale);
+    let fraction = flight_progress(input, (serial, row));
     // The rotation fades out near the end, so that the token lands on the line of the delivered arrow.
     let rotation = rotation * (4.0 * (1.0 - fraction)).min(1.0) * if layout.is_vertical() { -1.0 } else { 1.0 };
     let at = from + ((end - from) * fraction).rotated(rotation);
     let family = family_of(input.recording.algorithm().kinds(), row);
-    let stroke = Stroke::new(family.tone(), family.width() * (0.8 * mark_scale).max(0.5));
+    let stroke = Stroke::new(family.tone(), family.line_width() * (0.8 * mark_scale).max(0.5));
     highlight(list, input, serial, (from, at), (mark_scale, layout.is_watched()));
     list.line(from + (at - from).unit() * if row.sent == 0 { 0.0 } else { 5.0 * mark_scale }, at, stroke);
     list.line(at, end, stroke.dash(Dash::Of(1.6 * mark_scale, 2.6 * mark_scale)));
@@ -290,24 +291,24 @@ fn highlight(
     input: &SceneInput<'_>,
     serial: u32,
     (from, to): (Point, Point),
-    (mark_scale, watched): (f32, bool),
+    (mark_scale, is_watched): (f32, bool),
 ) {
     let tone = match (input.selection, input.hover) {
         (Selection::Message(selected), _) if selected == serial => Tone::Selection,
         (_, Some(HitTarget::Message(hovered))) if hovered == serial => Tone::Raised,
         // What the newest event is about, while the run is watched.
-        _ if input.recording.row(input.event).is_some_and(|row| watched && row.message == serial) => Tone::Selection,
+        _ if input.recording.row(input.event).is_some_and(|row| is_watched && row.message == serial) => Tone::Selection,
         _ => return,
     };
     list.line(from, to, Stroke::new(tone, 9.0 * mark_scale).round());
 }
 
 /// Was it received before the cut and sent behind it?
-fn violates_cut(last: &[u32], row: &MessageRow) -> bool {
-    let before = |process: crate::model::ProcessId| last.get(process.index()).copied().unwrap_or(0);
+fn violates_cut(last_inside: &[u32], row: &MessageRow) -> bool {
+    let last_of = |process: crate::model::ProcessId| last_inside.get(process.index()).copied().unwrap_or(0);
     matches!(row.fate, DeliveryStatus::Delivered | DeliveryStatus::Ignored)
-        && row.ended <= before(row.id.to)
-        && row.sent > before(row.id.from)
+        && row.ended <= last_of(row.id.to)
+        && row.sent > last_of(row.id.from)
 }
 
 /// Distance that arrows keep from the middle of an event.

@@ -100,8 +100,8 @@ pub fn simple(input: &SceneInput<'_>, options: &Options, width: f32, height: f32
         connectors::draw_playhead(&mut list, &layout, &mut labels);
     }
     events::draw(&mut list, input, options, &layout, &mut labels);
-    if let Some(now) = &options.now_panel {
-        (now.renderer.draw)(&mut list, input, now, &layout, &mut labels);
+    if let Some(panel) = &options.now_panel {
+        (panel.renderer.draw)(&mut list, input, panel, &layout, &mut labels);
     } else if !layout.is_thumbnail() {
         discs::draw(&mut list, input, &layout, options.about.filter(|_| !options.answered), &mut labels);
     }
@@ -115,7 +115,7 @@ pub fn simple(input: &SceneInput<'_>, options: &Options, width: f32, height: f32
 fn draw_now_panel(
     list: &mut DisplayList,
     input: &SceneInput<'_>,
-    now: &NowPanelOptions,
+    panel: &NowPanelOptions,
     layout: &Layout,
     labels: &mut Labels<'_>,
 ) {
@@ -126,18 +126,18 @@ fn draw_now_panel(
     violation.iter().for_each(|violation| violated::draw_conflict_line(list, layout, violation));
     discs::draw(list, input, layout, None, labels);
     match (&layout.now_panel, &violation) {
-        (NowPanel::Rows, None) => panel_rows::draw(list, input, now, layout),
-        (NowPanel::Rows, Some(violation)) => violated::draw(list, input, now, layout, violation),
+        (NowPanel::Rows, None) => panel_rows::draw(list, input, panel, layout),
+        (NowPanel::Rows, Some(violation)) => violated::draw(list, input, panel, layout, violation),
         (NowPanel::Shape(shape), violation) => {
             match violation {
-                None => panel_rows::draw_heading(list, input, now, layout, (false, true)),
-                Some(violation) => violated::draw_as_heading(list, input, now, layout, violation),
+                None => panel_rows::draw_heading(list, input, panel, layout, (false, true)),
+                Some(violation) => violated::draw_as_heading(list, input, panel, layout, violation),
             }
             shape::draw(list, input, layout, shape);
         }
         (NowPanel::Grid(grid), _) => process_grid::draw(list, input, layout, grid),
     }
-    if let Some(fault) = &now.preview {
+    if let Some(fault) = &panel.preview {
         preview::draw(list, input, layout, fault);
     }
 }
@@ -181,10 +181,10 @@ fn thicken(list: &mut DisplayList, from: usize, factor: f32) {
 }
 
 /// A smooth path from one point to another that leaves and arrives along the direction of time.
-fn s_curve(from: Point, to: Point, time: Point) -> Path {
-    let length = (to - from).x * time.x + (to - from).y * time.y;
+fn s_curve(from: Point, to: Point, time_direction: Point) -> Path {
+    let length = (to - from).x * time_direction.x + (to - from).y * time_direction.y;
     Path(vec![
         PathSegment::Move(from),
-        PathSegment::Cubic(from + time * (0.55 * length), to - time * (0.53 * length), to),
+        PathSegment::Cubic(from + time_direction * (0.55 * length), to - time_direction * (0.53 * length), to),
     ])
 }

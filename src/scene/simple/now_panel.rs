@@ -27,7 +27,7 @@ pub struct ProcessGrid {
     pub processes: Vec<ProcessId>,
     /// Middle of the first disc.
     first_centre: Point,
-    columns: usize,
+    column_count: usize,
     /// From one disc to the next, px.
     pitch: Point,
     /// Radius of a disc, px.
@@ -42,9 +42,9 @@ impl NowPanel {
             // No single process knows the global structure.
             return NowPanel::Rows;
         }
-        let acted = input.acting_process();
+        let acting = input.acting_process();
         let shown = input.lanes();
-        match input.world.shape(acted) {
+        match input.world.shape(acting) {
             Some(shape) if shown.len() <= 2 * MAX_LANES => NowPanel::Shape(Rc::new(shape)),
             _ if shown.len() > MAX_LANES => NowPanel::Grid(ProcessGrid::new(shown)),
             _ => NowPanel::Rows,
@@ -66,8 +66,8 @@ impl NowPanel {
 
 impl ProcessGrid {
     fn new(processes: Vec<ProcessId>) -> ProcessGrid {
-        let (first, pitch) = (Point::default(), Point::default());
-        ProcessGrid { processes, first_centre: first, columns: 1, pitch, radius: 0.0, has_names: true }
+        let (first_centre, pitch) = (Point::default(), Point::default());
+        ProcessGrid { processes, first_centre, column_count: 1, pitch, radius: 0.0, has_names: true }
     }
 
     /// Uses the largest distance between discs at which all of them have room, up to the usual one.
@@ -90,11 +90,11 @@ impl ProcessGrid {
             _ => 0.41 * pitch,
         };
         self.has_names = count < MIN_COUNT_UNNAMED && self.radius >= min_named_radius;
-        self.columns = columns(pitch).min(count);
-        if count > self.columns && count < MIN_COUNT_UNNAMED && fits(pitch) {
+        self.column_count = columns(pitch).min(count);
+        if count > self.column_count && count < MIN_COUNT_UNNAMED && fits(pitch) {
             // A few discs in the last line would look like a group of their own.
-            let lines = count.div_ceil(self.columns);
-            self.columns = count.div_ceil(lines);
+            let row_count = count.div_ceil(self.column_count);
+            self.column_count = count.div_ceil(row_count);
         }
         self.pitch = pt(pitch, pitch);
         self.first_centre = pt(area.x, area.y) + self.pitch * 0.5;
@@ -103,7 +103,7 @@ impl ProcessGrid {
     /// Middle of a process's disc.
     pub fn centre_of(&self, process: ProcessId) -> Option<Point> {
         let index = self.processes.iter().position(|other| *other == process)?;
-        let (line, column) = (index / self.columns, index % self.columns);
-        Some(self.first_centre + pt(column as f32 * self.pitch.x, line as f32 * self.pitch.y))
+        let (row, column) = (index / self.column_count, index % self.column_count);
+        Some(self.first_centre + pt(column as f32 * self.pitch.x, row as f32 * self.pitch.y))
     }
 }

@@ -111,7 +111,7 @@ impl std::fmt::Debug for NowPanelRenderer {
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Way {
     pub from: ProcessId,
-    /// In the picture. [`super::Layout::way_to`] finds it for a button.
+    /// In the picture. [`super::Layout::connector_end`] finds it for a button.
     pub to: Point,
     pub line: Line,
 }

@@ -3,7 +3,7 @@
 //! A timer is a line that shortens, on one scale for all, so that the shortest is seen at once. What a process holds is drawn
 //! in `holdings.rs`.
 
-use super::holdings::{HeldArea, draw_held};
+use super::holdings::{HoldingsArea, draw_holdings};
 use super::labels::split_in_two;
 use super::layout::Layout;
 use super::options::NowPanelOptions;
@@ -29,9 +29,9 @@ const SECOND_ROW_OFFSET: f32 = 28.0;
 
 /// Draws a row for each process right of the playhead; on a phone, a column below it.
 pub fn draw(list: &mut DisplayList, input: &SceneInput<'_>, panel: &NowPanelOptions, layout: &Layout) {
-    let (longest, unnamed_timer) = (timer_full_scale(input), majority_timer(input));
+    let (full_scale, unnamed_timer) = (timer_full_scale(input), majority_timer(input));
     let before = before_newest_event(input);
-    let (mut waits, mut holds) = (false, false);
+    let (mut has_timers, mut has_holdings) = (false, false);
     // Lowest y drawn so far, which matters on a phone.
     let mut lowest = 0.0f32;
     for &(process, across) in layout.lanes() {
@@ -39,69 +39,62 @@ pub fn draw(list: &mut DisplayList, input: &SceneInput<'_>, panel: &NowPanelOpti
             continue;
         }
         let Some(host) = input.world.host(process) else { continue };
-        let mut area = held_area(list, input, panel, layout, (process, across));
+        let mut area = holdings_area(list, input, panel, layout, (process, across));
         if host.status() == ProcessStatus::Crashed {
-            draw_held(list, &mut area, &Holdings::state("is down"), None);
+            draw_holdings(list, &mut area, &Holdings::state("is down"), None);
             continue;
         }
         let timer = input.next_timer(host).filter(|_| input.world.holdings(process).is_none());
-        let held = input.world.holdings_or_summary(process).unwrap_or_default();
-        waits |= timer.is_some();
-        let held = match timer {
+        let holdings = input.world.holdings_or_summary(process).unwrap_or_default();
+        has_timers |= timer.is_some();
+        let holdings = match timer {
             Some(timer) => {
-                draw_timer(list, &mut area, timer, longest, unnamed_timer);
+                draw_timer(list, &mut area, timer, full_scale, unnamed_timer);
                 // Beside a timer there is room for little.
-                let count = held.count;
-                Holdings { cells: if count.is_some() { Vec::new() } else { held.cells }, count, ..Holdings::default() }
+                let count = holdings.count;
+                Holdings {
+                    cells: if count.is_some() { Vec::new() } else { holdings.cells },
+                    count,
+                    ..Holdings::default()
+                }
             }
-            None => held,
+            None => holdings,
         };
-        let earlier = before.as_ref().filter(|(acted, _)| *acted == process);
+        let earlier = before.as_ref().filter(|(acting, _)| *acting == process);
         let earlier = earlier.and_then(|(_, world)| world.holdings(process));
-        holds |= draw_held(list, &mut area, &held, earlier.as_ref());
+        has_holdings |= draw_holdings(list, &mut area, &holdings, earlier.as_ref());
         lowest = lowest.max(area.used_bottom);
     }
     if layout.is_vertical() && lowest > list.height - panel.buttons_width - 26.0 {
         return;
     }
-    draw_heading(list, input, panel, layout, (waits, holds));
+    draw_heading(list, input, panel, layout, (has_timers, has_holdings));
 }
 
 /// Area of one process in the now panel.
-pub fn held_area<'a>(
+pub fn holdings_area<'a>(
     list: &DisplayList,
     input: &'a SceneInput<'a>,
     panel: &NowPanelOptions,
     layout: &'a Layout,
     (process, across): (ProcessId, f32),
-) -> HeldArea<'a> {
+) -> HoldingsArea<'a> {
     let scale = layout.panel_scale();
     let gap = if layout.is_vertical() { layout.disc_radius() + 8.0 } else { PLAYHEAD_GAP * scale };
     let at = layout.point(layout.playhead() + gap, across);
-    let (end, bottom) = match layout.is_vertical() {
+    let (max_x, max_y) = match layout.is_vertical() {
         true => (across + 0.5 * layout.lane_pitch - 4.0, list.height - panel.buttons_width - 26.0),
         false => (list.width - panel.buttons_width - 12.0, (across + 0.5 * layout.lane_pitch).min(list.height) - 1.0),
     };
     let font = Font::new(if layout.is_vertical() { 13.0 } else { 15.0 } * scale);
-    HeldArea {
-        input,
-        layout,
-        process,
-        cursor: at,
-        max_x: end,
-        max_y: bottom,
-        font,
-        scale,
-        used_bottom: at.y,
-        used_right: at.x,
-    }
+    HoldingsArea { input, layout, process, cursor: at, max_x, max_y, font, scale, used_bottom: at.y, used_right: at.x }
 }
 
 /// Process of the newest event, and the world before that.
 fn before_newest_event(input: &SceneInput<'_>) -> Option<(ProcessId, std::rc::Rc<World>)> {
-    let acted = input.acting_process()?;
+    let acting = input.acting_process()?;
     let before = input.event.checked_sub(1).filter(|before| *before >= input.recording.first())?;
-    Some((acted, input.recording.world_at(before)))
+    Some((acting, input.recording.world_at(before)))
 }
 
 /// Draws the heading of the now panel: above the first lane, or on a phone at the bottom.
@@ -110,9 +103,9 @@ pub fn draw_heading(
     input: &SceneInput<'_>,
     panel: &NowPanelOptions,
     layout: &Layout,
-    (waits, holds): (bool, bool),
+    (has_timers, has_holdings): (bool, bool),
 ) {
-    let label = match (panel.heading.as_str(), waits, holds) {
+    let label = match (panel.heading.as_str(), has_timers, has_holdings) {
         (_, false, false) => return,
         ("", true, _) => "what each still waits for",
         ("", false, true) => "what each holds",
@@ -165,8 +158,8 @@ fn timer_full_scale(input: &SceneInput<'_>) -> u64 {
 
 /// Kind of timer that most processes wait for: it needs no name.
 fn majority_timer<'a>(input: &'a SceneInput<'_>) -> Option<&'a str> {
-    let hosts = input.world.hosts().iter().filter_map(|host| input.next_timer(host));
-    let names: Vec<&str> = hosts.map(|timer| input.world.algorithm().timer_name(timer.timer)).collect();
+    let timers = input.world.hosts().iter().filter_map(|host| input.next_timer(host));
+    let names: Vec<&str> = timers.map(|timer| input.world.algorithm().timer_name(timer.timer)).collect();
     let count = |name: &str| names.iter().filter(|other| **other == name).count();
     names.iter().copied().max_by_key(|name| count(name)).filter(|name| 2 * count(name) > names.len())
 }
@@ -174,7 +167,7 @@ fn majority_timer<'a>(input: &'a SceneInput<'_>) -> Option<&'a str> {
 /// Draws a timer as a line as long as the time that is left, and leaves the room under it.
 fn draw_timer(
     list: &mut DisplayList,
-    area: &mut HeldArea<'_>,
+    area: &mut HoldingsArea<'_>,
     timer: &ArmedTimer,
     full_scale: u64,
     unnamed_timer: Option<&str>,
@@ -184,27 +177,27 @@ fn draw_timer(
     // In the step in which it fires it runs out.
     let step_progress = input.moment - input.event as f32;
     let next = input.recording.row(input.event + 1).filter(|_| step_progress > 0.0);
-    let until = next.map_or(0, |next| next.at.since(input.world.now()));
-    let remaining = remaining.saturating_sub((until as f32 * step_progress) as u64);
+    let step_micros = next.map_or(0, |next| next.at.since(input.world.now()));
+    let remaining = remaining.saturating_sub((step_micros as f32 * step_progress) as u64);
     let max_length = match layout.is_vertical() {
         true => PHONE_TIMER_LENGTH,
         false => (MAX_TIMER_LENGTH * scale).min(area.max_x - area.cursor.x - TIMER_LABEL_WIDTH * scale).max(40.0),
     };
     let length = max_length * (remaining as f32 / full_scale as f32).min(1.0);
-    let time = layout.time_direction();
-    let end = area.cursor + time * (length + 6.0 * scale);
-    list.line(area.cursor, area.cursor + time * length, Stroke::new(Tone::Ink1, 2.5 * scale));
+    let direction = layout.time_direction();
+    let end = area.cursor + direction * (length + 6.0 * scale);
+    list.line(area.cursor, area.cursor + direction * length, Stroke::new(Tone::Ink1, 2.5 * scale));
     list.glyph(Glyph::new(GlyphKind::TimerSet, end, Tone::Ink1).size(20.0 * scale));
     let name = input.world.algorithm().timer_name(timer.timer);
     let rounded = short_duration(if remaining >= 1_000 { remaining / 1_000 * 1_000 } else { remaining });
-    let label_start = end + time * (10.0 * scale);
+    let label_start = end + direction * (10.0 * scale);
     if layout.is_vertical() {
         area.cursor.y = label_start.y;
         area.draw_text_line(list, rounded.trim_end_matches(" ms"), Tone::Ink1);
         return;
     }
-    let named = format!("{name} in {rounded}");
-    let forms = if unnamed_timer == Some(name) { vec![rounded] } else { vec![named, rounded] };
+    let with_name = format!("{name} in {rounded}");
+    let forms = if unnamed_timer == Some(name) { vec![rounded] } else { vec![with_name, rounded] };
     let width = |text: &String| input.measure.width(text, area.font);
     let Some(label) = forms.iter().find(|text| label_start.x + width(text) <= area.max_x) else { return };
     let at = label_start + pt(0.0, area.font.baseline_offset());

@@ -3,7 +3,7 @@
 //! An event appears close to the disc of its process, then scrolls away to make space for the next messages. Positions
 //! depend only on the past, so that nothing moves when the future is hidden.
 
-use super::columns::{Column, PREFERRED_STEPS, Scale, event_columns, position_columns};
+use super::columns::{Column, ColumnScale, PREFERRED_STEPS, event_columns, position_columns};
 use super::fit::fit_columns;
 use super::layout::Sizes;
 use super::options::{Options, Screen};
@@ -48,13 +48,13 @@ pub fn lanes(input: &SceneInput<'_>, has_overview: bool, length: f32) -> Vec<Pro
     };
     let earliest = input.event.saturating_sub(LOOKBACK_EVENTS);
     // Only events that are still in view count.
-    let mut remaining = ((length - RESTING_GAP) / PREFERRED_STEPS[0]).ceil().max(1.0) as usize;
+    let mut events_left = ((length - RESTING_GAP) / PREFERRED_STEPS[0]).ceil().max(1.0) as usize;
     for event in (earliest..=input.event).rev() {
-        let Some(row) = input.recording.row(event).filter(|_| remaining > 0) else { continue };
+        let Some(row) = input.recording.row(event).filter(|_| events_left > 0) else { continue };
         let Some(process) = row.at_process() else { continue };
         let peer = input.recording.message(row.message).map(|message| message.id.from);
         [process].into_iter().chain(peer).for_each(|process| add(process, ACTIVE_LANES));
-        remaining -= 1;
+        events_left -= 1;
     }
     shown.iter().for_each(|process| add(*process, MIN_LANES));
     shown.retain(|process| active.contains(process));
@@ -71,12 +71,12 @@ pub fn columns(
 ) -> Vec<Column> {
     let mark_scale = sizes.max_mark_scale / 1.6;
     // A projector shows as many events as a laptop, although its marks are larger.
-    let steps =
+    let step_scale =
         if options.screen == Screen::Room { (playhead / REFERENCE_PLAYHEAD).min(mark_scale) } else { mark_scale };
     let named = events_to_keep(input, options);
     let block_start = input.event.saturating_sub(LOOKBACK_EVENTS) / BLOCK_EVENTS * BLOCK_EVENTS;
     let events = event_columns(input, lanes, named.iter().flatten().copied().fold(block_start, u32::min));
-    let resting = |events: &[Column]| {
+    let columns_at_rest = |events: &[Column]| {
         let sends = events.last().and_then(|newest| input.recording.row(newest.last)).is_some_and(|row| row.sent > 0);
         let (mut columns, gap) = match &named {
             Some(named) => {
@@ -85,8 +85,8 @@ pub fn columns(
             }
             None => {
                 let mut columns = events.to_vec();
-                position_columns(&mut columns, Scale { steps, marks: mark_scale });
-                (columns, steps.max(1.0) * if sends { SENDER_RESTING_GAP } else { RESTING_GAP })
+                position_columns(&mut columns, ColumnScale { steps: step_scale, marks: mark_scale });
+                (columns, step_scale.max(1.0) * if sends { SENDER_RESTING_GAP } else { RESTING_GAP })
             }
         };
         #[expect(deprecated, reason = "other programs may set it")]
@@ -95,16 +95,16 @@ pub fn columns(
         columns.iter_mut().for_each(|column| column.position = playhead - (gap + newest - column.position) + shift);
         columns
     };
-    let mut columns = resting(&events);
+    let mut columns = columns_at_rest(&events);
     if let [earlier @ .., newest] = events.as_slice()
         && newest.first == input.event
         && options.scroll_lag > 0.0
     {
-        let before = resting(earlier);
+        let before = columns_at_rest(earlier);
         for column in &mut columns {
-            let was = before.get(before.partition_point(|other| other.last < column.first));
-            let was = was.map_or(playhead - ENTRY_GAP * mark_scale, |was| was.position);
-            column.position += (was - column.position) * options.scroll_lag.min(1.0);
+            let previous = before.get(before.partition_point(|other| other.last < column.first));
+            let previous = previous.map_or(playhead - ENTRY_GAP * mark_scale, |previous| previous.position);
+            column.position += (previous - column.position) * options.scroll_lag.min(1.0);
         }
     }
     columns
@@ -128,6 +128,6 @@ fn events_to_keep(input: &SceneInput<'_>, options: &Options) -> Option<Set<u32>>
     } else if named.is_empty() {
         return None;
     }
-    let reached = input.event.saturating_sub(MAX_KEPT_AGE).max(1)..=input.event;
-    Some(named.iter().copied().filter(|event| reached.contains(event)).collect())
+    let recent = input.event.saturating_sub(MAX_KEPT_AGE).max(1)..=input.event;
+    Some(named.iter().copied().filter(|event| recent.contains(event)).collect())
 }

@@ -1,7 +1,7 @@
 //! What a fault would hit, before it is caused: crosses on what would be lost, and the seam of a split.
 
 use super::layout::Layout;
-use super::messages::progress;
+use super::messages::flight_progress;
 use crate::faults::Fault;
 use crate::model::{MessageId, ProcessId};
 use crate::scene::draw::display_list::{DisplayList, Fill, Glyph, HitShape, HitTarget};
@@ -34,12 +34,12 @@ pub fn draw(list: &mut DisplayList, input: &SceneInput<'_>, layout: &Layout, fau
 
 /// Draws a cross on each of these messages that is on its way.
 fn draw_crosses(list: &mut DisplayList, input: &SceneInput<'_>, layout: &Layout, is_lost: &dyn Fn(MessageId) -> bool) {
-    let places = list.hits.iter().filter_map(|hit| {
+    let centres = list.hits.iter().filter_map(|hit| {
         let (HitTarget::Message(serial), HitShape::Segment(from, to)) = (hit.id, &hit.shape) else { return None };
         let row = input.recording.message(serial).filter(|row| row.ended > input.event && is_lost(row.id))?;
-        Some(from.lerp(*to, progress(input, (serial, row))))
+        Some(from.lerp(*to, flight_progress(input, (serial, row))))
     });
-    for at in places.collect::<Vec<_>>() {
+    for at in centres.collect::<Vec<_>>() {
         list.circle(at, 8.0 * layout.mark_scale, Some(Fill::Solid(Tone::Canvas)), None);
         list.glyph(Glyph::new(GlyphKind::Lost, at, Tone::Hue(Hue::Red)).size(14.0 * layout.mark_scale));
     }
@@ -48,11 +48,11 @@ fn draw_crosses(list: &mut DisplayList, input: &SceneInput<'_>, layout: &Layout,
 /// Draws a seam between each two neighbours that would be apart.
 fn draw_seams(list: &mut DisplayList, layout: &Layout, are_apart: &dyn Fn(ProcessId, ProcessId) -> bool) {
     for pair in layout.lanes().windows(2).filter(|pair| are_apart(pair[0].0, pair[1].0)) {
-        let (middle, now) = (f32::midpoint(pair[0].1, pair[1].1), layout.playhead());
+        let (middle, playhead) = (f32::midpoint(pair[0].1, pair[1].1), layout.playhead());
         seam(
             list,
-            layout.point(now - SEAM_LENGTH, middle),
-            layout.point(now + layout.disc_radius(), middle),
+            layout.point(playhead - SEAM_LENGTH, middle),
+            layout.point(playhead + layout.disc_radius(), middle),
             layout.mark_scale,
         );
     }

@@ -16,11 +16,11 @@ use crate::sim::ProcessStatus;
 const DOWN: Role = Role { name: "down", style: RoleStyle::Retired };
 
 pub fn draw(list: &mut DisplayList, input: &SceneInput<'_>, layout: &Layout, grid: &ProcessGrid) {
-    let acted = input.acting_process();
+    let acting = input.acting_process();
     let mut counts: Vec<(Role, bool, u16)> = Vec::new();
     for &process in &grid.processes {
         let Some(at) = grid.centre_of(process) else { continue };
-        let (role, is_down) = state(input, process);
+        let (role, is_down) = role_and_is_down(input, process);
         match counts.iter_mut().find(|(other, ..)| *other == role) {
             Some((.., count)) => *count += 1,
             None => counts.push((role, is_down, 1)),
@@ -29,7 +29,7 @@ pub fn draw(list: &mut DisplayList, input: &SceneInput<'_>, layout: &Layout, gri
         if input.selection == Selection::Process(process) || input.hover == Some(target) {
             list.circle(at, grid.radius + 3.0, Some(Fill::Solid(Tone::Ink2)), None);
         }
-        draw_disc(list, (at, grid.radius), (role.style, is_down), acted == Some(process));
+        draw_disc(list, (at, grid.radius), (role.style, is_down), acting == Some(process));
         let min_font_size = if layout.is_presenting() { 22.0 } else { 10.5 };
         let width = input.measure.width(&process.to_string(), Font::new(min_font_size).weight(FontWeight::Id));
         // A longer name would be too small to read.
@@ -44,10 +44,10 @@ pub fn draw(list: &mut DisplayList, input: &SceneInput<'_>, layout: &Layout, gri
     draw_counts(list, input, layout, &counts);
 }
 
-fn state(input: &SceneInput<'_>, process: ProcessId) -> (Role, bool) {
+fn role_and_is_down(input: &SceneInput<'_>, process: ProcessId) -> (Role, bool) {
     let host = input.world.host(process);
-    let up = host.filter(|host| host.status() != ProcessStatus::Crashed).and_then(|host| host.state.as_ref());
-    match up {
+    let live_state = host.filter(|host| host.status() != ProcessStatus::Crashed).and_then(|host| host.state.as_ref());
+    match live_state {
         Some(state) => (input.world.algorithm().group_role(&**state), false),
         None => (DOWN, true),
     }

@@ -3,7 +3,7 @@
 use super::curve::Curve;
 use super::discs::{DiscPlacement, draw_process};
 use super::layout::Layout;
-use super::messages::progress;
+use super::messages::flight_progress;
 use super::{ring, tree};
 use crate::model::ProcessId;
 use crate::scene::draw::display_list::{DisplayList, HitShape, HitTarget, Stroke, Text};
@@ -67,7 +67,7 @@ impl<'a> ShapeArea<'a> {
         self.labels.block(Rect::centred(disc.at, side, side));
     }
 
-    pub fn radius(&self, process: ProcessId) -> f32 {
+    pub fn disc_radius(&self, process: ProcessId) -> f32 {
         if self.layout.lane(process).is_some() { self.radii.0 } else { self.radii.1 }
     }
 
@@ -82,13 +82,16 @@ impl<'a> ShapeArea<'a> {
     }
 
     /// Writes a text at the first of these places that is free, each the middle of its box.
-    pub fn draw_label(&mut self, list: &mut DisplayList, text: &str, strong: bool, candidates: &[Point]) {
-        let font = if strong { self.font().scaled(1.1).weight(FontWeight::Strong) } else { self.font() };
+    pub fn draw_label(&mut self, list: &mut DisplayList, text: &str, is_strong: bool, candidates: &[Point]) {
+        let font = if is_strong { self.font().scaled(1.1).weight(FontWeight::Strong) } else { self.font() };
         let width = self.input.measure.width(text, font);
-        let within = Rect::new(self.layout.playhead() + 4.0, 0.0, list.width, list.height);
+        let panel_area = Rect::new(self.layout.playhead() + 4.0, 0.0, list.width, list.height);
         let is_inside = |area: &Rect| {
-            let (left, end) =
-                if self.layout.is_vertical() { (2.0, list.width - 2.0) } else { (within.x, self.area.right() + 4.0) };
+            let (left, end) = if self.layout.is_vertical() {
+                (2.0, list.width - 2.0)
+            } else {
+                (panel_area.x, self.area.right() + 4.0)
+            };
             area.x >= left
                 && area.right() <= end
                 && area.y >= self.area.y - 6.0
@@ -98,7 +101,7 @@ impl<'a> ShapeArea<'a> {
         let boxes: Vec<Rect> = boxes.collect();
         let Some(found) = self.labels.place_clear(&boxes) else { return };
         let at = boxes[found].centre() + pt(0.0, font.baseline_offset());
-        let tone = if strong { Tone::Ink0 } else { Tone::Ink1 };
+        let tone = if is_strong { Tone::Ink0 } else { Tone::Ink1 };
         list.text(Text::new(text, at, font, tone).middle().halo(Tone::Panel));
     }
 
@@ -121,7 +124,7 @@ impl<'a> ShapeArea<'a> {
         curve.draw(list, Stroke::new(Tone::Selection, 9.0 * self.scale).round());
     }
 
-    pub fn stroke(&self, row: &MessageRow) -> Stroke {
+    pub fn message_stroke(&self, row: &MessageRow) -> Stroke {
         let family = family_of(self.input.recording.algorithm().kinds(), row);
         Stroke::new(family.tone(), 2.2 * self.scale.min(1.3))
     }
@@ -139,7 +142,7 @@ impl<'a> ShapeArea<'a> {
             let PendingEvent::Message(message) = &pending.what else { continue };
             let Some(row) = self.input.recording.message(message.serial) else { continue };
             let Some(curve) = curve(message.id.from, message.id.to) else { continue };
-            let fraction = progress(self.input, (message.serial, row));
+            let fraction = flight_progress(self.input, (message.serial, row));
             let (at, family) = (curve.at(fraction), family_of(algorithm.kinds(), row));
             token(list, at, curve.direction(fraction), family, verdict_of(row.sign), 1.2 * self.scale);
             self.labels.block(Rect::centred(at, 14.0 * self.scale, 14.0 * self.scale));

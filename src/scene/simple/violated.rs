@@ -1,11 +1,11 @@
 //! The event that violates a property. The panel right of the playhead shows the values that the property read, with
 //! the conflicting ones highlighted, and a red line on the playhead joins the conflicting processes.
 
-use super::holdings::draw_held;
+use super::holdings::draw_holdings;
 use super::labels::split_in_two;
 use super::layout::Layout;
 use super::options::NowPanelOptions;
-use super::panel_rows::{draw_heading_text, heading_anchor, held_area};
+use super::panel_rows::{draw_heading_text, heading_anchor, holdings_area};
 use crate::model::ProcessId;
 use crate::scene::draw::display_list::{DisplayList, DrawItem, Fill, Glyph, Stroke, Text};
 use crate::scene::draw::glyph::GlyphKind;
@@ -25,8 +25,8 @@ pub struct NewViolation {
 /// First violation of the newest event, which the sentence over the picture also names. A lens shows none.
 pub fn new_violation(input: &SceneInput<'_>) -> Option<NewViolation> {
     let first = input.world.violations().iter().find(|violation| violation.event == input.event)?;
-    let acted = input.acting_process();
-    let evidence = input.world.evidence(first.property, acted);
+    let acting = input.acting_process();
+    let evidence = input.world.evidence(first.property, acting);
     let culprits = match evidence.conflict {
         Some((a, b)) => vec![a, b],
         None => first.violation.process.into_iter().collect(),
@@ -52,25 +52,25 @@ pub fn draw(
     layout: &Layout,
     violation: &NewViolation,
 ) {
-    let Evidence { heading, values_read: read, .. } = &violation.evidence;
+    let Evidence { heading, values_read, .. } = &violation.evidence;
     let between_lanes = label_between_lanes(layout, violation);
     for &(process, across) in layout.lanes() {
         let Some(host) = input.world.host(process) else { continue };
-        let found = read.iter().find(|(id, _)| *id == process).map(|(_, held)| held.clone());
-        let held = match found {
+        let found = values_read.iter().find(|(id, _)| *id == process).map(|(_, holdings)| holdings.clone());
+        let holdings = match found {
             _ if host.status() == ProcessStatus::Crashed => Holdings::state("is down"),
-            Some(held) => held,
-            None if read.is_empty() => input.world.holdings_or_summary(process).unwrap_or_default(),
+            Some(holdings) => holdings,
+            None if values_read.is_empty() => input.world.holdings_or_summary(process).unwrap_or_default(),
             None => continue,
         };
-        let mut area = held_area(list, input, panel, layout, (process, across));
+        let mut area = holdings_area(list, input, panel, layout, (process, across));
         if between_lanes.is_some() && !layout.is_vertical() {
             // Leave the space below the lane to the label.
             area.max_y = across + 20.0 * area.scale;
         }
         let (first_item, origin) = (list.items.len(), area.cursor);
-        draw_held(list, &mut area, &held, None);
-        let has_highlight = held.count.as_ref().is_some_and(|count| !count.highlighted.is_empty());
+        draw_holdings(list, &mut area, &holdings, None);
+        let has_highlight = holdings.count.as_ref().is_some_and(|count| !count.highlighted.is_empty());
         if violation.culprits.contains(&process) && !has_highlight && list.items.len() > first_item {
             let background = if layout.is_vertical() {
                 let half = 0.5 * layout.lane_pitch - 2.0;
@@ -84,8 +84,8 @@ pub fn draw(
         }
     }
     match (between_lanes, heading_anchor(list, panel, layout)) {
-        (Some(at), heading_place) => {
-            if let (Some((at, font)), false) = (heading_place, heading.is_empty()) {
+        (Some(at), anchor) => {
+            if let (Some((at, font)), false) = (anchor, heading.is_empty()) {
                 draw_heading_text(list, input, heading, at, font);
             }
             draw_label(list, input, panel, layout, violation, at);
@@ -132,13 +132,13 @@ fn draw_label(
     at: Point,
 ) {
     let font = Font::new(if layout.is_presenting() { 24.0 } else { 15.0 }).weight(FontWeight::Strong);
-    let end = if layout.is_vertical() { list.width } else { list.width - panel.buttons_width } - 8.0;
+    let max_x = if layout.is_vertical() { list.width } else { list.width - panel.buttons_width } - 8.0;
     let (text, icon_size) = (violation.evidence.label, 1.25 * font.size);
     list.glyph(Glyph::new(GlyphKind::Violation, at + pt(0.5 * icon_size, 0.0), Tone::Hue(Hue::Red)).size(icon_size));
     let start = at + pt(1.45 * icon_size, font.baseline_offset());
     // Without the prefix, the text would read as if the property held.
     let violated = format!("violated: {text}");
-    let fits = |lines: &Vec<&str>| lines.iter().all(|line| start.x + input.measure.width(line, font) <= end);
+    let fits = |lines: &Vec<&str>| lines.iter().all(|line| start.x + input.measure.width(line, font) <= max_x);
     let forms = [vec![violated.as_str()], split_in_two(&violated), vec![text]];
     let lines = forms.into_iter().find(fits).unwrap_or_else(|| split_in_two(text));
     // Two lines are centred on the sign, unless the upper one would leave the picture.

@@ -174,8 +174,8 @@ impl<'a> ArrowSpec<'a> {
 
     /// The part to point at.
     pub fn segment(&self) -> (Point, Point) {
-        let whole = matches!(self.fate, ArrowState::InFlight | ArrowState::Buffered { .. });
-        (self.start(), if whole { self.tip() } else { self.end() })
+        let reaches_tip = matches!(self.fate, ArrowState::InFlight | ArrowState::Buffered { .. });
+        (self.start(), if reaches_tip { self.tip() } else { self.end() })
     }
 
     /// Place of the label: beside the mark that ended the message, else beside the middle of the line.
@@ -199,8 +199,8 @@ impl<'a> ArrowSpec<'a> {
             _ => {
                 let middle = self.start().lerp(self.tip(), 0.58);
                 // To the right of a steep line, above a flat one.
-                let flat = self.direction().x.abs() > 0.8;
-                if flat { (middle - pt(0.0, 7.0 * s), Anchor::Middle) } else { beside(middle, 7.0) }
+                let is_flat = self.direction().x.abs() > 0.8;
+                if is_flat { (middle - pt(0.0, 7.0 * s), Anchor::Middle) } else { beside(middle, 7.0) }
             }
         }
     }
@@ -208,7 +208,7 @@ impl<'a> ArrowSpec<'a> {
     fn stroke(&self) -> Stroke {
         let width = match self.emphasis {
             ArrowEmphasis::Path | ArrowEmphasis::Offending => 4.0,
-            _ => self.family.width(),
+            _ => self.family.line_width(),
         };
         let dash = if self.presence == ArrowPresence::Future { Dash::Dots } else { Dash::None };
         Stroke::new(self.tone(), width).dash(dash)
@@ -295,8 +295,8 @@ fn draw(list: &mut DisplayList, spec: &ArrowSpec) {
         }
         ArrowState::Cut { along, .. } => {
             draw_shaft(list, spec, start, end, Dash::None);
-            let half = along.unit() * (5.0 * s);
-            list.line(end - half, end + half, Stroke::new(spec.tone(), 2.5));
+            let half_bar = along.unit() * (5.0 * s);
+            list.line(end - half_bar, end + half_bar, Stroke::new(spec.tone(), 2.5));
             draw_signs(list, spec);
         }
         ArrowState::Duplicated { second, count } => {
@@ -313,15 +313,15 @@ fn draw(list: &mut DisplayList, spec: &ArrowSpec) {
                 list.glyph(Glyph::new(verdict.glyph(), middle, spec.tone()).size(14.0 * s).on(spec.ground));
             }
             // Outside of the second copy, near its start.
-            let aside = direction.perp();
-            let line = (spec.from + side).lerp(if second == spec.to { second + side } else { second }, 0.3);
-            let (by, anchor) = match aside.x {
+            let normal = direction.perp();
+            let on_line = (spec.from + side).lerp(if second == spec.to { second + side } else { second }, 0.3);
+            let (offset, anchor) = match normal.x {
                 x if x > 0.5 => (6.0, Anchor::Start),
                 x if x < -0.5 => (6.0, Anchor::End),
                 _ => (10.0, Anchor::Middle),
             };
             let font = Font::MARK.mono().scaled(s);
-            let at = line + aside * (by * s) + pt(0.0, font.baseline_offset());
+            let at = on_line + normal * (offset * s) + pt(0.0, font.baseline_offset());
             list.text(Text::new(format!("×{count}"), at, font, Tone::Ink1).anchor(anchor).halo(spec.ground));
         }
         ArrowState::Held { steps } => {
@@ -364,8 +364,8 @@ fn draw(list: &mut DisplayList, spec: &ArrowSpec) {
 
 /// A filled or hollow head is 8 long and starts where the line ends; the line runs to the point of an open one.
 fn shaft_end(spec: &ArrowSpec, tip: Point) -> Point {
-    let head = if spec.family == ArrowFamily::Control { 0.0 } else { 8.0 * spec.sign_scale() };
-    tip - spec.direction() * head.min(spec.start().distance(tip))
+    let head_length = if spec.family == ArrowFamily::Control { 0.0 } else { 8.0 * spec.sign_scale() };
+    tip - spec.direction() * head_length.min(spec.start().distance(tip))
 }
 
 fn draw_shaft(list: &mut DisplayList, spec: &ArrowSpec, from: Point, to: Point, dash: Dash) {
@@ -419,13 +419,13 @@ fn draw_head(list: &mut DisplayList, spec: &ArrowSpec, tip: Point, direction: Po
     }
 }
 
-fn triangle(tip: Point, direction: Point, s: f32) -> Path {
-    let (back, side) = (tip - direction * (8.0 * s), direction.perp() * (3.6 * s));
+fn triangle(tip: Point, direction: Point, scale: f32) -> Path {
+    let (back, side) = (tip - direction * (8.0 * scale), direction.perp() * (3.6 * scale));
     Path::polygon(&[tip, back + side, back - side])
 }
 
-fn draw_chevron(list: &mut DisplayList, tip: Point, direction: Point, s: f32, stroke: Stroke) {
-    let (back, side) = (tip - direction * (6.0 * s), direction.perp() * (3.4 * s));
+fn draw_chevron(list: &mut DisplayList, tip: Point, direction: Point, scale: f32, stroke: Stroke) {
+    let (back, side) = (tip - direction * (6.0 * scale), direction.perp() * (3.4 * scale));
     list.polyline(vec![back + side, tip, back - side], stroke);
 }
 
@@ -447,10 +447,10 @@ fn free_length(spec: &ArrowSpec) -> f32 {
 }
 
 /// Distance of a sign from the sender: a part of the way, 15 px at least, but clear of what follows on the line.
-fn sign_distance(spec: &ArrowSpec, fraction: f32, half: f32) -> f32 {
-    let (s, room) = (spec.scale, free_length(spec));
-    let middle = 0.5 * (room + spec.from_reach + s);
-    (fraction * spec.from.distance(spec.to)).max(15.0 * s).min((room - (half + 1.5) * s).max(middle))
+fn sign_distance(spec: &ArrowSpec, fraction: f32, half_size: f32) -> f32 {
+    let (s, free_px) = (spec.scale, free_length(spec));
+    let middle = 0.5 * (free_px + spec.from_reach + s);
+    (fraction * spec.from.distance(spec.to)).max(15.0 * s).min((free_px - (half_size + 1.5) * s).max(middle))
 }
 
 /// The tail, and the verdict of an answer whose token does not carry it.
@@ -480,10 +480,10 @@ fn draw_tail(list: &mut DisplayList, spec: &ArrowSpec) {
 /// are those where the line is not.
 fn draw_held_sign(list: &mut DisplayList, spec: &ArrowSpec, at: Point, steps: u32) {
     let s = spec.scale;
-    let flat = spec.direction().x.abs() > 0.7;
-    let (a, b) = if flat { (pt(-9.0, -13.0), pt(9.0, -13.0)) } else { (pt(-13.0, 9.0), pt(-13.0, -9.0)) };
+    let is_flat = spec.direction().x.abs() > 0.7;
+    let (a, b) = if is_flat { (pt(-9.0, -13.0), pt(9.0, -13.0)) } else { (pt(-13.0, 9.0), pt(-13.0, -9.0)) };
     list.polyline(zigzag(at + a * s, at + b * s, -2.0 * s, 3.0 * s), Stroke::new(spec.tone(), 1.25));
-    let bars = at + if flat { pt(0.0, 12.5) } else { pt(13.0, 0.0) } * s;
+    let bars = at + if is_flat { pt(0.0, 12.5) } else { pt(13.0, 0.0) } * s;
     for x in [-2.0, 2.0] {
         list.line(bars + pt(x, -3.5) * s, bars + pt(x, 3.5) * s, Stroke::new(Tone::Ink0, 2.0));
     }

@@ -6,12 +6,12 @@ use crate::scene::draw::text::{Font, FontWeight};
 use crate::scene::draw::theme::Tone;
 
 /// An arrow back, over the top from right to left: ↶.
-pub(in crate::scene) fn draw_backwards_sign(list: &mut DisplayList, at: Point, s: f32, tone: Tone) {
-    list.circle(at, 8.0 * s, Some(Fill::Solid(Tone::Canvas)), Some(Stroke::new(tone, 1.25)));
-    let (centre, radius) = (at + pt(0.0, 1.5 * s), 3.8 * s);
+pub(in crate::scene) fn draw_backwards_sign(list: &mut DisplayList, at: Point, scale: f32, tone: Tone) {
+    list.circle(at, 8.0 * scale, Some(Fill::Solid(Tone::Canvas)), Some(Stroke::new(tone, 1.25)));
+    let (centre, radius) = (at + pt(0.0, 1.5 * scale), 3.8 * scale);
     list.stroke_path(Path::arc(centre, radius, 0.25, -0.5), Stroke::new(tone, 1.5));
-    let tip = centre + pt(-radius, 2.2 * s);
-    let head = [tip, tip + pt(-2.6, -3.4) * s, tip + pt(2.6, -3.4) * s];
+    let tip = centre + pt(-radius, 2.2 * scale);
+    let head = [tip, tip + pt(-2.6, -3.4) * scale, tip + pt(2.6, -3.4) * scale];
     list.fill_path(Path::polygon(&head), Fill::Solid(tone));
 }
 

@@ -21,7 +21,7 @@ enum Style {
 /// than their corners.
 #[derive(Default)]
 pub struct MarkBatch {
-    styles: Vec<(f32, Style, Vec<DrawItem>, Vec<Rect>)>,
+    buckets: Vec<(f32, Style, Vec<DrawItem>, Vec<Rect>)>,
 }
 
 impl MarkBatch {
@@ -33,9 +33,9 @@ impl MarkBatch {
         self.add(opacity, Style::Dot(fill), DrawItem::Circle { centre, radius, fill: Some(fill), stroke: None });
     }
 
-    /// `ground`: what is under a hatch.
-    pub fn area(&mut self, opacity: f32, rect: Rect, ground: Option<Fill>, fill: Fill) {
-        self.bucket(opacity, Style::Box(ground, fill)).3.push(rect);
+    /// `background`: what is under a hatch.
+    pub fn area(&mut self, opacity: f32, rect: Rect, background: Option<Fill>, fill: Fill) {
+        self.bucket(opacity, Style::Box(background, fill)).3.push(rect);
     }
 
     /// A message of a crowd: a disc, or a square for what carries a load.
@@ -53,8 +53,8 @@ impl MarkBatch {
     /// of earlier or of later times. `side` is that direction, as long as half the tab is high: it must stick out of
     /// its lane.
     pub fn causal_tab(&mut self, at: Point, side: Point, radius: f32, tone: Tone) {
-        let (middle, half) = (at + side.unit() * (radius + 1.6), side.perp());
-        self.line(1.0, middle - half, middle + half, Stroke::new(tone, 1.4));
+        let (middle, half_tab) = (at + side.unit() * (radius + 1.6), side.perp());
+        self.line(1.0, middle - half_tab, middle + half_tab, Stroke::new(tone, 1.4));
     }
 
     /// Ring for an event that is concurrent with the chosen one.
@@ -68,21 +68,21 @@ impl MarkBatch {
     }
 
     fn bucket(&mut self, opacity: f32, style: Style) -> &mut (f32, Style, Vec<DrawItem>, Vec<Rect>) {
-        let found = self.styles.iter().position(|(o, s, ..)| *o == opacity && *s == style);
-        let index = found.unwrap_or(self.styles.len());
+        let found = self.buckets.iter().position(|(o, s, ..)| *o == opacity && *s == style);
+        let index = found.unwrap_or(self.buckets.len());
         if found.is_none() {
-            self.styles.push((opacity, style, Vec::new(), Vec::new()));
+            self.buckets.push((opacity, style, Vec::new(), Vec::new()));
         }
-        &mut self.styles[index]
+        &mut self.buckets[index]
     }
 
     /// Lines first, so that dots lie on them.
     pub fn draw(self, list: &mut DisplayList) {
         let (lines, dots): (Vec<_>, Vec<_>) =
-            self.styles.into_iter().partition(|(_, style, ..)| matches!(style, Style::Line(_)));
+            self.buckets.into_iter().partition(|(_, style, ..)| matches!(style, Style::Line(_)));
         for (opacity, style, items, rects) in lines.into_iter().chain(dots) {
             list.faded(opacity, |list| match style {
-                Style::Box(ground, fill) => list.items.push(DrawItem::Boxes { rects, ground, fill }),
+                Style::Box(background, fill) => list.items.push(DrawItem::Boxes { rects, ground: background, fill }),
                 _ => list.items.extend(items),
             });
         }

@@ -54,11 +54,11 @@ pub fn fault_icon(kind: EventKind) -> GlyphKind {
 
 /// The radius at which arrows must stop so that they do not run into the mark or the disc of its state.
 pub fn reach(glyph: &Glyph, state: MarkState, scale: f32) -> f32 {
-    let own = glyph.kind.reach() * glyph.size / GLYPH_SIZE;
+    let glyph_radius = glyph.kind.reach() * glyph.size / GLYPH_SIZE;
     match state {
         MarkState::Hovered | MarkState::Selected => halo_radius(glyph, scale),
         MarkState::Focused => halo_radius(glyph, scale) + 2.0 * scale,
-        _ => own,
+        _ => glyph_radius,
     }
 }
 
@@ -66,12 +66,12 @@ fn halo_radius(glyph: &Glyph, scale: f32) -> f32 {
     (9.0 * scale).max(glyph.kind.reach() * glyph.size / GLYPH_SIZE + 2.5 * scale)
 }
 
-/// Draws the mark. `time` is the direction in which time runs (right, or down on a tall screen).
-pub fn mark(list: &mut DisplayList, glyph: Glyph, state: MarkState, scale: f32, time: Point) {
+/// Draws the mark. `time_direction` is the direction in which time runs (right, or down on a tall screen).
+pub fn mark(list: &mut DisplayList, glyph: Glyph, state: MarkState, scale: f32, time_direction: Point) {
     let radius = halo_radius(&glyph, scale);
-    let mut draw_on_halo = |ground: Tone, radius: f32, edge: Stroke| {
-        list.circle(glyph.centre, radius, Some(Fill::Solid(ground)), Some(edge));
-        list.glyph(glyph.on(ground));
+    let mut draw_on_halo = |background: Tone, radius: f32, edge: Stroke| {
+        list.circle(glyph.centre, radius, Some(Fill::Solid(background)), Some(edge));
+        list.glyph(glyph.on(background));
     };
     match state {
         MarkState::Rest => list.glyph(glyph),
@@ -79,7 +79,7 @@ pub fn mark(list: &mut DisplayList, glyph: Glyph, state: MarkState, scale: f32, 
         MarkState::Focused => draw_on_halo(Tone::Canvas, radius + 0.5 * scale, Stroke::new(Tone::Focus, 3.0)),
         MarkState::Selected => draw_on_halo(Tone::Selection, radius, Stroke::new(Tone::Ink0, 1.5)),
         MarkState::Past | MarkState::Future => {
-            draw_causal_tab(list, &glyph, state, scale, time);
+            draw_causal_tab(list, &glyph, state, scale, time_direction);
             list.glyph(glyph);
         }
         MarkState::Concurrent => list.glyph(glyph.hollow(true)),
@@ -89,31 +89,32 @@ pub fn mark(list: &mut DisplayList, glyph: Glyph, state: MarkState, scale: f32, 
 }
 
 /// Draws the mark of an event after the playhead: pale, but with its causal tab opaque.
-pub fn draw_future_mark(list: &mut DisplayList, glyph: Glyph, state: MarkState, scale: f32, time: Point) {
-    let rest = match state {
+pub fn draw_future_mark(list: &mut DisplayList, glyph: Glyph, state: MarkState, scale: f32, time_direction: Point) {
+    let faded_state = match state {
         MarkState::Past | MarkState::Future => {
-            draw_causal_tab(list, &glyph, state, scale, time);
+            draw_causal_tab(list, &glyph, state, scale, time_direction);
             MarkState::Rest
         }
         MarkState::Concurrent => state,
-        _ => return mark(list, glyph, state, scale, time),
+        _ => return mark(list, glyph, state, scale, time_direction),
     };
-    list.faded(FUTURE_OPACITY, |list| mark(list, glyph, rest, scale, time));
+    list.faded(FUTURE_OPACITY, |list| mark(list, glyph, faded_state, scale, time_direction));
 }
 
 /// Blue on the side of earlier times, or amber on that of later ones.
-fn draw_causal_tab(list: &mut DisplayList, glyph: &Glyph, state: MarkState, scale: f32, time: Point) {
-    let (side, hue) = if state == MarkState::Past { (time * -1.0, Hue::Blue) } else { (time, Hue::Amber) };
+fn draw_causal_tab(list: &mut DisplayList, glyph: &Glyph, state: MarkState, scale: f32, time_direction: Point) {
+    let (side, hue) =
+        if state == MarkState::Past { (time_direction * -1.0, Hue::Blue) } else { (time_direction, Hue::Amber) };
     let at = glyph.centre + side.unit() * (glyph.kind.reach() * glyph.size / GLYPH_SIZE + 5.0 * scale);
-    let half = side.unit().perp() * (7.0 * scale);
-    list.line(at - half, at + half, Stroke::new(Tone::Hue(hue), 3.0));
+    let half_tab = side.unit().perp() * (7.0 * scale);
+    list.line(at - half_tab, at + half_tab, Stroke::new(Tone::Hue(hue), 3.0));
 }
 
 /// Draws a seam, the line that marks a network partition: two zigzags 6 px apart.
 pub fn seam(list: &mut DisplayList, from: Point, to: Point, scale: f32) {
-    let apart = (to - from).unit().perp() * (3.0 * scale);
+    let offset = (to - from).unit().perp() * (3.0 * scale);
     for side in [-1.0, 1.0] {
-        let points = zigzag(from + apart * side, to + apart * side, 1.8 * scale, 4.0 * scale);
+        let points = zigzag(from + offset * side, to + offset * side, 1.8 * scale, 4.0 * scale);
         list.polyline(points, Stroke::new(Tone::Ink1, 1.25));
     }
 }

@@ -15,7 +15,7 @@ pub(in crate::scene) fn draw_role_disc(
     fill: Tone,
     scale: f32,
 ) {
-    let slate = Stroke::new(Tone::Ink0, 2.0);
+    let ink = Stroke::new(Tone::Ink0, 2.0);
     let hue = |hue| Stroke::new(Tone::Hue(hue), 2.0);
     let (edge, outer) = match style {
         RoleStyle::Leader if superseded => {
@@ -26,8 +26,8 @@ pub(in crate::scene) fn draw_role_disc(
         RoleStyle::Candidate => (hue(Hue::Magenta).dash(Dash::CandidateRing), None),
         RoleStyle::Holder => (hue(Hue::Magenta), Some(hue(Hue::Magenta))),
         RoleStyle::Informed => (hue(Hue::Green), None),
-        RoleStyle::Retired => (slate.dash(Dash::Dots), None),
-        RoleStyle::Plain | RoleStyle::Coordinator => (slate, None),
+        RoleStyle::Retired => (ink.dash(Dash::Dots), None),
+        RoleStyle::Plain | RoleStyle::Coordinator => (ink, None),
     };
     list.circle(at, radius, Some(Fill::Solid(fill)), Some(edge));
     if let Some(outer) = outer {

@@ -42,7 +42,7 @@ impl ArrowFamily {
         }
     }
 
-    pub(in crate::scene) fn width(self) -> f32 {
+    pub(in crate::scene) fn line_width(self) -> f32 {
         if self == ArrowFamily::Control { 1.25 } else { 2.0 }
     }
 }
@@ -74,49 +74,49 @@ pub fn token(
     verdict: Option<Verdict>,
     scale: f32,
 ) {
-    let (tone, s, d) = (family.tone(), scale, direction.unit());
-    let (solid, ground) = (Fill::Solid(tone), Fill::Solid(Tone::Canvas));
-    let nose = |list: &mut DisplayList| {
-        let (back, side) = (at + d * (4.2 * s), d.perp() * (3.8 * s));
-        list.fill_path(Path::polygon(&[back - side, at + d * (10.8 * s), back + side]), solid);
+    let (tone, s, forward) = (family.tone(), scale, direction.unit());
+    let (solid, hollow) = (Fill::Solid(tone), Fill::Solid(Tone::Canvas));
+    let draw_nose = |list: &mut DisplayList| {
+        let (back, side) = (at + forward * (4.2 * s), forward.perp() * (3.8 * s));
+        list.fill_path(Path::polygon(&[back - side, at + forward * (10.8 * s), back + side]), solid);
     };
     match family {
         ArrowFamily::Ask => {
-            nose(list);
+            draw_nose(list);
             list.circle(at, 6.0 * s, Some(solid), None);
         }
         ArrowFamily::Answer => {
-            nose(list);
-            list.circle(at, 6.0 * s, Some(ground), Some(Stroke::new(tone, 2.0)));
-            let bar =
+            draw_nose(list);
+            list.circle(at, 6.0 * s, Some(hollow), Some(Stroke::new(tone, 2.0)));
+            let draw_bar =
                 |list: &mut DisplayList, a: Point, b: Point| list.line(at + a * s, at + b * s, Stroke::new(tone, 2.0));
             match verdict {
                 Some(Verdict::Yes) => {
-                    bar(list, pt(-3.0, 0.0), pt(3.0, 0.0));
-                    bar(list, pt(0.0, -3.0), pt(0.0, 3.0));
+                    draw_bar(list, pt(-3.0, 0.0), pt(3.0, 0.0));
+                    draw_bar(list, pt(0.0, -3.0), pt(0.0, 3.0));
                 }
-                Some(Verdict::No) => bar(list, pt(-3.0, 0.0), pt(3.0, 0.0)),
+                Some(Verdict::No) => draw_bar(list, pt(-3.0, 0.0), pt(3.0, 0.0)),
                 Some(Verdict::Same) => {
-                    bar(list, pt(-2.8, -1.6), pt(2.8, -1.6));
-                    bar(list, pt(-2.8, 1.6), pt(2.8, 1.6));
+                    draw_bar(list, pt(-2.8, -1.6), pt(2.8, -1.6));
+                    draw_bar(list, pt(-2.8, 1.6), pt(2.8, 1.6));
                 }
                 None => {}
             }
         }
         ArrowFamily::Payload => {
-            nose(list);
+            draw_nose(list);
             list.rect(Rect::centred(at, 11.0 * s, 11.0 * s), s, Some(solid), None);
         }
         ArrowFamily::Control => {
             let edge = Stroke::new(tone, 1.25);
-            list.circle(at, 4.5 * s, Some(ground), Some(edge));
-            let (tip, side) = (at + d * (1.3 * s), d.perp() * (2.0 * s));
-            list.polyline(vec![tip - d * (2.2 * s) + side, tip, tip - d * (2.2 * s) - side], edge);
+            list.circle(at, 4.5 * s, Some(hollow), Some(edge));
+            let (tip, side) = (at + forward * (1.3 * s), forward.perp() * (2.0 * s));
+            list.polyline(vec![tip - forward * (2.2 * s) + side, tip, tip - forward * (2.2 * s) - side], edge);
         }
         ArrowFamily::Special => list.fill_path(diamond(at, 7.0 * s), solid),
         ArrowFamily::Client => {
-            nose(list);
-            list.circle(at, 5.5 * s, Some(ground), Some(Stroke::new(tone, 1.25)));
+            draw_nose(list);
+            list.circle(at, 5.5 * s, Some(hollow), Some(Stroke::new(tone, 1.25)));
             list.circle(at, 2.6 * s, None, Some(Stroke::new(tone, 1.25)));
         }
     }

@@ -11,11 +11,11 @@ const MAX_NAMED_VARIABLES: usize = 2;
 /// Consequence of an event; `None` for a step that decides nothing yet.
 pub fn consequence(replayed: &ReplayedEvent) -> Option<String> {
     let process = replayed.step.row.at_process()?;
-    let mut said = indications(replayed, |mark| mark != IndicationKind::Note).peekable();
-    said.peek()?;
-    let said = said.collect::<Vec<_>>().join(", ");
-    let cause = quorum_reached(replayed, process).map_or(String::new(), |enough| format!("{enough}: "));
-    Some(format!("{cause}{process} {said}."))
+    let mut indicated = indications(replayed, |mark| mark != IndicationKind::Note).peekable();
+    indicated.peek()?;
+    let indicated = indicated.collect::<Vec<_>>().join(", ");
+    let cause = quorum_reached(replayed, process).map_or(String::new(), |quorum| format!("{quorum}: "));
+    Some(format!("{cause}{process} {indicated}."))
 }
 
 /// Outcome of any event in one short sentence, for a reader who knows the run up to `until`.
@@ -33,14 +33,14 @@ pub fn outcome(recording: &Recording, event: u32, until: u32) -> String {
         let disk = if super::telling::has_new_disk(recording, event) { " with a new disk" } else { "" };
         return format!("{process} recovers{disk}.");
     }
-    let said = indications(&replayed, |_| true).collect::<Vec<_>>().join(", ");
-    if said.is_empty() { sentence::event(recording, event) } else { format!("{process} {said}.") }
+    let indicated = indications(&replayed, |_| true).collect::<Vec<_>>().join(", ");
+    if indicated.is_empty() { sentence::event(recording, event) } else { format!("{process} {indicated}.") }
 }
 
 /// Indications of the process in this event: "leads term 1".
 fn indications(replayed: &ReplayedEvent, is_wanted: impl Fn(IndicationKind) -> bool) -> impl Iterator<Item = String> {
-    let done = replayed.step.done.min(replayed.step.effects.list.len());
-    replayed.step.effects.list[..done].iter().filter_map(move |entry| match &entry.effect {
+    let applied_count = replayed.step.done.min(replayed.step.effects.list.len());
+    replayed.step.effects.list[..applied_count].iter().filter_map(move |entry| match &entry.effect {
         Effect::Indicate { indication, mark } if is_wanted(*mark) => {
             Some(replayed.after.algorithm().indication(&**indication).2)
         }
@@ -50,20 +50,20 @@ fn indications(replayed: &ReplayedEvent, is_wanted: impl Fn(IndicationKind) -> b
 
 /// Quorum that the process has reached in this event: "A has 3 of 5 votes".
 fn quorum_reached(replayed: &ReplayedEvent, process: ProcessId) -> Option<String> {
-    let rows = |world: &World| -> Vec<QuorumProgress> {
+    let quorums_in = |world: &World| -> Vec<QuorumProgress> {
         let state = world.host(process).and_then(|host| host.state.clone());
         state.map_or(Vec::new(), |state| world.algorithm().summary(&*state, world.plan().processes).pips)
     };
-    let (before, after) = (rows(&replayed.before), rows(&replayed.after));
-    let reached = |row: &&QuorumProgress| {
-        let was = before.iter().find(|other| other.label == row.label).map_or(0, |other| other.have);
-        row.enough > 0 && row.have >= row.enough && was < row.enough
+    let (before, after) = (quorums_in(&replayed.before), quorums_in(&replayed.after));
+    let reached = |quorum: &&QuorumProgress| {
+        let had = before.iter().find(|other| other.label == quorum.label).map_or(0, |other| other.have);
+        quorum.enough > 0 && quorum.have >= quorum.enough && had < quorum.enough
     };
-    let row = after.iter().find(reached)?;
-    let (label, have, of) = (&row.label, row.have, row.of);
+    let quorum = after.iter().find(reached)?;
+    let (label, have, total) = (&quorum.label, quorum.have, quorum.of);
     match label.split(' ').count() {
-        1 if label.contains('=') => Some(format!("{label} is on {have} of {of}")),
-        1 if label.ends_with('s') => Some(format!("{process} has {have} of {of} {label}")),
+        1 if label.contains('=') => Some(format!("{label} is on {have} of {total}")),
+        1 if label.ends_with('s') => Some(format!("{process} has {have} of {total} {label}")),
         _ => None,
     }
 }
@@ -71,17 +71,20 @@ fn quorum_reached(replayed: &ReplayedEvent, process: ProcessId) -> Option<String
 /// "C crashes and forgets votedFor": what it does not know any more when it is back.
 fn describe_crash(recording: &Recording, (event, until): (u32, u32), process: ProcessId, before: &World) -> String {
     let algorithm = recording.algorithm();
-    let was = before.host(process).and_then(|host| host.state.as_ref()).map(|state| algorithm.variables(&**state));
+    let before_crash =
+        before.host(process).and_then(|host| host.state.as_ref()).map(|state| algorithm.variables(&**state));
     let recovery = recording.rows(event + 1, recording.last().min(until));
     let recovery = recovery.into_iter().find(|(_, row)| row.kind == EventKind::Recover && row.process == process);
-    let is = recovery.and_then(|(event, _)| {
+    let after_recovery = recovery.and_then(|(event, _)| {
         let world = recording.world_at(event);
         world.host(process)?.state.as_ref().map(|state| algorithm.variables(&**state))
     });
-    let (Some(was), Some(is)) = (was, is) else { return format!("{process} crashes.") };
+    let (Some(before_crash), Some(after_recovery)) = (before_crash, after_recovery) else {
+        return format!("{process} crashes.");
+    };
     let is_empty = |value: &Value| matches!(value, Value::Nothing) || *value == Value::List(Vec::new());
-    let forgotten = was.iter().filter(|variable| {
-        let now = is.iter().find(|other| (other.name, other.layer) == (variable.name, variable.layer));
+    let forgotten = before_crash.iter().filter(|variable| {
+        let now = after_recovery.iter().find(|other| (other.name, other.layer) == (variable.name, variable.layer));
         variable.layer == 0 && !is_empty(&variable.value) && now.is_some_and(|now| is_empty(&now.value))
     });
     let names: Vec<&str> = forgotten.map(|variable| variable.name).take(MAX_NAMED_VARIABLES).collect();

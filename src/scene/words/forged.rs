@@ -38,25 +38,30 @@ pub fn lie(input: &SceneInput<'_>, serial: u32) -> Option<ForgedText> {
     let event = input.event.min(row.ended.saturating_sub(1)).max(row.sent);
     let world = if event == input.event { input.world.clone() } else { input.recording.world_at(event) };
     let message = world.message(row.id)?;
-    let (was, kind) = original_message(input.recording, row)?;
+    let (original, kind) = original_message(input.recording, row)?;
     let algorithm = input.recording.algorithm();
-    let (mut was, mut is) = differing_texts(&**algorithm, (&*was, kind), (&*message.payload, message.kind));
+    let (mut original, mut forged) =
+        differing_texts(&**algorithm, (&*original, kind), (&*message.payload, message.kind));
     if message.claims != row.id.from {
-        (was, is) = (format!("{was} {}", row.id.from), format!("{is} {}", message.claims));
+        (original, forged) = (format!("{original} {}", row.id.from), format!("{forged} {}", message.claims));
     }
-    (was != is).then(|| ForgedText { was: was.trim().to_owned(), is: is.trim().to_owned() })
+    (original != forged).then(|| ForgedText { was: original.trim().to_owned(), is: forged.trim().to_owned() })
 }
 
 type PayloadAndKind<'a> = (&'a dyn DynValue, u16);
 
 /// By the names of their kinds where these differ, else by the fields that do.
-fn differing_texts(algorithm: &dyn DynAlgorithm, was: PayloadAndKind<'_>, is: PayloadAndKind<'_>) -> (String, String) {
-    let short =
+fn differing_texts(
+    algorithm: &dyn DynAlgorithm,
+    original: PayloadAndKind<'_>,
+    forged: PayloadAndKind<'_>,
+) -> (String, String) {
+    let short_name =
         |message: PayloadAndKind<'_>| algorithm.kinds().get(usize::from(message.1)).map_or("", |kind| kind.short);
-    if short(was) != short(is) {
-        return (short(was).to_owned(), short(is).to_owned());
+    if short_name(original) != short_name(forged) {
+        return (short_name(original).to_owned(), short_name(forged).to_owned());
     }
-    let fields = [was, is].map(|message| algorithm.fields(message.0));
+    let fields = [original, forged].map(|message| algorithm.fields(message.0));
     let only_in = |all: &[(&'static str, Value)], other: &[(&'static str, Value)]| {
         let differs = all.iter().filter(|field| !other.contains(field));
         differs.map(|field| field.1.to_string()).collect::<Vec<_>>().join(" ")
@@ -66,6 +71,7 @@ fn differing_texts(algorithm: &dyn DynAlgorithm, was: PayloadAndKind<'_>, is: Pa
 
 /// Is the forgery of this message spelled out now? Doing so for all visible messages would take a replay for each.
 pub fn is_shown(input: &SceneInput<'_>, serial: u32, row: &MessageRow) -> bool {
-    let pointed = input.hover == Some(HitTarget::Message(serial)) || input.selection == Selection::Message(serial);
-    row.forged && (pointed || row.sent == input.event || row.ended == input.event)
+    let is_pointed_at =
+        input.hover == Some(HitTarget::Message(serial)) || input.selection == Selection::Message(serial);
+    row.forged && (is_pointed_at || row.sent == input.event || row.ended == input.event)
 }

@@ -20,23 +20,23 @@ pub fn event(recording: &Recording, row: &EventRow) -> Option<String> {
         return Some(format!("A message from {from} reaches {who}, which takes it in with its next event"));
     }
     let event = run.event(row.timer)?;
-    let does = describe_messages(run, event);
+    let clause = describe_messages(run, event);
     let name = if event.name.is_empty() { String::new() } else { format!(" ({})", event.name) };
     // A request often has the name of what its receiver does.
     let is_named = |message: &u32| run.message(*message).is_some_and(|message| message.text == event.words);
     let repeats_message = event.receives.iter().chain(&event.sends).any(is_named);
-    let words = if repeats_message { "" } else { event.words.trim_end_matches('.') };
-    Some(match (does.is_empty(), words.is_empty()) {
+    let text = if repeats_message { "" } else { event.words.trim_end_matches('.') };
+    Some(match (clause.is_empty(), text.is_empty()) {
         (true, true) => format!("{} happens at {who}", run.label(row.timer)),
-        (true, false) => format!("{who}{name}: {words}"),
-        (false, true) => format!("{who} {does}{name}"),
-        (false, false) => format!("{who} {does}{name}: {words}"),
+        (true, false) => format!("{who}{name}: {text}"),
+        (false, true) => format!("{who} {clause}{name}"),
+        (false, false) => format!("{who} {clause}{name}: {text}"),
     })
 }
 
 /// What an event receives and sends; empty if that is nothing.
 fn describe_messages(run: &RecordedRun, event: &RecordedEvent) -> String {
-    let mut does = Vec::new();
+    let mut clauses = Vec::new();
     let received: Vec<String> = event
         .receives
         .iter()
@@ -47,34 +47,35 @@ fn describe_messages(run: &RecordedRun, event: &RecordedEvent) -> String {
         })
         .collect();
     if !received.is_empty() {
-        does.push(format!("receives {}", received.join(" and ")));
+        clauses.push(format!("receives {}", received.join(" and ")));
     }
     let sent: Vec<&RecordedMessage> = event.sends.iter().filter_map(|message| run.message(*message)).collect();
     if let Some(first) = sent.first() {
         let to = |message: &&RecordedMessage| message.to.map_or("somebody", |to| run.name_of(to)).to_owned();
         if sent.iter().all(|message| message.text == first.text) {
             let to: Vec<String> = sent.iter().map(to).collect();
-            does.push(format!("sends {} to {}", message_name(first), to.join(", ")));
+            clauses.push(format!("sends {} to {}", message_name(first), to.join(", ")));
         } else {
             let each: Vec<String> =
                 sent.iter().map(|message| format!("{} to {}", message_name(message), to(message))).collect();
-            does.push(format!("sends {}", each.join(" and ")));
+            clauses.push(format!("sends {}", each.join(" and ")));
         }
     }
-    does.join(" and ")
+    clauses.join(" and ")
 }
 
 /// Name and words of an event, as far as they fit beside its mark; empty if it has none.
 pub fn short_label(recording: &Recording, row: &EventRow) -> Option<String> {
     let event = recorded_run(recording, row).filter(|_| !row.has(flags::JOINED))?.event(row.timer)?;
-    let both = [&*event.name, &*event.words].into_iter().filter(|text| !text.is_empty()).collect::<Vec<_>>().join(" ");
-    let short: String = both.chars().take(MAX_LABEL_CHARS).collect();
-    Some(if short.len() < both.len() { format!("{}…", short.trim_end()) } else { both })
+    let full_text =
+        [&*event.name, &*event.words].into_iter().filter(|text| !text.is_empty()).collect::<Vec<_>>().join(" ");
+    let short: String = full_text.chars().take(MAX_LABEL_CHARS).collect();
+    Some(if short.len() < full_text.len() { format!("{}…", short.trim_end()) } else { full_text })
 }
 
 fn recorded_run<'a>(recording: &'a Recording, row: &EventRow) -> Option<&'a RecordedRun> {
-    let happens = matches!(row.kind, EventKind::Local | EventKind::Deliver);
-    recording.algorithm().recorded().filter(|_| happens)
+    let is_recorded_kind = matches!(row.kind, EventKind::Local | EventKind::Deliver);
+    recording.algorithm().recorded().filter(|_| is_recorded_kind)
 }
 
 fn message_name(message: &RecordedMessage) -> &str {
@@ -86,8 +87,8 @@ pub fn upcoming(run: &RecordedRun, process: ProcessId, event: u32) -> String {
     let who = run.name_of(process);
     let Some(recorded) = run.event(event) else { return who.to_owned() };
     match (&*recorded.words, describe_messages(run, recorded)) {
-        ("", does) if does.is_empty() => format!("{who}: {}", run.label(event)),
-        ("", does) => format!("{who} {does}"),
+        ("", clause) if clause.is_empty() => format!("{who}: {}", run.label(event)),
+        ("", clause) => format!("{who} {clause}"),
         (words, _) => format!("{who}: {words}"),
     }
 }

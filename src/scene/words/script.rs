@@ -10,12 +10,12 @@ pub fn when(algorithm: &dyn DynAlgorithm, when: When) -> String {
         When::At(at) => format!("at {at}"),
         When::After(event) => format!("after event {event}"),
         When::Once(pattern) => {
-            let then = if pattern.then > 0 { format!("{} after ", Time(pattern.then)) } else { "once ".to_owned() };
+            let prefix = if pattern.then > 0 { format!("{} after ", Time(pattern.then)) } else { "once ".to_owned() };
             let nth = match pattern.count {
                 1 => String::new(),
                 nth => format!(" for the {nth}{} time", ordinal_suffix(nth)),
             };
-            format!("{then}{}{nth}", happening(algorithm, &pattern))
+            format!("{prefix}{}{nth}", happening(algorithm, &pattern))
         }
     }
 }
@@ -31,11 +31,11 @@ fn ordinal_suffix(number: u32) -> &'static str {
 }
 
 /// Reason why an entry of a script has not happened, if it has not.
-pub fn trouble(state: &ScriptEntryStatus, over: bool) -> Option<String> {
+pub fn trouble(state: &ScriptEntryStatus, is_run_over: bool) -> Option<String> {
     match state {
         ScriptEntryStatus::Done => None,
         ScriptEntryStatus::Refused { event, refusal } => Some(format!("refused after event {event}: {refusal}")),
-        ScriptEntryStatus::Waiting if over => Some("never happens: the run is over".to_owned()),
+        ScriptEntryStatus::Waiting if is_run_over => Some("never happens: the run is over".to_owned()),
         ScriptEntryStatus::Waiting => Some("has not had its turn".to_owned()),
     }
 }
@@ -43,18 +43,18 @@ pub fn trouble(state: &ScriptEntryStatus, over: bool) -> Option<String> {
 /// Event pattern as a clause: "B receives Vote from A".
 pub fn happening(algorithm: &dyn DynAlgorithm, pattern: &EventPattern) -> String {
     let name =
-        |process: Option<ProcessId>, other: &str| process.map_or(other.to_owned(), |process| process.to_string());
+        |process: Option<ProcessId>, fallback: &str| process.map_or(fallback.to_owned(), |process| process.to_string());
     let who = name(pattern.process, "a process");
     let message = || match pattern.kind {
         Some(kind) => algorithm.kinds().get(usize::from(kind)).map_or("a message", |kind| kind.name),
         None => "a message",
     };
-    let peer = |word: &str| pattern.peer.map_or(String::new(), |peer| format!(" {word} {peer}"));
+    let peer = |preposition: &str| pattern.peer.map_or(String::new(), |peer| format!(" {preposition} {peer}"));
     match pattern.what {
         EventPatternKind::Sent => format!("{who} sends {}{}", message(), peer("to")),
         EventPatternKind::Delivered => format!("{who} receives {}{}", message(), peer("from")),
         EventPatternKind::Indicated(mark) => {
-            let does = match mark {
+            let verb = match mark {
                 IndicationKind::Elected => "becomes leader",
                 IndicationKind::Decide => "decides",
                 IndicationKind::Learn => "learns the outcome",
@@ -65,7 +65,7 @@ pub fn happening(algorithm: &dyn DynAlgorithm, pattern: &EventPattern) -> String
                 IndicationKind::Snapshot => "records its part of a snapshot",
                 IndicationKind::Note => "notes something",
             };
-            format!("{who} {does}")
+            format!("{who} {verb}")
         }
         EventPatternKind::Timer => format!("{who}'s timer fires"),
         EventPatternKind::Request => format!("{who} gets a client request"),

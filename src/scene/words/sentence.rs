@@ -27,8 +27,9 @@ pub fn event(recording: &Recording, number: u32) -> String {
     }
     let who = row.process;
     let sent = recording.message(row.message);
-    let about = |row: &MessageRow| format!("{} from {} to {}", kind_name(recording, row), row.id.from, row.id.to);
-    let what = match row.kind {
+    let name_and_ends =
+        |row: &MessageRow| format!("{} from {} to {}", kind_name(recording, row), row.id.from, row.id.to);
+    let clause = match row.kind {
         EventKind::Start => "Every process starts".to_owned(),
         EventKind::Deliver => {
             let verb = match row.flags & (flags::IGNORED | flags::BUFFERED) {
@@ -61,7 +62,7 @@ pub fn event(recording: &Recording, number: u32) -> String {
         | EventKind::Duplicate
         | EventKind::Forge
         | EventKind::Corrupt => {
-            let done = match row.kind {
+            let outcome = match row.kind {
                 EventKind::Drop => "is dropped",
                 EventKind::Hold => "is held back",
                 EventKind::Release => "is released",
@@ -70,13 +71,13 @@ pub fn event(recording: &Recording, number: u32) -> String {
                 EventKind::Forge => "is forged",
                 _ => "is duplicated",
             };
-            format!("{} {done}", sent.map_or(String::new(), about))
+            format!("{} {outcome}", sent.map_or(String::new(), name_and_ends))
         }
         _ => recording
             .act(number)
             .map_or(String::new(), |act| action_in_plan(recording.algorithm().as_ref(), recording.plan(), act)),
     };
-    let mut sentence = capital(&what);
+    let mut sentence = capital(&clause);
     let sent = sent_by(recording, row);
     match row.kind {
         EventKind::Start => sentence.push_str(&initial_sends_suffix(recording, &sent)),
@@ -107,10 +108,10 @@ fn forced_suffix(row: &EventRow) -> &'static str {
 
 /// Names of the properties that an event violates.
 fn violation_suffix(recording: &Recording, number: u32) -> String {
-    let (infos, broken) = (recording.algorithm().properties(), recording.head().violations());
-    let here = broken.iter().filter(|broken| broken.event == number);
+    let (properties, broken) = (recording.algorithm().properties(), recording.head().violations());
+    let of_event = broken.iter().filter(|broken| broken.event == number);
     let names: Vec<&str> =
-        here.filter_map(|broken| infos.get(usize::from(broken.property))).map(|info| info.name).collect();
+        of_event.filter_map(|broken| properties.get(usize::from(broken.property))).map(|info| info.name).collect();
     match names.as_slice() {
         [] => "; a property is violated".to_owned(),
         [one] => format!("; “{one}” is violated"),
@@ -176,11 +177,15 @@ fn describe_sends(recording: &Recording, messages: &[&MessageRow]) -> String {
 
 /// "VOTE: yes to D", "2 PROMISE to E".
 fn with_receivers(name: &str, to: &[ProcessId]) -> String {
-    let mut all = to.to_vec();
-    all.sort();
-    all.dedup();
-    let receivers = if all.len() > 6 { format!("{} processes", all.len()) } else { names(&all) };
-    if all.len() == to.len() { format!("{name} to {receivers}") } else { format!("{} {name} to {receivers}", to.len()) }
+    let mut distinct = to.to_vec();
+    distinct.sort();
+    distinct.dedup();
+    let receivers = if distinct.len() > 6 { format!("{} processes", distinct.len()) } else { names(&distinct) };
+    if distinct.len() == to.len() {
+        format!("{name} to {receivers}")
+    } else {
+        format!("{} {name} to {receivers}", to.len())
+    }
 }
 
 fn kind_name<'a>(recording: &'a Recording, row: &MessageRow) -> &'a str {
@@ -233,8 +238,8 @@ pub fn action_in_plan(algorithm: &dyn DynAlgorithm, plan: &Plan, action: &Action
 }
 
 /// Network split between this group and all others, in words.
-pub fn split(group: &[ProcessId], processes: u16) -> String {
-    let others: Vec<ProcessId> = ProcessId::all(processes).filter(|other| !group.contains(other)).collect();
+pub fn split(group: &[ProcessId], process_count: u16) -> String {
+    let others: Vec<ProcessId> = ProcessId::all(process_count).filter(|other| !group.contains(other)).collect();
     format!("split the network: {} | {}", describe_group(group), describe_group(&others))
 }
 
@@ -258,19 +263,19 @@ pub fn action(algorithm: &dyn DynAlgorithm, action: &Action) -> String {
                 None => format!("{} at {process}", kind.name),
             }
         }
-        Action::Fault(fault) => self::fault(algorithm, fault),
+        Action::Fault(fault) => self::describe_fault(algorithm, fault),
     }
 }
 
-fn fault(algorithm: &dyn DynAlgorithm, fault: &Fault) -> String {
+fn describe_fault(algorithm: &dyn DynAlgorithm, fault: &Fault) -> String {
     let both = |both: &bool| if *both { "between" } else { "from" };
-    let join = |both: &bool| if *both { "and" } else { "to" };
+    let conjunction = |both: &bool| if *both { "and" } else { "to" };
     match fault {
         Fault::Crash { process } => format!("crash {process}"),
         Fault::CrashAfterSends { process, sends, kind } => {
             let kind = kind.and_then(|kind| algorithm.kinds().get(usize::from(kind)));
             let of = kind.map_or(String::new(), |kind| format!(" of {}", kind.name));
-            crash_after(*process, *sends, ["send", "sends"], &of)
+            crash_after_text(*process, *sends, ["send", "sends"], &of)
         }
         Fault::CrashAfterEffects { process, count: 0, .. } => {
             format!("crash {process} in its next step, before anything of it happens")
@@ -282,7 +287,7 @@ fn fault(algorithm: &dyn DynAlgorithm, fault: &Fault) -> String {
                 EffectFilter::Stores => (["write", "writes"], " to stable storage"),
                 EffectFilter::Indications => (["indication", "indications"], ""),
             };
-            crash_after(*process, *count, what, of)
+            crash_after_text(*process, *count, what, of)
         }
         Fault::Recover { process } => format!("recover {process}"),
         Fault::NewDisk { process } => format!("recover {process} with a new disk"),
@@ -310,13 +315,17 @@ fn fault(algorithm: &dyn DynAlgorithm, fault: &Fault) -> String {
                 ByzantineStrategy::Replay(of) => format!("replayed, what went to {of}"),
                 ByzantineStrategy::Arbitrary => "arbitrary messages".to_owned(),
             };
-            let about = what.map_or(String::new(), |what| format!(", {what} only"));
-            format!("make {} Byzantine{to}: {how}{about}", names(processes))
+            let only_kind = what.map_or(String::new(), |what| format!(", {what} only"));
+            format!("make {} Byzantine{to}: {how}{only_kind}", names(processes))
         }
         Fault::Impersonate { message, sender } => format!("let {message} claim to come from {sender}"),
         Fault::Forge { message, forgery } => format!("forge {message}: says {}", forgery_name(algorithm, *forgery)),
-        Fault::Cut { from, to, both: two } => format!("cut the link {} {from} {} {to}", both(two), join(two)),
-        Fault::Heal { from, to, both: two } => format!("heal the link {} {from} {} {to}", both(two), join(two)),
+        Fault::Cut { from, to, both: is_both } => {
+            format!("cut the link {} {from} {} {to}", both(is_both), conjunction(is_both))
+        }
+        Fault::Heal { from, to, both: is_both } => {
+            format!("heal the link {} {from} {} {to}", both(is_both), conjunction(is_both))
+        }
         Fault::Isolate { group } => {
             format!("split the network: {} | all others", describe_group(group))
         }
@@ -330,22 +339,22 @@ fn fault(algorithm: &dyn DynAlgorithm, fault: &Fault) -> String {
         Fault::Partition { groups, one_way, in_transit } => {
             let names = |group: &Vec<ProcessId>| group.iter().map(ProcessId::to_string).collect::<Vec<_>>().join(", ");
             let groups: Vec<String> = groups.iter().map(names).collect();
-            let between = if *one_way { ", from left to right only" } else { "" };
-            let then = match in_transit {
+            let direction = if *one_way { ", from left to right only" } else { "" };
+            let in_transit_text = match in_transit {
                 CutPolicy::Lose => "",
                 CutPolicy::Arrive => "; what is on its way still arrives",
                 CutPolicy::Wait => "; messages wait until it heals",
             };
-            format!("split the network: {}{between}{then}", groups.join(" | "))
+            format!("split the network: {}{direction}{in_transit_text}", groups.join(" | "))
         }
     }
 }
 
 /// "crash A after its next send of Accept", "crash A after 3 more writes to stable storage".
-fn crash_after(process: ProcessId, count: u32, [one, many]: [&str; 2], of: &str) -> String {
+fn crash_after_text(process: ProcessId, count: u32, [singular, plural]: [&str; 2], suffix: &str) -> String {
     match count {
-        1 => format!("crash {process} after its next {one}{of}"),
-        _ => format!("crash {process} after {count} more {many}{of}"),
+        1 => format!("crash {process} after its next {singular}{suffix}"),
+        _ => format!("crash {process} after {count} more {plural}{suffix}"),
     }
 }
 
@@ -411,16 +420,16 @@ pub fn message(input: &SceneInput<'_>, serial: u32) -> String {
 /// The messages on their way from one process to another: how many of which kind.
 pub fn stack(input: &SceneInput<'_>, from: ProcessId, to: ProcessId) -> String {
     let kinds = input.recording.algorithm().kinds();
-    let on_it = |pending: &Pending| match &pending.what {
+    let kind_on_link = |pending: &Pending| match &pending.what {
         PendingEvent::Message(message) if (message.id.from, message.id.to) == (from, to) => Some(message.kind),
         _ => None,
     };
-    let flying: Vec<u16> = input.world.pending().iter().filter_map(on_it).collect();
+    let flying: Vec<u16> = input.world.pending().iter().filter_map(kind_on_link).collect();
     let count = |kind: u16| flying.iter().filter(|other| **other == kind).count();
-    let each = (0..).zip(kinds).map(|(number, kind)| (count(number), kind.name)).filter(|(count, _)| *count > 0);
-    let each: Vec<String> = each.map(|(count, name)| format!("{count} {name}")).collect();
-    let all = flying.len();
-    format!("{all} messages from {from} to {to}: {}.", each.join(", "))
+    let per_kind = (0..).zip(kinds).map(|(number, kind)| (count(number), kind.name)).filter(|(count, _)| *count > 0);
+    let per_kind: Vec<String> = per_kind.map(|(count, name)| format!("{count} {name}")).collect();
+    let total = flying.len();
+    format!("{total} messages from {from} to {to}: {}.", per_kind.join(", "))
 }
 
 /// The request of this event without its process: "write x=1".
@@ -450,9 +459,9 @@ pub fn changes(replayed: &ReplayedEvent, folded: bool) -> Vec<String> {
     }
     let consequence = super::consequence::consequence(replayed);
     sentences.extend(consequence.clone());
-    let done = &step.effects.list[..step.done.min(step.effects.list.len())];
+    let applied_effects = &step.effects.list[..step.done.min(step.effects.list.len())];
     let mut sent: Vec<(String, Vec<ProcessId>)> = Vec::new();
-    for entry in done.iter().filter(|entry| !folded || entry.layer == 0) {
+    for entry in applied_effects.iter().filter(|entry| !folded || entry.layer == 0) {
         match &entry.effect {
             // The consequence has said it.
             Effect::Indicate { mark, .. } if consequence.is_some() && *mark != IndicationKind::Note => {}
@@ -486,7 +495,7 @@ pub fn changes(replayed: &ReplayedEvent, folded: bool) -> Vec<String> {
             Effect::Send { to, kind, sign, .. } => {
                 let name = name_with_verdict(algorithm.as_ref(), *kind, *sign);
                 match sent.last_mut().filter(|(last, _)| *last == name) {
-                    Some((_, to_all)) => to_all.push(*to),
+                    Some((_, receivers)) => receivers.push(*to),
                     None => sent.push((name, vec![*to])),
                 }
             }
@@ -517,9 +526,9 @@ pub fn changes(replayed: &ReplayedEvent, folded: bool) -> Vec<String> {
     if step.row.kind == EventKind::Crash || step.row.has(flags::CRASHED) {
         sentences.extend(crash_losses(replayed, process));
     }
-    for broken in &after.violations()[before.violations().len().min(after.violations().len())..] {
-        let name = algorithm.properties().get(usize::from(broken.property)).map_or("a property", |info| info.name);
-        sentences.push(with_full_stop(format!("Violated: {name}. {}", broken.violation.sentence)));
+    for violated in &after.violations()[before.violations().len().min(after.violations().len())..] {
+        let name = algorithm.properties().get(usize::from(violated.property)).map_or("a property", |info| info.name);
+        sentences.push(with_full_stop(format!("Violated: {name}. {}", violated.violation.sentence)));
     }
     sentences
 }
@@ -536,14 +545,14 @@ fn crash_losses(replayed: &ReplayedEvent, process: ProcessId) -> Vec<String> {
         _ => None,
     });
     let written = algorithm.stable_variables(written.or(was.stable.as_deref()));
-    let left = algorithm.stable_variables(is.stable.as_deref());
-    let unsynced = written.iter().zip(&left).filter(|(was, is)| was.value != is.value).map(|(was, _)| was.name);
-    let list = |names: Vec<&str>, what: &str| {
+    let surviving = algorithm.stable_variables(is.stable.as_deref());
+    let unsynced = written.iter().zip(&surviving).filter(|(was, is)| was.value != is.value).map(|(was, _)| was.name);
+    let loss_sentence = |names: Vec<&str>, what: &str| {
         (!names.is_empty()).then(|| format!("{process} loses {what}: {}.", names.join(", ")))
     };
-    let volatile = list(volatile.collect(), "what it kept in memory");
+    let volatile = loss_sentence(volatile.collect(), "what it kept in memory");
     let unsynced =
-        (after.plan().sync_every > 0).then(|| list(unsynced.collect(), "what it had written and not synced"));
+        (after.plan().sync_every > 0).then(|| loss_sentence(unsynced.collect(), "what it had written and not synced"));
     volatile.into_iter().chain(unsynced.flatten()).collect()
 }
 
@@ -554,8 +563,8 @@ pub fn status_line(world: &World, process: ProcessId) -> String {
 
 /// State of a process without its name: role and badge, and whether it lies.
 pub fn condition(world: &World, process: ProcessId) -> String {
-    let lies = world.host(process).is_some_and(|host| host.state.is_some() && host.is_byzantine());
-    role_and_badge(world, process) + if lies { ", Byzantine" } else { "" }
+    let is_byzantine = world.host(process).is_some_and(|host| host.state.is_some() && host.is_byzantine());
+    role_and_badge(world, process) + if is_byzantine { ", Byzantine" } else { "" }
 }
 
 /// State of a process without the facts that only an observer of the whole run knows: role and badge.

@@ -22,14 +22,14 @@ pub fn narrate(recording: &Recording, event: u32) -> String {
         return first_that_fits([Some(sentence::event(recording, event))]);
     }
     let replayed = recording.replayed(event);
-    let general = || generic_sentence(recording, (event, row), &replayed);
-    let plain = || Some(consequence::outcome(recording, event, event));
+    let generic = || generic_sentence(recording, (event, row), &replayed);
+    let outcome = || Some(consequence::outcome(recording, event, event));
     let text = match violation_sentence(recording, event) {
-        Some(violated) => first_that_fits([Some(violated), plain()]),
+        Some(violated) => first_that_fits([Some(violated), outcome()]),
         None => {
             // An algorithm's words for a recovery speak of what its disk has kept.
-            let own = algorithm_sentence(recording, row, &replayed).filter(|_| !has_new_disk(recording, event));
-            first_that_fits([own, general(), plain(), Some(sentence::event(recording, event))])
+            let specific = algorithm_sentence(recording, row, &replayed).filter(|_| !has_new_disk(recording, event));
+            first_that_fits([specific, generic(), outcome(), Some(sentence::event(recording, event))])
         }
     };
     if row.has(flags::USER) && row.kind.is_injected_fault() { in_second_person(&text, row) } else { text }
@@ -41,8 +41,8 @@ fn first_that_fits<const N: usize>(forms: [Option<String>; N]) -> String {
     if let Some(short) = forms.iter().find(|form| form.chars().count() <= MAX_SENTENCE_CHARS) {
         return short.clone();
     }
-    let whole = forms.last().cloned().unwrap_or_default();
-    let beginning: String = whole.chars().take(MAX_SENTENCE_CHARS - 2).collect();
+    let last_form = forms.last().cloned().unwrap_or_default();
+    let beginning: String = last_form.chars().take(MAX_SENTENCE_CHARS - 2).collect();
     let end = beginning.rfind([',', ';', ':']).or_else(|| beginning.rfind(' ')).unwrap_or(beginning.len());
     format!("{}.", beginning[..end].trim_end_matches([',', ';', ':', '.', ' ']))
 }
@@ -61,7 +61,7 @@ pub fn with_process_step<T>(
 ) -> Option<T> {
     let process = row.at_process().unwrap_or(ProcessId(0));
     let state = |world: &'_ World| world.host(process).and_then(|host| host.state.clone());
-    let (was, is) = (state(&replayed.before), state(&replayed.after)?);
+    let (old_state, new_state) = (state(&replayed.before), state(&replayed.after)?);
     let message = payload_in_flight(&replayed.before, row.message);
     let cause = match row.kind {
         EventKind::Start => ProcessStepCause::Start,
@@ -82,9 +82,16 @@ pub fn with_process_step<T>(
         },
         _ => return None,
     };
-    let before = was.as_deref().filter(|_| !matches!(row.kind, EventKind::Start | EventKind::Recover));
+    let before = old_state.as_deref().filter(|_| !matches!(row.kind, EventKind::Start | EventKind::Recover));
     let processes = recording.plan().processes;
-    Some(read(&ProcessStep { process, process_count: processes, before, after: &*is, cause, step: &replayed.step }))
+    Some(read(&ProcessStep {
+        process,
+        process_count: processes,
+        before,
+        after: &*new_state,
+        cause,
+        step: &replayed.step,
+    }))
 }
 
 /// Content of a message that was on its way in this world.
@@ -97,8 +104,8 @@ fn payload_in_flight(before: &World, serial: u32) -> Option<std::rc::Rc<dyn crat
 
 /// Sentence for the first violation in this event.
 fn violation_sentence(recording: &Recording, event: u32) -> Option<String> {
-    let broken = recording.head().violations().iter().find(|broken| broken.event == event)?;
-    let what = sentence::capital(broken.violation.sentence.trim_end_matches('.'));
+    let violated = recording.head().violations().iter().find(|violated| violated.event == event)?;
+    let what = sentence::capital(violated.violation.sentence.trim_end_matches('.'));
     Some(first_that_fits([Some(format!("{what}: that must never happen.")), Some(format!("{what}."))]))
 }
 
@@ -112,8 +119,8 @@ fn generic_sentence(recording: &Recording, (event, row): (u32, &EventRow), repla
     Some(match row.kind {
         _ if row.has(flags::CRASHED) => mid_step_crash_sentence(recording, row),
         EventKind::Crash => {
-            let keeps = replayed.before.host(process).is_some_and(has_stored);
-            match keeps {
+            let has_disk = replayed.before.host(process).is_some_and(has_stable_state);
+            match has_disk {
                 true => format!("{process} crashes: only what is on its disk is left."),
                 false => format!("{process} crashes, and forgets everything."),
             }
@@ -121,7 +128,7 @@ fn generic_sentence(recording: &Recording, (event, row): (u32, &EventRow), repla
         EventKind::Recover if has_new_disk(recording, event) => {
             format!("{process} is back with a new disk: all that it had stored is gone.")
         }
-        EventKind::Recover => match replayed.before.host(process).is_some_and(has_stored) {
+        EventKind::Recover => match replayed.before.host(process).is_some_and(has_stable_state) {
             true => format!("{process} is back, with all that was on its disk."),
             false => format!("{process} is back, and has forgotten everything."),
         },
@@ -180,7 +187,7 @@ pub fn has_new_disk(recording: &Recording, event: u32) -> bool {
 }
 
 /// Whether a process has anything on its disk.
-pub(crate) fn has_stored(host: &Host) -> bool {
+pub(crate) fn has_stable_state(host: &Host) -> bool {
     host.stable.is_some()
 }
 
@@ -257,11 +264,11 @@ fn byzantine_sentence(recording: &Recording, event: u32) -> Option<String> {
 fn in_second_person(text: &str, row: &EventRow) -> String {
     let process = row.process;
     let verbs = [("crashes", "crash"), ("is paused", "pause")];
-    let yours = verbs.iter().find_map(|(does, you_do)| {
+    let rewritten = verbs.iter().find_map(|(does, you_do)| {
         let rest = text.strip_prefix(&format!("{process} {does}"))?;
         // The process is no longer the subject, so a second verb needs its own.
         let rest = rest.replacen(" and forgets", " and it forgets", 1);
         Some(format!("You {you_do} {process}{rest}"))
     });
-    yours.unwrap_or_else(|| text.to_owned())
+    rewritten.unwrap_or_else(|| text.to_owned())
 }

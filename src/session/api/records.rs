@@ -6,7 +6,7 @@ use crate::causality::TimestampScan;
 use crate::model::{Map, ProcessId};
 use crate::scene::arena::{MAX_DETAILED_PROCESSES, arena};
 use crate::scene::draw::display_list::{DisplayList, HitShape};
-use crate::scene::draw::hit::reachable;
+use crate::scene::draw::hit::reachable_hits;
 use crate::scene::draw::path::Rect;
 use crate::scene::draw::theme::Theme;
 use crate::scene::input::time_scale::TimeAxis;
@@ -275,7 +275,7 @@ pub struct MarkRecord {
 /// Every mark of a picture that the pointer can be on.
 pub fn marks(shown: &Shown, picture: &DisplayList) -> Vec<MarkRecord> {
     let area = Rect::new(0.0, 0.0, picture.width, picture.height);
-    let marks = reachable(&picture.hits, &area).into_iter();
+    let marks = reachable_hits(&picture.hits, &area).into_iter();
     let records =
         marks.map(|(at, hit)| MarkRecord { text: shown.tooltip_of(hit.id, hit.label.clone()), x: at.x, y: at.y });
     records.filter(|mark| !mark.text.is_empty()).collect()

@@ -5,7 +5,8 @@ use std::rc::Rc;
 
 use crate::document::Density;
 use crate::lesson::{
-    Attempt, CHALLENGES_FILE_ID, Challenge, LessonError, StartedRun, goals_of, read_challenges, shipped_challenges,
+    Attempt, CHALLENGES_FILE_ID, Challenge, LessonError, StartedRun, leak_goal_texts, read_challenges,
+    shipped_challenges,
 };
 use crate::session::session::{RECORDED_AHEAD, Session};
 use crate::session::shown::Shown;
@@ -124,7 +125,7 @@ impl Session {
     pub(in crate::session) fn load_challenges(&mut self, text: Option<&str>) -> bool {
         let is_read = text.is_some_and(|text| self.workspace.challenges.read(text).is_ok());
         if is_read {
-            let goals = goals_of(self.workspace.challenges.list());
+            let goals = leak_goal_texts(self.workspace.challenges.list());
             self.workspace.explore.set_challenge_goals(goals);
         }
         is_read

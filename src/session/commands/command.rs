@@ -192,9 +192,13 @@ fn keyless_commands() -> Vec<Command> {
         Vec::from(ArenaLayout::ALL.map(|layout| view(layout.command(), &[], ArenaMessage::SetLayout(layout))));
     all.push(run("Run by the current rules of the algorithm", &[], RunMessage::CurrentRules));
     all.push(run("Change this algorithm: go on with its program", &[], WriteMessage::ChangeAlgorithm));
-    all.push(run("Laboratory: What may a read return? (consistency models)", &[], LabMessage::Show(LabKind::Read)));
+    all.push(run(
+        "Laboratory: What may a read return? (consistency models)",
+        &[],
+        LabMessage::Show(LabKind::Consistency),
+    ));
     all.push(run("Laboratory: What a partition costs (CAP)", &[], LabMessage::Show(LabKind::Partition)));
-    all.push(run("Laboratory: Impossible to be certain (FLP)", &[], LabMessage::Show(LabKind::Certain)));
+    all.push(run("Laboratory: Impossible to be certain (FLP)", &[], LabMessage::Show(LabKind::Flp)));
     all.push(run("Laboratory: When was it too late?", &[], TooLateMessage::OpenExample));
     all.push(run("When was it too late in this run?", &[], TooLateMessage::Ask));
     all.push(view("Put every process back to its place in the network layout", &[], ArenaMessage::PutBack));

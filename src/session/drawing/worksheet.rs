@@ -5,7 +5,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::draw::{DrawMessage, DrawingPanel};
-use crate::lesson::{pack, unpack};
+use crate::lesson::{pack_link, unpack_link};
 use crate::recorded::{CountingRule, LogicalClock, read_text};
 use crate::scene::drawing::Blanks;
 use crate::session::Panel;
@@ -31,7 +31,7 @@ impl DrawingPanel {
 
     /// The drawing that a link holds, apart from the one that the person works on.
     pub(in crate::session) fn from_link(link: &str) -> Option<DrawingPanel> {
-        let Worksheet { text, clock, counting, blanks } = unpack(LINK_PREFIX, link).ok()?;
+        let Worksheet { text, clock, counting, blanks } = unpack_link(LINK_PREFIX, link).ok()?;
         let mut panel = DrawingPanel::default();
         panel.run = read_text(&text).ok()?.into();
         (panel.text, panel.clock, panel.counting, panel.blanks) = (text, clock, counting, blanks);
@@ -47,7 +47,7 @@ impl DrawingPanel {
     pub(in crate::session) fn link(&self) -> Option<String> {
         let sheet =
             Worksheet { text: self.text.clone(), clock: self.clock, counting: self.counting, blanks: self.blanks };
-        pack(LINK_PREFIX, &sheet)
+        pack_link(LINK_PREFIX, &sheet)
     }
 }
 
@@ -57,7 +57,7 @@ impl Session {
         if !DrawingPanel::is_link(link) {
             return false;
         }
-        let Ok(sheet) = unpack::<Worksheet>(LINK_PREFIX, link) else {
+        let Ok(sheet) = unpack_link::<Worksheet>(LINK_PREFIX, link) else {
             self.refuse("Not opened: the link to this worksheet is damaged; ask for it again.".to_owned());
             return true;
         };

@@ -109,7 +109,7 @@ impl Session {
         self.with_selected_lecture(|lecture| {
             lecture.steps.push(step);
             // A lecture that fails to parse again would be lost at the next visit.
-            match Lecture::read(&lecture.write()) {
+            match Lecture::read(&lecture.to_json()) {
                 Ok(_) => added = Some(format!("Step {} of “{}”: {title}", lecture.steps.len(), lecture.title)),
                 Err(_) => _ = lecture.steps.pop(),
             }

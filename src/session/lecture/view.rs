@@ -48,7 +48,7 @@ impl Session {
             title: lecture.title.clone(),
             question: lecture.ask.clone(),
             steps: lecture.steps.len(),
-            minutes: lecture.minutes(),
+            minutes: lecture.total_minutes(),
         };
         let own = (0..).zip(&library.own).map(|(index, lecture)| row(lecture, LectureId::Own(index)));
         let shipped = (0..).zip(library.shipped()).map(|(index, lecture)| row(lecture, LectureId::Shipped(index)));
@@ -87,7 +87,7 @@ impl Session {
         };
         let step = self.lecture_step();
         let place = match step.map(|step| step.minutes) {
-            None => format!("{}: {} minutes", lecture.title, lecture.minutes()),
+            None => format!("{}: {} minutes", lecture.title, lecture.total_minutes()),
             Some(0) => format!("Step {} of {step_count}", open.step_number),
             Some(1) => format!("Step {} of {step_count}, 1 minute", open.step_number),
             Some(minutes) => format!("Step {} of {step_count}, {minutes} minutes", open.step_number),
@@ -110,7 +110,7 @@ impl Session {
         };
         let question = |path: &str| {
             let target = QuestionRef::parse(path)?;
-            self.view.questions.next(target.algorithm.as_deref()?, &target).cloned()
+            self.view.questions.by_reference(target.algorithm.as_deref()?, &target).cloned()
         };
         let named = match &step.show {
             LectureItem::Question(path) => question(path).map(|question| question.ask).or_else(|| scenario(path)),

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use crate::catalog;
 use crate::lesson::{
     CHALLENGES_FILE_ID, Exercise, LESSON_IDS, Lesson, LessonWork, Lessons, Progress, StartedRun, Submission,
-    SubmissionReport, Work, clean_name,
+    SubmissionReport, Work, clean_learner_name,
 };
 use crate::model::{ProcessId, Set};
 use crate::question::{self, Question};
@@ -115,7 +115,7 @@ pub(in crate::session) struct OpenBeat {
     pub start: u32,
     pub phase: Phase,
     /// The events that show that the task is done.
-    pub evidence: Option<question::ConditionResult>,
+    pub evidence: Option<question::ConditionEvidence>,
     pub shows_hint: bool,
     pub blank_texts: Vec<String>,
     /// Correctness of each blank, once they were checked.
@@ -157,7 +157,7 @@ impl Session {
             LessonMessage::Loaded(id, text) => self.on_lesson_loaded(&id, text.as_deref()),
             LessonMessage::Recall(text) => self.workspace.learning.progress = Progress::read(&text),
             LessonMessage::Receive(link) => self.open_submissions(&link),
-            LessonMessage::SetLearnerName(name) => self.workspace.learning.learner_name = clean_name(&name),
+            LessonMessage::SetLearnerName(name) => self.workspace.learning.learner_name = clean_learner_name(&name),
             LessonMessage::PutAway => {
                 (self.workspace.learning.submissions, self.workspace.learning.finished_lesson) = Default::default()
             }

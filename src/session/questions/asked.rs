@@ -323,7 +323,7 @@ impl Session {
         if !self.is_of_this_run(next) {
             return None;
         }
-        let question = self.view.questions.next(self.run.entry.card.id, next)?.clone();
+        let question = self.view.questions.by_reference(self.run.entry.card.id, next)?.clone();
         let stop = question.reach(self.recording_mut()).filter(|stop| *stop >= self.playback.event)?;
         let is_gradable = question.judge(self.recording(), stop, &GivenAnswer::Choice(0)).is_right.is_some();
         is_gradable.then(|| ActiveQuestion::new(Rc::new(question), next.index, stop))

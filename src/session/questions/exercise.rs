@@ -225,7 +225,7 @@ impl Session {
             self.workspace.awaited = Some(QuestionRef { algorithm: Some(id.to_owned()), ..next });
             return;
         }
-        let question = self.view.questions.next(id, &QuestionRef { algorithm: None, ..next.clone() }).cloned();
+        let question = self.view.questions.by_reference(id, &QuestionRef { algorithm: None, ..next.clone() }).cloned();
         if let Some(question) = question
             && let Some(stop) = question.reach(self.recording_mut())
         {

@@ -115,7 +115,7 @@ impl Session {
         let Some(next) = self.next_question() else { return false };
         let question = match next.scenario.is_empty() {
             true => self.questions.exercise.questions.get(usize::from(next.index)),
-            false if self.is_of_this_run(&next) => self.view.questions.next(self.run.entry.card.id, &next),
+            false if self.is_of_this_run(&next) => self.view.questions.by_reference(self.run.entry.card.id, &next),
             false => None,
         };
         let Some(question) = question.cloned() else { return false };

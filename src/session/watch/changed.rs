@@ -123,7 +123,7 @@ impl Shown {
 
     /// How a branch ended, in the words of its story if it has one.
     fn ending_text(&self, branch: usize) -> Option<String> {
-        self.story_of(branch).map(|story| story.end.to_owned()).or_else(|| self.ending(branch).leaders_text())
+        self.story_of(branch).map(|story| story.ending.to_owned()).or_else(|| self.ending(branch).leaders_text())
     }
 
     fn ending(&self, branch: usize) -> Ending {

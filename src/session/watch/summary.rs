@@ -109,7 +109,7 @@ impl Shown {
         }
         let story = self.shown_story()?;
         let is_end = self.playback.event == story.ends_at && self.playback.event > 0;
-        let sentence = story.end.to_owned();
+        let sentence = story.ending.to_owned();
         is_end.then_some(SeenItem { algorithm, scenario, question: None, sentence, was_wrong: false })
     }
 }

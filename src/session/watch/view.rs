@@ -74,7 +74,7 @@ impl Shown {
     fn watched_sentence(&self, event: u32) -> String {
         match self.shown_story() {
             Some(story) if event == 0 => story.question.to_owned(),
-            Some(story) if event == story.ends_at => story.end.to_owned(),
+            Some(story) if event == story.ends_at => story.ending.to_owned(),
             None if event > 0 && event == self.story_end() && !self.is_violated_at(event) => {
                 self.outcome_of_change().unwrap_or_else(|| telling::narrate(self.recording(), event))
             }

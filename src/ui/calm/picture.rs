@@ -77,7 +77,7 @@ pub fn button_rects(
             _ => None,
         };
         if let Some(from) = answer_process.or(question.about) {
-            connectors.push(Way { from, to: layout.way_to(button), line });
+            connectors.push(Way { from, to: layout.connector_end(button), line });
         }
     }
     let mut rects: ElementRects = Vec::new();
@@ -89,7 +89,7 @@ pub fn button_rects(
             button.y += 12.0;
             button.h = 48.0;
         }
-        connectors.push(Way { from: lane, to: layout.way_to(&button), line: Line::Act });
+        connectors.push(Way { from: lane, to: layout.connector_end(&button), line: Line::Act });
         rects.push((TURN_BUTTON_ID.to_owned(), button));
     }
     if cut_buttons > 0

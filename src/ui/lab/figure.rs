@@ -6,7 +6,7 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
-use crate::lab::{Figure, Handle, Move, MoveKind, Shape};
+use crate::lab::{DragHandle, Figure, Move, MoveKind, Shape};
 use crate::session::{LabMessage, SessionMessage};
 use crate::ui::layout::header::emit;
 
@@ -20,7 +20,7 @@ pub struct Drag {
 
 fn shapes(figure: &Figure, dispatch: &Callback<SessionMessage>) -> Html {
     let shape = |shape: &Shape| match shape {
-        Shape::Path { class, outline, press } => {
+        Shape::Path { class, outline, on_press: press } => {
             html! { <path class={*class} d={outline.clone()} onclick={press.map(|lab_move| emit(dispatch, LabMessage::Play(lab_move)))} /> }
         }
         Shape::Text { class, position: at, text } => {
@@ -55,7 +55,7 @@ pub fn figure(figure: &Figure, label: String, drag: &Rc<Drag>, dispatch: &Callba
                 lab_move.number.saturating_add_signed(((event.client_x() - start) as f32 / scale / step) as isize);
             if number != last {
                 drag.held_grip.set(Some((lab_move, start, number)));
-                dispatch.emit(LabMessage::Play(lab_move.kind.with(number)).into());
+                dispatch.emit(LabMessage::Play(lab_move.kind.with_number(number)).into());
             }
         })
     };
@@ -70,8 +70,8 @@ pub fn figure(figure: &Figure, label: String, drag: &Rc<Drag>, dispatch: &Callba
     }
 }
 
-fn drag_handle(index: usize, handle: &Handle, drag: &Rc<Drag>, dispatch: &Callback<SessionMessage>) -> Html {
-    let select = move || SessionMessage::from(LabMessage::Play(MoveKind::Select.with(index)));
+fn drag_handle(index: usize, handle: &DragHandle, drag: &Rc<Drag>, dispatch: &Callback<SessionMessage>) -> Html {
+    let select = move || SessionMessage::from(LabMessage::Play(MoveKind::Select.with_number(index)));
     let grip = |(outline, lab_move): &(String, Move)| {
         let (drag, dispatch, lab_move) = (drag.clone(), dispatch.clone(), *lab_move);
         let onpointerdown = Callback::from(move |event: PointerEvent| {

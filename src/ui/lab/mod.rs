@@ -123,7 +123,7 @@ fn card_list(words: &LabTexts, dispatch: &Callback<SessionMessage>) -> Html {
     let card = |id: &str, picture: Html, open: LabMessage, is_understood: bool| {
         let text = |index| words.nth(id, index);
         html! {
-            <li><button type="button" id={(id == LabKind::Read.id()).then_some("panel-first")} class="boxed stop" onclick={emit(dispatch, open)}>
+            <li><button type="button" id={(id == LabKind::Consistency.id()).then_some("panel-first")} class="boxed stop" onclick={emit(dispatch, open)}>
                 { picture }
                 <b>{ text(0) }</b><span>{ text(1) }</span><small>{ text(2) }</small>
                 { understood_badge(words, is_understood) }

@@ -36,7 +36,7 @@ pub fn page(session: &Session, words: &LabTexts, drag: &Rc<Drag>, dispatch: &Cal
             { draw::navigation_bar(dispatch, Panel::Lab) }
             <div class="lab-head">
                 <p><b>{ title }</b>{ understood_badge(words, lab.kind.is_completed(badges)) }{ " " }{ screen.context_line.clone() }</p>
-                <h1>{ screen.sentence.clone() }</h1>
+                <h1>{ screen.headline.clone() }</h1>
                 <div>
                     <button type="button" onclick={copy_link_callback(lab.link(), words, dispatch)}>{ words.get("copy") }</button>
                     <button type="button" aria-pressed={is_presenting.to_string()} onclick={emit(dispatch, LabMessage::Present)}>{ words.get("present") }</button>
@@ -51,8 +51,8 @@ pub fn page(session: &Session, words: &LabTexts, drag: &Rc<Drag>, dispatch: &Cal
                 <div class="lab-under">{ groups(&screen.groups_below) }</div>
             </div>
             <div class="lab-side">{ screen.slider.as_ref().map(|one| slider(one, dispatch)) }{ groups(&screen.side_groups) }</div>
-            <div class="lab-foot"><p>{ screen.task.clone() }</p>{ buttons(&screen.footer_buttons, dispatch) }</div>
-            <p class="unseen" role="status">{ format!("{} {} {}", screen.context_line, screen.sentence, screen.announcement) }</p>
+            <div class="lab-foot"><p>{ screen.instruction.clone() }</p>{ buttons(&screen.footer_buttons, dispatch) }</div>
+            <p class="unseen" role="status">{ format!("{} {} {}", screen.context_line, screen.headline, screen.announcement) }</p>
         </div>
     }
 }
@@ -116,9 +116,9 @@ fn buttons(buttons: &[Button], dispatch: &Callback<SessionMessage>) -> Html {
     let button = |button: &Button| {
         let onclick = press_message(button.action.clone()).map(|message| emit(dispatch, message));
         html! {
-            <button key={button.text.clone()} type="button" class={classes!("l-button", button.class)} title={button.key} aria-keyshortcuts={button.key}
+            <button key={button.text.clone()} type="button" class={classes!("l-button", button.class)} title={button.shortcut} aria-keyshortcuts={button.shortcut}
                 aria-pressed={button.pressed.map(|is| is.to_string())} aria-disabled={(button.action == ButtonAction::Disabled).then_some("true")} {onclick}>
-                <kbd aria-hidden="true">{ button.key.unwrap_or_default() }</kbd>
+                <kbd aria-hidden="true">{ button.shortcut.unwrap_or_default() }</kbd>
                 <b>{ button.text.clone() }</b>
                 for (class, note) in &button.notes { <small class={*class}>{ note.clone() }</small> }
             </button>
@@ -131,7 +131,7 @@ fn slider(slider: &Slider, dispatch: &Callback<SessionMessage>) -> Html {
     let at = slider.current_move;
     let oninput = dispatch.reform(move |event: InputEvent| {
         let number = browser::field_number(&event);
-        LabMessage::Play(at.kind.with(number.unwrap_or(at.number))).into()
+        LabMessage::Play(at.kind.with_number(number.unwrap_or(at.number))).into()
     });
     html! { <label>{ slider.label.clone() }<input type="range" max={slider.max.to_string()} step="5" value={at.number.to_string()} {oninput} /></label> }
 }

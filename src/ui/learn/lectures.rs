@@ -71,7 +71,7 @@ pub fn lecture_details(view: &LectureView, link: &Scope<App>, dispatch: &Callbac
         None if text.is_empty() => html! {},
         None => html! { <p><small>{ label }</small>{ text.to_owned() }</p> },
     };
-    let file = lecture.write();
+    let file = lecture.to_json();
     let name = format!("{}.lecture.json", file_name(&lecture.title));
     let save = Callback::from(move |_: MouseEvent| _ = browser::download(&name, "application/json", &file));
     html! {

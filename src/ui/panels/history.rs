@@ -36,7 +36,7 @@ fn send_on_click(dispatch: &Callback<SessionMessage>, message: HistoryMessage) -
 
 /// Button that opens the history in the laboratory, if that can show it.
 fn laboratory_button(judged: &JudgedHistory, dispatch: &Callback<SessionMessage>) -> Option<Html> {
-    let link = lab::read::import(&judged.history, judged.model)?.link();
+    let link = lab::read::import_history(&judged.history, judged.model)?.link();
     Some(
         html! { <p><button type="button" class="boxed" onclick={emit(dispatch, LabMessage::Open(link))}>{ "What may a read return?" }</button></p> },
     )

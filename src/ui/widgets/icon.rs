@@ -88,8 +88,8 @@ fn draw_items(rest: &mut std::slice::Iter<'_, DrawItem>) -> Html {
     let mut drawn = Vec::new();
     while let Some(item) = rest.next() {
         drawn.push(match item {
-            DrawItem::Line { from, to, stroke } => draw_shape(&Path::open(&[*from, *to]), None, Some(stroke)),
-            DrawItem::Polyline { points, stroke } => draw_shape(&Path::open(points), None, Some(stroke)),
+            DrawItem::Line { from, to, stroke } => draw_shape(&Path::polyline(&[*from, *to]), None, Some(stroke)),
+            DrawItem::Polyline { points, stroke } => draw_shape(&Path::polyline(points), None, Some(stroke)),
             DrawItem::Path { path, fill, stroke } => draw_shape(path, *fill, stroke.as_ref()),
             DrawItem::Circle { centre, radius, fill, stroke } => {
                 draw_shape(&Path::circle(*centre, *radius), *fill, stroke.as_ref())
