@@ -33,8 +33,8 @@ Exit status: 0 done, and nothing wrong was found; 1 run, check, sweep: a propert
 input or the options are wrong, which one sentence on standard error says, and nothing is written; 3 history: it is undecided.";
 
 /// The end of a command's help: what is particular about it, then what is true of several.
-fn help_footer(own: &str, shared: &str) -> String {
-    format!("{own}\n\n{shared}")
+fn help_footer(specific: &str, shared: &str) -> String {
+    format!("{specific}\n\n{shared}")
 }
 
 /// Orrery runs distributed algorithms, the same way every time.
@@ -251,7 +251,7 @@ pub struct DrawArguments {
     #[arg(long, value_name = "CLOCK", value_parser = one_of(values::CLOCKS))]
     pub stamps: Option<LogicalClock>,
     /// Which events the clock counts; fidge is the rule of 1988, by which a receipt also counts the message.
-    #[arg(long, value_name = "RULE", value_parser = one_of(values::COUNTING), default_value = "every")]
+    #[arg(long, value_name = "RULE", value_parser = one_of(values::COUNTING_RULES), default_value = "every")]
     pub counting: CountingRule,
     /// Leaves timestamps blank, for a worksheet.
     #[arg(long, value_name = "WHICH", value_parser = one_of(values::BLANKS), default_value = "none")]
@@ -336,7 +336,7 @@ pub struct CheckArguments {
     #[arg(long, value_name = "KIND", value_enum)]
     pub network: Option<SearchedLinks>,
     /// In which order the states are searched.
-    #[arg(long, value_parser = one_of(values::ORDERS), default_value = "breadth")]
+    #[arg(long, value_parser = one_of(values::SEARCH_ORDERS), default_value = "breadth")]
     pub order: SearchOrder,
     /// sleep: leaves out orders of choices that commute; symmetry: counts states that differ only by renaming processes that
     /// are treated alike once; all: both.
@@ -429,33 +429,33 @@ pub enum Request {
 pub fn parse(args: impl Iterator<Item = OsString>) -> Result<Request, CommandError> {
     let args: Result<Vec<String>, OsString> = args.map(OsString::into_string).collect();
     let args = args.map_err(|word| CommandError::NotText(word.to_string_lossy().into_owned()))?;
-    let all: Vec<String> = std::iter::once("orrery".to_owned()).chain(args).collect();
-    let first = all.get(1).cloned().unwrap_or_default();
-    let read = clap_command().try_get_matches_from(&all).and_then(|matches| Arguments::from_arg_matches(&matches));
-    match read {
+    let argv: Vec<String> = std::iter::once("orrery".to_owned()).chain(args).collect();
+    let command_name = argv.get(1).cloned().unwrap_or_default();
+    let parsed = clap_command().try_get_matches_from(&argv).and_then(|matches| Arguments::from_arg_matches(&matches));
+    match parsed {
         Ok(arguments) => match arguments.command.plan().and_then(second_subject) {
-            Some(second) => Err(CommandError::TwoSubjects { command: first, second: second.to_owned() }),
+            Some(second) => Err(CommandError::TwoSubjects { command: command_name, second: second.to_owned() }),
             None => Ok(Request::Command(Box::new(arguments.command))),
         },
         Err(error) if error.exit_code() == 0 => {
             Ok(Request::Text(format!("{}\n", error.render().to_string().trim_end())))
         }
-        Err(error) => Err(usage::explain(&error, &all)),
+        Err(error) => Err(usage::explain(&error, &argv)),
     }
 }
 
 /// A word behind a subject that is complete: only files can have others beside them.
 fn second_subject(plan: &PlanArguments) -> Option<&str> {
-    let is_complete = catalog::find(&plan.subject).is_some() || is_link(&plan.subject);
-    plan.files.first().filter(|_| is_complete).map(String::as_str)
+    let is_algorithm_or_link = catalog::find(&plan.subject).is_some() || is_link(&plan.subject);
+    plan.files.first().filter(|_| is_algorithm_or_link).map(String::as_str)
 }
 
 /// The command line as Clap knows it. What follows an option that takes a value is its value, even if it begins with a hyphen:
 /// `--initial -5`.
 pub fn clap_command() -> clap::Command {
     let takes_value = |arg: &Arg| !arg.is_positional() && arg.get_action().takes_values();
-    let hyphens = |arg: Arg| if takes_value(&arg) { arg.allow_hyphen_values(true) } else { arg };
-    Arguments::command().mut_subcommands(|command| command.mut_args(hyphens))
+    let allow_hyphens = |arg: Arg| if takes_value(&arg) { arg.allow_hyphen_values(true) } else { arg };
+    Arguments::command().mut_subcommands(|command| command.mut_args(allow_hyphens))
 }
 
 #[cfg(test)]

@@ -94,8 +94,8 @@ struct CoverageReport {
 }
 
 impl CoverageReport {
-    fn new(searched: &SearchCoverage) -> CoverageReport {
-        let SearchCoverage { budget, states, depth, whole, stop, .. } = *searched;
+    fn new(coverage: &SearchCoverage) -> CoverageReport {
+        let SearchCoverage { budget, states, depth, whole, stop, .. } = *coverage;
         let limit = |stop| match stop {
             StopReason::States => "states",
             StopReason::Bytes => "memory",
@@ -107,7 +107,7 @@ impl CoverageReport {
             depth,
             whole,
             limit: stop.map(limit),
-            silences: searched.coverage_gaps(),
+            silences: coverage.coverage_gaps(),
         }
     }
 }
@@ -136,8 +136,8 @@ pub fn check(options: &CheckArguments, out: &mut impl Write) -> Result<ExitOutco
     let replayed = source::replay_and_warn(&document, &options.plan.subject)?;
     let branch = document.view.branch;
     let mut recording = replayed.branches.get(branch as usize).recording.clone();
-    let (from, world) = start_state(&mut recording, options.from)?;
-    let infos = recording.algorithm().properties();
+    let (start_event, world) = start_state(&mut recording, options.from)?;
+    let property_infos = recording.algorithm().properties();
     let limits = SearchLimits {
         depth: options.depth.unwrap_or(DEFAULT_MAX_DEPTH),
         states: options.states.unwrap_or(DEFAULT_MAX_STATES),
@@ -146,26 +146,27 @@ pub fn check(options: &CheckArguments, out: &mut impl Write) -> Result<ExitOutco
         sleep: matches!(options.reduce, Reduction::Sleep | Reduction::All),
     };
     let goal = if options.witness { SearchGoal::Witness } else { SearchGoal::Violation };
-    let goals = search_goals(options, infos, goal)?;
-    let repeats = options.network == Some(SearchedLinks::Duplicating);
+    let goals = search_goals(options, property_infos, goal)?;
+    let links_duplicate = options.network == Some(SearchedLinks::Duplicating);
     let CheckArguments { pace, budget, order, .. } = *options;
     let symmetry = matches!(options.reduce, Reduction::Symmetry | Reduction::All);
-    let request = CheckRequest { goals: goals.clone(), pace, budget, repeats, symmetry, order, limits };
-    if let Some(why) = StagedCheck::no_goal_error(&world, &request) {
-        return Err(why.into());
+    let request =
+        CheckRequest { goals: goals.clone(), pace, budget, repeats: links_duplicate, symmetry, order, limits };
+    if let Some(request_error) = StagedCheck::no_goal_error(&world, &request) {
+        return Err(request_error.into());
     }
-    if let Some(why) = StagedCheck::symmetry_error(&world, &request).filter(|_| symmetry) {
-        return Err(why.into());
+    if let Some(request_error) = StagedCheck::symmetry_error(&world, &request).filter(|_| symmetry) {
+        return Err(request_error.into());
     }
-    let begin = if options.depth.is_some() { StagedCheck::with_strict_depth } else { StagedCheck::new };
-    let mut staged_check = begin(world.clone(), request);
+    let new_check = if options.depth.is_some() { StagedCheck::with_strict_depth } else { StagedCheck::new };
+    let mut staged_check = new_check(world.clone(), request);
     let max_seconds = options.seconds.unwrap_or(DEFAULT_MAX_SECONDS);
     let mut progress = Progress::begin();
     let mut timed_out = false;
     let mut announced = String::new();
     while !timed_out && !staged_check.run_for(STATES_PER_SLICE) {
         timed_out = progress.elapsed() >= Duration::from_secs(max_seconds);
-        let found = found_so_far(&staged_check, infos, &goals);
+        let found = found_so_far(&staged_check, property_infos, &goals);
         if found != announced {
             progress.announce(&format!(
                 "orrery: {found}; looking for a shorter way, for at most {max_seconds} s (--seconds)"
@@ -182,17 +183,23 @@ pub fn check(options: &CheckArguments, out: &mut impl Write) -> Result<ExitOutco
     }
     let seconds = progress.elapsed().as_secs_f64();
     drop(progress);
-    let answers: Vec<PropertyResult> = (0..goals.len()).map(|goal| staged_check.answer(goal)).collect();
+    let results: Vec<PropertyResult> = (0..goals.len()).map(|goal| staged_check.answer(goal)).collect();
     // The shortest counterexample. One that holds already where the search begins has no steps to show.
-    let found = (0..goals.len()).filter_map(|index| match &answers[index] {
+    let found = (0..goals.len()).filter_map(|index| match &results[index] {
         PropertyResult::Found(counterexample) if !counterexample.is_at_start() => Some((index, counterexample)),
         _ => None,
     });
-    let best = found.min_by_key(|(_, counterexample)| counterexample.schedule.choices.len());
-    let saved = best.map(|(index, counterexample)| {
-        with_counterexample(&document, branch, from, counterexample, infos[usize::from(goals[index].0)].name)
+    let shortest_found = found.min_by_key(|(_, counterexample)| counterexample.schedule.choices.len());
+    let forked_document = shortest_found.map(|(index, counterexample)| {
+        with_counterexample(
+            &document,
+            branch,
+            start_event,
+            counterexample,
+            property_infos[usize::from(goals[index].0)].name,
+        )
     });
-    match (&options.save, &saved) {
+    match (&options.save, &forked_document) {
         (Some(path), Some(document)) => {
             let text = document.to_json().map_err(|error| source::document_error(path, error))?;
             std::fs::write(path, text).map_err(|error| CommandError::WriteFile { path: path.clone(), error })?;
@@ -202,10 +209,10 @@ pub fn check(options: &CheckArguments, out: &mut impl Write) -> Result<ExitOutco
         }
         (None, _) => {}
     }
-    let mut report = build_report(&mut staged_check, &world, &goals, &answers, best, seconds);
+    let mut report = build_report(&mut staged_check, &world, &goals, &results, shortest_found, seconds);
     if timed_out {
         let unfinished = report.properties.iter_mut().filter_map(|property| property.searched.as_mut());
-        unfinished.filter(|searched| !searched.whole).for_each(|searched| searched.limit = Some("time"));
+        unfinished.filter(|coverage| !coverage.whole).for_each(|coverage| coverage.limit = Some("time"));
     }
     if options.json {
         serde_json::to_writer(&mut *out, &report)?;
@@ -218,8 +225,8 @@ pub fn check(options: &CheckArguments, out: &mut impl Write) -> Result<ExitOutco
             }
             run::write_not_promised(&property.not_promised, out)?;
         }
-        if let (Some((_, counterexample)), Some(document)) = (best, &saved) {
-            write_counterexample(document, from, counterexample, out)?;
+        if let (Some((_, counterexample)), Some(document)) = (shortest_found, &forked_document) {
+            write_counterexample(document, start_event, counterexample, out)?;
             if let Some(path) = &options.save {
                 let events = document.view.event + 1;
                 writeln!(out, "\nsaved        {path}: “orrery run {path} --events {events}” ends with these steps")?;
@@ -228,44 +235,44 @@ pub fn check(options: &CheckArguments, out: &mut impl Write) -> Result<ExitOutco
         }
         write_totals(&report, &staged_check, timed_out.then_some(max_seconds), out)?;
     }
-    let found = answers.iter().any(|answer| matches!(answer, PropertyResult::Found(_)));
+    let found = results.iter().any(|answer| matches!(answer, PropertyResult::Found(_)));
     let violated = goal == SearchGoal::Violation && found;
     Ok(if violated { ExitOutcome::Violation } else { ExitOutcome::Success })
 }
 
 /// Start of the search: after this event, or before everything but the script's faults of the system itself.
-fn start_state(recording: &mut Recording, from: Option<u32>) -> Result<(u32, World), CommandError> {
-    let Some(from) = from else {
+fn start_state(recording: &mut Recording, start_event: Option<u32>) -> Result<(u32, World), CommandError> {
+    let Some(start_event) = start_event else {
         recording.record_to(1);
         let mut world = (*recording.world_at(0)).clone();
         return Ok((apply_initial_faults(&mut world), world));
     };
-    recording.record_to(from.saturating_add(1));
+    recording.record_to(start_event.saturating_add(1));
     let last = recording.last();
-    if from > last {
-        return Err(CommandError::BeyondTheRun { option: "--from", at: from, last });
+    if start_event > last {
+        return Err(CommandError::EventBeyondRun { option: "--from", at: start_event, last });
     }
-    Ok((from, (*recording.world_at(from)).clone()))
+    Ok((start_event, (*recording.world_at(start_event)).clone()))
 }
 
 fn search_goals(
     options: &CheckArguments,
-    infos: &[PropertyInfo<&str>],
+    property_infos: &[PropertyInfo<&str>],
     goal: SearchGoal,
 ) -> Result<Vec<(u8, SearchGoal)>, CommandError> {
     let index = |name: &String| {
-        let found = infos.iter().position(|info| info.name == name);
-        let known = || infos.iter().map(|info| info.name).collect::<Vec<_>>().join(", ");
+        let found = property_infos.iter().position(|info| info.name == name);
+        let known = || property_infos.iter().map(|info| info.name).collect::<Vec<_>>().join(", ");
         found.ok_or_else(|| CommandError::UnknownProperty { name: name.clone(), known: known() })
     };
     let indices: Vec<usize> = options.properties.iter().map(index).collect::<Result<_, _>>()?;
-    let all =
-        (0..infos.len()).filter(|&index| goal == SearchGoal::Violation || infos[index].kind != PropertyKind::Always);
-    let indices = if indices.is_empty() { all.collect() } else { indices };
+    let default_indices = (0..property_infos.len())
+        .filter(|&index| goal == SearchGoal::Violation || property_infos[index].kind != PropertyKind::Always);
+    let indices = if indices.is_empty() { default_indices.collect() } else { indices };
     if goal == SearchGoal::Witness
-        && let Some(&index) = indices.iter().find(|&&index| infos[index].kind == PropertyKind::Always)
+        && let Some(&index) = indices.iter().find(|&&index| property_infos[index].kind == PropertyKind::Always)
     {
-        return Err(CommandError::NoWitness { name: infos[index].name.to_owned() });
+        return Err(CommandError::NoWitness { name: property_infos[index].name.to_owned() });
     }
     if goal == SearchGoal::Witness && indices.is_empty() {
         return Err(CommandError::NoLivenessProperty);
@@ -277,44 +284,44 @@ fn search_goals(
 fn with_counterexample(
     document: &Document,
     branch: u32,
-    from: u32,
+    start_event: u32,
     counterexample: &Counterexample,
     property: &str,
 ) -> Document {
-    let events = counterexample.schedule.moves().count() as u32;
+    let event_count = counterexample.schedule.moves().count() as u32;
     let name = format!("Counterexample: {property}");
-    document.clone().with_fork(name, (branch, from), &counterexample.schedule.acts(), events)
+    document.clone().with_fork(name, (branch, start_event), &counterexample.schedule.acts(), event_count)
 }
 
 fn build_report(
     staged_check: &mut StagedCheck,
     world: &World,
     goals: &[(u8, SearchGoal)],
-    answers: &[PropertyResult],
-    best: Option<(usize, &Counterexample)>,
+    results: &[PropertyResult],
+    shortest_found: Option<(usize, &Counterexample)>,
     seconds: f64,
 ) -> Report {
-    let infos = world.algorithm().properties();
+    let property_infos = world.algorithm().properties();
     let (states, transitions, depth, peak_bytes) = staged_check.totals();
     let default_mode = staged_check.query().pace;
-    let one = |(index, (&(property, goal), answer)): (usize, (&(u8, SearchGoal), &PropertyResult))| {
+    let to_report = |(index, (&(property, goal), answer)): (usize, (&(u8, SearchGoal), &PropertyResult))| {
         let (verdict, pace, counterexample) = match answer {
             PropertyResult::Found(counterexample) if goal == SearchGoal::Witness => {
                 ("witnessed", counterexample.pace, Some(counterexample))
             }
             PropertyResult::Found(counterexample) => ("violated", counterexample.pace, Some(counterexample)),
-            PropertyResult::Nothing(searched) if goal == SearchGoal::Witness => ("unreachable", searched.pace, None),
-            PropertyResult::Nothing(searched) => ("holds", searched.pace, None),
-            PropertyResult::Unknown(searched) => {
-                ("bounded", searched.map_or(default_mode, |searched| searched.pace), None)
+            PropertyResult::Nothing(coverage) if goal == SearchGoal::Witness => ("unreachable", coverage.pace, None),
+            PropertyResult::Nothing(coverage) => ("holds", coverage.pace, None),
+            PropertyResult::Unknown(coverage) => {
+                ("bounded", coverage.map_or(default_mode, |coverage| coverage.pace), None)
             }
         };
         let exhausted_budget = match answer {
-            PropertyResult::Nothing(searched) => Some(searched.budget),
+            PropertyResult::Nothing(coverage) => Some(coverage.budget),
             _ => None,
         };
         PropertyReport {
-            name: infos[usize::from(property)].name.to_owned(),
+            name: property_infos[usize::from(property)].name.to_owned(),
             verdict,
             pace: if pace == SchedulingMode::Free { "free" } else { "clock" },
             steps: counterexample.map(|counterexample| counterexample.schedule.choices.len()),
@@ -336,25 +343,25 @@ fn build_report(
                 .map_or(Vec::new(), |counterexample| reasons_not_promised(world, counterexample, property)),
             waits: staged_check.wait_reason(index).filter(|_| counterexample.is_none()).map(str::to_owned),
             searched: match answer {
-                PropertyResult::Nothing(searched) | PropertyResult::Unknown(Some(searched)) => {
-                    Some(CoverageReport::new(searched))
+                PropertyResult::Nothing(coverage) | PropertyResult::Unknown(Some(coverage)) => {
+                    Some(CoverageReport::new(coverage))
                 }
                 _ => None,
             },
         }
     };
-    let properties: Vec<PropertyReport> = goals.iter().zip(answers).enumerate().map(one).collect();
-    let at_start = properties.iter().position(|property| property.since.is_some());
-    let exhausted = answers.iter().all(|answer| matches!(answer, PropertyResult::Nothing(_)));
-    let missing = world.plan().all_unmet_assumptions(&**world.algorithm()).into_iter();
+    let properties: Vec<PropertyReport> = goals.iter().zip(results).enumerate().map(to_report).collect();
+    let found_at_start = properties.iter().position(|property| property.since.is_some());
+    let exhausted = results.iter().all(|answer| matches!(answer, PropertyResult::Nothing(_)));
+    let unmet = world.plan().all_unmet_assumptions(&**world.algorithm()).into_iter();
     Report {
-        verdict: match best {
+        verdict: match shortest_found {
             Some((index, _)) => properties[index].verdict,
-            None if at_start.is_some() => at_start.map_or("", |index: usize| properties[index].verdict),
+            None if found_at_start.is_some() => found_at_start.map_or("", |index: usize| properties[index].verdict),
             None if exhausted => properties.first().map_or("holds", |property| property.verdict),
             None => "bounded",
         },
-        property: best.map(|(index, _)| index).or(at_start).map(|index| properties[index].name.clone()),
+        property: shortest_found.map(|(index, _)| index).or(found_at_start).map(|index| properties[index].name.clone()),
         properties,
         states,
         transitions,
@@ -362,29 +369,30 @@ fn build_report(
         exhausted,
         states_per_second: (states as f64 / seconds.max(1e-6)) as u64,
         peak_bytes,
-        unmet_assumptions: missing.map(|missing| format!("{} {missing}", world.algorithm().card().name)).collect(),
+        unmet_assumptions: unmet.map(|unmet| format!("{} {unmet}", world.algorithm().card().name)).collect(),
         alike: staged_check.query().symmetry.as_ref().map(Symmetry::names),
-        schedule: best.map(|(_, counterexample)| {
-            let one = |next: &ReplayStep| match next {
+        schedule: shortest_found.map(|(_, counterexample)| {
+            let to_report = |next: &ReplayStep| match next {
                 ReplayStep::Act(action) => ScheduleStep::Act(action.clone()),
                 ReplayStep::Clock => ScheduleStep::Clock("clock"),
             };
-            counterexample.schedule.moves().map(one).collect()
+            counterexample.schedule.moves().map(to_report).collect()
         }),
     }
 }
 
 /// Budget of a search in words, with the events that it leaves out.
-fn describe_budget(budget: &str, silences: &[&str]) -> String {
-    let at_most = if budget.is_empty() { String::new() } else { format!(" with at most {budget}") };
-    let silent = if silences.is_empty() { String::new() } else { format!(", where {}", silences.join(" and ")) };
-    format!("{at_most}{silent}")
+fn describe_budget(budget: &str, excluded_events: &[&str]) -> String {
+    let budget_clause = if budget.is_empty() { String::new() } else { format!(" with at most {budget}") };
+    let exclusion_clause =
+        if excluded_events.is_empty() { String::new() } else { format!(", where {}", excluded_events.join(" and ")) };
+    format!("{budget_clause}{exclusion_clause}")
 }
 
 /// Result for one property, in the words of the page.
 fn describe_result(property: &PropertyReport, timed_out: bool) -> String {
     let order = if property.pace == "free" { "in any order" } else { "by the clock" };
-    let none = match property.verdict {
+    let not_found_text = match property.verdict {
         "unreachable" => "it never comes about",
         "bounded" => "nothing found",
         _ => "no violation",
@@ -393,7 +401,7 @@ fn describe_result(property: &PropertyReport, timed_out: bool) -> String {
         return format!("{} already where the search begins (since event {since})", property.verdict);
     }
     if let Some(steps) = property.steps {
-        let how = match &property.within {
+        let minimality_note = match &property.within {
             Some(budget) => format!("no shorter way{}", describe_budget(budget, &[])),
             None if property.minimal == Some(true) => {
                 "none of its steps can be left out, but another way may be shorter".to_owned()
@@ -405,37 +413,45 @@ fn describe_result(property: &PropertyReport, timed_out: bool) -> String {
             Some(1) => "with one fault".to_owned(),
             Some(faults) => format!("with {faults} faults"),
         };
-        return format!("{} in {steps} steps {faults}, {order} ({how})", property.verdict);
+        return format!("{} in {steps} steps {faults}, {order} ({minimality_note})", property.verdict);
     }
-    let time = if timed_out { "; the time was up" } else { "" };
-    let Some(CoverageReport { budget, states, depth, whole, limit, silences }) = &property.searched else {
-        return format!("not searched{time}");
+    let timeout_note = if timed_out { "; the time was up" } else { "" };
+    let Some(CoverageReport { budget, states, depth, whole: is_exhaustive, limit, silences }) = &property.searched
+    else {
+        return format!("not searched{timeout_note}");
     };
-    let (within, bounded) = (describe_budget(budget, silences), "This is a bounded search, not a proof.");
-    match (whole, limit) {
+    let (budget_text, disclaimer) = (describe_budget(budget, silences), "This is a bounded search, not a proof.");
+    match (is_exhaustive, limit) {
         (true, _) if property.verdict != "bounded" => format!(
-            "{none} {order}{within}: all {states} states of this bounded search were seen, to depth {depth}. Beyond \
+            "{not_found_text} {order}{budget_text}: all {states} states of this bounded search were seen, to depth {depth}. Beyond \
              these bounds it proves nothing."
         ),
         (true, _) => format!(
-            "{none} {order}{within}: all {states} states were seen, to depth {depth}; what goes beyond them was not \
-             searched{time}. {bounded}"
+            "{not_found_text} {order}{budget_text}: all {states} states were seen, to depth {depth}; what goes beyond them was not \
+             searched{timeout_note}. {disclaimer}"
         ),
         (false, limit) => {
-            let why = limit.map_or(time.to_owned(), |limit| format!("; the limit of {limit} was reached"));
-            format!("{none} in {states} states to depth {depth} {order}{within}{why}. {bounded}")
+            let limit_note =
+                limit.map_or(timeout_note.to_owned(), |limit| format!("; the limit of {limit} was reached"));
+            format!(
+                "{not_found_text} in {states} states to depth {depth} {order}{budget_text}{limit_note}. {disclaimer}"
+            )
         }
     }
 }
 
 /// What a search has found while it looks for something shorter: “atomicity” is violated in 9 steps.
-fn found_so_far(staged_check: &StagedCheck, infos: &[PropertyInfo<&str>], goals: &[(u8, SearchGoal)]) -> String {
-    let one = |(index, (property, goal)): (usize, &(u8, SearchGoal))| {
+fn found_so_far(
+    staged_check: &StagedCheck,
+    property_infos: &[PropertyInfo<&str>],
+    goals: &[(u8, SearchGoal)],
+) -> String {
+    let describe_finding = |(index, (property, goal)): (usize, &(u8, SearchGoal))| {
         let steps = staged_check.best_counterexample(index)?.schedule.choices.len();
-        let what = if *goal == SearchGoal::Witness { "comes about" } else { "is violated" };
-        Some(format!("“{}” {what} in {steps} steps", infos[usize::from(*property)].name))
+        let verdict = if *goal == SearchGoal::Witness { "comes about" } else { "is violated" };
+        Some(format!("“{}” {verdict} in {steps} steps", property_infos[usize::from(*property)].name))
     };
-    goals.iter().enumerate().filter_map(one).collect::<Vec<_>>().join(", ")
+    goals.iter().enumerate().filter_map(describe_finding).collect::<Vec<_>>().join(", ")
 }
 
 /// Line of progress.
@@ -463,11 +479,11 @@ fn write_totals(
     if let Some(seconds) = timeout_seconds {
         writeln!(out, "             ended after {seconds} s; --seconds sets another limit")?;
     }
-    let question = staged_check.query();
-    if let Some(alike) = &report.alike {
-        let once =
-            if question.budget.allows(Budgeted::Crashes) { ", as soon as nobody may crash any more" } else { "" };
-        writeln!(out, "             counted up to renaming of {}{once}", alike.join(", "))?;
+    let query = staged_check.query();
+    if let Some(symmetric_processes) = &report.alike {
+        let crash_caveat =
+            if query.budget.allows(Budgeted::Crashes) { ", as soon as nobody may crash any more" } else { "" };
+        writeln!(out, "             counted up to renaming of {}{crash_caveat}", symmetric_processes.join(", "))?;
     }
     Ok(())
 }
@@ -475,31 +491,31 @@ fn write_totals(
 /// The counterexample in sentences.
 fn write_counterexample(
     document: &Document,
-    from: u32,
+    start_event: u32,
     counterexample: &Counterexample,
     out: &mut impl Write,
 ) -> Result<(), CommandError> {
     let replayed = document.replay().map_err(CommandError::Link)?;
     let mut recording = replayed.branches.get(document.view.branch as usize).recording.clone();
-    let last = document.view.event;
-    recording.record_to(last + 1);
+    let last_event = document.view.event;
+    recording.record_to(last_event + 1);
     writeln!(out)?;
-    for event in from + 1..=last.min(recording.last()) {
-        let at = (event - from) as usize;
-        let round = counterexample.schedule.round.is_some_and(|round| {
-            at == 1 + counterexample.schedule.choices[..round].iter().map(Vec::len).sum::<usize>()
+    for event in start_event + 1..=last_event.min(recording.last()) {
+        let step_number = (event - start_event) as usize;
+        let cycle_start = counterexample.schedule.round.is_some_and(|cycle_start| {
+            step_number == 1 + counterexample.schedule.choices[..cycle_start].iter().map(Vec::len).sum::<usize>()
         });
-        if round {
+        if cycle_start {
             writeln!(out, "             from here on it goes round for ever")?;
         }
-        writeln!(out, "{at:>10}   {}", sentence::event(&recording, event))?;
+        writeln!(out, "{step_number:>10}   {}", sentence::event(&recording, event))?;
     }
     // What it is that contradicts the property.
-    let infos = recording.algorithm().properties();
-    let world = recording.world_at(last.min(recording.last()));
-    for (info, status) in infos.iter().zip(world.property_statuses()) {
+    let property_infos = recording.algorithm().properties();
+    let world = recording.world_at(last_event.min(recording.last()));
+    for (info, status) in property_infos.iter().zip(world.property_statuses()) {
         if let PropertyStatus::Broken { event, violation } = status
-            && event > from
+            && event > start_event
         {
             writeln!(out, "             {}: {}", info.name, sentence::with_full_stop(violation.sentence))?;
         }

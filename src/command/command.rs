@@ -15,21 +15,21 @@ const EXIT_VIOLATED: u8 = 1;
 const EXIT_BAD_INPUT: u8 = 2;
 const EXIT_UNDECIDED: u8 = 3;
 
-/// Does what the command line says. `own`: algorithms of the program itself, which are treated like those that come with Orrery, and
+/// Does what the command line says. `custom_algorithms`: algorithms of the program itself, which are treated like those that come with Orrery, and
 /// found first.
-pub fn main(own: impl IntoIterator<Item = CatalogEntry>) -> ExitCode {
-    catalog::register_custom(own);
+pub fn main(custom_algorithms: impl IntoIterator<Item = CatalogEntry>) -> ExitCode {
+    catalog::register_custom(custom_algorithms);
     run_words(std::env::args_os().skip(1), &mut BufWriter::new(io::stdout().lock()))
 }
 
 /// Runs the command with these arguments, without the program's name, and writes its standard output to `out`.
 pub fn run_words(args: impl IntoIterator<Item = OsString>, out: &mut impl Write) -> ExitCode {
     let mut out = EscapingWriter(out);
-    let answer = execute(args.into_iter(), &mut out).and_then(|found| {
+    let result = execute(args.into_iter(), &mut out).and_then(|outcome| {
         out.flush()?;
-        Ok(found)
+        Ok(outcome)
     });
-    match answer {
+    match result {
         Ok(ExitOutcome::Success) => ExitCode::SUCCESS,
         Ok(ExitOutcome::Violation) => ExitCode::from(EXIT_VIOLATED),
         Ok(ExitOutcome::Undecided) => ExitCode::from(EXIT_UNDECIDED),
@@ -39,8 +39,8 @@ pub fn run_words(args: impl IntoIterator<Item = OsString>, out: &mut impl Write)
             lines.iter().for_each(|line| print_stderr(line));
             ExitCode::from(EXIT_BAD_INPUT)
         }
-        Err(problem) => {
-            print_stderr(&format!("orrery: {problem}"));
+        Err(other_error) => {
+            print_stderr(&format!("orrery: {other_error}"));
             ExitCode::from(EXIT_BAD_INPUT)
         }
     }
@@ -59,7 +59,7 @@ fn execute(args: impl Iterator<Item = OsString>, out: &mut impl Write) -> Result
         Command::List { names, json } => list::list(&names, json, out)?,
         Command::Link(options) => link::link(&options, out)?,
         Command::Completion { shell } => completion::completion(shell, out)?,
-        Command::Mark { file, json } => mark::mark(&file, json, out)?,
+        Command::Mark { file, json } => mark::grade_submissions(&file, json, out)?,
         Command::Render(options) => render::render(&options, out)?,
         Command::Draw(options) => draw::draw(&options, out)?,
         Command::Run { run, json, states } => return run::run(&run, json, states, out),

@@ -17,13 +17,14 @@ pub fn completion(shell: Shell, out: &mut impl Write) -> Result<(), CommandError
     match shell {
         // The generator offers files only where it knows no names.
         Shell::Zsh => {
-            let both = format!(r#":{{_alternative "algorithms:algorithm:({names})" "files:file:_files"}}'"#);
-            script = script.replace(&format!(":({names})'"), &both);
+            let algorithms_and_files =
+                format!(r#":{{_alternative "algorithms:algorithm:({names})" "files:file:_files"}}'"#);
+            script = script.replace(&format!(":({names})'"), &algorithms_and_files);
         }
         // The generator offers names only for options.
         Shell::Fish => {
-            let runs = "__fish_seen_subcommand_from run render draw sweep check link list";
-            script += &format!("complete -c orrery -n \"{runs}\" -a \"{names}\"\n");
+            let condition = "__fish_seen_subcommand_from run render draw sweep check link list";
+            script += &format!("complete -c orrery -n \"{condition}\" -a \"{names}\"\n");
         }
         _ => {}
     }

@@ -19,8 +19,8 @@ pub fn draw(options: &DrawArguments, out: &mut impl Write) -> Result<(), Command
     let (document, default_events) = source::load_document(&run.plan, run.seed, run.network.as_deref())?;
     let mut replayed = source::replay_and_warn(&document, subject)?;
     let recording = &mut replayed.branches.get_mut(document.view.branch as usize).recording;
-    let last = source::record_to_end(recording, run.end, default_events);
-    let record = record_without(recording, &document.title, (options.from.unwrap_or(1), last), &options.without)
+    let last_event = source::record_to_end(recording, run.end, default_events);
+    let record = record_without(recording, &document.title, (options.from.unwrap_or(1), last_event), &options.without)
         .map_err(|error| CommandError::Picture(error.to_string()))?;
     let Some(text) = drawing_text(&record, options) else {
         let title = if record.title.is_empty() { "Message diagram" } else { &record.title };

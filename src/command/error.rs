@@ -104,9 +104,9 @@ pub enum CommandError {
     #[error("{path}: it is larger than the limit of {limit} bytes")]
     FileTooLarge { path: String, limit: usize },
     #[error("{option}: event {at} is beyond the end: the last one here is {last}; --events or --until set another end")]
-    BeyondTheEnd { option: &'static str, at: u32, last: u32 },
+    EventBeyondLimit { option: &'static str, at: u32, last: u32 },
     #[error("{option}: event {at} is beyond the end: the last one here is {last}")]
-    BeyondTheRun { option: &'static str, at: u32, last: u32 },
+    EventBeyondRun { option: &'static str, at: u32, last: u32 },
     #[error("{option} ends one run; a search goes through many, and --max-depth, --max-states and --seconds end it")]
     RunLimitInCheck { option: String },
     #[error("{0}")]

@@ -53,7 +53,7 @@ fn logs_in_folder(path: &str, folder: &Path) -> Result<Vec<String>, CommandError
     let read_error = |error| CommandError::Read { path: path.to_owned(), error };
     let journal = folder.join(MAELSTROM_JOURNAL);
     let folder = if journal.is_dir() { &journal } else { folder };
-    let mut found: Vec<PathBuf> = Vec::new();
+    let mut log_paths: Vec<PathBuf> = Vec::new();
     for entry in fs::read_dir(folder).map_err(read_error)? {
         let entry = entry.map_err(read_error)?.path();
         let extension = entry.extension().map_or(String::new(), |extension| extension.to_string_lossy().to_lowercase());
@@ -62,17 +62,17 @@ fn logs_in_folder(path: &str, folder: &Path) -> Result<Vec<String>, CommandError
             LOG_EXTENSIONS.contains(&extension.as_str()) || extension.bytes().all(|letter| letter.is_ascii_digit());
         let is_hidden = entry.file_name().is_some_and(|name| name.to_string_lossy().starts_with('.'));
         if is_log && !is_hidden && entry.is_file() {
-            found.push(entry);
+            log_paths.push(entry);
         }
-        if found.len() > MAX_FOLDER_FILES {
+        if log_paths.len() > MAX_FOLDER_FILES {
             return Err(CommandError::TooManyFiles { path: path.to_owned(), limit: MAX_FOLDER_FILES });
         }
     }
-    if found.is_empty() {
+    if log_paths.is_empty() {
         return Err(CommandError::NoLogs { path: path.to_owned() });
     }
-    found.sort();
-    Ok(found.into_iter().map(|path| path.to_string_lossy().into_owned()).collect())
+    log_paths.sort();
+    Ok(log_paths.into_iter().map(|path| path.to_string_lossy().into_owned()).collect())
 }
 
 /// Name of standard input where a file is wanted.

@@ -72,17 +72,18 @@ pub fn history(options: &HistoryArguments, out: &mut impl Write) -> Result<ExitO
         error => CommandError::History { path: path.to_owned(), error },
     };
     let history = read(&read_text(&options.file, crate::history::MAX_TEXT)?, options.format).map_err(with_path)?;
-    let keyed = options.format == Some(HistoryFormat::Porcupine);
-    let model = options.model.or(history.model).or(keyed.then_some(SequentialSpec::Kv)).ok_or(CommandError::NoModel)?;
+    let is_key_value = options.format == Some(HistoryFormat::Porcupine);
+    let model =
+        options.model.or(history.model).or(is_key_value.then_some(SequentialSpec::Kv)).ok_or(CommandError::NoModel)?;
     let initial = options.initial.as_ref().or(history.initial.as_ref());
     let defaults = HistoryLimits::default();
     let limits = HistoryLimits { steps: options.seconds.map_or(defaults.steps, |_| u64::MAX), ..defaults };
     let start = Instant::now();
     let mut has_time_left = || options.seconds.is_none_or(|seconds| start.elapsed() < Duration::from_secs(seconds));
-    let (name, consistency) = options.consistency;
+    let (consistency_name, consistency) = options.consistency;
     let report = check(&history, model, initial, consistency, limits, &mut has_time_left).map_err(with_path)?;
-    let refused = matches!(report.verdict, HistoryVerdict::Refused(_));
-    let (broken_sets, undecided_sets) = match refused && name == "session" {
+    let is_refused = matches!(report.verdict, HistoryVerdict::Refused(_));
+    let (broken_sets, undecided_sets) = match is_refused && consistency_name == "session" {
         true => broken_guarantees(&history, model, initial, limits, &mut has_time_left).map_err(with_path)?,
         false => Default::default(),
     };
@@ -92,12 +93,12 @@ pub fn history(options: &HistoryArguments, out: &mut impl Write) -> Result<ExitO
         HistoryVerdict::Refused(_) => "violated",
         HistoryVerdict::Undecided => "undecided",
     };
-    let answer = Report {
+    let output = Report {
         verdict,
         operations: history.operations.len(),
         steps: report.steps,
         model: model.name(),
-        consistency: name,
+        consistency: consistency_name,
         processes: history.clients.len(),
         witness: match &report.verdict {
             HistoryVerdict::Allowed(views) => Some(witness(&history, views)),
@@ -107,17 +108,17 @@ pub fn history(options: &HistoryArguments, out: &mut impl Write) -> Result<ExitO
             HistoryVerdict::Refused(refusal) => Some(refusal_report(&history, refusal)),
             HistoryVerdict::Allowed(_) | HistoryVerdict::Undecided => None,
         },
-        broken: (refused && name == "session").then(|| names(&broken_sets)),
+        broken: (is_refused && consistency_name == "session").then(|| names(&broken_sets)),
         undecided: names(&undecided_sets),
     };
     if let Some(path) = &options.svg {
-        draw(&history, &report.verdict, options.theme, &format!("{path}: {name} {verdict}"), path, out)?;
+        draw(&history, &report.verdict, options.theme, &format!("{path}: {consistency_name} {verdict}"), path, out)?;
     }
     if options.json {
-        serde_json::to_writer(&mut *out, &answer)?;
+        serde_json::to_writer(&mut *out, &output)?;
         writeln!(out)?;
     } else {
-        write_report(&answer, &history, path, out)?;
+        write_report(&output, &history, path, out)?;
     }
     Ok(match report.verdict {
         HistoryVerdict::Allowed(_) => ExitOutcome::Success,
@@ -155,11 +156,11 @@ fn draw(
         measure: &FontTable,
     });
     let description = refusal.map_or(String::new(), |refusal| refusal.why.clone());
-    let (colours, ground) = (Colours::of(theme), Some(Tone::Canvas));
+    let (colours, background) = (Colours::of(theme), Some(Tone::Canvas));
     let picture = FinishedPicture {
         list: &list,
         colours: &colours,
-        background: ground,
+        background,
         title,
         description: &description,
         pixel_ratio: DEFAULT_PIXEL_RATIO,
@@ -196,8 +197,8 @@ fn refusal_report<'a>(history: &'a History, refusal: &'a Inconsistency) -> Refus
     }
 }
 
-fn write_report(answer: &Report<'_>, history: &History, path: &str, out: &mut impl Write) -> Result<(), CommandError> {
-    let Report { verdict, operations, steps, model, consistency, processes, .. } = answer;
+fn write_report(report: &Report<'_>, history: &History, path: &str, out: &mut impl Write) -> Result<(), CommandError> {
+    let Report { verdict, operations, steps, model, consistency, processes, .. } = report;
     let operations = counted(*operations, "operation", "operations");
     let processes = counted(*processes, "process", "processes");
     writeln!(out, "{}: {operations} of {processes} on a {model}", escape_controls(path))?;
@@ -205,21 +206,21 @@ fn write_report(answer: &Report<'_>, history: &History, path: &str, out: &mut im
         writeln!(out, "left out     {}", left_out(history.skipped))?;
     }
     writeln!(out, "{consistency:<12} {verdict}, after {steps} steps")?;
-    if let Some(RefusalReport { prefix, shortest, why, .. }) = &answer.refused {
+    if let Some(RefusalReport { prefix, shortest, why, .. }) = &report.refused {
         writeln!(out, "refused      {why}")?;
         let shortest = if *shortest { "shortest prefix" } else { "a prefix" };
         writeln!(out, "             {shortest} that is refused: the first {prefix} calls and answers")?;
     }
-    for set in answer.broken.iter().flatten() {
+    for set in report.broken.iter().flatten() {
         writeln!(out, "broken       {}", set.join(" together with "))?;
     }
-    for set in &answer.undecided {
+    for set in &report.undecided {
         writeln!(out, "undecided    {}", set.join(" together with "))?;
     }
-    match &answer.witness {
+    match &report.witness {
         Some(Witness::One(order)) => write_order(history, "an order that explains every answer", order, out)?,
-        Some(Witness::Each(all)) => {
-            for ProcessOrder { process, order } in all {
+        Some(Witness::Each(orders)) => {
+            for ProcessOrder { process, order } in orders {
                 write_order(history, &format!("as process {} can have seen it", escape_controls(process)), order, out)?;
             }
         }
@@ -230,11 +231,11 @@ fn write_report(answer: &Report<'_>, history: &History, path: &str, out: &mut im
 
 fn write_order(history: &History, title: &str, order: &[u32], out: &mut impl Write) -> Result<(), CommandError> {
     writeln!(out, "\n{title}")?;
-    for number in order {
-        let operation = &history.operations[*number as usize];
+    for operation_index in order {
+        let operation = &history.operations[*operation_index as usize];
         writeln!(
             out,
-            "{number:>7}  process {}: {operation}",
+            "{operation_index:>7}  process {}: {operation}",
             escape_controls(&history.clients[operation.client as usize])
         )?;
     }

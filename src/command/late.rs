@@ -30,36 +30,36 @@ pub fn sweep_from_each(options: &SweepArguments, out: &mut impl Write) -> Result
     let Some(violation) = recording.head().violations().first().cloned() else {
         return Err(CommandError::NothingViolated);
     };
-    let events = TooLateCurve::event_limit(violation.event);
-    let name = recording.algorithm().properties()[usize::from(violation.property)].name.to_owned();
+    let max_events = TooLateCurve::event_limit(violation.event);
+    let property_name = recording.algorithm().properties()[usize::from(violation.property)].name.to_owned();
     let runs = u32::try_from(options.seeds.1 - options.seeds.0 + 1).unwrap_or(u32::MAX);
     let mut curve = TooLateCurve { runs_per_point: runs, points: Vec::new() };
     if !options.json {
         writeln!(
             out,
-            "{name}: for each event, how many of {runs} runs that are the same up to it violate the property"
+            "{property_name}: for each event, how many of {runs} runs that are the same up to it violate the property"
         )?;
     }
     for event in 0..=violation.event {
-        let found = sample_point(event, &recording.world_at(event), options.seeds, violation.property, events);
+        let point = sample_point(event, &recording.world_at(event), options.seeds, violation.property, max_events);
         let sentence = telling::narrate(recording, event);
-        let at = recording.row(event).map_or(0, |row| row.at.0);
+        let at_us = recording.row(event).map_or(0, |row| row.at.0);
         if options.json {
             serde_json::to_writer(
                 &mut *out,
-                &Point { n: event, at_us: at, runs, violated: found.violations, event: &sentence },
+                &Point { n: event, at_us, runs, violated: point.violations, event: &sentence },
             )?;
             writeln!(out)?;
         } else {
-            writeln!(out, "{event:>5} {:>7} {sentence}", found.violations)?;
+            writeln!(out, "{event:>5} {:>7} {sentence}", point.violations)?;
         }
-        curve.points.push(found);
+        curve.points.push(point);
     }
     if !options.json {
         let conclusion = match curve.lateness() {
             Lateness::Always => "every run ends like this".to_owned(),
             Lateness::FromStart => "it was likely from the start: look at the rules".to_owned(),
-            Lateness::Never { max_violations: most } => format!("it was never likely: at most {most} of {runs}"),
+            Lateness::Never { max_violations } => format!("it was never likely: at most {max_violations} of {runs}"),
             Lateness::From(event) => format!("it was too late after event {event}"),
         };
         writeln!(out, "{conclusion}")?;

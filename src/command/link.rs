@@ -48,16 +48,16 @@ fn opening_event(document: &Document, subject: &str) -> Result<u32, CommandError
     let recording = &mut replayed.branches.get_mut(document.view.branch as usize).recording;
     let origin = document.origin.as_deref().and_then(|id| catalog::find(&document.algorithm)?.scenario(id));
     recording.record_to(origin.map_or(DEFAULT_EVENT_LIMIT, |shipped| shipped.events));
-    let broken = recording.head().property_statuses().into_iter().filter_map(|status| match status {
+    let violation_events = recording.head().property_statuses().into_iter().filter_map(|status| match status {
         PropertyStatus::Broken { event, .. } => Some(event),
         _ => None,
     });
-    Ok(broken.min().or_else(|| last_scripted_event(recording)).unwrap_or(0))
+    Ok(violation_events.min().or_else(|| last_scripted_event(recording)).unwrap_or(0))
 }
 
 /// Event of the last entry of the script that has happened.
 fn last_scripted_event(recording: &Recording) -> Option<u32> {
     let script = &recording.plan().script;
-    let is_entry = |act: &Action| script.iter().any(|scripted| scripted.act == *act);
-    recording.acts(1, recording.last()).iter().rev().find(|(_, act)| is_entry(act)).map(|(event, _)| *event)
+    let is_scripted = |action: &Action| script.iter().any(|scripted| scripted.act == *action);
+    recording.acts(1, recording.last()).iter().rev().find(|(_, action)| is_scripted(action)).map(|(event, _)| *event)
 }

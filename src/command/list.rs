@@ -75,19 +75,19 @@ struct Argument {
 
 /// Lists the algorithms of these names, or all.
 pub fn list(names: &[String], json: bool, out: &mut impl Write) -> Result<(), CommandError> {
-    let named = names.iter().map(|name| {
+    let named_entries = names.iter().map(|name| {
         let unknown = || CommandError::UnknownAlgorithm { name: name.clone(), suggestion: did_you_mean(name) };
         catalog::find(name).ok_or_else(unknown)
     });
-    let named = named.collect::<Result<Vec<&CatalogEntry>, _>>()?;
-    let entries = if names.is_empty() { catalog::listed().collect() } else { named };
+    let named_entries = named_entries.collect::<Result<Vec<&CatalogEntry>, _>>()?;
+    let entries = if names.is_empty() { catalog::listed().collect() } else { named_entries };
     for entry in entries {
-        let listed = listing_of(entry);
+        let listing = listing_of(entry);
         if json {
-            serde_json::to_writer(&mut *out, &listed)?;
+            serde_json::to_writer(&mut *out, &listing)?;
             writeln!(out)?;
         } else {
-            write_listing(&listed, entry, out)?;
+            write_listing(&listing, entry, out)?;
         }
     }
     Ok(())
@@ -133,10 +133,10 @@ fn listing_of(entry: &CatalogEntry) -> AlgorithmListing {
     }
 }
 
-fn write_listing(listed: &AlgorithmListing, entry: &CatalogEntry, out: &mut impl Write) -> Result<(), CommandError> {
-    let AlgorithmListing { id, name, purpose, processes, .. } = listed;
+fn write_listing(listing: &AlgorithmListing, entry: &CatalogEntry, out: &mut impl Write) -> Result<(), CommandError> {
+    let AlgorithmListing { id, name, purpose, processes, .. } = listing;
     writeln!(out, "{id}: {name}\n  {purpose}")?;
-    if let Some(file) = listed.program {
+    if let Some(file) = listing.program {
         writeln!(out, "  As a program that you can change: {file}")?;
     }
     let Processes { min, default, max } = processes;
@@ -145,13 +145,13 @@ fn write_listing(listed: &AlgorithmListing, entry: &CatalogEntry, out: &mut impl
         let crate::model::Parameter { name, meaning, default, min, max } = parameter;
         writeln!(out, "  --set {:24} {meaning} ({min} to {max})", format!("{name}={default}"))?;
     }
-    for (variant, Variant { idle, .. }) in entry.card.variants.iter().zip(&listed.variants) {
+    for (variant, Variant { idle, .. }) in entry.card.variants.iter().zip(&listing.variants) {
         writeln!(out, "  --variant {:20} {}", variant.id, variant.instead)?;
         if let Some(why) = idle {
             writeln!(out, "  {:30} Changes nothing with the settings above: {why}.", "")?;
         }
     }
-    for Property { name, kind } in &listed.properties {
+    for Property { name, kind } in &listing.properties {
         writeln!(
             out,
             "  --property {:<19} {}",
@@ -159,7 +159,7 @@ fn write_listing(listed: &AlgorithmListing, entry: &CatalogEntry, out: &mut impl
             if *kind == "always" { "must always hold" } else { "must come about" }
         )?;
     }
-    for Request { name, argument } in &listed.requests {
+    for Request { name, argument } in &listing.requests {
         let (argument, range) = match argument {
             Some(Argument { name, default, min, max }) => (format!(" {name}={default}"), format!(" ({min} to {max})")),
             None => Default::default(),

@@ -12,7 +12,7 @@ use super::outcome::print_stderr;
 /// Longest text with links, in bytes.
 const MAX_INPUT_BYTES: usize = 32 << 20;
 
-pub fn mark(file: &str, json: bool, out: &mut impl Write) -> Result<(), CommandError> {
+pub fn grade_submissions(file: &str, json: bool, out: &mut impl Write) -> Result<(), CommandError> {
     let text = read_text(file, MAX_INPUT_BYTES)?;
     let graded = grade_all(&text, &Lessons::shipped(), &Questions::shipped());
     if graded.is_empty() {
@@ -22,7 +22,7 @@ pub fn mark(file: &str, json: bool, out: &mut impl Write) -> Result<(), CommandE
     for (number, report) in (1..).zip(graded) {
         match report {
             Ok(report) => reports.push(report),
-            Err(problem) => print_stderr(&format!("orrery: link {number}: {problem}")),
+            Err(error) => print_stderr(&format!("orrery: link {number}: {error}")),
         }
     }
     if !json {

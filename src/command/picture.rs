@@ -60,19 +60,19 @@ impl FinishedPicture<'_> {
         let bytes = match format {
             Format::Svg => self.svg().into_bytes(),
             Format::Png => {
-                let large =
+                let too_large_error =
                     || CommandError::Picture("the picture is too large for a PNG; take a lower --sharpness".to_owned());
-                png(self.list, self.colours, self.background, self.pixel_ratio).ok_or_else(large)?
+                png(self.list, self.colours, self.background, self.pixel_ratio).ok_or_else(too_large_error)?
             }
             Format::Pdf => pdf(self.list, self.colours, self.background, self.title),
         };
         let missing_letters = missing_letters(self.list);
         if format != Format::Svg && !missing_letters.is_empty() {
-            let named: Vec<String> = missing_letters.iter().take(5).map(char::to_string).collect();
-            let more = if missing_letters.len() > named.len() { " and others" } else { "" };
-            let named = named.join(", ");
+            let listed_letters: Vec<String> = missing_letters.iter().take(5).map(char::to_string).collect();
+            let more = if missing_letters.len() > listed_letters.len() { " and others" } else { "" };
+            let listed_letters = listed_letters.join(", ");
             print_stderr(&format!(
-                "orrery: the fonts of PNG and PDF lack {named}{more}, which are drawn as boxes; an SVG has them"
+                "orrery: the fonts of PNG and PDF lack {listed_letters}{more}, which are drawn as boxes; an SVG has them"
             ));
         }
         match path {
@@ -95,7 +95,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_name_of_a_file_says_what_is_written() {
+    fn the_extension_chooses_the_format() {
         let cases =
             [("a.png", Format::Png), ("a.b/C.PDF", Format::Pdf), ("a.svg", Format::Svg), ("/dev/stdout", Format::Svg)];
         for (path, expected) in cases {

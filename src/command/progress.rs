@@ -10,7 +10,7 @@ const TERMINAL_INTERVAL: Duration = Duration::from_secs(1);
 const LOG_INTERVAL: Duration = Duration::from_secs(10);
 
 pub struct Progress {
-    began: Instant,
+    started_at: Instant,
     /// Time at which the next line is due.
     next_due: Duration,
     is_terminal: bool,
@@ -21,7 +21,7 @@ impl Progress {
     pub fn begin() -> Progress {
         let is_terminal = stderr().is_terminal();
         Progress {
-            began: Instant::now(),
+            started_at: Instant::now(),
             next_due: if is_terminal { TERMINAL_INTERVAL } else { LOG_INTERVAL },
             is_terminal,
             has_written: false,
@@ -29,7 +29,7 @@ impl Progress {
     }
 
     pub fn elapsed(&self) -> Duration {
-        self.began.elapsed()
+        self.started_at.elapsed()
     }
 
     /// Says at once, on a terminal, what is worth knowing before the end.

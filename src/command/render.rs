@@ -28,26 +28,26 @@ pub fn render(options: &RenderArguments, out: &mut impl Write) -> Result<(), Com
     let (session, title) = open_session(options)?;
     let (name, event) = (session.card().name.to_owned(), session.playback.event);
     let description = sentence::event(session.recording(), event);
-    let (list, figure) = match options.view {
+    let (list, export_options) = match options.view {
         PictureView::Watch => calm_picture(session, options)?,
         PictureView::Tools(views) => {
-            let (session, figure) = lay_out_views(session, views, options)?;
+            let (session, export_options) = lay_out_views(session, views, options)?;
             let upwards = options.time == TimeDirection::Up;
-            let finish = |diagram: DisplayList| if upwards { upward(&diagram) } else { diagram };
-            (session.figure_with(&figure, event as f32, finish), figure)
+            let orient = |diagram: DisplayList| if upwards { upward(&diagram) } else { diagram };
+            (session.figure_with(&export_options, event as f32, orient), export_options)
         }
     };
-    let colours = match figure.ink {
+    let colours = match export_options.ink {
         ExportColours::Theme(theme) => Colours::of(theme),
         ExportColours::Greys => Colours::greys(),
     };
     let picture = FinishedPicture {
         list: &list,
         colours: &colours,
-        background: (!figure.clear).then_some(Tone::Canvas),
+        background: (!export_options.clear).then_some(Tone::Canvas),
         title: &format!("{name}: {title}, step {event}"),
         description: &description,
-        pixel_ratio: figure.sharpness,
+        pixel_ratio: export_options.sharpness,
     };
     picture.write(options.out.as_deref(), out)
 }
@@ -62,14 +62,14 @@ fn open_session(options: &RenderArguments) -> Result<(Session, String), CommandE
     let branch = document.view.branch as usize;
     let recording = &mut replayed.branches.get_mut(branch).recording;
     let has_end = run.end.until.is_some() || run.end.events.is_some();
-    let last = source::record_to_end(recording, run.end, default_events);
+    let last_event = source::record_to_end(recording, run.end, default_events);
     // A file and a scenario name the event to show; otherwise the last one is shown.
     let has_opening_event =
         !has_end && (document.origin.is_some() || run.plan.scenario.is_some() || document.view.event > 0);
-    let default_event = if has_opening_event { document.view.event.min(last) } else { last };
+    let default_event = if has_opening_event { document.view.event.min(last_event) } else { last_event };
     let event = options.at.unwrap_or(default_event);
-    if event > last {
-        return Err(CommandError::BeyondTheEnd { option: "--at", at: event, last });
+    if event > last_event {
+        return Err(CommandError::EventBeyondLimit { option: "--at", at: event, last: last_event });
     }
     let mut session = Session::from_branches(entry, replayed.branches, branch, event);
     let document_axis = document.view.axis.as_deref().and_then(TimeAxis::named);
@@ -114,9 +114,9 @@ fn calm_picture(mut session: Session, options: &RenderArguments) -> Result<(Disp
     }
     let defaults = common_options(options);
     let (width, height) = (options.width.unwrap_or(defaults.width), options.height.unwrap_or(defaults.height));
-    let figure = ExportOptions { width, height, ..defaults };
+    let export_options = ExportOptions { width, height, ..defaults };
     session.view.density = Density::Simple;
-    Ok((session.calm_figure(&figure), figure))
+    Ok((session.calm_figure(&export_options), export_options))
 }
 
 /// The size of the picture and what is in it. The diagram of the session then shows the stretch that was asked for.
@@ -126,8 +126,8 @@ fn lay_out_views(
     options: &RenderArguments,
 ) -> Result<(Session, ExportOptions), CommandError> {
     let is_vertical = options.time != TimeDirection::Right;
-    let mut figure = ExportOptions { views, ..common_options(options) };
-    let (theme, event) = (figure.colours(), session.playback.event);
+    let mut export_options = ExportOptions { views, ..common_options(options) };
+    let (theme, event) = (export_options.colours(), session.playback.event);
     let scale = theme.enlargement();
     let view = if views == ExportViews::Arena { "arena" } else { "space-time" };
     let unknown = || CommandError::Picture(format!("there is no view “{view}”"));
@@ -148,14 +148,14 @@ fn lay_out_views(
         height /= DIAGRAM_HEIGHT_SHARE;
     }
     let side = |side: f32| (side.ceil() as u32).clamp(*EXPORT_SIZE_RANGE.start(), *EXPORT_SIZE_RANGE.end());
-    figure.width = options.width.unwrap_or(side(width));
+    export_options.width = options.width.unwrap_or(side(width));
     // The legend names what the diagram shows, so the diagram is laid out first.
-    let area = |height: f32| {
-        (figure.width as f32, if views == ExportViews::Both { height * DIAGRAM_HEIGHT_SHARE } else { height })
+    let diagram_size = |height: f32| {
+        (export_options.width as f32, if views == ExportViews::Both { height * DIAGRAM_HEIGHT_SHARE } else { height })
     };
-    session.lay_out(options.from.map(|from| (from, event)), area(height), scale);
-    figure.height = options.height.unwrap_or(side(height + session.figure_frame_height(&figure)));
-    let available_height = figure.height as f32 - session.figure_frame_height(&figure);
-    session.lay_out(options.from.map(|from| (from, event)), area(available_height.max(1.0)), scale);
-    Ok((session, figure))
+    session.lay_out(options.from.map(|from| (from, event)), diagram_size(height), scale);
+    export_options.height = options.height.unwrap_or(side(height + session.figure_frame_height(&export_options)));
+    let available_height = export_options.height as f32 - session.figure_frame_height(&export_options);
+    session.lay_out(options.from.map(|from| (from, event)), diagram_size(available_height.max(1.0)), scale);
+    Ok((session, export_options))
 }

@@ -53,7 +53,7 @@ struct SummaryLine<'a> {
 struct Summary {
     events: u32,
     at_us: u64,
-    messages: Messages,
+    messages: MessageCounts,
     indications: BTreeMap<String, u32>,
     violations: Vec<Violation>,
     /// Assumptions of the algorithm that the run does not meet, in sentences.
@@ -71,7 +71,7 @@ struct Summary {
 /// Messages are counted when they are sent; the copies that a link makes are not. Each is delivered, lost, or still
 /// on its way, and so is each copy.
 #[derive(Default, Serialize)]
-struct Messages {
+struct MessageCounts {
     sent: u32,
     delivered: u32,
     lost: u32,
@@ -96,26 +96,31 @@ struct Violation {
     not_promised: Vec<String>,
 }
 
-pub fn run(run: &RunArguments, json: bool, states: bool, out: &mut impl Write) -> Result<ExitOutcome, CommandError> {
+pub fn run(
+    run: &RunArguments,
+    json: bool,
+    prints_states: bool,
+    out: &mut impl Write,
+) -> Result<ExitOutcome, CommandError> {
     let (document, default_events) = source::load_document(&run.plan, run.seed, run.network.as_deref())?;
     let replayed = source::replay_and_warn(&document, &run.plan.subject)?;
     let recording = replayed.branches.get(document.view.branch as usize).recording.clone();
     let RunEnd { until, events } = run.end;
-    let limit = match (events, until) {
+    let max_events = match (events, until) {
         (Some(events), _) => events,
         (None, Some(_)) => MAX_EVENTS,
         (None, None) => default_events.max(recording.len()),
     };
     if !json {
         let card = recording.algorithm().card();
-        for missing in recording.unmet_assumptions() {
-            print_stderr(&format!("orrery: {} {missing}", card.name));
+        for unmet in recording.unmet_assumptions() {
+            print_stderr(&format!("orrery: {} {unmet}", card.name));
         }
     }
-    let mut walk = RunWalker::new(recording);
+    let mut walker = RunWalker::new(recording);
     let mut summary = Summary::default();
     loop {
-        let walked = walk.current_event();
+        let walked = walker.current_event();
         summary.count_event(&walked);
         if json {
             serde_json::to_writer(&mut *out, &event_record(&walked))?;
@@ -123,20 +128,20 @@ pub fn run(run: &RunArguments, json: bool, states: bool, out: &mut impl Write) -
         } else {
             write_event_line(&walked, out)?;
         }
-        if summary.events >= limit || !walk.advance(until.unwrap_or(Time(u64::MAX))) {
+        if summary.events >= max_events || !walker.advance(until.unwrap_or(Time(u64::MAX))) {
             break;
         }
     }
-    if until.is_some() && events.is_none() && summary.events >= limit {
-        print_stderr(&format!("orrery: the run is longer than {limit} events and stops there"));
+    if until.is_some() && events.is_none() && summary.events >= max_events {
+        print_stderr(&format!("orrery: the run is longer than {max_events} events and stops there"));
     }
-    if walk.is_exhausted() {
+    if walker.is_out_of_fuel() {
         print_stderr(
             "orrery: the program has worked for too long, so its run stops here; look for lines that go on and on",
         );
     }
-    summary.finish(&walk);
-    summary.states = states.then(|| variables(walk.world()));
+    summary.finish(&walker);
+    summary.states = prints_states.then(|| variables(walker.world()));
     if json {
         serde_json::to_writer(&mut *out, &SummaryLine { summary: &summary })?;
         writeln!(out)?;
@@ -144,7 +149,7 @@ pub fn run(run: &RunArguments, json: bool, states: bool, out: &mut impl Write) -
         for UnappliedEntry { entry, act, why } in &summary.script {
             print_stderr(&format!("orrery: entry {entry} of the script, {act}: {why}"));
         }
-        write_summary(&summary, &walk, out)?;
+        write_summary(&summary, &walker, out)?;
     }
     Ok(if summary.violations.is_empty() { ExitOutcome::Success } else { ExitOutcome::Violation })
 }
@@ -168,12 +173,12 @@ fn event_record(walked: &WalkedEvent<'_>) -> Event {
         message: message.map(|(kind, _, _)| kind.to_owned()),
         from: message.map(|(_, from, _)| from.to_string()),
         to: message.map(|(_, _, to)| to.to_string()),
-        label: walked.label(),
+        label: walked.executed_labels(),
         lamport: row.lamport,
         hybrid: walked.stamps.map(|stamps| (stamps.hybrid.latest, stamps.hybrid.count)),
         physical_us: walked.physical_clock_us(),
         vector: walked.stamps.map(|stamps| stamps.vector.0.clone()),
-        detail: Some(walked.detail()).filter(|detail| !detail.is_empty()),
+        detail: Some(walked.description()).filter(|detail| !detail.is_empty()),
     }
 }
 
@@ -192,7 +197,7 @@ impl Summary {
         for message in &walked.step.sent {
             if message.id.copy == 0 {
                 self.messages.sent += 1;
-                increment(&mut self.messages.by_kind, walked.kind_name(message.kind));
+                increment(&mut self.messages.by_kind, walked.message_kind_name(message.kind));
             }
             self.count_delivery(message.fate);
         }
@@ -217,8 +222,8 @@ impl Summary {
         }
     }
 
-    fn finish(&mut self, walk: &RunWalker) {
-        let world = walk.world();
+    fn finish(&mut self, walker: &RunWalker) {
+        let world = walker.world();
         let statuses = world.algorithm().properties().iter().zip(world.property_statuses());
         self.violations = statuses
             .filter_map(|(info, status)| match status {
@@ -229,11 +234,11 @@ impl Summary {
                 _ => None,
             })
             .collect();
-        let states = world.script_status();
-        let over = world.is_over();
+        let entry_states = world.script_status();
+        let is_over = world.is_over();
         self.script = (1..)
             .zip(&world.plan().script)
-            .zip(&states)
+            .zip(&entry_states)
             .filter_map(|((entry, scripted), state)| {
                 let algorithm = world.algorithm().as_ref();
                 let act = format!(
@@ -241,12 +246,11 @@ impl Summary {
                     sentence::action(algorithm, &scripted.act),
                     script::when(algorithm, scripted.when)
                 );
-                Some(UnappliedEntry { entry, act, why: script::trouble(state, over)? })
+                Some(UnappliedEntry { entry, act, why: script::trouble(state, is_over)? })
             })
             .collect();
-        let missing = world.plan().all_unmet_assumptions(&**world.algorithm()).into_iter();
-        self.unmet_assumptions =
-            missing.map(|missing| format!("{} {missing}", world.algorithm().card().name)).collect();
+        let unmet = world.plan().all_unmet_assumptions(&**world.algorithm()).into_iter();
+        self.unmet_assumptions = unmet.map(|unmet| format!("{} {unmet}", world.algorithm().card().name)).collect();
         self.digest = format!("{:016x}", world.digest());
     }
 }
@@ -255,9 +259,9 @@ impl Summary {
 fn write_event_line(walked: &WalkedEvent<'_>, out: &mut impl Write) -> Result<(), CommandError> {
     let row = walked.row;
     let process = row.at_process().map_or("–".to_owned(), |process| process.to_string());
-    let label = walked.label().map_or(String::new(), |label| format!("  [{label}]"));
+    let label = walked.executed_labels().map_or(String::new(), |label| format!("  [{label}]"));
     let (event, at, kind) = (walked.event, row.at.to_string(), row.kind.word());
-    writeln!(out, "{event:>6}  {at:>9}  {process:<4} {kind:<9} {}{label}", walked.detail())?;
+    writeln!(out, "{event:>6}  {at:>9}  {process:<4} {kind:<9} {}{label}", walked.description())?;
     Ok(())
 }
 
@@ -266,16 +270,16 @@ pub fn write_not_promised(reasons: &[String], out: &mut impl Write) -> Result<()
     reasons.iter().try_for_each(|why| Ok(writeln!(out, "             not promised here: {why}")?))
 }
 
-fn write_summary(summary: &Summary, walk: &RunWalker, out: &mut impl Write) -> Result<(), CommandError> {
-    let Messages { sent, delivered, lost, by_kind } = &summary.messages;
-    let list = |counts: &BTreeMap<String, u32>| {
-        let each: Vec<String> = counts.iter().map(|(name, count)| format!("{count} {name}")).collect();
-        if each.is_empty() { "none".to_owned() } else { each.join(", ") }
+fn write_summary(summary: &Summary, walker: &RunWalker, out: &mut impl Write) -> Result<(), CommandError> {
+    let MessageCounts { sent, delivered, lost, by_kind } = &summary.messages;
+    let format_counts = |counts: &BTreeMap<String, u32>| {
+        let items: Vec<String> = counts.iter().map(|(name, count)| format!("{count} {name}")).collect();
+        if items.is_empty() { "none".to_owned() } else { items.join(", ") }
     };
     writeln!(out, "\nevents       {} in {}", summary.events, Time(summary.at_us))?;
-    writeln!(out, "messages     {sent} sent ({}), {delivered} received, {lost} lost", list(by_kind))?;
-    writeln!(out, "indications  {}", list(&summary.indications))?;
-    let world = walk.world();
+    writeln!(out, "messages     {sent} sent ({}), {delivered} received, {lost} lost", format_counts(by_kind))?;
+    writeln!(out, "indications  {}", format_counts(&summary.indications))?;
+    let world = walker.world();
     for (info, status) in world.algorithm().properties().iter().zip(world.property_statuses()) {
         let state = match status {
             PropertyStatus::Holds => "holds".to_owned(),
@@ -292,8 +296,8 @@ fn write_summary(summary: &Summary, walk: &RunWalker, out: &mut impl Write) -> R
     // In the order in which the algorithm declares them, which no map keeps.
     for process in ProcessId::all(world.plan().processes).filter(|_| summary.states.is_some()) {
         let variables = world.variables(process).into_iter();
-        let each: Vec<String> = variables.map(|variable| format!("{} = {}", variable.name, variable.value)).collect();
-        writeln!(out, "state        {process}: {}", each.join(", "))?;
+        let items: Vec<String> = variables.map(|variable| format!("{} = {}", variable.name, variable.value)).collect();
+        writeln!(out, "state        {process}: {}", items.join(", "))?;
     }
     writeln!(out, "digest       {}", summary.digest)?;
     Ok(())

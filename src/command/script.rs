@@ -17,12 +17,12 @@ use super::outcome::print_stderr;
 const MAX_SCRIPT_BYTES: usize = 8 << 20;
 
 /// Adds entries to the script of a plan, each at its time.
-pub fn add_entries(given: &[String], entry: &CatalogEntry, plan: &mut Plan) -> Result<(), CommandError> {
-    if given.is_empty() {
+pub fn add_entries(script_arguments: &[String], entry: &CatalogEntry, plan: &mut Plan) -> Result<(), CommandError> {
+    if script_arguments.is_empty() {
         return Ok(());
     }
     let algorithm = entry.algorithm(plan);
-    for argument in given {
+    for argument in script_arguments {
         let is_file = argument == STANDARD_INPUT || Path::new(argument).is_file();
         let text = if is_file { read_text(argument, MAX_SCRIPT_BYTES)? } else { argument.clone() };
         let entries = read_script(&text, &*algorithm, plan).map_err(CommandError::Script)?;
@@ -37,8 +37,8 @@ fn insert_by_time(script: &mut Vec<ScriptEntry>, entry: ScriptEntry) {
         When::At(at) => Some(at),
         When::After(_) | When::Once(_) => None,
     };
-    let later = |due: Time| script.iter().position(|other| at(other).is_some_and(|other| other > due));
-    let index = at(&entry).and_then(later).unwrap_or(script.len());
+    let first_later_index = |due: Time| script.iter().position(|other| at(other).is_some_and(|other| other > due));
+    let index = at(&entry).and_then(first_later_index).unwrap_or(script.len());
     script.insert(index, entry);
 }
 
@@ -49,8 +49,9 @@ pub fn warn_unused_arguments(entry: &CatalogEntry, plan: &Plan) {
     }
     let algorithm = entry.algorithm(plan);
     for (number, scripted) in (1..).zip(&plan.script) {
-        let Action::Request { offer, argument, .. } = scripted.act else { continue };
-        let Some(kind) = algorithm.offers().get(usize::from(offer)).filter(|kind| kind.argument.is_none()) else {
+        let Action::Request { offer: request_index, argument, .. } = scripted.act else { continue };
+        let Some(kind) = algorithm.offers().get(usize::from(request_index)).filter(|kind| kind.argument.is_none())
+        else {
             continue;
         };
         if argument > 0 {
@@ -70,7 +71,7 @@ mod tests {
     use crate::model::ProcessId;
 
     #[test]
-    fn a_new_entry_stands_before_what_is_due_later() {
+    fn an_entry_is_inserted_before_those_due_later() {
         let entry = |when| ScriptEntry { when, act: Action::Fault(Fault::Crash { process: ProcessId(0) }) };
         let mut script = vec![entry(When::At(Time(5))), entry(When::After(3)), entry(When::At(Time(9)))];
         insert_by_time(&mut script, entry(When::At(Time(7))));

@@ -26,7 +26,7 @@ pub fn load_document(
     seed: Option<u64>,
     network: Option<&str>,
 ) -> Result<(Document, u32), CommandError> {
-    let (mut document, events) = match catalog::find(&options.subject) {
+    let (mut document, default_events) = match catalog::find(&options.subject) {
         Some(entry) => match &options.scenario {
             None => (Document::of_plan(entry.card.id, "Free run", Plan::new(entry.card)), DEFAULT_EVENT_LIMIT),
             Some(id) => {
@@ -58,8 +58,8 @@ pub fn load_document(
             let shipped = document.origin.as_deref().and_then(|id| entry.scenario(id));
             // A record has an end of its own.
             let steps = document.plan.recorded.as_ref().map_or(DEFAULT_EVENT_LIMIT, |recorded| recorded.0.steps() + 1);
-            let events = shipped.map_or(steps.clamp(DEFAULT_EVENT_LIMIT, MAX_EVENTS), |shipped| shipped.events);
-            (document, events)
+            let default_events = shipped.map_or(steps.clamp(DEFAULT_EVENT_LIMIT, MAX_EVENTS), |shipped| shipped.events);
+            (document, default_events)
         }
     };
     apply_options(options, seed, network, &mut document)?;
@@ -72,7 +72,7 @@ pub fn load_document(
             print_stderr(&format!("orrery: the variant {id} changes nothing here: {why}"));
         }
     }
-    Ok((document, events))
+    Ok((document, default_events))
 }
 
 /// Lays the options over a document, whose plan then fits its algorithm.
@@ -86,7 +86,7 @@ pub fn apply_options(
     apply_to_plan(options, &mut document.plan);
     document.plan.seed = seed.unwrap_or(document.plan.seed);
     if let Some(id) = network {
-        document.plan.network = preset(id)?;
+        document.plan.network = network_preset(id)?;
     }
     entry.validate(&document.plan).map_err(|error| with_known_names(entry, error))?;
     script::warn_unused_arguments(entry, &document.plan);
@@ -112,8 +112,8 @@ pub fn replay(document: &Document, subject: &str) -> Result<ReplayedDocument, Co
         let mut replay = DocumentReplay::new(document.clone())?;
         let mut progress = Progress::begin();
         while !replay.advance(EVENTS_PER_SLICE, progress.elapsed())? {
-            let (done, all) = replay.progress();
-            progress.report_if_due(|| format!("{done} of {all} events are made again"));
+            let (replayed_events, total_events) = replay.progress();
+            progress.report_if_due(|| format!("{replayed_events} of {total_events} events are made again"));
         }
         Ok(replay.finish())
     };
@@ -138,12 +138,12 @@ pub fn record_to_end(recording: &mut Recording, end: RunEnd, default_events: u32
     let is_past_end = |recording: &Recording| recording.row(recording.last()).is_some_and(|row| row.at > until);
     let max_events = end.events.unwrap_or(MAX_EVENTS);
     while recording.len() < max_events && !is_past_end(recording) && recording.record() {}
-    let within = recording.rows(0, recording.last().min(max_events - 1)).take_while(|(_, row)| row.at <= until);
-    within.last().map_or(0, |(event, _)| event)
+    let rows_in_time = recording.rows(0, recording.last().min(max_events - 1)).take_while(|(_, row)| row.at <= until);
+    rows_in_time.last().map_or(0, |(event, _)| event)
 }
 
 /// The network of this name.
-fn preset(id: &str) -> Result<Network, CommandError> {
+fn network_preset(id: &str) -> Result<Network, CommandError> {
     let known = || PRESETS.iter().map(|preset| preset.id).collect::<Vec<_>>().join(", ");
     Network::preset(id).ok_or_else(|| CommandError::UnknownNetwork { id: id.to_owned(), known: known() })
 }
@@ -162,22 +162,25 @@ fn apply_to_plan(options: &PlanArguments, plan: &mut Plan) {
     plan.parameters.extend(options.settings.iter().cloned());
 }
 
-/// The run that a subject stands for with what goes along with it, and whether it was a link. `more`: other files of the same run.
-pub fn open_file_or_link(subject: &str, more: &[String]) -> Result<((OpenedDocument, Exercise), bool), CommandError> {
+/// The run that a subject stands for with what goes along with it, and whether it was a link. `more_files`: other files of the same run.
+pub fn open_file_or_link(
+    subject: &str,
+    more_files: &[String],
+) -> Result<((OpenedDocument, Exercise), bool), CommandError> {
     if is_link(subject) {
         return open_exercise(subject).map(|opened| (opened, true)).map_err(CommandError::Link);
     }
-    let files = files::read([subject].into_iter().chain(more.iter().map(String::as_str)))?;
+    let files = files::read([subject].into_iter().chain(more_files.iter().map(String::as_str)))?;
     let from_link = subject == STANDARD_INPUT && !files[0].text.trim_start().starts_with('{');
     let inputs: Vec<_> = files.iter().map(|file| RecordInput::trimmed(&file.name, &file.text)).collect();
     if let [file] = files.as_slice() {
         if file.name.ends_with(PROGRAM_EXTENSION) || is_program(&file.text) {
             return open_program(file).map(|document| (document, false));
         }
-        let own = open_native_input(&inputs[0]);
+        let native = open_native_input(&inputs[0]);
         // JSON that does not even name Orrery may be a record that nobody knows.
-        if let Some(own) = own.filter(|own| own.is_ok() || from_link || file.text.contains("\"orrery\"")) {
-            return own.map(|own| (own, from_link)).map_err(|error| document_error(subject, error));
+        if let Some(native) = native.filter(|native| native.is_ok() || from_link || file.text.contains("\"orrery\"")) {
+            return native.map(|native| (native, from_link)).map_err(|error| document_error(subject, error));
         }
     }
     let opened = open_inputs(&inputs, None).map_err(|error| match error {
@@ -193,9 +196,9 @@ const PROGRAM_EXTENSION: &str = ".orr";
 /// The run that a program begins with.
 fn open_program(file: &RecordFile) -> Result<(OpenedDocument, Exercise), CommandError> {
     let text = strip_bom(&file.text);
-    let to_error = |mistakes: Vec<ProgramError>| {
+    let to_error = |errors: Vec<ProgramError>| {
         let path = display_name(&file.name);
-        CommandError::Program(mistakes.iter().flat_map(|mistake| mistake_lines(path, text, mistake)).collect())
+        CommandError::Program(errors.iter().flat_map(|error| error_lines(path, text, error)).collect())
     };
     let document = Document::of_program(text).map_err(to_error)?;
     Ok((OpenedDocument { document, warnings: Vec::new() }, Exercise::default()))
@@ -205,28 +208,28 @@ fn open_program(file: &RecordFile) -> Result<(OpenedDocument, Exercise), Command
 const MAX_QUOTED_CHARS: usize = 200;
 
 /// A mistake in a sentence, then its line with marks under the word.
-fn mistake_lines(path: &str, text: &str, mistake: &ProgramError) -> Vec<String> {
-    let SourceLocation { line, column, length } = mistake.location;
-    let sentence = format!("orrery: {path}: {mistake}");
-    let source_line = usize::from(line).checked_sub(1).and_then(|before| text.lines().nth(before));
+fn error_lines(path: &str, text: &str, error: &ProgramError) -> Vec<String> {
+    let SourceLocation { line, column, length } = error.location;
+    let sentence = format!("orrery: {path}: {error}");
+    let source_line = usize::from(line).checked_sub(1).and_then(|offset| text.lines().nth(offset));
     let source_line: String =
         source_line.unwrap_or_default().replace('\t', " ").chars().take(MAX_QUOTED_CHARS).collect();
-    let before = usize::from(column).saturating_sub(1);
-    if source_line.trim().is_empty() || before > source_line.chars().count() {
+    let offset = usize::from(column).saturating_sub(1);
+    if source_line.trim().is_empty() || offset > source_line.chars().count() {
         return vec![sentence];
     }
     let carets = "^".repeat(usize::from(length).clamp(1, MAX_QUOTED_CHARS));
-    vec![sentence, format!("    {source_line}"), format!("    {}{carets}", " ".repeat(before))]
+    vec![sentence, format!("    {source_line}"), format!("    {}{carets}", " ".repeat(offset))]
 }
 
 /// Says what a record does not tell, or what of it was left out.
-fn print_remarks(subject: &str, count: usize, first: &str) {
+fn print_remarks(subject: &str, count: usize, first_remark: &str) {
     let more = match count {
         1 => String::new(),
         2 => " There is one more such place.".to_owned(),
         count => format!(" There are {} more such places.", count - 1),
     };
-    print_stderr(&format!("orrery: {}: {first}{more}", display_name(subject)));
+    print_stderr(&format!("orrery: {}: {first_remark}{more}", display_name(subject)));
 }
 
 /// Error of a document, with the name of the file or link.

@@ -10,13 +10,13 @@ pub fn is_link(subject: &str) -> bool {
 /// “ (did you mean raft?)” where a name is near that of an algorithm, or is another name for it.
 pub fn did_you_mean(name: &str) -> String {
     let ids = catalog::listed().map(|entry| (entry.card.id, entry.card.id));
-    let others = catalog::OTHER_NAMES.iter().flat_map(|(id, names)| names.split(';').map(|name| (name.trim(), *id)));
-    let known: Vec<(&str, &str)> = ids.chain(others).collect();
-    let near = nearest_name(name, known.iter().map(|(name, _)| *name));
+    let aliases = catalog::OTHER_NAMES.iter().flat_map(|(id, names)| names.split(';').map(|name| (name.trim(), *id)));
+    let known: Vec<(&str, &str)> = ids.chain(aliases).collect();
+    let nearest = nearest_name(name, known.iter().map(|(name, _)| *name));
     let prefix_match = known.iter().map(|(known, _)| *known).find(|known| known.split('-').next() == Some(name));
-    let id = near
+    let id = nearest
         .as_deref()
         .or(prefix_match)
-        .and_then(|near| known.iter().find(|(name, _)| *name == near).map(|(_, id)| *id));
+        .and_then(|nearest| known.iter().find(|(name, _)| *name == nearest).map(|(_, id)| *id));
     id.map_or_else(String::new, |id| format!(" (did you mean {id}?)"))
 }

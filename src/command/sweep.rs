@@ -101,9 +101,9 @@ pub fn sweep(options: &SweepArguments, out: &mut impl Write) -> Result<ExitOutco
         return late::sweep_from_each(options, out);
     }
     let (document, default_events) = source::load_document(&options.plan, None, options.network.as_deref())?;
-    let by_hand: usize = document.branches.iter().map(|branch| branch.decisions.len()).sum();
-    if by_hand > 0 {
-        let times = if by_hand == 1 { "once".to_owned() } else { format!("{by_hand} times") };
+    let decision_count: usize = document.branches.iter().map(|branch| branch.decisions.len()).sum();
+    if decision_count > 0 {
+        let times = if decision_count == 1 { "once".to_owned() } else { format!("{decision_count} times") };
         print_stderr(&format!("orrery: what was done by hand ({times}) belongs to one run and is left out"));
     }
     let RunEnd { until, events } = options.end;
@@ -112,17 +112,17 @@ pub fn sweep(options: &SweepArguments, out: &mut impl Write) -> Result<ExitOutco
         (None, Some(_)) => crate::document::MAX_EVENTS,
         (None, None) => default_events,
     };
-    let job = SweepPlan::new(&document, events, until.unwrap_or(FOREVER))
+    let sweep_plan = SweepPlan::new(&document, events, until.unwrap_or(FOREVER))
         .map_err(|error| source::document_error(&options.plan.subject, error))?;
-    let algorithm = job.entry.algorithm(&job.plan);
+    let algorithm = sweep_plan.entry.algorithm(&sweep_plan.plan);
     let properties = algorithm.properties();
-    let missing = job.plan.all_unmet_assumptions(&*algorithm).into_iter();
-    let missing: Vec<String> = missing.map(|missing| format!("{} {missing}", algorithm.card().name)).collect();
+    let unmet = sweep_plan.plan.all_unmet_assumptions(&*algorithm).into_iter();
+    let unmet: Vec<String> = unmet.map(|unmet| format!("{} {unmet}", algorithm.card().name)).collect();
     if !options.json {
-        missing.iter().for_each(|missing| print_stderr(&format!("orrery: {missing}")));
+        unmet.iter().for_each(|unmet| print_stderr(&format!("orrery: {unmet}")));
     }
     let mut totals = SweepSummary::default();
-    run_in_parallel(&job, options.seeds, |outcome| {
+    run_in_parallel(&sweep_plan, options.seeds, |outcome| {
         totals.add(&outcome);
         if options.json {
             serde_json::to_writer(&mut *out, &run_report(&outcome, properties))?;
@@ -130,9 +130,9 @@ pub fn sweep(options: &SweepArguments, out: &mut impl Write) -> Result<ExitOutco
         }
         Ok(())
     })?;
-    let summary = summary(&totals, properties, |info| job.plan.reasons_not_promised(&*algorithm, info));
+    let summary = summary(&totals, properties, |info| sweep_plan.plan.reasons_not_promised(&*algorithm, info));
     if options.json {
-        serde_json::to_writer(&mut *out, &SummaryLine { summary: Summary { unmet_assumptions: missing, ..summary } })?;
+        serde_json::to_writer(&mut *out, &SummaryLine { summary: Summary { unmet_assumptions: unmet, ..summary } })?;
         writeln!(out)?;
     } else {
         write_summary(&totals, &summary, properties, &format!("{}: {}", algorithm.card().name, document.title), out)?;
@@ -142,36 +142,36 @@ pub fn sweep(options: &SweepArguments, out: &mut impl Write) -> Result<ExitOutco
 
 /// Runs every seed, and hands the outcomes over in the order of their seeds.
 fn run_in_parallel(
-    job: &SweepPlan,
-    (first, last): (u64, u64),
+    sweep_plan: &SweepPlan,
+    (first_seed, last_seed): (u64, u64),
     mut on_outcome: impl FnMut(RunOutcome) -> Result<(), CommandError>,
 ) -> Result<(), CommandError> {
     let cores = thread::available_parallelism().map_or(1, |cores| cores.get());
-    let (next, (sender, receiver)) = (AtomicU64::new(0), mpsc::channel());
+    let (next_offset, (sender, receiver)) = (AtomicU64::new(0), mpsc::channel());
     thread::scope(|scope| {
         let workers: Vec<_> = (0..cores)
             .map(|_| {
-                let (sender, next) = (sender.clone(), &next);
+                let (sender, next_offset) = (sender.clone(), &next_offset);
                 scope.spawn(move || {
                     // A world never leaves its thread; only its outcome does.
-                    while let Some(seed) = first.checked_add(next.fetch_add(1, Ordering::Relaxed))
-                        && seed <= last
-                        && sender.send(job.run(seed)).is_ok()
+                    while let Some(seed) = first_seed.checked_add(next_offset.fetch_add(1, Ordering::Relaxed))
+                        && seed <= last_seed
+                        && sender.send(sweep_plan.run(seed)).is_ok()
                     {}
                 })
             })
             .collect();
         drop(sender);
-        let (mut waiting, mut wanted) = (Map::new(), first);
+        let (mut reorder_buffer, mut expected_seed) = (Map::new(), first_seed);
         for outcome in &receiver {
-            waiting.insert(outcome.seed, outcome);
-            while let Some(outcome) = waiting.remove(&wanted) {
+            reorder_buffer.insert(outcome.seed, outcome);
+            while let Some(outcome) = reorder_buffer.remove(&expected_seed) {
                 // Returning drops the receiver, and the others stop at their next seed.
-                if let Err(problem) = on_outcome(outcome) {
+                if let Err(error) = on_outcome(outcome) {
                     drop(receiver);
-                    return Err(problem);
+                    return Err(error);
                 }
-                wanted = wanted.wrapping_add(1);
+                expected_seed = expected_seed.wrapping_add(1);
             }
         }
         for worker in workers {
@@ -184,21 +184,21 @@ fn run_in_parallel(
 }
 
 fn run_report(outcome: &RunOutcome, properties: &[PropertyInfo<&str>]) -> RunReport {
-    let at = |moment: EventTime| EventAndTime { event: moment.event, at_us: moment.at.0 };
-    let each = properties.iter().zip(&outcome.verdicts);
+    let event_and_time = |moment: EventTime| EventAndTime { event: moment.event, at_us: moment.at.0 };
+    let property_verdicts = properties.iter().zip(&outcome.verdicts);
     RunReport {
         seed: outcome.seed,
         outcome: outcome.standing().word(),
-        properties: each
+        properties: property_verdicts
             .map(|(info, verdict)| PropertyVerdict {
                 name: info.name.to_owned(),
                 verdict: verdict.standing.word(),
-                since: verdict.since.map(at),
+                since: verdict.since.map(event_and_time),
             })
             .collect(),
         messages: outcome.messages,
         events: outcome.events,
-        decided: outcome.decided.map(at),
+        decided: outcome.decided.map(event_and_time),
         at_us: outcome.end.0,
         over: outcome.over,
         digest: format!("{:016x}", outcome.digest),
@@ -208,7 +208,7 @@ fn run_report(outcome: &RunOutcome, properties: &[PropertyInfo<&str>]) -> RunRep
 /// Counts by their words, without those that are zero.
 fn counts_by_status(counts: &[u32; 5]) -> Map<&'static str, u32> {
     let distribution = FinalStatus::ALL.into_iter().zip(*counts).filter(|(_, count)| *count > 0);
-    distribution.map(|(standing, count)| (standing.word(), count)).collect()
+    distribution.map(|(status, count)| (status.word(), count)).collect()
 }
 
 fn summary(
@@ -251,9 +251,9 @@ fn write_summary(
     out: &mut impl Write,
 ) -> Result<(), CommandError> {
     let counts = |counts: &[u32; 5]| {
-        let each: Vec<String> =
-            counts_by_status(counts).iter().map(|(word, count)| format!("{word} {count}")).collect();
-        each.join(", ")
+        let items: Vec<String> =
+            counts_by_status(counts).iter().map(|(status, count)| format!("{status} {count}")).collect();
+        items.join(", ")
     };
     writeln!(out, "{title}, {} runs", totals.runs)?;
     writeln!(out, "outcomes     {}", counts(&totals.standings))?;
@@ -261,32 +261,36 @@ fn write_summary(
         writeln!(out, "property     {}: {}", property.name, counts(verdicts))?;
         write_not_promised(&property.not_promised, out)?;
     }
-    let number = |value: u64| value.to_string();
-    let time = |value: u64| Time(value).to_string();
-    write_histogram("messages sent", totals.messages.distribution(), number, out)?;
-    write_histogram("events", totals.events.distribution(), number, out)?;
-    write_histogram("time to the first decision", totals.decided.distribution(), time, out)?;
+    let format_number = |value: u64| value.to_string();
+    let format_time = |value: u64| Time(value).to_string();
+    write_histogram("messages sent", totals.messages.distribution(), format_number, out)?;
+    write_histogram("events", totals.events.distribution(), format_number, out)?;
+    write_histogram("time to the first decision", totals.decided.distribution(), format_time, out)?;
     for (info, reached) in properties.iter().zip(&totals.reached) {
-        write_histogram(&format!("time until reached: {}", info.name), reached.distribution(), time, out)?;
+        write_histogram(&format!("time until reached: {}", info.name), reached.distribution(), format_time, out)?;
     }
     writeln!(out, "\ndigest       {:016x}", totals.digest)?;
     Ok(())
 }
 
 fn write_histogram(
-    what: &str,
+    title: &str,
     distribution: Option<Distribution>,
     format_value: fn(u64) -> String,
     out: &mut impl Write,
 ) -> Result<(), CommandError> {
-    let Some(Distribution { values, min, quartiles, max, first, width, bins }) = distribution else { return Ok(()) };
+    let Some(Distribution { values: run_count, min, quartiles, max, first: first_bin_start, width: bin_width, bins }) =
+        distribution
+    else {
+        return Ok(());
+    };
     let [lower, median, upper] = quartiles.map(format_value);
     let (min, max) = (format_value(min), format_value(max));
-    writeln!(out, "\n{what} ({values} runs): least {min}, quartiles {lower} | {median} | {upper}, most {max}")?;
+    writeln!(out, "\n{title} ({run_count} runs): least {min}, quartiles {lower} | {median} | {upper}, most {max}")?;
     let max_count = bins.iter().copied().max().unwrap_or(0).max(1);
     for (index, count) in bins.iter().enumerate() {
         let bar = "#".repeat((u64::from(*count) * u64::from(MAX_BAR_CHARS)).div_ceil(u64::from(max_count)) as usize);
-        writeln!(out, "{:>12}  {bar} {count}", format_value(first + index as u64 * width))?;
+        writeln!(out, "{:>12}  {bar} {count}", format_value(first_bin_start + index as u64 * bin_width))?;
     }
     Ok(())
 }

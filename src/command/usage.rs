@@ -39,21 +39,25 @@ const EXAMPLES: [(&str, &str); 26] = [
 
 /// The sentence for what Clap has refused of these words. The first one after “orrery” is the command, if there is one.
 pub fn explain(error: &clap::Error, args: &[String]) -> CommandError {
-    let first = args.get(1).cloned().unwrap_or_default();
+    let command_name = args.get(1).cloned().unwrap_or_default();
     let text = |kind| match error.get(kind) {
         Some(ContextValue::String(text)) => text.as_str(),
         Some(ContextValue::Strings(all)) => all.first().map_or("", String::as_str),
         _ => "",
     };
     // Clap names an option with its value, `--seed <S>`, and what has no name of its own in angle brackets.
-    let named = text(ContextKind::InvalidArg);
-    let option = if named.starts_with('<') { first.as_str() } else { named.split(' ').next().unwrap_or_default() };
+    let invalid_arg = text(ContextKind::InvalidArg);
+    let option = if invalid_arg.starts_with('<') {
+        command_name.as_str()
+    } else {
+        invalid_arg.split(' ').next().unwrap_or_default()
+    };
     let option = option.to_owned();
-    let known = match error.get(ContextKind::ValidValue) {
+    let valid_values = match error.get(ContextKind::ValidValue) {
         Some(ContextValue::Strings(all)) => all.as_slice(),
         _ => &[],
     };
-    let (given, command) = (text(ContextKind::InvalidValue).to_owned(), first);
+    let (given, command) = (text(ContextKind::InvalidValue).to_owned(), command_name);
     match error.kind() {
         ErrorKind::MissingSubcommand | ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand => CommandError::NoCommand,
         ErrorKind::InvalidSubcommand => {
@@ -63,8 +67,8 @@ pub fn explain(error: &clap::Error, args: &[String]) -> CommandError {
         ErrorKind::UnknownArgument if command.starts_with('-') => {
             CommandError::UnknownCommand { name: command, suggestion: String::new() }
         }
-        ErrorKind::UnknownArgument if !named.starts_with('-') && command != "version" => {
-            CommandError::TwoSubjects { command, second: named.to_owned() }
+        ErrorKind::UnknownArgument if !invalid_arg.starts_with('-') && command != "version" => {
+            CommandError::TwoSubjects { command, second: invalid_arg.to_owned() }
         }
         ErrorKind::UnknownArgument => match (command.as_str(), option.as_str()) {
             ("sweep", "--seed") => CommandError::SeedInSweep,
@@ -84,13 +88,14 @@ pub fn explain(error: &clap::Error, args: &[String]) -> CommandError {
         ErrorKind::ArgumentConflict => CommandError::RepeatedOption { option },
         ErrorKind::InvalidValue if given.is_empty() => {
             let example = EXAMPLES.iter().find(|(name, _)| *name == option).map(|(_, example)| *example);
-            let example = algorithm_example(&option, args).or(example).or(known.first().map(String::as_str));
+            let example = algorithm_example(&option, args).or(example).or(valid_values.first().map(String::as_str));
             let example = example.unwrap_or_default().to_owned();
             CommandError::NoValue { option, example }
         }
-        ErrorKind::InvalidValue => {
-            CommandError::InvalidValue { option, reason: format!("“{given}” is not {}", join_with_or(known)) }
-        }
+        ErrorKind::InvalidValue => CommandError::InvalidValue {
+            option,
+            reason: format!("“{given}” is not {}", join_with_or(valid_values)),
+        },
         ErrorKind::MissingRequiredArgument => match error.get(ContextKind::InvalidArg) {
             Some(ContextValue::Strings(missing)) if missing.iter().all(|name| name.starts_with('-')) => {
                 CommandError::NoSeeds

@@ -39,7 +39,7 @@ pub const VIEWS: [(&str, PictureView); 4] = [
 ];
 
 /// The orders of a search by their names.
-pub const ORDERS: [(&str, SearchOrder); 3] =
+pub const SEARCH_ORDERS: [(&str, SearchOrder); 3] =
     [("breadth", SearchOrder::Breadth), ("depth", SearchOrder::Deepening), ("random", SearchOrder::Random { seed: 1 })];
 
 /// Logical clocks by their names.
@@ -50,7 +50,7 @@ pub const CLOCKS: [(&str, LogicalClock); 4] = [
     ("hybrid", LogicalClock::Hybrid),
 ];
 
-pub const COUNTING: [(&str, CountingRule); 4] = [
+pub const COUNTING_RULES: [(&str, CountingRule); 4] = [
     ("every", CountingRule::Every),
     ("fidge", CountingRule::Fidge),
     ("no-receipts", CountingRule::NoReceipts),

@@ -13,8 +13,8 @@ impl<W: Write> Write for EscapingWriter<W> {
         match std::str::from_utf8(bytes) {
             Ok(text) if text.contains(needs_escape) => {
                 for piece in text.split_inclusive(needs_escape) {
-                    let (seen, hidden) = piece.split_at(piece.find(needs_escape).unwrap_or(piece.len()));
-                    self.0.write_all(seen.as_bytes())?;
+                    let (printable, hidden) = piece.split_at(piece.find(needs_escape).unwrap_or(piece.len()));
+                    self.0.write_all(printable.as_bytes())?;
                     self.0.write_all(escape_controls(hidden).as_bytes())?;
                 }
             }
@@ -33,7 +33,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn control_characters_are_seen() {
+    fn control_characters_are_escaped() {
         let mut out = EscapingWriter(Vec::new());
         writeln!(out, "\u{1b}[2Jred\u{9b}m\r\tété").expect("a vector takes everything");
         assert_eq!(String::from_utf8_lossy(&out.0), "\\u001b[2Jred\\u009bm\\r\tété\n");

@@ -54,17 +54,17 @@ impl RunWalker {
         }
         let decisions = self.recording.decisions();
         let decision = decisions.binary_search_by_key(&self.event, |decision| decision.after).ok();
-        let done = match decision.map(|index| &decisions[index].action) {
+        let has_happened = match decision.map(|index| &decisions[index].action) {
             Some(action) => self.world.apply(action, Cause::User, &mut self.step).is_ok(),
             None => self.world.advance(&mut self.step),
         };
-        assert!(done, "event {next} was recorded and does not happen again");
+        assert!(has_happened, "event {next} was recorded and does not happen again");
         self.event = next;
         true
     }
 
     /// Whether the run ends here because its program has worked for too long.
-    pub fn is_exhausted(&self) -> bool {
+    pub fn is_out_of_fuel(&self) -> bool {
         self.recording.is_out_of_fuel()
     }
 
@@ -80,7 +80,7 @@ impl WalkedEvent<'_> {
             return None;
         }
         let message = self.recording.message(self.row.message)?;
-        Some((self.kind_name(message.kind), message.id.from, message.id.to))
+        Some((self.message_kind_name(message.kind), message.id.from, message.id.to))
     }
 
     /// Physical clock of the event's process, in microseconds.
@@ -89,22 +89,22 @@ impl WalkedEvent<'_> {
         Some(self.recording.clock(self.event, process).0)
     }
 
-    pub fn kind_name(&self, kind: u16) -> &str {
+    pub fn message_kind_name(&self, kind: u16) -> &str {
         self.recording.algorithm().kinds().get(usize::from(kind)).map_or("message", |kind| kind.name)
     }
 
     /// The lines of the pseudocode that were executed.
-    pub fn label(&self) -> Option<String> {
-        let own = self.step.effects.steps.iter().filter(|executed| executed.layer == 0);
-        let mut labels: Vec<&str> = own.map(|executed| executed.label).collect();
+    pub fn executed_labels(&self) -> Option<String> {
+        let top_layer_steps = self.step.effects.steps.iter().filter(|executed| executed.layer == 0);
+        let mut labels: Vec<&str> = top_layer_steps.map(|executed| executed.label).collect();
         labels.dedup();
         if labels.is_empty() { None } else { Some(labels.join(", ")) }
     }
 
     /// The names and sentences of what processes told the layer above.
     pub fn indications(&self) -> impl Iterator<Item = (&'static str, String)> + '_ {
-        let took_place = self.step.effects.list.iter().take(self.step.done);
-        took_place.filter_map(|entry| match &entry.effect {
+        let applied_effects = self.step.effects.list.iter().take(self.step.done);
+        applied_effects.filter_map(|entry| match &entry.effect {
             Effect::Indicate { indication, .. } => {
                 let (name, _, sentence) = self.recording.algorithm().indication(&**indication);
                 Some((name, sentence))
@@ -114,7 +114,7 @@ impl WalkedEvent<'_> {
     }
 
     /// Description of the event, in words.
-    pub fn detail(&self) -> String {
+    pub fn description(&self) -> String {
         let mut detail = sentence::event(self.recording, self.event);
         if let Some(ignored) = self.step.effects.ignored {
             detail.push_str(&format!(" The reason: {}.", ignored.reason));

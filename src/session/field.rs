@@ -122,9 +122,9 @@ pub(in crate::session) fn number_field(
     meaning: &'static str,
     field_id: FieldId,
     value: i64,
-    digits: u32,
+    decimals: u32,
 ) -> FieldView {
-    let control = FieldControl::Number { value: format_decimal(value, digits), fraction: digits > 0 };
+    let control = FieldControl::Number { value: format_decimal(value, decimals), fraction: decimals > 0 };
     FieldView { name: name.to_owned(), meaning, knob: field_id, control }
 }
 
@@ -150,33 +150,33 @@ pub(in crate::session) fn to_strings(names: &[&str]) -> Vec<String> {
 }
 
 /// The names of the processes, in their order.
-pub(in crate::session) fn process_names(processes: u16) -> Vec<String> {
-    ProcessId::all(processes).map(|process| process.to_string()).collect()
+pub(in crate::session) fn process_names(process_count: u16) -> Vec<String> {
+    ProcessId::all(process_count).map(|process| process.to_string()).collect()
 }
 
-/// Decimal text of `value`, which counts the smallest unit: `digits` digits behind the point, without trailing zeros.
-fn format_decimal(value: i64, digits: u32) -> String {
-    let one = 10u64.pow(digits);
-    let (whole, rest) = (value.unsigned_abs() / one, value.unsigned_abs() % one);
+/// Decimal text of `value`, which counts the smallest unit: `decimals` digits behind the point, without trailing zeros.
+fn format_decimal(value: i64, decimals: u32) -> String {
+    let scale = 10u64.pow(decimals);
+    let (whole, fraction) = (value.unsigned_abs() / scale, value.unsigned_abs() % scale);
     let sign = if value < 0 { "-" } else { "" };
-    if rest == 0 {
+    if fraction == 0 {
         return format!("{sign}{whole}");
     }
-    let rest = format!("{:0width$}", rest, width = digits as usize);
-    format!("{sign}{whole}.{}", rest.trim_end_matches('0'))
+    let fraction = format!("{:0width$}", fraction, width = decimals as usize);
+    format!("{sign}{whole}.{}", fraction.trim_end_matches('0'))
 }
 
 /// The number that was typed, in the smallest unit.
-pub(in crate::session) fn parse_decimal(text: &str, digits: u32) -> Option<i64> {
+pub(in crate::session) fn parse_decimal(text: &str, decimals: u32) -> Option<i64> {
     let text = text.trim();
     let (sign, text) = text.strip_prefix('-').map_or((1, text), |rest| (-1, rest));
     let (whole, rest) = text.split_once('.').unwrap_or((text, ""));
-    let digits = digits as usize;
-    if whole.len() + rest.len() == 0 || rest.len() > digits || whole.len() > 12 {
+    let decimals = decimals as usize;
+    if whole.len() + rest.len() == 0 || rest.len() > decimals || whole.len() > 12 {
         return None;
     }
-    let all = whole.bytes().chain(rest.bytes()).chain(std::iter::repeat_n(b'0', digits - rest.len()));
-    let value = all.map(|byte| byte.is_ascii_digit().then(|| i64::from(byte - b'0')));
+    let digit_bytes = whole.bytes().chain(rest.bytes()).chain(std::iter::repeat_n(b'0', decimals - rest.len()));
+    let value = digit_bytes.map(|byte| byte.is_ascii_digit().then(|| i64::from(byte - b'0')));
     value.into_iter().try_fold(0i64, |sum, digit| Some(sum * 10 + digit?)).map(|value| sign * value)
 }
 

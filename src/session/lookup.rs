@@ -14,7 +14,7 @@ pub(super) fn messages_in_flight(world: &World) -> impl DoubleEndedIterator<Item
 }
 
 /// The first decision, change of role, fault or violation from this event on.
-pub(super) fn first_interesting(run: &Recording, from: u32) -> Option<u32> {
+pub(super) fn first_interesting_event(run: &Recording, from: u32) -> Option<u32> {
     let events = run.interesting();
     events.get(events.partition_point(|event| *event < from)).copied()
 }

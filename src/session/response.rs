@@ -32,8 +32,8 @@ pub(super) enum SessionChange {
     /// Opens the text of a file or a drawing.
     OpenDocument(String),
     /// Shows these timestamps at the events of the recorded run that was opened.
-    Timestamps(TimestampKind),
-    Density(Density),
+    SetTimestamps(TimestampKind),
+    SetDensity(Density),
 }
 
 impl Response {
@@ -84,12 +84,12 @@ impl Session {
                 self.record_ahead();
                 self.view.panel = Panel::None;
             }
-            SessionChange::Timestamps(stamp) => {
+            SessionChange::SetTimestamps(stamp) => {
                 if self.run.opening.is_none() && self.recording().plan().recorded.is_some() {
                     self.view.looks.stamp = stamp;
                 }
             }
-            SessionChange::Density(density) => self.view.density = density,
+            SessionChange::SetDensity(density) => self.view.density = density,
         }
     }
 }

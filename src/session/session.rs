@@ -50,9 +50,9 @@ pub struct Session {
     /// What one process can know at the playhead, while a lens is on.
     pub(super) lens_view: Option<LensView>,
     /// The run truncated at the playhead, while the future is hidden.
-    pub(super) past: Option<Box<Shown>>,
+    pub(super) visible_past: Option<Box<Shown>>,
     /// Undo and redo history.
-    pub(super) undo: UndoStack,
+    pub(super) undo_stack: UndoStack,
     pub workspace: Workspace,
     pub feedback: Feedback,
 }
@@ -75,8 +75,8 @@ impl From<Shown> for Session {
     fn from(shown: Shown) -> Session {
         Session {
             lens_view: None,
-            past: None,
-            undo: UndoStack::default(),
+            visible_past: None,
+            undo_stack: UndoStack::default(),
             workspace: Workspace::new(shown),
             feedback: Feedback::default(),
         }
@@ -113,7 +113,7 @@ pub struct Workspace {
     /// The question that is to be asked as soon as its file has arrived.
     pub awaited: Option<QuestionRef>,
     /// Algorithms whose file of questions could not be fetched.
-    pub(super) failed_questions: Set<String>,
+    pub(super) failed_question_files: Set<String>,
 }
 
 impl Workspace {
@@ -134,7 +134,7 @@ impl Workspace {
             challenges: Challenges::default(),
             labs: Labs::default(),
             awaited: None,
-            failed_questions: Set::new(),
+            failed_question_files: Set::new(),
         }
     }
 }
@@ -182,14 +182,14 @@ impl Session {
     }
 
     fn apply_and_refresh(&mut self, message: SessionMessage) {
-        let (before, lens) = ((self.playback.event, self.run.branch), self.lens.process);
-        let moved = !matches!(message, SessionMessage::Playback(PlaybackMessage::Tick(_)));
+        let (old_position, old_lens) = ((self.playback.event, self.run.branch), self.lens.process);
+        let is_manual = !matches!(message, SessionMessage::Playback(PlaybackMessage::Tick(_)));
         let is_act = matches!(message, SessionMessage::Act(_) | SessionMessage::Script(_) | SessionMessage::Branch(_));
         if self.is_ignored_while_blank(&message) {
             return;
         }
-        let message = self.as_answer(message);
-        match (lens, self.reveal_limit()) {
+        let message = self.interpret_as_answer(message);
+        match (old_lens, self.reveal_limit()) {
             (None, _) if self.apply_to_past(&message) => return,
             (None, None) => self.apply(message.clone()),
             (None, Some(limit)) => self.apply_within_limit(limit, message.clone()),
@@ -201,13 +201,13 @@ impl Session {
         let Some(process) = self.lens.process else {
             self.lens_view = None;
             self.refresh_past();
-            if self.past.is_some() && before != (self.playback.event, self.run.branch) {
+            if self.visible_past.is_some() && old_position != (self.playback.event, self.run.branch) {
                 self.feedback.spoken = self.visible().playhead_sentence();
             }
             return;
         };
-        self.past = None;
-        if is_act && lens.is_some() {
+        self.visible_past = None;
+        if is_act && old_lens.is_some() {
             let bad = self.feedback.notice.as_ref().is_some_and(|notice| notice.bad);
             let text = match bad {
                 true => format!("Not now. Why not is more than {process} can know."),
@@ -217,17 +217,17 @@ impl Session {
             };
             self.feedback.notice = Some(Notice { text, bad });
         }
-        self.refresh_lens(process, moved);
-        if lens != self.lens.process || before != (self.playback.event, self.run.branch) {
+        self.refresh_lens(process, is_manual);
+        if old_lens != self.lens.process || old_position != (self.playback.event, self.run.branch) {
             self.feedback.spoken = format!("As {process} sees it: {}", self.visible().playhead_sentence());
         }
     }
 
     /// Applies a message to the whole run, regardless of a lens or a question's limit.
     pub(super) fn apply(&mut self, message: SessionMessage) {
-        let (before, branch) = (self.playback.event, self.run.branch);
-        self.caches.causal.clear();
-        self.caches.cone.clear();
+        let (old_event, old_branch) = (self.playback.event, self.run.branch);
+        self.caches.causal_overlay.clear();
+        self.caches.cone_overlay.clear();
         if !matches!(
             message,
             SessionMessage::Playback(PlaybackMessage::Tick(_))
@@ -248,18 +248,18 @@ impl Session {
             SessionMessage::Panel(message) => self.update_panel(message),
             message => tools::apply(self, message),
         }
-        self.follow_branch_change(branch);
-        if self.run.branch != branch {
+        self.follow_branch_change(old_branch);
+        if self.run.branch != old_branch {
             (self.causality.pinned, self.causality.cut) = (None, None);
         }
         if self.playback.playing
-            || (self.playback.event, self.run.branch) != (before, branch)
+            || (self.playback.event, self.run.branch) != (old_event, old_branch)
             || self.view.looks.axis != TimeAxis::Step
         {
             self.causality.slide = None;
         }
-        if (self.playback.event, self.run.branch) != (before, branch) {
-            if self.playback.event != before + 1 || self.run.branch != branch {
+        if (self.playback.event, self.run.branch) != (old_event, old_branch) {
+            if self.playback.event != old_event + 1 || self.run.branch != old_branch {
                 self.playback.jumps += 1;
             }
             self.diagram.scroll = None;
@@ -287,7 +287,7 @@ impl Session {
         // Cancel whatever was pending to be opened.
         (self.workspace.awaited, self.workspace.learning.pending_beat, self.run.opening) = (None, None, None);
         self.workspace.challenges.pending_link = None;
-        self.undo = UndoStack::default();
+        self.undo_stack = UndoStack::default();
         self.replace_run(next);
         self.run.opened += 1;
     }
@@ -305,10 +305,10 @@ impl Session {
         next.playback.jumps = self.playback.jumps + 1;
         next.run.opened = self.run.opened;
         (next.run.opening, next.run.left) = (self.run.opening.take(), std::mem::take(&mut self.run.left));
-        (self.lens_view, self.past) = (None, None);
-        let before = std::mem::replace(&mut self.workspace.shown, next);
+        (self.lens_view, self.visible_past) = (None, None);
+        let previous = std::mem::replace(&mut self.workspace.shown, next);
         name_processes(self.recording().plan().process_names());
         self.announce_playhead();
-        before
+        previous
     }
 }

@@ -64,7 +64,7 @@ pub struct View {
     /// Options of the exported picture.
     pub picture: ExportOptions,
     /// Whether exports show the view *All tools* even while the calm view is shown.
-    pub exports_tools: bool,
+    pub exports_tools_view: bool,
     /// The person's own keys.
     pub keymap: Keymap,
     /// State of the presentation mode; `None` outside it.
@@ -80,7 +80,7 @@ pub struct View {
     /// Meanings of the words on the page, as far as they have arrived.
     pub glossary: Glossary,
     /// Runs and questions that were seen to their end.
-    pub seen: ViewingHistory,
+    pub viewing_history: ViewingHistory,
 }
 
 impl Default for View {
@@ -90,7 +90,7 @@ impl Default for View {
             speed: DEFAULT_SPEED_INDEX,
             panel: Panel::default(),
             picture: ExportOptions::default(),
-            exports_tools: false,
+            exports_tools_view: false,
             keymap: Keymap::default(),
             presenting: None,
             is_voting: false,
@@ -98,7 +98,7 @@ impl Default for View {
             hides_future: false,
             questions: shipped_questions(),
             glossary: Glossary::shipped(),
-            seen: ViewingHistory::default(),
+            viewing_history: ViewingHistory::default(),
         }
     }
 }
@@ -109,9 +109,9 @@ pub(super) struct Caches {
     /// Samples for the charts.
     pub charts: RefCell<ChartCache>,
     /// Causal marks with the cone, with the event and the length of the recording that they were computed for.
-    pub cone: Cache<(u32, u32), CausalOverlay>,
+    pub cone_overlay: Cache<(u32, u32), CausalOverlay>,
     /// Causal marks without the cone, for the event that is looked at.
-    pub causal: Cache<(u32, u32), CausalOverlay>,
+    pub causal_overlay: Cache<(u32, u32), CausalOverlay>,
     /// The events that show why a property is violated.
     pub evidence: EvidenceCache,
     /// Events that ran the selected line of the program, keyed by branch, its length and playhead.
@@ -189,8 +189,8 @@ impl Shown {
         let mut shown = self.with_recording(known.recording.clone(), last);
         shown.run.title = format!("what {process} can know");
         shown.view.looks.tracks = false;
-        if let Some(asked) = &mut shown.questions.active {
-            asked.renumber_events(|event| known.known_event_number(event), last);
+        if let Some(active) = &mut shown.questions.active {
+            active.renumber_events(|event| known.known_event_number(event), last);
         }
         // A process has no clock but its own.
         if shown.view.looks.axis == TimeAxis::Real {

@@ -58,7 +58,7 @@ fn refresh_tools(session: &mut Session, message: &SessionMessage) {
     session.regrade_lesson(message);
     session.rejudge_challenge(message);
     session.refresh_too_late();
-    session.forget_moves_after_search();
+    session.drop_stale_lab_moves();
 }
 
 fn dispatch_to_tool(session: &mut Session, message: SessionMessage) {

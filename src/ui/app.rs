@@ -102,12 +102,12 @@ pub struct App {
 pub fn is_first_visit() -> bool {
     let run = browser::run_in_address();
     let is_loaded = |question: QuestionRef| question.algorithm.is_none_or(|algorithm| has_algorithm(&algorithm));
-    let asks_first = run.is_empty() || address::parse_question(&run).is_some_and(is_loaded);
-    asks_first && browser::opens_in_simple_view(false) && !browser::is_embedded() && !browser::is_presenting()
+    let opens_question = run.is_empty() || address::parse_question(&run).is_some_and(is_loaded);
+    opens_question && browser::opens_in_calm_view(false) && !browser::is_embedded() && !browser::is_presenting()
 }
 
 /// Messages that bring back the lessons, programs and lectures which the browser has stored.
-fn stored_work() -> [SessionMessage; 3] {
+fn restore_messages() -> [SessionMessage; 3] {
     [
         LessonMessage::Recall(browser::stored_lessons()).into(),
         WriteMessage::RestoreSaved(browser::stored_programs()).into(),
@@ -133,19 +133,19 @@ impl Component for App {
     fn create(ctx: &Context<Self>) -> Self {
         let mut session = Session::landing();
         if tools::loaded().is_some() {
-            stored_work().into_iter().for_each(|message| session.update(message));
+            restore_messages().into_iter().for_each(|message| session.update(message));
         }
         session.view.is_voting = browser::query_parameter("vote").as_deref() == Some("1");
         let run = browser::run_in_address();
         let is_question = address::parse_question(&run).is_some();
-        if is_question || browser::opens_in_simple_view(!run.is_empty() && address::needs_view_parameter(&run)) {
+        if is_question || browser::opens_in_calm_view(!run.is_empty() && address::needs_view_parameter(&run)) {
             session.update(QuestionMessage::SetDensity(Density::Simple));
         }
         if !run.is_empty() {
             session.run.is_placeholder = true;
             session.update(address::open_message(run));
-        } else if calm::is_simple(&session) {
-            session.update(calm::first_question());
+        } else if calm::is_calm(&session) {
+            session.update(calm::first_question_message());
         }
         let address = Address::new(&session);
         (session.view.looks.code, session.view.looks.theme) = (browser::is_code_docked(), browser::theme());
@@ -158,8 +158,8 @@ impl Component for App {
             Some(_) => session.update(QuestionMessage::Leave),
             None => {}
         }
-        if let Some(refused) = embed.and_then(|embed| embed.view_error) {
-            session.update(PanelMessage::Say(refused.to_owned()));
+        if let Some(error) = embed.and_then(|embed| embed.view_error) {
+            session.update(PanelMessage::Say(error.to_owned()));
         }
         if embed.is_none() && browser::is_presenting() {
             session.update(PresentMessage::Toggle);
@@ -208,13 +208,13 @@ impl Component for App {
         }
     }
 
-    fn rendered(&mut self, ctx: &Context<Self>, first: bool) {
+    fn rendered(&mut self, ctx: &Context<Self>, is_first_render: bool) {
         self.rendered_at = browser::now_ms();
-        let drawn = (self.is_simple(), self.session.borrow().shows_loading());
-        if self.attached_for.replace(drawn) != Some(drawn) {
+        let page_mode = (self.is_calm(), self.session.borrow().shows_loading());
+        if self.attached_for.replace(page_mode) != Some(page_mode) {
             self.attach_canvases(ctx);
         }
-        if first {
+        if is_first_render {
             self.load_tools(ctx);
             self.start_animation(ctx);
             crash_page::set_recovery_fragment(&self.session.borrow().fragment());
@@ -225,12 +225,12 @@ impl Component for App {
             browser::sync_selects();
         }
         self.focus.follow(&self.session.borrow());
-        browser::reveal_code();
-        self.refresh();
-        if let Some(sheet) = self.calm_picture.borrow_mut().as_mut() {
+        browser::scroll_to_active_code();
+        self.refresh_canvases();
+        if let Some(picture) = self.calm_picture.borrow_mut().as_mut() {
             // The buttons stand in the picture from the first moment on.
             let session = self.session.borrow();
-            sheet.paint(&session);
+            picture.paint(&session);
             // In a presentation the focus would point at an answer, and Space would give it.
             let question = session.visible().question_view().filter(|_| session.view.presenting.is_none());
             self.question_focus.follow(question.as_ref());
@@ -246,11 +246,11 @@ impl Component for App {
         }
         match message {
             AppMessage::Session(message) => {
-                let tick = matches!(message, SessionMessage::Playback(PlaybackMessage::Tick(_)));
+                let is_tick = matches!(message, SessionMessage::Playback(PlaybackMessage::Tick(_)));
                 self.perform(ctx, message);
-                if tick && memo::is_too_fast_to_read(&self.session.borrow(), browser::now_ms() - self.rendered_at) {
+                if is_tick && memo::is_too_fast_to_read(&self.session.borrow(), browser::now_ms() - self.rendered_at) {
                     // The pictures go on; nobody could read the words.
-                    self.refresh();
+                    self.refresh_canvases();
                     return false;
                 }
                 true
@@ -284,14 +284,14 @@ impl Component for App {
                 true
             }
             AppMessage::Resize => {
-                self.refresh();
+                self.refresh_canvases();
                 // What panels paint follows when the page is drawn anew.
                 std::mem::replace(&mut self.pixel_ratio, browser::pixel_ratio()) != browser::pixel_ratio()
             }
             AppMessage::RepaintAll => {
                 self.canvases.borrow_mut().iter_mut().for_each(Canvases::invalidate);
                 self.calm_picture.borrow_mut().iter_mut().for_each(CalmPicture::invalidate);
-                self.refresh();
+                self.refresh_canvases();
                 false
             }
             AppMessage::ColourSchemeChanged => {
@@ -310,7 +310,7 @@ impl Component for App {
                 true
             }
             AppMessage::LeavePage => {
-                self.address.leave_page(&self.session.borrow());
+                self.address.store_before_unload(&self.session.borrow());
                 false
             }
             AppMessage::FullScreenChanged => {
@@ -318,15 +318,15 @@ impl Component for App {
                 true
             }
             AppMessage::WriteAddress => {
-                let Some(fragment) = self.address.write_scheduled(&self.session.borrow(), self.is_simple()) else {
+                let Some(fragment) = self.address.write_scheduled(&self.session.borrow(), self.is_calm()) else {
                     return false;
                 };
                 crash_page::set_recovery_fragment(&fragment);
                 // The link to the page in full holds it too.
                 self.embed.is_some()
             }
-            AppMessage::ToolsLoaded(arrived) => {
-                self.receive_tools(ctx, arrived);
+            AppMessage::ToolsLoaded(load_result) => {
+                self.receive_tools(ctx, load_result);
                 true
             }
             // Only components that come with the tools send the other messages.
@@ -335,32 +335,32 @@ impl Component for App {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let whole = self.session.borrow();
-        let session = whole.visible();
+        let full_session = self.session.borrow();
+        let session = full_session.visible();
         let shared = self.session.clone();
         // Events of the visible run have other numbers in the whole run.
         let dispatch = ctx.link().callback(move |message| AppMessage::Session(shared.borrow().to_whole_run(message)));
         let link = ctx.link();
-        let presenting = session.view.presenting.is_some();
-        let is_coming = whole.shows_loading();
-        let simple = self.is_simple() && !is_coming;
+        let is_presenting = session.view.presenting.is_some();
+        let is_loading = full_session.shows_loading();
+        let is_calm = self.is_calm() && !is_loading;
         let tools = tools::loaded();
-        let program = tools.filter(|_| simple).and_then(|tools| (tools.program_editor)(self, &dispatch));
+        let program_editor = tools.filter(|_| is_calm).and_then(|tools| (tools.program_editor)(self, &dispatch));
         let class = match self.embed {
-            Some(embed) => classes!(embed.class(), simple.then_some("is-simple")),
+            Some(embed) => classes!(embed.class(), is_calm.then_some("is-simple")),
             None => classes!(
-                presenting.then_some("is-presenting"),
-                (simple || is_coming).then_some("is-simple"),
-                program.is_some().then_some("is-writing"),
-                audience::page_classes(&whole)
+                is_presenting.then_some("is-presenting"),
+                (is_calm || is_loading).then_some("is-simple"),
+                program_editor.is_some().then_some("is-writing"),
+                audience::page_classes(&full_session)
             ),
         };
-        let watched = tools.filter(|_| simple).and_then(|tools| (tools.watch_parts)(&whole, &dispatch));
-        let spoken = match &watched {
-            Some(watched) if !session.playback.playing => watched.announcement.clone(),
+        let watch_parts = tools.filter(|_| is_calm).and_then(|tools| (tools.watch_parts)(&full_session, &dispatch));
+        let announcement = match &watch_parts {
+            Some(watch_parts) if !session.playback.playing => watch_parts.announcement.clone(),
             Some(_) => String::new(),
-            None if simple => calm::announcement(&whole),
-            None => whole.feedback.spoken.clone(),
+            None if is_calm => calm::announcement(&full_session),
+            None => full_session.feedback.spoken.clone(),
         };
         html! {
             <>
@@ -372,17 +372,17 @@ impl Component for App {
             }
             <div class={classes!("main", class)}>
                 // While a panel is open, neither the keyboard nor a reader gets to what is under it.
-                <div key={if is_coming { "coming" } else if simple { "simple" } else { "tools" }} class="under" inert={session.view.panel != Panel::None}>
-                    if simple {
-                        { program }
-                        { calm::page(session, (&self.calm_canvas, &self.tooltip), link, &dispatch, watched.as_ref()) }
+                <div key={if is_loading { "coming" } else if is_calm { "simple" } else { "tools" }} class="under" inert={session.view.panel != Panel::None}>
+                    if is_calm {
+                        { program_editor }
+                        { calm::page(session, (&self.calm_canvas, &self.tooltip), link, &dispatch, watch_parts.as_ref()) }
                     } else if let Some(tools) = tools {
                         { (tools.workbench)(self, ctx, &dispatch) }
                     }
                 </div>
                 if let Some(tools) = tools { { (tools.presenter_overlay)(self, &dispatch) } }
-                <div class="unseen" role="status" aria-live="polite">{ spoken }</div>
-                { header::notice(&whole, &dispatch) }
+                <div class="unseen" role="status" aria-live="polite">{ announcement }</div>
+                { header::notice(&full_session, &dispatch) }
                 if let Some(tools) = tools { { (tools.overlays)(self, ctx, &dispatch) } }
             </div>
             </>
@@ -392,8 +392,8 @@ impl Component for App {
 
 impl App {
     /// Whether the calm view is shown. An embedded page shows it only if its address asks for it.
-    pub(super) fn is_simple(&self) -> bool {
-        self.embed.is_none_or(|embed| embed.is_calm) && calm::is_simple(&self.session.borrow())
+    pub(super) fn is_calm(&self) -> bool {
+        self.embed.is_none_or(|embed| embed.is_calm) && calm::is_calm(&self.session.borrow())
     }
 
     /// Hands a message to the session, and plans what follows.
@@ -418,8 +418,8 @@ impl App {
         let preferences = PreferenceChanges::before(&message, &self.session.borrow());
         // Beside a question there is no place for the pseudocode.
         let wants_code = matches!(message, SessionMessage::View(ViewMessage::ToggleCode));
-        let needs_tools = calm::needs_workbench(&message) || wants_code && !self.session.borrow().is_watched();
-        if self.is_simple() && needs_tools {
+        let needs_workbench = calm::needs_workbench(&message) || wants_code && !self.session.borrow().is_watched();
+        if self.is_calm() && needs_workbench {
             self.session.borrow_mut().update(QuestionMessage::SetDensity(Density::Tools));
         }
         // Progress of sweeps and searches, and files that have loaded, do not change the address.
@@ -447,7 +447,7 @@ impl App {
 
     /// Brings the address and the background jobs in step with a session that has changed.
     fn follow_session(&mut self, ctx: &Context<Self>, changes_address: bool) {
-        if self.address.follow_opened(&self.session.borrow(), self.is_simple()) {
+        if self.address.push_if_new_run(&self.session.borrow(), self.is_calm()) {
             // A film shows one run.
             self.film = None;
         }
@@ -472,7 +472,7 @@ impl App {
     fn follow_full_screen(&mut self, ctx: &Context<Self>) {
         let presenting = self.session.borrow().view.presenting;
         if let Some(presenting) = presenting.filter(|_| !browser::is_full_screen()) {
-            if presenting.is_covered() {
+            if presenting.has_overlay() {
                 self.perform(ctx, PanelMessage::Close.into());
             } else if !presenting.shows_notes {
                 // To open the window of the notes ends it too.
@@ -482,14 +482,14 @@ impl App {
     }
 
     /// Performs the messages that waited for the tools, or says why these have not arrived.
-    fn receive_tools(&mut self, ctx: &Context<Self>, arrived: Result<(), String>) {
+    fn receive_tools(&mut self, ctx: &Context<Self>, load_result: Result<(), String>) {
         let waiting = std::mem::take(&mut self.waiting_for_tools);
-        match arrived {
+        match load_result {
             Ok(()) => {
                 texts::prefetch_when_idle();
-                stored_work().into_iter().chain(waiting).for_each(|message| self.perform(ctx, message));
+                restore_messages().into_iter().chain(waiting).for_each(|message| self.perform(ctx, message));
             }
-            Err(why) => self.perform(ctx, PanelMessage::Say(why).into()),
+            Err(error) => self.perform(ctx, PanelMessage::Say(error).into()),
         }
     }
 
@@ -504,19 +504,23 @@ impl App {
     }
 
     /// Tells the canvases what changed and asks for a frame.
-    pub(super) fn refresh(&mut self) {
+    pub(super) fn refresh_canvases(&mut self) {
         let theme = self.session.borrow().view.looks.theme;
         if theme != browser::theme() {
             browser::set_theme(theme);
         }
         self.palette.set_theme(theme);
         if let Some(canvases) = self.canvases.borrow_mut().as_mut() {
-            canvases.set_colours(self.palette.colours.clone(), theme.enlargement(), browser::prefers_reduced_motion());
+            canvases.set_appearance(
+                self.palette.colours.clone(),
+                theme.enlargement(),
+                browser::prefers_reduced_motion(),
+            );
             canvases.follow(&self.session.borrow());
         }
-        if let Some(sheet) = self.calm_picture.borrow_mut().as_mut() {
-            sheet.set_colours(self.palette.colours.clone(), browser::prefers_reduced_motion());
-            sheet.follow(&self.session.borrow());
+        if let Some(picture) = self.calm_picture.borrow_mut().as_mut() {
+            picture.set_appearance(self.palette.colours.clone(), browser::prefers_reduced_motion());
+            picture.follow(&self.session.borrow());
         }
         if let Some(animation) = &self.animation {
             animation.request_frame();

@@ -19,8 +19,8 @@ pub enum AppMessage {
     CalmClick(MouseEvent),
     CalmPress(PointerEvent),
     CalmWheel(WheelEvent),
-    Press(CanvasId, PointerEvent),
-    Release(PointerEvent),
+    PointerDown(CanvasId, PointerEvent),
+    PointerUp(PointerEvent),
     DoubleClick(CanvasId, MouseEvent),
     Wheel(WheelEvent),
     Resize,
@@ -40,11 +40,11 @@ pub enum AppMessage {
     /// The sheet of keys shows all commands.
     ShowAllKeys(bool),
     Export(ExportCommand),
-    Copy(String),
+    CopyToClipboard(String),
     OpenFile(Option<web_sys::File>),
     /// Files of one recorded run.
     OpenFiles(Vec<web_sys::File>),
-    Save,
+    SaveRun,
     WriteAddress,
     /// The tools have arrived, or not.
     ToolsLoaded(Result<(), String>),

@@ -102,7 +102,7 @@ pub async fn load() -> Result<(), String> {
 /// [`load`], for scripts of the page and its workers.
 #[wasm_bindgen(js_name = loadTools)]
 pub async fn load_tools() -> Result<(), JsValue> {
-    load().await.map_err(|why| js_sys::Error::new(&why).into())
+    load().await.map_err(|error| js_sys::Error::new(&error).into())
 }
 
 /// Styles that a first visit does not need.
@@ -148,7 +148,7 @@ fn install() -> &'static Tools {
         sweep_prepare: sweep_runner::prepare,
         sweep_run: sweep_runner::run,
         check_prepare: check_runner::prepare,
-        check_work: check_runner::work,
+        check_work: check_runner::advance_search,
     }
 }
 

@@ -20,45 +20,48 @@ use crate::scene::input::scene_input::Selection;
 use crate::session::{ActMessage, PanelMessage, SelectionMessage, SessionMessage, Shown};
 
 /// Time between two updates of a film's progress bar, ms.
-const PROGRESS_MS: f64 = 200.0;
+const PROGRESS_INTERVAL_MS: f64 = 200.0;
 
 /// Strip above the page: an open lesson, or a question among all tools.
 pub fn top_strip(app: &App, dispatch: &Callback<SessionMessage>) -> Html {
-    let whole = app.session.borrow();
-    if whole.view.presenting.is_some() || app.embed.is_some() {
+    let full_session = app.session.borrow();
+    if full_session.view.presenting.is_some() || app.embed.is_some() {
         return html! {};
     }
-    html! { <>{ learn::lesson_strip(&whole, dispatch) }{ question::strip(&whole, dispatch) }</> }
+    html! { <>{ learn::lesson_strip(&full_session, dispatch) }{ question::strip(&full_session, dispatch) }</> }
 }
 
 /// Pictures and tools, in the order in which the keyboard comes to them; or what stands there until their run is here.
 pub fn page(app: &App, ctx: &Context<App>, dispatch: &Callback<SessionMessage>) -> Html {
-    let whole = app.session.borrow();
-    if let Some(view) = whole.loading_view() {
-        return coming::loading_page(&whole, &view, app.embed.is_none(), dispatch);
+    let full_session = app.session.borrow();
+    if let Some(view) = full_session.loading_view() {
+        return coming::loading_page(&full_session, &view, app.embed.is_none(), dispatch);
     }
-    let (session, link) = (whole.visible(), ctx.link());
+    let (session, link) = (full_session.visible(), ctx.link());
     let pane = |pane: CanvasId, canvas: &NodeRef, class: &'static str, label: String| {
-        let moved = link.callback(move |event| AppMessage::PointerMove(pane, event));
-        let pressed = link.callback(move |event| AppMessage::Press(pane, event));
-        let double_clicked = link.callback(move |event| AppMessage::DoubleClick(pane, event));
+        let on_move = link.callback(move |event| AppMessage::PointerMove(pane, event));
+        let on_press = link.callback(move |event| AppMessage::PointerDown(pane, event));
+        let on_double_click = link.callback(move |event| AppMessage::DoubleClick(pane, event));
         html! {
             <canvas
                 ref={canvas.clone()} class={class} role="img" aria-label={label}
-                onpointermove={moved} onpointerdown={pressed} ondblclick={double_clicked}
-                onpointerup={link.callback(AppMessage::Release)}
-                onpointercancel={link.callback(AppMessage::Release)}
+                onpointermove={on_move} onpointerdown={on_press} ondblclick={on_double_click}
+                onpointerup={link.callback(AppMessage::PointerUp)}
+                onpointercancel={link.callback(AppMessage::PointerUp)}
                 onpointerleave={link.callback(|_| AppMessage::PointerLeave)}
             />
         }
     };
     let memoised = |draw| memo::memo(&app.session, dispatch, app.text_version, draw);
     let diagram_label = compare::diagram_label(session);
-    let presenting = session.view.presenting.is_some();
+    let is_presenting = session.view.presenting.is_some();
     // The progress bar may use the whole run, unless a lens or a question hides its length.
-    let progress_run: &Shown =
-        if whole.lens.process.is_none() && whole.question_view().is_none() { &whole } else { session };
-    let pictures_only = presenting || app.embed.is_some();
+    let progress_run: &Shown = if full_session.lens.process.is_none() && full_session.question_view().is_none() {
+        &full_session
+    } else {
+        session
+    };
+    let pictures_only = is_presenting || app.embed.is_some();
     html! {
         <>
             if !pictures_only {
@@ -88,13 +91,13 @@ pub fn page(app: &App, ctx: &Context<App>, dispatch: &Callback<SessionMessage>) 
                     }
                 </div>
                 if !pictures_only {
-                    { dock::transport(session, dispatch) }
+                    { dock::playback_controls(session, dispatch) }
                     { legend::legend(session, dispatch) }
                 }
             </footer>
             if app.embed.is_some() {
                 { embed::controls(session, dispatch, &browser::fragment()) }
-            } else if presenting {
+            } else if is_presenting {
                 { presentation::caption_bar(progress_run, dispatch) }
             } else {
                 { touch_bar::bar(session, dispatch) }
@@ -105,14 +108,14 @@ pub fn page(app: &App, ctx: &Context<App>, dispatch: &Callback<SessionMessage>) 
 
 /// Presenter's controls over the pictures.
 pub fn presenter_overlay(app: &App, dispatch: &Callback<SessionMessage>) -> Html {
-    let whole = app.session.borrow();
-    let session = whole.visible();
+    let full_session = app.session.borrow();
+    let session = full_session.visible();
     if session.view.presenting.is_none() {
         return html! {};
     }
     html! {
         <>
-            if app.is_simple() { { audience::calm_overlay(&whole, dispatch) } } else { { audience::workbench_overlay(&whole) } }
+            if app.is_calm() { { audience::calm_overlay(&full_session, dispatch) } } else { { audience::workbench_overlay(&full_session) } }
             { presentation::curtain(session, dispatch) }
             { presentation::pointer_overlay(session, &app.pointer_marks) }
         </>
@@ -121,12 +124,13 @@ pub fn presenter_overlay(app: &App, dispatch: &Callback<SessionMessage>) -> Html
 
 /// Overlays of the page: panels, and the run that is being opened.
 pub fn overlays(app: &App, ctx: &Context<App>, dispatch: &Callback<SessionMessage>) -> Html {
-    let whole = app.session.borrow();
-    let (keys, canvas_inputs) = ((app.uses_single_keys, app.shows_all_keys), (&app.session, &app.palette.colours));
+    let full_session = app.session.borrow();
+    let (key_settings, canvas_inputs) =
+        ((app.uses_single_keys, app.shows_all_keys), (&app.session, &app.palette.colours));
     html! {
         <>
-            { progress_notice(&whole, dispatch) }
-            { panels::panel(&whole, ctx.link(), dispatch, keys, app.film.as_ref().map(Film::progress), canvas_inputs) }
+            { progress_notice(&full_session, dispatch) }
+            { panels::panel(&full_session, ctx.link(), dispatch, key_settings, app.film.as_ref().map(Film::progress), canvas_inputs) }
         </>
     }
 }
@@ -134,24 +138,24 @@ pub fn overlays(app: &App, ctx: &Context<App>, dispatch: &Callback<SessionMessag
 /// Does what only the workbench and its panels send. Returns whether the page is to be drawn anew.
 pub fn update(app: &mut App, ctx: &Context<App>, message: AppMessage) -> bool {
     match message {
-        AppMessage::PointerMove(pane, event) => {
-            app.move_pointer(ctx, pane, &event);
+        AppMessage::PointerMove(canvas_id, event) => {
+            app.on_pointer_move(ctx, canvas_id, &event);
             false
         }
-        AppMessage::Press(pane, event) => {
-            app.press_pointer(ctx, pane, &event);
+        AppMessage::PointerDown(canvas_id, event) => {
+            app.on_pointer_down(ctx, canvas_id, &event);
             true
         }
-        AppMessage::Release(event) => {
+        AppMessage::PointerUp(event) => {
             (app.is_scrubbing, app.handle_drag, app.process_drag, app.split_start) = (false, None, None, None);
-            let click = app.gesture.release(event.pointer_id());
-            if click {
+            let is_background_click = app.gesture.release(event.pointer_id());
+            if is_background_click {
                 app.perform(ctx, SessionMessage::Select(SelectionMessage::Select(Selection::Nothing)));
             }
-            click
+            is_background_click
         }
-        AppMessage::DoubleClick(pane, event) => {
-            let hit = app.hit_test(pane, f64::from(event.offset_x()), f64::from(event.offset_y()), false);
+        AppMessage::DoubleClick(canvas_id, event) => {
+            let hit = app.hit_test(canvas_id, f64::from(event.offset_x()), f64::from(event.offset_y()), false);
             if let Some((HitTarget::Message(_) | HitTarget::Process(_), _)) = hit {
                 app.perform(ctx, SessionMessage::Act(ActMessage::Primary));
             }
@@ -171,8 +175,8 @@ pub fn update(app: &mut App, ctx: &Context<App>, message: AppMessage) -> bool {
         }
         AppMessage::Export(command) => {
             // The bar that says how far a film is need not follow each picture.
-            let needs_render =
-                !matches!(command, ExportCommand::NextFrame) || browser::now_ms() - app.rendered_at > PROGRESS_MS;
+            let needs_render = !matches!(command, ExportCommand::NextFrame)
+                || browser::now_ms() - app.rendered_at > PROGRESS_INTERVAL_MS;
             let notice = export::perform(command, &app.session, &mut app.film, ctx.link());
             if let Some(notice) = notice {
                 app.perform(ctx, SessionMessage::Panel(PanelMessage::Say(notice)));
@@ -184,11 +188,14 @@ pub fn update(app: &mut App, ctx: &Context<App>, message: AppMessage) -> bool {
             browser::set_single_keys(on);
             true
         }
-        AppMessage::Copy(text) => {
+        AppMessage::CopyToClipboard(text) => {
             let link = ctx.link().clone();
-            browser::copy_to_clipboard(&text, move |done| {
-                let notice =
-                    if done { "Copied." } else { "The browser did not allow copying; select the text and copy it." };
+            browser::copy_to_clipboard(&text, move |is_copied| {
+                let notice = if is_copied {
+                    "Copied."
+                } else {
+                    "The browser did not allow copying; select the text and copy it."
+                };
                 link.send_message(AppMessage::Session(SessionMessage::Panel(PanelMessage::Say(notice.to_owned()))));
             });
             false
@@ -203,7 +210,7 @@ pub fn update(app: &mut App, ctx: &Context<App>, message: AppMessage) -> bool {
             app.open_files(ctx, files);
             false
         }
-        AppMessage::Save => {
+        AppMessage::SaveRun => {
             let notice = export::save_file(&app.session.borrow());
             if let Some(notice) = notice {
                 app.perform(ctx, SessionMessage::Panel(PanelMessage::Say(notice)));

@@ -70,7 +70,7 @@ fn every_question_and_every_answer_keeps_in_view_what_it_names() {
             for state in ["asked", "answered"] {
                 let place = format!("{} {} {index} {state}", entry.card.id, question.scenario);
                 let view = session.question_view().expect("it is asked");
-                assert!(!session.is_away_from(&view), "{place}: the sentence would be that of a step");
+                assert!(!session.is_playhead_away_from(&view), "{place}: the sentence would be that of a step");
                 let noted = view.notes.iter().filter(|(_, note)| !note.is_empty()).map(|(event, _)| event);
                 let named = noted.chain(&view.lit).filter(|event| (1..=session.playback.event).contains(event));
                 let named: Vec<HitTarget> = named.map(|event| HitTarget::Event(*event)).collect();

@@ -15,7 +15,7 @@ use std::rc::Rc;
 
 use orrery::program::{Program, parse_program};
 use orrery::program_run::{algorithm, default_plan, validate};
-use orrery::session::{EXAMPLE_PROGRAMS, ExampleProgram, OTHER_EQUIVALENTS};
+use orrery::session::{EXAMPLE_PROGRAMS, EXTRA_EQUIVALENT_PROGRAMS, ExampleProgram};
 use orrery::sim::{Plan, PropertyStatus, Step, World};
 
 use crate::support::Run;
@@ -23,7 +23,7 @@ use crate::support::Run;
 /// Programs that come with Orrery, by the names of their files.
 fn examples() -> impl Iterator<Item = (&'static str, &'static str)> {
     let name = |program: &ExampleProgram| program.file.rsplit('/').next().unwrap_or_default().trim_end_matches(".orr");
-    EXAMPLE_PROGRAMS.iter().chain(OTHER_EQUIVALENTS).map(move |program| (name(program), program.text))
+    EXAMPLE_PROGRAMS.iter().chain(EXTRA_EQUIVALENT_PROGRAMS).map(move |program| (name(program), program.text))
 }
 
 fn example(name: &str) -> &'static str {

@@ -8,7 +8,7 @@ use orrery::faults::Fault;
 use orrery::model::ProcessId;
 use orrery::program::{Program, parse_program};
 use orrery::session::{
-    EXAMPLE_PROGRAMS, ExampleProgram, OTHER_EQUIVALENTS, equivalent_program, with_equivalent_program,
+    EXAMPLE_PROGRAMS, EXTRA_EQUIVALENT_PROGRAMS, ExampleProgram, equivalent_program, with_equivalent_program,
 };
 use orrery::sim::{Action, BuiltinScenario, PendingEvent, Plan, World};
 use orrery::trace::{Decision, Recording};
@@ -34,7 +34,10 @@ const OTHER_LOOKS: [&str; 1] = ["two-phase-commit"];
 
 /// Programs with the algorithms whose twins they are.
 fn twins() -> impl Iterator<Item = (&'static str, &'static ExampleProgram)> {
-    EXAMPLE_PROGRAMS.iter().chain(OTHER_EQUIVALENTS).filter_map(|program| Some((program.equivalent_to?, program)))
+    EXAMPLE_PROGRAMS
+        .iter()
+        .chain(EXTRA_EQUIVALENT_PROGRAMS)
+        .filter_map(|program| Some((program.equivalent_to?, program)))
 }
 
 /// The same scenario in the algorithm and in its twin, with this seed, as far as it is shown.

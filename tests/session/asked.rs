@@ -201,7 +201,7 @@ fn questions_that_have_not_arrived_are_awaited() {
     session.update(QuestionMessage::Open(next("paxos", "two-proposers", 0)));
     assert_eq!(session.loading_view(), None, "the run that was chosen before stays until then");
     session.update(QuestionMessage::Loaded("paxos".to_owned(), None));
-    assert!(session.loading_view().is_some_and(|coming| coming.has_failed && coming.has_run));
+    assert!(session.loading_view().is_some_and(|coming| coming.has_failed && coming.can_show_run));
     assert!(!session.wanted_questions().contains(&"paxos".to_owned()), "it is not asked for over and over");
     session.update(QuestionMessage::RetryLoading);
     assert_eq!(session.wanted_questions(), ["paxos"]);

@@ -50,10 +50,11 @@ fn do_all(session: &mut Session, acts: &[Decision]) {
 /// Whether the page offers this act, in the list of acts and at the process that it is about.
 fn is_offered(session: &mut Session, act: &Decision) -> bool {
     session.update(PlaybackMessage::Seek(act.after));
-    let is_listed = view(session).groups.iter().flat_map(|group| &group.acts).any(|(_, action)| *action == act.action);
+    let is_listed =
+        view(session).act_groups.iter().flat_map(|group| &group.acts).any(|(_, action)| *action == act.action);
     let (Action::Request { process, .. } | Action::Fire { process, .. }) = act.action else { return is_listed };
     session.update(SelectionMessage::Select(Selection::Process(process)));
-    let touched = session.challenge_touch_view().expect("choices");
+    let touched = session.challenge_selection_menu().expect("choices");
     let message = SessionMessage::from(ActMessage::Action(act.action.clone()));
     let is_at_process = touched.groups.iter().flatten().any(|choice| choice.message == message);
     session.update(SelectionMessage::Select(Selection::Nothing));
@@ -157,7 +158,7 @@ fn place_of(id: &str) -> usize {
 
 /// The first of these acts that is possible now.
 fn act(session: &mut Session, verb: ActionKind, name: &str) {
-    let groups = view(session).groups;
+    let groups = view(session).act_groups;
     let acts = groups.iter().filter(|group| group.verb == verb).flat_map(|group| &group.acts);
     let (_, action) =
         acts.clone().find(|(what, _)| what.contains(name)).unwrap_or_else(|| panic!("no {name}: {groups:?}"));
@@ -210,7 +211,7 @@ fn an_act_beside_the_challenge_does_not_count_and_can_be_undone() {
     assert!(remark.ends_with("Undo it."), "{remark}");
     session.update(BranchMessage::Undo);
     assert_eq!((view(&session).remark, view(&session).acts_done), (None, 0));
-    session.update(ChallengeMessage::Hint);
+    session.update(ChallengeMessage::ToggleHint);
     assert!(view(&session).hint.is_some());
     act(&mut session, ActionKind::Isolate, "A");
     assert_eq!(view(&session).phase, Phase::Told);

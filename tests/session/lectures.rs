@@ -38,7 +38,7 @@ fn every_shipped_lecture_is_given_from_start_to_end_with_page_down_alone() {
                 "{notes:?}"
             );
         }
-        assert!(steps.iter().copied().eq(0..=row.steps), "{}: {steps:?}", row.title);
+        assert!(steps.iter().copied().eq(0..=row.step_count), "{}: {steps:?}", row.title);
         press(&mut session, "PageDown");
         assert!(session.lecture_slide().is_some(), "after the end nothing comes");
         for _ in 0..presses {
@@ -76,14 +76,14 @@ fn a_lecture_of_ones_own_is_put_together_from_what_is_shown() {
         QuestionMessage::Open(orrery::question::QuestionRef { algorithm, scenario, index: 0 })
     };
     session.update(of_question("two-phase-commit", "both-voted-yes"));
-    session.update(LectureMessage::Add);
+    session.update(LectureMessage::AddShown);
     session.update(LectureMessage::MoveStep(1, -1));
     session.update(LectureMessage::SetField(LectureField::Title, "Monday".to_owned()));
     session.update(LectureMessage::SetField(LectureField::Note(0), "Let them vote.".to_owned()));
     session.update(LectureMessage::SetField(LectureField::Minutes(0), "many".to_owned()));
     let view = session.lecture_view().expect("its steps are shown");
     assert_eq!(view.lecture.title, "Monday");
-    assert_eq!(view.titles[0], "What can B do now?");
+    assert_eq!(view.step_titles[0], "What can B do now?");
     assert_eq!((view.lecture.steps[0].note.as_str(), view.lecture.steps[0].minutes), ("Let them vote.", 2));
     assert_eq!(view.lecture.steps[0].show, LectureItem::Question("two-phase-commit/both-voted-yes/1".to_owned()));
     assert!(matches!(&view.lecture.steps[1].show, LectureItem::Run(stretch) if stretch.of == "raft/cold-start"));

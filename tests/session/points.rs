@@ -219,7 +219,7 @@ fn what_is_asked_before_a_crash_is_never_answered() {
         operations.iter().map(|operation| operation.outcome.clone()).collect::<Vec<_>>(),
         [OperationOutcome::Open]
     );
-    assert!(judged_history(&session).is_open());
+    assert!(judged_history(&session).is_chosen_unanswered());
     let with = |session: &Session| judged_history(session).points.as_ref().and_then(|points| points.at(0)).is_some();
     let before = with(&session);
     tell(&mut session, HistoryMessage::Toggle);

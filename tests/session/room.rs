@@ -48,7 +48,7 @@ fn a_saved_picture_says_that_a_rule_is_left_out() {
     let says_so =
         |session: &Session| texts(&session.calm_figure(&ExportOptions::default())).contains("a rule left out");
     assert!(!says_so(&session));
-    session.update(session.toggle_variant(session.run.entry.card.variants[0].id));
+    session.update(session.toggle_variant_message(session.run.entry.card.variants[0].id));
     assert!(says_so(&session));
 }
 
@@ -96,13 +96,13 @@ fn the_code_on_the_wall_asks_the_question_that_is_shown() {
 #[test]
 fn a_question_goes_by_its_name_only_while_that_opens_what_is_shown() {
     let mut session = asked();
-    assert_eq!(session.named_question(), QuestionRef::parse(FIRST));
+    assert_eq!(session.linkable_question(), QuestionRef::parse(FIRST));
     answer(&mut session, 0);
     session.update(QuestionMessage::Turn);
     session.update(QuestionMessage::Arrive);
     let mut friend = Session::landing();
     friend.update(RunMessage::Open(session.fragment_to_share()));
-    assert_eq!((session.named_question(), friend.named_question()), (None, None));
+    assert_eq!((session.linkable_question(), friend.linkable_question()), (None, None));
     let seen =
         |session: &Session| (session.run.branch, session.playback.event, session.question_view().map(|view| view.ask));
     assert_eq!(seen(&friend), seen(&session));
@@ -111,10 +111,10 @@ fn a_question_goes_by_its_name_only_while_that_opens_what_is_shown() {
 #[test]
 fn a_drawing_is_one_step_of_a_lecture() {
     let mut session = asked();
-    session.update(LectureMessage::Add);
+    session.update(LectureMessage::AddShown);
     session.update(DrawMessage::Show);
     session.update(LectureMessage::AddDrawing);
-    session.update(LectureMessage::Add);
+    session.update(LectureMessage::AddShown);
     session.update(DrawMessage::New);
     session.update(LectureMessage::Present(LectureId::Own(0)));
     (0..3).for_each(|_| session.update(PresentMessage::On));
@@ -130,7 +130,7 @@ fn a_drawing_is_one_step_of_a_lecture() {
 #[test]
 fn a_lecture_never_grows_beyond_what_can_be_read_again() {
     let mut session = asked();
-    (0..70).for_each(|_| session.update(LectureMessage::Add));
+    (0..70).for_each(|_| session.update(LectureMessage::AddShown));
     let kept = Lecture::read_all(&session.workspace.lectures.own_to_json());
     assert_eq!((kept[0].steps.len(), &kept[0].steps[0].show), (60, &LectureItem::Question(FIRST.to_owned())));
 }
@@ -138,7 +138,8 @@ fn a_lecture_never_grows_beyond_what_can_be_read_again() {
 #[test]
 fn escape_takes_away_one_thing_at_a_time() {
     let mut session = asked();
-    for message in [PresentMessage::Toggle, PresentMessage::Code, PresentMessage::Votes, PresentMessage::Curtain] {
+    for message in [PresentMessage::Toggle, PresentMessage::Code, PresentMessage::ToggleVotes, PresentMessage::Curtain]
+    {
         session.update(message);
     }
     let left = [(); 4].map(|()| {

@@ -43,7 +43,7 @@ fn turn(session: &mut Session, question: &Question, name: &str) {
     }
     assert_eq!(turned.consequence.as_ref(), Some(&turn.then), "{name}");
     assert!(
-        session.playback.event > 0 && !session.visible().is_away_from(&turned),
+        session.playback.event > 0 && !session.visible().is_playhead_away_from(&turned),
         "{name}: the page does not show what came of it"
     );
     assert_ne!(outside::summary(session).digest, before, "{name}: the change has changed nothing");

@@ -144,7 +144,7 @@ fn what_is_touched_can_be_broken_and_the_run_goes_on_from_there() {
     let mut session = opened("raft", "cold-start");
     session.update(PlaybackMessage::Seek(7));
     session.update(SelectionMessage::Select(Selection::Process(ProcessId(1))));
-    let touched = session.touch_view().expect("a process has choices");
+    let touched = session.selection_menu().expect("a process has choices");
     let choices: Vec<_> = touched.groups.iter().flatten().collect();
     assert!(choices[0].name.starts_with("Write"), "a client comes first: {choices:?}");
     let crash = choices.iter().find(|choice| choice.name == "Crash B").expect("it can crash");
@@ -172,7 +172,7 @@ fn a_change_that_changes_nothing_is_said_to() {
     session.update(PlaybackMessage::Seek(7));
     let heartbeat = session.recording().row(7).expect("it is recorded").first_sent;
     session.update(SelectionMessage::Select(Selection::Message(heartbeat)));
-    let touched = session.touch_view().expect("it is on its way");
+    let touched = session.selection_menu().expect("it is on its way");
     let choices = || touched.groups.iter().flatten();
     let twice = choices().find(|choice| choice.name == "Let it come twice").expect("it can be duplicated");
     session.update(twice.message.clone());
@@ -185,7 +185,7 @@ fn the_space_between_two_processes_splits_the_network() {
     let mut session = opened("raft", "cold-start");
     session.update(PlaybackMessage::Seek(7));
     session.update(SelectionMessage::Select(Selection::Link(ProcessId(1), ProcessId(2))));
-    let touched = session.touch_view().expect("a link has choices");
+    let touched = session.selection_menu().expect("a link has choices");
     let split = &touched.groups[0][0];
     assert_eq!(
         (split.name.as_str(), split.effect.as_deref()),
@@ -199,12 +199,12 @@ fn a_message_on_its_way_can_be_lost() {
     session.update(PlaybackMessage::Seek(1));
     let serial = session.recording().row(1).expect("it is recorded").first_sent;
     session.update(SelectionMessage::Select(Selection::Message(serial)));
-    let touched = session.touch_view().expect("it is on its way");
+    let touched = session.selection_menu().expect("it is on its way");
     let names: Vec<&str> = touched.groups[0].iter().map(|choice| choice.name.as_str()).collect();
     assert_eq!(names, ["Let it arrive now", "Let it come later", "Lose it", "Hold it back", "Let it come twice"]);
     // Once it has arrived nothing can be done to it.
     session.update(PlaybackMessage::Seek(20));
-    assert_eq!(session.touch_view(), None);
+    assert_eq!(session.selection_menu(), None);
 }
 
 #[test]
@@ -258,7 +258,7 @@ fn arrow_keys_reach_the_messages_on_their_way() {
     session.update(PlaybackMessage::Seek(1));
     (0..6).for_each(|_| session.update(SelectionMessage::Next(1)));
     assert_eq!(
-        session.touch_view().expect("a message follows the five servers").groups[0][0].name,
+        session.selection_menu().expect("a message follows the five servers").groups[0][0].name,
         "Let it arrive now"
     );
 }
@@ -269,7 +269,7 @@ fn a_request_takes_the_value_that_is_typed() {
     session.update(PlaybackMessage::Seek(17));
     session.update(SelectionMessage::Select(Selection::Process(ProcessId(1))));
     session.update(SelectionMessage::RequestValue(0, 42));
-    assert_eq!(session.touch_view().expect("B is touched").groups[0][0].name, "Write x=42");
+    assert_eq!(session.selection_menu().expect("B is touched").groups[0][0].name, "Write x=42");
 }
 
 #[test]
@@ -287,8 +287,8 @@ fn what_a_crash_would_lose_is_crossed_out_before_and_the_crash_stays_in_view_aft
     session.update(PlaybackMessage::Seek(7));
     session.update(SelectionMessage::Select(Selection::Process(ProcessId(1))));
     assert_eq!(picture(&session).items.iter().filter(is_cross).count(), 0);
-    let crash = session.touch_view().expect("B is touched").groups[1][0].clone();
-    session.update(crash.preview());
+    let crash = session.selection_menu().expect("B is touched").groups[1][0].clone();
+    session.update(crash.preview_message());
     assert_eq!(picture(&session).items.iter().filter(is_cross).count(), 2);
     session.update(crash.message);
     play(&mut session);

@@ -29,7 +29,7 @@ fn exclusion() -> Session {
 fn change(session: &mut Session, from: &str, to: &str) {
     let changed = text(session).replacen(from, to, 1);
     assert_ne!(changed, text(session), "{from}");
-    session.update(WriteMessage::Type(changed));
+    session.update(WriteMessage::SetText(changed));
 }
 
 /// Presses *Find a bug*, and waits for the end.
@@ -62,7 +62,7 @@ fn the_page_begins_with_a_program_that_runs() {
     session.update(QuestionMessage::ToggleDensity);
     session.update(WriteMessage::Show);
     let begin = view(&session);
-    assert!(begin.is_choosing && begin.text == EXAMPLE_PROGRAMS[0].text);
+    assert!(begin.is_choosing_program && begin.text == EXAMPLE_PROGRAMS[0].text);
     assert_eq!(begin.heading.unwrap().sentence.as_deref(), Some("Begin with one that runs."));
     for (place, example) in EXAMPLE_PROGRAMS.iter().enumerate() {
         session.update(WriteMessage::OpenExample(place));
@@ -70,7 +70,7 @@ fn the_page_begins_with_a_program_that_runs() {
         assert!(session.recording().len() > 3, "{}: something happens", example.name());
     }
     session.update(WriteMessage::CloseList);
-    assert!(!view(&session).is_choosing && session.workspace.writing.saved.list.is_empty());
+    assert!(!view(&session).is_choosing_program && session.workspace.writing.saved.list.is_empty());
 }
 
 #[test]
@@ -99,7 +99,7 @@ fn a_mistake_takes_the_last_good_run_away_from_nobody() {
     let lit = view(&session).lines;
     change(&mut session, "if phase == held", "if phase == hold");
     let wrong = view(&session);
-    let mistake = wrong.mistake.unwrap();
+    let mistake = wrong.first_error.unwrap();
     assert_eq!((mistake.line, mistake.correction.as_deref()), (28, Some("held")));
     assert_eq!(mistake.sentence, "There is no variable or word “hold”; did you mean “held”?");
     assert_eq!(wrong.heading.unwrap().context_line, " as it was before line 28 changed");
@@ -112,7 +112,7 @@ fn a_mistake_takes_the_last_good_run_away_from_nobody() {
     session.update(WriteMessage::FindBug(String::new()));
     assert!(session.feedback.notice.as_ref().is_some_and(|notice| notice.bad), "the search waits");
     session.update(WriteMessage::ApplyCorrection);
-    assert_eq!((view(&session).mistake, text(&session).as_str()), (None, EXAMPLE_PROGRAMS[EXCLUSION].text));
+    assert_eq!((view(&session).first_error, text(&session).as_str()), (None, EXAMPLE_PROGRAMS[EXCLUSION].text));
     change(&mut session, "if phase", "if if phase");
     session.update(WriteMessage::Undo);
     assert_eq!(text(&session), EXAMPLE_PROGRAMS[EXCLUSION].text);
@@ -135,10 +135,10 @@ fn lines_and_events_find_each_other() {
     assert_eq!(heading.sentence.unwrap(), "This line has run 3 times: at B, and twice at C.");
     assert_eq!((events.len(), told(&looked.lines)), (3, vec![format!("{line} 3 times")]));
     change(&mut session, "state:", "# Who is inside?\nstate:");
-    assert_eq!(session.selection.line, Some(line + 1), "a line is found again below a change");
+    assert_eq!(session.selection.program_line, Some(line + 1), "a line is found again below a change");
     assert_eq!(session.numbered_events(), events);
     session.update(WriteMessage::SelectLine(line + 1));
-    assert_eq!(session.selection.line, None);
+    assert_eq!(session.selection.program_line, None);
 }
 
 #[test]
@@ -149,11 +149,15 @@ fn a_bug_is_found_and_explained_by_its_lines() {
     search(&mut session);
     let found = view(&session);
     let heading = found.heading.clone().unwrap();
-    assert!(found.is_bug && heading.context_line.starts_with(": a bug, found in "), "{}", heading.context_line);
+    assert!(
+        found.shows_found_bug && heading.context_line.starts_with(": a bug, found in "),
+        "{}",
+        heading.context_line
+    );
     let broken: Vec<&LineView> = found.lines.iter().filter(|view| view.tone == LineTone::Violated).collect();
     assert_eq!(broken.len(), 1);
     assert_eq!(heading.sentence.as_deref(), Some("“Mutual exclusion” is violated: A and B are both held."));
-    let numbers: Vec<u16> = found.lines.iter().flat_map(|view| view.numbers.clone()).collect();
+    let numbers: Vec<u16> = found.lines.iter().flat_map(|view| view.event_numbers.clone()).collect();
     let events = session.numbered_events().len() as u16;
     assert!(events >= 2 && (1..=events).all(|number| numbers.contains(&number)), "{numbers:?} of {events}");
     assert!(found.lines.iter().any(|view| view.tone == LineTone::Unused));
@@ -163,7 +167,7 @@ fn a_bug_is_found_and_explained_by_its_lines() {
     assert_eq!(session.playback.event, last);
     assert_eq!(view(&session).heading.unwrap().sentence.as_deref(), Some("These steps are all right now."));
     session.update(WriteMessage::BackToRun);
-    assert_eq!((session.run.branches.list().len(), view(&session).is_bug), (1, false));
+    assert_eq!((session.run.branches.list().len(), view(&session).shows_found_bug), (1, false));
     assert_ne!(text(&session), own, "what was changed since then stays");
 }
 
@@ -179,10 +183,10 @@ fn programs_are_kept_by_name_with_their_moment() {
         session.workspace.writing.saved.list.iter().map(|kept| kept.name.clone()).collect::<Vec<_>>()
     };
     assert_eq!(names(&session), ["Hello", "Mine"]);
-    session.update(WriteMessage::Open(1));
+    session.update(WriteMessage::OpenSaved(1));
     assert_eq!((text(&session), session.playback.event), (mine.clone(), 4));
     let place = names(&session).iter().position(|name| name == "Hello").unwrap();
-    session.update(WriteMessage::Delete(place));
+    session.update(WriteMessage::DeleteSaved(place));
     assert_eq!(names(&session), ["Mine"]);
     session.update(WriteMessage::Undo);
     assert_eq!(names(&session).len(), 2);
@@ -190,7 +194,7 @@ fn programs_are_kept_by_name_with_their_moment() {
     other.update(WriteMessage::RestoreSaved(session.workspace.writing.saved.to_json()));
     other.update(WriteMessage::Show);
     assert_eq!(names(&other), names(&session));
-    assert!(!view(&other).is_choosing);
+    assert!(!view(&other).is_choosing_program);
 }
 
 fn load(session: &mut Session, algorithm: &str, scenario: &str) {
@@ -211,7 +215,7 @@ fn the_run_of_a_shipped_algorithm_goes_on_as_a_program() {
     session.update(WriteMessage::ChangeAlgorithm);
     assert_eq!((told(&session), session.feedback.notice.is_none()), (before, true));
     assert_eq!(Some(text(&session).as_str()), equivalent_program("ricart-agrawala").map(|program| program.text));
-    assert!(!view(&session).is_choosing && session.workspace.writing.saved.list.is_empty());
+    assert!(!view(&session).is_choosing_program && session.workspace.writing.saved.list.is_empty());
     change(&mut session, "phase == held or ", "");
     assert_eq!(session.workspace.writing.saved.list.len(), 1, "now it is a program of the person's own");
     session.update(WriteMessage::Undo);
@@ -250,15 +254,15 @@ fn a_verdict_names_its_bounds_and_ends_with_the_program_that_it_is_about() {
     change(&mut session, "phase == held or ", "");
     assert_eq!(view(&session).search, BugSearch::Idle);
     search(&mut session);
-    assert!(view(&session).is_bug);
-    session.update(WriteMessage::Type(EXAMPLE_PROGRAMS[0].text.to_owned()));
-    assert!(!view(&session).is_bug);
+    assert!(view(&session).shows_found_bug);
+    session.update(WriteMessage::SetText(EXAMPLE_PROGRAMS[0].text.to_owned()));
+    assert!(!view(&session).shows_found_bug);
 }
 
 #[test]
 fn the_late_write_of_a_second_client_is_found_and_a_fencing_token_mends_it() {
     let mut session = exclusion();
-    session.update(WriteMessage::Type(include_str!("../data/programs/lease-and-storage.orr").to_owned()));
+    session.update(WriteMessage::SetText(include_str!("../data/programs/lease-and-storage.orr").to_owned()));
     session.update(RunMessage::Configure(SetupMessage::Processes(4)));
     search(&mut session);
     assert!(view(&session).heading.unwrap().sentence.unwrap().starts_with("“No late write” is violated"));
@@ -274,7 +278,7 @@ fn a_property_that_cannot_be_evaluated_is_not_said_to_hold() {
         [("sum(p.x == 0 for p in processes) == 3", vec![Holds]), ("1 // A.x == 1", vec![Broken, Open])]
     {
         let mut session = exclusion();
-        session.update(WriteMessage::Type(format!("state:\n    x = 0\n\nalways \"p\": {property}\n")));
+        session.update(WriteMessage::SetText(format!("state:\n    x = 0\n\nalways \"p\": {property}\n")));
         assert_eq!(session.program_properties().iter().map(|(_, view)| view.state).collect::<Vec<_>>(), states);
     }
 }
@@ -284,7 +288,7 @@ fn a_text_with_a_mistake_comes_back_after_a_look_at_an_example() {
     let mut session = exclusion();
     change(&mut session, "phase == held or ", "phase is held or ");
     let own = view(&session);
-    assert_eq!(own.mistake.unwrap().sentence, "“is” is not in this language; write == or !=.");
+    assert_eq!(own.first_error.unwrap().sentence, "“is” is not in this language; write == or !=.");
     session.update(WriteMessage::OpenExample(0));
     session.update(WriteMessage::OpenExample(1));
     session.update(WriteMessage::Undo);
@@ -294,10 +298,10 @@ fn a_text_with_a_mistake_comes_back_after_a_look_at_an_example() {
 #[test]
 fn lamports_mutual_exclusion_falls_once_messages_may_overtake() {
     let mut session = exclusion();
-    session.update(WriteMessage::Type(equivalent_program("lamport-mutex").unwrap().text.to_owned()));
+    session.update(WriteMessage::SetText(equivalent_program("lamport-mutex").unwrap().text.to_owned()));
     search(&mut session);
     assert!(view(&session).search_bounds.starts_with("on links that keep order"));
     session.update(WriteMessage::AllowOvertaking);
     await_search(&mut session);
-    assert!(view(&session).is_bug);
+    assert!(view(&session).shows_found_bug);
 }

@@ -161,7 +161,7 @@ impl Shown {
             _ if self.view.looks.cone => self.focused_event(),
             _ => return overlay,
         };
-        Some(self.caches.cone.get_or_compute((focus, self.recording().len()), || {
+        Some(self.caches.cone_overlay.get_or_compute((focus, self.recording().len()), || {
             let cone = Some(CausalCone::of(self.recording(), focus));
             CausalOverlay { cone, ..overlay.as_deref().cloned().unwrap_or_default() }
         }))
@@ -173,7 +173,7 @@ impl Shown {
             return None;
         }
         let key = (self.focused_event(), self.recording().len());
-        Some(self.caches.causal.get_or_compute(key, || CausalOverlay {
+        Some(self.caches.causal_overlay.get_or_compute(key, || CausalOverlay {
             cone: None,
             pair: self.pair_overlay().map(Rc::new),
             cut: self.cut_overlay().map(Rc::new),
@@ -205,25 +205,29 @@ impl Shown {
         view.slide = self.causal_overlay().and_then(|overlay| Some(overlay.slide.as_ref()?.sentence.clone()));
         let total_events = order.vector(&order.frontier_at(recording.last())).total();
         let Some(point) = order.point(event) else {
-            let reached = total_events - order.vector(&recording.influence(event)).total();
+            let influenced_count = total_events - order.vector(&recording.influence(event)).total();
             view.sentence = match event {
                 0 => {
                     "The start gives every process its state: nothing caused it, and what a process does first is its \
                       event 1."
                         .to_owned()
                 }
-                _ => format!("This is no event of a process. It may have influenced {}.", event_count_text(reached)),
+                _ => format!(
+                    "This is no event of a process. It may have influenced {}.",
+                    event_count_text(influenced_count)
+                ),
             };
             return view;
         };
         let (past, own) = (order.past(point), u32::from(order.is_counted(point)));
         let vector = order.vector(&past);
-        let (before, after) = (vector.total() - own, total_events - order.vector(&order.future(point)).total() - own);
+        let (past_count, future_count) =
+            (vector.total() - own, total_events - order.vector(&order.future(point)).total() - own);
         view.sentence = format!(
             "{} could have influenced it, it could influence {}, and {} happened independently.",
-            sentence::capital(&event_count_text(before)),
-            event_count_text(after),
-            event_count_text(total_events - before - after - own)
+            sentence::capital(&event_count_text(past_count)),
+            event_count_text(future_count),
+            event_count_text(total_events - past_count - future_count - own)
         );
         view.causes =
             [order.before(point), order.cause(point)].into_iter().flatten().map(|at| self.event_link(at)).collect();
@@ -238,9 +242,9 @@ impl Shown {
             view.stamps.push(("Lamport", format!("({lamport}, {})", point.process)));
             if order.processes() <= MAX_VECTOR_LEN {
                 view.stamps.push(("vector", vector.to_string()));
-                let known = |process| order.nth_of(process, past.of(process)).map(|last| order.past(last));
-                let nothing = Frontier(vec![0; past.0.len()]);
-                let row = |process| order.vector(known(process).as_ref().unwrap_or(&nothing)).to_string();
+                let known_past_of = |process| order.nth_of(process, past.of(process)).map(|last| order.past(last));
+                let empty_cut = Frontier(vec![0; past.0.len()]);
+                let row = |process| order.vector(known_past_of(process).as_ref().unwrap_or(&empty_cut)).to_string();
                 let rows: Vec<String> = ProcessId::all(order.processes()).map(row).collect();
                 view.stamps.push(("matrix", rows.join(" ")));
             }
@@ -260,9 +264,9 @@ impl Shown {
                     let mut path: Vec<EventLink> = Vec::new();
                     if let Some((from, to)) = pair.ends {
                         for point in [from].into_iter().chain(ends.clone()).chain([to]) {
-                            let step = self.event_link(point);
-                            if path.last() != Some(&step) {
-                                path.push(step);
+                            let link = self.event_link(point);
+                            if path.last() != Some(&link) {
+                                path.push(link);
                             }
                         }
                     }
@@ -297,7 +301,9 @@ impl Shown {
         pair.sentence = match hops.len() {
             0 => format!("Step {} came before step {} at the same process.", from.event, to.event),
             1 => format!("Step {} could have influenced step {}, by one message.", from.event, to.event),
-            more => format!("Step {} could have influenced step {}, by {more} messages.", from.event, to.event),
+            hop_count => {
+                format!("Step {} could have influenced step {}, by {hop_count} messages.", from.event, to.event)
+            }
         };
         (pair.sign, pair.ends, pair.hops) = (sign, Some((from, to)), hops);
         Some(pair)
@@ -353,18 +359,18 @@ impl Shown {
             vec![format!("{begin} to step {} the run could have gone through {count}, {orders}.", self.playback.event)];
         let statuses: Vec<Vec<PropertyStatus>> = states.iter().map(|state| state.property_statuses()).collect();
         for (index, info) in recording.algorithm().properties().iter().enumerate() {
-            let safety = matches!(info.kind, crate::sim::PropertyKind::Always);
+            let is_safety = matches!(info.kind, crate::sim::PropertyKind::Always);
             let holds = |cut_index: usize| match statuses[cut_index].get(index) {
-                Some(PropertyStatus::Broken { .. }) => safety,
-                Some(PropertyStatus::Reached) => !safety,
+                Some(PropertyStatus::Broken { .. }) => is_safety,
+                Some(PropertyStatus::Reached) => !is_safety,
                 _ => false,
             };
-            let Some(first) = lattice.possibly(holds) else { continue };
-            let word = if safety { "violated" } else { "reached" };
+            let Some(first_cut) = lattice.possibly(holds) else { continue };
+            let word = if is_safety { "violated" } else { "reached" };
             let is_definite = lattice.definitely(holds).is_ok();
             let verdict = if is_definite { "definitely: whatever the order" } else { "possibly: in some orders" };
-            let level = lattice.cuts[first].size() - lattice.cuts[0].size();
-            sentences.push(format!("{}: {word}, {verdict}, first after {}.", info.name, event_count_text(level)));
+            let event_count = lattice.cuts[first_cut].size() - lattice.cuts[0].size();
+            sentences.push(format!("{}: {word}, {verdict}, first after {}.", info.name, event_count_text(event_count)));
         }
         StatesView { from, lattice, path, broken, sentences }
     }
@@ -376,11 +382,11 @@ impl Shown {
         let order = recording.causal_order();
         let explain = |violated: &crate::sim::FirstViolation| {
             let needed = recording.minimal_violating_cut(violated.event, violated.property);
-            let inside = |point: ProcessEvent| order.number_in_lane(point) <= needed.of(point.process);
+            let is_inside = |point: ProcessEvent| order.number_in_lane(point) <= needed.of(point.process);
             let is_relevant = |event: u32| {
                 let Some(row) = recording.row(event) else { return false };
                 match order.point(event) {
-                    Some(point) => inside(point) && (row.is_interesting() || row.kind == EventKind::Request),
+                    Some(point) => is_inside(point) && (row.is_interesting() || row.kind == EventKind::Request),
                     // What was done to messages and links counts when it could have made a difference.
                     None => {
                         event > 0 && row.kind.is_fault() && {
@@ -403,16 +409,16 @@ impl Shown {
             chosen.push(violated.event);
             let listed = (1..=violated.event).filter(|event| chosen.contains(event)).collect::<Vec<u32>>();
             let listed = &listed[listed.len().saturating_sub(MAX_EXPLAINING_EVENTS)..];
-            let [needed_count, whole] =
+            let [needed_count, total_count] =
                 [&needed, &order.frontier_at(violated.event)].map(|cut| order.vector(cut).total());
             let name =
                 recording.algorithm().properties().get(usize::from(violated.property)).map_or("", |info| info.name);
             let (violation_text, step) =
                 (sentence::with_full_stop(violated.violation.sentence.clone()), violated.event);
-            let needed_text = match whole {
+            let needed_text = match total_count {
                 1 => format!("It takes the only event up to step {step}."),
                 _ => format!(
-                    "Of the {whole} events up to step {step} it takes {needed_count}; without the others it is violated all the same."
+                    "Of the {total_count} events up to step {step} it takes {needed_count}; without the others it is violated all the same."
                 ),
             };
             let sentence = format!("{violation_text} {needed_text}");
@@ -438,8 +444,8 @@ impl Session {
             return;
         }
         match message {
-            CausalityMessage::Explain(property) => return self.explain(property),
-            CausalityMessage::ExplainNext => return self.explain_next(),
+            CausalityMessage::Explain(property) => return self.toggle_explanation(property),
+            CausalityMessage::ExplainNext => return self.explain_next_violation(),
             _ => {}
         }
         let event = self.focused_event();
@@ -456,21 +462,24 @@ impl Session {
             CausalityMessage::Widen | CausalityMessage::Narrow => {
                 let order = self.recording().causal_order();
                 let cut = self.causality.cut.clone().unwrap_or_else(|| order.frontier_at(self.playback.event));
-                let widen = message == CausalityMessage::Widen;
-                let cut =
-                    if widen { order.smallest_consistent_above(&cut) } else { order.largest_consistent_below(&cut) };
+                let should_widen = message == CausalityMessage::Widen;
+                let cut = if should_widen {
+                    order.smallest_consistent_above(&cut)
+                } else {
+                    order.largest_consistent_below(&cut)
+                };
                 drop(order);
                 self.causality.cut = Some(cut);
             }
             CausalityMessage::NoCut => self.causality.cut = None,
             CausalityMessage::Cut(process, nth) => self.cut_at(process, nth),
-            CausalityMessage::Handle(by) => self.move_handle(by),
-            CausalityMessage::Slide(by) => self.slide_by(by),
-            CausalityMessage::SlideTo(event, place) => self.slide_to(event, place),
+            CausalityMessage::Handle(by) => self.move_cut_handle(by),
+            CausalityMessage::Slide(by) => self.slide_event_by(by),
+            CausalityMessage::SlideTo(event, place) => self.slide_event_to(event, place),
             CausalityMessage::NoSlide => self.causality.slide = None,
             CausalityMessage::State(place) => {
                 if let Some(cut) = self.states().lattice.cuts.get(place as usize).cloned() {
-                    self.cut_through(cut);
+                    self.cut_at_state(cut);
                     self.view.panel = Panel::None;
                 }
             }
@@ -479,7 +488,7 @@ impl Session {
             | CausalityMessage::Explain(_)
             | CausalityMessage::ExplainNext => {}
         }
-        self.caches.causal.clear();
+        self.caches.causal_overlay.clear();
     }
 }
 

@@ -20,9 +20,9 @@ use crate::sim::{Action, PropertyKind, PropertyStatus, ScriptEntry, Step, World}
 pub const MAY_WAIT: &str = "It may never come about all the same, as the assumptions allow";
 /// Reasons why the algorithm does not promise this property in the counterexample, each as a sentence without its full
 /// stop. The faults that the search has chosen count too.
-pub fn reasons_not_promised(world: &World, found: &Counterexample, property: u8) -> Vec<String> {
+pub fn reasons_not_promised(world: &World, counterexample: &Counterexample, property: u8) -> Vec<String> {
     let mut plan = (**world.plan()).clone();
-    let faults = found.schedule.acts().into_iter().filter(|(_, act)| matches!(act, Action::Fault(_)));
+    let faults = counterexample.schedule.acts().into_iter().filter(|(_, act)| matches!(act, Action::Fault(_)));
     plan.script.extend(faults.map(|(_, act)| ScriptEntry { when: When::At(Time::ZERO), act }));
     let Some(entry) = catalog::find(world.algorithm().card().id) else { return Vec::new() };
     let algorithm = entry.algorithm(&plan);
@@ -33,7 +33,7 @@ pub fn reasons_not_promised(world: &World, found: &Counterexample, property: u8)
 /// Most states of a search in the page.
 const MAX_STATES: u32 = 5_000_000;
 /// Default limit of states, which takes about ten seconds.
-const DEFAULT_STATES: u32 = 500_000;
+const DEFAULT_MAX_STATES: u32 = 500_000;
 /// Most memory of a search in the page, in bytes.
 const MAX_BYTES: usize = 1 << 30;
 /// Most steps of a searched run.
@@ -110,7 +110,7 @@ impl CheckPanel {
 impl Default for CheckPanel {
     fn default() -> Self {
         let (property, here, pace, budget) = (None, false, None, String::new());
-        let states = DEFAULT_STATES.to_string();
+        let states = DEFAULT_MAX_STATES.to_string();
         CheckPanel { property, here, pace, budget, states, symmetry: false, last: None, jobs_started: 0 }
     }
 }
@@ -232,9 +232,9 @@ fn limit_name(stop: Option<StopReason>) -> Option<String> {
 }
 
 impl From<SearchCoverage> for CoverageReply {
-    fn from(searched: SearchCoverage) -> CoverageReply {
-        let silent = searched.coverage_gaps().join(" and ");
-        let SearchCoverage { pace, budget, states, depth, whole, stop, .. } = searched;
+    fn from(coverage: SearchCoverage) -> CoverageReply {
+        let silent = coverage.coverage_gaps().join(" and ");
+        let SearchCoverage { pace, budget, states, depth, whole, stop, .. } = coverage;
         let (free, budget, limit, waits) =
             (pace == SchedulingMode::Free, budget.write(), limit_name(stop), String::new());
         CoverageReply { free, budget, states, depth, whole, limit, silent, waits }
@@ -243,11 +243,11 @@ impl From<SearchCoverage> for CoverageReply {
 
 /// A search under way, in a worker or in the page itself.
 pub struct RunningCheck {
-    from: u32,
+    start_event: u32,
     properties: Vec<u8>,
     world: World,
     check: StagedCheck,
-    millis: u64,
+    elapsed_ms: u64,
 }
 
 impl CheckTask {
@@ -260,7 +260,7 @@ impl CheckTask {
         let task: CheckTask = serde_json::from_str(text).map_err(|error| error.to_string())?;
         let (from, world, request) = task.request()?;
         let check = StagedCheck::new(world.clone(), request);
-        Ok(RunningCheck { from, properties: task.properties, world, check, millis: 0 })
+        Ok(RunningCheck { start_event: from, properties: task.properties, world, check, elapsed_ms: 0 })
     }
 
     /// Reason why no round of the search can use symmetry reduction.
@@ -313,12 +313,12 @@ impl RunningCheck {
         while !over && now() - began < millis {
             over = self.check.run_for(200);
         }
-        self.millis += (now() - began) as u64;
+        self.elapsed_ms += (now() - began) as u64;
         let (states, transitions, depth, bytes) = self.check.totals();
         let (round, rounds) = self.check.round();
         let (waiting, stop) = (self.check.progress().waiting, self.check.stop());
         let answers = (0..self.properties.len()).map(|goal| self.reply(goal)).collect();
-        let question = self.check.query();
+        let query = self.check.query();
         CheckProgress {
             round,
             rounds,
@@ -327,11 +327,11 @@ impl RunningCheck {
             depth,
             waiting,
             bytes,
-            millis: self.millis,
+            millis: self.elapsed_ms,
             over,
-            free: question.pace == SchedulingMode::Free,
-            budget: question.budget.write(),
-            alike: question.symmetry.as_ref().map_or(Vec::new(), Symmetry::names),
+            free: query.pace == SchedulingMode::Free,
+            budget: query.budget.write(),
+            alike: query.symmetry.as_ref().map_or(Vec::new(), Symmetry::names),
             limit: limit_name(stop),
             answers,
         }
@@ -340,18 +340,18 @@ impl RunningCheck {
     fn reply(&mut self, goal: usize) -> PropertyReply {
         let answer = self.check.answer(goal);
         let waits = self.check.wait_reason(goal).unwrap_or_default().to_owned();
-        let extent = |searched: SearchCoverage| CoverageReply { waits, ..searched.into() };
+        let coverage_reply = |searched: SearchCoverage| CoverageReply { waits, ..searched.into() };
         match answer {
-            check::PropertyResult::Nothing(searched) => PropertyReply::Nothing(extent(searched)),
-            check::PropertyResult::Unknown(searched) => PropertyReply::Unknown(searched.map(extent)),
+            check::PropertyResult::Nothing(searched) => PropertyReply::Nothing(coverage_reply(searched)),
+            check::PropertyResult::Unknown(searched) => PropertyReply::Unknown(searched.map(coverage_reply)),
             check::PropertyResult::Found(found) => {
                 let not_promised = reasons_not_promised(&self.world, &found, self.properties[goal]);
                 let Counterexample { schedule, pace, shortest, minimal, .. } = found;
-                let events_before = |round: usize| {
-                    schedule.choices[..round].iter().map(|moves: &Vec<ReplayStep>| moves.len() as u32).sum()
+                let events_before = |cycle_start: usize| {
+                    schedule.choices[..cycle_start].iter().map(|moves: &Vec<ReplayStep>| moves.len() as u32).sum()
                 };
                 PropertyReply::Found {
-                    from: self.from,
+                    from: self.start_event,
                     acts: schedule.acts(),
                     events: schedule.moves().count() as u32,
                     steps: schedule.choices.len(),
@@ -396,9 +396,9 @@ impl CheckJob {
         let PropertyReply::Found { from, acts, events, .. } = self.news.answers.get(goal)? else { return None };
         let name = self.names.get(goal)?;
         let mut document = document::open(&self.task.document).ok()?.document;
-        let rules = document.plan.rules_version();
+        let rules_version = document.plan.rules_version();
         document.plan.variants.clear();
-        document.plan.set_rules_version(rules);
+        document.plan.set_rules_version(rules_version);
         document.origin = None;
         document.title = format!("{}, all rules kept", document.title);
         let replayed = document.replay().ok()?;
@@ -574,7 +574,9 @@ impl CheckJob {
             CheckMessage::News(number, progress) if number == self.number && self.running => {
                 self.running = !progress.over;
                 let sentences = (0..progress.answers.len()).map(|goal| match self.news.answers.get(goal) {
-                    known if known == progress.answers.get(goal) => self.told.get(goal).cloned().unwrap_or_default(),
+                    previous if previous == progress.answers.get(goal) => {
+                        self.told.get(goal).cloned().unwrap_or_default()
+                    }
                     _ => self.counterexample_steps(&progress, goal),
                 });
                 self.told = sentences.collect();

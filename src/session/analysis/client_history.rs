@@ -9,12 +9,12 @@ use crate::sim::{Action, ClientResponse, Effect, EventKind, flags};
 use crate::trace::Recording;
 
 /// Most events that are replayed to find the answers to clients.
-const MAX_REPLAYED: u32 = 2_000;
+const MAX_REPLAYED_EVENTS: u32 = 2_000;
 
 pub(in crate::session) struct ClientHistory {
     pub history: History,
     /// The event in which each operation was called.
-    pub calls: Vec<u32>,
+    pub call_events: Vec<u32>,
     /// Whether later answers are left out, because the run is too long.
     pub is_truncated: bool,
 }
@@ -42,7 +42,7 @@ enum AwaitedAnswer {
 #[derive(Default)]
 struct HistoryCollector {
     builder: HistoryBuilder,
-    calls: Vec<u32>,
+    call_events: Vec<u32>,
     client_count: u32,
     clients_at: Map<ProcessId, Vec<Client>>,
     /// Values that compare-and-set has set so far, each once.
@@ -51,9 +51,9 @@ struct HistoryCollector {
 
 impl HistoryCollector {
     /// Records a call by an idle client of the process. Adds a client if none is idle.
-    fn call(&mut self, process: ProcessId, (function, argument): (OperationKind, Option<i64>), event: u32) {
+    fn record_call(&mut self, process: ProcessId, (function, argument): (OperationKind, Option<i64>), event: u32) {
         let clients = self.clients_at.get_or_insert_with(process, Vec::new);
-        let idle = clients.iter().position(|client| client.awaited == AwaitedAnswer::Idle).unwrap_or_else(|| {
+        let idle_index = clients.iter().position(|client| client.awaited == AwaitedAnswer::Idle).unwrap_or_else(|| {
             let name = match clients.len() {
                 0 => process.to_string(),
                 others => format!("{process}, {}", others + 1),
@@ -67,10 +67,10 @@ impl HistoryCollector {
             OperationKind::Cas => Datum::List(vec![Datum::Nil, argument]),
             _ => argument,
         };
-        let client = &mut clients[idle];
+        let client = &mut clients[idle_index];
         if self.builder.call(&client.name, function, None, argument, None, 0).is_ok() {
             client.awaited = AwaitedAnswer::Unnumbered;
-            self.calls.push(event);
+            self.call_events.push(event);
         }
     }
 
@@ -82,7 +82,7 @@ impl HistoryCollector {
         }
     }
 
-    fn answer(&mut self, process: ProcessId, operation: Option<u64>, value: Option<i64>, event: u32) {
+    fn record_answer(&mut self, process: ProcessId, operation: Option<u64>, value: Option<i64>, event: u32) {
         let awaited = operation.map_or(AwaitedAnswer::Unnumbered, AwaitedAnswer::Numbered);
         let mut clients = self.clients_at.get_mut(&process).into_iter().flatten();
         let Some(client) = clients.find(|client| client.awaited == awaited) else { return };
@@ -107,12 +107,12 @@ impl HistoryCollector {
         if has_set {
             self.cas_values.push(value);
         } else if self.builder.call(&name, OperationKind::Read, None, Datum::Nil, None, 0).is_ok() {
-            self.calls.push(event);
+            self.call_events.push(event);
             let _ = self.builder.answer(&name, OperationOutcome::Ok(result), None, 0);
         }
     }
 
-    fn crash(&mut self, process: ProcessId) {
+    fn record_crash(&mut self, process: ProcessId) {
         for client in self.clients_at.get_mut(&process).into_iter().flatten() {
             if client.awaited != AwaitedAnswer::Idle {
                 client.awaited = AwaitedAnswer::LostInCrash;
@@ -133,13 +133,13 @@ impl HistoryCollector {
         for operation in &mut history.operations {
             operation.client = new_indices[operation.client as usize];
         }
-        (history, self.calls)
+        (history, self.call_events)
     }
 }
 
 pub(in crate::session) fn client_history(recording: &Recording) -> ClientHistory {
     let algorithm = recording.algorithm();
-    let (mut collector, mut replayed) = (HistoryCollector::default(), 0);
+    let (mut collector, mut replayed_count) = (HistoryCollector::default(), 0);
     for (event, row) in recording.rows(recording.first(), recording.last()) {
         let is_request = row.kind == EventKind::Request;
         if is_request
@@ -147,11 +147,11 @@ pub(in crate::session) fn client_history(recording: &Recording) -> ClientHistory
             && let Some(Action::Request { offer, argument, .. }) = recording.act(event)
             && let Some(call) = algorithm.call(*offer, *argument)
         {
-            collector.call(row.process, call, event);
+            collector.record_call(row.process, call, event);
         }
         if row.mark.is_some() {
-            replayed += 1;
-            if replayed > MAX_REPLAYED {
+            replayed_count += 1;
+            if replayed_count > MAX_REPLAYED_EVENTS {
                 break;
             }
             let replay = recording.replayed(event);
@@ -160,10 +160,10 @@ pub(in crate::session) fn client_history(recording: &Recording) -> ClientHistory
                 let Effect::Indicate { indication, .. } = &entry.effect else { continue };
                 let operation = algorithm.operation(&**indication);
                 match algorithm.answer(&**indication) {
-                    Some(ClientResponse::Ends(value)) => collector.answer(row.process, operation, value, event),
+                    Some(ClientResponse::Ends(value)) => collector.record_answer(row.process, operation, value, event),
                     Some(ClientResponse::Does(function)) => {
-                        collector.call(row.process, (function, None), event);
-                        collector.answer(row.process, None, None, event);
+                        collector.record_call(row.process, (function, None), event);
+                        collector.record_answer(row.process, None, None, event);
                     }
                     None => {}
                 }
@@ -173,9 +173,9 @@ pub(in crate::session) fn client_history(recording: &Recording) -> ClientHistory
             }
         }
         if row.kind == EventKind::Crash || row.has(flags::CRASHED) {
-            collector.crash(row.process);
+            collector.record_crash(row.process);
         }
     }
     let (history, calls) = collector.finish();
-    ClientHistory { history, calls, is_truncated: replayed > MAX_REPLAYED }
+    ClientHistory { history, call_events: calls, is_truncated: replayed_count > MAX_REPLAYED_EVENTS }
 }

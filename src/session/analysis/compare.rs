@@ -142,7 +142,7 @@ impl CompareView {
 
 impl Shown {
     /// The branch that the shown one left, or else the newest that left it.
-    pub(in crate::session) fn other_future(&self) -> Option<usize> {
+    pub(in crate::session) fn parent_or_newest_child(&self) -> Option<usize> {
         let parent = self.run.branches.get(self.run.branch).parent.map(|(parent, _)| parent);
         let child = || {
             let list = self.run.branches.list();
@@ -156,15 +156,15 @@ impl Shown {
         let recordings = [self.recording(), &self.run.branches.get(other).recording];
         let pair = (self.run.branch, other);
         let lengths = (recordings[0].len(), recordings[1].len());
-        let known = self.caches.comparison.take().filter(|known| known.branches == pair);
+        let previous = self.caches.comparison.take().filter(|previous| previous.branches == pair);
         // A recording that is shorter than it was is another one.
-        let known = known.filter(|known| known.lengths.0 <= lengths.0 && known.lengths.1 <= lengths.1);
-        let cached = match known {
-            Some(known) if known.lengths == lengths || self.is_fresh_enough(&known, lengths) => known,
-            known => {
-                let comparison = match known.map(Rc::try_unwrap) {
-                    Some(Ok(known)) => {
-                        let mut comparison = known.comparison;
+        let previous = previous.filter(|previous| previous.lengths.0 <= lengths.0 && previous.lengths.1 <= lengths.1);
+        let cached = match previous {
+            Some(previous) if previous.lengths == lengths || self.is_fresh_enough(&previous, lengths) => previous,
+            previous => {
+                let comparison = match previous.map(Rc::try_unwrap) {
+                    Some(Ok(previous)) => {
+                        let mut comparison = previous.comparison;
                         comparison.extend(recordings);
                         comparison
                     }
@@ -179,16 +179,16 @@ impl Shown {
 
     /// Whether the cached comparison may be reused. While a long run plays, it is extended only after growing by an
     /// eighth.
-    fn is_fresh_enough(&self, known: &ComparisonCache, lengths: (u32, u32)) -> bool {
-        let events = |lengths: (u32, u32)| lengths.0 + lengths.1;
-        let compared = events(known.lengths) - 2 * known.comparison.base;
+    fn is_fresh_enough(&self, cached: &ComparisonCache, lengths: (u32, u32)) -> bool {
+        let total_events = |lengths: (u32, u32)| lengths.0 + lengths.1;
+        let compared = total_events(cached.lengths) - 2 * cached.comparison.base;
         self.playback.playing
             && compared > MAX_COMPARED_PER_FRAME
-            && events(lengths) - events(known.lengths) < compared / 8
+            && total_events(lengths) - total_events(cached.lengths) < compared / 8
     }
 
     /// The moment of the other fork that corresponds to the playhead.
-    fn linked_event(&self) -> u32 {
+    fn other_playhead(&self) -> u32 {
         let Some(compare) = self.comparison.compare else { return self.playback.event };
         let recordings = [self.recording(), &self.run.branches.get(compare.other).recording];
         self.comparison_with(compare.other).comparison.aligned_event(recordings, 0, self.playback.event, compare.align)
@@ -211,62 +211,69 @@ impl Shown {
         let setup = self.comparison.compare?;
         let other = &self.run.branches.get(setup.other).recording;
         let cached = self.comparison_with(setup.other);
-        let linked = self.linked_event();
+        let other_playhead = self.other_playhead();
         let base = cached.comparison.base;
-        let mut one = self.scene_input(moment, hover.filter(|hit| !matches!(hit, HitTarget::Other(_))), scale);
-        (one.causal, one.ghost) = (None, None);
+        let mut shown_input = self.scene_input(moment, hover.filter(|hit| !matches!(hit, HitTarget::Other(_))), scale);
+        (shown_input.causal, shown_input.ghost) = (None, None);
         let axis = if setup.align == Alignment::Time { TimeAxis::Real } else { TimeAxis::Step };
-        *one.time_scale_mut() = TimeScale::new(one.recording, axis);
-        let mut two = SceneInput::at(other, linked, &FontTable);
-        *two.time_scale_mut() = one.time_scale().over(other);
-        (two.scale, two.folded, two.selection) = (scale, one.folded, Selection::Event(linked));
-        two.hover =
+        *shown_input.time_scale_mut() = TimeScale::new(shown_input.recording, axis);
+        let mut other_input = SceneInput::at(other, other_playhead, &FontTable);
+        *other_input.time_scale_mut() = shown_input.time_scale().over(other);
+        (other_input.scale, other_input.folded, other_input.selection) =
+            (scale, shown_input.folded, Selection::Event(other_playhead));
+        other_input.hover =
             hover.and_then(|hit| if let HitTarget::Other(event) = hit { Some(HitTarget::Event(event)) } else { None });
         if setup.align == Alignment::Match {
-            one.time_scale_mut().columns = Some((base, &cached.columns[0]));
-            two.time_scale_mut().columns = Some((base, &cached.columns[1]));
+            shown_input.time_scale_mut().columns = Some((base, &cached.columns[0]));
+            other_input.time_scale_mut().columns = Some((base, &cached.columns[1]));
         }
-        one.tied = Some((base, cached.is_matched[0].clone()));
-        two.tied = Some((base, cached.is_matched[1].clone()));
-        let start = one.time_scale().position_of_event(base as f32);
-        let end = one.time_scale().end().max(two.time_scale().end());
+        shown_input.tied = Some((base, cached.is_matched[0].clone()));
+        other_input.tied = Some((base, cached.is_matched[1].clone()));
+        let start = shown_input.time_scale().position_of_event(base as f32);
+        let end = shown_input.time_scale().end().max(other_input.time_scale().end());
         let available_width = (width - (88.0 + FOLD) * scale).max(1.0);
         let fit_step_px = available_width / (end - start + 3.0);
         let per_step = self.zoomed_step_px(fit_step_px, self.min_step_px() * scale);
-        let fold = FOLD * scale / per_step;
-        let visible_steps = available_width / per_step + fold;
-        let playhead_position = one.time_scale().position_of_event(one.moment.ceil()) - start;
+        let fold_steps = FOLD * scale / per_step;
+        let visible_steps = available_width / per_step + fold_steps;
+        let playhead_position = shown_input.time_scale().position_of_event(shown_input.moment.ceil()) - start;
         let first = self
             .diagram
             .scroll
-            .unwrap_or_else(|| start - fold + follow(playhead_position, end - start, visible_steps - fold));
+            .unwrap_or_else(|| start - fold_steps + follow(playhead_position, end - start, visible_steps - fold_steps));
         let view = Viewport { first, per_step, vertical: false };
         let chosen = match hover {
             Some(HitTarget::Event(event)) => Some((0, event)),
             Some(HitTarget::Other(event)) => Some((1, event)),
             _ => Some((0, self.playback.event)),
         };
-        let knowledge =
-            setup.twin.map(|process| (process, self.knowledge_view(process, &cached.comparison, linked).sentence));
+        let knowledge = setup
+            .twin
+            .map(|process| (process, self.knowledge_view(process, &cached.comparison, other_playhead).sentence));
         let titles = [(self.run.branch, 0), (setup.other, 1)].map(|(branch, side)| {
             let branch = self.run.branches.get(branch);
             let first = sentence::event(&branch.recording, base + 1);
             let first = if side == 0 || !first.is_empty() { format!("After step {base}: {first}") } else { first };
             (branch.name.clone(), first)
         });
-        let halves =
-            ComparedMoments { looks: [one, two], titles, comparison: &cached.comparison, twin: knowledge, chosen };
+        let compared = ComparedMoments {
+            looks: [shown_input, other_input],
+            titles,
+            comparison: &cached.comparison,
+            twin: knowledge,
+            chosen,
+        };
         let (list, geometry) = if setup.overlaid {
             let name = &self.run.branches.get(setup.other).name;
             overlay(
-                &halves,
+                &compared,
                 &AbandonedFuture { recording: other, name, base, events: cached.unmatched_events.clone() },
                 view,
                 width,
                 height,
             )
         } else {
-            compare(&halves, view, width, height)
+            compare(&compared, view, width, height)
         };
         Some((
             list,
@@ -282,17 +289,19 @@ impl Shown {
         let recordings = [self.recording(), &other.recording];
         let cached = self.comparison_with(setup.other);
         let comparison = &cached.comparison;
-        let (base, moments) = (comparison.base, [self.playback.event, self.linked_event()]);
-        let first = |side: ComparedSide| sentence::event(recordings[side], base + 1);
+        let (base, moments) = (comparison.base, [self.playback.event, self.other_playhead()]);
+        let first_sentence = |side: ComparedSide| sentence::event(recordings[side], base + 1);
         let divergence = if comparison.is_different() {
-            let [one, two] = [0, 1].map(|side| format!("in {}: {}", RUN_NAMES[side], with_full_stop(first(side))));
+            let [one, two] =
+                [0, 1].map(|side| format!("in {}: {}", RUN_NAMES[side], with_full_stop(first_sentence(side))));
             format!("Up to step {base} they are one run. Then {one} Then {two}")
         } else {
             "Nothing differs yet: they are one run as far as they are recorded.".to_owned()
         };
         let (differences, more) = self.differences([recordings[0], recordings[1]], moments);
-        let all = ProcessId::all(recordings[0].plan().processes);
-        let knowledge = all.into_iter().map(|process| self.knowledge_view(process, comparison, moments[1])).collect();
+        let processes = ProcessId::all(recordings[0].plan().processes);
+        let knowledge =
+            processes.into_iter().map(|process| self.knowledge_view(process, comparison, moments[1])).collect();
         let last_compared = base.saturating_add(crate::trace::MAX_COMPARED_EVENTS);
         Some(CompareView {
             names: [self.run.branches.get(self.run.branch).name.clone(), other.name.clone()],
@@ -310,26 +319,33 @@ impl Shown {
         })
     }
 
-    fn differences(&self, recordings: [&crate::trace::Recording; 2], at: [u32; 2]) -> (Vec<DifferenceView>, usize) {
-        let worlds = [recordings[0].world_at(at[0]), recordings[1].world_at(at[1])];
+    fn differences(
+        &self,
+        recordings: [&crate::trace::Recording; 2],
+        playheads: [u32; 2],
+    ) -> (Vec<DifferenceView>, usize) {
+        let worlds = [recordings[0].world_at(playheads[0]), recordings[1].world_at(playheads[1])];
         let mut rows = Vec::new();
         for process in ProcessId::all(recordings[0].plan().processes) {
-            let mut row = |variable: String, values: [String; 2]| {
+            let mut push_if_different = |variable: String, values: [String; 2]| {
                 if values[0] != values[1] {
                     rows.push(DifferenceView { process, variable, values });
                 }
             };
             let [one, other] = worlds.each_ref().map(|world| self.visible_variables(world, process));
-            row("role".to_owned(), worlds.each_ref().map(|world| sentence::condition(world, process)));
+            push_if_different("role".to_owned(), worlds.each_ref().map(|world| sentence::condition(world, process)));
             for variable in &one {
-                let there = other.iter().find(|it| (it.name, it.layer) == (variable.name, variable.layer));
-                let there =
-                    there.map_or("–".to_owned(), |it| crate::session::view::inspector::abridged_text(&it.value));
-                row(variable.name.to_owned(), [crate::session::view::inspector::abridged_text(&variable.value), there]);
+                let counterpart = other.iter().find(|it| (it.name, it.layer) == (variable.name, variable.layer));
+                let counterpart = counterpart
+                    .map_or("–".to_owned(), |it| crate::session::view::inspector::abridged_text(&it.value));
+                push_if_different(
+                    variable.name.to_owned(),
+                    [crate::session::view::inspector::abridged_text(&variable.value), counterpart],
+                );
             }
             for variable in &other {
                 if !one.iter().any(|it| (it.name, it.layer) == (variable.name, variable.layer)) {
-                    row(
+                    push_if_different(
                         variable.name.to_owned(),
                         ["–".to_owned(), crate::session::view::inspector::abridged_text(&variable.value)],
                     );
@@ -341,17 +357,20 @@ impl Shown {
         (rows, more)
     }
 
-    fn knowledge_view(&self, process: ProcessId, comparison: &RunComparison, linked: u32) -> KnowledgeView {
+    fn knowledge_view(&self, process: ProcessId, comparison: &RunComparison, other_playhead: u32) -> KnowledgeView {
         let other = self.comparison.compare.map_or(self.run.branch, |compare| compare.other);
         let recordings = [self.recording(), &self.run.branches.get(other).recording];
-        let alike = comparison.local_history_match(process, [self.playback.event, linked]);
+        let history_match = comparison.local_history_match(process, [self.playback.event, other_playhead]);
         let event = |side: ComparedSide, event: u32| {
             with_full_stop(format!("{}, step {event}: {}", RUN_NAMES[side], sentence::event(recordings[side], event)))
         };
-        let sentence = match alike.differs {
+        let sentence = match history_match.differs {
             [None, None] => {
-                let events = if alike.same == 1 { "event" } else { "events" };
-                format!("To {process}, both worlds look the same so far: {} {events} since they parted.", alike.same)
+                let events = if history_match.same == 1 { "event" } else { "events" };
+                format!(
+                    "To {process}, both worlds look the same so far: {} {events} since they parted.",
+                    history_match.same
+                )
             }
             [Some(one), Some(two)] => {
                 format!("{process} can tell them apart. In {} In {}", event(0, one), event(1, two))
@@ -360,7 +379,7 @@ impl Shown {
             [None, Some(two)] => format!("{process} has seen more in {}", event(1, two)),
         };
         let chosen = self.comparison.compare.is_some_and(|compare| compare.twin == Some(process));
-        KnowledgeView { process, twin: alike.is_indistinguishable(), sentence, chosen }
+        KnowledgeView { process, twin: history_match.is_indistinguishable(), sentence, chosen }
     }
 
     /// Sentence about an event of the compared fork, or of the abandoned future.
@@ -377,23 +396,23 @@ impl Shown {
     /// Sentence about the playhead of the other run, for screen readers.
     pub(in crate::session) fn other_run_announcement(&self) -> Option<String> {
         let compare = self.comparison.compare?;
-        let linked = self.linked_event();
+        let other_playhead = self.other_playhead();
         let other = &self.run.branches.get(compare.other).recording;
-        Some(format!(" In run 2, step {linked}. {}", sentence::event(other, linked)))
+        Some(format!(" In run 2, step {other_playhead}. {}", sentence::event(other, other_playhead)))
     }
 }
 
 impl Session {
     /// Whether `what` can be shown. While forks are compared it cannot, and a notice says so.
     pub(in crate::session) fn check_not_comparing(&mut self, what: &str) -> bool {
-        let free = self.comparison.compare.is_none();
-        if !free {
+        let is_allowed = self.comparison.compare.is_none();
+        if !is_allowed {
             let key = self.view.keymap.key_label("Escape");
             self.refuse(format!(
                 "Two forks are compared, and there is no room for the {what}. End that first ({key})."
             ));
         }
-        free
+        is_allowed
     }
 
     pub(in crate::session) fn update_comparison(&mut self, message: CompareMessage) {
@@ -426,7 +445,7 @@ impl Session {
                 }
             }
             (CompareMessage::Overlay, Some(compare)) => compare.overlaid = !compare.overlaid,
-            (CompareMessage::Ghost, _) => self.toggle_ghost(),
+            (CompareMessage::Ghost, _) => self.toggle_abandoned_future(),
             (CompareMessage::Other(event), None) => {
                 if let Some(abandoned) = self.comparison.abandoned_branch() {
                     self.switch_branch(abandoned);
@@ -444,20 +463,20 @@ impl Session {
             (CompareMessage::Explain, Some(compare)) => compare.explained = !compare.explained,
             (CompareMessage::Swap, Some(compare)) => {
                 let other = compare.other;
-                let (own, there) = (self.run.branch, self.linked_event());
+                let (previous_branch, other_playhead) = (self.run.branch, self.other_playhead());
                 self.comparison.compare =
-                    self.comparison.compare.map(|compare| ComparisonSetup { other: own, ..compare });
+                    self.comparison.compare.map(|compare| ComparisonSetup { other: previous_branch, ..compare });
                 self.run.branch = other;
-                self.playback.event = there.min(self.recording().last());
+                self.playback.event = other_playhead.min(self.recording().last());
                 self.playback.jumps += 1;
             }
             (CompareMessage::Other(event), Some(ComparisonSetup { other, align, .. })) => {
                 let (other, align) = (*other, *align);
-                let here = {
+                let aligned_event = {
                     let recordings = [self.recording(), &self.run.branches.get(other).recording];
                     self.comparison_with(other).comparison.aligned_event(recordings, 1, event, align)
                 };
-                self.seek(here);
+                self.seek(aligned_event);
             }
         }
     }
@@ -482,35 +501,35 @@ impl Session {
         }
     }
 
-    fn toggle_ghost(&mut self) {
+    fn toggle_abandoned_future(&mut self) {
         if self.comparison.abandoned_branch_mut().take().is_some() {
             return;
         }
-        *self.comparison.abandoned_branch_mut() = self.other_future();
+        *self.comparison.abandoned_branch_mut() = self.parent_or_newest_child();
         if self.comparison.abandoned_branch().is_none() {
             self.refuse("There is no other future to show: nothing was changed.".to_owned());
         }
     }
 
     /// After every message: keeps the compared fork different from the shown one, and records it equally far.
-    pub(in crate::session) fn follow_branch_change(&mut self, before: usize) {
-        if self.run.branch != before && self.comparison.abandoned_branch() == Some(self.run.branch) {
+    pub(in crate::session) fn follow_branch_change(&mut self, previous_branch: usize) {
+        if self.run.branch != previous_branch && self.comparison.abandoned_branch() == Some(self.run.branch) {
             *self.comparison.abandoned_branch_mut() =
-                Some(before).filter(|before| *before < self.run.branches.list().len());
+                Some(previous_branch).filter(|previous_branch| *previous_branch < self.run.branches.list().len());
         }
-        let (branch, branches) = (self.run.branch, self.run.branches.list().len());
+        let (branch, branch_count) = (self.run.branch, self.run.branches.list().len());
         let Some(compare) = &mut self.comparison.compare else { return };
         if compare.other == branch {
-            compare.other = before;
+            compare.other = previous_branch;
         }
-        if compare.other == branch || compare.other >= branches {
+        if compare.other == branch || compare.other >= branch_count {
             self.comparison.compare = None;
             return;
         }
         let other = compare.other;
-        let wanted =
+        let target_len =
             self.recording().len().min(self.playback.event.saturating_add(4 * crate::session::session::RECORDED_AHEAD));
-        self.run.branches.get_mut(other).recording.record_to(wanted);
+        self.run.branches.get_mut(other).recording.record_to(target_len);
     }
 
     /// Message that compares the shown fork with another.
@@ -530,7 +549,7 @@ impl Session {
         let is_drawn = self.view.density == Density::Tools && !self.hides_future() && self.lens.process.is_none();
         if is_drawn
             && matches!(message, SessionMessage::Act(_))
-            && self.has_just_changed()
+            && self.is_at_fork_start()
             && let Some(rest) =
                 self.feedback.notice.as_ref().and_then(|notice| notice.text.strip_prefix(PAST_CHANGED_NOTICE))
             && let Some(outcome) = self.outcome_of_change()

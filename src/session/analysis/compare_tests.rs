@@ -11,7 +11,7 @@ use crate::sim::Action;
 use crate::trace::Alignment;
 
 /// The landing page, and a fork of it in which a process crashes at this event.
-fn forked(event: u32, process: u16) -> Session {
+fn forked_by_crash(event: u32, process: u16) -> Session {
     let mut session = Session::landing();
     session.update(PlaybackMessage::Seek(event));
     session.update(ActMessage::Action(Action::Fault(Fault::Crash { process: ProcessId(process) })));
@@ -41,17 +41,17 @@ fn nothing_can_be_compared_before_there_is_a_fork() {
 }
 
 #[test]
-fn the_ghost_shows_only_what_no_longer_happens_and_is_the_way_back() {
-    let mut session = forked(20, 3);
-    let ghost = session.abandoned_future().expect("an act leaves a ghost");
-    assert_eq!((ghost.base, ghost.name), (20, "main"));
-    assert!(!ghost.events.is_empty() && ghost.events.iter().all(|event| *event > 20));
-    let ghost_events = ghost.events.to_vec();
-    assert!(session.sentence_of(HitTarget::Other(ghost_events[0])).starts_with("As it was in “main”, step "));
-    send(&mut session, CompareMessage::Other(ghost_events[0]));
+fn the_abandoned_future_shows_only_lost_events_and_leads_to_its_branch() {
+    let mut session = forked_by_crash(20, 3);
+    let abandoned = session.abandoned_future().expect("an act leaves a ghost");
+    assert_eq!((abandoned.base, abandoned.name), (20, "main"));
+    assert!(!abandoned.events.is_empty() && abandoned.events.iter().all(|event| *event > 20));
+    let abandoned_events = abandoned.events.to_vec();
+    assert!(session.sentence_of(HitTarget::Other(abandoned_events[0])).starts_with("As it was in “main”, step "));
+    send(&mut session, CompareMessage::Other(abandoned_events[0]));
     assert_eq!(
         (session.run.branch, session.playback.event, session.comparison.abandoned_branch()),
-        (0, ghost_events[0], Some(1))
+        (0, abandoned_events[0], Some(1))
     );
     send(&mut session, CompareMessage::Ghost);
     assert!(session.abandoned_future().is_none());
@@ -61,7 +61,7 @@ fn the_ghost_shows_only_what_no_longer_happens_and_is_the_way_back() {
 
 #[test]
 fn swapping_twice_changes_nothing_and_switching_keeps_the_pair() {
-    let mut session = forked(20, 3);
+    let mut session = forked_by_crash(20, 3);
     send(&mut session, CompareMessage::Toggle);
     session.update(PlaybackMessage::Step(4));
     let before = session.comparison().expect("compared");
@@ -82,7 +82,7 @@ fn swapping_twice_changes_nothing_and_switching_keeps_the_pair() {
 
 #[test]
 fn the_table_has_what_differs_and_nothing_else() {
-    let mut session = forked(20, 3);
+    let mut session = forked_by_crash(20, 3);
     send(&mut session, CompareMessage::Toggle);
     let view = session.comparison().expect("compared");
     assert!(!view.differences.is_empty());
@@ -97,13 +97,17 @@ fn the_table_has_what_differs_and_nothing_else() {
 
 /// The crash of one process is not known to the others until they notice.
 #[test]
-fn a_process_that_has_noticed_nothing_sees_twin_worlds() {
-    let mut session = forked(20, 3);
+fn a_process_that_has_noticed_nothing_cannot_tell_the_runs_apart() {
+    let mut session = forked_by_crash(20, 3);
     send(&mut session, CompareMessage::Toggle);
     let view = session.comparison().expect("compared");
-    let twin = |process: usize| view.knowledge()[process].twin;
-    assert!(!twin(3), "{:?}", view.knowledge()[3]);
-    assert!(twin(0) && view.knowledge()[0].sentence.contains("both worlds look the same"), "{:?}", view.knowledge()[0]);
+    let is_indistinguishable = |process: usize| view.knowledge()[process].twin;
+    assert!(!is_indistinguishable(3), "{:?}", view.knowledge()[3]);
+    assert!(
+        is_indistinguishable(0) && view.knowledge()[0].sentence.contains("both worlds look the same"),
+        "{:?}",
+        view.knowledge()[0]
+    );
     session.update(PlaybackMessage::Newest);
     let late = session.comparison().expect("compared");
     let noticed = late.knowledge().iter().find(|row| !row.twin && row.process != ProcessId(3));
@@ -116,9 +120,9 @@ fn a_process_that_has_noticed_nothing_sees_twin_worlds() {
 /// Whatever is done, the pair stays one that can be drawn.
 #[test]
 fn every_act_leaves_a_pair_that_can_be_drawn() {
-    let mut session = forked(20, 3);
+    let mut session = forked_by_crash(20, 3);
     send(&mut session, CompareMessage::Toggle);
-    let acts = [
+    let messages = [
         SessionMessage::Compare(CompareMessage::Align(Alignment::Match)),
         SessionMessage::Playback(PlaybackMessage::Step(60)),
         SessionMessage::Compare(CompareMessage::Overlay),
@@ -132,19 +136,19 @@ fn every_act_leaves_a_pair_that_can_be_drawn() {
         SessionMessage::Compare(CompareMessage::Overlay),
         SessionMessage::Diagram(DiagramMessage::Zoom(1)),
     ];
-    for act in acts {
-        session.update(act.clone());
+    for message in messages {
+        session.update(message.clone());
         for size in [(1046.0, 544.0), (10.0, 10.0), (3000.0, 200.0)] {
             let (list, ..) =
                 session.comparison_picture((session.playback.event as f32, None, 1.0), size).expect("drawn");
-            assert!(!list.items.is_empty(), "{act:?}");
+            assert!(!list.items.is_empty(), "{message:?}");
         }
     }
 }
 
 #[test]
-fn one_fork_is_dropped_onto_another_and_both_are_laid_over_each_other() {
-    let mut session = forked(20, 3);
+fn two_forks_can_be_paired_and_overlaid() {
+    let mut session = forked_by_crash(20, 3);
     for (one, other) in [(0, 0), (9, 0), (0, 9)] {
         send(&mut session, CompareMessage::Pair(one, other));
         assert!(
@@ -157,16 +161,16 @@ fn one_fork_is_dropped_onto_another_and_both_are_laid_over_each_other() {
     send(&mut session, CompareMessage::Pair(1, 0));
     assert_eq!((session.run.branch, session.comparison.compare.map(|compare| compare.other)), (1, Some(0)));
     session.update(PlaybackMessage::Newest);
-    let others = |session: &Session| {
+    let other_hits_and_height = |session: &Session| {
         let frame_input = (session.playback.event as f32, None, 1.0);
         let (list, frame, _) = session.comparison_picture(frame_input, (1046.0, 544.0)).expect("drawn");
         (list.hits.iter().filter(|hit| matches!(hit.id, HitTarget::Other(_))).count(), frame.height)
     };
-    let (_, half) = others(&session);
+    let (_, stacked_height) = other_hits_and_height(&session);
     send(&mut session, CompareMessage::Overlay);
-    let (count, whole) = others(&session);
+    let (count, overlaid_height) = other_hits_and_height(&session);
     assert!(count > 3, "what only the other has can be pointed at");
-    assert!(whole > 1.6 * half, "one set of lanes has the room of two");
+    assert!(overlaid_height > 1.6 * stacked_height, "one set of lanes has the room of two");
     // Without a comparison the same key begins one.
     send(&mut session, CompareMessage::Toggle);
     send(&mut session, CompareMessage::Overlay);
@@ -174,8 +178,8 @@ fn one_fork_is_dropped_onto_another_and_both_are_laid_over_each_other() {
 }
 
 #[test]
-fn a_comparison_ends_by_escape_and_what_has_no_room_beside_it_says_so() {
-    let mut session = forked(20, 3);
+fn charts_and_code_are_refused_until_escape_ends_the_comparison() {
+    let mut session = forked_by_crash(20, 3);
     send(&mut session, CompareMessage::Toggle);
     session.feedback.notice = None;
     for message in [

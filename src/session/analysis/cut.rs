@@ -48,14 +48,14 @@ impl Shown {
         let order = recording.causal_order();
         let mut overlay = CutOverlay::of(&order, cut, self.causality.cut_anchor);
         let serial = |received: ProcessEvent| recording.row(received.event).map(|row| row.message);
-        let torn = order.crossing_messages(cut).filter_map(|(_, received)| serial(received));
-        overlay.torn = torn.filter(|serial| *serial != NO_MESSAGE).take(MAX_LISTED_MESSAGES).collect();
-        let outside = overlay.lanes.iter().filter_map(|lane| lane.1).min().unwrap_or(recording.last());
-        let newest = overlay.lanes.iter().map(|lane| lane.0).max().unwrap_or(0);
+        let orphan_messages = order.crossing_messages(cut).filter_map(|(_, received)| serial(received));
+        overlay.torn = orphan_messages.filter(|serial| *serial != NO_MESSAGE).take(MAX_LISTED_MESSAGES).collect();
+        let first_outside = overlay.lanes.iter().filter_map(|lane| lane.1).min().unwrap_or(recording.last());
+        let last_inside = overlay.lanes.iter().map(|lane| lane.0).max().unwrap_or(0);
         drop(order);
         let (verdict, serials) = match overlay.torn.is_empty() {
             false => ("Received before it was sent", overlay.torn.clone()),
-            true if newest.saturating_sub(outside) > MAX_REPLAYED_EVENTS => ("Consistent", Vec::new()),
+            true if last_inside.saturating_sub(first_outside) > MAX_REPLAYED_EVENTS => ("Consistent", Vec::new()),
             true => {
                 let state = recording.state_of(cut);
                 overlay.channels = messages_in_flight(&state).rev().map(|message| message.serial).collect();
@@ -100,9 +100,12 @@ impl Shown {
                 row.id, row.ended, row.sent
             ),
         };
-        let step = |event: u32| (event, crate::scene::words::sentence::event(recording, event));
-        let torn: Vec<EventLink> =
-            overlay.torn.first().and_then(row).map_or(Vec::new(), |row| vec![step(row.sent), step(row.ended)]);
+        let event_link = |event: u32| (event, crate::scene::words::sentence::event(recording, event));
+        let torn: Vec<EventLink> = overlay
+            .torn
+            .first()
+            .and_then(row)
+            .map_or(Vec::new(), |row| vec![event_link(row.sent), event_link(row.ended)]);
         let name = |serial: &u32| Some((row(serial)?.sent, self.message_name(*serial)));
         let (frontier, counts) =
             (ProcessId::all(cut.0.len() as u16).take(MAX_LISTED_PROCESSES), recording.causal_order().vector(cut));
@@ -136,7 +139,7 @@ impl Session {
     }
 
     /// Moves the cut's handle at the focused process by `by` events.
-    pub(in crate::session) fn move_handle(&mut self, by: i32) {
+    pub(in crate::session) fn move_cut_handle(&mut self, by: i32) {
         let process = self.cut_handle_process();
         let nth = match &self.causality.cut {
             Some(cut) => cut.of(process),
@@ -146,7 +149,7 @@ impl Session {
     }
 
     /// Puts the cut where a global state is: as straight as it can be up to its newest event.
-    pub(in crate::session) fn cut_through(&mut self, cut: Frontier) {
+    pub(in crate::session) fn cut_at_state(&mut self, cut: Frontier) {
         let order = self.recording().causal_order();
         let last = |process| last_in_cut(&order, &cut, process);
         let newest = ProcessId::all(order.processes()).map(last).max().unwrap_or(0);

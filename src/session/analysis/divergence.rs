@@ -24,22 +24,23 @@ pub fn explain_divergence(comparison: &RunComparison, recordings: [&Recording; 2
     let base = comparison.base;
     let mut sentences = vec![format!("Both are one run up to step {base}.")];
     for side in [0, 1] {
-        let first = sentence::event(recordings[side], base + 1);
-        if !first.is_empty() {
-            sentences.push(format!("In {}, step {}: {}", RUN_NAMES[side], base + 1, with_full_stop(first)));
+        let first_sentence = sentence::event(recordings[side], base + 1);
+        if !first_sentence.is_empty() {
+            sentences.push(format!("In {}, step {}: {}", RUN_NAMES[side], base + 1, with_full_stop(first_sentence)));
         }
     }
     let Some((side, target)) = decision else {
         sentences.push("No decision differs, as far as both are recorded.".to_owned());
         return sentences;
     };
-    let (own, other) = (RUN_NAMES[side], RUN_NAMES[1 - side]);
-    let event =
-        |event: u32| format!("in {own}, step {event}: {}", with_full_stop(sentence::event(recordings[side], event)));
-    if let Some(why) = comparison.explain(recordings, side, target) {
+    let (run_name, other_name) = (RUN_NAMES[side], RUN_NAMES[1 - side]);
+    let event = |event: u32| {
+        format!("in {run_name}, step {event}: {}", with_full_stop(sentence::event(recordings[side], event)))
+    };
+    if let Some(explanation) = comparison.explain(recordings, side, target) {
         let mut last_listed = base + 1;
-        let path =
-            std::iter::once(why.root.event).chain(why.hops.iter().flat_map(|hop| [hop.sent.event, hop.received.event]));
+        let path = std::iter::once(explanation.root.event)
+            .chain(explanation.hops.iter().flat_map(|hop| [hop.sent.event, hop.received.event]));
         for step in path {
             if step > last_listed && step != target {
                 sentences.push(format!("Then {}", event(step)));
@@ -49,13 +50,13 @@ pub fn explain_divergence(comparison: &RunComparison, recordings: [&Recording; 2
     }
     sentences.push(format!("So {}", event(target)));
     sentences.push(match comparison.pairing(side, target).other() {
-        Some(there) => {
+        Some(other_event) => {
             format!(
-                "In {other} it comes out differently, at step {there}: {}",
-                with_full_stop(sentence::event(recordings[1 - side], there))
+                "In {other_name} it comes out differently, at step {other_event}: {}",
+                with_full_stop(sentence::event(recordings[1 - side], other_event))
             )
         }
-        None => format!("In {other} this does not happen, as far as it is recorded."),
+        None => format!("In {other_name} this does not happen, as far as it is recorded."),
     });
     sentences
 }

@@ -41,23 +41,24 @@ impl Shown {
         let events =
             events.iter().map(|event| (*event, consequence::outcome(recording, *event, self.playback.event))).collect();
         let plan = recording.plan();
-        let off = |variant: &&crate::model::Variant| plan.variants.contains(variant.id);
-        let rules = self.run.entry.card.variants.iter().filter(off).filter(|variant| variant.breaks == property.name);
-        let rules = rules.map(|variant| RuleView { rule: variant.rule, restore: self.toggle_variant(variant.id) });
+        let is_rule_off = |variant: &&crate::model::Variant| plan.variants.contains(variant.id);
+        let rules =
+            self.run.entry.card.variants.iter().filter(is_rule_off).filter(|variant| variant.breaks == property.name);
+        let rules =
+            rules.map(|variant| RuleView { rule: variant.rule, restore: self.toggle_variant_message(variant.id) });
         let rules = if property.state == StatusTone::Broken { rules.collect() } else { Vec::new() };
         Some(ExplanationView { events, rules, property })
     }
 
     /// The events that the diagram highlights for the opened property.
     pub fn explained_events(&self) -> Rc<Vec<u32>> {
-        let broken =
-            self.causality.explained.filter(|_| self.lens.viewpoint().is_none()).and_then(|property| {
-                match self.world().property_status(property) {
-                    PropertyStatus::Broken { event, .. } => Some((event, property)),
-                    _ => None,
-                }
-            });
-        let Some((event, property)) = broken else { return Rc::default() };
+        let violation = self.causality.explained.filter(|_| self.lens.viewpoint().is_none()).and_then(|property| {
+            match self.world().property_status(property) {
+                PropertyStatus::Broken { event, .. } => Some((event, property)),
+                _ => None,
+            }
+        });
+        let Some((event, property)) = violation else { return Rc::default() };
         let key = (self.run.branch, self.recording().len(), event, property);
         self.caches.evidence.get_or_compute(key, || self.recording().evidence(event, property))
     }
@@ -65,7 +66,7 @@ impl Shown {
 
 impl Session {
     /// Opens the property with this index, or closes it. If it is violated, the playhead goes to the violation.
-    pub(in crate::session) fn explain(&mut self, property: u8) {
+    pub(in crate::session) fn toggle_explanation(&mut self, property: u8) {
         if self.causality.explained == Some(property) {
             self.causality.explained = None;
             return;
@@ -91,17 +92,17 @@ impl Session {
     }
 
     /// Opens the first property that is violated by now, then the next one, and closes the last one.
-    pub(in crate::session) fn explain_next(&mut self) {
+    pub(in crate::session) fn explain_next_violation(&mut self) {
         let from = self.causality.explained.map_or(0, |property| usize::from(property) + 1);
-        let broken: Vec<usize> = self
+        let violated_indices: Vec<usize> = self
             .property_views()
             .iter()
             .enumerate()
             .filter(|(_, property)| property.state == StatusTone::Broken)
             .map(|(at, _)| at)
             .collect();
-        match broken.iter().find(|index| **index >= from) {
-            Some(index) => self.explain(*index as u8),
+        match violated_indices.iter().find(|index| **index >= from) {
+            Some(index) => self.toggle_explanation(*index as u8),
             None if self.causality.explained.take().is_some() => {}
             None => self.refuse("No property is violated up to here.".to_owned()),
         }

@@ -105,7 +105,7 @@ pub struct JudgedHistory {
     pub history: History,
     pub model: SequentialSpec,
     /// Of the run: the event of each call.
-    calls: Vec<u32>,
+    call_events: Vec<u32>,
     /// Whether later answers are left out, because the run is too long.
     pub cut: bool,
     /// Index of the chosen consistency in [`consistencies`].
@@ -150,7 +150,7 @@ impl JudgedHistory {
             file,
             history,
             model,
-            calls: Vec::new(),
+            call_events: Vec::new(),
             cut: false,
             consistency_index,
             allowed_steps: INITIAL_STEP_LIMIT,
@@ -174,8 +174,8 @@ impl JudgedHistory {
         let (limits, initial) =
             (HistoryLimits { steps: self.allowed_steps, memory: MAX_CONFIGURATIONS }, self.history.initial.as_ref());
         self.report = check(&self.history, self.model, initial, consistency, limits, &mut || true)?;
-        let refused = matches!(self.report.verdict, HistoryVerdict::Refused(_));
-        self.broken_guarantees = match refused && name == "session" {
+        let is_refused = matches!(self.report.verdict, HistoryVerdict::Refused(_));
+        self.broken_guarantees = match is_refused && name == "session" {
             true => broken_guarantees(&self.history, self.model, initial, limits, &mut || true)?.0,
             false => Vec::new(),
         };
@@ -197,22 +197,22 @@ impl JudgedHistory {
     /// Points that explain everything before the end of a refused prefix, and then the rest in the order of the answers.
     fn best_effort_points(&self, prefix: u32, limits: HistoryLimits) -> Option<LinearizationPoints> {
         let last = prefix.checked_sub(1)?;
-        let mut before = self.history.clone();
-        before.operations.retain(|operation| operation.call < last);
-        for operation in &mut before.operations {
+        let mut prefix_history = self.history.clone();
+        prefix_history.operations.retain(|operation| operation.call < last);
+        for operation in &mut prefix_history.operations {
             if operation.answer.is_some_and(|answer| answer >= last) {
                 (operation.answer, operation.outcome) = (None, OperationOutcome::Open);
             }
         }
-        before.events = last;
+        prefix_history.events = last;
         let (initial, consistency) = (self.history.initial.as_ref(), ConsistencyModel::Linearizable);
-        let verdict = check(&before, self.model, initial, consistency, limits, &mut || true).ok()?.verdict;
+        let verdict = check(&prefix_history, self.model, initial, consistency, limits, &mut || true).ok()?.verdict;
         let HistoryVerdict::Allowed(mut views) = verdict else { return None };
         let mut order = views.pop()?.order;
-        let mut placed = vec![false; self.history.operations.len()];
-        order.iter().for_each(|number| placed[*number as usize] = true);
+        let mut is_ordered = vec![false; self.history.operations.len()];
+        order.iter().for_each(|number| is_ordered[*number as usize] = true);
         let rest = LinearizationPoints::by_answer(&self.history).order();
-        order.extend(rest.into_iter().filter(|number| !placed[*number as usize]));
+        order.extend(rest.into_iter().filter(|number| !is_ordered[*number as usize]));
         LinearizationPoints::new(&self.history, &order)
     }
 
@@ -267,10 +267,10 @@ impl JudgedHistory {
 
     fn operation_text(&self, number: u32) -> String {
         let operation = &self.history.operations[number as usize];
-        format!("{operation} of {}", self.client(operation))
+        format!("{operation} of {}", self.client_name(operation))
     }
 
-    fn client(&self, operation: &Operation) -> &str {
+    fn client_name(&self, operation: &Operation) -> &str {
         &self.history.clients[operation.client as usize]
     }
 
@@ -281,10 +281,10 @@ impl JudgedHistory {
             0 => String::new(),
             entries => format!(" Left out: {}.", left_out(*entries)),
         };
-        let cut = if self.cut { " The run is long: what was answered later is left out." } else { "" };
+        let truncation_note = if self.cut { " The run is long: what was answered later is left out." } else { "" };
         let operations = counted(operations.len(), "operation", "operations");
         let clients = counted(clients.len(), "client", "clients");
-        format!("{operations} of {clients} of a {}.{skipped}{cut}", self.model.name())
+        format!("{operations} of {clients} of a {}.{skipped}{truncation_note}", self.model.name())
     }
 
     /// Verdict on the history under the chosen consistency, with the reason.
@@ -325,10 +325,10 @@ impl JudgedHistory {
         };
         let text = match misfit {
             OrderError::Answer { operation, state } => {
-                let (holds, name) =
+                let (verb, name) =
                     (if self.model == SequentialSpec::Mutex { "is" } else { "holds" }, self.model.name());
                 let text = self.operation_text(*operation);
-                format!("{text} does not fit: with these points the {name} {holds} {state} at that moment.")
+                format!("{text} does not fit: with these points the {name} {verb} {state} at that moment.")
             }
             OrderError::TooLate { operation, after } => {
                 format!(
@@ -373,13 +373,14 @@ impl JudgedHistory {
             None if self.points.is_some() => ": takes no effect".to_owned(),
             None => String::new(),
         };
-        let (line, open) = (operation.line, if operation.answer.is_none() { ", never answered" } else { "" });
+        let (line, unanswered_note) =
+            (operation.line, if operation.answer.is_none() { ", never answered" } else { "" });
         let line = if line > 0 { format!(", line {line}") } else { String::new() };
-        Some(format!("{}{line}{open}{nth}.", self.operation_text(number)))
+        Some(format!("{}{line}{unanswered_note}{nth}.", self.operation_text(number)))
     }
 
     /// Was the chosen operation never answered?
-    pub fn is_open(&self) -> bool {
+    pub fn is_chosen_unanswered(&self) -> bool {
         self.chosen.is_some_and(|number| self.history.operations[number as usize].answer.is_none())
     }
 
@@ -398,9 +399,9 @@ impl JudgedHistory {
         window(&self.picture_input(), scale, visible)
     }
 
-    /// Scale at which the history fills a picture of this width, zoomed by `times`.
-    pub fn time_scale(&self, width: f32, times: f32) -> HistoryScale {
-        HistoryScale::filling(&self.history, &FontTable, width).zoomed(&self.history, &FontTable, times)
+    /// Scale at which the history fills a picture of this width, zoomed by `zoom`.
+    pub fn time_scale(&self, width: f32, zoom: f32) -> HistoryScale {
+        HistoryScale::filling(&self.history, &FontTable, width).zoomed(&self.history, &FontTable, zoom)
     }
 
     /// Position of the chosen operation on the time axis, and its client.
@@ -444,7 +445,7 @@ impl HistoryPanel {
             HistoryMessage::Read { name, text } if text.len() > MAX_HISTORY_BYTES => {
                 return Response::refuse(too_long(&name));
             }
-            HistoryMessage::Read { name, text } => match self.read(name, &text) {
+            HistoryMessage::Read { name, text } => match self.parse_and_judge(name, &text) {
                 Ok(judged) => self.trial = Some(judged),
                 Err(error) => return Response::refuse(format!("Not opened: {error}.")),
             },
@@ -494,14 +495,15 @@ impl HistoryPanel {
         }
     }
 
-    fn read(&self, name: String, text: &str) -> Result<JudgedHistory, HistoryError> {
+    fn parse_and_judge(&self, name: String, text: &str) -> Result<JudgedHistory, HistoryError> {
         let history = read(text, None)?;
         // The first model that understands all of it, or else that at least knows its functions.
         let fits = |model: &SequentialSpec| check_order(&history, *model, history.initial.as_ref(), &[]).is_ok();
-        let knows =
+        let has_functions =
             |model: &SequentialSpec| history.operations.iter().all(|one| model.functions().contains(&one.function));
-        let guessed =
-            || SequentialSpec::ALL.into_iter().find(fits).or_else(|| SequentialSpec::ALL.into_iter().find(knows));
+        let guessed = || {
+            SequentialSpec::ALL.into_iter().find(fits).or_else(|| SequentialSpec::ALL.into_iter().find(has_functions))
+        };
         let model = history.model.or_else(guessed).unwrap_or(SequentialSpec::CasRegister);
         JudgedHistory::new(Some(name), history, model, self.consistency)
     }
@@ -512,19 +514,20 @@ impl HistoryPanel {
             self.trial = None;
             return;
         };
-        let ClientHistory { mut history, calls, is_truncated: cut } = client_history(shown.recording());
+        let ClientHistory { mut history, call_events: calls, is_truncated: cut } = client_history(shown.recording());
         history.initial = initial.map(Datum::Number);
-        let same = |judged: &JudgedHistory| judged.is_run() && judged.model == model && judged.history == history;
-        if history.operations.is_empty() || self.judged().is_some_and(same) {
+        let is_unchanged =
+            |judged: &JudgedHistory| judged.is_run() && judged.model == model && judged.history == history;
+        if history.operations.is_empty() || self.judged().is_some_and(is_unchanged) {
             self.trial.take_if(|_| history.operations.is_empty());
             return;
         }
         let judged = JudgedHistory::new(None, history, model, self.consistency);
-        self.trial = judged.ok().map(|judged| JudgedHistory { calls, cut, ..judged });
+        self.trial = judged.ok().map(|judged| JudgedHistory { call_events: calls, cut, ..judged });
     }
 
     fn jump_to_call(&self) -> Response {
-        let event = self.judged().and_then(|judged| judged.calls.get(judged.chosen? as usize).copied());
+        let event = self.judged().and_then(|judged| judged.call_events.get(judged.chosen? as usize).copied());
         event.map_or_else(Response::default, |event| {
             Response::with_changes([
                 SessionChange::ShowPanel(Panel::None),
@@ -538,9 +541,9 @@ impl HistoryPanel {
 impl JudgedHistory {
     /// Messages about what is chosen and shifted in a history.
     fn update(&mut self, message: HistoryMessage) -> Response {
-        let known = |number: &u32| (*number as usize) < self.history.operations.len();
+        let exists = |number: &u32| (*number as usize) < self.history.operations.len();
         match (message, &mut self.points, self.chosen) {
-            (HistoryMessage::Choose(number), ..) => self.chosen = Some(number).filter(known),
+            (HistoryMessage::Choose(number), ..) => self.chosen = Some(number).filter(exists),
             (HistoryMessage::Next(later), ..) => self.choose_next(later),
             (HistoryMessage::PutBack, ..) => self.reset_points(),
             (HistoryMessage::Slide(number, to), Some(points), _) if to.is_finite() && points.at(number).is_some() => {

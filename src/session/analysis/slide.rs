@@ -58,25 +58,25 @@ impl Shown {
     }
 
     /// Reason why an event cannot pass another one.
-    fn reason_blocked(&self, event: u32, by: u32) -> String {
+    fn reason_blocked(&self, event: u32, blocker: u32) -> String {
         let recording = self.recording();
         let order = recording.causal_order();
-        let (later, earlier) = if by < event { (event, by) } else { (by, event) };
+        let (later, earlier) = if blocker < event { (event, blocker) } else { (blocker, event) };
         let cause = order.point(later).and_then(|later| order.cause(later));
         let serial = recording.row(later).map(|row| row.message);
         let id = serial.and_then(|serial| recording.message(serial)).map(|message| message.id);
         let process_of = |event| order.point(event).map(|point| point.process);
         match (id, cause.is_some_and(|cause| cause.event == earlier)) {
-            (Some(id), true) if by < event => format!("must come after {id} was sent (step {by})"),
-            (Some(id), true) => format!("must come before {id} is received (step {by})"),
-            _ if by == 0 => "must come after the start".to_owned(),
+            (Some(id), true) if blocker < event => format!("must come after {id} was sent (step {blocker})"),
+            (Some(id), true) => format!("must come before {id} is received (step {blocker})"),
+            _ if blocker == 0 => "must come after the start".to_owned(),
             _ => {
-                let word = if by < event { "after" } else { "before" };
-                match process_of(by).filter(|_| process_of(by) == process_of(event)) {
-                    Some(process) => format!("must come {word} step {by} of the same process, {process}"),
+                let relation = if blocker < event { "after" } else { "before" };
+                match process_of(blocker).filter(|_| process_of(blocker) == process_of(event)) {
+                    Some(process) => format!("must come {relation} step {blocker} of the same process, {process}"),
                     None => {
-                        let what = sentence::event(recording, by);
-                        format!("must come {word} step {by}: {}", what.trim_end_matches('.'))
+                        let what = sentence::event(recording, blocker);
+                        format!("must come {relation} step {blocker}: {}", what.trim_end_matches('.'))
                     }
                 }
             }
@@ -86,14 +86,14 @@ impl Shown {
 
 impl Session {
     /// Moves the focused event by `by` steps.
-    pub(in crate::session) fn slide_by(&mut self, by: i32) {
+    pub(in crate::session) fn slide_event_by(&mut self, by: i32) {
         let event = self.focused_event();
         let at = self.causality.slide.filter(|(shift, _)| shift.event == event).map_or(event, |(shift, _)| shift.to);
-        self.slide_to(event, at.saturating_add_signed(by));
+        self.slide_event_to(event, at.saturating_add_signed(by));
     }
 
     /// Draws this event at this position, or as close to it as causality permits.
-    pub(in crate::session) fn slide_to(&mut self, event: u32, position: u32) {
+    pub(in crate::session) fn slide_event_to(&mut self, event: u32, position: u32) {
         if self.view.looks.axis != TimeAxis::Step {
             return self
                 .refuse("An event can be moved along its lane on the axis of steps only: press Shift+A.".into());

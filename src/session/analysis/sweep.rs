@@ -84,16 +84,16 @@ pub struct SweepJob {
     pub tally: SweepSummary,
     pub order: SweepSorting,
     /// Indices into `outcomes`, in the order of the table.
-    sorted: Vec<u32>,
+    sorted_indices: Vec<u32>,
     visible_rows: usize,
 }
 
 impl SweepJob {
     /// The rows of the table, and how many more there are.
     pub fn rows(&self) -> (impl Iterator<Item = &RunOutcome>, usize) {
-        let shown = self.sorted.iter().take(self.visible_rows);
+        let shown = self.sorted_indices.iter().take(self.visible_rows);
         let outcomes = shown.filter_map(|&index| self.outcomes.get(index as usize));
-        (outcomes, self.sorted.len().saturating_sub(self.visible_rows))
+        (outcomes, self.sorted_indices.len().saturating_sub(self.visible_rows))
     }
 
     /// The violated properties that the algorithm does not promise under this plan, each with a reason.
@@ -115,27 +115,27 @@ impl SweepJob {
     fn insert_sorted(&mut self, index: usize) {
         let (order, outcomes) = (self.order, &self.outcomes);
         let key = sort_key(order, &outcomes[index]);
-        let at = self.sorted.partition_point(|&other| self::sort_key(order, &outcomes[other as usize]) < key);
-        self.sorted.insert(at, index as u32);
+        let at = self.sorted_indices.partition_point(|&other| self::sort_key(order, &outcomes[other as usize]) < key);
+        self.sorted_indices.insert(at, index as u32);
     }
 
     fn sort(&mut self, order: SweepSorting) {
         self.order = order;
-        self.sorted.clear();
+        self.sorted_indices.clear();
         (0..self.outcomes.len()).for_each(|index| self.insert_sorted(index));
     }
 }
 
 /// Sort key of an outcome. The first row of the table has the least key.
 fn sort_key(order: SweepSorting, outcome: &RunOutcome) -> (u64, u64) {
-    let first = match order {
+    let primary_key = match order {
         SweepSorting::Seed => 0,
         SweepSorting::Outcome => u64::MAX - outcome.standing() as u64,
         SweepSorting::Messages => u64::MAX - u64::from(outcome.messages),
         SweepSorting::Decision => u64::MAX - outcome.decided.map_or(0, |moment| moment.at.0),
         SweepSorting::Events => u64::MAX - u64::from(outcome.events),
     };
-    (first, outcome.seed)
+    (primary_key, outcome.seed)
 }
 
 impl SweepPanel {
@@ -148,7 +148,7 @@ impl SweepPanel {
             }
             SweepMessage::Start => return self.start(shown),
             SweepMessage::Open(seed) => {
-                let run = self.last.as_ref().and_then(|sweep| sweep.run_of(seed));
+                let run = self.last.as_ref().and_then(|sweep| sweep.run_with_seed(seed));
                 return run.map_or_else(Response::default, |run| {
                     Response::with_changes([SessionChange::OpenRun(Box::new(run))])
                 });
@@ -182,7 +182,7 @@ impl SweepPanel {
             outcomes: Vec::new(),
             tally: SweepSummary::default(),
             order: SweepSorting::default(),
-            sorted: Vec::new(),
+            sorted_indices: Vec::new(),
             visible_rows: ROWS_PER_PAGE,
         });
         Response::default()
@@ -205,7 +205,7 @@ impl SweepJob {
     }
 
     /// One run of the sweep, where it is decided: at its violation, or else at its decision.
-    fn run_of(&self, seed: u64) -> Option<Shown> {
+    fn run_with_seed(&self, seed: u64) -> Option<Shown> {
         let outcome = self.outcomes.iter().find(|outcome| outcome.seed == seed)?;
         let violated = outcome.verdicts.iter().filter(|verdict| verdict.standing == FinalStatus::Violated);
         let moment = violated.filter_map(|verdict| verdict.since).next().or(outcome.decided);

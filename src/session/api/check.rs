@@ -110,8 +110,8 @@ impl Shown {
     fn property_index(&self, name: &str) -> Result<u8, String> {
         let names = self.checkable_properties().into_iter().map(|(known, ..)| known).collect::<Vec<_>>();
         let index = names.iter().position(|known| *known == name);
-        let refused = || format!("property: there is no “{name}”; there are {}", names.join(", "));
-        index.map(|index| index as u8).ok_or_else(refused)
+        let error_text = || format!("property: there is no “{name}”; there are {}", names.join(", "));
+        index.map(|index| index as u8).ok_or_else(error_text)
     }
 }
 
@@ -168,7 +168,8 @@ impl Session {
 impl CheckJob {
     pub fn progress(&self) -> ProgressRecord {
         let CheckProgress { states, transitions, depth, waiting, bytes, millis, round, rounds, .. } = self.news;
-        let count = |is: fn(&PropertyReply) -> bool| self.news.answers.iter().filter(|reply| is(reply)).count();
+        let count =
+            |predicate: fn(&PropertyReply) -> bool| self.news.answers.iter().filter(|reply| predicate(reply)).count();
         let found = count(|reply| matches!(reply, PropertyReply::Found { .. }));
         let shortest = count(|reply| matches!(reply, PropertyReply::Found { shortest: Some(_), .. }));
         ProgressRecord { states, transitions, depth, waiting, bytes, millis, round, rounds, found, shortest }

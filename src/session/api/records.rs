@@ -43,9 +43,9 @@ pub fn action(text: &str) -> Result<Action, String> {
 /// JSON error in the words of scripts: names, numbers and objects.
 pub(in crate::session) fn describe_json_error(error: &serde_json::Error) -> String {
     let text = error.to_string();
-    let what = text.rsplit_once(" at line ").map_or(text.as_str(), |(what, _)| what);
-    let (wrong, wanted) = what.split_once(", expected ").unwrap_or((what, ""));
-    let wanted = match wanted.trim_start_matches("one of ").replace('`', "") {
+    let message = text.rsplit_once(" at line ").map_or(text.as_str(), |(message, _)| message);
+    let (problem, expected) = message.split_once(", expected ").unwrap_or((message, ""));
+    let expected = match expected.trim_start_matches("one of ").replace('`', "") {
         number if ["u64", "u32", "u16", "u8"].contains(&number.as_str()) => "a whole number from 0".to_owned(),
         number if ["i64", "i32", "i16"].contains(&number.as_str()) => "a whole number".to_owned(),
         inner if ["struct", "tuple", "map", "unit"].iter().any(|word| inner.starts_with(word)) => {
@@ -56,24 +56,24 @@ pub(in crate::session) fn describe_json_error(error: &serde_json::Error) -> Stri
         }
         other => other.replace(" or ", ", "),
     };
-    let quoted = |text: &str| text.trim_matches(['`', '"']).to_owned();
-    let given = |text: &str| match text.split_once([' ']) {
-        Some((_, value)) => quoted(value.trim_start_matches("point ")),
+    let unquote = |text: &str| text.trim_matches(['`', '"']).to_owned();
+    let describe_value = |text: &str| match text.split_once([' ']) {
+        Some((_, value)) => unquote(value.trim_start_matches("point ")),
         None if text == "map" => "an object".to_owned(),
         None if text == "sequence" => "a list".to_owned(),
         None => text.to_owned(),
     };
-    if let Some(name) = wrong.strip_prefix("unknown variant ").or(wrong.strip_prefix("unknown field ")) {
-        return format!("there is no “{}” here; there is {wanted}", quoted(name));
+    if let Some(name) = problem.strip_prefix("unknown variant ").or(problem.strip_prefix("unknown field ")) {
+        return format!("there is no “{}” here; there is {expected}", unquote(name));
     }
-    if let Some(name) = wrong.strip_prefix("missing field ") {
-        return format!("“{}” is missing", quoted(name));
+    if let Some(name) = problem.strip_prefix("missing field ") {
+        return format!("“{}” is missing", unquote(name));
     }
-    match wrong.strip_prefix("invalid type: ").or(wrong.strip_prefix("invalid value: ")) {
-        Some(value) => format!("“{}” stands where {wanted} must", given(value)),
-        None if wrong.starts_with("expected") => "it is no name, and no object that holds one".to_owned(),
-        None if wanted.is_empty() => wrong.to_owned(),
-        None => format!("{wanted} must stand there"),
+    match problem.strip_prefix("invalid type: ").or(problem.strip_prefix("invalid value: ")) {
+        Some(value) => format!("“{}” stands where {expected} must", describe_value(value)),
+        None if problem.starts_with("expected") => "it is no name, and no object that holds one".to_owned(),
+        None if expected.is_empty() => problem.to_owned(),
+        None => format!("{expected} must stand there"),
     }
 }
 
@@ -120,8 +120,8 @@ pub fn events(shown: &Shown, from: u32, to: u32) -> Vec<EventRecord> {
 /// The vector clock of this event: of each process, how many events could have influenced it, itself included. Of a crash
 /// or a recovery it is what the process knew by then. `None` for what is no event of one process.
 pub fn vector(shown: &Shown, event: u32) -> Option<Vec<u32>> {
-    let history = shown.recording().causal_order();
-    Some(history.vector(&history.past(history.point(event)?)).0)
+    let order = shown.recording().causal_order();
+    Some(order.vector(&order.past(order.point(event)?)).0)
 }
 
 /// For each process its variables, as text.

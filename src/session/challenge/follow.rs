@@ -8,21 +8,21 @@ use crate::session::session::Session;
 use crate::trace::Decision;
 
 /// Number of different failed attempts after which an impossible challenge says that it is impossible.
-const ENOUGH_FAILURES: usize = 3;
+const FAILURES_BEFORE_REVEAL: usize = 3;
 
 impl OpenChallenge {
     /// Records the current attempt as failed. An attempt that extends an earlier one replaces it.
-    fn note_failure(&mut self) {
-        let acts = &self.attempt.decisions;
-        if let Some(earlier) = self.failed_attempts.iter_mut().find(|earlier| acts.starts_with(earlier)) {
-            earlier.clone_from(acts);
-        } else if !self.failed_attempts.iter().any(|other| other.starts_with(acts)) {
-            self.failed_attempts.push(acts.clone());
+    fn record_failure(&mut self) {
+        let decisions = &self.attempt.decisions;
+        if let Some(earlier) = self.failed_attempts.iter_mut().find(|earlier| decisions.starts_with(earlier)) {
+            earlier.clone_from(decisions);
+        } else if !self.failed_attempts.iter().any(|other| other.starts_with(decisions)) {
+            self.failed_attempts.push(decisions.clone());
         }
     }
 
     /// Number of attempts that have failed. The last one is still under way until no act is left.
-    fn failures(&self, task: &Task) -> usize {
+    fn failure_count(&self, task: &Task) -> usize {
         let is_over = self.failed_attempts.last().is_some_and(|last| task.is_out_of_actions(last.len()));
         self.failed_attempts.len() - usize::from(!is_over && !self.failed_attempts.is_empty())
     }
@@ -62,23 +62,23 @@ impl Session {
         open.attempt.decisions = self.recording().decisions().to_vec();
         open.link = open.attempt.to_link().unwrap_or_default();
         (open.remark, open.phase) = (None, Phase::Open);
-        match task.judge(self.recording(), &open.plan, open.start) {
+        match task.judge(self.recording(), &open.plan, open.start_event) {
             TaskStatus::Beside(why) => open.remark = Some(why),
             TaskStatus::Open if autoplay => {
-                open.note_failure();
+                open.record_failure();
                 if task.is_out_of_actions(open.attempt.decisions.len()) {
                     let end = self.story_end().max(self.playback.event + 1);
                     self.play_until(end);
                 }
             }
             TaskStatus::Open => {}
-            TaskStatus::Done(shown) => {
-                let last = shown.event.unwrap_or_else(|| task.horizon(open.start));
-                self.recording_mut().record_to(last.saturating_add(1));
-                open.outcome_event = last.min(self.recording().last());
+            TaskStatus::Done(evidence) => {
+                let outcome_event = evidence.event.unwrap_or_else(|| task.horizon(open.start_event));
+                self.recording_mut().record_to(outcome_event.saturating_add(1));
+                open.outcome_event = outcome_event.min(self.recording().last());
                 open.phase = Phase::Running;
                 if autoplay {
-                    self.note_solved(open, open.attempt.decisions.clone());
+                    self.record_solved(open, open.attempt.decisions.clone());
                     self.play_until(open.outcome_event);
                 }
             }
@@ -108,7 +108,7 @@ impl Session {
         if is_impossible
             && !open.is_known_impossible
             && !self.playback.playing
-            && open.failures(&challenge.task) >= ENOUGH_FAILURES
+            && open.failure_count(&challenge.task) >= FAILURES_BEFORE_REVEAL
         {
             self.reveal_impossible(open);
         }
@@ -118,10 +118,10 @@ impl Session {
     pub(in crate::session) fn reveal_impossible(&mut self, open: &mut OpenChallenge) {
         open.is_known_impossible = true;
         self.playback.playing = false;
-        self.note_solved(open, Vec::new());
+        self.record_solved(open, Vec::new());
     }
 
-    fn note_solved(&mut self, open: &OpenChallenge, acts: Vec<Decision>) {
+    fn record_solved(&mut self, open: &OpenChallenge, acts: Vec<Decision>) {
         let learning = &mut self.workspace.learning;
         learning.progress.record_work(&open.attempt.challenge, 0, Work::Acts(acts));
         learning.noted += 1;
@@ -130,8 +130,8 @@ impl Session {
     /// Replays the acts of an attempt. If they solve the challenge, the playhead returns to its start, ready to play.
     pub(in crate::session) fn replay_attempt(&mut self, acts: &[Decision]) {
         let Some(open) = self.workspace.challenges.open.clone().filter(|_| !acts.is_empty()) else { return };
-        let last = self.workspace.challenges.list()[open.index].task.horizon(open.start);
-        if acts.iter().any(|act| act.after < open.start || act.after > last) {
+        let horizon = self.workspace.challenges.list()[open.index].task.horizon(open.start_event);
+        if acts.iter().any(|act| act.after < open.start_event || act.after > horizon) {
             return self.refuse("What was done in this challenge cannot be done there any more.".to_owned());
         }
         for act in acts {
@@ -145,7 +145,7 @@ impl Session {
             session.judge_challenge(open, false);
             open.is_replayed = open.phase == Phase::Running;
             if open.is_replayed {
-                session.seek(open.start);
+                session.seek(open.start_event);
             }
         });
     }

@@ -28,7 +28,7 @@ pub enum ChallengeMessage {
     /// The next one that is not solved.
     Next,
     /// Shows the hint, or hides it.
-    Hint,
+    ToggleHint,
     /// Says that it can't be done. Where it can, a shortest solution is played.
     GiveUp,
     /// Begins again without the rule that prevents it.
@@ -42,7 +42,7 @@ pub enum ChallengeMessage {
 pub struct Challenges {
     list: OnceCell<Rc<Vec<Challenge>>>,
     /// Whether the page *Learn* lists them, in place of the lessons.
-    pub is_listed: bool,
+    pub is_list_shown: bool,
     pub(in crate::session) open: Option<OpenChallenge>,
     /// URL fragment to open once the file of challenges is loaded.
     pub(in crate::session) pending_link: Option<String>,
@@ -57,7 +57,7 @@ pub(in crate::session) struct OpenChallenge {
     pub run_serial: u32,
     /// Plan with which the run began, and the event after which the person may act.
     pub plan: Rc<Plan>,
-    pub start: u32,
+    pub start_event: u32,
     /// What was done in the run that is shown.
     pub attempt: Attempt,
     /// Fragment of the link to the attempt.
@@ -88,7 +88,7 @@ impl Challenges {
         self.list.get_or_init(|| SHIPPED.with(Rc::clone))
     }
 
-    pub(in crate::session) fn read(&mut self, text: &str) -> Result<(), LessonError> {
+    pub(in crate::session) fn load(&mut self, text: &str) -> Result<(), LessonError> {
         self.list = OnceCell::from(Rc::new(read_challenges(text)?));
         Ok(())
     }
@@ -98,14 +98,14 @@ impl Session {
     pub(in crate::session) fn update_challenge(&mut self, message: ChallengeMessage) {
         match message {
             ChallengeMessage::ShowList(is_listed) => {
-                self.workspace.challenges.is_listed = is_listed;
+                self.workspace.challenges.is_list_shown = is_listed;
                 // Whoever asks for the list again may be connected by now.
                 self.workspace.learning.failed_files.remove(CHALLENGES_FILE_ID);
                 (self.view.panel, self.playback.playing) = (Panel::Learn, false);
             }
             ChallengeMessage::Open(index) => self.begin_challenge(usize::from(index), false),
             ChallengeMessage::OpenLink(link) => self.open_challenge_link(link),
-            ChallengeMessage::Next => self.next_challenge(),
+            ChallengeMessage::Next => self.begin_next_challenge(),
             message => {
                 let Some(open) = self.workspace.challenges.open.clone() else {
                     return self.refuse("No challenge is open.".to_owned());
@@ -123,12 +123,12 @@ impl Session {
 
     /// Reads the file of all challenges. Returns whether that worked.
     pub(in crate::session) fn load_challenges(&mut self, text: Option<&str>) -> bool {
-        let is_read = text.is_some_and(|text| self.workspace.challenges.read(text).is_ok());
-        if is_read {
+        let is_loaded = text.is_some_and(|text| self.workspace.challenges.load(text).is_ok());
+        if is_loaded {
             let goals = leak_goal_texts(self.workspace.challenges.list());
             self.workspace.explore.set_challenge_goals(goals);
         }
-        is_read
+        is_loaded
     }
 
     /// Opens the link that arrived before the file of challenges was loaded.
@@ -151,8 +151,8 @@ impl Session {
             Ok(attempt) => attempt,
             Err(error) => return self.refuse(format!("Not opened: {error}.")),
         };
-        let all = self.workspace.challenges.list().clone();
-        match all.iter().position(|challenge| challenge.id == attempt.challenge) {
+        let challenges = self.workspace.challenges.list().clone();
+        match challenges.iter().position(|challenge| challenge.id == attempt.challenge) {
             Some(index) => {
                 self.begin_challenge(index, attempt.is_rule_off);
                 self.replay_attempt(&attempt.decisions);
@@ -162,24 +162,24 @@ impl Session {
     }
 
     fn begin_challenge(&mut self, index: usize, without_rule: bool) {
-        if let Err(problem) = self.try_begin_challenge(index, without_rule) {
-            self.refuse(format!("This challenge cannot begin: {problem}."));
+        if let Err(error) = self.try_begin_challenge(index, without_rule) {
+            self.refuse(format!("This challenge cannot begin: {error}."));
         }
     }
 
     fn try_begin_challenge(&mut self, index: usize, without_rule: bool) -> Result<(), String> {
-        let all = self.workspace.challenges.list().clone();
-        let challenge = all.get(index).ok_or("there is no such challenge")?;
+        let challenges = self.workspace.challenges.list().clone();
+        let challenge = challenges.get(index).ok_or("there is no such challenge")?;
         let without_rule = without_rule && challenge.impossible.is_some();
         let StartedRun { entry, plan, mut run } = challenge.setup(without_rule).begin()?;
         let start = challenge.task.start.reach(&mut run).ok_or("the run does not get there")?;
         run.record_to(start + RECORDED_AHEAD);
-        let mut next = Shown::from_branches(entry, BranchTree::new(run), 0, start);
-        next.run.title.clone_from(&challenge.task.ask);
+        let mut shown = Shown::from_branches(entry, BranchTree::new(run), 0, start);
+        shown.run.title.clone_from(&challenge.task.ask);
         // What was tried before the rule was left out says nothing of what can be done now.
-        let before = self.workspace.challenges.open.take();
-        let before = before.filter(|open| open.index == index && open.attempt.is_rule_off == without_rule);
-        self.open_run(next);
+        let previous = self.workspace.challenges.open.take();
+        let previous = previous.filter(|open| open.index == index && open.attempt.is_rule_off == without_rule);
+        self.open_run(shown);
         self.workspace.learning.open = None;
         (self.view.density, self.view.panel) = (Density::Simple, Panel::None);
         let attempt = Attempt { challenge: challenge.id.clone(), is_rule_off: without_rule, decisions: Vec::new() };
@@ -187,16 +187,16 @@ impl Session {
             index,
             run_serial: self.run.opened,
             plan,
-            start,
+            start_event: start,
             link: attempt.to_link().unwrap_or_default(),
             attempt,
             phase: Phase::Open,
             outcome_event: 0,
             is_replayed: false,
-            shows_hint: before.as_ref().is_some_and(|open| open.shows_hint),
-            is_known_impossible: before.as_ref().is_some_and(|open| open.is_known_impossible),
+            shows_hint: previous.as_ref().is_some_and(|open| open.shows_hint),
+            is_known_impossible: previous.as_ref().is_some_and(|open| open.is_known_impossible),
             remark: None,
-            failed_attempts: before.map_or_else(Vec::new, |open| open.failed_attempts),
+            failed_attempts: previous.map_or_else(Vec::new, |open| open.failed_attempts),
         });
         Ok(())
     }
@@ -220,10 +220,10 @@ impl Session {
     }
 
     /// The next challenge that is not solved, else the list.
-    fn next_challenge(&mut self) {
+    fn begin_next_challenge(&mut self) {
         let challenges = &self.workspace.challenges;
-        let (count, here) = (challenges.list().len(), challenges.open.as_ref().map_or(0, |open| open.index + 1));
-        let next = (here..count).chain(0..here.saturating_sub(1)).find(|index| !self.has_solved(*index));
+        let (count, first_index) = (challenges.list().len(), challenges.open.as_ref().map_or(0, |open| open.index + 1));
+        let next = (first_index..count).chain(0..first_index.saturating_sub(1)).find(|index| !self.has_solved(*index));
         match next {
             Some(index) => self.begin_challenge(index, false),
             None => self.update_challenge(ChallengeMessage::ShowList(true)),

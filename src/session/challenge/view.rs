@@ -8,7 +8,7 @@ use crate::scene::input::scene_input::Selection;
 use crate::scene::words::sentence;
 use crate::session::session::Session;
 use crate::session::shown::Shown;
-use crate::session::{ActGroup, ActMessage, Phase, SessionMessage, TouchChoice, TouchView};
+use crate::session::{ActGroup, ActMessage, MenuChoice, Phase, SelectionMenu, SessionMessage};
 use crate::sim::Action;
 
 /// Challenge in the list.
@@ -39,7 +39,7 @@ pub struct ChallengeView {
     /// Open until the goal is reached, then running to the event that shows it.
     pub phase: Phase,
     /// Kinds of acts that the challenge allows.
-    pub allowed: Vec<ActionKind>,
+    pub allowed_kinds: Vec<ActionKind>,
     /// Number of acts so far, and the most that are allowed.
     pub acts_done: usize,
     pub max_acts: u16,
@@ -51,7 +51,7 @@ pub struct ChallengeView {
     /// Whether the acts are somebody else's.
     pub is_replayed: bool,
     /// Acts that are possible now, by kind.
-    pub groups: Vec<ActGroup>,
+    pub act_groups: Vec<ActGroup>,
 }
 
 /// The process that receives the request, or whose timer fires.
@@ -65,57 +65,58 @@ fn process_of(action: &Action) -> Option<ProcessId> {
 impl Shown {
     /// Acts that the challenge allows and that are possible now. A delay becomes a hold until release; a request is
     /// offered with its default argument and with an unused one.
-    fn allowed_acts(&self, allow: &[ActionKind]) -> Vec<ActGroup> {
+    fn allowed_acts(&self, allowed_kinds: &[ActionKind]) -> Vec<ActGroup> {
         let algorithm = self.recording().algorithm();
         let expand = |(name, action): (String, Action)| match action {
             Action::Fault(Fault::Delay { message, .. }) => vec![(name, Action::Fault(Fault::Hold { message }))],
             Action::Request { .. } => {
-                let other = self.with_fresh_argument(action.clone());
-                let other = (other != action).then(|| (sentence::action(&**algorithm, &other), other));
-                [(name, action)].into_iter().chain(other).collect()
+                let fresh_request = self.with_fresh_argument(action.clone());
+                let fresh_request =
+                    (fresh_request != action).then(|| (sentence::action(&**algorithm, &fresh_request), fresh_request));
+                [(name, action)].into_iter().chain(fresh_request).collect()
             }
             action => vec![(name, action)],
         };
         let group = |group: ActGroup| ActGroup { acts: group.acts.into_iter().flat_map(expand).collect(), ..group };
-        self.acts_for(allow).into_iter().map(group).collect()
+        self.possible_acts(allowed_kinds).into_iter().map(group).collect()
     }
 
     /// Choices for the selected process or message, limited to those that the challenge allows.
-    fn allowed_touch_view(&self, allow: &[ActionKind]) -> Option<TouchView> {
-        let mut touched = self.touch_view()?;
-        let is_allowed = |choice: &TouchChoice| match &choice.message {
+    fn allowed_selection_menu(&self, allowed_kinds: &[ActionKind]) -> Option<SelectionMenu> {
+        let mut view = self.selection_menu()?;
+        let is_allowed = |choice: &MenuChoice| match &choice.message {
             SessionMessage::Act(ActMessage::Action(action)) => {
-                ActionKind::of(action).is_some_and(|verb| allow.contains(&verb))
+                ActionKind::of(action).is_some_and(|kind| allowed_kinds.contains(&kind))
             }
             _ => false,
         };
-        for group in &mut touched.groups {
+        for group in &mut view.groups {
             group.retain(is_allowed);
             // The session itself decides how far the run goes on.
             group.iter_mut().for_each(|choice| choice.plays_on = false);
         }
         if let Selection::Process(process) = self.selection.selection {
-            let offered = |action: &Action| {
+            let is_offered = |action: &Action| {
                 let message = SessionMessage::from(ActMessage::Action(action.clone()));
-                touched.groups.iter().flatten().any(|choice| choice.message == message)
+                view.groups.iter().flatten().any(|choice| choice.message == message)
             };
-            let acts = self.allowed_acts(allow).into_iter().flat_map(|group| group.acts);
-            let process_acts = acts.filter(|(_, action)| process_of(action) == Some(process) && !offered(action));
+            let acts = self.allowed_acts(allowed_kinds).into_iter().flat_map(|group| group.acts);
+            let process_acts = acts.filter(|(_, action)| process_of(action) == Some(process) && !is_offered(action));
             let choice = |(name, action): (String, Action)| {
                 let (name, icon) = match action {
                     Action::Fire { .. } => (format!("Let its timer run out: {name}"), GlyphKind::TimerFires),
                     _ => (name, GlyphKind::Invoke),
                 };
-                TouchChoice::new(name, icon, ActMessage::Action(action).into())
+                MenuChoice::new(name, icon, ActMessage::Action(action).into())
             };
             let process_acts = process_acts.map(choice).collect();
-            touched.groups.push(process_acts);
+            view.groups.push(process_acts);
         }
-        touched.groups.retain(|group| !group.is_empty());
-        if touched.groups.is_empty() {
-            touched.description = "Nothing that you can do here counts.".to_owned();
+        view.groups.retain(|group| !group.is_empty());
+        if view.groups.is_empty() {
+            view.description = "Nothing that you can do here counts.".to_owned();
         }
-        Some(touched)
+        Some(view)
     }
 }
 
@@ -138,23 +139,25 @@ impl Session {
         let challenge = challenges.list().get(open.index)?;
         let task = &challenge.task;
         let (event, acts) = (self.playback.event, self.recording().decisions());
-        let is_told = open.phase == Phase::Told;
+        let is_solved = open.phase == Phase::Told;
         let impossible =
             challenge.impossible.as_ref().filter(|_| open.is_known_impossible && !open.attempt.is_rule_off);
         let explanation = match impossible {
-            _ if is_told => Some(task.told.clone()),
+            _ if is_solved => Some(task.told.clone()),
             Some(impossible) if open.phase == Phase::Open => Some(format!("It can’t be done. {}", impossible.because)),
             _ => None,
         };
-        let is_spent = task.is_out_of_actions(acts.len()) && open.phase == Phase::Open && !self.playback.playing;
+        let is_out_of_actions =
+            task.is_out_of_actions(acts.len()) && open.phase == Phase::Open && !self.playback.playing;
         let awaits_play = open.is_replayed && open.phase == Phase::Running && !self.playback.playing;
-        let remark = open.remark.clone().or_else(|| match (is_spent && explanation.is_none(), awaits_play) {
+        let remark = open.remark.clone().or_else(|| match (is_out_of_actions && explanation.is_none(), awaits_play) {
             (true, _) => Some("That did not do it. Undo it, and try another way.".to_owned()),
             (_, true) => Some("Somebody has done it. Play shows how.".to_owned()),
             _ => None,
         });
-        let has_begun = event != open.start && event > 0;
-        let groups = match open.phase == Phase::Open && !task.is_out_of_actions(acts.len()) && event >= open.start {
+        let has_begun = event != open.start_event && event > 0;
+        let groups = match open.phase == Phase::Open && !task.is_out_of_actions(acts.len()) && event >= open.start_event
+        {
             true => self.visible().allowed_acts(&task.allow),
             false => Vec::new(),
         };
@@ -165,21 +168,21 @@ impl Session {
             goal: task.ask.clone(),
             explanation,
             phase: open.phase,
-            allowed: task.allow.clone(),
+            allowed_kinds: task.allow.clone(),
             acts_done: acts.len(),
             max_acts: task.acts.unwrap_or_default(),
             remark,
             hint: open.shows_hint.then(|| task.hint.clone()).filter(|_| open.phase == Phase::Open),
             is_known_impossible: impossible.is_some(),
             is_replayed: open.is_replayed,
-            groups,
+            act_groups: groups,
         })
     }
 
     /// Choices for the selected process or message, limited to those that the open challenge allows.
-    pub fn challenge_touch_view(&self) -> Option<TouchView> {
+    pub fn challenge_selection_menu(&self) -> Option<SelectionMenu> {
         let open = self.workspace.challenges.open.as_ref()?;
         let challenge = self.workspace.challenges.list().get(open.index)?;
-        self.visible().allowed_touch_view(&challenge.task.allow)
+        self.visible().allowed_selection_menu(&challenge.task.allow)
     }
 }

@@ -57,13 +57,13 @@ const FORMER_NAMES: [(&str, &str); 39] = [
 ];
 
 /// Former names by which a command is found.
-pub fn other_names(name: &str) -> impl Iterator<Item = &'static str> + '_ {
-    FORMER_NAMES.iter().filter(move |(today, _)| *today == name).map(|(_, former)| *former)
+pub fn former_names(name: &str) -> impl Iterator<Item = &'static str> + '_ {
+    FORMER_NAMES.iter().filter(move |(current, _)| *current == name).map(|(_, former)| *former)
 }
 
 /// Present name of a command that may have been renamed.
 pub fn current_name(name: &str) -> &str {
-    FORMER_NAMES.iter().find(|(_, former)| *former == name).map_or(name, |(today, _)| *today)
+    FORMER_NAMES.iter().find(|(_, former)| *former == name).map_or(name, |(current, _)| *current)
 }
 
 #[cfg(test)]
@@ -75,13 +75,13 @@ mod tests {
     #[test]
     fn every_former_name_finds_its_command() {
         let (all, mut session) = (commands(), Session::landing());
-        for (today, former) in FORMER_NAMES {
-            assert!(all.iter().any(|command| command.name == today), "there is no command “{today}”");
+        for (current, former) in FORMER_NAMES {
+            assert!(all.iter().any(|command| command.name == current), "there is no command “{current}”");
             session.update(ExploreMessage::Search(former.to_owned()));
             let found = session.found_groups().into_iter().flat_map(|group| group.answers);
             let first =
                 found.filter(|found| matches!(found.thing, SearchTarget::Command(_))).map(|found| found.title).next();
-            assert_eq!(first, Some(today), "{former}");
+            assert_eq!(first, Some(current), "{former}");
             assert!(!all.iter().any(|command| command.name == former), "“{former}” is a name of today");
         }
     }

@@ -80,13 +80,14 @@ impl Keymap {
         if let (Some(digit @ b'1'..=b'9'), 1) = (key.bytes().next(), key.len()) {
             return Some(SessionMessage::Act(ActMessage::Choose(digit - b'0')));
         }
-        let plain = normalise_case(key);
+        let normalised = normalise_case(key);
         let commands = commands();
         let bound_to = |wanted: &str| commands.iter().find(|command| self.keys(command).contains(&wanted));
         let found = if shift {
-            bound_to(&format!("Shift+{plain}")).or_else(|| bound_to(&plain).filter(|_| key.chars().count() == 1))
+            bound_to(&format!("Shift+{normalised}"))
+                .or_else(|| bound_to(&normalised).filter(|_| key.chars().count() == 1))
         } else {
-            bound_to(&plain)
+            bound_to(&normalised)
         };
         found.map(|command| command.message.clone())
     }
@@ -104,14 +105,17 @@ impl Keymap {
     }
 
     /// Reason why this command cannot have this key.
-    fn refusal(&self, name: &str, key: &str) -> Option<String> {
+    fn binding_error(&self, name: &str, key: &str) -> Option<String> {
         if let Some(why) = why_reserved(key) {
             return Some(why);
         }
         let all = commands();
         let other = all.iter().find(|command| {
             command.name != name
-                && self.keys(command).iter().any(|own| without_implied_shift(own) == without_implied_shift(key))
+                && self
+                    .keys(command)
+                    .iter()
+                    .any(|bound_key| without_implied_shift(bound_key) == without_implied_shift(key))
         })?;
         Some(format!("{} is the key of “{}”; give that another one first.", key_name(key), other.name))
     }
@@ -131,9 +135,10 @@ impl Keymap {
             let known = all.iter().find(|command| {
                 command.name == name && !matches!(command.message, SessionMessage::Panel(PanelMessage::Close))
             });
-            let fits = !key.is_empty() && key.chars().count() <= MAX_KEY_CHARS && !key.chars().any(char::is_control);
+            let is_valid_key =
+                !key.is_empty() && key.chars().count() <= MAX_KEY_CHARS && !key.chars().any(char::is_control);
             if let Some(command) = known
-                && fits
+                && is_valid_key
                 && why_reserved(key).is_none()
                 && !map.is_custom_key(key)
             {
@@ -159,8 +164,8 @@ impl Keymap {
                 let default_keys =
                     all.iter().find(|command| command.name == name).map_or(&[][..], |command| command.keys);
                 let old = self.custom.remove(&name);
-                let taken = default_keys.iter().find_map(|key| self.refusal(name, key));
-                if let (Some(why), Some(old)) = (taken, old) {
+                let conflict = default_keys.iter().find_map(|key| self.binding_error(name, key));
+                if let (Some(why), Some(old)) = (conflict, old) {
                     self.custom.insert(name, old);
                     return Response::refuse(why);
                 }
@@ -176,11 +181,15 @@ impl Keymap {
             self.awaits = None;
             return Response::default();
         }
-        let plain = normalise_case(key);
-        let letter = plain.chars().count() == 1 && plain.chars().all(char::is_alphabetic);
+        let normalised = normalise_case(key);
+        let is_letter = normalised.chars().count() == 1 && normalised.chars().all(char::is_alphabetic);
         // What is typed with Shift anyway is found without it too.
-        let key = if shift && (letter || plain.chars().count() > 1) { format!("Shift+{plain}") } else { plain };
-        if let Some(why) = self.refusal(name, &key) {
+        let key = if shift && (is_letter || normalised.chars().count() > 1) {
+            format!("Shift+{normalised}")
+        } else {
+            normalised
+        };
+        if let Some(why) = self.binding_error(name, &key) {
             return Response::refuse(why);
         }
         let text = format!("{} is now the key of “{name}”.", key_name(&key));
@@ -197,8 +206,8 @@ impl Session {
         use crate::session::StatusTone;
         use crate::session::message::SessionMessage;
         match message {
-            SessionMessage::Act(ActMessage::Quick(verb)) => {
-                self.action_for(*verb).is_ok_and(|action| self.world().refusal(&action).is_none())
+            SessionMessage::Act(ActMessage::Quick(quick_action)) => {
+                self.action_for(*quick_action).is_ok_and(|action| self.world().refusal(&action).is_none())
             }
             SessionMessage::Playback(PlaybackMessage::Step(by)) if *by < 0 => self.playback.event > 0,
             SessionMessage::Playback(PlaybackMessage::Start)
@@ -220,8 +229,8 @@ impl Session {
 /// Reason why no command can have this key.
 fn why_reserved(key: &str) -> Option<String> {
     let bare = key.strip_prefix("Shift+").unwrap_or(key);
-    let digit = bare.len() == 1 && bare.as_bytes()[0].is_ascii_digit() && bare != "0";
-    if digit {
+    let is_digit = bare.len() == 1 && bare.as_bytes()[0].is_ascii_digit() && bare != "0";
+    if is_digit {
         return Some("The digits 1 to 9 choose from the next-up list.".to_owned());
     }
     if RESERVED_KEYS.contains(&bare) {
@@ -233,8 +242,8 @@ fn why_reserved(key: &str) -> Option<String> {
 /// Key without Shift, if it is a character that needs Shift anyway, such as `?`.
 fn without_implied_shift(key: &str) -> &str {
     let bare = key.strip_prefix("Shift+").unwrap_or(key);
-    let letter = bare.chars().any(char::is_alphabetic) || bare == " ";
-    if letter { key } else { bare }
+    let is_letter = bare.chars().any(char::is_alphabetic) || bare == " ";
+    if is_letter { key } else { bare }
 }
 
 /// A letter is the same with Shift and without; names of keys stay as they are.
@@ -246,8 +255,8 @@ fn normalise_case(key: &str) -> String {
 pub fn key_name(key: &str) -> String {
     if let Some(rest) = key.strip_prefix("Shift+") {
         // What is typed with Shift anyway needs no mention of it.
-        let plain = rest.len() == 1 && !rest.as_bytes()[0].is_ascii_alphabetic();
-        return if plain { rest.to_owned() } else { format!("Shift {}", key_name(rest)) };
+        let is_symbol = rest.len() == 1 && !rest.as_bytes()[0].is_ascii_alphabetic();
+        return if is_symbol { rest.to_owned() } else { format!("Shift {}", key_name(rest)) };
     }
     match key {
         "ArrowRight" => "→".to_owned(),
@@ -272,14 +281,14 @@ mod tests {
     use super::*;
     use crate::session::{HistoryMessage, Panel, QuickAction, SelectionMessage};
 
-    const NEXT: &str = "Next event";
+    const NEXT_EVENT: &str = "Next event";
 
-    fn press(session: &mut Session, name: &'static str, key: &str, shift: bool) {
+    fn rebind(session: &mut Session, name: &'static str, key: &str, shift: bool) {
         session.update(KeymapMessage::Await(Some(name)));
         session.update(KeymapMessage::Pressed { key: key.to_owned(), shift });
     }
 
-    fn said(session: &Session) -> (String, bool) {
+    fn notice_and_is_error(session: &Session) -> (String, bool) {
         session.feedback.notice.as_ref().map_or_else(Default::default, |notice| (notice.text.clone(), notice.bad))
     }
 
@@ -302,20 +311,24 @@ mod tests {
     #[test]
     fn a_command_gets_another_key_and_loses_its_usual_ones() {
         let mut session = Session::landing();
-        press(&mut session, NEXT, "F9", false);
-        assert!(!said(&session).1, "{}", said(&session).0);
+        rebind(&mut session, NEXT_EVENT, "F9", false);
+        assert!(!notice_and_is_error(&session).1, "{}", notice_and_is_error(&session).0);
         assert_eq!(session.view.keymap.message("F9", false), Some(SessionMessage::Playback(PlaybackMessage::Step(1))));
         assert_eq!(session.view.keymap.message("ArrowRight", false), None);
         assert_eq!(session.view.keymap.key_label("→").as_str(), "→", "a name is no key");
         assert_eq!(session.view.keymap.key_label("ArrowRight"), "F9");
         // The key that it gave up can be another's, and then it cannot come back.
-        press(&mut session, "Previous event", "ArrowRight", false);
+        rebind(&mut session, "Previous event", "ArrowRight", false);
         assert_eq!(
             session.view.keymap.message("ArrowRight", false),
             Some(SessionMessage::Playback(PlaybackMessage::Step(-1)))
         );
-        session.update(KeymapMessage::Reset(NEXT));
-        assert!(said(&session).1 && said(&session).0.contains("Previous event"), "{}", said(&session).0);
+        session.update(KeymapMessage::Reset(NEXT_EVENT));
+        assert!(
+            notice_and_is_error(&session).1 && notice_and_is_error(&session).0.contains("Previous event"),
+            "{}",
+            notice_and_is_error(&session).0
+        );
         assert_eq!(session.view.keymap.message("F9", false), Some(SessionMessage::Playback(PlaybackMessage::Step(1))));
         session.update(KeymapMessage::ResetAll);
         assert_eq!(
@@ -325,34 +338,34 @@ mod tests {
     }
 
     #[test]
-    fn what_is_taken_is_refused_with_the_name_of_the_other() {
+    fn a_taken_key_is_refused_with_the_name_of_its_command() {
         let mut session = Session::landing();
-        for (key, shift, word) in
+        for (key, shift, expected_text) in
             [("g", false, "Choose an algorithm"), ("G", true, ""), ("3", false, "digits"), ("Tab", false, "everywhere")]
         {
-            press(&mut session, NEXT, key, shift);
-            if word.is_empty() {
+            rebind(&mut session, NEXT_EVENT, key, shift);
+            if expected_text.is_empty() {
                 continue;
             }
-            let (text, bad) = said(&session);
-            assert!(bad && text.contains(word), "{key}: {text}");
-            assert_eq!(session.view.keymap.awaits, Some(NEXT), "another key can be pressed");
+            let (text, bad) = notice_and_is_error(&session);
+            assert!(bad && text.contains(expected_text), "{key}: {text}");
+            assert_eq!(session.view.keymap.awaits, Some(NEXT_EVENT), "another key can be pressed");
         }
-        press(&mut session, NEXT, "Shift", true);
-        assert_eq!(session.view.keymap.awaits, Some(NEXT));
-        press(&mut session, NEXT, "Escape", false);
+        rebind(&mut session, NEXT_EVENT, "Shift", true);
+        assert_eq!(session.view.keymap.awaits, Some(NEXT_EVENT));
+        rebind(&mut session, NEXT_EVENT, "Escape", false);
         assert_eq!(session.view.keymap.awaits, None);
     }
 
     #[test]
-    fn what_is_kept_is_checked_when_it_is_read() {
+    fn stored_keys_are_validated_when_read() {
         let mut session = Session::landing();
-        press(&mut session, NEXT, "F9", false);
-        press(&mut session, "Previous event", "ArrowRight", false);
+        rebind(&mut session, NEXT_EVENT, "F9", false);
+        rebind(&mut session, "Previous event", "ArrowRight", false);
         let text = session.view.keymap.write();
         let read = Keymap::read(&text);
         assert_eq!((read.write(), read.awaits), (text, None));
-        let long = format!("{}\t{NEXT}", "x".repeat(100));
+        let long = format!("{}\t{NEXT_EVENT}", "x".repeat(100));
         for nonsense in [
             "",
             "\t\t\t",
@@ -368,7 +381,7 @@ mod tests {
     }
 
     #[test]
-    fn only_what_can_be_done_is_possible() {
+    fn can_is_false_for_messages_without_effect() {
         let mut session = Session::landing();
         session.update(PlaybackMessage::Start);
         session.update(SelectionMessage::Select(crate::scene::input::scene_input::Selection::Nothing));

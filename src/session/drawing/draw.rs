@@ -130,8 +130,8 @@ impl DrawingPanel {
     }
 
     fn clamp_cursor(&mut self) {
-        let last = (self.run.processes.len() as u16).saturating_sub(1);
-        self.place.0 = ProcessId(self.place.0.0.min(last));
+        let last_process = (self.run.processes.len() as u16).saturating_sub(1);
+        self.place.0 = ProcessId(self.place.0.0.min(last_process));
         self.place.1 = self.place.1.min(self.run.lane(self.place.0).len() as u32);
         self.begun = self.begun.filter(|event| (*event as usize) < self.run.events.len());
     }
@@ -182,11 +182,11 @@ impl DrawingPanel {
     /// Description of the cursor, for screen readers.
     pub fn spoken(&self) -> String {
         let process = self.run.name_of(self.place.0);
-        let here = match self.chosen() {
+        let cursor_text = match self.chosen() {
             Some(event) => {
-                let known = &self.run.events[event as usize];
-                let text = if known.words.is_empty() { String::new() } else { format!(", {}", known.words) };
-                let message = match (known.receives.is_empty(), known.sends.is_empty()) {
+                let recorded = &self.run.events[event as usize];
+                let text = if recorded.words.is_empty() { String::new() } else { format!(", {}", recorded.words) };
+                let message = match (recorded.receives.is_empty(), recorded.sends.is_empty()) {
                     (true, true) => "",
                     (false, true) => ", receives",
                     (true, false) => ", sends",
@@ -197,8 +197,8 @@ impl DrawingPanel {
             None => format!("free place at the end of {process}"),
         };
         match self.begun {
-            Some(event) => format!("A message begins at {}. Now: {here}.", self.run.label(event)),
-            None => format!("{here}."),
+            Some(event) => format!("A message begins at {}. Now: {cursor_text}.", self.run.label(event)),
+            None => format!("{cursor_text}."),
         }
     }
 
@@ -207,19 +207,19 @@ impl DrawingPanel {
         let chosen = self.chosen()?;
         let vectors = ClockRule::default().stamps(&self.run);
         let chosen_vector = &vectors[chosen as usize];
-        let below = |a: &[u64], b: &[u64]| a.iter().zip(b).all(|(a, b)| a <= b);
-        let mut sorted: [Vec<String>; 3] = Default::default();
+        let is_at_most = |a: &[u64], b: &[u64]| a.iter().zip(b).all(|(a, b)| a <= b);
+        let mut labels_by_relation: [Vec<String>; 3] = Default::default();
         for (event, vector) in (0u32..).zip(&vectors).filter(|(event, _)| *event != chosen) {
-            let relation = if below(vector, chosen_vector) {
+            let relation = if is_at_most(vector, chosen_vector) {
                 0
-            } else if below(chosen_vector, vector) {
+            } else if is_at_most(chosen_vector, vector) {
                 1
             } else {
                 2
             };
-            sorted[relation].push(self.run.label(event));
+            labels_by_relation[relation].push(self.run.label(event));
         }
-        Some(sorted)
+        Some(labels_by_relation)
     }
 }
 
@@ -236,7 +236,7 @@ impl DrawingPanel {
                 }
                 return Response::with_changes([SessionChange::ShowPanel(Panel::Draw)]);
             }
-            DrawMessage::FromRun => return self.draw_run(shown),
+            DrawMessage::FromRun => return self.copy_from_run(shown),
             DrawMessage::New => {
                 self.set_text_with_undo("A:\nB:\n".to_owned());
                 (self.place, self.begun) = ((ProcessId(0), 0), None);
@@ -264,7 +264,7 @@ impl DrawingPanel {
                 self.place = (ProcessId(process), self.place.1.saturating_add_signed(along));
                 self.clamp_cursor();
             }
-            DrawMessage::Add => return self.add_here(),
+            DrawMessage::Add => return self.add_at_cursor(),
             DrawMessage::Begin => {
                 self.begun = match (self.begun, self.chosen()) {
                     (None, Some(event)) => Some(event),
@@ -295,12 +295,12 @@ impl DrawingPanel {
             DrawMessage::Cuts(shown) => self.cuts = shown,
             DrawMessage::Answer(event, text) => return self.write_timestamp(event, text),
             DrawMessage::Clear => self.answers = Map::new(),
-            DrawMessage::Step => return self.step_through(),
+            DrawMessage::Step => return self.open_as_run(),
             DrawMessage::Ask => {
-                let mut response = self.step_through();
+                let mut response = self.open_as_run();
                 response
                     .changes
-                    .extend([SessionChange::Density(Density::Tools), SessionChange::ShowPanel(Panel::Exercise)]);
+                    .extend([SessionChange::SetDensity(Density::Tools), SessionChange::ShowPanel(Panel::Exercise)]);
                 return response;
             }
         }
@@ -316,7 +316,7 @@ impl DrawingPanel {
     }
 
     /// Adds an event at the chosen place, or ends there the message that has begun.
-    fn add_here(&mut self) -> Response {
+    fn add_at_cursor(&mut self) -> Response {
         let (process, after) = self.place;
         let edit = match (self.begun.take(), self.chosen()) {
             (Some(from), Some(to)) if from != to => Edit::Connect { from, to },
@@ -326,9 +326,9 @@ impl DrawingPanel {
             (None, Some(_)) => Edit::AddEvent { process, after: after + 1 },
             (None, None) => Edit::AddEvent { process, after },
         };
-        let events = self.run.lane(process).len();
+        let old_event_count = self.run.lane(process).len();
         let response = self.edit(&edit);
-        if self.run.lane(process).len() > events && matches!(edit, Edit::AddEvent { .. }) {
+        if self.run.lane(process).len() > old_event_count && matches!(edit, Edit::AddEvent { .. }) {
             self.place.1 += 1;
             self.clamp_cursor();
         }
@@ -336,7 +336,7 @@ impl DrawingPanel {
     }
 
     /// Draws the run that is shown, up to the playhead: its last events, if there are many.
-    fn draw_run(&mut self, shown: &Shown) -> Response {
+    fn copy_from_run(&mut self, shown: &Shown) -> Response {
         let to = shown.playback.event.max(1);
         let from = to.saturating_sub(crate::scene::drawing::MAX_EVENTS - 1).max(1);
         match record_of(shown.recording(), &shown.run.title, from, to) {
@@ -348,7 +348,7 @@ impl DrawingPanel {
         }
     }
 
-    fn step_through(&self) -> Response {
+    fn open_as_run(&self) -> Response {
         if self.run.events.is_empty() {
             return Response::refuse("There is no event yet.".to_owned());
         }
@@ -358,6 +358,6 @@ impl DrawingPanel {
             Some(LogicalClock::Hybrid) => TimestampKind::Hybrid,
             Some(LogicalClock::Matrix) | None => TimestampKind::None,
         };
-        Response::with_changes([SessionChange::OpenDocument(self.text.clone()), SessionChange::Timestamps(stamps)])
+        Response::with_changes([SessionChange::OpenDocument(self.text.clone()), SessionChange::SetTimestamps(stamps)])
     }
 }

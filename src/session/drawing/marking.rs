@@ -32,17 +32,17 @@ impl DrawingPanel {
     /// Number of right answers, and of blanks.
     pub fn score(&self) -> (usize, usize) {
         let blanks = (0..self.run.events.len() as u32).filter(|event| self.blanks.has(&self.run, *event));
-        let right = |event: &u32| matches!(self.grade(*event), Some(StampGrade::Right | StampGrade::Follows(_)));
+        let is_right = |event: &u32| matches!(self.grade(*event), Some(StampGrade::Right | StampGrade::Follows(_)));
         let blanks: Vec<u32> = blanks.collect();
-        (blanks.iter().filter(|event| right(event)).count(), blanks.len())
+        (blanks.iter().filter(|event| is_right(event)).count(), blanks.len())
     }
 
     /// Chooses the next blank that has no answer: after this event, else the first.
     pub(super) fn choose_next_blank(&mut self, after: Option<u32>) {
         let count = self.run.events.len() as u32;
-        let open = |event: &u32| self.blanks.has(&self.run, *event) && !self.answers.contains_key(event);
+        let is_unanswered = |event: &u32| self.blanks.has(&self.run, *event) && !self.answers.contains_key(event);
         let first = after.map_or(0, |event| event + 1);
-        let Some(next) = (first..count).chain(0..first).find(open) else { return };
+        let Some(next) = (first..count).chain(0..first).find(is_unanswered) else { return };
         let process = self.run.events[next as usize].process;
         self.place = (process, self.run.lane(process).partition_point(|event| *event < next) as u32);
     }

@@ -56,10 +56,10 @@ impl ReadingPanel {
         let inputs: Vec<_> = self.files.iter().map(|(name, text)| RecordInput::new(Source { name, text })).collect();
         if !self.is_naming {
             // Only lines in JSON have fields whose names somebody has chosen.
-            let named =
+            let input_with_fields =
                 inputs.first().filter(|input| !matches!(input.form(), RecordedForm::Journal | RecordedForm::Spans));
-            (self.names, self.fields) =
-                named.map_or_else(Default::default, |input| field_names(input.source.text, MAX_FIELD_NAMES));
+            (self.names, self.fields) = input_with_fields
+                .map_or_else(Default::default, |input| field_names(input.source.text, MAX_FIELD_NAMES));
         }
         let Some(first) = inputs.first() else {
             self.preview = None;
@@ -67,11 +67,11 @@ impl ReadingPanel {
         };
         // A link or a file of ours has no fields to name.
         if self.files.len() == 1
-            && let Some(Ok(own)) = open_native_input(first)
+            && let Some(Ok(native)) = open_native_input(first)
         {
-            let title = &own.0.document.title;
+            let title = &native.0.document.title;
             self.preview = Some(Ok(vec![format!("A run of Orrery: {title}.")]));
-            self.parsed = Some(own);
+            self.parsed = Some(native);
             return;
         }
         let form = first.form().refine_by_fields(first.source.text, &self.names);
@@ -98,7 +98,7 @@ impl ReadingPanel {
                 {
                     opened.document.title = name.chars().take(MAX_TITLE_CHARS).collect();
                 }
-                let lines = summary(form, &opened);
+                let lines = preview_lines(form, &opened);
                 self.parsed = Some((opened, Exercise::default()));
                 Ok(lines)
             }
@@ -108,18 +108,18 @@ impl ReadingPanel {
 }
 
 /// What was understood, in a few lines.
-fn summary(form: RecordedForm, opened: &OpenedDocument) -> Vec<String> {
+fn preview_lines(form: RecordedForm, opened: &OpenedDocument) -> Vec<String> {
     let Some(recorded) = &opened.document.plan.recorded else { return Vec::new() };
     let run = &recorded.0;
     let names: Vec<&str> = run.processes.iter().take(12).map(|process| process.name.as_str()).collect();
-    let more = if run.processes.len() > names.len() { " …" } else { "" };
-    let received = run.messages.iter().filter(|message| !message.received.is_empty()).count();
+    let ellipsis = if run.processes.len() > names.len() { " …" } else { "" };
+    let received_count = run.messages.iter().filter(|message| !message.received.is_empty()).count();
     let processes = counted(run.processes.len(), "process", "processes");
     let mut lines = vec![
         format!("Read as {}.", form.name()),
-        format!("{processes}: {}{more}.", names.join(", ")),
+        format!("{processes}: {}{ellipsis}.", names.join(", ")),
         format!(
-            "{}, and {}, of which {received} arrive.",
+            "{}, and {}, of which {received_count} arrive.",
             counted(run.events.len(), "event", "events"),
             counted(run.messages.len(), "message", "messages")
         ),

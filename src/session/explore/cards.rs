@@ -22,7 +22,7 @@ const SECONDS_PER_QUESTION: usize = 40;
 /// Estimated time to look at an event, in seconds.
 const SECONDS_PER_EVENT: usize = 3;
 /// Most events that count for the estimate: a reader skips the rest of a long run.
-const MAX_EVENTS: u32 = 40;
+const MAX_ESTIMATED_EVENTS: u32 = 40;
 
 /// Runs to begin an algorithm with, where that is not the first of its list: ids of algorithm and scenario.
 const STARTER_SCENARIOS: [(&str, &str); 1] = [("raft", "cold-start")];
@@ -60,10 +60,10 @@ impl Shown {
     fn estimated_minutes(&self, entry: &CatalogEntry, scenario: &BuiltinScenario) -> usize {
         let questions = self.view.questions.of_scenario(entry.card.id, scenario.id).count();
         let end = explore::story(entry.card.id, scenario.id).map_or(scenario.events, |story| story.ends_at);
-        (questions * SECONDS_PER_QUESTION + end.min(MAX_EVENTS) as usize * SECONDS_PER_EVENT).div_ceil(60)
+        (questions * SECONDS_PER_QUESTION + end.min(MAX_ESTIMATED_EVENTS) as usize * SECONDS_PER_EVENT).div_ceil(60)
     }
 
-    fn question_of<'a>(&'a self, entry: &CatalogEntry, scenario: &'a BuiltinScenario) -> Option<&'a Question> {
+    fn first_question<'a>(&'a self, entry: &CatalogEntry, scenario: &'a BuiltinScenario) -> Option<&'a Question> {
         self.view.questions.of_scenario(entry.card.id, scenario.id).next()
     }
 
@@ -81,7 +81,7 @@ impl Shown {
 impl Session {
     /// The shelves of the page that Explore shows; none where that is a list.
     pub fn shelves(&self) -> Vec<ShelfView> {
-        let shelf = |algorithm: &&str| self.shelf_of(algorithm);
+        let shelf = |algorithm: &&str| self.algorithm_shelf(algorithm);
         match self.workspace.explore.page {
             ExplorePage::Course => {
                 chapters().enumerate().map(|(index, chapter)| self.chapter_shelf(index, chapter)).collect()
@@ -94,14 +94,14 @@ impl Session {
             ExplorePage::Concept(concept) => {
                 let card = |(algorithm, id): (&str, &str)| {
                     let (entry, scenarios) = self.workspace.explore.scenarios(algorithm)?;
-                    Some(self.card_of(entry, scenarios.iter().find(|scenario| scenario.id == id)?))
+                    Some(self.scenario_card(entry, scenarios.iter().find(|scenario| scenario.id == id)?))
                 };
                 let cards = concept.scenarios().filter_map(card).collect();
                 vec![ShelfView { title: concept.name, about: concept.meaning, cards, all: None, also: Vec::new() }]
             }
             ExplorePage::Property(name) => {
                 let runs = self.workspace.explore.scenarios_failing(name).into_iter();
-                let cards = runs.map(|(entry, scenario)| self.card_of(entry, scenario)).collect();
+                let cards = runs.map(|(entry, scenario)| self.scenario_card(entry, scenario)).collect();
                 vec![ShelfView { title: name, about: "Runs that do not keep it.", cards, all: None, also: Vec::new() }]
             }
             ExplorePage::Concepts | ExplorePage::Commands | ExplorePage::Labs => Vec::new(),
@@ -110,7 +110,7 @@ impl Session {
 
     /// A few runs of a chapter: the first of each algorithm, and more of them until the rows are full.
     fn chapter_shelf(&self, index: usize, chapter: Chapter) -> ShelfView {
-        let all: Vec<(&CatalogEntry, &[BuiltinScenario])> =
+        let algorithms: Vec<(&CatalogEntry, &[BuiltinScenario])> =
             chapter.algorithms.iter().filter_map(|id| self.workspace.explore.scenarios(id)).collect();
         let ranked = |(_, scenarios): &(&CatalogEntry, &'_ [BuiltinScenario])| {
             let mut indices: Vec<usize> = (0..scenarios.len()).collect();
@@ -118,32 +118,33 @@ impl Session {
             indices.sort_by_key(|index| *index > 0 && scenarios[*index].open_at <= 2);
             indices
         };
-        let ranked: Vec<Vec<usize>> = all.iter().map(ranked).collect();
-        let mut taken = vec![0; all.len()];
+        let ranked: Vec<Vec<usize>> = algorithms.iter().map(ranked).collect();
+        let mut taken = vec![0; algorithms.len()];
         let max_count = ranked.iter().map(Vec::len).max().unwrap_or(0);
         let round_robin = (0..max_count).flat_map(|round| (0..ranked.len()).map(move |algorithm| (round, algorithm)));
         let available = round_robin.filter(|(round, algorithm)| *round < ranked[*algorithm].len());
-        for (_, algorithm) in available.take(all.len().next_multiple_of(CARDS_IN_ROW)) {
+        for (_, algorithm) in available.take(algorithms.len().next_multiple_of(CARDS_IN_ROW)) {
             taken[algorithm] += 1;
         }
-        let cards = all.iter().zip(ranked.iter().zip(taken)).flat_map(|((entry, scenarios), (ranked, taken))| {
-            ranked.iter().take(taken).map(|index| self.card_of(entry, &scenarios[*index]))
-        });
-        let runs = all.iter().map(|(_, scenarios)| scenarios.len()).sum();
+        let cards =
+            algorithms.iter().zip(ranked.iter().zip(taken)).flat_map(|((entry, scenarios), (ranked, taken))| {
+                ranked.iter().take(taken).map(|index| self.scenario_card(entry, &scenarios[*index]))
+            });
+        let run_count = algorithms.iter().map(|(_, scenarios)| scenarios.len()).sum();
         let name = |id: &&'static str| Some((self.workspace.explore.scenarios(id)?.0.card.name, *id));
         ShelfView {
             title: chapter.title,
             about: "",
             cards: cards.collect(),
-            all: Some((ExplorePage::Chapter(index), runs)),
+            all: Some((ExplorePage::Chapter(index), run_count)),
             also: chapter.also.iter().filter_map(name).collect(),
         }
     }
 
     /// All runs of an algorithm.
-    fn shelf_of(&self, algorithm: &str) -> Option<ShelfView> {
+    fn algorithm_shelf(&self, algorithm: &str) -> Option<ShelfView> {
         let (entry, scenarios) = self.workspace.explore.scenarios(algorithm)?;
-        let free = CardView {
+        let free_run = CardView {
             algorithm: entry.card.id,
             scenario: None,
             title: "Free run",
@@ -152,18 +153,18 @@ impl Session {
             has_question: false,
             current: self.run.entry.card.id == entry.card.id && self.run.shipped.is_none(),
         };
-        let cards = scenarios.iter().map(|scenario| self.card_of(entry, scenario)).chain([free]).collect();
+        let cards = scenarios.iter().map(|scenario| self.scenario_card(entry, scenario)).chain([free_run]).collect();
         Some(ShelfView { title: entry.card.name, about: entry.card.purpose, cards, all: None, also: Vec::new() })
     }
 
-    fn card_of(&self, entry: &'static CatalogEntry, scenario: &BuiltinScenario) -> CardView {
-        let question = self.question_of(entry, scenario);
+    fn scenario_card(&self, entry: &'static CatalogEntry, scenario: &BuiltinScenario) -> CardView {
+        let question = self.first_question(entry, scenario);
         let mut foot = format!("{} · {} min", entry.card.name, self.estimated_minutes(entry, scenario));
         // Scenarios are listed in the recommended order.
         let first = self.workspace.explore.scenarios(entry.card.id).and_then(|(_, all)| all.first());
         let first = first.map(|first| (entry.card.id, first.id));
-        let beginning = STARTER_SCENARIOS.into_iter().find(|(algorithm, _)| *algorithm == entry.card.id).or(first);
-        if beginning == Some((entry.card.id, scenario.id)) {
+        let starter = STARTER_SCENARIOS.into_iter().find(|(algorithm, _)| *algorithm == entry.card.id).or(first);
+        if starter == Some((entry.card.id, scenario.id)) {
             foot.push_str(" · begin here");
         }
         if scenario.plan.broken_rules().next().is_some() {
@@ -192,7 +193,7 @@ impl Session {
         let shipped = scenarios.iter().find(|shipped| shipped.id == scenario)?;
         let plan = Rc::new(shipped.plan.clone());
         let mut run = Recording::new(entry.algorithm(&plan), plan, Vec::new());
-        let question = self.question_of(entry, shipped);
+        let question = self.first_question(entry, shipped);
         let event = question.and_then(|question| question.reach(&mut run)).unwrap_or(shipped.open_at);
         run.record_to(event + 1);
         Some(thumbnail(&run, event, width, height))

@@ -5,7 +5,7 @@ use crate::explore::{self, CommandNames, SearchHit, SearchTarget};
 use crate::history::counted;
 use crate::lesson;
 use crate::question::QuestionRef;
-use crate::session::commands::former::other_names;
+use crate::session::commands::former::former_names;
 use crate::session::explore::page::{ExploreMessage, ExplorePage};
 use crate::session::message::SessionMessage;
 use crate::session::session::Session;
@@ -16,7 +16,7 @@ use crate::session::{Command, Density, Panel, PanelMessage, QuestionMessage, Run
 const MAX_RESULTS: usize = 8;
 
 /// Number of the first move of a laboratory, beyond all commands, lessons and challenges.
-const FIRST_MOVE: u16 = 10_000;
+const FIRST_LAB_MOVE_NUMBER: u16 = 10_000;
 
 /// Answers of one kind.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -40,8 +40,8 @@ pub struct FoundView {
 
 impl Session {
     /// Messages that open a result, in this order.
-    pub fn messages_to_open(&self, thing: SearchTarget) -> Vec<SessionMessage> {
-        match thing {
+    pub fn messages_to_open(&self, target: SearchTarget) -> Vec<SessionMessage> {
+        match target {
             SearchTarget::Algorithm(id) => vec![ExploreMessage::Show(ExplorePage::Algorithm(id)).into()],
             SearchTarget::Concept(concept) => vec![ExploreMessage::Show(ExplorePage::Concept(concept)).into()],
             SearchTarget::Property(name) => vec![ExploreMessage::Show(ExplorePage::Property(name)).into()],
@@ -55,21 +55,21 @@ impl Session {
                     Density::Tools => RunMessage::Load { algorithm, scenario: Some(scenario) }.into(),
                 }]
             }
-            SearchTarget::Command(number @ FIRST_MOVE..) => {
-                let found = self.workspace.explore.moves.get(usize::from(number - FIRST_MOVE));
+            SearchTarget::Command(number @ FIRST_LAB_MOVE_NUMBER..) => {
+                let found = self.workspace.explore.lab_moves.get(usize::from(number - FIRST_LAB_MOVE_NUMBER));
                 // A move in a laboratory's page reopens that page; a move below a run needs the search closed first.
                 found
                     .map_or_else(Vec::new, |(_, message)| vec![PanelMessage::Show(Panel::None).into(), message.clone()])
             }
             SearchTarget::Command(number) => {
                 let command = commands().into_iter().nth(usize::from(number)).map(|command| command.message);
-                let lesson = || match lesson_at(number) {
+                let lesson_or_challenge = || match lesson_id_of(number) {
                     Some(id) => LessonMessage::Open(id.to_owned()).into(),
-                    None => ChallengeMessage::Open(challenge_at(number)).into(),
+                    None => ChallengeMessage::Open(challenge_index_of(number)).into(),
                 };
                 // Explore closes first, so that a command may open a panel.
                 let close = PanelMessage::Show(Panel::None).into();
-                vec![close, command.unwrap_or_else(lesson)]
+                vec![close, command.unwrap_or_else(lesson_or_challenge)]
             }
         }
     }
@@ -77,14 +77,14 @@ impl Session {
     /// Search results in groups. The group with the likeliest answer comes first.
     pub fn found_groups(&self) -> Vec<FoundGroupView> {
         let mut groups: Vec<FoundGroupView> = Vec::new();
-        for found in self.workspace.explore.search(&self.workspace.explore.query) {
-            let title = match found.thing {
+        for hit in self.workspace.explore.search(&self.workspace.explore.query) {
+            let title = match hit.thing {
                 SearchTarget::Algorithm(_) => "Algorithms",
                 SearchTarget::Scenario(..) => "Runs",
                 SearchTarget::Concept(_) => "Concepts",
                 SearchTarget::Property(_) => "Properties",
-                SearchTarget::Command(FIRST_MOVE..) => "In this laboratory",
-                SearchTarget::Command(number) if lesson_at(number).is_some() => "Lessons",
+                SearchTarget::Command(FIRST_LAB_MOVE_NUMBER..) => "In this laboratory",
+                SearchTarget::Command(number) if lesson_id_of(number).is_some() => "Lessons",
                 SearchTarget::Command(number) if usize::from(number) >= commands().len() => "Challenges",
                 SearchTarget::Command(_) => "Commands",
             };
@@ -95,12 +95,8 @@ impl Session {
             if groups[index].answers.len() == MAX_RESULTS {
                 groups[index].more += 1;
             } else {
-                let answer = FoundView {
-                    thing: found.thing,
-                    title: found.title,
-                    about: self.result_caption(&found),
-                    chosen: false,
-                };
+                let answer =
+                    FoundView { thing: hit.thing, title: hit.title, about: self.result_caption(&hit), chosen: false };
                 groups[index].answers.push(answer);
             }
         }
@@ -122,14 +118,14 @@ impl Session {
     }
 
     /// Text beside a result.
-    fn result_caption(&self, found: &SearchHit) -> String {
-        match found.thing {
+    fn result_caption(&self, hit: &SearchHit) -> String {
+        match hit.thing {
             SearchTarget::Scenario(algorithm, id) => {
                 let name = catalog::find(algorithm).map_or(algorithm, |entry| entry.card.name);
                 let question =
                     self.view.questions.of_scenario(algorithm, id).next().map(|question| question.ask.as_str());
                 let story = || explore::story(algorithm, id).map(|story| story.question);
-                format!("{name} · {}", question.or_else(story).unwrap_or(found.about))
+                format!("{name} · {}", question.or_else(story).unwrap_or(hit.about))
             }
             SearchTarget::Command(number) => commands().get(usize::from(number)).map_or_else(String::new, |command| {
                 self.view.keymap.keys(command).first().map_or_else(String::new, |key| key_name(key))
@@ -141,19 +137,19 @@ impl Session {
                 let runs = counted(runs.len(), "run does", "runs do");
                 format!("{runs} not keep it: {}", algorithms.join(", "))
             }
-            SearchTarget::Algorithm(_) | SearchTarget::Concept(_) => found.about.to_owned(),
+            SearchTarget::Algorithm(_) | SearchTarget::Concept(_) => hit.about.to_owned(),
         }
     }
 }
 
 /// The id of the lesson that has this number: lessons are counted on from the last command.
-fn lesson_at(number: u16) -> Option<&'static str> {
+fn lesson_id_of(number: u16) -> Option<&'static str> {
     let index = usize::from(number).checked_sub(commands().len())?;
     lesson::LESSON_IDS.get(index).copied()
 }
 
 /// Index of the challenge that has this number: challenges are counted on from the last lesson.
-fn challenge_at(number: u16) -> u16 {
+fn challenge_index_of(number: u16) -> u16 {
     number.saturating_sub((commands().len() + lesson::LESSON_IDS.len()) as u16)
 }
 
@@ -165,14 +161,14 @@ pub(super) fn command_names(
     let names = |(number, command): (u16, Command)| CommandNames {
         number,
         name: command.name,
-        others: other_names(command.name).collect(),
+        others: former_names(command.name).collect(),
     };
     let mut all: Vec<CommandNames> = (0..).zip(commands()).map(names).collect();
     let lessons = (all.len() as u16..).zip(lesson::LESSON_TITLES);
     all.extend(lessons.map(|(number, name)| CommandNames { number, name, others: vec!["lesson", "course"] }));
     let challenges = (all.len() as u16..).zip(challenges.iter().copied());
     all.extend(challenges.map(|(number, name)| CommandNames { number, name, others: vec!["challenge", "puzzle"] }));
-    all.extend((FIRST_MOVE..).zip(moves).map(|(number, &(name, _))| CommandNames {
+    all.extend((FIRST_LAB_MOVE_NUMBER..).zip(moves).map(|(number, &(name, _))| CommandNames {
         number,
         name,
         others: vec!["move"],

@@ -60,9 +60,9 @@ pub struct Explore {
     pub chosen: usize,
     glossary: Glossary,
     /// Goals of all challenges, in their order, once their file has arrived.
-    goals: Option<Vec<&'static str>>,
+    challenge_goals: Option<Vec<&'static str>>,
     /// Moves of the laboratory from which the search was opened, by name.
-    pub(super) moves: Vec<(&'static str, SessionMessage)>,
+    pub(super) lab_moves: Vec<(&'static str, SessionMessage)>,
     /// Search index, built on the first search.
     finder: OnceCell<Finder>,
     /// All scenarios, by algorithm in the order of the course; made when they are looked at.
@@ -77,8 +77,8 @@ impl Default for Explore {
             query: String::new(),
             chosen: 0,
             glossary: Glossary::shipped(),
-            goals: None,
-            moves: Vec::new(),
+            challenge_goals: None,
+            lab_moves: Vec::new(),
             finder: OnceCell::new(),
             all_scenarios: OnceCell::new(),
         }
@@ -112,11 +112,11 @@ impl Explore {
 
     /// Search results for these words, the likeliest first.
     pub(in crate::session) fn search(&self, query: &str) -> Vec<SearchHit> {
-        let goals = || match &self.goals {
+        let goals = || match &self.challenge_goals {
             Some(goals) => goals,
             None => shipped_goals(),
         };
-        self.finder.get_or_init(|| Finder::new(self.glossary, command_names(goals(), &self.moves))).search(query)
+        self.finder.get_or_init(|| Finder::new(self.glossary, command_names(goals(), &self.lab_moves))).search(query)
     }
 
     /// Whether the glossary is loaded; the first download leaves it out.
@@ -136,7 +136,7 @@ impl Explore {
 
     /// Sets the goals by which challenges are found, and resets the search index.
     pub(in crate::session) fn set_challenge_goals(&mut self, goals: Vec<&'static str>) {
-        (self.goals, self.finder) = (Some(goals), OnceCell::new());
+        (self.challenge_goals, self.finder) = (Some(goals), OnceCell::new());
     }
 
     /// All concepts, in the order of the course.
@@ -165,21 +165,21 @@ impl Explore {
 
 impl Session {
     /// Opens the search with the moves of a laboratory in it.
-    pub(in crate::session) fn search_with_moves(&mut self, moves: Vec<(String, SessionMessage)>) {
+    pub(in crate::session) fn open_lab_search(&mut self, moves: Vec<(String, SessionMessage)>) {
         let explore = &mut self.workspace.explore;
         explore.open();
         // The names are kept as long as the program, like all texts that are searched.
-        explore.moves = moves.into_iter().map(|(name, message)| (interned(&name), message)).collect();
+        explore.lab_moves = moves.into_iter().map(|(name, message)| (interned(&name), message)).collect();
         explore.finder.take();
         self.view.panel = Panel::Search;
     }
 
     /// Takes the moves out of the search once it is closed.
-    pub(in crate::session) fn forget_moves_after_search(&mut self) {
+    pub(in crate::session) fn drop_stale_lab_moves(&mut self) {
         let is_open = self.view.panel == Panel::Search;
         let explore = &mut self.workspace.explore;
-        if !is_open && !explore.moves.is_empty() {
-            explore.moves.clear();
+        if !is_open && !explore.lab_moves.is_empty() {
+            explore.lab_moves.clear();
             explore.finder.take();
         }
     }
@@ -202,9 +202,9 @@ impl Session {
                 self.update_explore(ExploreMessage::Search(query));
             }
             ExploreMessage::Choose(by) => {
-                let answers = self.found_groups().iter().map(|group| group.answers.len()).sum::<usize>().max(1);
+                let result_count = self.found_groups().iter().map(|group| group.answers.len()).sum::<usize>().max(1);
                 let chosen = self.workspace.explore.chosen as i64 + i64::from(by);
-                self.workspace.explore.chosen = chosen.rem_euclid(answers as i64) as usize;
+                self.workspace.explore.chosen = chosen.rem_euclid(result_count as i64) as usize;
             }
             ExploreMessage::Learn(glossary) => {
                 self.workspace.explore.set_glossary(glossary);

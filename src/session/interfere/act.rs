@@ -58,13 +58,13 @@ impl Session {
     /// Makes this happen at the playhead. If it happens next anyway, that is one step; else the run forks.
     pub(in crate::session) fn act(&mut self, action: &Action) -> Result<(), Refused> {
         self.playback.playing = false;
-        let before = (self.run.branch, self.playback.event);
+        let undo_point = (self.run.branch, self.playback.event);
         // In a challenge, making a delivery or a timer early counts as an act, even if it would be the next event
         // anyway.
         let is_early = self.is_in_challenge() && matches!(action, Action::Deliver { .. } | Action::Fire { .. });
         if !is_early && self.recording().happens_next(self.playback.event, action) {
             self.step(1);
-            self.push_act_undo(before);
+            self.push_act_undo(undo_point);
             return Ok(());
         }
         let in_the_past = self.playback.event < self.recording().last();
@@ -77,7 +77,7 @@ impl Session {
             sentence::action_in_plan(self.recording().algorithm().as_ref(), self.recording().plan(), action),
             self.playback.event
         );
-        let (length, earlier) = (self.recording().len(), (!in_the_past).then(|| self.recording().clone()));
+        let (length, old_recording) = (self.recording().len(), (!in_the_past).then(|| self.recording().clone()));
         let (old_branch, event) = (self.run.branch, self.playback.event);
         match self.run.branches.act(old_branch, event, action, clean_fork_name(&name)) {
             Ok(branch) => {
@@ -86,9 +86,9 @@ impl Session {
                 }
                 self.run.branch = branch;
                 self.playback.event += 1;
-                match earlier {
-                    None => self.push_act_undo(before),
-                    Some(earlier) => self.push_future_undo(before, before.1, earlier),
+                match old_recording {
+                    None => self.push_act_undo(undo_point),
+                    Some(old_recording) => self.push_future_undo(undo_point, undo_point.1, old_recording),
                 }
                 self.record_to(fork_length(self.playback.event, length));
                 Ok(())

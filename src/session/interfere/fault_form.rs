@@ -20,7 +20,7 @@ const MAX_LISTED_PROCESSES: u16 = 24;
 /// Most processes whose messages are offered for a replay.
 const MAX_REPLAY_TARGETS: u16 = 12;
 /// Names of the groups of a partition; index 0 stands for no group.
-const SIDES: [&str; 5] = ["–", "α", "β", "γ", "δ"];
+const SIDE_NAMES: [&str; 5] = ["–", "α", "β", "γ", "δ"];
 
 /// Thing that can be done to what is selected, with the numbers of the [`FaultForm`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -71,12 +71,12 @@ pub struct FaultForm {
     clock_step_us: i64,
     drift_ppm: i32,
     /// Index in the list of crash points.
-    crash_point: usize,
-    crash_after: u32,
+    crash_point_index: usize,
+    effects_before_crash: u32,
     in_transit: CutPolicy,
     one_way: bool,
     /// The groups of a partition, from 1.
-    sides: Map<ProcessId, usize>,
+    side_of: Map<ProcessId, usize>,
 }
 
 impl Default for FaultForm {
@@ -88,11 +88,11 @@ impl Default for FaultForm {
             message_kind: None,
             clock_step_us: 100 * MILLISECOND as i64,
             drift_ppm: 100_000,
-            crash_point: 0,
-            crash_after: 1,
+            crash_point_index: 0,
+            effects_before_crash: 1,
             in_transit: CutPolicy::Lose,
             one_way: false,
-            sides: Map::new(),
+            side_of: Map::new(),
         }
     }
 }
@@ -125,7 +125,7 @@ impl Shown {
     }
 
     /// Strategies that a byzantine process can follow, by name.
-    fn strategies(&self) -> Vec<(String, ByzantineStrategy)> {
+    fn byzantine_strategies(&self) -> Vec<(String, ByzantineStrategy)> {
         let recording = self.recording();
         let mut all = vec![
             ("sends nothing".to_owned(), ByzantineStrategy::Silent),
@@ -135,7 +135,9 @@ impl Shown {
         all.extend(
             (0..).zip(forgeries).map(|(index, name)| (format!("forges: {name}"), ByzantineStrategy::Forge(index))),
         );
-        let replay = |of: ProcessId| (format!("replays what it last sent to {of}"), ByzantineStrategy::Replay(of));
+        let replay = |receiver: ProcessId| {
+            (format!("replays what it last sent to {receiver}"), ByzantineStrategy::Replay(receiver))
+        };
         all.extend(ProcessId::all(recording.plan().processes.min(MAX_REPLAY_TARGETS)).map(replay));
         all
     }
@@ -149,10 +151,10 @@ impl Shown {
         let draft = &self.selection.draft;
         if action == FormAction::Partition {
             let side = |side: usize| {
-                let inside = draft.sides.iter().filter(move |(_, other)| **other == side);
+                let inside = draft.side_of.iter().filter(move |(_, other)| **other == side);
                 inside.map(|(process, _)| *process).collect::<Vec<_>>()
             };
-            let groups = (1..SIDES.len()).map(side).filter(|group| !group.is_empty()).collect();
+            let groups = (1..SIDE_NAMES.len()).map(side).filter(|group| !group.is_empty()).collect();
             return Ok(Fault::Partition { groups, one_way: draft.one_way, in_transit: draft.in_transit });
         }
         let process = self.target_process().ok_or("Choose a process or a link first.")?;
@@ -179,12 +181,12 @@ impl Shown {
             FormAction::ClockBack => Fault::StepClock { process, micros: draft.clock_step_us.saturating_neg() },
             FormAction::ClockRate => Fault::SlewClock { process, ppm: draft.drift_ppm },
             FormAction::CrashPoint => {
-                let all = [EffectFilter::All, EffectFilter::Sends, EffectFilter::Stores, EffectFilter::Indications];
-                match all.get(draft.crash_point) {
-                    Some(&of) => Fault::CrashAfterEffects { process, count: draft.crash_after, of },
+                let filters = [EffectFilter::All, EffectFilter::Sends, EffectFilter::Stores, EffectFilter::Indications];
+                match filters.get(draft.crash_point_index) {
+                    Some(&of) => Fault::CrashAfterEffects { process, count: draft.effects_before_crash, of },
                     None => {
-                        let kind = Some((draft.crash_point - all.len()) as u16);
-                        Fault::CrashAfterSends { process, sends: draft.crash_after, kind }
+                        let kind = Some((draft.crash_point_index - filters.len()) as u16);
+                        Fault::CrashAfterSends { process, sends: draft.effects_before_crash, kind }
                     }
                 }
             }
@@ -245,13 +247,13 @@ impl Shown {
     fn byzantine_group(&self, world: &World, process: ProcessId) -> GroupView {
         let draft = &self.selection.draft;
         let host = world.host(process);
-        let byzantine = host.is_some_and(|host| host.is_byzantine());
-        let strategies = self.strategies();
+        let is_byzantine = host.is_some_and(|host| host.is_byzantine());
+        let strategies = self.byzantine_strategies();
         let chosen = strategies.iter().position(|(_, strategy)| *strategy == draft.strategy).unwrap_or(0);
-        let process_set_field = |name: &str, meaning, field_id, on: &dyn Fn(ProcessId) -> bool| {
+        let process_set_field = |name: &str, meaning, field_id, is_ticked: &dyn Fn(ProcessId) -> bool| {
             let control = FieldControl::Many(
                 ProcessId::all(world.plan().processes.min(MAX_LISTED_PROCESSES))
-                    .map(|process| (process, on(process)))
+                    .map(|process| (process, is_ticked(process)))
                     .collect(),
             );
             FieldView { name: name.to_owned(), meaning, knob: field_id, control }
@@ -262,7 +264,7 @@ impl Shown {
         let strategies = strategies.into_iter().map(|(name, _)| name).collect();
         GroupView {
             name: "Byzantine",
-            state: if byzantine { format!("{process} is Byzantine") } else { String::new() },
+            state: if is_byzantine { format!("{process} is Byzantine") } else { String::new() },
             hint: "Its messages are changed as they leave it. It counts as Byzantine from then on, also when it follows the algorithm again.",
             fields: vec![
                 process_set_field("processes", "they collude", FieldId::Liar, &|process| colluders.contains(&process)),
@@ -324,8 +326,8 @@ impl Shown {
             }),
             hint: "Right after the k-th, in the middle of a step; 0: in its next step, before anything of it happens.",
             fields: vec![
-                number_field("k", "0, 1, 2 …", FieldId::Count, i64::from(draft.crash_after), 0),
-                choice_field("counted", "what is counted", FieldId::Point, points, draft.crash_point),
+                number_field("k", "0, 1, 2 …", FieldId::Count, i64::from(draft.effects_before_crash), 0),
+                choice_field("counted", "what is counted", FieldId::Point, points, draft.crash_point_index),
             ],
             acts: vec![self.form_button(world, FormAction::CrashPoint, format!("Crash {process} there"))],
         }
@@ -333,13 +335,13 @@ impl Shown {
 
     fn link_group(&self, world: &World, process: ProcessId) -> GroupView {
         let (from, to) = self.target_link(process);
-        let count = world.plan().processes;
+        let process_count = world.plan().processes;
         GroupView {
             name: "Link",
             state: format!("{from} to {to}"),
             hint: "",
             fields: vec![
-                choice_field("to", "the other end", FieldId::Peer, process_names(count), to.index()),
+                choice_field("to", "the other end", FieldId::Peer, process_names(process_count), to.index()),
                 self.in_transit_field(),
             ],
             acts: vec![
@@ -354,8 +356,8 @@ impl Shown {
         let draft = &self.selection.draft;
         let sides: Vec<FieldView> = ProcessId::all(world.plan().processes.min(MAX_LISTED_PROCESSES))
             .map(|process| {
-                let side = draft.sides.get(&process).copied().unwrap_or(0);
-                choice_field(&process.to_string(), "", FieldId::Side(process), to_strings(&SIDES), side)
+                let side = draft.side_of.get(&process).copied().unwrap_or(0);
+                choice_field(&process.to_string(), "", FieldId::Side(process), to_strings(&SIDE_NAMES), side)
             })
             .collect();
         let mut fields = vec![self.in_transit_field()];
@@ -417,8 +419,8 @@ impl Session {
     pub(in crate::session) fn set_form_field(&mut self, field_id: FieldId, value: i64) -> bool {
         let index = usize::try_from(value).unwrap_or(usize::MAX);
         let value_u16 = u16::try_from(value).unwrap_or(u16::MAX);
-        let strategy = self.strategies().into_iter().nth(index).map(|(_, strategy)| strategy);
-        let kinds = self.message_kinds().len();
+        let strategy = self.byzantine_strategies().into_iter().nth(index).map(|(_, strategy)| strategy);
+        let kind_count = self.message_kinds().len();
         let draft = &mut self.selection.draft;
         match field_id {
             FieldId::Process => {
@@ -438,16 +440,16 @@ impl Session {
                 }
             }
             FieldId::Kind => {
-                draft.message_kind = index.checked_sub(1).filter(|kind| *kind < kinds).map(|kind| kind as u16)
+                draft.message_kind = index.checked_sub(1).filter(|kind| *kind < kind_count).map(|kind| kind as u16)
             }
             FieldId::Jump => draft.clock_step_us = value,
             FieldId::Rate => draft.drift_ppm = i32::try_from(value).unwrap_or(i32::MAX),
-            FieldId::Point => draft.crash_point = index.min(kinds + 3),
-            FieldId::Count => draft.crash_after = u32::try_from(value).unwrap_or(0),
+            FieldId::Point => draft.crash_point_index = index.min(kind_count + 3),
+            FieldId::Count => draft.effects_before_crash = u32::try_from(value).unwrap_or(0),
             FieldId::InTransit => draft.in_transit = cut_policy_at(value).unwrap_or_default(),
             FieldId::OneWay => draft.one_way = value == 1,
             FieldId::Side(process) => {
-                draft.sides.insert(process, index.min(SIDES.len() - 1));
+                draft.side_of.insert(process, index.min(SIDE_NAMES.len() - 1));
             }
             _ => return false,
         }

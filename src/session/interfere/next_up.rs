@@ -42,11 +42,11 @@ impl Shown {
         let fire =
             |armed: crate::sim::ArmedTimer| (Action::Fire { process: viewer, timer: armed.timer }, Some(armed.due));
         let mut timers: Vec<_> = timers.into_iter().map(fire).collect();
-        let ask = |(offer, kind): (u8, &crate::sim::RequestKind<&str>)| {
+        let request = |(offer, kind): (u8, &crate::sim::RequestKind<&str>)| {
             let argument = kind.argument.map_or(0, |argument| argument.default);
             (Action::Request { process: viewer, offer, argument }, None)
         };
-        timers.extend(world.offers_at(viewer).map(ask));
+        timers.extend(world.offers_at(viewer).map(request));
         let rows = timers.into_iter().take(MAX_ROWS).map(|(action, due)| {
             let refused = world.refusal(&action);
             self.next_up_row(world, NextAction { action, due, refused })
@@ -67,10 +67,10 @@ impl Shown {
         let action = self.with_fresh_argument(choice.action);
         let (kind, text, message) = match &action {
             Action::Deliver { message } => {
-                let flight = world.message(*message);
-                let serial = flight.map(|flight| flight.serial);
-                let sign = flight.and_then(|flight| flight.sign);
-                let kind = flight.and_then(|flight| algorithm.kinds().get(usize::from(flight.kind)));
+                let in_flight = world.message(*message);
+                let serial = in_flight.map(|in_flight| in_flight.serial);
+                let sign = in_flight.and_then(|in_flight| in_flight.sign);
+                let kind = in_flight.and_then(|in_flight| algorithm.kinds().get(usize::from(in_flight.kind)));
                 let (name, family) = kind.map_or(("message", MessageFamily::Control), |kind| (kind.name, kind.family));
                 let text = format!("{name} {}→{}", message.from, message.to);
                 (NextUpKind::Message(family, sign), text, serial)

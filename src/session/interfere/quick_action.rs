@@ -35,9 +35,9 @@ pub const DELAY_STEP_US: u64 = 20 * MILLISECOND;
 
 impl Shown {
     /// The action that this verb means now, or why it means none.
-    pub fn action_for(&self, verb: QuickAction) -> Result<Action, String> {
+    pub fn action_for(&self, quick_action: QuickAction) -> Result<Action, String> {
         let fault = |fault| Ok(Action::Fault(fault));
-        match (verb, self.action_target()) {
+        match (quick_action, self.action_target()) {
             (QuickAction::HealAll, _) => fault(Fault::HealAll),
             (QuickAction::Isolate, target) => {
                 let mut group = self.selection.group.clone();
@@ -70,16 +70,16 @@ impl Shown {
             },
             (QuickAction::Slow, Target::Message(message)) => fault(Fault::Delay { message, micros: DELAY_STEP_US }),
             (QuickAction::Slow, Target::Process(process)) => {
-                let slow = self.world().host(process).is_some_and(|host| host.percent != 100);
-                fault(Fault::Slow { process, percent: if slow { 100 } else { 200 } })
+                let is_slowed = self.world().host(process).is_some_and(|host| host.percent != 100);
+                fault(Fault::Slow { process, percent: if is_slowed { 100 } else { 200 } })
             }
             (QuickAction::Double, Target::Message(message)) => fault(Fault::Duplicate { message }),
             (QuickAction::Now, Target::Message(message)) => Ok(Action::Deliver { message }),
             (QuickAction::Now, Target::Process(process)) => {
                 let world = self.world();
                 let timers = world.host(process).map(|host| host.timers.clone()).unwrap_or_default();
-                let first = timers.iter().min_by_key(|armed| armed.due);
-                first
+                let earliest = timers.iter().min_by_key(|armed| armed.due);
+                earliest
                     .map(|armed| Action::Fire { process, timer: armed.timer })
                     .ok_or_else(|| format!("{process} has no timer set."))
             }
@@ -118,11 +118,12 @@ impl Shown {
         let Some(range) = offers.get(usize::from(offer)).and_then(|kind| kind.argument) else {
             return Action::Request { process, offer, argument };
         };
-        let used = self.recording().acts(0, self.playback.event).iter().filter_map(|(_, act)| match act {
+        let used_arguments = self.recording().acts(0, self.playback.event).iter().filter_map(|(_, act)| match act {
             Action::Request { offer: other, argument, .. } if *other == offer => Some(*argument),
             _ => None,
         });
-        let argument = used.max().map_or(argument, |highest| highest.saturating_add(1)).clamp(range.min, range.max);
+        let argument =
+            used_arguments.max().map_or(argument, |highest| highest.saturating_add(1)).clamp(range.min, range.max);
         Action::Request { process, offer, argument }
     }
 

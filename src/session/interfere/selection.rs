@@ -36,9 +36,9 @@ pub struct SelectionState {
     /// Name of the variable whose explanation is shown.
     pub term: Option<&'static str>,
     /// Selected line of the program, from 1. All events that ran it are highlighted.
-    pub line: Option<u16>,
+    pub program_line: Option<u16>,
     /// Fault that the pointer or the keyboard is on.
-    pub preview: Option<Fault>,
+    pub previewed_fault: Option<Fault>,
     /// Kind of request for which a value was typed, and that value.
     pub request_value: Option<(u8, u32)>,
     /// Network split that is being prepared.
@@ -50,10 +50,10 @@ pub struct SelectionState {
 impl Session {
     pub(in crate::session) fn update_selection(&mut self, message: SelectionMessage) {
         if matches!(message, SelectionMessage::Select(_) | SelectionMessage::Next(_)) {
-            (self.selection.preview, self.selection.request_value) = (None, None);
+            (self.selection.previewed_fault, self.selection.request_value) = (None, None);
         }
         match message {
-            SelectionMessage::Preview(fault) => self.selection.preview = fault,
+            SelectionMessage::Preview(fault) => self.selection.previewed_fault = fault,
             SelectionMessage::RequestValue(offer, value) => self.selection.request_value = Some((offer, value)),
             SelectionMessage::Select(selection) => self.selection.selection = selection,
             SelectionMessage::Next(by) => self.select_next(by),

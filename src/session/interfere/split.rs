@@ -46,15 +46,16 @@ pub struct SplitView {
 impl Shown {
     /// The split that is being chosen.
     pub fn split(&self) -> Option<SplitView> {
-        let (group, count) = (&self.selection.group, self.recording().plan().processes);
+        let (group, process_count) = (&self.selection.group, self.recording().plan().processes);
         if !self.selection.split.open {
             return None;
         }
-        let ticks =
-            ProcessId::all(count.min(MAX_TICK_BOXES)).map(|process| (process, group.contains(&process))).collect();
+        let ticks = ProcessId::all(process_count.min(MAX_TICK_BOXES))
+            .map(|process| (process, group.contains(&process)))
+            .collect();
         let group: Vec<ProcessId> = group.iter().copied().collect();
-        let has_two_sides = !group.is_empty() && group.len() < usize::from(count);
-        let name = has_two_sides.then(|| sentence::capital(&sentence::split(&group, count)));
+        let has_two_sides = !group.is_empty() && group.len() < usize::from(process_count);
+        let name = has_two_sides.then(|| sentence::capital(&sentence::split(&group, process_count)));
         Some(SplitView { ticks, name })
     }
 }

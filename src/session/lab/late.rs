@@ -48,10 +48,10 @@ pub(in crate::session) struct TooLateQuestion {
     plan: Rc<Plan>,
     property: u8,
     /// Event of the violation; `None` once a change has prevented it.
-    violation: Option<u32>,
+    violation_event: Option<u32>,
     /// Last event of the curve.
     last_event: u32,
-    guess: Option<u32>,
+    guessed_event: Option<u32>,
     /// `None` while the learner is asked.
     curve: Option<TooLateCurve>,
 }
@@ -79,8 +79,8 @@ pub struct TooLateView {
 
 /// Event at which a property is violated, if it is still recorded.
 fn violation_event(recording: &Recording, property: u8) -> Option<u32> {
-    let broken = recording.head().violations().iter().find(|broken| broken.property == property)?;
-    Some(broken.event).filter(|event| *event >= recording.first())
+    let violation = recording.head().violations().iter().find(|violation| violation.property == property)?;
+    Some(violation.event).filter(|event| *event >= recording.first())
 }
 
 fn example_run() -> Option<Shown> {
@@ -93,20 +93,22 @@ fn example_run() -> Option<Shown> {
 }
 
 impl TooLateQuestion {
-    fn is_flat(&self) -> bool {
-        self.violation.is_none() && self.curve.as_ref().is_some_and(TooLateCurve::is_flat)
+    fn is_solved(&self) -> bool {
+        self.violation_event.is_none() && self.curve.as_ref().is_some_and(TooLateCurve::is_flat)
     }
 
     /// What the curve says, and the event that it names.
     fn verdict(&self, curve: &TooLateCurve, recording: &Recording) -> (Option<u32>, String) {
-        let most = curve.percent(curve.max_violations());
+        let peak = curve.percent(curve.max_violations());
         let sentence = match curve.lateness() {
-            _ if self.is_flat() => format!("Your change makes the curve flat: {most} of 100 runs go wrong."),
-            _ if self.violation.is_none() => format!("This run goes well, but up to {most} of 100 still go wrong."),
+            _ if self.is_solved() => format!("Your change makes the curve flat: {peak} of 100 runs go wrong."),
+            _ if self.violation_event.is_none() => {
+                format!("This run goes well, but up to {peak} of 100 still go wrong.")
+            }
             Lateness::Always => "From the start: every run ends like this.".to_owned(),
             Lateness::FromStart => "It was likely from the start: look at the rules.".to_owned(),
-            Lateness::Never { max_violations: most } => {
-                format!("It was never likely: at most {} of 100 runs end like this.", curve.percent(most))
+            Lateness::Never { max_violations: peak } => {
+                format!("It was never likely: at most {} of 100 runs end like this.", curve.percent(peak))
             }
             Lateness::From(event) => {
                 return (Some(event), format!("After step {event}: {}", telling::narrate(recording, event)));
@@ -135,8 +137,8 @@ impl Session {
                     run.first(),
                     question.last_event,
                 );
-                (question.guess, question.curve) = (guess, Some(curve));
-                if question.is_flat() {
+                (question.guessed_event, question.curve) = (guess, Some(curve));
+                if question.is_solved() {
                     tools.labs.badges |= TOO_LATE_BADGE;
                 }
             }
@@ -158,24 +160,25 @@ impl Session {
             return self.refuse("Finish the question or the lesson first.".to_owned());
         }
         let recording = self.recording();
-        let mut recorded = recording.head().violations().iter().filter(|broken| broken.event >= recording.first());
-        let at_playhead = recorded.clone().find(|broken| broken.event == self.playback.event);
-        let Some(broken) = at_playhead.or_else(|| recorded.next()) else {
+        let mut recorded =
+            recording.head().violations().iter().filter(|violation| violation.event >= recording.first());
+        let at_playhead = recorded.clone().find(|violation| violation.event == self.playback.event);
+        let Some(violation) = at_playhead.or_else(|| recorded.next()) else {
             return self.refuse("Nothing is violated in this run: leave out a rule, or add a fault.".to_owned());
         };
-        let last = broken.event;
+        let last_event = violation.event;
         self.workspace.labs.too_late = Some(TooLateQuestion {
             run_serial: self.run.opened,
             branch: self.run.branch,
             plan: recording.plan().clone(),
-            property: broken.property,
-            violation: Some(last),
-            last_event: last,
-            guess: None,
+            property: violation.property,
+            violation_event: Some(last_event),
+            last_event,
+            guessed_event: None,
             curve: None,
         });
         (self.view.density, self.view.panel, self.questions.active) = (Density::Simple, Panel::None, None);
-        self.seek(last);
+        self.seek(last_event);
     }
 
     fn plan_with_varying_delays(&self) -> Option<Plan> {
@@ -199,12 +202,14 @@ impl Session {
         if question.run_serial != self.run.opened || question.plan.program != plan.program {
             return;
         }
-        if !self.is_watched() || (question.branch, question.violation, &question.plan) == (branch, violation, &plan) {
+        if !self.is_watched()
+            || (question.branch, question.violation_event, &question.plan) == (branch, violation, &plan)
+        {
             self.workspace.labs.too_late = Some(question);
         } else if question.curve.is_some() {
-            let last = violation.unwrap_or(question.last_event.clamp(recording.first(), recording.last()));
+            let last_event = violation.unwrap_or(question.last_event.clamp(recording.first(), recording.last()));
             self.workspace.labs.too_late =
-                Some(TooLateQuestion { branch, plan, violation, last_event: last, ..question });
+                Some(TooLateQuestion { branch, plan, violation_event: violation, last_event, ..question });
             self.update_too_late(TooLateMessage::ShowCurve(None));
         }
     }
@@ -214,7 +219,7 @@ impl Session {
         let question = self.workspace.labs.too_late.as_ref().filter(|_| self.lens.process.is_none())?;
         let (recording, playhead) = (self.recording(), self.playback.event.min(question.last_event));
         let property = &recording.algorithm().properties().get(usize::from(question.property))?.name;
-        let asking = TooLateView {
+        let question_view = TooLateView {
             sentence: format!("Violated: “{property}”. Go back to the step from which on that was likely."),
             too_late_event: None,
             violation_percents: Vec::new(),
@@ -225,11 +230,11 @@ impl Session {
                 ("From this step on".to_owned(), TooLateMessage::ShowCurve(Some(playhead)).into()),
                 ("Just show me".to_owned(), TooLateMessage::ShowCurve(None).into()),
             ],
-            is_solved: question.is_flat(),
+            is_solved: question.is_solved(),
         };
-        let Some(curve) = &question.curve else { return Some(asking) };
+        let Some(curve) = &question.curve else { return Some(question_view) };
         let (event, verdict) = question.verdict(curve, recording);
-        let sentence = match question.guess {
+        let sentence = match question.guessed_event {
             Some(guess) if event == Some(guess) => format!("Right. {verdict}"),
             Some(guess) => format!("You said step {guess}. {verdict}"),
             None => verdict,
@@ -245,12 +250,12 @@ impl Session {
             violation_percents,
             playhead_caption,
             choices: self.choices_after_curve(question, event),
-            ..asking
+            ..question_view
         })
     }
 
     fn choices_after_curve(&self, question: &TooLateQuestion, too_late: Option<u32>) -> Vec<(String, SessionMessage)> {
-        if question.is_flat() {
+        if question.is_solved() {
             return vec![("Back to the run".to_owned(), TooLateMessage::Close.into())];
         }
         let mut choices = Vec::new();
@@ -258,8 +263,8 @@ impl Session {
             choices.push(("Go there".to_owned(), PlaybackMessage::Seek(event).into()));
         }
         if let Some(rule) = question.plan.broken_rules().next() {
-            let mend = RunMessage::Configure(SetupMessage::Variant(rule.to_owned(), false));
-            choices.push(("With the rule".to_owned(), mend.into()));
+            let restore_rule = RunMessage::Configure(SetupMessage::Variant(rule.to_owned(), false));
+            choices.push(("With the rule".to_owned(), restore_rule.into()));
         }
         if question.branch == 0 && matches!(question.plan.network.delay, DelayDistribution::Constant { .. }) {
             choices.push(("Let delays vary".to_owned(), TooLateMessage::VaryDelays.into()));

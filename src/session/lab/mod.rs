@@ -18,7 +18,7 @@ pub enum LabMessage {
     Play(Move),
     Undo,
     /// Begins or ends a presentation, and stays in the laboratory.
-    Present,
+    TogglePresentation,
     /// Opens the search, which finds these moves by their names as long as it is open.
     Search(Vec<(String, SessionMessage)>),
     /// Message to “When was it too late?”, which is shown below a run instead of covering it.
@@ -44,7 +44,7 @@ impl Session {
             (LabMessage::Open(link), _) if link == TOO_LATE_LINK => {
                 return self.update_too_late(TooLateMessage::OpenExample);
             }
-            (LabMessage::Search(moves), _) => return self.search_with_moves(moves),
+            (LabMessage::Search(moves), _) => return self.open_lab_search(moves),
             (LabMessage::Show(kind), Some(lab)) if lab.kind == kind => {}
             (LabMessage::Show(kind), open) => *open = Some(Lab::new(kind)),
             (LabMessage::Open(link), open) => match Lab::from_link(&link) {
@@ -54,7 +54,7 @@ impl Session {
             (_, None) => return,
             (LabMessage::Play(lab_move), Some(lab)) => labs.badges |= lab.play(lab_move),
             (LabMessage::Undo, Some(lab)) => lab.undo(),
-            (LabMessage::Present, _) => self.update_presentation(PresentMessage::Toggle),
+            (LabMessage::TogglePresentation, _) => self.update_presentation(PresentMessage::Toggle),
         }
         self.workspace.labs.link = self.workspace.labs.open.as_ref().map(Lab::link).unwrap_or_default();
         (self.view.panel, self.playback.playing) = (Panel::Lab, false);

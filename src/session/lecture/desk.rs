@@ -32,8 +32,8 @@ pub enum LectureMessage {
     /// Restores the lecture that was deleted last.
     UndoDelete,
     /// Adds what is shown to the lecture that is looked at, else to the newest; without any, it begins one.
-    Add,
-    /// Adds the drawing of *Draw* to the same lecture as `Add` would.
+    AddShown,
+    /// Adds the drawing of *Draw* to the same lecture as `AddShown` would.
     AddDrawing,
     /// Removes the step with this index from the selected lecture.
     RemoveStep(u16),
@@ -76,7 +76,7 @@ pub struct LectureLibrary {
     pub(in crate::session) open: Option<OpenLecture>,
     /// Lecture that was left before its end.
     pub(in crate::session) interrupted: Option<OpenLecture>,
-    pub(in crate::session) deleted: Option<(usize, Lecture)>,
+    pub(in crate::session) last_deleted: Option<(usize, Lecture)>,
     pub(in crate::session) votes: Votes,
 }
 
@@ -115,27 +115,27 @@ impl Session {
             }
             LectureMessage::RestoreSaved(text) => self.workspace.lectures.own = Lecture::read_all(&text),
             LectureMessage::Import(text) => self.import_lecture(&text),
-            LectureMessage::Select(name) => {
-                self.workspace.lectures.selected = name;
+            LectureMessage::Select(lecture_id) => {
+                self.workspace.lectures.selected = lecture_id;
                 self.view.panel = Panel::Learn;
             }
-            LectureMessage::Present(name) => match self.lecture(&name) {
+            LectureMessage::Present(lecture_id) => match self.lecture(&lecture_id) {
                 Some(lecture) => self.present_lecture(OpenLecture { lecture: Rc::new(lecture), step_number: 0 }),
                 None => self.refuse("This lecture is not here. Learn lists those that are.".to_owned()),
             },
             LectureMessage::Resume => match self.workspace.lectures.interrupted.take() {
-                Some(left) => self.present_lecture(left),
+                Some(interrupted) => self.present_lecture(interrupted),
                 None => self.refuse("No lecture was left before its end.".to_owned()),
             },
-            LectureMessage::AddVotes(answer, by) => self.count_votes(answer, by),
+            LectureMessage::AddVotes(answer, by) => self.add_votes(answer, by),
             LectureMessage::VoteAgain => self.vote_again(),
             message => self.edit_lecture(message),
         }
     }
 
-    pub(in crate::session) fn lecture(&self, name: &LectureId) -> Option<Lecture> {
+    pub(in crate::session) fn lecture(&self, lecture_id: &LectureId) -> Option<Lecture> {
         let library = &self.workspace.lectures;
-        match name {
+        match lecture_id {
             LectureId::Shipped(index) => library.shipped().get(usize::from(*index)).cloned(),
             LectureId::Own(index) => library.own.get(usize::from(*index)).cloned(),
             LectureId::Lesson(id) => self.workspace.learning.lessons().get(id).map(Lecture::of_lesson),
@@ -149,8 +149,8 @@ impl Session {
     }
 
     fn import_lecture(&mut self, text: &str) {
-        let read = if Lecture::is_link(text) { Lecture::from_link(text) } else { Lecture::read(text) };
-        match read {
+        let parsed = if Lecture::is_link(text) { Lecture::from_link(text) } else { Lecture::read(text) };
+        match parsed {
             Ok(lecture) => {
                 self.add_own_lecture(lecture);
                 self.notify("The lecture is among yours now.".to_owned());

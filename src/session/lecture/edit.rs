@@ -26,8 +26,8 @@ impl Session {
     pub(in crate::session) fn edit_lecture(&mut self, message: LectureMessage) {
         match message {
             LectureMessage::New => self.add_lecture_step(self.current_lecture_item(), true),
-            LectureMessage::Copy(name) => {
-                if let Some(lecture) = self.lecture(&name) {
+            LectureMessage::Copy(id) => {
+                if let Some(lecture) = self.lecture(&id) {
                     self.add_own_lecture(lecture);
                 }
             }
@@ -37,19 +37,19 @@ impl Session {
                 if index < library.own.len() {
                     let removed = library.own.remove(index);
                     let text = format!("“{}” is deleted.", removed.title);
-                    (library.deleted, library.selected) = (Some((index, removed)), None);
+                    (library.last_deleted, library.selected) = (Some((index, removed)), None);
                     library.bump_revision();
                     self.notify(text);
                 }
             }
             LectureMessage::UndoDelete => {
                 let library = &mut self.workspace.lectures;
-                if let Some((index, lecture)) = library.deleted.take() {
+                if let Some((index, lecture)) = library.last_deleted.take() {
                     library.own.insert(index.min(library.own.len()), lecture);
                     library.bump_revision();
                 }
             }
-            LectureMessage::Add => self.add_lecture_step(self.current_lecture_item(), false),
+            LectureMessage::AddShown => self.add_lecture_step(self.current_lecture_item(), false),
             LectureMessage::AddDrawing => self.add_lecture_step(self.drawing_item(), false),
             LectureMessage::RemoveStep(index) => {
                 _ = self.with_selected_lecture(|lecture| {
@@ -92,9 +92,9 @@ impl Session {
     }
 
     /// Puts a step at the end of a lecture, or at the beginning of a new one.
-    fn add_lecture_step(&mut self, show: Result<LectureItem, &'static str>, is_new_lecture: bool) {
-        let step = match show {
-            Ok(show) => LectureStep { show, ask: String::new(), minutes: 2, note: String::new() },
+    fn add_lecture_step(&mut self, item: Result<LectureItem, &'static str>, is_new_lecture: bool) {
+        let step = match item {
+            Ok(item) => LectureStep { show: item, ask: String::new(), minutes: 2, note: String::new() },
             Err(why) => return self.refuse(why.to_owned()),
         };
         if is_new_lecture || self.workspace.lectures.own.is_empty() {
@@ -105,16 +105,16 @@ impl Session {
             });
         }
         let title = self.step_title(&step);
-        let mut added = None;
+        let mut success_notice = None;
         self.with_selected_lecture(|lecture| {
             lecture.steps.push(step);
             // A lecture that fails to parse again would be lost at the next visit.
             match Lecture::read(&lecture.to_json()) {
-                Ok(_) => added = Some(format!("Step {} of “{}”: {title}", lecture.steps.len(), lecture.title)),
+                Ok(_) => success_notice = Some(format!("Step {} of “{}”: {title}", lecture.steps.len(), lecture.title)),
                 Err(_) => _ = lecture.steps.pop(),
             }
         });
-        match added {
+        match success_notice {
             Some(text) => self.notify(text),
             None => self.refuse("This lecture is full: take a step out, or begin another one.".to_owned()),
         }
@@ -125,16 +125,16 @@ impl Session {
         if let Some((id, place)) = self.lesson_and_beat() {
             return Ok(LectureItem::Lesson(format!("{id}/{}", place + 1)));
         }
-        if let Some(asked) = self
+        if let Some(active) = self
             .questions
             .active
             .as_ref()
-            .filter(|asked| asked.turn_result.is_some() && !asked.question.scenario.is_empty())
+            .filter(|active| active.turn_consequence.is_some() && !active.question.scenario.is_empty())
         {
-            let (algorithm, scenario) = (self.run.entry.card.id, &asked.question.scenario);
-            return Ok(LectureItem::Change(format!("{algorithm}/{scenario}/{}", asked.index + 1)));
+            let (algorithm, scenario) = (self.run.entry.card.id, &active.question.scenario);
+            return Ok(LectureItem::Change(format!("{algorithm}/{scenario}/{}", active.index + 1)));
         }
-        if let Some(place) = self.named_question() {
+        if let Some(place) = self.linkable_question() {
             return Ok(LectureItem::Question(place.to_path()));
         }
         let (title, link) = match (self.question_view(), &self.run.shipped) {

@@ -26,8 +26,8 @@ impl Session {
     /// Number of the step that is shown, from 1, and of all; `None` while no lecture is given.
     pub fn lecture_progress(&self) -> Option<(usize, usize)> {
         let open = self.workspace.lectures.open.as_ref()?;
-        let all = open.lecture.steps.len();
-        Some((open.step_number.min(all), all))
+        let step_count = open.lecture.steps.len();
+        Some((open.step_number.min(step_count), step_count))
     }
 
     /// The opening or closing slide, while it is shown.
@@ -76,12 +76,12 @@ impl Session {
     fn show_lecture_step(&mut self, step: &LectureStep) -> bool {
         self.view.density = Density::Simple;
         match &step.show {
-            LectureItem::Question(name) => self.with_question(name, Session::open_question),
-            LectureItem::Change(name) => self.with_question(name, Session::show_change),
-            LectureItem::Run(stretch) => self.show_stretch(stretch),
-            LectureItem::Lesson(name) => {
-                let (id, part) = parse_lesson_step(name);
-                self.update_lesson(LessonMessage::OpenAt(id.to_owned(), part));
+            LectureItem::Question(path) => self.with_question(path, Session::open_question),
+            LectureItem::Change(path) => self.with_question(path, Session::show_question_turn),
+            LectureItem::Run(excerpt) => self.show_excerpt(excerpt),
+            LectureItem::Lesson(path) => {
+                let (id, beat) = parse_lesson_step(path);
+                self.update_lesson(LessonMessage::OpenAt(id.to_owned(), beat));
                 true
             }
             LectureItem::Own { link, .. } if DrawingPanel::is_link(link) => {
@@ -101,44 +101,44 @@ impl Session {
         }
     }
 
-    fn with_question(&mut self, name: &str, show: fn(&mut Session, QuestionRef)) -> bool {
-        let Some(next) = QuestionRef::parse(name) else {
-            self.refuse(format!("There is no question “{name}”."));
+    fn with_question(&mut self, path: &str, show: fn(&mut Session, QuestionRef)) -> bool {
+        let Some(question_id) = QuestionRef::parse(path) else {
+            self.refuse(format!("There is no question “{path}”."));
             return false;
         };
-        if next.algorithm.as_deref().is_some_and(|algorithm| !self.view.questions.has(algorithm)) {
+        if question_id.algorithm.as_deref().is_some_and(|algorithm| !self.view.questions.has(algorithm)) {
             self.refuse("The questions are still being loaded: press again in a moment.".to_owned());
             return false;
         }
-        show(self, next);
+        show(self, question_id);
         true
     }
 
     /// Makes the change that a question names. If it is not open, the run first goes to where it is answered.
-    fn show_change(&mut self, question_id: QuestionRef) {
-        let is_open = self.question_view().and_then(|asked| asked.place).as_ref() == Some(&question_id);
-        if !is_open || self.questions.active.as_ref().is_some_and(|asked| asked.turn_result.is_some()) {
+    fn show_question_turn(&mut self, question_id: QuestionRef) {
+        let is_open = self.question_view().and_then(|question| question.place).as_ref() == Some(&question_id);
+        if !is_open || self.questions.active.as_ref().is_some_and(|question| question.turn_consequence.is_some()) {
             self.open_question(question_id);
         }
         self.play_on_without_answer();
         self.skip_playback();
-        if let Some(asked) = &mut self.questions.active {
-            asked.phase = Phase::Told;
+        if let Some(question) = &mut self.questions.active {
+            question.phase = Phase::Told;
         }
-        self.turn_outcome(false);
+        self.play_turn(false);
     }
 
-    fn show_stretch(&mut self, stretch: &RunExcerpt) -> bool {
-        let target = QuestionRef::parse(&stretch.of);
+    fn show_excerpt(&mut self, excerpt: &RunExcerpt) -> bool {
+        let target = QuestionRef::parse(&excerpt.of);
         let entry = target.as_ref().and_then(|target| catalog::find(target.algorithm.as_deref()?));
         let shipped = entry.zip(target).and_then(|(entry, target)| Some((entry, entry.scenario(&target.scenario)?)));
         let Some((entry, shipped)) = shipped else {
-            self.refuse(format!("There is no run “{}”.", stretch.of));
+            self.refuse(format!("There is no run “{}”.", excerpt.of));
             return false;
         };
         let mut run = Shown::shipped(entry, shipped);
-        run.recording_mut().record_to(stretch.from.saturating_add(1));
-        run.playback.event = stretch.from.min(run.recording().last());
+        run.recording_mut().record_to(excerpt.from.saturating_add(1));
+        run.playback.event = excerpt.from.min(run.recording().last());
         self.open_run(run);
         true
     }
@@ -157,15 +157,15 @@ impl Session {
             LectureItem::Run(RunExcerpt { to: Some(to), .. }) => *to,
             _ => self.story_end(),
         };
-        let asked = self.questions.active.as_ref().map(|asked| (asked.phase, asked.stop_event));
-        let is_framed = self.view.presenting.is_some_and(|presenting| presenting.framed);
-        match asked {
+        let question = self.questions.active.as_ref().map(|question| (question.phase, question.stop_event));
+        let are_answers_framed = self.view.presenting.is_some_and(|presenting| presenting.framed);
+        match question {
             Some((Phase::Coming | Phase::Running, _)) => self.skip_playback(),
             // The steps before the question are told one by one.
             Some((Phase::Open, stop)) if event < stop => return false,
-            Some((Phase::Open, _)) if !is_framed => self.frame_answers(true),
+            Some((Phase::Open, _)) if !are_answers_framed => self.frame_answers(true),
             None if event < end => {
-                let next = self.remote_stops().into_iter().find(|step| *step > event && *step <= end);
+                let next = self.remote_control_stops().into_iter().find(|step| *step > event && *step <= end);
                 self.recording_mut().record_to(end.saturating_add(1));
                 self.seek(next.unwrap_or(end));
             }
@@ -180,19 +180,20 @@ impl Session {
             return false;
         };
         let from = match self.lecture_step().map(|step| &step.show) {
-            Some(LectureItem::Run(stretch)) => stretch.from,
+            Some(LectureItem::Run(excerpt)) => excerpt.from,
             Some(_) if self.lecture_drawing_link().is_some() => self.playback.event,
             Some(LectureItem::Change(_)) => self.playback.event,
             Some(_) => match &self.questions.active {
                 // Back before the answer, the question is open again.
-                Some(asked) if asked.phase == Phase::Open => self.playback.event,
+                Some(question) if question.phase == Phase::Open => self.playback.event,
                 Some(_) => return false,
                 None => 0,
             },
             None => self.playback.event,
         };
         if self.playback.event > from {
-            let earlier = self.remote_stops().into_iter().rfind(|step| *step < self.playback.event).unwrap_or(0);
+            let earlier =
+                self.remote_control_stops().into_iter().rfind(|step| *step < self.playback.event).unwrap_or(0);
             self.seek(earlier.max(from));
         } else if step_number > 0 {
             self.go_to_lecture_step(step_number - 1);

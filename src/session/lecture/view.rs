@@ -13,7 +13,7 @@ pub struct LectureRow {
     pub title: String,
     /// Question with which it begins.
     pub question: String,
-    pub steps: usize,
+    pub step_count: usize,
     pub minutes: u32,
 }
 
@@ -23,7 +23,7 @@ pub struct LectureView {
     pub id: LectureId,
     pub lecture: Lecture,
     /// Title of each step.
-    pub titles: Vec<String>,
+    pub step_titles: Vec<String>,
     /// The fragment of its link; none if it is too long for one.
     pub link: Option<String>,
 }
@@ -43,11 +43,11 @@ impl Session {
     /// The lectures of the person's own, then those that ship.
     pub fn lecture_list(&self) -> (Vec<LectureRow>, Vec<LectureRow>) {
         let library = &self.workspace.lectures;
-        let row = |lecture: &Lecture, name: LectureId| LectureRow {
-            id: name,
+        let row = |lecture: &Lecture, id: LectureId| LectureRow {
+            id,
             title: lecture.title.clone(),
             question: lecture.ask.clone(),
-            steps: lecture.steps.len(),
+            step_count: lecture.steps.len(),
             minutes: lecture.total_minutes(),
         };
         let own = (0..).zip(&library.own).map(|(index, lecture)| row(lecture, LectureId::Own(index)));
@@ -57,21 +57,25 @@ impl Session {
 
     /// The lecture whose steps are looked at.
     pub fn lecture_view(&self) -> Option<LectureView> {
-        let name = self.workspace.lectures.selected.clone()?;
-        let lecture = self.lecture(&name)?;
+        let id = self.workspace.lectures.selected.clone()?;
+        let lecture = self.lecture(&id)?;
         let titles = lecture.steps.iter().map(|step| self.step_title(step)).collect();
         let link = lecture.to_link();
-        Some(LectureView { id: name, lecture, titles, link })
+        Some(LectureView { id, lecture, step_titles: titles, link })
     }
 
     /// Title of the lecture that was left before its end, and the step at which it was left.
     pub fn interrupted_lecture(&self) -> Option<(&str, usize)> {
-        self.workspace.lectures.interrupted.as_ref().map(|left| (left.lecture.title.as_str(), left.step_number))
+        self.workspace
+            .lectures
+            .interrupted
+            .as_ref()
+            .map(|interrupted| (interrupted.lecture.title.as_str(), interrupted.step_number))
     }
 
     /// Whether a lecture was deleted last, and can be put back.
     pub fn has_deleted_lecture(&self) -> bool {
-        self.workspace.lectures.deleted.is_some()
+        self.workspace.lectures.last_deleted.is_some()
     }
 
     /// Notes for the speaker, while a lecture is given.
@@ -79,10 +83,10 @@ impl Session {
         let open = self.workspace.lectures.open.as_ref()?;
         let lecture = &open.lecture;
         let step_count = lecture.steps.len();
-        let title = |at: usize| match at.checked_sub(1).map(|place| lecture.steps.get(place)) {
+        let title = |step_number: usize| match step_number.checked_sub(1).map(|place| lecture.steps.get(place)) {
             None => lecture.ask.clone(),
             Some(Some(step)) => self.step_title(step),
-            Some(None) if at == step_count + 1 => lecture.remember.clone(),
+            Some(None) if step_number == step_count + 1 => lecture.remember.clone(),
             Some(None) => String::new(),
         };
         let step = self.lecture_step();
@@ -103,7 +107,7 @@ impl Session {
 
     /// Title of a step. The text of a question is known only once its file is loaded.
     pub(in crate::session) fn step_title(&self, step: &LectureStep) -> String {
-        let scenario = |path: &str| {
+        let scenario_title = |path: &str| {
             let target = QuestionRef::parse(path)?;
             let entry = catalog::find(target.algorithm.as_deref()?)?;
             Some(format!("{}: {}", entry.card.name, entry.scenario(&target.scenario)?.title))
@@ -112,13 +116,13 @@ impl Session {
             let target = QuestionRef::parse(path)?;
             self.view.questions.by_reference(target.algorithm.as_deref()?, &target).cloned()
         };
-        let named = match &step.show {
-            LectureItem::Question(path) => question(path).map(|question| question.ask).or_else(|| scenario(path)),
+        let known_title = match &step.show {
+            LectureItem::Question(path) => question(path).map(|question| question.ask).or_else(|| scenario_title(path)),
             LectureItem::Change(path) => {
                 let change = question(path).and_then(|question| Some(question.turn?.label));
-                change.or_else(|| scenario(path)).map(|label| format!("What if? {label}"))
+                change.or_else(|| scenario_title(path)).map(|label| format!("What if? {label}"))
             }
-            LectureItem::Run(stretch) => scenario(&stretch.of),
+            LectureItem::Run(excerpt) => scenario_title(&excerpt.of),
             LectureItem::Lesson(target) => {
                 let (id, part) = parse_lesson_step(target);
                 let lesson = self.workspace.learning.lessons().get(id);
@@ -127,9 +131,9 @@ impl Session {
             }
             LectureItem::Own { title, .. } => Some(title.clone()),
         };
-        named.unwrap_or_else(|| match &step.show {
+        known_title.unwrap_or_else(|| match &step.show {
             LectureItem::Question(path) | LectureItem::Change(path) | LectureItem::Lesson(path) => path.clone(),
-            LectureItem::Run(stretch) => stretch.of.clone(),
+            LectureItem::Run(excerpt) => excerpt.of.clone(),
             LectureItem::Own { title, .. } => title.clone(),
         })
     }

@@ -25,39 +25,39 @@ impl Session {
         self.view.presenting.filter(|presenting| presenting.counts_votes)?;
         let question = self.question_view()?;
         let votes = self.workspace.lectures.votes.0.get(&question.ask);
-        let hands = |index: usize| -> Vec<u16> {
-            let counted = |vote: &Vec<u16>| vote.get(index).copied().unwrap_or(0);
+        let tally = |index: usize| -> Vec<u16> {
+            let counted = |round: &Vec<u16>| round.get(index).copied().unwrap_or(0);
             votes.map_or_else(|| vec![0], |votes| votes.iter().map(counted).collect())
         };
-        let total = |vote: &Vec<u16>| vote.iter().fold(0u16, |sum, hands| sum.saturating_add(*hands));
+        let total = |round: &Vec<u16>| round.iter().fold(0u16, |sum, tally| sum.saturating_add(*tally));
         let max_total = votes.into_iter().flatten().map(total).max().unwrap_or(0).max(1);
-        let answers = question.answers.iter().enumerate().map(|(index, answer)| (answer.text.clone(), hands(index)));
+        let answers = question.answers.iter().enumerate().map(|(index, answer)| (answer.text.clone(), tally(index)));
         Some(VotesView { answers: answers.collect(), max_total })
     }
 
     /// The votes on the question that is shown, and the number of its answers.
     fn current_votes_mut(&mut self) -> Option<(&mut Vec<Vec<u16>>, usize)> {
-        let (ask, answers) = self.question_view().map(|question| (question.ask, question.answers.len()))?;
-        let votes = self.workspace.lectures.votes.0.get_or_insert_with(ask, || vec![vec![0; answers]]);
-        Some((votes, answers))
+        let (ask, answer_count) = self.question_view().map(|question| (question.ask, question.answers.len()))?;
+        let votes = self.workspace.lectures.votes.0.get_or_insert_with(ask, || vec![vec![0; answer_count]]);
+        Some((votes, answer_count))
     }
 
-    pub(in crate::session) fn count_votes(&mut self, answer: u16, by: i16) {
+    pub(in crate::session) fn add_votes(&mut self, answer: u16, by: i16) {
         let Some((votes, _)) = self.current_votes_mut() else {
             return self.refuse("There is no question to vote on.".to_owned());
         };
-        if let Some(hands) = votes.last_mut().and_then(|vote| vote.get_mut(usize::from(answer))) {
-            *hands = hands.saturating_add_signed(by).min(MAX_VOTES);
+        if let Some(count) = votes.last_mut().and_then(|round| round.get_mut(usize::from(answer))) {
+            *count = count.saturating_add_signed(by).min(MAX_VOTES);
         }
     }
 
     pub(in crate::session) fn vote_again(&mut self) {
-        let Some((votes, answers)) = self.current_votes_mut() else {
+        let Some((votes, answer_count)) = self.current_votes_mut() else {
             return self.refuse("There is no question to vote on.".to_owned());
         };
         if votes.len() > 1 {
             votes.remove(0);
         }
-        votes.push(vec![0; answers]);
+        votes.push(vec![0; answer_count]);
     }
 }

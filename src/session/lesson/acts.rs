@@ -23,33 +23,34 @@ pub struct ActGroup {
 
 impl Shown {
     /// Acts that are possible now, for these verbs.
-    pub(in crate::session) fn acts_for(&self, verbs: &[ActionKind]) -> Vec<ActGroup> {
+    pub(in crate::session) fn possible_acts(&self, kinds: &[ActionKind]) -> Vec<ActGroup> {
         let world = self.world();
-        let group = |verb: &ActionKind| {
-            let acts = candidate_acts(&world, *verb).into_iter().filter(|(_, action)| world.refusal(action).is_none());
-            ActGroup { verb: *verb, acts: acts.take(MAX_OFFERED).collect() }
+        let group = |action_kind: &ActionKind| {
+            let acts =
+                candidate_acts(&world, *action_kind).into_iter().filter(|(_, action)| world.refusal(action).is_none());
+            ActGroup { verb: *action_kind, acts: acts.take(MAX_OFFERED).collect() }
         };
-        verbs.iter().map(group).filter(|group| !group.acts.is_empty()).collect()
+        kinds.iter().map(group).filter(|group| !group.acts.is_empty()).collect()
     }
 }
 
-fn candidate_acts(world: &World, verb: ActionKind) -> Vec<(String, Action)> {
+fn candidate_acts(world: &World, action_kind: ActionKind) -> Vec<(String, Action)> {
     let processes = || ProcessId::all(world.plan().processes);
     let for_each_process = |fault: fn(ProcessId) -> Fault| {
         processes().map(|process| (process.to_string(), Action::Fault(fault(process)))).collect()
     };
-    match verb {
+    match action_kind {
         ActionKind::Crash => for_each_process(|process| Fault::Crash { process }),
         ActionKind::Recover => for_each_process(|process| Fault::Recover { process }),
         ActionKind::Pause => for_each_process(|process| Fault::Pause { process }),
         ActionKind::Resume => for_each_process(|process| Fault::Resume { process }),
         ActionKind::Isolate => {
             let all: Vec<ProcessId> = processes().collect();
-            let alone = all.iter().map(|process| vec![*process]);
+            let singletons = all.iter().map(|process| vec![*process]);
             // Of larger groups, only the first n processes are offered.
-            let together = (2..all.len().saturating_sub(1)).map(|count| all[..count].to_vec());
+            let prefixes = (2..all.len().saturating_sub(1)).map(|count| all[..count].to_vec());
             let isolate = |group: Vec<ProcessId>| (sentence::names(&group), Action::Fault(Fault::Isolate { group }));
-            alone.chain(together).map(isolate).collect()
+            singletons.chain(prefixes).map(isolate).collect()
         }
         ActionKind::Heal => vec![("every link".to_owned(), Action::Fault(Fault::HealAll))],
         ActionKind::Cut => {
@@ -67,23 +68,23 @@ fn candidate_acts(world: &World, verb: ActionKind) -> Vec<(String, Action)> {
                 PendingEvent::Timer { process, timer } => Some((process, timer)),
                 PendingEvent::Message(_) => None,
             });
-            let named = |(process, timer)| {
+            let labelled_act = |(process, timer)| {
                 (format!("{process}: {}", world.algorithm().timer_name(timer)), Action::Fire { process, timer })
             };
-            timers.map(named).collect()
+            timers.map(labelled_act).collect()
         }
         ActionKind::Deliver | ActionKind::Delay | ActionKind::Drop => {
-            let named = |message: &crate::sim::InFlight| {
+            let labelled_act = |message: &crate::sim::InFlight| {
                 let kind = world.algorithm().kinds().get(usize::from(message.kind)).map_or("message", |kind| kind.name);
                 let id = message.id;
-                let action = match verb {
+                let action = match action_kind {
                     ActionKind::Deliver => Action::Deliver { message: id },
                     ActionKind::Delay => Action::Fault(Fault::Delay { message: id, micros: DELAY_US }),
                     _ => Action::Fault(Fault::Drop { message: id }),
                 };
                 (format!("{kind} {}→{}", id.from, id.to), action)
             };
-            messages_in_flight(world).map(named).collect()
+            messages_in_flight(world).map(labelled_act).collect()
         }
     }
 }

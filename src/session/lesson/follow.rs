@@ -12,8 +12,8 @@ use crate::session::shown::Shown;
 impl Shown {
     /// Reason why a cut is not the requested one.
     fn wrong_cut_reason(&self, cut: &Frontier) -> String {
-        let torn = self.recording().causal_order().inconsistency(cut);
-        match torn {
+        let orphan_message = self.recording().causal_order().inconsistency(cut);
+        match orphan_message {
             Some((sent, received)) => format!(
                 "{} has received at step {} what {} sends only at step {}, outside your cut. No moment is like that.",
                 received.process, received.event, sent.process, sent.event
@@ -34,7 +34,7 @@ impl Session {
             if message.changes_run() && open.phase == Phase::Open {
                 session.judge_task(open);
             }
-            session.arrive_at_outcome(open);
+            session.stop_at_outcome(open);
             session.refresh_beat_notes(open);
         });
     }
@@ -42,12 +42,12 @@ impl Session {
     /// Annotates events with the beat's notes and with the timestamps that it mentions, unless those are its answers.
     pub(super) fn refresh_beat_notes(&mut self, open: &OpenBeat) {
         let run = self.recording();
-        let Some(beat) = self.lesson_of(open).and_then(|lesson| lesson.beats.get(open.beat)) else { return };
+        let Some(beat) = self.lesson_of(open).and_then(|lesson| lesson.beats.get(open.beat_index)) else { return };
         let mut notes = match beat.exercise() {
             Some(Exercise::Fill(_, blanks)) => blanks.notes(run, open.phase == Phase::Told),
             Some(Exercise::Do(_, task)) if matches!(task.until, Goal::Apart(_)) => {
                 let row = |event: u32| run.row(event).filter(|row| row.at_process().is_some());
-                let events = 1..=run.last().min(task.horizon(open.start));
+                let events = 1..=run.last().min(task.horizon(open.start_event));
                 events.filter_map(|event| Some((event, row(event)?.lamport.to_string()))).collect()
             }
             _ => Vec::new(),
@@ -68,36 +68,38 @@ impl Session {
     }
 
     fn lesson_of(&self, open: &OpenBeat) -> Option<&Lesson> {
-        self.workspace.learning.lessons().get(&open.lesson)
+        self.workspace.learning.lessons().get(&open.lesson_id)
     }
 
     /// Records an answer as soon as it is given, without waiting for the deciding event, provided that the run is
     /// unchanged.
     fn record_answer(&mut self, open: &mut OpenBeat) {
-        let Some(asked) = self.questions.active.as_ref().filter(|asked| asked.turn_result.is_none()) else { return };
-        let (phase, given) = (asked.phase, asked.given_answer.clone());
-        let Some(given) = given.filter(|_| matches!(phase, Phase::Running | Phase::Told)) else { return };
+        let Some(asked) = self.questions.active.as_ref().filter(|asked| asked.turn_consequence.is_none()) else {
+            return;
+        };
+        let (phase, answer) = (asked.phase, asked.given_answer.clone());
+        let Some(answer) = answer.filter(|_| matches!(phase, Phase::Running | Phase::Told)) else { return };
         if open.phase == Phase::Open
             && self.recording().decisions().is_empty()
             && **self.recording().plan() == *open.plan
         {
-            self.workspace.learning.record_work(open, Work::Answer(given));
+            self.workspace.learning.record_work(open, Work::Answer(answer));
         }
         open.phase = phase;
     }
 
     fn judge_task(&mut self, open: &mut OpenBeat) {
         let lessons = self.workspace.learning.lessons().clone();
-        let beat = lessons.get(&open.lesson).and_then(|lesson| lesson.beats.get(open.beat));
+        let beat = lessons.get(&open.lesson_id).and_then(|lesson| lesson.beats.get(open.beat_index));
         let Some(Exercise::Do(_, task)) = beat.and_then(|beat| beat.exercise()) else { return };
         open.remark = None;
-        match task.judge(self.recording(), &open.plan, open.start) {
+        match task.judge(self.recording(), &open.plan, open.start_event) {
             TaskStatus::Open => {}
             TaskStatus::Beside(why) => open.remark = Some(why),
             TaskStatus::Done(mut evidence) => {
-                let last = task.horizon(open.start);
-                self.recording_mut().record_to(evidence.event.unwrap_or(last).saturating_add(1));
-                let event = evidence.event.unwrap_or(last).min(self.recording().last()).max(self.playback.event);
+                let horizon = task.horizon(open.start_event);
+                self.recording_mut().record_to(evidence.event.unwrap_or(horizon).saturating_add(1));
+                let event = evidence.event.unwrap_or(horizon).min(self.recording().last()).max(self.playback.event);
                 evidence.event = Some(event);
                 (open.evidence, open.phase) = (Some(evidence), Phase::Running);
                 // The notice about the act would compete with the outcome.
@@ -110,10 +112,12 @@ impl Session {
     }
 
     /// The run stops where it shows that the task is done.
-    fn arrive_at_outcome(&mut self, open: &mut OpenBeat) {
-        let until = open.evidence.as_ref().and_then(|evidence| evidence.event);
-        if let Some(until) = until.filter(|until| open.phase == Phase::Running && self.playback.event >= *until) {
-            self.playback.event = until;
+    fn stop_at_outcome(&mut self, open: &mut OpenBeat) {
+        let outcome_event = open.evidence.as_ref().and_then(|evidence| evidence.event);
+        if let Some(outcome_event) =
+            outcome_event.filter(|outcome_event| open.phase == Phase::Running && self.playback.event >= *outcome_event)
+        {
+            self.playback.event = outcome_event;
             self.playback.playing = false;
             open.phase = Phase::Told;
         }
@@ -121,7 +125,9 @@ impl Session {
 
     /// Grades blanks or a cut. These are graded only on request.
     pub(in crate::session) fn check_beat(&mut self, open: &mut OpenBeat) {
-        let Some(beat) = self.lesson_of(open).and_then(|lesson| lesson.beats.get(open.beat)).cloned() else { return };
+        let Some(beat) = self.lesson_of(open).and_then(|lesson| lesson.beats.get(open.beat_index)).cloned() else {
+            return;
+        };
         match beat.exercise() {
             Some(Exercise::Fill(_, blanks)) => {
                 let grades = blanks.grade(&self.run.branches.get(0).recording, &open.blank_texts);
@@ -139,8 +145,8 @@ impl Session {
                     .causality
                     .cut
                     .clone()
-                    .unwrap_or_else(|| self.recording().causal_order().frontier_at(open.start));
-                if is.is_met_by(self.recording(), open.start, &cut.0) {
+                    .unwrap_or_else(|| self.recording().causal_order().frontier_at(open.start_event));
+                if is.is_met_by(self.recording(), open.start_event, &cut.0) {
                     (open.phase, open.remark) = (Phase::Told, None);
                     self.workspace.learning.record_work(open, Work::Cut(cut.0));
                 } else {

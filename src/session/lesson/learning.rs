@@ -78,7 +78,8 @@ pub struct Learning {
 pub(in crate::session) type GradedSubmission = (Submission, Option<SubmissionReport>);
 
 /// Refusal when a file could not be loaded.
-pub(in crate::session) const NOT_LOADED: &str = "The lesson could not be loaded. Try again when you are connected.";
+pub(in crate::session) const LESSON_NOT_LOADED: &str =
+    "The lesson could not be loaded. Try again when you are connected.";
 
 thread_local! {
     /// Read once, and only when somebody wants to learn.
@@ -91,11 +92,11 @@ impl Learning {
     }
 
     pub(in crate::session) fn record_work(&mut self, open: &OpenBeat, work: Work) {
-        self.progress.record_work(&open.lesson, open.beat, work);
+        self.progress.record_work(&open.lesson_id, open.beat_index, work);
         self.noted += 1;
     }
 
-    fn add(&mut self, id: &str, text: &str) -> Result<(), crate::lesson::LessonError> {
+    fn add_lesson(&mut self, id: &str, text: &str) -> Result<(), crate::lesson::LessonError> {
         let mut lessons = self.lessons().clone();
         Rc::make_mut(&mut lessons).add(id, text)?;
         self.lessons = OnceCell::from(lessons);
@@ -106,13 +107,13 @@ impl Learning {
 /// The open beat (a step of a lesson), with its run.
 #[derive(Clone)]
 pub(in crate::session) struct OpenBeat {
-    pub lesson: String,
-    pub beat: usize,
+    pub lesson_id: String,
+    pub beat_index: usize,
     /// Serial number of the beat's run. If the shown run has another, the person has left the lesson's run.
     pub run_serial: u32,
     /// Plan with which the run began, and the event after which the person may act.
     pub plan: Rc<Plan>,
-    pub start: u32,
+    pub start_event: u32,
     pub phase: Phase,
     /// The events that show that the task is done.
     pub evidence: Option<question::ConditionEvidence>,
@@ -144,8 +145,8 @@ impl Session {
                     open.blank_grades = None;
                 }
             }),
-            LessonMessage::Cut(process, inside) => {
-                self.cut_at(process, inside);
+            LessonMessage::Cut(process, event_count) => {
+                self.cut_at(process, event_count);
                 self.with_beat(|_, open| open.remark = None);
             }
             LessonMessage::Check => self.with_beat(Session::check_beat),
@@ -181,22 +182,22 @@ impl Session {
     pub(in crate::session) fn algorithms_of_lessons(&self) -> Vec<String> {
         let learning = &self.workspace.learning;
         let lesson = |id: &String| learning.lessons().get(id);
-        let handed =
-            learning.submissions.iter().chain(&learning.finished_lesson).map(|(handed, _)| &handed.work.lesson);
-        let named = learning.pending_beat.iter().map(|awaited| &awaited.0).chain(handed);
-        let beats = named.filter_map(lesson).flat_map(|lesson| &lesson.beats);
+        let submitted =
+            learning.submissions.iter().chain(&learning.finished_lesson).map(|(submitted, _)| &submitted.work.lesson);
+        let lesson_ids = learning.pending_beat.iter().map(|awaited| &awaited.0).chain(submitted);
+        let beats = lesson_ids.filter_map(lesson).flat_map(|lesson| &lesson.beats);
         let lectures = &self.workspace.lectures;
-        let lecture = lectures.open.iter().flat_map(|open| open.lecture.algorithms());
-        beats.filter_map(|beat| beat.ask.as_ref()?.algorithm.clone()).chain(lecture).collect()
+        let lecture_algorithms = lectures.open.iter().flat_map(|open| open.lecture.algorithms());
+        beats.filter_map(|beat| beat.ask.as_ref()?.algorithm.clone()).chain(lecture_algorithms).collect()
     }
 
     fn on_lesson_loaded(&mut self, id: &str, text: Option<&str>) {
         let had_failed = self.has_load_failed();
-        let is_read = match id {
+        let is_loaded = match id {
             CHALLENGES_FILE_ID => self.load_challenges(text),
-            _ => text.is_some_and(|text| self.workspace.learning.add(id, text).is_ok()),
+            _ => text.is_some_and(|text| self.workspace.learning.add_lesson(id, text).is_ok()),
         };
-        if !is_read {
+        if !is_loaded {
             self.workspace.learning.failed_files.insert(id.to_owned());
             self.drop_submissions_of(id);
         }
@@ -224,17 +225,17 @@ impl Session {
         let beat = beat.and_then(|beat| learning.lessons().get(id)?.beats.get(beat));
         let question_algorithm = beat.and_then(|beat| beat.ask.as_ref()?.algorithm.as_ref());
         learning.failed_files.contains(id)
-            || question_algorithm.is_some_and(|algorithm| self.workspace.failed_questions.contains(algorithm))
+            || question_algorithm.is_some_and(|algorithm| self.workspace.failed_question_files.contains(algorithm))
     }
 
     fn go_to_beat(&mut self, new_index: impl FnOnce(usize) -> usize) {
         let Some(open) = &self.workspace.learning.open else {
             return self.refuse("No lesson is open.".to_owned());
         };
-        let order = self.workspace.learning.lessons().get(&open.lesson).map(Lesson::beat_order).unwrap_or_default();
-        let here = order.iter().position(|beat| *beat == open.beat).unwrap_or(0);
-        let beat = order.get(new_index(here)).copied().unwrap_or(order.len());
-        self.open_lesson(open.lesson.clone(), Some(beat));
+        let order = self.workspace.learning.lessons().get(&open.lesson_id).map(Lesson::beat_order).unwrap_or_default();
+        let current_index = order.iter().position(|beat| *beat == open.beat_index).unwrap_or(0);
+        let beat = order.get(new_index(current_index)).copied().unwrap_or(order.len());
+        self.open_lesson(open.lesson_id.clone(), Some(beat));
     }
 
     /// Begins this beat, or the first one that is not done.
@@ -253,21 +254,21 @@ impl Session {
         let index = beat.or_else(|| order.iter().copied().find(is_unfinished)).or(order.first().copied()).unwrap_or(0);
         if index >= lesson.beats.len() {
             let work = LessonWork { work: learning.progress.work_in(&id).to_vec(), lesson: id };
-            let ended = (Submission { work, name: String::new() }, None);
-            (self.workspace.learning.open, self.workspace.learning.finished_lesson) = (None, Some(ended));
+            let finished = (Submission { work, name: String::new() }, None);
+            (self.workspace.learning.open, self.workspace.learning.finished_lesson) = (None, Some(finished));
             self.view.panel = Panel::Learn;
             self.grade_submissions();
             return;
         }
-        let question_algorithm = lesson.beats[index].ask.as_ref().and_then(|next| next.algorithm.clone());
+        let question_algorithm = lesson.beats[index].ask.as_ref().and_then(|question_id| question_id.algorithm.clone());
         if let Some(algorithm) = question_algorithm.filter(|algorithm| !self.view.questions.has(algorithm)) {
-            self.workspace.failed_questions.remove(&algorithm);
+            self.workspace.failed_question_files.remove(&algorithm);
             self.workspace.learning.pending_beat = Some((id, Some(index)));
             return;
         }
         let lesson = lesson.clone();
-        if let Err(problem) = self.begin_beat(&lesson, index) {
-            self.refuse(format!("This part of the lesson cannot begin: {problem}."));
+        if let Err(error) = self.begin_beat(&lesson, index) {
+            self.refuse(format!("This part of the lesson cannot begin: {error}."));
         }
     }
 
@@ -281,28 +282,28 @@ impl Session {
             _ => (question.as_ref().map(|question| question.0.clone()).ok_or("its question is missing")?, None, 0),
         };
         let StartedRun { entry, plan, mut run } = setup.begin()?;
-        let nowhere = || "the run does not get there".to_owned();
+        let unreachable_error = || "the run does not get there".to_owned();
         let start = match start {
-            Some(start) => start.reach(&mut run).ok_or_else(nowhere)?,
+            Some(start) => start.reach(&mut run).ok_or_else(unreachable_error)?,
             None => 0,
         };
         let shipped = setup.scenario.as_deref().and_then(|id| catalog::find(&setup.algorithm)?.scenario(id));
         run.record_to(shipped.as_ref().map_or(start + 24, |shipped| shipped.events));
-        let mut next = Shown::from_branches(entry, BranchTree::new(run), 0, start);
-        next.run.title.clone_from(&lesson.title);
-        next.run.shipped = shipped.filter(|shipped| shipped.plan == *plan);
-        self.open_run(next);
+        let mut shown = Shown::from_branches(entry, BranchTree::new(run), 0, start);
+        shown.run.title.clone_from(&lesson.title);
+        shown.run.shipped = shipped.filter(|shipped| shipped.plan == *plan);
+        self.open_run(shown);
         self.workspace.learning.finished_lesson = None;
         if blanks > 0 {
             // The stamps would be the answers.
             self.view.looks.stamp = TimestampKind::None;
         }
         self.workspace.learning.open = Some(OpenBeat {
-            lesson: lesson.id.clone(),
-            beat: index,
+            lesson_id: lesson.id.clone(),
+            beat_index: index,
             run_serial: self.run.opened,
             plan,
-            start,
+            start_event: start,
             phase: Phase::Open,
             evidence: None,
             shows_hint: false,
@@ -322,7 +323,7 @@ impl Session {
         let learning = &self.workspace.learning;
         let awaited = learning.pending_beat.as_ref().and_then(|(id, beat)| Some((id.as_str(), (*beat)?)));
         let open = learning.open.as_ref().filter(|open| open.run_serial == self.run.opened);
-        awaited.or_else(|| open.map(|open| (open.lesson.as_str(), open.beat)))
+        awaited.or_else(|| open.map(|open| (open.lesson_id.as_str(), open.beat_index)))
     }
 
     /// Is the run that is shown that of a lesson?
@@ -332,9 +333,9 @@ impl Session {
 
     /// Does something with the beat whose run is shown.
     pub(in crate::session) fn with_beat(&mut self, change: impl FnOnce(&mut Session, &mut OpenBeat)) {
-        let opened = self.run.opened;
+        let run_serial = self.run.opened;
         let Some(mut open) = self.workspace.learning.open.take() else { return };
-        if open.run_serial == opened {
+        if open.run_serial == run_serial {
             change(self, &mut open);
         }
         // `change` may have opened another beat.

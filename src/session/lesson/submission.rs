@@ -2,7 +2,7 @@
 
 use crate::lesson::{Beat, Grade, LessonWork, Submission, SubmissionReport, reports_csv, submission_links};
 use crate::session::Panel;
-use crate::session::lesson::learning::NOT_LOADED;
+use crate::session::lesson::learning::LESSON_NOT_LOADED;
 use crate::session::session::Session;
 
 /// One submitted solution, in short.
@@ -40,8 +40,9 @@ impl Session {
     /// The first solution that was handed in. [`Session::class_view`] has all, with names and answers.
     pub fn handed_view(&self) -> Option<SubmissionView> {
         let learning = &self.workspace.learning;
-        let (handed, report) = learning.submissions.first()?;
-        let title = learning.lessons().get(&handed.work.lesson).map_or(String::new(), |lesson| lesson.title.clone());
+        let (submission, report) = learning.submissions.first()?;
+        let title =
+            learning.lessons().get(&submission.work.lesson).map_or(String::new(), |lesson| lesson.title.clone());
         let beats =
             report.as_ref().map(|report| report.beats.iter().map(|beat| (beat.ask.clone(), beat.mark)).collect());
         Some(SubmissionView { title, beats })
@@ -59,23 +60,25 @@ impl Session {
 
     /// Opens and grades all submission links in a text.
     pub(in crate::session) fn open_submissions(&mut self, text: &str) {
-        let (mut submissions, mut problems) = (Vec::new(), Vec::new());
+        let (mut submissions, mut errors) = (Vec::new(), Vec::new());
         for (number, link) in (1..).zip(submission_links(text)) {
             match Submission::from_link(link) {
                 Ok(submission) if crate::lesson::LESSON_IDS.contains(&submission.work.lesson.as_str()) => {
                     submissions.push((submission, None))
                 }
-                Ok(_) => problems.push(format!("link {number}: there is no such lesson")),
-                Err(error) => problems.push(format!("link {number}: {error}")),
+                Ok(_) => errors.push(format!("link {number}: there is no such lesson")),
+                Err(error) => errors.push(format!("link {number}: {error}")),
             }
         }
-        if !problems.is_empty() || submissions.is_empty() {
-            let first = problems.first().map_or("there is no link to a lesson in it", String::as_str);
-            let others = match problems.len() {
+        if !errors.is_empty() || submissions.is_empty() {
+            let first_error = errors.first().map_or("there is no link to a lesson in it", String::as_str);
+            let others = match errors.len() {
                 0 | 1 => String::new(),
-                all => format!("; {all} of the {} links cannot be read", all + submissions.len()),
+                error_count => {
+                    format!("; {error_count} of the {} links cannot be read", error_count + submissions.len())
+                }
             };
-            self.refuse(format!("Not opened: {first}{others}."));
+            self.refuse(format!("Not opened: {first_error}{others}."));
         }
         if !submissions.is_empty() {
             self.workspace.learning.submissions = submissions;
@@ -87,18 +90,18 @@ impl Session {
 
     /// Drops the ungraded submissions of a lesson whose files could not be loaded.
     pub(in crate::session) fn drop_submissions_of(&mut self, lesson: &str) {
-        let handed = &mut self.workspace.learning.submissions;
-        let before = handed.len();
-        handed.retain(|(handed, report)| handed.work.lesson != lesson || report.is_some());
-        if handed.len() < before {
-            self.refuse(NOT_LOADED.to_owned());
+        let submitted = &mut self.workspace.learning.submissions;
+        let old_count = submitted.len();
+        submitted.retain(|(submitted, report)| submitted.work.lesson != lesson || report.is_some());
+        if submitted.len() < old_count {
+            self.refuse(LESSON_NOT_LOADED.to_owned());
         }
     }
 
     /// Grades the submissions, and a lesson that has just ended, once their lessons and questions are loaded.
     pub(in crate::session) fn grade_submissions(&mut self) {
         let is_fetched = |algorithm: &String| {
-            self.view.questions.has(algorithm) || self.workspace.failed_questions.contains(algorithm)
+            self.view.questions.has(algorithm) || self.workspace.failed_question_files.contains(algorithm)
         };
         let learning = &self.workspace.learning;
         let is_graded =
@@ -107,20 +110,21 @@ impl Session {
             return;
         }
         let learning = &mut self.workspace.learning;
-        let (mut handed, mut ended) = (std::mem::take(&mut learning.submissions), learning.finished_lesson.take());
-        let mut lacking = None;
-        for (handed, report) in handed.iter_mut().chain(&mut ended).filter(|(_, report)| report.is_none()) {
-            let Some(lesson) = self.workspace.learning.lessons().get(&handed.work.lesson) else { continue };
+        let (mut submitted, mut finished) =
+            (std::mem::take(&mut learning.submissions), learning.finished_lesson.take());
+        let mut incomplete_lesson = None;
+        for (submitted, report) in submitted.iter_mut().chain(&mut finished).filter(|(_, report)| report.is_none()) {
+            let Some(lesson) = self.workspace.learning.lessons().get(&submitted.work.lesson) else { continue };
             let has_question = |beat: &Beat| beat.ask.is_none() || beat.question(&self.view.questions).is_some();
             if lesson.beats.iter().all(has_question) {
-                *report = Some(handed.report(lesson, &self.view.questions));
+                *report = Some(submitted.report(lesson, &self.view.questions));
             } else {
                 // A missing file must not make an answer count as wrong.
-                lacking = Some(lesson.id.clone());
+                incomplete_lesson = Some(lesson.id.clone());
             }
         }
-        (self.workspace.learning.submissions, self.workspace.learning.finished_lesson) = (handed, ended);
-        if let Some(lesson) = lacking {
+        (self.workspace.learning.submissions, self.workspace.learning.finished_lesson) = (submitted, finished);
+        if let Some(lesson) = incomplete_lesson {
             self.drop_submissions_of(&lesson);
         }
     }

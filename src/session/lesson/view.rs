@@ -26,12 +26,12 @@ pub struct LessonRow {
 /// Lesson after its last part: what is to be remembered, and what was wrong.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LessonEndView {
-    pub lesson: String,
+    pub lesson_id: String,
     pub title: String,
     pub takeaways: Vec<String>,
     pub report: SubmissionReport,
     /// The lesson that follows: its id and title.
-    pub next: Option<(String, String)>,
+    pub next_lesson: Option<(String, String)>,
 }
 
 /// The beat that is open.
@@ -108,24 +108,24 @@ impl Shown {
 
     fn task_view(&self, task: &Task, open: &OpenBeat) -> ExerciseView {
         let Goal::Cut { tally, .. } = &task.until else {
-            let groups = if open.phase == Phase::Open { self.acts_for(&task.allow) } else { Vec::new() };
+            let groups = if open.phase == Phase::Open { self.possible_acts(&task.allow) } else { Vec::new() };
             return ExerciseView::Act {
                 groups,
-                faults: task.faults.map(|most| (task.faults_in(self.recording()), most)),
+                faults: task.faults.map(|max_faults| (task.faults_in(self.recording()), max_faults)),
             };
         };
         let recording = self.recording();
-        let whole = recording.causal_order().frontier_at(open.start);
-        let cut = self.causality.cut.clone().unwrap_or_else(|| whole.clone());
+        let full_cut = recording.causal_order().frontier_at(open.start_event);
+        let cut = self.causality.cut.clone().unwrap_or_else(|| full_cut.clone());
         let tallied = tally.as_ref().map(|tally| (tally, tally.count(recording, &cut)));
         let order = recording.causal_order();
         let row = |process: ProcessId| {
             let last = last_in_cut(&order, &cut, process);
             let count = tallied.as_ref().and_then(|(_, tallied)| tallied.processes.get(process.index()).copied());
             let last = sentence::event(recording, last);
-            CutRow { process, inside: cut.of(process), of: whole.of(process), last, count }
+            CutRow { process, inside: cut.of(process), of: full_cut.of(process), last, count }
         };
-        let rows = ProcessId::all(whole.0.len() as u16).map(row).collect();
+        let rows = ProcessId::all(full_cut.0.len() as u16).map(row).collect();
         let sum = tallied.as_ref().map(|(tally, tallied)| (tally.of.clone(), tallied.on_the_way, tallied.sum()));
         ExerciseView::Cut { rows, sum }
     }
@@ -135,15 +135,15 @@ impl Session {
     /// The lesson that has just ended.
     pub fn lesson_end(&self) -> Option<LessonEndView> {
         let learning = &self.workspace.learning;
-        let (ended, report) = learning.finished_lesson.as_ref()?;
-        let lesson = learning.lessons().get(&ended.work.lesson)?;
+        let (submission, report) = learning.finished_lesson.as_ref()?;
+        let lesson = learning.lessons().get(&submission.work.lesson)?;
         let next = learning.lessons().iter().skip_while(|other| other.id != lesson.id).nth(1);
         Some(LessonEndView {
-            lesson: lesson.id.clone(),
+            lesson_id: lesson.id.clone(),
             title: lesson.title.clone(),
             takeaways: lesson.summary().to_vec(),
             report: report.clone()?,
-            next: next.map(|next| (next.id.clone(), next.title.clone())),
+            next_lesson: next.map(|next| (next.id.clone(), next.title.clone())),
         })
     }
 
@@ -166,14 +166,14 @@ impl Session {
     pub fn beat_view(&self) -> Option<BeatView> {
         let learning = &self.workspace.learning;
         let open = learning.open.as_ref()?;
-        let lesson = learning.lessons().get(&open.lesson)?;
-        let beat = lesson.beats.get(open.beat)?;
+        let lesson = learning.lessons().get(&open.lesson_id)?;
+        let beat = lesson.beats.get(open.beat_index)?;
         let work = learning.progress.work_in(&lesson.id);
         let order = lesson.beat_order();
         let mut view = BeatView {
             lesson: lesson.id.clone(),
             title: lesson.title.clone(),
-            place: order.iter().position(|beat| *beat == open.beat)?,
+            place: order.iter().position(|beat| *beat == open.beat_index)?,
             done: order.iter().map(|index| work.get(*index).is_some_and(Option::is_some)).collect(),
             is_elsewhere: open.run_serial != self.run.opened,
             phase: open.phase,
@@ -195,7 +195,7 @@ impl Session {
                 (view.situation, view.told, view.hint) =
                     (blanks.situation.clone(), told(&blanks.told), hint(&blanks.hint));
                 let blank = |(index, blank): (usize, &crate::lesson::Blank)| {
-                    let is_right = open.blank_grades.as_ref().and_then(|marked| marked.get(index).copied());
+                    let is_right = open.blank_grades.as_ref().and_then(|grades| grades.get(index).copied());
                     let text = open.blank_texts.get(index).cloned().unwrap_or_default();
                     let rule = (is_right == Some(false)).then(|| blank.rule.clone());
                     BlankView { label: blanks.label(index), text, is_right, rule }
@@ -216,10 +216,10 @@ impl Session {
     /// whether the cut is consistent.
     pub fn beat_cut(&self) -> Option<(Vec<u32>, bool)> {
         let open = self.workspace.learning.open.as_ref().filter(|_| self.is_in_lesson())?;
-        let task = self.workspace.learning.lessons().get(&open.lesson)?.beats.get(open.beat)?.task.as_ref()?;
+        let task = self.workspace.learning.lessons().get(&open.lesson_id)?.beats.get(open.beat_index)?.task.as_ref()?;
         let Goal::Cut { .. } = task.until else { return None };
         let order = self.recording().causal_order();
-        let cut = self.causality.cut.clone().unwrap_or_else(|| order.frontier_at(open.start));
+        let cut = self.causality.cut.clone().unwrap_or_else(|| order.frontier_at(open.start_event));
         let last = |process| last_in_cut(&order, &cut, process);
         Some((ProcessId::all(cut.0.len() as u16).map(last).collect(), order.is_consistent(&cut)))
     }
@@ -227,6 +227,6 @@ impl Session {
     /// The events that show that the open beat's task is done.
     pub fn beat_highlights(&self) -> &[u32] {
         let open = self.workspace.learning.open.as_ref().filter(|_| self.is_in_lesson());
-        open.and_then(|open| open.evidence.as_ref()).map_or(&[], |shown| &shown.lit)
+        open.and_then(|open| open.evidence.as_ref()).map_or(&[], |evidence| &evidence.lit)
     }
 }

@@ -96,7 +96,7 @@ pub(in crate::session) struct ActiveQuestion {
     pub vote: Option<u16>,
     pub judgement: Option<GradedAnswer>,
     /// Result of the run after the change that turned its outcome.
-    pub turn_result: Option<String>,
+    pub turn_consequence: Option<String>,
     /// Notes beside events, by event.
     pub notes: Vec<(u32, String)>,
     /// For each answer, the object in the picture that it stands for.
@@ -106,19 +106,20 @@ pub(in crate::session) struct ActiveQuestion {
 }
 
 impl ActiveQuestion {
-    pub fn new(question: Rc<Question>, index: u16, stop: u32) -> ActiveQuestion {
-        let (given, vote, judged, turned, notes, things, cut) = (None, None, None, None, Vec::new(), Vec::new(), None);
+    pub fn new(question: Rc<Question>, index: u16, stop_event: u32) -> ActiveQuestion {
+        let (given_answer, vote, judgement, turn_consequence, notes, answer_targets, cut) =
+            (None, None, None, None, Vec::new(), Vec::new(), None);
         ActiveQuestion {
             question,
             index,
-            stop_event: stop,
+            stop_event,
             phase: Phase::Open,
-            given_answer: given,
+            given_answer,
             vote,
-            judgement: judged,
-            turn_result: turned,
+            judgement,
+            turn_consequence,
             notes,
-            answer_targets: things,
+            answer_targets,
             cut,
         }
     }
@@ -128,9 +129,9 @@ impl ActiveQuestion {
         self.stop_event = new_number(self.stop_event).unwrap_or(last);
         self.answer_targets.clear();
         self.notes = self.notes.drain(..).filter_map(|(event, text)| Some((new_number(event)?, text))).collect();
-        if let Some(judged) = &mut self.judgement {
-            judged.decides = new_number(judged.decides).unwrap_or(last);
-            judged.lit = judged.lit.iter().copied().filter_map(&new_number).collect();
+        if let Some(judgement) = &mut self.judgement {
+            judgement.decides = new_number(judgement.decides).unwrap_or(last);
+            judgement.lit = judgement.lit.iter().copied().filter_map(&new_number).collect();
         }
     }
 
@@ -138,7 +139,7 @@ impl ActiveQuestion {
     pub fn reveal_limit(&self) -> Option<u32> {
         match (self.phase, &self.judgement) {
             (Phase::Coming | Phase::Open, _) => Some(self.stop_event),
-            (Phase::Running, Some(judged)) => Some(judged.decides),
+            (Phase::Running, Some(judgement)) => Some(judgement.decides),
             (Phase::Running | Phase::Told, _) => None,
         }
     }
@@ -157,25 +158,26 @@ impl Shown {
     /// The question that follows the one that is asked: the one that it names, else the next of its algorithm that was not
     /// answered yet.
     pub(in crate::session) fn next_question(&self) -> Option<QuestionRef> {
-        let asked = self.questions.active.as_ref()?;
+        let active = self.questions.active.as_ref()?;
         let id = self.run.entry.card.id;
         // Only questions of the same algorithm follow.
         let is_new = |next: &QuestionRef| {
-            next.algorithm.as_deref().is_none_or(|algorithm| algorithm == id) && !self.view.seen.has_question(id, next)
+            next.algorithm.as_deref().is_none_or(|algorithm| algorithm == id)
+                && !self.view.viewing_history.has_answered(id, next)
         };
-        if let Some(next) = asked.question.next.as_ref().filter(|next| is_new(next)) {
+        if let Some(next) = active.question.next.as_ref().filter(|next| is_new(next)) {
             return Some(next.clone());
         }
-        if asked.question.scenario.is_empty() {
-            let next = asked.index + 1;
-            let is_there = usize::from(next) < self.questions.exercise.questions.len();
-            return is_there.then(|| QuestionRef { algorithm: None, scenario: String::new(), index: next });
+        if active.question.scenario.is_empty() {
+            let next = active.index + 1;
+            let exists = usize::from(next) < self.questions.exercise.questions.len();
+            return exists.then(|| QuestionRef { algorithm: None, scenario: String::new(), index: next });
         }
         let all = self.view.questions.of_algorithm(id);
-        let current = all.iter().position(|question| *question == *asked.question)?;
-        let others = (current + 1..all.len()).chain(0..current).map(|place| {
-            let scenario = all[place].scenario.clone();
-            let index = all[..place].iter().filter(|question| question.scenario == scenario).count();
+        let current = all.iter().position(|question| *question == *active.question)?;
+        let others = (current + 1..all.len()).chain(0..current).map(|list_index| {
+            let scenario = all[list_index].scenario.clone();
+            let index = all[..list_index].iter().filter(|question| question.scenario == scenario).count();
             QuestionRef { algorithm: None, scenario, index: index as u16 }
         });
         others.into_iter().find(is_new)
@@ -190,18 +192,18 @@ impl Session {
             QuestionMessage::Answer(given) => {
                 // Once an answer is revealed, voting ends.
                 self.view.is_voting = false;
-                self.answer(given);
+                self.submit_answer(given);
             }
             QuestionMessage::Vote(answer) => {
-                if let Some(asked) = self.questions.active.as_mut().filter(|asked| asked.phase == Phase::Open) {
-                    asked.vote = answer;
+                if let Some(active) = self.questions.active.as_mut().filter(|active| active.phase == Phase::Open) {
+                    active.vote = answer;
                 }
             }
-            QuestionMessage::MoveCut(process, events) => self.move_cut(process, events),
+            QuestionMessage::MoveCut(process, event_count) => self.move_answer_cut(process, event_count),
             QuestionMessage::Arrive => self.skip_playback(),
             QuestionMessage::Again if self.is_in_challenge() => tools::apply(self, ChallengeMessage::Restart.into()),
             QuestionMessage::Again => self.ask_again(),
-            QuestionMessage::Turn => self.turn_outcome(true),
+            QuestionMessage::Turn => self.play_turn(true),
             // The code of lessons and challenges is in the second download, behind `tools`.
             QuestionMessage::Next if self.is_in_lesson() => tools::apply(self, LessonMessage::Next.into()),
             QuestionMessage::Next if self.is_in_challenge() => tools::apply(self, ChallengeMessage::Next.into()),
@@ -241,8 +243,8 @@ impl Session {
         let shown = self.run.shipped.as_ref().map(|_| self.run.entry.card.id.to_owned());
         let others = self.algorithms_in_explore().into_iter().chain(self.algorithms_of_lessons());
         let mut wanted: Vec<String> = awaited.into_iter().chain(shown).chain(others).collect();
-        let (questions, missing) = (&self.view.questions, &self.workspace.failed_questions);
-        wanted.retain(|algorithm| !questions.has(algorithm) && !missing.contains(algorithm));
+        let (questions, failed) = (&self.view.questions, &self.workspace.failed_question_files);
+        wanted.retain(|algorithm| !questions.has(algorithm) && !failed.contains(algorithm));
         wanted.sort_unstable();
         wanted.dedup();
         wanted
@@ -252,29 +254,31 @@ impl Session {
         let had_failed = self.has_load_failed();
         let questions = Rc::make_mut(&mut self.view.questions);
         if text.is_none_or(|text| questions.add(algorithm, text).is_err()) {
-            self.workspace.failed_questions.insert(algorithm.to_owned());
-        } else if let Some(next) = self.workspace.awaited.take_if(|next| next.algorithm.as_deref() == Some(algorithm)) {
-            self.open_pending_question(next);
+            self.workspace.failed_question_files.insert(algorithm.to_owned());
+        } else if let Some(question_id) =
+            self.workspace.awaited.take_if(|question_id| question_id.algorithm.as_deref() == Some(algorithm))
+        {
+            self.open_pending_question(question_id);
         }
         self.resume_pending_lesson();
         self.reveal_load_failure(had_failed);
     }
 
     /// Opens the scenario of a question anew.
-    pub(in crate::session) fn open_question(&mut self, next: QuestionRef) {
-        let id = next.algorithm.clone().unwrap_or_else(|| self.run.entry.card.id.to_owned());
+    pub(in crate::session) fn open_question(&mut self, question_id: QuestionRef) {
+        let id = question_id.algorithm.clone().unwrap_or_else(|| self.run.entry.card.id.to_owned());
         let Some(entry) = catalog::find(&id) else {
             return self.refuse(format!("There is no algorithm “{id}”."));
         };
-        let Some(shipped) = entry.scenario(&next.scenario) else {
+        let Some(shipped) = entry.scenario(&question_id.scenario) else {
             return self.refuse(format!("{} has no such scenario.", entry.card.name));
         };
         if !self.view.questions.has(&id) {
-            self.workspace.failed_questions.remove(&id);
-            self.workspace.awaited = Some(QuestionRef { algorithm: Some(id), ..next });
+            self.workspace.failed_question_files.remove(&id);
+            self.workspace.awaited = Some(QuestionRef { algorithm: Some(id), ..question_id });
             return;
         }
-        self.begin_question(entry, shipped, &next);
+        self.begin_question(entry, shipped, &question_id);
     }
 
     /// Opens a scenario, and asks its question there if that is known.
@@ -282,58 +286,58 @@ impl Session {
         &mut self,
         entry: &'static CatalogEntry,
         shipped: BuiltinScenario,
-        next: &QuestionRef,
+        question_id: &QuestionRef,
     ) {
         let id = entry.card.id;
         let questions = self.view.questions.clone();
-        let mut all = questions.of_scenario(id, &next.scenario);
-        let mut opened = Shown::shipped(entry, shipped);
-        let earlier: Vec<&Question> = all.by_ref().take(usize::from(next.index)).collect();
+        let mut all = questions.of_scenario(id, &question_id.scenario);
+        let mut shown = Shown::shipped(entry, shipped);
+        let earlier: Vec<&Question> = all.by_ref().take(usize::from(question_id.index)).collect();
         let question = all.next();
-        let is_reached = question.is_none_or(|question| question.reach(opened.recording_mut()).is_some());
+        let is_reached = question.is_none_or(|question| question.reach(shown.recording_mut()).is_some());
         if question.is_none() && self.view.density == Density::Simple {
             // The calm view shows a run from its start.
-            opened.playback.event = 0;
+            shown.playback.event = 0;
         }
-        self.open_run(opened);
+        self.open_run(shown);
         if let Some(question) = question {
             if !is_reached {
                 // It is asked in the run that an earlier one has turned.
                 self.apply_turn_reaching(earlier.iter().rev().filter_map(|earlier| earlier.turn.as_ref()), question);
             }
             let question = Rc::new(question.clone());
-            self.ask_question(question, next.index);
+            self.ask_question(question, question_id.index);
         }
     }
 
     /// Goes to a question: in the current run if it can be asked there, else in its own scenario.
-    pub(in crate::session) fn go_to_question(&mut self, next: QuestionRef) {
-        if next.scenario.is_empty() {
-            return self.go_to_own_question(next.index);
+    pub(in crate::session) fn go_to_question(&mut self, question_id: QuestionRef) {
+        if question_id.scenario.is_empty() {
+            return self.go_to_own_question(question_id.index);
         }
-        match self.question_ahead(&next) {
-            Some(asked) => self.play_to_question(asked),
-            None => self.open_question(next),
+        match self.question_ahead(&question_id) {
+            Some(active) => self.play_to_question(active),
+            None => self.open_question(question_id),
         }
     }
 
     /// A question that can still be asked in the run as it is: it is one of its scenario, its stop is not past, and the run has an
     /// answer to it.
-    pub(in crate::session) fn question_ahead(&mut self, next: &QuestionRef) -> Option<ActiveQuestion> {
-        if !self.is_of_this_run(next) {
+    pub(in crate::session) fn question_ahead(&mut self, question_id: &QuestionRef) -> Option<ActiveQuestion> {
+        if !self.is_in_shown_scenario(question_id) {
             return None;
         }
-        let question = self.view.questions.by_reference(self.run.entry.card.id, next)?.clone();
+        let question = self.view.questions.by_reference(self.run.entry.card.id, question_id)?.clone();
         let stop = question.reach(self.recording_mut()).filter(|stop| *stop >= self.playback.event)?;
         let is_gradable = question.judge(self.recording(), stop, &GivenAnswer::Choice(0)).is_right.is_some();
-        is_gradable.then(|| ActiveQuestion::new(Rc::new(question), next.index, stop))
+        is_gradable.then(|| ActiveQuestion::new(Rc::new(question), question_id.index, stop))
     }
 
     /// Plays on to a question.
-    pub(in crate::session) fn play_to_question(&mut self, asked: ActiveQuestion) {
-        self.playback.playing = self.playback.event < asked.stop_event;
+    pub(in crate::session) fn play_to_question(&mut self, active: ActiveQuestion) {
+        self.playback.playing = self.playback.event < active.stop_event;
         let phase = if self.playback.playing { Phase::Coming } else { Phase::Open };
-        self.questions.active = Some(ActiveQuestion { phase, ..asked });
+        self.questions.active = Some(ActiveQuestion { phase, ..active });
         self.refresh_notes();
     }
 
@@ -356,7 +360,7 @@ impl Session {
         };
         self.seek(stop);
         if question.eyes.is_some() {
-            self.see_as(question.eyes);
+            self.set_lens(question.eyes);
             self.feedback.notice = None;
         }
         self.questions.active = Some(ActiveQuestion::new(question, index, stop));
@@ -365,33 +369,33 @@ impl Session {
     }
 
     fn ask_again(&mut self) {
-        let Some(asked) = &self.questions.active else { return self.ask_first_question() };
-        let (question, index) = (asked.question.clone(), asked.index);
+        let Some(active) = &self.questions.active else { return self.ask_first_question() };
+        let (question, index) = (active.question.clone(), active.index);
         self.ask_question(question, index);
     }
 
-    fn answer(&mut self, given: GivenAnswer) {
-        let Some(asked) = self.questions.active.as_ref().filter(|asked| asked.phase == Phase::Open) else {
+    fn submit_answer(&mut self, given: GivenAnswer) {
+        let Some(active) = self.questions.active.as_ref().filter(|active| active.phase == Phase::Open) else {
             return self.refuse("There is no open question.".to_owned());
         };
-        if matches!(given, GivenAnswer::Choice(index) if usize::from(index) >= asked.question.answers.len().min(MAX_ANSWERS))
+        if matches!(given, GivenAnswer::Choice(index) if usize::from(index) >= active.question.answers.len().min(MAX_ANSWERS))
         {
-            return self.refuse(format!("There are {} answers.", asked.question.answers.len()));
+            return self.refuse(format!("There are {} answers.", active.question.answers.len()));
         }
-        let mut asked = asked.clone();
-        let judged = asked.question.judge(self.recording(), asked.stop_event, &given);
-        (asked.given_answer, asked.vote, asked.phase) = (Some(given), None, Phase::Running);
-        self.play_to_decision(ActiveQuestion { judgement: Some(judged), ..asked });
+        let mut active = active.clone();
+        let judgement = active.question.judge(self.recording(), active.stop_event, &given);
+        (active.given_answer, active.vote, active.phase) = (Some(given), None, Phase::Running);
+        self.play_to_deciding_event(ActiveQuestion { judgement: Some(judgement), ..active });
     }
 
     /// Plays on to the event that decides, though nobody has answered.
     pub(in crate::session) fn play_on_without_answer(&mut self) {
-        let open = self.questions.active.clone().filter(|asked| asked.phase == Phase::Open);
-        let Some(asked) = open else { return };
-        let nothing = GivenAnswer::Choice(u16::MAX);
-        let judged =
-            GradedAnswer { is_right: None, ..asked.question.judge(self.recording(), asked.stop_event, &nothing) };
-        self.play_to_decision(ActiveQuestion { phase: Phase::Running, judgement: Some(judged), ..asked });
+        let open = self.questions.active.clone().filter(|active| active.phase == Phase::Open);
+        let Some(active) = open else { return };
+        let no_answer = GivenAnswer::Choice(u16::MAX);
+        let judgement =
+            GradedAnswer { is_right: None, ..active.question.judge(self.recording(), active.stop_event, &no_answer) };
+        self.play_to_deciding_event(ActiveQuestion { phase: Phase::Running, judgement: Some(judgement), ..active });
     }
 
     /// Skips the playback to the question's stop, its deciding event, or the outcome of a task.
@@ -405,12 +409,12 @@ impl Session {
     }
 
     /// Plays on to the event that decides.
-    pub(in crate::session) fn play_to_decision(&mut self, asked: ActiveQuestion) {
-        let deciding_event = asked.judgement.as_ref().map_or(asked.stop_event, |judged| judged.decides);
+    pub(in crate::session) fn play_to_deciding_event(&mut self, active: ActiveQuestion) {
+        let deciding_event = active.judgement.as_ref().map_or(active.stop_event, |judgement| judgement.decides);
         self.recording_mut().record_to(deciding_event + 1);
-        self.playback.event = self.playback.event.max(asked.stop_event.min(deciding_event));
+        self.playback.event = self.playback.event.max(active.stop_event.min(deciding_event));
         self.playback.playing = self.playback.event < deciding_event;
-        self.questions.active = Some(asked);
+        self.questions.active = Some(active);
         self.frame_answers(false);
         self.refresh_notes();
     }
@@ -418,39 +422,39 @@ impl Session {
     /// Finds the events of all notes again, the person's and the question's, and the targets of the answers.
     pub(in crate::session) fn refresh_notes(&mut self) {
         self.questions.notes = notes_in(&self.questions.exercise.notes, self.recording());
-        let Some(mut asked) = self.questions.active.take() else { return };
-        let notes = asked.question.notes_in(self.recording());
-        asked.notes = notes.into_iter().chain(self.questions.notes.iter().cloned()).collect();
-        asked.answer_targets = asked.question.answer_targets(self.recording(), asked.stop_event);
-        self.questions.active = Some(asked);
+        let Some(mut active) = self.questions.active.take() else { return };
+        let notes = active.question.notes_in(self.recording());
+        active.notes = notes.into_iter().chain(self.questions.notes.iter().cloned()).collect();
+        active.answer_targets = active.question.answer_targets(self.recording(), active.stop_event);
+        self.questions.active = Some(active);
     }
 
     /// Updates the question's stop and phase after a message that may have changed the run or moved the playhead.
     pub(in crate::session) fn refresh_question(&mut self, message: &SessionMessage) {
         let is_act = matches!(message, SessionMessage::Act(_));
         let changes_run = message.changes_run();
-        let Some(mut asked) = self.questions.active.take() else {
+        let Some(mut active) = self.questions.active.take() else {
             if changes_run && !self.questions.exercise.notes.is_empty() {
                 self.refresh_notes();
             }
             return;
         };
-        if changes_run && matches!(asked.phase, Phase::Coming | Phase::Open) {
-            let Some(stop) = asked.question.reach(self.recording_mut()) else {
+        if changes_run && matches!(active.phase, Phase::Coming | Phase::Open) {
+            let Some(stop) = active.question.reach(self.recording_mut()) else {
                 return self.notify("In the run as it is now, the question does not come up.".to_owned());
             };
             // What was done after the stop belongs to the past of the answer.
-            asked.stop_event = if is_act { stop.max(self.playback.event) } else { stop };
-            self.playback.event = self.playback.event.min(asked.stop_event);
+            active.stop_event = if is_act { stop.max(self.playback.event) } else { stop };
+            self.playback.event = self.playback.event.min(active.stop_event);
         }
-        if asked.reveal_limit().is_some_and(|limit| self.playback.event >= limit) {
+        if active.reveal_limit().is_some_and(|limit| self.playback.event >= limit) {
             self.playback.playing = false;
-            asked.phase = match asked.phase {
+            active.phase = match active.phase {
                 Phase::Coming | Phase::Open => Phase::Open,
                 Phase::Running | Phase::Told => Phase::Told,
             };
         }
-        self.questions.active = Some(asked);
+        self.questions.active = Some(active);
         if changes_run {
             self.refresh_notes();
         }

@@ -15,7 +15,7 @@ pub struct LoadingView {
     /// Whether fetching a file failed.
     pub has_failed: bool,
     /// Whether the run can be seen without its question.
-    pub has_run: bool,
+    pub can_show_run: bool,
 }
 
 impl Session {
@@ -41,28 +41,28 @@ impl Session {
         if !self.shows_loading() {
             return None;
         }
-        if let Some(next) = &self.workspace.awaited {
-            let entry = next.algorithm.as_deref().and_then(catalog::find)?;
-            let title = entry.scenario(&next.scenario).map_or(entry.card.name, |shipped| shipped.title);
-            let (line, title) = (entry.card.name.to_owned(), title.to_owned());
-            return Some(LoadingView { category: line, title, has_failed: self.question_load_failed(), has_run: true });
+        if let Some(question_id) = &self.workspace.awaited {
+            let entry = question_id.algorithm.as_deref().and_then(catalog::find)?;
+            let title = entry.scenario(&question_id.scenario).map_or(entry.card.name, |shipped| shipped.title);
+            let (category, title) = (entry.card.name.to_owned(), title.to_owned());
+            return Some(LoadingView { category, title, has_failed: self.question_load_failed(), can_show_run: true });
         }
         let Some((id, _)) = &self.workspace.learning.pending_beat else {
-            let (line, title) = (String::new(), "Opening a run".to_owned());
-            return Some(LoadingView { category: line, title, has_failed: false, has_run: false });
+            let (category, title) = (String::new(), "Opening a run".to_owned());
+            return Some(LoadingView { category, title, has_failed: false, can_show_run: false });
         };
         if id == CHALLENGES_FILE_ID {
-            let (line, title) = ("Challenge".to_owned(), "Opening a challenge".to_owned());
-            return Some(LoadingView { category: line, title, has_failed: self.lesson_load_failed(), has_run: false });
+            let (category, title) = ("Challenge".to_owned(), "Opening a challenge".to_owned());
+            return Some(LoadingView { category, title, has_failed: self.lesson_load_failed(), can_show_run: false });
         }
         // Until a lesson's file is loaded, its id serves as its title.
-        let named = || id.replace('-', " ");
-        let title = self.workspace.learning.lessons().get(id).map_or_else(named, |lesson| lesson.title.clone());
+        let title_from_id = || id.replace('-', " ");
+        let title = self.workspace.learning.lessons().get(id).map_or_else(title_from_id, |lesson| lesson.title.clone());
         Some(LoadingView {
             category: "Lesson".to_owned(),
             title,
             has_failed: self.lesson_load_failed(),
-            has_run: false,
+            can_show_run: false,
         })
     }
 
@@ -73,25 +73,25 @@ impl Session {
 
     /// Whether fetching the file of the pending question failed.
     fn question_load_failed(&self) -> bool {
-        let awaited = self.workspace.awaited.as_ref().and_then(|next| next.algorithm.as_ref());
-        awaited.is_some_and(|algorithm| self.workspace.failed_questions.contains(algorithm))
+        let awaited = self.workspace.awaited.as_ref().and_then(|question_id| question_id.algorithm.as_ref());
+        awaited.is_some_and(|algorithm| self.workspace.failed_question_files.contains(algorithm))
     }
 
     /// Fetches the files again that failed to load.
     pub(in crate::session) fn retry_loading(&mut self) {
-        self.workspace.failed_questions.clear();
+        self.workspace.failed_question_files.clear();
         self.workspace.learning.failed_files.clear();
     }
 
     /// Gives up what is awaited: the run is shown without its question.
     pub(in crate::session) fn skip_loading(&mut self) {
         self.workspace.learning.pending_beat = None;
-        let Some(next) = self.workspace.awaited.take() else { return };
+        let Some(question_id) = self.workspace.awaited.take() else { return };
         // The run may be here already, and wait for its question alone.
         let is_run_open = self.questions.exercise.asks.take().is_some();
-        let entry = next.algorithm.as_deref().and_then(catalog::find).filter(|_| !is_run_open);
-        if let Some((entry, shipped)) = entry.and_then(|entry| Some((entry, entry.scenario(&next.scenario)?))) {
-            self.begin_question(entry, shipped, &next);
+        let entry = question_id.algorithm.as_deref().and_then(catalog::find).filter(|_| !is_run_open);
+        if let Some((entry, shipped)) = entry.and_then(|entry| Some((entry, entry.scenario(&question_id.scenario)?))) {
+            self.begin_question(entry, shipped, &question_id);
         }
     }
 }

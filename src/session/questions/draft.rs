@@ -113,17 +113,17 @@ pub struct DraftView {
 
 impl QuestionDraft {
     /// Whether no answer has a condition yet.
-    fn is_undecided(&self) -> bool {
+    fn has_no_condition(&self) -> bool {
         self.answers.iter().all(|answer| answer.claim == Claim::Otherwise)
     }
 
     /// The draft as a question about the shown run.
     fn to_question(&self, shown: &Shown) -> Question {
-        let claims: Vec<Option<Condition>> = self.answers.iter().map(AnswerDraft::condition).collect();
-        let others: Vec<Condition> = claims.iter().flatten().cloned().collect();
+        let conditions: Vec<Option<Condition>> = self.answers.iter().map(AnswerDraft::condition).collect();
+        let others: Vec<Condition> = conditions.iter().flatten().cloned().collect();
         let otherwise = || Condition::Not(Box::new(Condition::Any(others.clone())));
-        let right = self.right_answers.first().and_then(|index| self.answers.get(usize::from(*index)));
-        let right = right.map_or_else(String::new, |answer| match answer.claim {
+        let right_answer = self.right_answers.first().and_then(|index| self.answers.get(usize::from(*index)));
+        let right_answer = right_answer.map_or_else(String::new, |answer| match answer.claim {
             Claim::AlwaysRight => format!("The answer is “{}”.", answer.text),
             _ => format!("In this run the answer is “{}”.", answer.text),
         });
@@ -131,7 +131,9 @@ impl QuestionDraft {
             text: draft.text.clone(),
             condition: Some(claim.unwrap_or_else(otherwise)),
             is: None,
-            why: (!self.right_answers.contains(&index)).then(|| right.clone()).filter(|right| !right.is_empty()),
+            why: (!self.right_answers.contains(&index))
+                .then(|| right_answer.clone())
+                .filter(|right_answer| !right_answer.is_empty()),
         };
         let about = self.answers.iter().find_map(|answer| match answer.claim {
             Claim::Says(process) | Claim::Variable(process, _) => Some(process),
@@ -145,9 +147,9 @@ impl QuestionDraft {
             eyes: None,
             stop: Event::named(shown.recording(), self.stop),
             right: None,
-            answers: (0..).zip(&self.answers).zip(claims).map(answer).collect(),
+            answers: (0..).zip(&self.answers).zip(conditions).map(answer).collect(),
             decides: None,
-            consequence: if self.consequence.trim().is_empty() { right } else { self.consequence.clone() },
+            consequence: if self.consequence.trim().is_empty() { right_answer } else { self.consequence.clone() },
             turn: None,
             next: None,
             notes: Vec::new(),
@@ -184,8 +186,8 @@ impl Shown {
         let stop = self.playback.event;
         let answers = vec![AnswerDraft::default(), AnswerDraft::default()];
         let situation = if stop == 0 { self.run.title.clone() } else { telling::narrate(self.recording(), stop) };
-        let (ask, consequence, right) = Default::default();
-        QuestionDraft { stop, situation, ask, answers, consequence, right_answers: right }
+        let (ask, consequence, right_answers) = Default::default();
+        QuestionDraft { stop, situation, ask, answers, consequence, right_answers }
     }
 
     /// Conditions that the run can decide about its future.
@@ -195,11 +197,11 @@ impl Shown {
         let mut claims = vec![Claim::Otherwise, Claim::AlwaysRight];
         claims.extend(processes().map(Claim::Says));
         for property in run.algorithm().properties() {
-            let ends = match property.kind {
+            let final_statuses = match property.kind {
                 PropertyKind::Always => [ExpectedStatus::Holds, ExpectedStatus::Violated],
                 _ => [ExpectedStatus::Reached, ExpectedStatus::Waits],
             };
-            claims.extend(ends.map(|is| Claim::Property(property.name.to_owned(), is)));
+            claims.extend(final_statuses.map(|is| Claim::Property(property.name.to_owned(), is)));
         }
         let world = self.world();
         for process in processes() {
@@ -217,21 +219,21 @@ impl Shown {
     }
 
     /// What the run has for a condition after this event, in a sentence: the words that make an answer right.
-    pub fn claim_example(&self, claim: &Claim, stop: u32) -> Option<String> {
+    pub fn claim_hint(&self, claim: &Claim, stop: u32) -> Option<String> {
         let run = self.recording();
-        let later = |process: ProcessId| {
+        let later_events = |process: ProcessId| {
             (stop + 1..=run.last())
                 .filter(move |event| run.row(*event).and_then(|row| row.at_process()) == Some(process))
         };
         match claim {
             Claim::Says(process) => {
-                let said: Vec<String> =
-                    indication_names_in(run, later(*process)).iter().map(|word| format!("“{word}”")).collect();
-                let said = if said.is_empty() { "nothing".to_owned() } else { said.join(", ") };
-                Some(format!("After step {stop}, {process} says {said} in this run."))
+                let indications: Vec<String> =
+                    indication_names_in(run, later_events(*process)).iter().map(|word| format!("“{word}”")).collect();
+                let indications = if indications.is_empty() { "nothing".to_owned() } else { indications.join(", ") };
+                Some(format!("After step {stop}, {process} says {indications} in this run."))
             }
             Claim::Variable(process, name) => {
-                let world = run.world_at(later(*process).next()?);
+                let world = run.world_at(later_events(*process).next()?);
                 let variables = run.algorithm().variables(&**world.host(*process)?.state.as_ref()?);
                 let variable = variables.iter().find(|variable| variable.name == name)?;
                 Some(format!("In this run it is “{}” then.", variable.value))
@@ -243,8 +245,9 @@ impl Shown {
     /// The draft as a question, or the reason why it is incomplete.
     pub(in crate::session) fn validate_draft(&self, draft: &QuestionDraft) -> Result<Question, String> {
         let question = draft.to_question(self);
-        let unsaid = draft.answers.iter().position(|answer| answer.claim.needs_word() && answer.word.trim().is_empty());
-        if let Some(index) = unsaid {
+        let incomplete_index =
+            draft.answers.iter().position(|answer| answer.claim.needs_word() && answer.word.trim().is_empty());
+        if let Some(index) = incomplete_index {
             return Err(format!("Answer {}: say what must be said, or the value.", index + 1));
         }
         if draft.ask.trim().is_empty() {
@@ -253,7 +256,7 @@ impl Shown {
         if let Some(index) = draft.answers.iter().position(|answer| answer.text.trim().is_empty()) {
             return Err(format!("Answer {} has no text yet.", index + 1));
         }
-        if draft.is_undecided() {
+        if draft.has_no_condition() {
             return Err("Choose under “is right when” which answer is right, or what in the run decides it.".to_owned());
         }
         if draft.right_answers.is_empty() {
@@ -276,12 +279,12 @@ impl Shown {
         let answer = |(index, answer): (u16, &AnswerDraft)| AnswerDraftView {
             draft: answer.clone(),
             claim: claims.iter().position(|claim| *claim == answer.claim).unwrap_or_default(),
-            is_right: draft.right_answers.contains(&index) && !draft.is_undecided(),
+            is_right: draft.right_answers.contains(&index) && !draft.has_no_condition(),
         };
         let answers = (0..).zip(&draft.answers).map(answer).collect();
         let missing = self.validate_draft(&draft).err();
-        let said: Set<&str> = indication_names(self.recording());
-        let words = said.iter().map(ToString::to_string).collect();
+        let indications: Set<&str> = indication_names(self.recording());
+        let words = indications.iter().map(ToString::to_string).collect();
         let claims = claims.into_iter().map(|claim| ClaimView { words: claim.label(), claim }).collect();
         Some(DraftView { draft, answers, claims, words, missing })
     }

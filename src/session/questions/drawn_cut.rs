@@ -30,39 +30,39 @@ impl ActiveQuestion {
 
 impl Shown {
     /// The cut of the question that is asked, if it asks for one. It begins where the run stands.
-    pub(in crate::session) fn answer_cut(&self, asked: &ActiveQuestion) -> Option<DrawnCut> {
+    pub(in crate::session) fn answer_cut(&self, active: &ActiveQuestion) -> Option<DrawnCut> {
         let order = self.recording().causal_order();
-        let all = order.frontier_at(asked.stop_event);
-        let cut = match &asked.given_answer {
+        let full_cut = order.frontier_at(active.stop_event);
+        let cut = match &active.given_answer {
             // Under a lens there is no whole run to cut.
-            _ if !asked.wants_cut() || self.lens.viewpoint().is_some() => return None,
+            _ if !active.wants_cut() || self.lens.viewpoint().is_some() => return None,
             Some(GivenAnswer::Cut(lanes)) => Frontier(lanes.clone()),
             // An answer that was chosen from the list has no drawn cut.
             Some(_) => return None,
-            None => asked.cut.clone().unwrap_or_else(|| all.clone()),
+            None => active.cut.clone().unwrap_or_else(|| full_cut.clone()),
         };
         let last = |process| last_in_cut(&order, &cut, process);
         let last = ProcessId::all(order.processes()).map(last).collect();
-        let is_consistent = (asked.phase == Phase::Told).then(|| order.is_consistent(&cut));
-        Some(DrawnCut { lanes: cut.0, most: all.0, last, is_consistent })
+        let is_consistent = (active.phase == Phase::Told).then(|| order.is_consistent(&cut));
+        Some(DrawnCut { lanes: cut.0, most: full_cut.0, last, is_consistent })
     }
 }
 
 impl Session {
     /// Sets the number of this process's events that lie inside the cut, its start included.
-    pub(in crate::session) fn move_cut(&mut self, process: ProcessId, events: u32) {
-        let Some(asked) =
-            self.questions.active.as_ref().filter(|asked| asked.phase == Phase::Open && asked.wants_cut())
+    pub(in crate::session) fn move_answer_cut(&mut self, process: ProcessId, event_count: u32) {
+        let Some(active) =
+            self.questions.active.as_ref().filter(|active| active.phase == Phase::Open && active.wants_cut())
         else {
             return self.refuse("No question asks for a cut now.".to_owned());
         };
-        let all = self.recording().causal_order().frontier_at(asked.stop_event);
-        let mut cut = asked.cut.clone().unwrap_or_else(|| all.clone());
+        let full_cut = self.recording().causal_order().frontier_at(active.stop_event);
+        let mut cut = active.cut.clone().unwrap_or_else(|| full_cut.clone());
         if let Some(count) = cut.0.get_mut(process.index()) {
-            *count = events.clamp(1, all.of(process).max(1));
+            *count = event_count.clamp(1, full_cut.of(process).max(1));
         }
-        if let Some(asked) = &mut self.questions.active {
-            asked.cut = Some(cut);
+        if let Some(active) = &mut self.questions.active {
+            active.cut = Some(cut);
         }
     }
 }

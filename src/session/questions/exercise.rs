@@ -67,12 +67,12 @@ impl Shown {
     /// Exercise of the run, for its link and its file.
     pub fn exercise(&self) -> Exercise {
         let exercise = self.questions.exercise.clone();
-        let open = self.questions.active.as_ref().filter(|asked| asked.phase != Phase::Told);
-        let shipped = open.filter(|asked| !asked.question.scenario.is_empty());
-        let asks = shipped.map(|asked| QuestionRef {
+        let open = self.questions.active.as_ref().filter(|active| active.phase != Phase::Told);
+        let shipped = open.filter(|active| !active.question.scenario.is_empty());
+        let asks = shipped.map(|active| QuestionRef {
             algorithm: None,
-            scenario: asked.question.scenario.clone(),
-            index: asked.index,
+            scenario: active.question.scenario.clone(),
+            index: active.index,
         });
         Exercise { asks: asks.or(exercise.asks), ..exercise }
     }
@@ -85,7 +85,7 @@ impl Shown {
 
     /// Notes on all recorded events.
     pub(in crate::session) fn all_notes(&self) -> &[(u32, String)] {
-        self.questions.active.as_ref().map_or(&self.questions.notes, |asked| &asked.notes)
+        self.questions.active.as_ref().map_or(&self.questions.notes, |active| &active.notes)
     }
 
     /// Whether the question that was shared with this run is still being loaded.
@@ -124,7 +124,7 @@ impl Session {
                     answers.remove(usize::from(index));
                 }
             }
-            ExerciseMessage::Keep => return self.keep_draft(),
+            ExerciseMessage::Keep => return self.save_draft(),
             ExerciseMessage::Drop => self.questions.draft = None,
             ExerciseMessage::Remove(index) => {
                 if usize::from(index) < self.questions.exercise.questions.len() {
@@ -172,7 +172,7 @@ impl Session {
         }
     }
 
-    fn keep_draft(&mut self) {
+    fn save_draft(&mut self) {
         self.grade_draft();
         let Some(draft) = self.questions.draft.clone() else { return };
         let question = match self.validate_draft(&draft) {
@@ -180,8 +180,8 @@ impl Session {
             Err(why) => return self.refuse(why),
         };
         let run = self.recording();
-        let earlier = |other: &Question| other.stop_in(run).is_some_and(|stop| stop <= draft.stop);
-        let index = self.questions.exercise.questions.iter().take_while(|other| earlier(other)).count();
+        let is_earlier = |other: &Question| other.stop_in(run).is_some_and(|stop| stop <= draft.stop);
+        let index = self.questions.exercise.questions.iter().take_while(|other| is_earlier(other)).count();
         let mut exercise = self.questions.exercise.clone();
         exercise.questions.insert(index, question);
         if let Err(error) = exercise.validate() {
@@ -203,8 +203,8 @@ impl Session {
         self.questions.exercise = exercise;
         self.refresh_notes();
         self.workspace.awaited = None;
-        if let Some(next) = asks {
-            return self.ask_in_current_run(next);
+        if let Some(question_id) = asks {
+            return self.ask_in_current_run(question_id);
         }
         let questions = self.questions.exercise.questions.clone();
         for (index, question) in (0..).zip(questions) {
@@ -217,27 +217,28 @@ impl Session {
     }
 
     /// Asks a shipped question in the current run, once its file is loaded.
-    fn ask_in_current_run(&mut self, next: QuestionRef) {
+    fn ask_in_current_run(&mut self, question_id: QuestionRef) {
         let id = self.run.entry.card.id;
         if !self.view.questions.has(id) {
-            self.workspace.failed_questions.remove(&id.to_owned());
-            self.questions.exercise.asks = Some(next.clone());
-            self.workspace.awaited = Some(QuestionRef { algorithm: Some(id.to_owned()), ..next });
+            self.workspace.failed_question_files.remove(&id.to_owned());
+            self.questions.exercise.asks = Some(question_id.clone());
+            self.workspace.awaited = Some(QuestionRef { algorithm: Some(id.to_owned()), ..question_id });
             return;
         }
-        let question = self.view.questions.by_reference(id, &QuestionRef { algorithm: None, ..next.clone() }).cloned();
+        let question =
+            self.view.questions.by_reference(id, &QuestionRef { algorithm: None, ..question_id.clone() }).cloned();
         if let Some(question) = question
             && let Some(stop) = question.reach(self.recording_mut())
         {
-            self.ask_without_playing(question, next.index, stop);
+            self.ask_without_playing(question, question_id.index, stop);
         }
     }
 
     /// The file that a question waited for has arrived.
-    pub(in crate::session) fn open_pending_question(&mut self, next: QuestionRef) {
+    pub(in crate::session) fn open_pending_question(&mut self, question_id: QuestionRef) {
         match self.questions.exercise.asks.take() {
             Some(asks) => self.ask_in_current_run(asks),
-            None => self.open_question(next),
+            None => self.open_question(question_id),
         }
     }
 
@@ -246,8 +247,8 @@ impl Session {
         let event = self.playback.event.min(stop);
         self.play_to_question(ActiveQuestion::new(Rc::new(question), index, stop));
         (self.playback.event, self.playback.playing) = (event, false);
-        if let Some(asked) = &mut self.questions.active {
-            asked.phase = Phase::Open;
+        if let Some(active) = &mut self.questions.active {
+            active.phase = Phase::Open;
         }
     }
 

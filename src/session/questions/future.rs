@@ -3,7 +3,7 @@
 //! So nothing on the page, be it a picture, a sentence or an exported file, has anything else to draw upon.
 
 use crate::question::GivenAnswer;
-use crate::session::lookup::first_interesting;
+use crate::session::lookup::first_interesting_event;
 use crate::session::message::SessionMessage;
 use crate::session::questions::asked::{Phase, QuestionMessage, QuestionState};
 use crate::session::session::{DEFAULT_SPEED_INDEX, SPEEDS, Session};
@@ -18,7 +18,7 @@ const CATCH_UP_SECONDS: f32 = 1.5;
 impl Shown {
     /// The last event that the question allows to be shown.
     pub(in crate::session) fn reveal_limit(&self) -> Option<u32> {
-        self.questions.active.as_ref().and_then(|asked| asked.reveal_limit())
+        self.questions.active.as_ref().and_then(|active| active.reveal_limit())
     }
 
     /// Is what comes after the playhead hidden?
@@ -35,8 +35,8 @@ impl Shown {
 
     /// Turns a digit into an answer to the open question. While voting, an answer first becomes a vote; repeating it
     /// reveals the outcome.
-    pub(in crate::session) fn as_answer(&self, message: SessionMessage) -> SessionMessage {
-        let Some(asked) = self.questions.active.as_ref().filter(|asked| asked.phase == Phase::Open) else {
+    pub(in crate::session) fn interpret_as_answer(&self, message: SessionMessage) -> SessionMessage {
+        let Some(active) = self.questions.active.as_ref().filter(|active| active.phase == Phase::Open) else {
             return message;
         };
         let index = match message {
@@ -44,7 +44,7 @@ impl Shown {
             SessionMessage::Question(QuestionMessage::Answer(GivenAnswer::Choice(index))) => index,
             other => return other,
         };
-        match self.view.is_voting && asked.vote != Some(index) {
+        match self.view.is_voting && active.vote != Some(index) {
             true => QuestionMessage::Vote(Some(index)).into(),
             false => QuestionMessage::Answer(GivenAnswer::Choice(index)).into(),
         }
@@ -54,15 +54,15 @@ impl Shown {
 impl Session {
     /// Events a second while the run plays.
     pub fn pace(&self) -> f32 {
-        let chosen = SPEEDS[self.view.speed.min(SPEEDS.len() - 1)];
+        let chosen_speed = SPEEDS[self.view.speed.min(SPEEDS.len() - 1)];
         match self.reveal_limit().or_else(|| self.task_outcome_event()) {
             Some(limit) => {
                 let events_left = limit.saturating_sub(self.playback.event) as f32;
-                chosen.max(1.0 / SECONDS_PER_EVENT).max(events_left / CATCH_UP_SECONDS)
+                chosen_speed.max(1.0 / SECONDS_PER_EVENT).max(events_left / CATCH_UP_SECONDS)
             }
             None => match self.pace_to_milestone().filter(|_| self.is_watched()) {
-                Some(pace) => chosen / SPEEDS[DEFAULT_SPEED_INDEX] * pace.max(1.0 / SECONDS_PER_EVENT),
-                None => chosen,
+                Some(pace) => chosen_speed / SPEEDS[DEFAULT_SPEED_INDEX] * pace.max(1.0 / SECONDS_PER_EVENT),
+                None => chosen_speed,
             },
         }
     }
@@ -83,7 +83,9 @@ impl Session {
             PlaybackMessage::Tick(events) => PlaybackMessage::Tick(events.min(events_left)),
             PlaybackMessage::Seek(wanted) => seek(wanted),
             PlaybackMessage::Newest => seek(limit),
-            PlaybackMessage::NextInteresting => seek(first_interesting(self.recording(), event + 1).unwrap_or(limit)),
+            PlaybackMessage::NextInteresting => {
+                seek(first_interesting_event(self.recording(), event + 1).unwrap_or(limit))
+            }
             other => other,
         };
         self.apply(SessionMessage::Playback(allowed));
@@ -92,7 +94,8 @@ impl Session {
     /// Applies zooming and scrolling to the truncated run while the future is hidden. Returns whether the message was
     /// handled.
     pub(in crate::session) fn apply_to_past(&mut self, message: &SessionMessage) -> bool {
-        let (SessionMessage::Diagram(message), Some(past), true) = (message, &mut self.past, message.moves_diagram())
+        let (SessionMessage::Diagram(message), Some(past), true) =
+            (message, &mut self.visible_past, message.moves_diagram())
         else {
             return false;
         };
@@ -104,24 +107,24 @@ impl Session {
 
     /// Works out what is shown while the future is hidden.
     pub(in crate::session) fn refresh_past(&mut self) {
-        let earlier = self.past.take();
+        let old_past = self.visible_past.take();
         if !self.hides_future() {
             return;
         }
         let past = self.up_to(self.playback.event);
-        if let Some(earlier) = earlier {
-            past.diagram.last_extent.set(earlier.diagram.last_extent.get());
+        if let Some(old_past) = old_past {
+            past.diagram.last_extent.set(old_past.diagram.last_extent.get());
         }
-        self.past = Some(Box::new(past));
+        self.visible_past = Some(Box::new(past));
     }
 }
 
 impl Shown {
     /// Questions and notes that go with what has happened by now.
     pub(in crate::session) fn questions_so_far(&self) -> QuestionState {
-        let QuestionState { active: asked, exercise, .. } = &self.questions;
+        let QuestionState { active, exercise, .. } = &self.questions;
         QuestionState {
-            active: asked.clone(),
+            active: active.clone(),
             exercise: exercise.clone(),
             draft: None,
             notes: self.notes(),

@@ -13,7 +13,7 @@ use crate::session::shown::Shown;
 use crate::session::{PlaybackMessage, PresentMessage};
 
 /// Most steps of a story, not counting those that a question or a note names.
-const MAX_STEPS: usize = 30;
+const MAX_STORY_STEPS: usize = 30;
 
 impl Shown {
     /// The events at which the story stops, in order.
@@ -23,30 +23,30 @@ impl Shown {
             Some(shipped) if self.run.branch == 0 => last.min(shipped.events.max(shipped.open_at + 1) - 1),
             _ => last,
         };
-        let all = self.recording().interesting();
-        let all = &all[..all.partition_point(|event| *event <= end)];
+        let interesting = self.recording().interesting();
+        let interesting = &interesting[..interesting.partition_point(|event| *event <= end)];
         // Where much happens at once, all of it is one step.
-        let min_gap = if all.len() > MAX_STEPS { end / MAX_STEPS as u32 } else { 0 };
+        let min_gap = if interesting.len() > MAX_STORY_STEPS { end / MAX_STORY_STEPS as u32 } else { 0 };
         let mut steps = Set::new();
-        for event in all {
+        for event in interesting {
             if steps.last().is_none_or(|last| event - last > min_gap) {
                 steps.insert(*event);
             }
         }
-        steps.extend(all.last().copied());
+        steps.extend(interesting.last().copied());
         let mut add = |event: u32| _ = steps.insert(event);
         self.run.shipped.iter().for_each(|shipped| add(shipped.open_at.min(end)));
         self.all_notes().iter().for_each(|(event, _)| add(*event));
-        if let Some(asked) = &self.questions.active {
-            add(asked.stop_event);
-            asked.judgement.iter().for_each(|judged| add(judged.decides));
+        if let Some(active) = &self.questions.active {
+            add(active.stop_event);
+            active.judgement.iter().for_each(|judged| add(judged.decides));
         }
         steps.iter().copied().collect()
     }
 
     /// Whether a message is ignored because it would move the run while the screen is blanked.
     pub(in crate::session) fn is_ignored_while_blank(&self, message: &SessionMessage) -> bool {
-        let moves = match message {
+        let moves_run = match message {
             SessionMessage::Playback(message) => {
                 !matches!(message, PlaybackMessage::Faster | PlaybackMessage::Slower | PlaybackMessage::SetSpeed(_))
             }
@@ -55,7 +55,7 @@ impl Shown {
             SessionMessage::Act(_) | SessionMessage::Branch(_) | SessionMessage::Question(_) => true,
             _ => false,
         };
-        moves && self.view.presenting.is_some_and(|presenting| presenting.curtain)
+        moves_run && self.view.presenting.is_some_and(|presenting| presenting.curtain)
     }
 }
 
@@ -65,9 +65,9 @@ impl Session {
         if self.advance_lecture() {
             return;
         }
-        let asked = self.questions.active.as_ref().map(|asked| (asked.phase, asked.stop_event, asked.index));
+        let active = self.questions.active.as_ref().map(|active| (active.phase, active.stop_event, active.index));
         let event = self.playback.event;
-        match asked {
+        match active {
             // Playback that is under way is skipped to its end.
             Some((Phase::Coming | Phase::Running, ..)) => return self.skip_playback(),
             Some((Phase::Open, stop, _)) if event >= stop => {
@@ -77,20 +77,20 @@ impl Session {
             }
             _ => {}
         }
-        let next = self.remote_stops().into_iter().find(|step| *step > event);
+        let next = self.remote_control_stops().into_iter().find(|step| *step > event);
         if let (None, true, Some(suggestion)) = (next, self.is_watched(), self.suggest_next_run()) {
             // At the end of one run the next one begins.
             return self.apply(suggestion.choice.message);
         }
         // A question that follows in this run is a step too, and stops the story.
-        if let (Some((Phase::Told, ..)), Some(next)) = (asked, next)
+        if let (Some((Phase::Told, ..)), Some(next)) = (active, next)
             && self.try_next_question(next)
         {
             return;
         }
         match next {
             Some(next) => self.seek(next.min(self.reveal_limit().unwrap_or(u32::MAX))),
-            None if asked.is_some() => self.skip_question(),
+            None if active.is_some() => self.skip_question(),
             None => self.notify("This is the end of the story.".to_owned()),
         }
     }
@@ -106,7 +106,7 @@ impl Session {
     }
 
     /// The events at which the remote stops: the marks of a run that is watched, else the steps of its story.
-    pub(in crate::session) fn remote_stops(&self) -> Vec<u32> {
+    pub(in crate::session) fn remote_control_stops(&self) -> Vec<u32> {
         if self.is_watched() { self.story_milestones() } else { self.story() }
     }
 
@@ -115,7 +115,9 @@ impl Session {
         let Some(next) = self.next_question() else { return false };
         let question = match next.scenario.is_empty() {
             true => self.questions.exercise.questions.get(usize::from(next.index)),
-            false if self.is_of_this_run(&next) => self.view.questions.by_reference(self.run.entry.card.id, &next),
+            false if self.is_in_shown_scenario(&next) => {
+                self.view.questions.by_reference(self.run.entry.card.id, &next)
+            }
             false => None,
         };
         let Some(question) = question.cloned() else { return false };
@@ -139,9 +141,9 @@ impl Session {
             return;
         }
         let event = self.playback.event;
-        let asked = self.questions.active.as_ref().map(|asked| (asked.phase, asked.stop_event));
-        let earlier = self.remote_stops().into_iter().rfind(|step| *step < event);
-        if let Some((Phase::Running | Phase::Told, stop)) = asked
+        let active = self.questions.active.as_ref().map(|active| (active.phase, active.stop_event));
+        let earlier = self.remote_control_stops().into_iter().rfind(|step| *step < event);
+        if let Some((Phase::Running | Phase::Told, stop)) = active
             && earlier.is_none_or(|step| step <= stop)
         {
             // Back before the answer, the question is open again.

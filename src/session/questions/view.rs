@@ -88,20 +88,20 @@ fn target_process(action: &Action) -> Option<ProcessId> {
 impl Shown {
     /// Number of the question, from 1, and of all: the person's own questions in this run, else those of the scenario.
     pub fn question_progress(&self) -> (usize, usize) {
-        let Some(asked) = &self.questions.active else { return (0, 0) };
-        let scenario = &asked.question.scenario;
-        let all = match scenario.is_empty() {
+        let Some(active) = &self.questions.active else { return (0, 0) };
+        let scenario = &active.question.scenario;
+        let question_count = match scenario.is_empty() {
             true => self.questions.exercise.questions.len(),
             false => self.view.questions.of_scenario(self.run.entry.card.id, scenario).count(),
         };
-        (usize::from(asked.index) + 1, all)
+        (usize::from(active.index) + 1, question_count)
     }
 
     /// The question that is asked in the shown run.
     pub fn question_view(&self) -> Option<QuestionView> {
-        let asked = self.questions.active.as_ref()?;
-        let question = &asked.question;
-        let revealed = asked.judgement.as_ref().filter(|_| asked.phase == Phase::Told);
+        let active = self.questions.active.as_ref()?;
+        let question = &active.question;
+        let revealed = active.judgement.as_ref().filter(|_| active.phase == Phase::Told);
         let kind = match &question.right {
             None => AnswerKind::Choice,
             Some(AnswerRule::Number(_)) => AnswerKind::Number,
@@ -111,43 +111,46 @@ impl Shown {
             Some(AnswerRule::Message { .. } | AnswerRule::Sent(_)) => AnswerKind::Message,
             Some(AnswerRule::Cut(_)) => AnswerKind::Cut,
         };
-        let as_written =
-            revealed.is_some_and(|judged| judged.sentence == question.consequence) && asked.turn_result.is_none();
+        let went_as_expected = revealed.is_some_and(|judgement| judgement.sentence == question.consequence)
+            && active.turn_consequence.is_none();
         let answers = (0..).zip(&question.answers).map(|(index, answer)| AnswerView {
             text: answer.text.clone(),
-            chosen: asked.given_answer == Some(GivenAnswer::Choice(index)),
-            happened: revealed.is_some_and(|judged| judged.right.contains(&index)),
-            why: answer.why.clone().filter(|_| as_written),
-            thing: asked.answer_targets.get(usize::from(index)).copied().flatten(),
+            chosen: active.given_answer == Some(GivenAnswer::Choice(index)),
+            happened: revealed.is_some_and(|judgement| judgement.right.contains(&index)),
+            why: answer.why.clone().filter(|_| went_as_expected),
+            thing: active.answer_targets.get(usize::from(index)).copied().flatten(),
         });
         let event = self.playback.event;
         Some(QuestionView {
-            phase: asked.phase,
+            phase: active.phase,
             place: self.run.shipped.as_ref().filter(|_| !question.scenario.is_empty()).map(|shipped| QuestionRef {
                 algorithm: Some(self.run.entry.card.id.to_owned()),
                 scenario: shipped.id.to_owned(),
-                index: asked.index,
+                index: active.index,
             }),
             kind,
             situation: question.situation.clone(),
             ask: question.ask.clone(),
             about: question.about,
-            stop: asked.stop_event,
+            stop: active.stop_event,
             answers: answers.collect(),
-            given: asked.given_answer.clone(),
-            vote: asked.vote,
-            cut: self.answer_cut(asked),
-            is_right: revealed.and_then(|judged| judged.is_right),
-            consequence: revealed.map(|judged| asked.turn_result.clone().unwrap_or_else(|| judged.sentence.clone())),
-            why_not: revealed.and_then(|judged| judged.why_not.clone()).filter(|_| asked.turn_result.is_none()),
-            lit: revealed.map_or_else(Vec::new, |judged| judged.lit.clone()),
-            until: asked.judgement.as_ref().map(|judged| judged.decides),
-            notes: asked.notes.iter().filter(|(at, _)| *at <= event).cloned().collect(),
+            given: active.given_answer.clone(),
+            vote: active.vote,
+            cut: self.answer_cut(active),
+            is_right: revealed.and_then(|judgement| judgement.is_right),
+            consequence: revealed
+                .map(|judgement| active.turn_consequence.clone().unwrap_or_else(|| judgement.sentence.clone())),
+            why_not: revealed
+                .and_then(|judgement| judgement.why_not.clone())
+                .filter(|_| active.turn_consequence.is_none()),
+            lit: revealed.map_or_else(Vec::new, |judgement| judgement.lit.clone()),
+            until: active.judgement.as_ref().map(|judgement| judgement.decides),
+            notes: active.notes.iter().filter(|(at, _)| *at <= event).cloned().collect(),
             turn: question.turn.as_ref().map(|turn| turn.label.clone()).filter(|_| revealed.is_some()),
             turns: revealed
                 .and(question.turn.as_ref())
                 .and_then(|turn| target_process(&turn.change.acts.first()?.action)),
-            turned: asked.turn_result.is_some(),
+            turned: active.turn_consequence.is_some(),
             has_next: self.next_question().is_some(),
             is_last: revealed.is_some() && !question.scenario.is_empty() && self.next_question().is_none(),
         })

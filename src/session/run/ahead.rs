@@ -1,6 +1,6 @@
 //! Commands that run ahead: they end where nothing more happens by itself, and say so.
 
-use crate::session::lookup::first_interesting;
+use crate::session::lookup::first_interesting_event;
 use crate::session::session::Session;
 use crate::session::shown::Shown;
 use crate::trace::{MAX_EVENTS, Recording};
@@ -35,25 +35,25 @@ impl Session {
         if let Some(event) = find(self.recording(), from) {
             return Lookahead::Found(event);
         }
-        let mut further = self.recording().clone();
-        let max_len = further.len().saturating_add(MAX_LOOKAHEAD_EVENTS);
+        let mut extended = self.recording().clone();
+        let max_len = extended.len().saturating_add(MAX_LOOKAHEAD_EVENTS);
         let found = loop {
-            if !further.record() {
+            if !extended.record() {
                 break Lookahead::RunEnded;
             }
-            match find(&further, further.last()) {
+            match find(&extended, extended.last()) {
                 Some(event) => break Lookahead::Found(event),
-                None if further.len() >= max_len => return Lookahead::LimitReached,
+                None if extended.len() >= max_len => return Lookahead::LimitReached,
                 None => {}
             }
         };
-        *self.recording_mut() = further;
+        *self.recording_mut() = extended;
         found
     }
 
     pub(in crate::session) fn seek_next_interesting(&mut self) {
         self.playback.playing = false;
-        match self.search_ahead(self.playback.event + 1, first_interesting) {
+        match self.search_ahead(self.playback.event + 1, first_interesting_event) {
             Lookahead::Found(event) => self.seek(event),
             Lookahead::RunEnded => self.seek_newest(),
             Lookahead::LimitReached => self.notify(steady_state_notice("")),
@@ -89,24 +89,24 @@ impl Session {
 
     /// Plays `events` further events. Playing ends with the run, and where the run only repeats itself.
     pub(in crate::session) fn play_events(&mut self, events: u32) {
-        let stretch = self.playback.play_range.filter(|_| self.is_watched());
-        let events = stretch.map_or(events, |(_, stop)| events.min(stop.saturating_sub(self.playback.event)));
-        let (wanted, last) = (self.playback.event.saturating_add(events), self.recording().last());
-        if wanted > last
+        let play_range = self.playback.play_range.filter(|_| self.is_watched());
+        let events = play_range.map_or(events, |(_, stop)| events.min(stop.saturating_sub(self.playback.event)));
+        let (target_event, last) = (self.playback.event.saturating_add(events), self.recording().last());
+        if target_event > last
             && self.playback.steady_state_at.is_none()
-            && let Lookahead::LimitReached = self.search_ahead(last + 1, first_interesting)
+            && let Lookahead::LimitReached = self.search_ahead(last + 1, first_interesting_event)
         {
             (self.playback.playing, self.playback.event) = (false, last);
             self.playback.steady_state_at = Some((self.run.branch, last));
             return self.notify(steady_state_notice(" Play goes on all the same."));
         }
-        self.record_to(wanted.saturating_add(1));
-        self.playback.event = wanted.min(self.recording().last());
-        if self.playback.event < wanted {
+        self.record_to(target_event.saturating_add(1));
+        self.playback.event = target_event.min(self.recording().last());
+        if self.playback.event < target_event {
             self.playback.playing = false;
             self.notify_end();
         }
-        if stretch.is_some_and(|(_, stop)| self.playback.event >= stop) {
+        if play_range.is_some_and(|(_, stop)| self.playback.event >= stop) {
             (self.playback.playing, self.playback.play_range) = (false, None);
         }
     }

@@ -48,8 +48,8 @@ pub(in crate::session) enum UndoEntry {
 
 #[derive(Default)]
 pub(in crate::session) struct UndoStack {
-    undo: Vec<UndoEntry>,
-    redo: Vec<UndoEntry>,
+    undo_entries: Vec<UndoEntry>,
+    redo_entries: Vec<UndoEntry>,
     /// Indices of the forks that were made and then undone.
     pub undone_forks: Set<usize>,
 }
@@ -57,7 +57,7 @@ pub(in crate::session) struct UndoStack {
 impl UndoStack {
     /// Is there an act to go back on?
     pub fn can_undo(&self) -> bool {
-        !self.undo.is_empty()
+        !self.undo_entries.is_empty()
     }
 }
 
@@ -110,12 +110,12 @@ impl Shown {
             }
         }
         let mut tracks = vec![BranchTrackView { branch: 0, leaves: None }];
-        self.place_tracks(0, &chosen, &mut tracks);
+        self.append_child_tracks(0, &chosen, &mut tracks);
         tracks
     }
 
     /// Appends the tracks of the forks of `row`'s branch, depth first.
-    fn place_tracks(&self, row: usize, chosen: &[usize], tracks: &mut Vec<BranchTrackView>) {
+    fn append_child_tracks(&self, row: usize, chosen: &[usize], tracks: &mut Vec<BranchTrackView>) {
         let parent = tracks[row].branch;
         // A fork whose parent has no track hangs from its nearest ancestor that has one.
         let ancestor = |branch: usize| {
@@ -136,7 +136,7 @@ impl Shown {
         while let Some(index) = (0..children.len()).max_by_key(|index| children[*index]) {
             let (from, branch) = children.swap_remove(index);
             tracks.push(BranchTrackView { branch, leaves: Some((row, from)) });
-            self.place_tracks(tracks.len() - 1, chosen, tracks);
+            self.append_child_tracks(tracks.len() - 1, chosen, tracks);
         }
     }
 
@@ -172,10 +172,15 @@ impl Session {
         self.push_undo(UndoEntry::Acted(before, (self.run.branch, self.playback.event)));
     }
 
-    /// Notes an act that gave the shown branch another future after the event `shared`; `earlier` is its recording
+    /// Notes an act that gave the shown branch another future after the event `last_shared`; `old_recording` is its recording
     /// before.
-    pub(in crate::session) fn push_future_undo(&mut self, before: (usize, u32), shared: u32, earlier: Recording) {
-        let future = Box::new(BranchFuture::new(self.run.branch, shared, earlier));
+    pub(in crate::session) fn push_future_undo(
+        &mut self,
+        before: (usize, u32),
+        last_shared: u32,
+        old_recording: Recording,
+    ) {
+        let future = Box::new(BranchFuture::new(self.run.branch, last_shared, old_recording));
         self.push_undo(UndoEntry::FutureReplaced(before, (self.run.branch, self.playback.event), future));
     }
 
@@ -186,10 +191,10 @@ impl Session {
     }
 
     fn push_undo(&mut self, entry: UndoEntry) {
-        self.undo.redo.clear();
-        self.undo.undo.push(entry);
-        if self.undo.undo.len() > MAX_UNDO_ENTRIES {
-            self.undo.undo.remove(0);
+        self.undo_stack.redo_entries.clear();
+        self.undo_stack.undo_entries.push(entry);
+        if self.undo_stack.undo_entries.len() > MAX_UNDO_ENTRIES {
+            self.undo_stack.undo_entries.remove(0);
         }
     }
 
@@ -223,17 +228,17 @@ impl Session {
                 }
                 None => self.refuse("The first run stays: the others grew from it.".to_owned()),
             },
-            BranchMessage::Undo => match self.undo.undo.pop() {
+            BranchMessage::Undo => match self.undo_stack.undo_entries.pop() {
                 Some(entry) => {
-                    let back = self.apply_undo_entry(entry, false);
-                    self.undo.redo.extend(back);
+                    let redo_entry = self.apply_undo_entry(entry, false);
+                    self.undo_stack.redo_entries.extend(redo_entry);
                 }
                 None => self.refuse("There is nothing to undo: you changed nothing in this run.".to_owned()),
             },
-            BranchMessage::Redo => match self.undo.redo.pop() {
+            BranchMessage::Redo => match self.undo_stack.redo_entries.pop() {
                 Some(entry) => {
-                    let forth = self.apply_undo_entry(entry, true);
-                    self.undo.undo.extend(forth);
+                    let undo_entry = self.apply_undo_entry(entry, true);
+                    self.undo_stack.undo_entries.extend(undo_entry);
                 }
                 None => self.refuse("There is nothing to redo.".to_owned()),
             },
@@ -241,11 +246,11 @@ impl Session {
     }
 
     fn set_name_and_star(&mut self, branch: usize, name: String, starred: bool) {
-        let entry = self.exchange_name(branch, name, starred);
+        let entry = self.swap_name_and_star(branch, name, starred);
         self.push_undo(entry);
     }
 
-    fn exchange_name(&mut self, index: usize, name: String, starred: bool) -> UndoEntry {
+    fn swap_name_and_star(&mut self, index: usize, name: String, starred: bool) -> UndoEntry {
         let branch = self.run.branches.get_mut(index);
         let name = std::mem::replace(&mut branch.name, name);
         UndoEntry::Renamed(index, name, std::mem::replace(&mut branch.starred, starred))
@@ -258,7 +263,7 @@ impl Session {
             UndoEntry::Acted(before, after) => {
                 self.jump_to(if is_redo { after } else { before });
                 if after.0 != before.0 {
-                    let undone = &mut self.undo.undone_forks;
+                    let undone = &mut self.undo_stack.undone_forks;
                     _ = if is_redo { undone.remove(&after.0) } else { undone.insert(after.0) };
                 }
                 let text = if is_redo {
@@ -281,13 +286,16 @@ impl Session {
                 let mut run = *run;
                 run.view.panel = self.view.panel;
                 let previous = self.replace_run(run);
-                let is_program = previous.recording().plan().program != self.recording().plan().program;
-                let text =
-                    if is_program { "The program is as it was." } else { "The run has its other settings again." };
+                let has_program_changed = previous.recording().plan().program != self.recording().plan().program;
+                let text = if has_program_changed {
+                    "The program is as it was."
+                } else {
+                    "The run has its other settings again."
+                };
                 self.notify(text.to_owned());
                 Some(UndoEntry::RunReplaced(Box::new(previous)))
             }
-            UndoEntry::Renamed(branch, name, starred) => Some(self.exchange_name(branch, name, starred)),
+            UndoEntry::Renamed(branch, name, starred) => Some(self.swap_name_and_star(branch, name, starred)),
             UndoEntry::ForkRemoved(removed) => {
                 let (index, text) = (removed.index(), format!("“{}” is back.", removed.name()));
                 self.run.branches.restore(*removed);
@@ -324,7 +332,7 @@ impl Session {
     /// Updates every stored branch index. `new_index` returns `None` for a removed branch.
     fn renumber_branches(&mut self, new_index: impl Fn(usize) -> Option<usize>) {
         self.run.branch = new_index(self.run.branch).unwrap_or(0);
-        self.undo.undone_forks = self.undo.undone_forks.iter().copied().filter_map(&new_index).collect();
+        self.undo_stack.undone_forks = self.undo_stack.undone_forks.iter().copied().filter_map(&new_index).collect();
         *self.comparison.abandoned_branch_mut() = self.comparison.abandoned_branch().and_then(&new_index);
         self.comparison.compare = self
             .comparison
@@ -335,7 +343,7 @@ impl Session {
 
     /// Name of the last removal that can be undone: "crash A at 12 taken out".
     pub fn last_removed_fork(&self) -> Option<&str> {
-        match self.undo.undo.last()? {
+        match self.undo_stack.undo_entries.last()? {
             UndoEntry::ForkRemoved(removed) => Some(removed.name()),
             _ => None,
         }
@@ -361,9 +369,9 @@ mod tests {
         SessionMessage::Act(ActMessage::Action(Action::Fault(Fault::Crash { process: ProcessId(process) })))
     }
 
-    fn forked(tracks: &[(usize, u32, u16)]) -> Session {
+    fn forked_by_crashes(crashes: &[(usize, u32, u16)]) -> Session {
         let mut session = Session::landing();
-        for (branch, event, process) in tracks {
+        for (branch, event, process) in crashes {
             session.update(BranchMessage::Switch(*branch));
             session.update(PlaybackMessage::Seek(*event));
             session.update(crash(*process));
@@ -377,7 +385,7 @@ mod tests {
 
     #[test]
     fn undo_goes_before_the_act_and_redo_after_it() {
-        let mut session = forked(&[(0, 20, 1), (1, 30, 2)]);
+        let mut session = forked_by_crashes(&[(0, 20, 1), (1, 30, 2)]);
         assert_eq!((session.run.branch, session.playback.event), (2, 31));
         let lengths = |session: &Session| session.forks().iter().map(|fork| fork.events).collect::<Vec<_>>();
         let recorded = lengths(&session);
@@ -395,14 +403,14 @@ mod tests {
 
     #[test]
     fn a_fork_that_was_taken_out_comes_back_with_its_children() {
-        let mut session = forked(&[(0, 20, 1), (1, 30, 2), (0, 40, 3)]);
+        let mut session = forked_by_crashes(&[(0, 20, 1), (1, 30, 2), (0, 40, 3)]);
         let before = session.forks();
         session.update(BranchMessage::Switch(1));
         send(&mut session, BranchMessage::Remove(1));
         let names: Vec<&str> = before.iter().map(|fork| fork.name.as_str()).collect();
-        let previous = session.forks();
-        assert_eq!(previous.iter().map(|fork| fork.name.as_str()).collect::<Vec<_>>(), [names[0], names[2], names[3]]);
-        assert_eq!((previous[1].parent, previous[1].from), (Some(0), Some(20)), "it left where its parent had");
+        let remaining = session.forks();
+        assert_eq!(remaining.iter().map(|fork| fork.name.as_str()).collect::<Vec<_>>(), [names[0], names[2], names[3]]);
+        assert_eq!((remaining[1].parent, remaining[1].from), (Some(0), Some(20)), "it left where its parent had");
         assert_eq!(session.run.branch, 0);
         let fragment = session.fragment();
         assert!(!fragment.is_empty());
@@ -411,12 +419,12 @@ mod tests {
         assert_eq!(session.run.branch, 3);
         send(&mut session, BranchMessage::Undo);
         send(&mut session, BranchMessage::Undo);
-        let again = session.forks();
-        assert_eq!(again.len(), 5);
-        for (fork, old) in again.iter().zip(&before) {
+        let restored = session.forks();
+        assert_eq!(restored.len(), 5);
+        for (fork, old) in restored.iter().zip(&before) {
             assert_eq!((&fork.name, fork.parent, fork.from), (&old.name, old.parent, old.from));
         }
-        assert_eq!(again[4].parent, Some(0));
+        assert_eq!(restored[4].parent, Some(0));
         send(&mut session, BranchMessage::Redo);
         send(&mut session, BranchMessage::Redo);
         assert_eq!((session.forks().len(), session.run.branch), (4, 3));
@@ -426,7 +434,7 @@ mod tests {
 
     #[test]
     fn names_and_stars_are_kept_by_links_and_files() {
-        let mut session = forked(&[(0, 20, 1)]);
+        let mut session = forked_by_crashes(&[(0, 20, 1)]);
         let (plain, plain_file) = (session.fragment(), session.file().expect("written").1);
         assert!(!plain_file.contains("starred"), "what is usual is not written");
         send(&mut session, BranchMessage::Rename(1, "  what\nif \u{7}".to_owned()));
@@ -447,7 +455,7 @@ mod tests {
 
     #[test]
     fn switching_keeps_the_step_or_goes_to_the_first_that_differs() {
-        let mut session = forked(&[(0, 20, 1)]);
+        let mut session = forked_by_crashes(&[(0, 20, 1)]);
         session.update(PlaybackMessage::Seek(12));
         session.update(BranchMessage::Switch(0));
         assert_eq!(session.playback.event, 12);
@@ -458,15 +466,15 @@ mod tests {
 
     #[test]
     fn tracks_do_not_cross_and_the_fork_that_is_looked_at_has_one() {
-        let mut session = forked(&[(0, 20, 1), (1, 30, 2), (0, 40, 3), (0, 10, 4), (2, 35, 0)]);
+        let mut session = forked_by_crashes(&[(0, 20, 1), (1, 30, 2), (0, 40, 3), (0, 10, 4), (2, 35, 0)]);
         for branch in 0..session.forks().len() {
             session.update(BranchMessage::Switch(branch));
             let tracks = session.fork_tracks();
             assert!(tracks.len() <= MAX_TRACKS + 1);
-            assert!(tracks.iter().any(|place| place.branch == branch), "{branch}: {tracks:?}");
+            assert!(tracks.iter().any(|track| track.branch == branch), "{branch}: {tracks:?}");
             assert_eq!(tracks[0], BranchTrackView { branch: 0, leaves: None });
-            for (row, place) in tracks.iter().enumerate().skip(1) {
-                let (parent, from) = place.leaves.expect("a fork");
+            for (row, track) in tracks.iter().enumerate().skip(1) {
+                let (parent, from) = track.leaves.expect("a fork");
                 assert!(parent < row);
                 // Whatever lies between a track and the one that it leaves begins later.
                 for between in &tracks[parent + 1..row] {

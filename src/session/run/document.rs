@@ -12,15 +12,15 @@ use crate::sim::Plan;
 impl Shown {
     /// The document of this run: its plan, its forks, and where the person is looking.
     pub fn document(&self) -> Document {
-        let (shown, first) = (self.recording().plan(), self.run.branches.get(0).recording.plan());
-        if shown.recorded != first.recorded {
+        let (shown_plan, root_plan) = (self.recording().plan(), self.run.branches.get(0).recording.plan());
+        if shown_plan.recorded != root_plan.recorded {
             // Another execution of the same recorded run becomes a document of its own.
             let view = DocumentView { event: self.playback.event, ..self.view.looks.to_document_view() };
-            let document = Document::of_plan(self.run.entry.card.id, &self.run.title, (**shown).clone());
+            let document = Document::of_plan(self.run.entry.card.id, &self.run.title, (**shown_plan).clone());
             return Document { view, ..document };
         }
         // Other branches may have scripts of their own.
-        let plan = (**first).clone();
+        let plan = (**root_plan).clone();
         let document = match &self.run.shipped {
             Some(shipped) => Document { plan, ..Document::of_shipped(self.run.entry.card.id, shipped) },
             None => Document::of_plan(self.run.entry.card.id, &self.run.title, plan),
@@ -39,15 +39,15 @@ impl Shown {
     /// Digest of what was done in this run, but not of where the person is looking, nor of the events of a record.
     pub fn content_digest(&self) -> u64 {
         let Document { title, plan, branches, .. } = self.document();
-        let record = plan.recorded.as_ref().map(|recorded| Arc::as_ptr(&recorded.0).addr() as u64);
+        let recorded_address = plan.recorded.as_ref().map(|recorded| Arc::as_ptr(&recorded.0).addr() as u64);
         let plan = Plan { recorded: None, ..plan };
-        digest_of(&(record, format!("{:?}", (title, plan, branches, self.exercise()))))
+        digest_of(&(recorded_address, format!("{:?}", (title, plan, branches, self.exercise()))))
     }
 
     /// Records every branch as far as it usually is when the run is forked: a document tells only what was done in it.
     pub(in crate::session) fn record_futures(&mut self) {
-        let shipped = self.run.shipped.as_ref().map_or(0, |shipped| shipped.events);
-        self.run.branches.get_mut(0).recording.record_to(shipped.max(RECORDED_AHEAD));
+        let scenario_len = self.run.shipped.as_ref().map_or(0, |scenario_len| scenario_len.events);
+        self.run.branches.get_mut(0).recording.record_to(scenario_len.max(RECORDED_AHEAD));
         for branch in 1..self.run.branches.list().len() {
             let Some((parent, from)) = self.run.branches.get(branch).parent else { continue };
             let parent = &mut self.run.branches.get_mut(parent).recording;
@@ -55,8 +55,8 @@ impl Shown {
                 // The document does not say how far the parent was recorded beyond the fork.
                 parent.record_to(from + 4 * RECORDED_AHEAD);
             }
-            let wanted = fork_length(from + 1, parent.len());
-            self.run.branches.get_mut(branch).recording.record_to(wanted);
+            let target_len = fork_length(from + 1, parent.len());
+            self.run.branches.get_mut(branch).recording.record_to(target_len);
         }
     }
 }

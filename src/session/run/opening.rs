@@ -122,14 +122,14 @@ impl Session {
         let branch = document.view.branch as usize;
         let mut next = Shown::from_branches(entry, replayed.branches, branch, document.view.event);
         next.diagram.zoom = Zoom::from_link_value(document.view.zoom);
-        next.view.looks.read_document(&document.view, document.plan.processes);
+        next.view.looks.apply_document_view(&document.view, document.plan.processes);
         let lens = document.view.lens.as_deref();
         next.lens.process =
             ProcessId::all(next.recording().plan().processes).find(|process| Some(&*process_key(*process)) == lens);
         next.run.title = document.title.clone();
         next.run.shipped = document.origin.as_deref().and_then(|id| entry.scenario(id));
         next.record_futures();
-        *next.comparison.abandoned_branch_mut() = next.other_future();
+        *next.comparison.abandoned_branch_mut() = next.parent_or_newest_child();
         let is_first_program = self.recording().plan().program.is_none() && next.recording().plan().program.is_some();
         self.open_run(next);
         // Opening one of the person's saved programs sets this again afterwards.
@@ -156,8 +156,8 @@ impl Session {
 
     /// Records ahead of the playhead, far enough to show the future as a preview.
     pub(in crate::session) fn record_ahead(&mut self) {
-        let shipped = self.run.shipped.as_ref().map_or(0, |shipped| shipped.events);
-        let wanted = shipped.max(self.playback.event + RECORDED_AHEAD);
-        self.recording_mut().record_to(wanted);
+        let scenario_len = self.run.shipped.as_ref().map_or(0, |scenario_len| scenario_len.events);
+        let target_len = scenario_len.max(self.playback.event + RECORDED_AHEAD);
+        self.recording_mut().record_to(target_len);
     }
 }

@@ -69,10 +69,10 @@ impl Session {
             self.playback.event = self.playback.event.saturating_sub(steps.unsigned_abs());
             return;
         }
-        let wanted = self.playback.event.saturating_add(steps.unsigned_abs());
-        self.recording_mut().record_to(wanted.saturating_add(1));
-        self.playback.event = wanted.min(self.recording().last());
-        if self.playback.event < wanted {
+        let target_event = self.playback.event.saturating_add(steps.unsigned_abs());
+        self.recording_mut().record_to(target_event.saturating_add(1));
+        self.playback.event = target_event.min(self.recording().last());
+        if self.playback.event < target_event {
             self.notify_end();
         }
     }

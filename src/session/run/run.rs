@@ -128,17 +128,17 @@ impl Session {
         if let Err(error) = self.run.entry.validate(&plan) {
             return self.refuse(format!("{error}."));
         }
-        let fits = |selection: &Selection| match *selection {
+        let is_still_valid = |selection: &Selection| match *selection {
             Selection::Process(process) => process.0 < plan.processes,
             Selection::Link(from, to) => from.max(to).0 < plan.processes,
             _ => false,
         };
-        let selection = Some(self.selection.selection).filter(fits).unwrap_or(Selection::Nothing);
-        let (events, event) = (self.run.branches.get(0).recording.len(), self.playback.event);
+        let selection = Some(self.selection.selection).filter(is_still_valid).unwrap_or(Selection::Nothing);
+        let (event_count, event) = (self.run.branches.get(0).recording.len(), self.playback.event);
         let lens = self.lens.process.filter(|process| process.0 < plan.processes);
         let (panel, title, shipped, zoom) =
             (self.view.panel, self.run.title.clone(), self.run.shipped.clone(), self.diagram.zoom);
-        let mut next = Shown::with_plan(self.run.entry, plan, events.clamp(RECORDED_AHEAD, 2_000), event);
+        let mut next = Shown::with_plan(self.run.entry, plan, event_count.clamp(RECORDED_AHEAD, 2_000), event);
         next.view.looks =
             self.view.looks.for_changed_plan(self.recording().plan().processes, next.recording().plan().processes);
         (next.view.panel, next.diagram.zoom) = (panel, zoom);

@@ -87,29 +87,29 @@ impl Shown {
     /// The script as tracks, and how many entries are not shown.
     pub fn tracks(&self) -> (Vec<FaultTrackView>, usize) {
         let script = &self.recording().plan().script;
-        let shown = script.len().min(MAX_SHOWN_ENTRIES);
-        let events = self.entry_events();
-        let states = if shown > 0 { self.recording().head().script_status() } else { Vec::new() };
+        let shown_count = script.len().min(MAX_SHOWN_ENTRIES);
+        let events = self.script_entry_events();
+        let states = if shown_count > 0 { self.recording().head().script_status() } else { Vec::new() };
         let view = |index: usize| self.entry_view(index, &states[index], events.get(&(index as u32)).copied());
         // Entries that are still waiting would reveal the future.
         let is_hidden = |index: usize| self.questions.is_past_only && states[index] == ScriptEntryStatus::Waiting;
-        let mut taken = vec![false; shown];
+        let mut is_paired = vec![false; shown_count];
         let mut tracks = Vec::new();
-        for index in 0..shown {
-            if taken[index] || is_hidden(index) {
+        for index in 0..shown_count {
+            if is_paired[index] || is_hidden(index) {
                 continue;
             }
-            let ends = |later: &usize| match (&script[index].act, &script[*later].act) {
-                (Action::Fault(fault), Action::Fault(other)) => !taken[*later] && fault.is_ended_by(other),
+            let ends_fault = |later: &usize| match (&script[index].act, &script[*later].act) {
+                (Action::Fault(fault), Action::Fault(other)) => !is_paired[*later] && fault.is_ended_by(other),
                 _ => false,
             };
-            let end = (index + 1..shown).filter(|later| !is_hidden(*later)).find(ends);
+            let end = (index + 1..shown_count).filter(|later| !is_hidden(*later)).find(ends_fault);
             if let Some(end) = end {
-                taken[end] = true;
+                is_paired[end] = true;
             }
             tracks.push(FaultTrackView { start: view(index), end: end.map(view) });
         }
-        (tracks, script.len() - shown)
+        (tracks, script.len() - shown_count)
     }
 
     fn entry_view(&self, index: usize, state: &ScriptEntryStatus, event: Option<u32>) -> ScriptEntryView {
@@ -117,11 +117,11 @@ impl Shown {
         let entry = &recording.plan().script[index];
         let algorithm = recording.algorithm().as_ref();
         let at = if let When::At(at) = entry.when { Some(at) } else { None };
-        let over = recording.head().is_over();
+        let is_run_over = recording.head().is_over();
         // That a time has not come yet is no trouble.
         let is_reported =
-            over || !matches!((state, entry.when), (ScriptEntryStatus::Waiting, When::At(_) | When::After(_)));
-        let trouble = script::trouble(state, over).filter(|_| is_reported).unwrap_or_default();
+            is_run_over || !matches!((state, entry.when), (ScriptEntryStatus::Waiting, When::At(_) | When::After(_)));
+        let trouble = script::trouble(state, is_run_over).filter(|_| is_reported).unwrap_or_default();
         ScriptEntryView {
             cue: index as u32,
             sentence: format!(
@@ -136,7 +136,7 @@ impl Shown {
     }
 
     /// At which event each entry happened.
-    fn entry_events(&self) -> Map<u32, u32> {
+    fn script_entry_events(&self) -> Map<u32, u32> {
         let recording = self.recording();
         let script = &recording.plan().script;
         let mut found = Map::new();
@@ -144,8 +144,8 @@ impl Shown {
         let scripted = scripted.filter(|(event, _)| recording.row(*event).is_some_and(|row| row.has(flags::SCRIPT)));
         let mut unmatched: Vec<u32> = (0..script.len().min(MAX_SHOWN_ENTRIES) as u32).collect();
         for (event, act) in scripted {
-            if let Some(place) = unmatched.iter().position(|&index| script[index as usize].act == *act) {
-                found.insert(unmatched.remove(place), *event);
+            if let Some(unmatched_index) = unmatched.iter().position(|&index| script[index as usize].act == *act) {
+                found.insert(unmatched.remove(unmatched_index), *event);
             }
         }
         found
@@ -172,9 +172,9 @@ impl Shown {
             When::After(event) => self.recording().row(event).map_or(Time(u64::MAX), |row| row.at),
             When::Once(_) => Time(u64::MAX),
         };
-        let in_order =
+        let is_later =
             |other: &ScriptEntry| !matches!(other.when, When::Once(_)) && time(other.when) > time(entry.when);
-        let index = script.iter().position(in_order).unwrap_or(script.len());
+        let index = script.iter().position(is_later).unwrap_or(script.len());
         script.insert(index, entry);
     }
 
@@ -183,40 +183,41 @@ impl Shown {
         use crate::faults::{ByzantineStrategy, Fault};
         let world = self.world();
         let algorithm = world.algorithm().as_ref();
-        let count = world.plan().processes;
-        let named = |action: Action| (sentence::action_in_plan(algorithm, world.plan(), &action), action);
+        let process_count = world.plan().processes;
+        let with_label = |action: Action| (sentence::action_in_plan(algorithm, world.plan(), &action), action);
         let for_each_process = |fault: fn(ProcessId) -> Fault| -> Vec<(String, Action)> {
-            ProcessId::all(count).map(|process| named(Action::Fault(fault(process)))).collect()
+            ProcessId::all(process_count).map(|process| with_label(Action::Fault(fault(process)))).collect()
         };
-        let mut links = vec![named(Action::Fault(Fault::HealAll))];
+        let mut links = vec![with_label(Action::Fault(Fault::HealAll))];
         links.extend(for_each_process(|process| Fault::Isolate { group: vec![process] }));
-        if count <= MAX_PROCESSES_FOR_LINKS {
-            let pairs = ProcessId::all(count).flat_map(|from| ProcessId::all(count).map(move |to| (from, to)));
+        if process_count <= MAX_PROCESSES_FOR_LINKS {
+            let pairs =
+                ProcessId::all(process_count).flat_map(|from| ProcessId::all(process_count).map(move |to| (from, to)));
             for (from, to) in pairs.filter(|(from, to)| from < to) {
-                links.push(named(Action::Fault(Fault::Cut { from, to, both: true })));
-                links.push(named(Action::Fault(Fault::Heal { from, to, both: true })));
+                links.push(with_label(Action::Fault(Fault::Cut { from, to, both: true })));
+                links.push(with_label(Action::Fault(Fault::Heal { from, to, both: true })));
             }
         }
-        let requests = world.requests().into_iter().map(|choice| named(choice.action)).collect();
+        let requests = world.requests().into_iter().map(|choice| with_label(choice.action)).collect();
         let byzantine = |strategy| {
             let byzantine =
                 move |process| Fault::Byzantine { processes: vec![process], to: vec![], kind: None, strategy };
-            ProcessId::all(count).map(move |process| Action::Fault(byzantine(process)))
+            ProcessId::all(process_count).map(move |process| Action::Fault(byzantine(process)))
         };
         let forgeries = (0..algorithm.forgeries().len() as u8).map(ByzantineStrategy::Forge);
         let strategies = [ByzantineStrategy::Silent, ByzantineStrategy::Arbitrary, ByzantineStrategy::Honest]
             .into_iter()
             .chain(forgeries);
-        let composed = self.form_actions().into_iter().map(named).collect();
-        let all = |parts: Vec<Vec<(String, Action)>>| parts.concat();
+        let form_faults = self.form_actions().into_iter().map(with_label).collect();
+        let concat = |parts: Vec<Vec<(String, Action)>>| parts.concat();
         let omit = |send: u16, receive: u16| -> Vec<(String, Action)> {
-            let fault = |process| named(Action::Fault(Fault::Omit { process, send, receive }));
-            ProcessId::all(count).map(fault).collect()
+            let fault = |process| with_label(Action::Fault(Fault::Omit { process, send, receive }));
+            ProcessId::all(process_count).map(fault).collect()
         };
         vec![
             (
                 "Crash and recovery",
-                all(vec![
+                concat(vec![
                     for_each_process(|process| Fault::Crash { process }),
                     for_each_process(|process| Fault::Recover { process }),
                     for_each_process(|process| Fault::NewDisk { process }),
@@ -226,23 +227,23 @@ impl Shown {
             ("Client requests", requests),
             (
                 "Pause and speed",
-                all(vec![
+                concat(vec![
                     for_each_process(|process| Fault::Pause { process }),
                     for_each_process(|process| Fault::Resume { process }),
                     for_each_process(|process| Fault::Slow { process, percent: 200 }),
                     for_each_process(|process| Fault::Slow { process, percent: 100 }),
                 ]),
             ),
-            ("Omission", all(vec![omit(1000, 0), omit(0, 1000), omit(0, 0)])),
-            ("Byzantine", strategies.flat_map(byzantine).map(named).collect()),
+            ("Omission", concat(vec![omit(1000, 0), omit(0, 1000), omit(0, 0)])),
+            ("Byzantine", strategies.flat_map(byzantine).map(with_label).collect()),
             (
                 "Clocks",
-                all(vec![
+                concat(vec![
                     for_each_process(|process| Fault::StepClock { process, micros: 100_000 }),
                     for_each_process(|process| Fault::StepClock { process, micros: -100_000 }),
                 ]),
             ),
-            ("As set under “More faults”", composed),
+            ("As set under “More faults”", form_faults),
         ]
     }
 
@@ -258,22 +259,22 @@ impl Shown {
             IndicationKind::Deliver,
             IndicationKind::Abort,
         ];
-        let seen = |indication: &IndicationKind| {
+        let has_occurred = |indication: &IndicationKind| {
             let rows = self.recording().rows(0, self.recording().last().min(5_000));
             rows.into_iter().any(|(_, row)| row.mark == Some(*indication))
         };
         indications
             .into_iter()
-            .filter(seen)
+            .filter(has_occurred)
             .for_each(|indication| offer(EventPattern::first(EventPatternKind::Indicated(indication))));
-        for what in [EventPatternKind::Sent, EventPatternKind::Delivered] {
+        for pattern_kind in [EventPatternKind::Sent, EventPatternKind::Delivered] {
             (0..algorithm.kinds().len() as u16)
-                .for_each(|kind| offer(EventPattern { kind: Some(kind), ..EventPattern::first(what) }));
+                .for_each(|kind| offer(EventPattern { kind: Some(kind), ..EventPattern::first(pattern_kind) }));
         }
-        for what in
+        for pattern_kind in
             [EventPatternKind::Crash, EventPatternKind::Recovery, EventPatternKind::Violation, EventPatternKind::Timer]
         {
-            offer(EventPattern::first(what));
+            offer(EventPattern::first(pattern_kind));
         }
         moments
     }
@@ -282,13 +283,13 @@ impl Shown {
 impl Session {
     pub(in crate::session) fn edit_script(&mut self, edit: ScriptMessage) {
         let mut script = self.recording().plan().script.clone();
-        let keep = edit == ScriptMessage::Keep;
-        let known = |index: u32| (index as usize) < script.len();
+        let absorbs_decisions = edit == ScriptMessage::Keep;
+        let exists = |index: u32| (index as usize) < script.len();
         match edit {
             ScriptMessage::Move { cue: entry_index, .. }
             | ScriptMessage::At { cue: entry_index, .. }
             | ScriptMessage::Remove { cue: entry_index }
-                if !known(entry_index) =>
+                if !exists(entry_index) =>
             {
                 return self.refuse("There is no such entry in the script.".to_owned());
             }
@@ -305,7 +306,7 @@ impl Session {
                 script.remove(entry_index as usize);
             }
             ScriptMessage::Add(entry) => self.insert_script_entry(&mut script, entry),
-            ScriptMessage::Compose(composed) => match self.entry_from_form(composed) {
+            ScriptMessage::Compose(form) => match self.entry_from_form(form) {
                 Some(entry) => self.insert_script_entry(&mut script, entry),
                 None => return self.refuse("That can no longer be chosen; choose again.".to_owned()),
             },
@@ -330,8 +331,8 @@ impl Session {
                 entries.into_iter().for_each(|entry| self.insert_script_entry(&mut script, entry));
             }
         }
-        let manual = if keep { Vec::new() } else { self.recording().decisions().to_vec() };
-        self.replace_script(script, &manual);
+        let decisions = if absorbs_decisions { Vec::new() } else { self.recording().decisions().to_vec() };
+        self.replace_script(script, &decisions);
     }
 
     fn replace_script(&mut self, script: Vec<ScriptEntry>, decisions: &[Decision]) {
@@ -343,8 +344,8 @@ impl Session {
             return self.refuse(TOO_MANY_FORKS.into());
         }
         self.playback.playing = false;
-        let (before, earlier) = ((self.run.branch, self.playback.event), self.recording().clone());
-        let ((old_branch, event), script) = (before, (plan.script, decisions));
+        let (undo_point, old_recording) = ((self.run.branch, self.playback.event), self.recording().clone());
+        let ((old_branch, event), script) = (undo_point, (plan.script, decisions));
         let (branch, last_shared) =
             self.run.branches.replace_script(old_branch, event, script, format!("script at {event}"));
         if branch != self.run.branch {
@@ -357,9 +358,9 @@ impl Session {
         self.run.branch = branch;
         self.playback.event = self.playback.event.min(self.recording().last());
         self.playback.jumps += 1;
-        match branch == before.0 {
-            true => self.push_future_undo(before, last_shared, earlier),
-            false => self.push_act_undo(before),
+        match branch == undo_point.0 {
+            true => self.push_future_undo(undo_point, last_shared, old_recording),
+            false => self.push_act_undo(undo_point),
         }
         self.clear_caches();
         self.record_ahead();

@@ -47,19 +47,19 @@ fn link_override(plan: &Plan, (from, to): DirectedLink) -> Option<Option<Network
 /// Gives a link a rule of its own, or takes it away.
 fn set_link_override(plan: &mut Plan, (from, to): DirectedLink, network: Option<Option<Network>>) {
     plan.links.retain_mut(|rule| {
-        let (there, back) = ((rule.from, rule.to) == (from, to), (rule.to, rule.from) == (from, to));
-        if rule.both && (there || back) {
+        let (is_forward, is_reverse) = ((rule.from, rule.to) == (from, to), (rule.to, rule.from) == (from, to));
+        if rule.both && (is_forward || is_reverse) {
             // Keep the override for the reverse direction.
             (rule.from, rule.to, rule.both) = (to, from, false);
             return true;
         }
-        !there
+        !is_forward
     });
     plan.links.extend(network.map(|network| LinkOverride { from, to, both: false, network }));
 }
 
 /// The networks that have a name, as options.
-fn presets() -> impl Iterator<Item = (String, String)> {
+fn preset_options() -> impl Iterator<Item = (String, String)> {
     PRESETS.iter().map(|preset| (preset.id.to_owned(), format!("{}: {}", preset.name, preset.numbers)))
 }
 
@@ -71,9 +71,9 @@ impl Shown {
     }
 
     /// The preset of all links.
-    pub fn preset_field(&self) -> FieldView {
+    pub fn network_preset_field(&self) -> FieldView {
         let network = self.recording().plan().network;
-        let mut options: Vec<(String, String)> = presets().collect();
+        let mut options: Vec<(String, String)> = preset_options().collect();
         let chosen = network.as_preset().map_or("", |preset| preset.id).to_owned();
         if chosen.is_empty() {
             options.insert(0, (chosen.clone(), "numbers of its own".to_owned()));
@@ -133,8 +133,9 @@ impl Shown {
             MS_DECIMALS,
         );
         groups.push(group("Disks", state, "A crash takes what was written since the last sync.", vec![every]));
-        let wrong = plan.clocks.iter().filter(|clock| clock.offset != 0 || clock.drift != 0).count();
-        let state = if wrong == 0 { "all perfect".to_owned() } else { format!("{wrong} not perfect") };
+        let imperfect_count = plan.clocks.iter().filter(|clock| clock.offset != 0 || clock.drift != 0).count();
+        let state =
+            if imperfect_count == 0 { "all perfect".to_owned() } else { format!("{imperfect_count} not perfect") };
         let mut fields = Vec::new();
         for process in ProcessId::all(plan.processes.min(MAX_CLOCKS)) {
             let clock = plan.clocks.iter().find(|clock| clock.process == process);
@@ -164,11 +165,11 @@ impl Shown {
     }
 
     /// The links that have rules of their own, in words.
-    pub fn links_state(&self) -> String {
+    pub fn links_summary(&self) -> String {
         match self.recording().plan().links.len() {
             0 => "all alike".to_owned(),
             1 => "1 differs".to_owned(),
-            some => format!("{some} differ"),
+            count => format!("{count} differ"),
         }
     }
 
@@ -184,9 +185,9 @@ impl Shown {
             };
             LinkCellView { link, sign, meaning, selected: self.selection.selection == Selection::Link(link.0, link.1) }
         };
-        let all = || ProcessId::all(plan.processes);
+        let processes = || ProcessId::all(plan.processes);
         (plan.processes <= MAX_TABLE_PROCESSES)
-            .then(|| all().map(|from| all().map(|to| cell((from, to))).collect()).collect())
+            .then(|| processes().map(|from| processes().map(|to| cell((from, to))).collect()).collect())
     }
 
     /// The link that is looked at, from the selection.
@@ -212,7 +213,7 @@ impl Shown {
         let mut options =
             vec![("".to_owned(), "like all others".to_owned()), ("none".into(), "no link: cut from the start".into())];
         options.push(("own".into(), "numbers of its own".into()));
-        options.extend(presets());
+        options.extend(preset_options());
         let chosen = match rule {
             None => "",
             Some(None) => "none",
@@ -270,7 +271,7 @@ impl Session {
             }
             _ => {}
         }
-        let digits = match field_id {
+        let decimals = match field_id {
             FieldId::Links(_, LinkField::Shape) => TWO_DECIMALS,
             FieldId::Links(_, LinkField::Least | LinkField::Spread | LinkField::Period | LinkField::Phase) => {
                 MS_DECIMALS
@@ -283,22 +284,22 @@ impl Session {
             | FieldId::Jump => MS_DECIMALS,
             _ => 0,
         };
-        let Some(value) = parse_decimal(text, digits) else {
-            return self.refuse(match digits {
+        let Some(value) = parse_decimal(text, decimals) else {
+            return self.refuse(match decimals {
                 0 => "This needs a whole number.".to_owned(),
-                _ => format!("This needs a number with at most {digits} digits behind the point."),
+                _ => format!("This needs a number with at most {decimals} digits behind the point."),
             });
         };
         if self.set_form_field(field_id, value) {
             return;
         }
-        let fits = match field_id {
-            FieldId::Links(None, field_id) => set_network(&mut plan.network, field_id, value),
+        let accepted = match field_id {
+            FieldId::Links(None, field_id) => set_network_field(&mut plan.network, field_id, value),
             FieldId::Links(Some(link), field_id) => {
                 let mut network = link_override(&plan, link).flatten().unwrap_or(plan.network);
-                let fits = set_network(&mut network, field_id, value);
+                let accepted = set_network_field(&mut network, field_id, value);
                 set_link_override(&mut plan, link, Some(Some(network)));
-                fits
+                accepted
             }
             FieldId::Stack => {
                 let kind = usize::try_from(value).ok().and_then(|index| LinkAbstraction::ALL.get(index));
@@ -311,7 +312,7 @@ impl Session {
                     plan = plan.clock(process, 0, 0);
                 }
                 let clock = plan.clocks.iter_mut().find(|clock| clock.process == process);
-                let fits = clock.and_then(|clock| {
+                let accepted = clock.and_then(|clock| {
                     match field_id {
                         FieldId::Drift(_) => clock.drift = i32::try_from(value).ok()?,
                         _ => clock.offset = value,
@@ -319,11 +320,11 @@ impl Session {
                     Some(())
                 });
                 plan.clocks.retain(|clock| clock.offset != 0 || clock.drift != 0);
-                fits
+                accepted
             }
-            _ => set_timing(&mut plan, field_id, value),
+            _ => set_timing_field(&mut plan, field_id, value),
         };
-        match fits {
+        match accepted {
             Some(()) => self.restart_with_plan(plan),
             None => self.refuse(format!("{} is out of range here.", text.trim())),
         }
@@ -333,11 +334,11 @@ impl Session {
 /// Adds the fields for all settings of a link.
 fn network_fields(network: &Network, link: Option<DirectedLink>, fields: &mut Vec<FieldView>) {
     let field_id = |field_id| FieldId::Links(link, field_id);
-    let micros =
+    let duration_field =
         |name: &str, meaning, part, value: u64| number_field(name, meaning, field_id(part), value as i64, MS_DECIMALS);
-    let per_mille =
+    let per_mille_field =
         |name: &str, part, value: u16| number_field(name, "of 1000 messages", field_id(part), i64::from(value), 0);
-    let hundredths = |name: &str, meaning, value: u16| {
+    let shape_field = |name: &str, meaning, value: u16| {
         number_field(name, meaning, field_id(LinkField::Shape), i64::from(value), TWO_DECIMALS)
     };
     let (distribution, min_delay) = (distribution_index(&network.delay), network.delay.bounds().0);
@@ -349,7 +350,7 @@ fn network_fields(network: &Network, link: Option<DirectedLink>, fields: &mut Ve
         to_strings(&distributions),
         distribution,
     ));
-    fields.push(micros(
+    fields.push(duration_field(
         if distribution == 0 { "delay" } else { "shortest delay" },
         "ms, up to an hour",
         LinkField::Least,
@@ -358,23 +359,23 @@ fn network_fields(network: &Network, link: Option<DirectedLink>, fields: &mut Ve
     match network.delay {
         DelayDistribution::Constant { .. } => {}
         DelayDistribution::Uniform { max, .. } => {
-            fields.push(micros("longest delay", "ms, up to an hour", LinkField::Spread, max))
+            fields.push(duration_field("longest delay", "ms, up to an hour", LinkField::Spread, max))
         }
         DelayDistribution::Exponential { mean, .. } => {
-            fields.push(micros("mean extra", "ms on top of the shortest", LinkField::Spread, mean))
+            fields.push(duration_field("mean extra", "ms on top of the shortest", LinkField::Spread, mean))
         }
         DelayDistribution::LogNormal { median, sigma, .. } => {
-            fields.push(micros("median extra", "ms on top of the shortest", LinkField::Spread, median));
-            fields.push(hundredths("sigma", "0.01 to 10; 2 spreads over decades", sigma));
+            fields.push(duration_field("median extra", "ms on top of the shortest", LinkField::Spread, median));
+            fields.push(shape_field("sigma", "0.01 to 10; 2 spreads over decades", sigma));
         }
         DelayDistribution::Pareto { alpha, max, .. } => {
-            fields.push(micros("longest delay", "ms, up to an hour", LinkField::Spread, max));
-            fields.push(hundredths("alpha", "0.01 to 10; below 2 a heavy tail", alpha));
+            fields.push(duration_field("longest delay", "ms, up to an hour", LinkField::Spread, max));
+            fields.push(shape_field("alpha", "0.01 to 10; below 2 a heavy tail", alpha));
         }
     }
-    fields.push(per_mille("lost", LinkField::Loss, network.loss));
-    fields.push(per_mille("doubled", LinkField::Duplicate, network.duplicate));
-    fields.push(per_mille("damaged", LinkField::Corrupt, network.corrupt));
+    fields.push(per_mille_field("lost", LinkField::Loss, network.loss));
+    fields.push(per_mille_field("doubled", LinkField::Duplicate, network.duplicate));
+    fields.push(per_mille_field("damaged", LinkField::Corrupt, network.corrupt));
     let limit = i64::from(network.bandwidth);
     fields.push(number_field(
         "bandwidth",
@@ -408,7 +409,7 @@ fn network_fields(network: &Network, link: Option<DirectedLink>, fields: &mut Ve
         network.flap.is_some().into(),
     ));
     let Some(flap) = network.flap else { return };
-    fields.push(micros("period", "ms, 1 to an hour", LinkField::Period, flap.period));
+    fields.push(duration_field("period", "ms, 1 to an hour", LinkField::Period, flap.period));
     fields.push(number_field(
         "down",
         "of 1000 parts of the period, 1 to 999",
@@ -416,7 +417,7 @@ fn network_fields(network: &Network, link: Option<DirectedLink>, fields: &mut Ve
         i64::from(flap.down),
         0,
     ));
-    fields.push(micros("starts", "ms into a period", LinkField::Phase, flap.phase));
+    fields.push(duration_field("starts", "ms into a period", LinkField::Phase, flap.phase));
     let policy_index = flap.in_transit as usize;
     fields.push(choice_field(
         "while down",
@@ -461,7 +462,7 @@ fn with_distribution(delay: DelayDistribution, distribution: i64) -> Option<Dela
 }
 
 /// Sets one setting of a link. `None`: the value is out of range.
-fn set_network(network: &mut Network, field_id: LinkField, value: i64) -> Option<()> {
+fn set_network_field(network: &mut Network, field_id: LinkField, value: i64) -> Option<()> {
     let micros = u64::try_from(value);
     let value_u16 = u16::try_from(value);
     if let (Some(flap), LinkField::Period | LinkField::Down | LinkField::Phase | LinkField::InTransit) =
@@ -498,8 +499,9 @@ fn set_network(network: &mut Network, field_id: LinkField, value: i64) -> Option
         LinkField::Order => network.fifo = value == 1,
         LinkField::Senders => network.authenticated = value == 1,
         LinkField::Flap => {
-            let usual = FlapSchedule { period: 200 * MILLISECOND, down: 300, phase: 0, in_transit: CutPolicy::Lose };
-            network.flap = (value == 1).then_some(usual);
+            let default_schedule =
+                FlapSchedule { period: 200 * MILLISECOND, down: 300, phase: 0, in_transit: CutPolicy::Lose };
+            network.flap = (value == 1).then_some(default_schedule);
         }
         LinkField::Preset | LinkField::Period | LinkField::Down | LinkField::Phase | LinkField::InTransit => {
             return None;
@@ -539,7 +541,7 @@ fn timing_fields(timing: &TimingModel) -> (&'static str, Vec<FieldView>) {
     (names[index], fields)
 }
 
-fn set_timing(plan: &mut Plan, field_id: FieldId, value: i64) -> Option<()> {
+fn set_timing_field(plan: &mut Plan, field_id: FieldId, value: i64) -> Option<()> {
     let (min_delay, longest) = plan.network.delay.bounds();
     let default_bound = plan.timing.bound().or(longest).unwrap_or(min_delay.saturating_mul(4).max(50 * MILLISECOND));
     let micros = u64::try_from(value);

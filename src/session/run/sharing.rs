@@ -12,15 +12,15 @@ impl Shown {
     /// wants otherwise.
     pub fn exercise_to_share(&self) -> Exercise {
         let exercise = self.exercise();
-        let usual = (!exercise.questions.is_empty()).then_some(Density::Simple);
-        Exercise { density: exercise.density.or(usual), ..exercise }
+        let default_density = (!exercise.questions.is_empty()).then_some(Density::Simple);
+        Exercise { density: exercise.density.or(default_density), ..exercise }
     }
 
     /// The fragment that asks a question of the person's own once more.
     pub fn own_question_fragment(&self) -> Option<String> {
-        let asked = self.questions.active.as_ref().filter(|asked| asked.question.scenario.is_empty())?;
+        let active = self.questions.active.as_ref().filter(|active| active.question.scenario.is_empty())?;
         let mut document = self.document();
-        document.view.event = asked.stop_event;
+        document.view.event = active.stop_event;
         document.to_link_with(&self.exercise_to_share()).ok()
     }
 
@@ -46,23 +46,24 @@ impl Shown {
 
 impl Session {
     /// The question that is asked, if its name alone reopens what is shown, which requires an unchanged scenario.
-    pub fn named_question(&self) -> Option<QuestionRef> {
-        let is_left_out = |branch: usize| self.undo.undone_forks.contains(&branch) && !self.workspace.shares_undone;
-        let is_plain = self.run.branch == 0 && (1..self.run.branches.list().len()).all(is_left_out);
-        self.question_view()?.place.filter(|_| is_plain && self.begins_as_shipped())
+    pub fn linkable_question(&self) -> Option<QuestionRef> {
+        let is_left_out =
+            |branch: usize| self.undo_stack.undone_forks.contains(&branch) && !self.workspace.shares_undone;
+        let has_no_shared_fork = self.run.branch == 0 && (1..self.run.branches.list().len()).all(is_left_out);
+        self.question_view()?.place.filter(|_| has_no_shared_fork && self.begins_as_shipped())
     }
 
     /// The fragment that asks the shown question in the calm view, answered or not. It holds no other question, so that its QR code
     /// is as coarse as can be.
     pub fn question_fragment(&self) -> Option<String> {
-        let asked = self.questions.active.as_ref()?;
-        let scenario = asked.question.scenario.clone();
+        let active = self.questions.active.as_ref()?;
+        let scenario = active.question.scenario.clone();
         let (questions, asks) = match scenario.is_empty() {
-            true => (vec![(*asked.question).clone()], None),
-            false => (Vec::new(), Some(QuestionRef { algorithm: None, scenario, index: asked.index })),
+            true => (vec![(*active.question).clone()], None),
+            false => (Vec::new(), Some(QuestionRef { algorithm: None, scenario, index: active.index })),
         };
         let mut document = without_branches(self.document(), &(1..self.run.branches.list().len()).collect());
-        document.view.event = asked.stop_event;
+        document.view.event = active.stop_event;
         document.to_link_with(&Exercise { questions, asks, density: Some(Density::Simple), ..self.exercise() }).ok()
     }
 
@@ -74,7 +75,7 @@ impl Session {
         if let Some(stop) = first.and_then(|question| question.stop_in(self.recording())) {
             document.view.event = stop;
         }
-        if self.workspace.shares_undone { document } else { without_branches(document, &self.undo.undone_forks) }
+        if self.workspace.shares_undone { document } else { without_branches(document, &self.undo_stack.undone_forks) }
     }
 
     /// The fragment of the link that is given to others; empty when the run is too large for a link.
@@ -85,16 +86,16 @@ impl Session {
     /// Number of undone forks. They are left out of a shared run unless they are wanted.
     pub fn undone_fork_count(&self) -> usize {
         let document = self.document();
-        let all = document.branches.len();
-        all - without_branches(document, &self.undo.undone_forks).branches.len()
+        let branch_count = document.branches.len();
+        branch_count - without_branches(document, &self.undo_stack.undone_forks).branches.len()
     }
 }
 
 /// Removes these branches, except the shown one, starred ones, and ancestors of branches that stay.
-fn without_branches(mut document: Document, undone: &Set<usize>) -> Document {
+fn without_branches(mut document: Document, unwanted: &Set<usize>) -> Document {
     let mut stays = vec![false; document.branches.len()];
     for (index, branch) in document.branches.iter().enumerate().rev() {
-        stays[index] |= !undone.contains(&index) || branch.starred || index == document.view.branch as usize;
+        stays[index] |= !unwanted.contains(&index) || branch.starred || index == document.view.branch as usize;
         if let Some(parent) = branch.parent.filter(|_| stays[index]) {
             stays[parent as usize] = true;
         }
@@ -124,41 +125,44 @@ mod tests {
         session.update(ActMessage::Action(Action::Fault(Fault::Crash { process: ProcessId(process) })));
     }
 
-    fn names(session: &Session) -> Vec<String> {
+    fn shared_branch_names(session: &Session) -> Vec<String> {
         session.document_to_share().branches.into_iter().map(|branch| branch.name).collect()
     }
 
     #[test]
-    fn what_was_undone_goes_along_only_if_wanted() {
+    fn undone_forks_are_shared_only_on_request() {
         let mut session = Session::landing();
         crash(&mut session, 20, 1);
         session.update(BranchMessage::Undo);
         crash(&mut session, 20, 2);
         let all: Vec<String> = session.forks().into_iter().map(|fork| fork.name).collect();
         assert_eq!(all.len(), 3);
-        assert_eq!((names(&session), session.undone_fork_count()), (vec![all[0].clone(), all[2].clone()], 1));
+        assert_eq!(
+            (shared_branch_names(&session), session.undone_fork_count()),
+            (vec![all[0].clone(), all[2].clone()], 1)
+        );
         let mut other = Session::landing();
         other.update(RunMessage::Open(session.fragment_to_share()));
         assert_eq!((other.run.branch, other.playback.event), (1, session.playback.event));
         assert_eq!(other.world().digest(), session.world().digest());
         session.workspace.shares_undone = true;
-        assert_eq!(names(&session), all);
+        assert_eq!(shared_branch_names(&session), all);
         session.workspace.shares_undone = false;
         // Whoever goes there again wants it.
         session.update(BranchMessage::Switch(1));
-        assert_eq!(names(&session), all);
+        assert_eq!(shared_branch_names(&session), all);
     }
 
     #[test]
-    fn a_fork_stays_for_those_that_grew_from_it() {
+    fn nested_forks_are_shared_again_after_redo() {
         let mut session = Session::landing();
         crash(&mut session, 20, 1);
         crash(&mut session, 30, 2);
         session.update(BranchMessage::Undo);
         session.update(BranchMessage::Undo);
-        assert_eq!((names(&session).len(), session.undone_fork_count()), (1, 2));
+        assert_eq!((shared_branch_names(&session).len(), session.undone_fork_count()), (1, 2));
         session.update(BranchMessage::Redo);
         session.update(BranchMessage::Redo);
-        assert_eq!((names(&session).len(), session.undone_fork_count()), (3, 0));
+        assert_eq!((shared_branch_names(&session).len(), session.undone_fork_count()), (3, 0));
     }
 }

@@ -82,7 +82,7 @@ fn commands_that_run_ahead_end_where_nothing_more_happens_by_itself() {
 }
 
 #[test]
-fn who_asks_for_more_than_there_is_hears_why_there_is_no_more() {
+fn seeking_beyond_the_end_gives_a_notice_with_the_reason() {
     let mut session = Session::landing();
     session.update(PlaybackMessage::Seek(1_000_000));
     assert_eq!(session.playback.event, session.recording().last());
@@ -152,7 +152,7 @@ fn every_act_can_be_undone_and_done_again() {
 }
 
 #[test]
-fn a_fork_of_a_future_that_is_undone_leaves_what_is_left_of_it() {
+fn undoing_a_future_moves_its_forks_to_the_last_shared_event() {
     let mut session = Session::landing();
     session.update(PlaybackMessage::Newest);
     let end = session.playback.event;
@@ -180,17 +180,18 @@ fn a_fork_of_a_future_that_is_undone_leaves_what_is_left_of_it() {
 }
 
 #[test]
-fn what_is_opened_again_has_the_abandoned_future_too() {
+fn a_reopened_run_keeps_its_abandoned_future() {
     let mut session = Session::landing();
     session.update(PlaybackMessage::Seek(20));
     session.update(ActMessage::Action(crash(A)));
-    let ghost = |session: &Session| session.abandoned_future().map(|ghost| (ghost.base, ghost.events.to_vec()));
-    assert!(ghost(&session).is_some_and(|(base, events)| base == 20 && !events.is_empty()));
+    let abandoned =
+        |session: &Session| session.abandoned_future().map(|abandoned| (abandoned.base, abandoned.events.to_vec()));
+    assert!(abandoned(&session).is_some_and(|(base, events)| base == 20 && !events.is_empty()));
     for text in [session.fragment(), session.file().expect("written").1] {
         let mut other = Session::landing();
         other.update(RunMessage::Open(text));
         assert_eq!(other.forks(), session.forks());
-        assert_eq!(ghost(&other), ghost(&session));
+        assert_eq!(abandoned(&other), abandoned(&session));
     }
     // Also where nothing says how long a run is.
     session.update(RunMessage::Load { algorithm: "raft".to_owned(), scenario: None });
@@ -199,7 +200,7 @@ fn what_is_opened_again_has_the_abandoned_future_too() {
     session.update(ActMessage::Action(crash(A)));
     let mut other = Session::landing();
     other.update(RunMessage::Open(session.fragment()));
-    assert!(ghost(&other).is_some_and(|(base, events)| base == 150 && events.last() > Some(&180)));
+    assert!(abandoned(&other).is_some_and(|(base, events)| base == 150 && events.last() > Some(&180)));
 }
 
 #[test]
@@ -234,7 +235,7 @@ fn nothing_of_one_scenario_stays_in_the_next() {
 }
 
 #[test]
-fn what_is_selected_is_said() {
+fn the_selection_is_announced() {
     let mut session = Session::landing();
     let mut announcements = Vec::new();
     for by in [1, 1, 1, -1] {
@@ -247,8 +248,8 @@ fn what_is_selected_is_said() {
     }
     assert_eq!(announcements[1], announcements[3]);
     assert!(announcements[0] != announcements[1] && announcements[1] != announcements[2]);
-    let flying = session.choices().into_iter().find_map(|row| row.message).expect("a message in flight");
-    session.update(SelectionMessage::Select(Selection::Message(flying)));
+    let serial = session.choices().into_iter().find_map(|row| row.message).expect("a message in flight");
+    session.update(SelectionMessage::Select(Selection::Message(serial)));
     assert!(
         session.feedback.spoken.contains(" from ") && session.feedback.spoken.contains(" to "),
         "{}",
@@ -264,7 +265,7 @@ fn what_is_selected_is_said() {
 }
 
 #[test]
-fn a_crash_point_keeps_its_kind_in_words() {
+fn every_crash_point_has_a_distinct_label() {
     let session = Session::landing();
     let algorithm = session.recording().algorithm().as_ref();
     let mut seen = std::collections::BTreeSet::new();

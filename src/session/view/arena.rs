@@ -42,9 +42,9 @@ impl Shown {
     /// The choices about moving; none where nothing can be moved.
     pub(in crate::session) fn move_options(&self) -> Option<OptionGroupView> {
         let Selection::Process(process) = self.selection.selection else {
-            let moved = !self.view.looks.arrangement.moved.is_empty();
-            let back = option_view("put back", false, SessionMessage::Arena(ArenaMessage::PutBack));
-            return moved.then(|| OptionGroupView { name: "Moved processes", options: vec![back] });
+            let has_moved = !self.view.looks.arrangement.moved.is_empty();
+            let put_back = option_view("put back", false, SessionMessage::Arena(ArenaMessage::PutBack));
+            return has_moved.then(|| OptionGroupView { name: "Moved processes", options: vec![put_back] });
         };
         let moving = self.view.looks.moving;
         let mut options = vec![option_view("fixed", !moving, SessionMessage::Arena(ArenaMessage::ToggleMoving))];
@@ -58,13 +58,14 @@ impl Shown {
 
     /// Text alternative of the arena, for screen readers.
     pub fn arena_label(&self) -> String {
-        let (count, layout_text) = (self.recording().plan().processes, self.view.looks.arrangement.layout.words());
-        format!("Network: {count} processes, {layout_text}. The list of processes tells the same in words.")
+        let (process_count, layout_text) =
+            (self.recording().plan().processes, self.view.looks.arrangement.layout.words());
+        format!("Network: {process_count} processes, {layout_text}. The list of processes tells the same in words.")
     }
 
     /// Message that a key sends here: while a process is moved, arrows move it.
     pub fn key(&self, key: &str, shift: bool) -> Option<SessionMessage> {
-        let step = |right, down| match self.selection.selection {
+        let move_by = |right, down| match self.selection.selection {
             Selection::Process(process) => Some(SessionMessage::Arena(ArenaMessage::MoveBy(
                 process,
                 (right * NUDGE_PER_MILLE, down * NUDGE_PER_MILLE),
@@ -73,10 +74,10 @@ impl Shown {
         };
         let nudge = match key {
             _ if !self.view.looks.moving => None,
-            "ArrowLeft" => step(-1, 0),
-            "ArrowRight" => step(1, 0),
-            "ArrowUp" => step(0, -1),
-            "ArrowDown" => step(0, 1),
+            "ArrowLeft" => move_by(-1, 0),
+            "ArrowRight" => move_by(1, 0),
+            "ArrowUp" => move_by(0, -1),
+            "ArrowDown" => move_by(0, 1),
             "Enter" => Some(SessionMessage::Arena(ArenaMessage::ToggleMoving)),
             _ => None,
         };
@@ -110,18 +111,18 @@ impl Session {
             self.set_layout(ArenaLayout::Free);
             self.feedback.notice = None;
         }
-        let within = |by: i16| by.clamp(-MAX_OFFSET, MAX_OFFSET);
-        self.view.looks.arrangement.moved.insert(process, (within(right), within(down)));
+        let clamp = |by: i16| by.clamp(-MAX_OFFSET, MAX_OFFSET);
+        self.view.looks.arrangement.moved.insert(process, (clamp(right), clamp(down)));
     }
 
     pub(in crate::session) fn move_process_by(&mut self, process: ProcessId, by: ArenaOffset) {
         let arrangement = &self.view.looks.arrangement;
-        let free = arrangement.layout == ArenaLayout::Free;
-        let (right, down) = arrangement.moved.get(&process).copied().filter(|_| free).unwrap_or_default();
+        let is_free_layout = arrangement.layout == ArenaLayout::Free;
+        let (right, down) = arrangement.moved.get(&process).copied().filter(|_| is_free_layout).unwrap_or_default();
         self.move_process_to(process, (right.saturating_add(by.0), down.saturating_add(by.1)));
     }
 
-    pub(in crate::session) fn toggle_moving(&mut self) {
+    pub(in crate::session) fn toggle_move_mode(&mut self) {
         let Selection::Process(process) = self.selection.selection else {
             self.view.looks.moving = false;
             return self.refuse("Select a process first; then it can be moved.".to_owned());
@@ -158,7 +159,7 @@ impl Session {
             ArenaMessage::NextLayout => self.set_layout(self.view.looks.arrangement.layout.next()),
             ArenaMessage::MoveTo(process, shift) => self.move_process_to(process, shift),
             ArenaMessage::MoveBy(process, shift) => self.move_process_by(process, shift),
-            ArenaMessage::ToggleMoving => self.toggle_moving(),
+            ArenaMessage::ToggleMoving => self.toggle_move_mode(),
             ArenaMessage::PutBack => {
                 let moved = std::mem::take(&mut self.view.looks.arrangement.moved);
                 if moved.is_empty() {

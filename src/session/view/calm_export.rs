@@ -18,17 +18,17 @@ const MIN_RUN_HEIGHT: f32 = 120.0;
 /// Fraction of a step in which its message travels.
 const TRAVEL_FRACTION: f32 = 0.4;
 
-fn screen_for(figure: &ExportOptions) -> Screen {
-    match figure.colours() {
-        _ if figure.width <= MAX_PHONE_WIDTH && figure.height > figure.width => Screen::Phone,
+fn screen_for(export: &ExportOptions) -> Screen {
+    match export.colours() {
+        _ if export.width <= MAX_PHONE_WIDTH && export.height > export.width => Screen::Phone,
         Theme::Projector => Screen::Room,
         Theme::Light | Theme::Dark => Screen::Laptop,
     }
 }
 
 /// Font size of the smallest text around the picture, px.
-fn font_size(figure: &ExportOptions) -> f32 {
-    match screen_for(figure) {
+fn font_size(export: &ExportOptions) -> f32 {
+    match screen_for(export) {
         Screen::Room => 22.0,
         Screen::Laptop => 16.0,
         Screen::Phone | Screen::Card => 13.0,
@@ -52,13 +52,13 @@ impl Shown {
         match self.run.entry.card.variants.iter().filter(|variant| self.has_variant(variant.id)).count() {
             0 => name.to_owned(),
             1 => format!("{name}, with a rule left out"),
-            rules => format!("{name}, with {rules} rules left out"),
+            rule_count => format!("{name}, with {rule_count} rules left out"),
         }
     }
 
     /// Whether exports show the calm view.
     pub fn exports_calm_view(&self) -> bool {
-        self.view.density == Density::Simple && !self.view.exports_tools
+        self.view.density == Density::Simple && !self.view.exports_tools_view
     }
 
     /// Timing of the step after the event `from`, on the page and in films; `progress` goes from 0 to 1. First the
@@ -73,20 +73,24 @@ impl Shown {
     }
 
     /// A frame of a film of the calm view. `moment` counts events, and may lie between two.
-    pub fn calm_frame(&self, figure: &ExportOptions, moment: f32) -> DisplayList {
+    pub fn calm_frame(&self, export: &ExportOptions, moment: f32) -> DisplayList {
         let (moment, lag) = Shown::calm_timing(moment.floor(), moment.fract());
         let event = moment as u32;
-        let mut watched = Options::default();
-        self.add_watch_options(&mut watched);
-        let mut options =
-            Options { screen: screen_for(figure), now_panel: watched.now_panel, scroll_lag: lag, ..Options::default() };
+        let mut watch_options = Options::default();
+        self.add_watch_options(&mut watch_options);
+        let mut options = Options {
+            screen: screen_for(export),
+            now_panel: watch_options.now_panel,
+            scroll_lag: lag,
+            ..Options::default()
+        };
         options.lit.insert(event);
-        let mut head = Shown::draw_calm_header(figure, &(self.calm_title(), self.calm_step_sentence(event)));
-        if figure.words {
+        let mut header = Shown::draw_calm_header(export, &(self.calm_title(), self.calm_step_sentence(event)));
+        if export.words {
             // Room for two lines, so that the lanes do not jump from one sentence to the next.
-            head.height = head.height.max(8.0 * font_size(figure));
+            header.height = header.height.max(8.0 * font_size(export));
         }
-        self.compose_calm_figure(figure, &options, moment, [head, DisplayList::new(0.0, 0.0)])
+        self.compose_calm_figure(export, &options, moment, [header, DisplayList::new(0.0, 0.0)])
     }
 
     fn calm_title(&self) -> String {
@@ -97,9 +101,9 @@ impl Shown {
         if event == 0 { self.run.title.clone() } else { telling::narrate(self.recording(), event) }
     }
 
-    fn draw_calm_header(figure: &ExportOptions, (line, sentence): &(String, String)) -> DisplayList {
-        match figure.words {
-            true => page_frame::headline(line, sentence, figure.width as f32, font_size(figure)),
+    fn draw_calm_header(export: &ExportOptions, (line, sentence): &(String, String)) -> DisplayList {
+        match export.words {
+            true => page_frame::headline(line, sentence, export.width as f32, font_size(export)),
             false => DisplayList::new(0.0, 0.0),
         }
     }
@@ -107,13 +111,13 @@ impl Shown {
     /// Draws the run between a header and a footer.
     fn compose_calm_figure(
         &self,
-        figure: &ExportOptions,
+        export: &ExportOptions,
         options: &Options,
         moment: f32,
-        [head, foot]: [DisplayList; 2],
+        [header, footer]: [DisplayList; 2],
     ) -> DisplayList {
-        let (width, height) = (figure.width as f32, figure.height as f32);
-        let (top, run_height) = (head.height, (height - head.height - foot.height).max(MIN_RUN_HEIGHT));
+        let (width, height) = (export.width as f32, export.height as f32);
+        let (top, run_height) = (header.height, (height - header.height - footer.height).max(MIN_RUN_HEIGHT));
         let mut input = self.scene_input(moment, None, 1.0);
         input.selection = Selection::Nothing;
         let mut run = simple(&input, options, width, run_height);
@@ -121,9 +125,9 @@ impl Shown {
         let background_count = run.items.iter().take_while(|item| matches!(item, DrawItem::Rect { .. })).count();
         run.items.drain(..background_count);
         let mut list = DisplayList::new(width, height);
-        list.place(head, pt(0.0, 0.0));
+        list.place(header, pt(0.0, 0.0));
         list.group(ItemGroup::Clip(Rect::new(0.0, top, width, run_height)), |list| list.place(run, pt(0.0, top)));
-        list.place(foot, pt(0.0, top + run_height));
+        list.place(footer, pt(0.0, top + run_height));
         list
     }
 }
@@ -132,10 +136,10 @@ impl Session {
     /// The small line and the sentence over the calm picture.
     pub fn calm_heading(&self) -> (String, String) {
         let shown = self.visible();
-        let step = || shown.calm_step_sentence(shown.playback.event);
+        let step_sentence = || shown.calm_step_sentence(shown.playback.event);
         if let Some(question) = shown.question_view() {
-            if shown.is_away_from(&question) {
-                return (shown.calm_title(), step());
+            if shown.is_playhead_away_from(&question) {
+                return (shown.calm_title(), step_sentence());
             }
             let (line, sentence) = question.heading();
             return (format!("{}: {line}", shown.algorithm_heading()), sentence.to_owned());
@@ -147,55 +151,56 @@ impl Session {
             (None, Some(watched)) => {
                 (format!("{}: {}", shown.algorithm_heading(), watched.context_line), watched.sentence)
             }
-            (None, None) => (shown.calm_title(), step()),
+            (None, None) => (shown.calm_title(), step_sentence()),
         }
     }
 
     /// The calm view at the playhead, with nothing of the future. Of the options, `views` and `legend` mean nothing here.
-    pub fn calm_figure(&self, figure: &ExportOptions) -> DisplayList {
-        let (shown, width, size) = (self.calm_run(), figure.width as f32, font_size(figure));
-        let mut options = self.calm_options(screen_for(figure));
+    pub fn calm_figure(&self, export: &ExportOptions) -> DisplayList {
+        let (shown, width, font_px) = (self.calm_run(), export.width as f32, font_size(export));
+        let mut options = self.calm_options(screen_for(export));
         let question = shown.question_view();
         // What the processes hold would answer what a lesson asks.
         if question.is_none() && !self.is_in_lesson() {
             shown.add_watch_options(&mut options);
         }
-        let asked = question.filter(|question| figure.words && !shown.is_away_from(question));
-        let answers = asked.iter().flat_map(|question| &question.answers);
+        let shown_question = question.filter(|question| export.words && !shown.is_playhead_away_from(question));
+        let answers = shown_question.iter().flat_map(|question| &question.answers);
         let answers: Vec<(&str, bool)> = answers.map(|answer| (answer.text.as_str(), answer.happened)).collect();
-        let head = Shown::draw_calm_header(figure, &self.calm_heading());
-        let top = head.height;
-        let (moment, run_height) = (shown.playback.event as f32, (figure.height as f32 - top).max(MIN_RUN_HEIGHT));
+        let header = Shown::draw_calm_header(export, &self.calm_heading());
+        let top = header.height;
+        let (moment, run_height) = (shown.playback.event as f32, (export.height as f32 - top).max(MIN_RUN_HEIGHT));
         let layout = Layout::of(&shown.scene_input(moment, None, 1.0), &options, width, run_height);
         // The answers go after the playhead, as on the page, if they fit there; else below the run.
-        let left = if layout.is_vertical() { 0.0 } else { (layout.playhead() + 1.6 * size).max(width - 26.0 * size) };
-        let answers_top = if layout.is_vertical() { layout.playhead() + 2.0 * size } else { 0.0 };
-        let boxes = page_frame::answers(&answers, width - left, size);
-        let fits = width - left >= 12.0 * size && boxes.height <= run_height - answers_top;
-        let foot = page_frame::answers(if fits { &[] } else { &answers }, width, size);
-        let mut list = shown.compose_calm_figure(figure, &options, moment, [head, foot]);
-        if fits {
-            let at = pt(left, top + (run_height + answers_top - boxes.height) / 2.0);
+        let answers_left =
+            if layout.is_vertical() { 0.0 } else { (layout.playhead() + 1.6 * font_px).max(width - 26.0 * font_px) };
+        let answers_top = if layout.is_vertical() { layout.playhead() + 2.0 * font_px } else { 0.0 };
+        let boxes = page_frame::answers(&answers, width - answers_left, font_px);
+        let answers_fit = width - answers_left >= 12.0 * font_px && boxes.height <= run_height - answers_top;
+        let footer = page_frame::answers(if answers_fit { &[] } else { &answers }, width, font_px);
+        let mut list = shown.compose_calm_figure(export, &options, moment, [header, footer]);
+        if answers_fit {
+            let at = pt(answers_left, top + (run_height + answers_top - boxes.height) / 2.0);
             list.place(boxes, at);
         }
-        if let Some(watched) = self.watch_view().filter(|watched| figure.words && !watched.introduction.is_empty()) {
+        if let Some(watched) = self.watch_view().filter(|watched| export.words && !watched.introduction.is_empty()) {
             // At the start the empty diagram shows the introduction.
-            let text_width = if screen_for(figure) == Screen::Phone { width } else { 0.45 * width };
+            let text_width = if screen_for(export) == Screen::Phone { width } else { 0.45 * width };
             list.place(
-                page_frame::paragraphs(&watched.introduction, text_width, 1.1 * size),
-                pt(0.0, top + 3.0 * size),
+                page_frame::paragraphs(&watched.introduction, text_width, 1.1 * font_px),
+                pt(0.0, top + 3.0 * font_px),
             );
         }
         list
     }
 
     /// The picture that the person has chosen to save: the calm view, or those of all tools.
-    pub fn chosen_figure(&self, figure: &ExportOptions) -> DisplayList {
+    pub fn chosen_figure(&self, export: &ExportOptions) -> DisplayList {
         let shown = self.visible();
         if self.exports_calm_view() {
-            self.calm_figure(figure)
+            self.calm_figure(export)
         } else {
-            shown.figure(figure, shown.playback.event as f32)
+            shown.figure(export, shown.playback.event as f32)
         }
     }
 }

@@ -35,9 +35,9 @@ impl Shown {
         match self.selection.selection {
             Selection::Event(event) => event.min(self.playback.event),
             Selection::Process(process) => {
-                let history = self.recording().causal_order();
-                let lane = history.events_of(process);
-                lane[..lane.partition_point(|own| *own <= self.playback.event)]
+                let order = self.recording().causal_order();
+                let lane = order.events_of(process);
+                lane[..lane.partition_point(|lane_event| *lane_event <= self.playback.event)]
                     .last()
                     .copied()
                     .unwrap_or(self.playback.event)
@@ -58,14 +58,14 @@ impl Shown {
             files[index].lit.push(location.line());
         });
         if files.is_empty() {
-            let (here, last) = (self.event_for_code(), self.recording().last());
-            let near = (1..=SEARCH_RADIUS).flat_map(|by| [here.checked_sub(by), here.checked_add(by)]);
+            let (focused, last) = (self.event_for_code(), self.recording().last());
+            let nearby_events = (1..=SEARCH_RADIUS).flat_map(|by| [focused.checked_sub(by), focused.checked_add(by)]);
             let mut file = None;
-            let named = near.flatten().filter(|event| *event <= last).find_map(|event| {
+            let nearest_file = nearby_events.flatten().filter(|event| *event <= last).find_map(|event| {
                 self.for_each_location(event, |location| file = file.or(Some(location.file())));
                 file
             });
-            files.extend(named.map(|file| SourceView { file, lit: Vec::new() }));
+            files.extend(nearest_file.map(|file| SourceView { file, lit: Vec::new() }));
         }
         files
     }
@@ -73,15 +73,15 @@ impl Shown {
     /// Calls `visit` with each source location that produced an effect of the event, in the layers that are shown.
     fn for_each_location(&self, event: u32, mut visit: impl FnMut(&'static Location<'static>)) {
         let effects = self.recording().replayed(event).step.effects;
-        let shown = |layer: u8| layer == 0 || !self.view.looks.folded;
-        effects.steps.iter().filter(|step| shown(step.layer)).for_each(|step| visit(step.at));
-        effects.ignored.iter().filter(|ignored| shown(ignored.layer)).for_each(|ignored| visit(ignored.at));
+        let is_shown = |layer: u8| layer == 0 || !self.view.looks.folded;
+        effects.steps.iter().filter(|step| is_shown(step.layer)).for_each(|step| visit(step.at));
+        effects.ignored.iter().filter(|ignored| is_shown(ignored.layer)).for_each(|ignored| visit(ignored.at));
     }
 
     /// The pseudocode of each layer that is shown, with the lines that this event went through.
     pub fn pseudocode<'a>(&'a self) -> Vec<(&'a str, Vec<CodeLineView<'a>>)> {
         let replayed = self.recording().replayed(self.event_for_code());
-        let below = if self.view.looks.folded { &[] } else { self.recording().algorithm().uses() };
+        let lower_layers = if self.view.looks.folded { &[] } else { self.recording().algorithm().uses() };
         let listing = |(layer, card): (usize, &'a CardOf<'a>)| {
             let steps = replayed.step.effects.steps.iter().filter(|step| usize::from(step.layer) == layer);
             let executed: Set<&str> = steps.map(|step| step.label).collect();
@@ -92,18 +92,18 @@ impl Shown {
             };
             (card.name, card.pseudocode.iter().map(line).collect())
         };
-        std::iter::once(self.card()).chain(below.iter().copied()).enumerate().map(listing).collect()
+        std::iter::once(self.card()).chain(lower_layers.iter().copied()).enumerate().map(listing).collect()
     }
 }
 
 impl Session {
     /// Shows the pseudocode or the source beside the pictures, or neither any more.
-    pub(in crate::session) fn toggle_code(&mut self, source: bool) {
+    pub(in crate::session) fn toggle_code(&mut self, is_source: bool) {
         if !self.check_not_comparing("code") {
             return;
         }
         let looks = &mut self.view.looks;
-        let shown = looks.code && looks.source == source;
-        (looks.code, looks.source) = (!shown, source);
+        let is_shown = looks.code && looks.source == is_source;
+        (looks.code, looks.source) = (!is_shown, is_source);
     }
 }

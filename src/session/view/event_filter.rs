@@ -53,7 +53,7 @@ pub enum ShownEvents {
 
 /// Events that a filter lets through between two events of a branch.
 #[derive(Default)]
-pub struct FoundEvents {
+pub struct FoundEventsCache {
     key: Option<(EventFilter, u32, u32)>,
     events: Rc<Vec<FoundEvent>>,
 }
@@ -62,7 +62,7 @@ pub struct FoundEvents {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FoundEvent {
     pub event: u32,
-    pub exchange: Option<String>,
+    pub exchange_sentence: Option<String>,
 }
 
 /// List of events round the playhead.
@@ -104,8 +104,11 @@ impl EventFilter {
         if let ShownEvents::Exchange(pattern) = self.kind {
             return (recording.exchanges(pattern, from, to).iter())
                 .filter(|exchange| matches_process(exchange.process) || exchange.peer.is_some_and(matches_process))
-                .map(|exchange| FoundEvent { event: exchange.first, exchange: Some(exchange::exchange(exchange)) })
-                .filter(|found| found.exchange.as_deref().is_some_and(matches_text))
+                .map(|exchange| FoundEvent {
+                    event: exchange.first,
+                    exchange_sentence: Some(exchange::exchange(exchange)),
+                })
+                .filter(|found| found.exchange_sentence.as_deref().is_some_and(matches_text))
                 .collect();
         }
         let run = recording.algorithm().recorded();
@@ -121,7 +124,7 @@ impl EventFilter {
         };
         (recording.rows(from, to))
             .filter(|(event, row)| matches(*event, row))
-            .map(|(event, _)| FoundEvent { event, exchange: None })
+            .map(|(event, _)| FoundEvent { event, exchange_sentence: None })
             .collect()
     }
 }
@@ -158,8 +161,8 @@ impl SearchTerm {
     fn is_logged(&self, run: &RecordedRun, row: &EventRow) -> bool {
         let event = run.event(row.timer).filter(|_| !row.has(flags::JOINED) && row.at_process().is_some());
         let Some(details) = event.and_then(|event| event.details.as_deref()) else { return false };
-        let mut all = details.fields.iter().chain(details.state.iter().flatten());
-        all.any(|(name, value)| match &self.field {
+        let mut logged = details.fields.iter().chain(details.state.iter().flatten());
+        logged.any(|(name, value)| match &self.field {
             Some((wanted, part)) => name.to_lowercase() == *wanted && value.to_lowercase().contains(part),
             None => value.to_lowercase().contains(&self.lowercase),
         })
@@ -167,27 +170,27 @@ impl SearchTerm {
 }
 
 impl Shown {
-    /// The list of events, `rows` of them round the playhead.
-    pub fn event_list(&self, filter: &EventFilter, rows: u32) -> EventListView {
-        let (recording, now) = (self.recording(), self.playback.event);
+    /// The list of events, `row_count` of them round the playhead.
+    pub fn event_list(&self, filter: &EventFilter, row_count: u32) -> EventListView {
+        let (recording, playhead) = (self.recording(), self.playback.event);
         let last = recording.last();
         let interesting = |event: u32| recording.row(event).is_some_and(EventRow::is_interesting);
         if !filter.is_on() {
-            let from = now.saturating_sub(rows / 2).min(last.saturating_sub(rows));
-            let to = from.saturating_add(rows).min(last);
+            let from = playhead.saturating_sub(row_count / 2).min(last.saturating_sub(row_count));
+            let to = from.saturating_add(row_count).min(last);
             let row = |(event, row): (u32, &EventRow)| (event, sentence::event(recording, event), row.is_interesting());
             return EventListView { rows: recording.rows(from, to).map(row).collect(), ..EventListView::default() };
         }
         let (found, from, to) = self.found_events(filter);
-        let rows = rows as usize;
-        let here = found.partition_point(|found| found.event < now);
-        let start = here.saturating_sub(rows / 2).min(found.len().saturating_sub(rows));
+        let row_count = row_count as usize;
+        let playhead_index = found.partition_point(|found| found.event < playhead);
+        let start = playhead_index.saturating_sub(row_count / 2).min(found.len().saturating_sub(row_count));
         let row = |found: &FoundEvent| {
-            let sentence = found.exchange.clone().unwrap_or_else(|| sentence::event(recording, found.event));
+            let sentence = found.exchange_sentence.clone().unwrap_or_else(|| sentence::event(recording, found.event));
             (found.event, sentence, interesting(found.event))
         };
         EventListView {
-            rows: found.iter().skip(start).take(rows).map(row).collect(),
+            rows: found.iter().skip(start).take(row_count).map(row).collect(),
             found: Some(found.len()),
             searched: (from > recording.first() || to < last).then_some((from, to)),
         }
@@ -200,10 +203,10 @@ impl Shown {
         let middle = self.playback.event / SEARCH_RADIUS * SEARCH_RADIUS;
         let from = middle.saturating_sub(SEARCH_RADIUS).max(recording.first());
         let to = middle.saturating_add(2 * SEARCH_RADIUS).min(recording.last());
-        let mut cached = self.diagram_cache().found.borrow_mut();
+        let mut cached = self.diagram_cache().found_events.borrow_mut();
         let key = Some((filter.clone(), from, to));
         if cached.key != key {
-            *cached = FoundEvents { events: Rc::new(filter.matching_events(recording, from, to)), key };
+            *cached = FoundEventsCache { events: Rc::new(filter.matching_events(recording, from, to)), key };
         }
         (cached.events.clone(), from, to)
     }
@@ -231,10 +234,10 @@ impl EventFilter {
         if !self.is_on() {
             return Response::refuse("Say first in the list of events what to look for.".to_owned());
         }
-        let (found, now) = (shown.found_events(self).0, shown.playback.event);
+        let (found, playhead) = (shown.found_events(self).0, shown.playback.event);
         let next = match forward {
-            true => found.iter().find(|found| found.event > now),
-            false => found.iter().rfind(|found| found.event < now),
+            true => found.iter().find(|found| found.event > playhead),
+            false => found.iter().rfind(|found| found.event < playhead),
         };
         match next.map(|found| found.event) {
             Some(event) => Response::with_changes([SessionChange::Seek(event)]),

@@ -67,13 +67,13 @@ pub enum ExportField {
     Pace,
 }
 
-const VIEWS: [&str; 3] = ["network and diagram", "diagram", "arena"];
+const VIEW_LABELS: [&str; 3] = ["network and diagram", "diagram", "arena"];
 /// First choice while the calm view is shown.
-const AS_SHOWN: &str = "as shown";
+const AS_SHOWN_LABEL: &str = "as shown";
 const COLOUR_LABELS: [&str; 4] = ["light", "dark", "projector", "greys, for print"];
-const SHARPNESS: [&str; 3] = ["1×", "2×", "3×"];
+const SHARPNESS_LABELS: [&str; 3] = ["1×", "2×", "3×"];
 /// Usual sizes by what they are for.
-const FORMATS: [(&str, u32, u32); 5] = [
+const SIZE_PRESETS: [(&str, u32, u32); 5] = [
     ("a column of text", 1046, 640),
     ("slide, 16 to 9", 1280, 720),
     ("slide, 4 to 3", 1024, 768),
@@ -82,11 +82,11 @@ const FORMATS: [(&str, u32, u32); 5] = [
 ];
 /// Range of width and height, px. Smaller pictures show nothing; larger ones exceed a canvas at the highest sharpness.
 pub const EXPORT_SIZE_RANGE: std::ops::RangeInclusive<u32> = 200..=4000;
-const PACE_RANGE: std::ops::RangeInclusive<u32> = 10..=6000;
+const FILM_SPEED_RANGE: std::ops::RangeInclusive<u32> = 10..=6000;
 
 impl Default for ExportOptions {
     fn default() -> ExportOptions {
-        let (_, width, height) = FORMATS[1];
+        let (_, width, height) = SIZE_PRESETS[1];
         let ink = ExportColours::Theme(Theme::Light);
         let (words, legend, clear) = (true, true, false);
         ExportOptions {
@@ -116,79 +116,80 @@ impl ExportOptions {
 
 impl Shown {
     /// The exported picture at this moment.
-    pub fn figure(&self, figure: &ExportOptions, moment: f32) -> DisplayList {
-        self.figure_with(figure, moment, |diagram| diagram)
+    pub fn figure(&self, options: &ExportOptions, moment: f32) -> DisplayList {
+        self.figure_with(options, moment, |diagram| diagram)
     }
 
     /// Like [`Shown::figure`], with a diagram that was changed by `finish`.
     pub fn figure_with(
         &self,
-        figure: &ExportOptions,
+        options: &ExportOptions,
         moment: f32,
         finish: impl FnOnce(DisplayList) -> DisplayList,
     ) -> DisplayList {
-        let (width, height) = (figure.width as f32, figure.height as f32);
-        let input = self.scene_input(moment, None, figure.colours().enlargement());
+        let (width, height) = (options.width as f32, options.height as f32);
+        let input = self.scene_input(moment, None, options.colours().enlargement());
         let mut list = DisplayList::new(width, height);
-        let [head, foot] = self.figure_frame(figure, input.event);
-        let available_height = (height - head.height - foot.height).max(80.0);
-        let (top, above, below) = (head.height, pt(0.0, head.height), pt(0.0, height - foot.height));
-        let arena_fraction = match figure.views {
+        let [header, footer] = self.header_and_footer(options, input.event);
+        let available_height = (height - header.height - footer.height).max(80.0);
+        let (top, arena_origin, footer_origin) =
+            (header.height, pt(0.0, header.height), pt(0.0, height - footer.height));
+        let arena_fraction = match options.views {
             ExportViews::Both => 0.37,
             ExportViews::Diagram => 0.0,
             ExportViews::Arena => 1.0,
         };
-        list.place(head, pt(0.0, 0.0));
-        let edge = top + available_height * arena_fraction;
+        list.place(header, pt(0.0, 0.0));
+        let divider_y = top + available_height * arena_fraction;
         if arena_fraction > 0.0 {
-            list.place(arena(&input, width, available_height * arena_fraction), above);
+            list.place(arena(&input, width, available_height * arena_fraction), arena_origin);
         }
         if arena_fraction < 1.0 {
             let size = (width, available_height * (1.0 - arena_fraction));
             let diagram = self.diagram(&input, self.viewport(&input, size.0, size.1), size.0, size.1);
-            list.place(finish(diagram), pt(0.0, edge));
+            list.place(finish(diagram), pt(0.0, divider_y));
         }
-        if figure.views == ExportViews::Both {
-            list.line(pt(0.0, edge), pt(width, edge), Stroke::new(Tone::Hairline, 1.0));
+        if options.views == ExportViews::Both {
+            list.line(pt(0.0, divider_y), pt(width, divider_y), Stroke::new(Tone::Hairline, 1.0));
         }
-        list.place(foot, below);
+        list.place(footer, footer_origin);
         list
     }
 
     /// The words above the pictures, and the legend below them.
-    fn figure_frame(&self, figure: &ExportOptions, event: u32) -> [DisplayList; 2] {
-        let (width, scale) = (figure.width as f32, figure.colours().enlargement());
-        let head = if figure.words {
+    fn header_and_footer(&self, options: &ExportOptions, event: u32) -> [DisplayList; 2] {
+        let (width, scale) = (options.width as f32, options.colours().enlargement());
+        let header = if options.words {
             let title = format!("{}: {}", self.card().name, self.run.title);
             let sentence = format!("Step {event}. {}", sentence::event(self.recording(), event));
             page_frame::head(&title, &sentence, width, scale)
         } else {
             page_frame::head("", "", width, scale)
         };
-        let mut marks = if figure.legend { self.legend() } else { Vec::new() };
+        let mut marks = if options.legend { self.legend() } else { Vec::new() };
         // An exported picture does not show the status of properties.
         marks.retain(|entry| entry.mark < LegendMark::Holds);
-        [head, page_frame::foot(&marks, width, scale)]
+        [header, page_frame::foot(&marks, width, scale)]
     }
 
     /// Height of the title, the sentence and the legend of a picture, px.
-    pub fn figure_frame_height(&self, figure: &ExportOptions) -> f32 {
-        self.figure_frame(figure, self.playback.event).iter().map(|part| part.height).sum()
+    pub fn figure_frame_height(&self, options: &ExportOptions) -> f32 {
+        self.header_and_footer(options, self.playback.event).iter().map(|part| part.height).sum()
     }
 
     /// The name of a file with this picture, without its ending.
-    pub fn figure_name(&self, figure: &ExportOptions) -> String {
-        self.export_file_name(figure, &self.playback.event.to_string())
+    pub fn figure_name(&self, options: &ExportOptions) -> String {
+        self.export_file_name(options, &self.playback.event.to_string())
     }
 
     /// The name of a file with a film of these steps.
-    pub fn film_name(&self, figure: &ExportOptions, (from, to): (u32, u32)) -> String {
-        self.export_file_name(figure, &format!("{from}-to-{to}"))
+    pub fn film_name(&self, options: &ExportOptions, (from, to): (u32, u32)) -> String {
+        self.export_file_name(options, &format!("{from}-to-{to}"))
     }
 
-    fn export_file_name(&self, figure: &ExportOptions, steps: &str) -> String {
+    fn export_file_name(&self, options: &ExportOptions, steps: &str) -> String {
         let origin = self.run.shipped.as_ref().map_or("run", |shipped| shipped.id);
-        let view = match figure.views {
+        let view = match options.views {
             _ if self.exports_calm_view() => "",
             ExportViews::Both => "",
             ExportViews::Diagram => "-diagram",
@@ -215,19 +216,19 @@ impl Shown {
 
     /// Fields for the picture itself.
     pub fn figure_fields(&self) -> Vec<FieldView> {
-        let figure = &self.view.picture;
-        let format = FORMATS.iter().position(|format| (format.1, format.2) == (figure.width, figure.height));
-        let mut formats: Vec<String> = FORMATS.iter().map(|format| format.0.to_owned()).collect();
+        let options = &self.view.picture;
+        let format = SIZE_PRESETS.iter().position(|format| (format.1, format.2) == (options.width, options.height));
+        let mut formats: Vec<String> = SIZE_PRESETS.iter().map(|format| format.0.to_owned()).collect();
         formats.push("other".to_owned());
         let field_id = FieldId::Figure;
-        let ink = match figure.ink {
+        let ink = match options.ink {
             ExportColours::Theme(theme) => theme as usize,
             ExportColours::Greys => 3,
         };
         let no_yes = ["no", "yes"];
         let is_calm = self.view.density == Density::Simple;
-        let views: Vec<&str> = is_calm.then_some(AS_SHOWN).into_iter().chain(VIEWS).collect();
-        let view = if self.exports_calm_view() { 0 } else { figure.views as usize + usize::from(is_calm) };
+        let views: Vec<&str> = is_calm.then_some(AS_SHOWN_LABEL).into_iter().chain(VIEW_LABELS).collect();
+        let view = if self.exports_calm_view() { 0 } else { options.views as usize + usize::from(is_calm) };
         let mut fields = vec![
             choice_field("what", "which picture", field_id(ExportField::Views), to_strings(&views), view),
             choice_field(
@@ -237,29 +238,35 @@ impl Shown {
                 to_strings(&COLOUR_LABELS),
                 ink,
             ),
-            choice_field("size", "for what", field_id(ExportField::Format), formats, format.unwrap_or(FORMATS.len())),
-            number_field("width", "px, 200 to 4000", field_id(ExportField::Width), i64::from(figure.width), 0),
-            number_field("height", "px, 200 to 4000", field_id(ExportField::Height), i64::from(figure.height), 0),
+            choice_field(
+                "size",
+                "for what",
+                field_id(ExportField::Format),
+                formats,
+                format.unwrap_or(SIZE_PRESETS.len()),
+            ),
+            number_field("width", "px, 200 to 4000", field_id(ExportField::Width), i64::from(options.width), 0),
+            number_field("height", "px, 200 to 4000", field_id(ExportField::Height), i64::from(options.height), 0),
             choice_field(
                 "sharpness",
                 "of PNG and film",
                 field_id(ExportField::Sharpness),
-                to_strings(&SHARPNESS),
-                figure.sharpness as usize - 1,
+                to_strings(&SHARPNESS_LABELS),
+                options.sharpness as usize - 1,
             ),
             choice_field(
                 "title and step",
                 "over the picture",
                 field_id(ExportField::Words),
                 to_strings(&no_yes),
-                figure.words.into(),
+                options.words.into(),
             ),
             choice_field(
                 "ground",
                 "behind the picture",
                 field_id(ExportField::Ground),
                 to_strings(&["filled", "transparent"]),
-                figure.clear.into(),
+                options.clear.into(),
             ),
         ];
         // The calm picture labels its marks, so it needs no legend.
@@ -269,7 +276,7 @@ impl Shown {
                 "under the picture",
                 field_id(ExportField::Legend),
                 to_strings(&no_yes),
-                figure.legend.into(),
+                options.legend.into(),
             );
             fields.insert(fields.len() - 1, legend);
         }
@@ -297,41 +304,41 @@ impl Shown {
 impl Session {
     /// Sets an option of the exported picture. An invalid value is refused, and nothing changes.
     pub(in crate::session) fn set_export_field(&mut self, field_id: ExportField, text: &str) {
-        let digits = if field_id == ExportField::Pace { TWO_DECIMALS } else { 0 };
-        let Some(mut value) = parse_decimal(text, digits).and_then(|value| u32::try_from(value).ok()) else {
+        let decimals = if field_id == ExportField::Pace { TWO_DECIMALS } else { 0 };
+        let Some(mut value) = parse_decimal(text, decimals).and_then(|value| u32::try_from(value).ok()) else {
             return self.refuse(format!("“{text}” is no number that can stand here."));
         };
         if field_id == ExportField::Views && self.view.density == Density::Simple {
-            self.view.exports_tools = value > 0;
+            self.view.exports_tools_view = value > 0;
             let Some(index) = value.checked_sub(1) else { return };
             value = index;
         }
-        let within = |range: &std::ops::RangeInclusive<u32>| range.contains(&value);
+        let is_within = |range: &std::ops::RangeInclusive<u32>| range.contains(&value);
         let last = self.recording().last();
         let (from, to) = self.film_range();
-        let figure = &mut self.view.picture;
+        let options = &mut self.view.picture;
         match field_id {
             ExportField::Views => {
-                figure.views = [ExportViews::Both, ExportViews::Diagram, ExportViews::Arena][value.min(2) as usize]
+                options.views = [ExportViews::Both, ExportViews::Diagram, ExportViews::Arena][value.min(2) as usize]
             }
             ExportField::Ink => {
-                figure.ink =
+                options.ink =
                     Theme::ALL.get(value as usize).map_or(ExportColours::Greys, |theme| ExportColours::Theme(*theme));
             }
             ExportField::Format => {
-                if let Some((_, width, height)) = FORMATS.get(value as usize) {
-                    (figure.width, figure.height) = (*width, *height);
+                if let Some((_, width, height)) = SIZE_PRESETS.get(value as usize) {
+                    (options.width, options.height) = (*width, *height);
                 }
             }
-            ExportField::Width if within(&EXPORT_SIZE_RANGE) => figure.width = value,
-            ExportField::Height if within(&EXPORT_SIZE_RANGE) => figure.height = value,
-            ExportField::Sharpness => figure.sharpness = value.min(2) + 1,
-            ExportField::Words => figure.words = value == 1,
-            ExportField::Legend => figure.legend = value == 1,
-            ExportField::Ground => figure.clear = value == 1,
-            ExportField::From if value <= to => figure.from = Some(value),
-            ExportField::To if value >= from && value <= last => figure.to = Some(value),
-            ExportField::Pace if within(&PACE_RANGE) => figure.pace = value,
+            ExportField::Width if is_within(&EXPORT_SIZE_RANGE) => options.width = value,
+            ExportField::Height if is_within(&EXPORT_SIZE_RANGE) => options.height = value,
+            ExportField::Sharpness => options.sharpness = value.min(2) + 1,
+            ExportField::Words => options.words = value == 1,
+            ExportField::Legend => options.legend = value == 1,
+            ExportField::Ground => options.clear = value == 1,
+            ExportField::From if value <= to => options.from = Some(value),
+            ExportField::To if value >= from && value <= last => options.to = Some(value),
+            ExportField::Pace if is_within(&FILM_SPEED_RANGE) => options.pace = value,
             ExportField::Width | ExportField::Height => {
                 self.refuse(format!(
                     "A picture is {} to {} px wide and high.",

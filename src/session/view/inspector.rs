@@ -93,12 +93,12 @@ impl Shown {
         }
         let world = self.world();
         let statuses = world.algorithm().properties().iter().zip(world.property_statuses());
-        let is_asked = self.reveal_limit().is_some();
+        let is_question_open = self.reveal_limit().is_some();
         statuses
             .map(|(info, status)| {
                 let (state, sentence, event) = match status {
                     // The status could reveal the answer.
-                    _ if is_asked => (StatusTone::Open, "Answer the question first.".to_owned(), None),
+                    _ if is_question_open => (StatusTone::Open, "Answer the question first.".to_owned(), None),
                     PropertyStatus::Holds => (StatusTone::Holds, "Holds up to here.".to_owned(), None),
                     PropertyStatus::Reached => (StatusTone::Reached, "Reached.".to_owned(), None),
                     PropertyStatus::Open(why) => (StatusTone::Open, format!("Not yet: {why}"), None),
@@ -181,11 +181,11 @@ impl Shown {
             return view;
         }
         let before = if event_process == Some(process) { replayed.before } else { world.clone() };
-        let earlier = self.visible_variables(&before, process);
-        let now = self.visible_variables(&world, process);
-        view.variables = changed_variables(&earlier, &now);
+        let old_variables = self.visible_variables(&before, process);
+        let new_variables = self.visible_variables(&world, process);
+        view.variables = variable_views(&old_variables, &new_variables);
         if world.host(process).is_some_and(|host| host.state.is_none()) {
-            let lost = earlier.iter().filter(|variable| !variable.durable);
+            let lost = old_variables.iter().filter(|variable| !variable.durable);
             view.variables.extend(lost.map(|variable| VariableView {
                 name: variable.name,
                 value: String::new(),
@@ -195,7 +195,7 @@ impl Shown {
                 lost: true,
             }));
         }
-        let changed = diff::changes(&earlier, &now);
+        let changed = diff::changes(&old_variables, &new_variables);
         view.changes.extend(changed.iter().map(|(name, change)| diff::sentence(name, change)));
         if self.lens.viewpoint().is_some() {
             return view;
@@ -300,21 +300,21 @@ impl Shown {
         let Some(row) = recording.message(serial) else { return Vec::new() };
         let algorithm = recording.algorithm();
         // It may have been forged on its way.
-        let last = recording.world_at(row.ended.saturating_sub(1).max(row.sent));
-        let now = self.world();
-        let flying = now.message(row.id).or_else(|| last.message(row.id));
-        let original = (row.forged && self.lens.viewpoint().is_none() || flying.is_none())
+        let last_world = recording.world_at(row.ended.saturating_sub(1).max(row.sent));
+        let world = self.world();
+        let in_flight = world.message(row.id).or_else(|| last_world.message(row.id));
+        let original = (row.forged && self.lens.viewpoint().is_none() || in_flight.is_none())
             .then(|| forged::original_message(recording, row));
         let original = original.flatten().map(|(message, _)| algorithm.fields(&*message));
-        let actual = flying.map(|message| algorithm.fields(&*message.payload));
-        let was = |field: &(&'static str, Value)| {
+        let actual = in_flight.map(|message| algorithm.fields(&*message.payload));
+        let original_value = |field: &(&'static str, Value)| {
             let before = original.iter().flatten().find(|before| before.0 == field.0 && before.1 != field.1);
             before.map(|before| abridged_text(&before.1))
         };
         let field = |field: &(&'static str, Value)| VariableView {
             name: field.0,
             value: field.1.to_phrase(),
-            was: was(field),
+            was: original_value(field),
             durable: false,
             layer: 0,
             lost: false,
@@ -342,7 +342,7 @@ impl Shown {
     fn process_buttons(&self, process: ProcessId) -> Vec<QuickActionView> {
         let world = self.world();
         let status = world.host(process).map_or(ProcessStatus::Up, |host| host.status());
-        let slow = world.host(process).is_some_and(|host| host.percent != 100);
+        let is_slowed = world.host(process).is_some_and(|host| host.percent != 100);
         let button = |name: &str, key, action| action_button(&world, name.to_owned(), key, action);
         let fault = |name: &str, key, fault| button(name, key, Action::Fault(fault));
         let mut buttons = Vec::new();
@@ -357,8 +357,8 @@ impl Shown {
             ProcessStatus::Paused => buttons.push(fault("Resume", "H", Fault::Resume { process })),
             _ => buttons.push(fault("Pause", "H", Fault::Pause { process })),
         }
-        let percent = if slow { 100 } else { 200 };
-        let name = if slow { "Full speed" } else { "Half speed" };
+        let percent = if is_slowed { 100 } else { 200 };
+        let name = if is_slowed { "Full speed" } else { "Half speed" };
         buttons.push(fault(name, "L", Fault::Slow { process, percent }));
         let timers = world.host(process).map(|host| host.timers.clone()).unwrap_or_default();
         for armed in timers {
@@ -424,7 +424,7 @@ impl Shown {
     }
 
     /// The message that turns a "break it" switch.
-    pub fn toggle_variant(&self, id: &str) -> SessionMessage {
+    pub fn toggle_variant_message(&self, id: &str) -> SessionMessage {
         SessionMessage::Run(RunMessage::Configure(SetupMessage::Variant(id.to_owned(), !self.has_variant(id))))
     }
 
@@ -466,7 +466,7 @@ pub(in crate::session) fn abridged_text(value: &Value) -> String {
     }
 }
 
-fn changed_variables(before: &[Variable], after: &[Variable]) -> Vec<VariableView> {
+fn variable_views(before: &[Variable], after: &[Variable]) -> Vec<VariableView> {
     let view = |variable: &Variable| {
         let earlier = before
             .iter()
@@ -502,9 +502,9 @@ mod tests {
     #[test]
     fn a_variable_that_changed_says_what_it_was() {
         let variable = |value: u32| vec![Variable::volatile("term", value)];
-        let same = &changed_variables(&variable(1), &variable(1))[0];
+        let same = &variable_views(&variable(1), &variable(1))[0];
         assert_eq!((same.value.as_str(), &same.was), ("1", &None));
-        let changed = &changed_variables(&variable(1), &variable(2))[0];
+        let changed = &variable_views(&variable(1), &variable(2))[0];
         assert_eq!((changed.value.as_str(), changed.was.as_deref()), ("2", Some("1")));
     }
 }

@@ -30,9 +30,9 @@ impl Shown {
         use crate::sim::EventKind::Cut;
         let recording = self.recording();
         let interesting = recording.interesting();
-        let until = interesting.partition_point(|event| *event <= self.playback.event);
+        let past_count = interesting.partition_point(|event| *event <= self.playback.event);
         let cut = |event: &&u32| recording.row(**event).is_some_and(|row| row.kind == Cut);
-        let cut = interesting[..until].iter().rev().find(cut).copied();
+        let cut = interesting[..past_count].iter().rev().find(cut).copied();
         let groups = [Some(self.playback.event), cut]
             .into_iter()
             .flatten()
@@ -43,15 +43,15 @@ impl Shown {
     }
 
     /// The lanes as a row of choices: one for each process of a run that is not too large, and what concerns all.
-    pub(in crate::session) fn lane_choices(&self) -> OptionGroupView {
-        let usual = self.view.looks.lanes.is_usual();
-        let option = |name: &str, chosen, act| OptionView {
+    pub(in crate::session) fn lane_options(&self) -> OptionGroupView {
+        let is_default_order = self.view.looks.lanes.is_usual();
+        let option = |name: &str, chosen, lane_message| OptionView {
             name: name.to_owned(),
             chosen,
-            message: SessionMessage::View(ViewMessage::Lane(act)),
+            message: SessionMessage::View(ViewMessage::Lane(lane_message)),
         };
         let options = vec![
-            option("all", usual, LaneMessage::ShowAll),
+            option("all", is_default_order, LaneMessage::ShowAll),
             option("hide", false, LaneMessage::Hide),
             option("↑", false, LaneMessage::Move(-1)),
             option("↓", false, LaneMessage::Move(1)),
@@ -64,11 +64,11 @@ impl Shown {
 impl Session {
     /// Arranges the lanes. The playhead and the selection stay.
     pub(in crate::session) fn update_lanes(&mut self, message: LaneMessage) {
-        let count = self.recording().plan().processes;
+        let process_count = self.recording().plan().processes;
         let order = &self.view.looks.lanes;
         let (next, notice) = match message {
-            LaneMessage::ShowAll => (order.whole(count), "All lanes are shown.".to_owned()),
-            LaneMessage::Drag(process, by) => (order.moved(process, by, count), String::new()),
+            LaneMessage::ShowAll => (order.whole(process_count), "All lanes are shown.".to_owned()),
+            LaneMessage::Drag(process, by) => (order.moved(process, by, process_count), String::new()),
             LaneMessage::Group => match self.lanes_by_partition() {
                 Some(next) if next == *order => (LaneOrder::default(), "Lanes stand in the usual order.".to_owned()),
                 Some(next) => (next, "Processes that can reach each other stand together.".to_owned()),
@@ -82,11 +82,11 @@ impl Session {
                     LaneMessage::Move(_) if order.hides(process) => {
                         return self.refuse(format!("The lane of {process} is hidden. Show all lanes first."));
                     }
-                    LaneMessage::Move(by) => (order.moved(process, by, count), String::new()),
-                    _ if order.lanes(count).len() < 2 => return self.refuse("The last lane stays.".to_owned()),
+                    LaneMessage::Move(by) => (order.moved(process, by, process_count), String::new()),
+                    _ if order.lanes(process_count).len() < 2 => return self.refuse("The last lane stays.".to_owned()),
                     _ => {
                         let text = format!("{process} is hidden. A dashed arrow stands for messages through it.");
-                        (order.without(process, count), text)
+                        (order.without(process, process_count), text)
                     }
                 }
             }

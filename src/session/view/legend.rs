@@ -15,7 +15,7 @@ use crate::trace::MessageRow;
 const EVENTS_BEFORE: u32 = 60;
 const EVENTS_AFTER: u32 = 30;
 /// Most events with pins that are examined when a long run is zoomed out.
-const MAX_PINNED_EVENTS: usize = 2_500;
+const MAX_EXAMINED_EVENTS: usize = 2_500;
 /// Most kinds of message that are named for one family.
 const MAX_KIND_NAMES: usize = 4;
 
@@ -31,23 +31,23 @@ impl Shown {
             marks.insert(LegendMark::Density);
             let events = recording.interesting();
             let first = events.partition_point(|event| *event < from);
-            let seen = events[first..].iter().take_while(|event| **event <= to).take(MAX_PINNED_EVENTS);
-            seen.filter_map(|event| recording.row(*event)).for_each(|row| add_pins(&mut marks, row));
+            let visible = events[first..].iter().take_while(|event| **event <= to).take(MAX_EXAMINED_EVENTS);
+            visible.filter_map(|event| recording.row(*event)).for_each(|row| add_pin_marks(&mut marks, row));
         } else {
             for (_, row) in recording.rows(from, to).filter(|(_, row)| input.shows(row)) {
-                add_pins(&mut marks, row);
-                add_milestones(&mut marks, row);
+                add_pin_marks(&mut marks, row);
+                add_milestone_marks(&mut marks, row);
                 match level {
                     DetailLevel::Ticks => _ = marks.insert(LegendMark::Tick),
-                    _ => add_details(&mut marks, row),
+                    _ => add_detail_marks(&mut marks, row),
                 }
             }
         }
         let kinds = recording.algorithm().kinds();
-        let mut add_family_mark = |row: &MessageRow| marks.extend(mark_of(family_of(kinds, row)));
+        let mut add_family_mark = |row: &MessageRow| marks.extend(family_mark(family_of(kinds, row)));
         // The arena shows what is on its way, whatever there is room for in the diagram.
-        let flying = messages_in_flight(&input.world).filter_map(|message| recording.message(message.serial));
-        flying.for_each(&mut add_family_mark);
+        let in_flight = messages_in_flight(&input.world).filter_map(|message| recording.message(message.serial));
+        in_flight.for_each(&mut add_family_mark);
         if level >= DetailLevel::Marks {
             let sent = || recording.sent_between(from, to).filter_map(|serial| recording.message(serial));
             sent().for_each(&mut add_family_mark);
@@ -119,7 +119,7 @@ impl Shown {
             return match names.len() {
                 0 => mark.words().to_owned(),
                 1..=MAX_KIND_NAMES => names.join(", "),
-                more => format!("{} and {} more", names[..MAX_KIND_NAMES - 1].join(", "), more + 1 - MAX_KIND_NAMES),
+                count => format!("{} and {} more", names[..MAX_KIND_NAMES - 1].join(", "), count + 1 - MAX_KIND_NAMES),
             };
         }
         let role_name = |host: &Host, style| {
@@ -127,11 +127,13 @@ impl Shown {
             (role.style == style).then_some(role.name)
         };
         // If no process has this role now, its name comes from a visible event at which one has it.
-        let elsewhere = |style| {
+        let name_at_visible_event = |style| {
             let (event, row) = self.recording().rows(from, to).find(|(_, row)| row.role == style)?;
             role_name(self.recording().world_at(event).host(row.at_process()?)?, style)
         };
-        let role = |style| world.hosts().iter().find_map(|host| role_name(host, style)).or_else(|| elsewhere(style));
+        let role = |style| {
+            world.hosts().iter().find_map(|host| role_name(host, style)).or_else(|| name_at_visible_event(style))
+        };
         let style = match mark {
             LegendMark::Asks => RoleStyle::Candidate,
             LegendMark::Leads => RoleStyle::Leader,
@@ -150,7 +152,7 @@ impl Shown {
     }
 }
 
-fn mark_of(family: ArrowFamily) -> Option<LegendMark> {
+fn family_mark(family: ArrowFamily) -> Option<LegendMark> {
     match family {
         ArrowFamily::Ask => Some(LegendMark::Ask),
         ArrowFamily::Answer => Some(LegendMark::Answer),
@@ -162,7 +164,7 @@ fn mark_of(family: ArrowFamily) -> Option<LegendMark> {
 }
 
 /// Adds the marks that an event has at every zoom level.
-fn add_pins(marks: &mut Set<LegendMark>, row: &EventRow) {
+fn add_pin_marks(marks: &mut Set<LegendMark>, row: &EventRow) {
     marks.extend(row.has(flags::VIOLATION).then_some(LegendMark::Violated));
     marks.extend(row.has(flags::USER).then_some(LegendMark::ByYou));
     marks.extend((row.has(flags::CRASHED) || row.kind == EventKind::Crash).then_some(LegendMark::Crash));
@@ -178,7 +180,7 @@ fn add_pins(marks: &mut Set<LegendMark>, row: &EventRow) {
 }
 
 /// Adds the marks that an event has as long as events can be told apart, and the bars.
-fn add_milestones(marks: &mut Set<LegendMark>, row: &EventRow) {
+fn add_milestone_marks(marks: &mut Set<LegendMark>, row: &EventRow) {
     marks.extend(match row.mark {
         Some(IndicationKind::Decide | IndicationKind::Learn) => Some(LegendMark::Decided),
         Some(IndicationKind::Abort) => Some(LegendMark::Aborts),
@@ -199,7 +201,7 @@ fn add_milestones(marks: &mut Set<LegendMark>, row: &EventRow) {
 }
 
 /// Adds the marks that an event has where there is room for a glyph at each event.
-fn add_details(marks: &mut Set<LegendMark>, row: &EventRow) {
+fn add_detail_marks(marks: &mut Set<LegendMark>, row: &EventRow) {
     let ignored = row.has(flags::IGNORED);
     marks.extend(ignored.then_some(LegendMark::Ignored));
     marks.extend(row.has(flags::BUFFERED).then_some(LegendMark::Kept));
@@ -252,8 +254,10 @@ fn add_state_marks(marks: &mut Set<LegendMark>, input: &SceneInput<'_>) {
         marks.extend((host.status() == ProcessStatus::Paused).then_some(LegendMark::Paused));
         marks.extend((host.percent != 100).then_some(LegendMark::Slow));
         marks.extend(Host::is_byzantine(host).then_some(LegendMark::Byzantine));
-        let blank = input.viewpoint().is_some_and(|viewpoint| viewpoint.never_heard_of(process));
-        if let Some(state) = host.state.as_ref().filter(|_| !blank && input.process_count() <= MAX_DETAILED_PROCESSES) {
+        let is_unknown = input.viewpoint().is_some_and(|viewpoint| viewpoint.never_heard_of(process));
+        if let Some(state) =
+            host.state.as_ref().filter(|_| !is_unknown && input.process_count() <= MAX_DETAILED_PROCESSES)
+        {
             marks.extend((!host.timers.is_empty()).then_some(LegendMark::TimerLeft));
             let summary = world.algorithm().summary(&**state, input.process_count());
             marks.extend((!summary.pips.is_empty() && input.viewpoint().is_none()).then_some(LegendMark::Votes));

@@ -45,7 +45,7 @@ impl Lens {
 
 /// View through the lens: what one process can know at the playhead.
 pub(in crate::session) struct LensView {
-    known: KnownRun,
+    known_run: KnownRun,
     pub(in crate::session) shown: Shown,
 }
 
@@ -101,7 +101,7 @@ impl Shown {
 impl Session {
     /// What the page shows: the whole run, what one process knows of it, or the past alone.
     pub fn visible(&self) -> &Shown {
-        match (&self.lens_view, &self.past) {
+        match (&self.lens_view, &self.visible_past) {
             (Some(lens_view), _) => &lens_view.shown,
             (None, Some(past)) => past,
             (None, None) => self,
@@ -117,10 +117,10 @@ impl Session {
             Selection::Event(event) => process_at(event),
             _ => process_at(self.playback.event),
         };
-        self.see_as(chosen.or((self.lens.process.is_none()).then_some(ProcessId(0))));
+        self.set_lens(chosen.or((self.lens.process.is_none()).then_some(ProcessId(0))));
     }
 
-    pub(in crate::session) fn see_as(&mut self, process: Option<ProcessId>) {
+    pub(in crate::session) fn set_lens(&mut self, process: Option<ProcessId>) {
         let exists = |process: &ProcessId| process.0 < self.recording().plan().processes;
         self.lens.process = process.filter(exists).filter(|_| self.recording().first() == 0);
         self.diagram.scroll = None;
@@ -136,19 +136,19 @@ impl Session {
 
     /// Applies a message while a lens is on. Messages that would reveal more than the process knows are changed.
     pub(in crate::session) fn apply_through_lens(&mut self, process: ProcessId, message: SessionMessage) {
-        let any = |_: &EventRow| true;
+        let any_event = |_: &EventRow| true;
         match message {
             SessionMessage::Playback(PlaybackMessage::Step(by)) => {
                 self.feedback.notice = None;
                 for _ in 0..by.unsigned_abs() {
-                    self.step_to_own_event(process, by > 0, any);
+                    self.seek_event_of_process(process, by > 0, any_event);
                 }
             }
             SessionMessage::Playback(PlaybackMessage::NextInteresting) => {
-                self.step_to_own_event(process, true, EventRow::is_interesting)
+                self.seek_event_of_process(process, true, EventRow::is_interesting)
             }
             SessionMessage::Playback(PlaybackMessage::PreviousInteresting) => {
-                self.step_to_own_event(process, false, EventRow::is_interesting)
+                self.seek_event_of_process(process, false, EventRow::is_interesting)
             }
             SessionMessage::Playback(PlaybackMessage::Newest) => {
                 let last = self.recording().causal_order().events_of(process).last().copied();
@@ -167,7 +167,8 @@ impl Session {
                 self.apply(message);
             }
             SessionMessage::Causality(CausalityMessage::Pin) => {
-                let last_known = self.lens_view.as_ref().and_then(|lens_view| lens_view.known.events.last().copied());
+                let last_known =
+                    self.lens_view.as_ref().and_then(|lens_view| lens_view.known_run.events.last().copied());
                 let event = match self.selection.selection {
                     Selection::Event(event) => Some(event),
                     _ => last_known,
@@ -196,23 +197,23 @@ impl Session {
     }
 
     /// To the next event of the process that is of this kind, or to the one before.
-    fn step_to_own_event(&mut self, process: ProcessId, forward: bool, wanted: impl Fn(&EventRow) -> bool) {
-        let own = |recording: &Recording, from: u32| {
+    fn seek_event_of_process(&mut self, process: ProcessId, forward: bool, filter: impl Fn(&EventRow) -> bool) {
+        let own_event = |recording: &Recording, from: u32| {
             let order = recording.causal_order();
             let lane = order.events_of(process);
-            let is_wanted = |own: &&u32| recording.row(**own).is_some_and(&wanted);
-            lane[lane.partition_point(|own| *own < from)..].iter().find(is_wanted).copied()
+            let is_wanted = |own_event: &&u32| recording.row(**own_event).is_some_and(&filter);
+            lane[lane.partition_point(|own_event| *own_event < from)..].iter().find(is_wanted).copied()
         };
         if !forward {
             let (recording, order) = (self.recording(), self.recording().causal_order());
             let lane = order.events_of(process);
-            let here = lane.partition_point(|own| *own <= self.playback.event).saturating_sub(1);
-            let is_wanted = |own: &&u32| recording.row(**own).is_some_and(&wanted);
-            let event = lane[..here].iter().rfind(is_wanted).copied().unwrap_or(0);
+            let current_index = lane.partition_point(|own_event| *own_event <= self.playback.event).saturating_sub(1);
+            let is_wanted = |own_event: &&u32| recording.row(**own_event).is_some_and(&filter);
+            let event = lane[..current_index].iter().rfind(is_wanted).copied().unwrap_or(0);
             drop(order);
             return self.apply(SessionMessage::Playback(PlaybackMessage::Seek(event)));
         }
-        match self.search_ahead(self.playback.event + 1, own) {
+        match self.search_ahead(self.playback.event + 1, own_event) {
             Lookahead::Found(event) => self.apply(SessionMessage::Playback(PlaybackMessage::Seek(event))),
             Lookahead::RunEnded | Lookahead::LimitReached => {
                 self.playback.playing = false;
@@ -222,43 +223,43 @@ impl Session {
     }
 
     /// Works out what the process can know now.
-    pub(in crate::session) fn refresh_lens(&mut self, process: ProcessId, moved: bool) {
-        let earlier = self.lens_view.take();
-        let own = |recording: &Recording| {
+    pub(in crate::session) fn refresh_lens(&mut self, process: ProcessId, is_manual: bool) {
+        let previous = self.lens_view.take();
+        let own_event = |recording: &Recording| {
             let order = recording.causal_order();
             let lane = order.events_of(process);
-            lane[..lane.partition_point(|own| *own <= self.playback.event)].last().copied()
+            lane[..lane.partition_point(|own_event| *own_event <= self.playback.event)].last().copied()
         };
-        if let Some(lens_view) = earlier
+        if let Some(lens_view) = previous
             .as_ref()
-            .filter(|lens_view| !moved && lens_view.known.events.last().copied() == own(self.recording()))
+            .filter(|lens_view| !is_manual && lens_view.known_run.events.last().copied() == own_event(self.recording()))
         {
-            let unchanged = (lens_view.shown.playback.playing, lens_view.shown.view.speed)
+            let is_same_playback = (lens_view.shown.playback.playing, lens_view.shown.view.speed)
                 == (self.playback.playing, self.view.speed);
-            if unchanged && lens_view.known.viewpoint().process == process {
-                self.lens_view = earlier;
+            if is_same_playback && lens_view.known_run.viewpoint().process == process {
+                self.lens_view = previous;
                 return;
             }
         }
         let known = self.recording().knowledge_of(
             process,
             self.playback.event,
-            earlier.as_ref().map(|lens_view| &lens_view.known),
+            previous.as_ref().map(|lens_view| &lens_view.known_run),
         );
         let Some(known) = known else {
             self.lens.process = None;
             return;
         };
         let shown = self.known_to(process, &known);
-        if let Some(earlier) = earlier {
-            shown.diagram.last_extent.set(earlier.shown.diagram.last_extent.get());
+        if let Some(previous) = previous {
+            shown.diagram.last_extent.set(previous.shown.diagram.last_extent.get());
         }
-        self.lens_view = Some(LensView { known, shown });
+        self.lens_view = Some(LensView { known_run: known, shown });
     }
 
     /// Translates a message about the shown session into one about the whole run.
     pub fn to_whole_run(&self, message: SessionMessage) -> SessionMessage {
-        let Some(LensView { known, .. }) = &self.lens_view else { return message };
+        let Some(LensView { known_run: known, .. }) = &self.lens_view else { return message };
         let event = |known_event: u32| known.events.get(known_event as usize).copied().unwrap_or(self.playback.event);
         match message {
             SessionMessage::Playback(PlaybackMessage::Seek(known_event)) => {
@@ -280,7 +281,7 @@ impl Session {
     pub(in crate::session) fn update_lens(&mut self, message: LensMessage) {
         match message {
             LensMessage::Toggle => self.toggle_lens(),
-            LensMessage::SeeAs(process) => self.see_as(process),
+            LensMessage::SeeAs(process) => self.set_lens(process),
         }
     }
 }

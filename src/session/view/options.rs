@@ -94,11 +94,11 @@ impl ViewOptions {
     }
 
     /// View options for the same run under other settings, perhaps with another number of processes.
-    pub(in crate::session) fn for_changed_plan(&self, old_processes: u16, processes: u16) -> ViewOptions {
+    pub(in crate::session) fn for_changed_plan(&self, old_process_count: u16, process_count: u16) -> ViewOptions {
         let mut looks = ViewOptions { unfolded: Set::new(), ..self.clone() };
-        if processes != old_processes {
+        if process_count != old_process_count {
             looks.lanes = LaneOrder::default();
-            looks.arrangement.moved.retain(|process, _| process.0 < processes);
+            looks.arrangement.moved.retain(|process, _| process.0 < process_count);
         }
         looks
     }
@@ -112,10 +112,10 @@ impl ViewOptions {
         DocumentView { axis, lanes, stamps, quiet, charts, layout, moved, ..DocumentView::default() }
     }
 
-    /// Sets the view options that a document holds, for a run of `processes` processes.
-    pub(in crate::session) fn read_document(&mut self, view: &DocumentView, processes: u16) {
+    /// Sets the view options that a document holds, for a run of `process_count` processes.
+    pub(in crate::session) fn apply_document_view(&mut self, view: &DocumentView, process_count: u16) {
         let lanes: Vec<ProcessId> = view.lanes.iter().copied().map(ProcessId).collect();
-        self.lanes = LaneOrder::of(&lanes, processes);
+        self.lanes = LaneOrder::of(&lanes, process_count);
         self.axis = view.axis.as_deref().and_then(TimeAxis::named).unwrap_or_default();
         self.stamp = view.stamps.as_deref().and_then(TimestampKind::named).unwrap_or_default();
         self.arrangement = ArenaArrangement::read(view.layout.as_deref(), &view.moved);
@@ -141,7 +141,7 @@ pub struct OptionView {
 impl Shown {
     /// The choices that there are for this run.
     pub fn option_groups(&self) -> Vec<OptionGroupView> {
-        let mut views = vec![OptionGroupView {
+        let mut groups = vec![OptionGroupView {
             name: "Time axis",
             options: TimeAxis::ALL
                 .map(|axis| {
@@ -153,12 +153,12 @@ impl Shown {
                 })
                 .into(),
         }];
-        views.push(OptionGroupView {
+        groups.push(OptionGroupView {
             name: "Network layout",
             options: ArenaLayout::ALL.map(|layout| self.layout_option(layout)).into(),
         });
-        views.extend(self.move_options());
-        views.push(OptionGroupView {
+        groups.extend(self.move_options());
+        groups.push(OptionGroupView {
             name: "Timestamps",
             options: TimestampKind::ALL
                 .map(|stamp| {
@@ -170,44 +170,44 @@ impl Shown {
                 })
                 .into(),
         });
-        views.push(toggle_group(
+        groups.push(toggle_group(
             "Quiet stretches",
             ["in full", "folded"],
             self.view.looks.quiet,
             SessionMessage::View(ViewMessage::ToggleQuiet),
         ));
-        views.push(self.lane_choices());
-        views.push(toggle_group(
+        groups.push(self.lane_options());
+        groups.push(toggle_group(
             "Time runs",
             ["right", "down"],
             self.is_vertical(),
             SessionMessage::View(ViewMessage::Turn),
         ));
-        views.push(toggle_group(
+        groups.push(toggle_group(
             "Causality",
             ["under the pointer", "always shown"],
             self.view.looks.cone,
             SessionMessage::Causality(CausalityMessage::Cone),
         ));
-        views.push(toggle_group(
+        groups.push(toggle_group(
             "Charts",
             ["hidden", "under the diagram"],
             self.view.looks.charts,
             SessionMessage::View(ViewMessage::ToggleCharts),
         ));
         let (docked, source) = (self.view.looks.code, self.view.looks.source);
-        let fold = if source {
+        let hide_code = if source {
             SessionMessage::View(ViewMessage::ToggleSource)
         } else {
             SessionMessage::View(ViewMessage::ToggleCode)
         };
         let code = [
-            option_view("folded", !docked, fold),
+            option_view("folded", !docked, hide_code),
             option_view("pseudocode", docked && !source, SessionMessage::View(ViewMessage::ToggleCode)),
             option_view("Rust source", docked && source, SessionMessage::View(ViewMessage::ToggleSource)),
         ];
-        views.push(OptionGroupView { name: "Code", options: code.into() });
-        views.push(toggle_group(
+        groups.push(OptionGroupView { name: "Code", options: code.into() });
+        groups.push(toggle_group(
             "Fault script",
             ["hidden", "as tracks"],
             self.view.looks.tracks,
@@ -220,10 +220,10 @@ impl Shown {
                 SessionMessage::View(ViewMessage::SetTheme(theme)),
             )
         };
-        views.push(OptionGroupView { name: "Theme", options: Theme::ALL.map(theme).into() });
+        groups.push(OptionGroupView { name: "Theme", options: Theme::ALL.map(theme).into() });
         if self.run.branches.list().len() > 1 {
             let toggle_abandoned = SessionMessage::Compare(CompareMessage::Ghost);
-            views.push(toggle_group(
+            groups.push(toggle_group(
                 "Replaced future",
                 ["hidden", "dotted"],
                 self.comparison.abandoned_branch().is_some(),
@@ -231,17 +231,17 @@ impl Shown {
             ));
         }
         if self.recording().plan().processes <= 9 {
-            views.push(self.lenses());
+            groups.push(self.lenses());
         }
         if self.layers().len() > 1 {
-            views.push(toggle_group(
+            groups.push(toggle_group(
                 "Layers",
                 ["all", "the upper one"],
                 self.view.looks.folded,
                 SessionMessage::View(ViewMessage::ToggleLayers),
             ));
         }
-        views
+        groups
     }
 }
 
@@ -262,12 +262,12 @@ pub(in crate::session) fn option_view(name: &str, chosen: bool, message: Session
 pub(in crate::session) fn toggle_group(
     name: &'static str,
     names: [&str; 2],
-    on: bool,
+    is_on: bool,
     message: SessionMessage,
 ) -> OptionGroupView {
     OptionGroupView {
         name,
-        options: vec![option_view(names[0], !on, message.clone()), option_view(names[1], on, message)],
+        options: vec![option_view(names[0], !is_on, message.clone()), option_view(names[1], is_on, message)],
     }
 }
 
@@ -283,8 +283,8 @@ impl Session {
             ViewMessage::ToggleLayers => self.view.looks.folded = !self.view.looks.folded,
             ViewMessage::SetAxis(axis) => self.set_axis(axis),
             ViewMessage::NextAxis => self.set_axis(self.view.looks.axis.next()),
-            ViewMessage::SetTimestamps(stamp) => self.set_stamp(stamp),
-            ViewMessage::NextTimestamps => self.set_stamp(self.view.looks.stamp.next()),
+            ViewMessage::SetTimestamps(stamp) => self.set_stamp_kind(stamp),
+            ViewMessage::NextTimestamps => self.set_stamp_kind(self.view.looks.stamp.next()),
             ViewMessage::ToggleQuiet => self.toggle_quiet_folding(),
             ViewMessage::Unfold(first) => self.unfold(first),
             ViewMessage::Lane(message) => self.update_lanes(message),

@@ -26,9 +26,9 @@ pub enum PresentMessage {
     /// Shows the QR code of the run in the place of the answers, or no longer.
     Code,
     /// Shows the speaker's notes in a window of their own, or no longer.
-    Notes,
+    ToggleNotes,
     /// Lets the speaker count the hands for each answer, or no longer.
-    Votes,
+    ToggleVotes,
 }
 
 /// State of a presentation.
@@ -52,7 +52,7 @@ pub struct Presentation {
 
 impl Presentation {
     /// Whether something lies over the picture, which Escape takes away before it ends the presentation.
-    pub fn is_covered(self) -> bool {
+    pub fn has_overlay(self) -> bool {
         self.curtain || self.counts_votes || self.code
     }
 }
@@ -79,8 +79,8 @@ impl Shown {
             "PageDown" => Some(SessionMessage::Present(PresentMessage::On)),
             "PageUp" => Some(SessionMessage::Present(PresentMessage::Back)),
             "y" | "Y" => Some(SessionMessage::Present(PresentMessage::Code)),
-            "n" | "N" => Some(SessionMessage::Present(PresentMessage::Notes)),
-            "v" | "V" => Some(SessionMessage::Present(PresentMessage::Votes)),
+            "n" | "N" => Some(SessionMessage::Present(PresentMessage::ToggleNotes)),
+            "v" | "V" => Some(SessionMessage::Present(PresentMessage::ToggleVotes)),
             _ => None,
         }
     }
@@ -112,17 +112,11 @@ impl Session {
                 self.leave_lecture();
             }
             None => {
-                let before = (self.view.looks.theme, self.view.density);
-                let (curtain, spot, code, framed, notes, votes) = (false, false, false, false, false, false);
-                self.view.presenting = Some(Presentation {
-                    curtain,
-                    spot,
-                    code,
-                    framed,
-                    shows_notes: notes,
-                    counts_votes: votes,
-                    previous_view: before,
-                });
+                let previous_view = (self.view.looks.theme, self.view.density);
+                let (curtain, spot, code, framed, shows_notes, counts_votes) =
+                    (false, false, false, false, false, false);
+                self.view.presenting =
+                    Some(Presentation { curtain, spot, code, framed, shows_notes, counts_votes, previous_view });
                 // Only the view *All tools* can show two forks at once.
                 if self.questions.active.is_some() || self.comparison.compare.is_none() {
                     self.view.density = Density::Simple;
@@ -149,7 +143,7 @@ impl Session {
             self.end_split();
         } else if !std::mem::take(&mut self.view.looks.moving)
             && !self.leave_presentation()
-            && self.selection.line.take().is_none()
+            && self.selection.program_line.take().is_none()
             && self.causality.slide.take().is_none()
             && self.causality.explained.take().is_none()
             && self.comparison.compare.take().is_none()
@@ -162,30 +156,30 @@ impl Session {
     /// Leaves the presentation, or first closes what lies over it. Returns whether there was one.
     fn leave_presentation(&mut self) -> bool {
         if let Some(presenting) = &mut self.view.presenting {
-            for cover in [&mut presenting.counts_votes, &mut presenting.code] {
-                if !presenting.curtain && std::mem::take(cover) {
+            for overlay in [&mut presenting.counts_votes, &mut presenting.code] {
+                if !presenting.curtain && std::mem::take(overlay) {
                     return true;
                 }
             }
             if presenting.curtain {
-                self.toggle_curtain();
+                self.toggle_blank_screen();
                 return true;
             }
         }
-        let presented = self.view.presenting.is_some();
-        if presented {
+        let was_presenting = self.view.presenting.is_some();
+        if was_presenting {
             self.toggle_presentation();
         }
-        presented
+        was_presenting
     }
 
-    pub(in crate::session) fn toggle_curtain(&mut self) {
+    pub(in crate::session) fn toggle_blank_screen(&mut self) {
         let Some(presenting) = &mut self.view.presenting else { return };
         presenting.curtain = !presenting.curtain;
         let is_blank = presenting.curtain;
         // Playback towards a question or an answer resumes when the screen is visible again.
-        let is_coming = |phase: Phase| matches!(phase, Phase::Coming | Phase::Running);
-        let resumes = self.questions.active.as_ref().is_some_and(|asked| is_coming(asked.phase));
+        let is_playing_phase = |phase: Phase| matches!(phase, Phase::Coming | Phase::Running);
+        let resumes = self.questions.active.as_ref().is_some_and(|active| is_playing_phase(active.phase));
         self.playback.playing = resumes && !is_blank;
     }
 
@@ -199,7 +193,7 @@ impl Session {
 
 impl Session {
     /// Turns something on or off while the run is presented.
-    fn toggle_flag(&mut self, flag: fn(&mut Presentation) -> &mut bool) {
+    fn toggle_presenter_flag(&mut self, flag: fn(&mut Presentation) -> &mut bool) {
         if let Some(presenting) = &mut self.view.presenting {
             let flag = flag(presenting);
             *flag = !*flag;
@@ -209,13 +203,13 @@ impl Session {
     pub(in crate::session) fn update_presentation(&mut self, message: PresentMessage) {
         match message {
             PresentMessage::Toggle => self.toggle_presentation(),
-            PresentMessage::Curtain => self.toggle_curtain(),
+            PresentMessage::Curtain => self.toggle_blank_screen(),
             PresentMessage::Spotlight => self.toggle_spotlight(),
             PresentMessage::On => self.next_story_step(),
             PresentMessage::Back => self.previous_story_step(),
-            PresentMessage::Code => self.toggle_flag(|presenting| &mut presenting.code),
-            PresentMessage::Notes => self.toggle_flag(|presenting| &mut presenting.shows_notes),
-            PresentMessage::Votes => self.toggle_flag(|presenting| &mut presenting.counts_votes),
+            PresentMessage::Code => self.toggle_presenter_flag(|presenting| &mut presenting.code),
+            PresentMessage::ToggleNotes => self.toggle_presenter_flag(|presenting| &mut presenting.shows_notes),
+            PresentMessage::ToggleVotes => self.toggle_presenter_flag(|presenting| &mut presenting.counts_votes),
         }
     }
 }
@@ -239,7 +233,7 @@ mod tests {
     }
 
     #[test]
-    fn a_presentation_gives_back_what_was_before() {
+    fn leaving_a_presentation_restores_the_theme() {
         let mut session = Session::landing();
         session.update(ViewMessage::SetTheme(Theme::Dark));
         let event = session.playback.event;
@@ -251,12 +245,12 @@ mod tests {
             let message = session.presenter_key(key).expect("a remote's key");
             session.update(message);
         }
-        assert_eq!(Some(&session.playback.event), session.remote_stops().iter().find(|step| **step > event));
+        assert_eq!(Some(&session.playback.event), session.remote_control_stops().iter().find(|step| **step > event));
         assert!(!session.caption().headline && !session.caption().text.is_empty());
-        for (key, drawn) in [("b", true), (".", false)] {
+        for (key, is_blank) in [("b", true), (".", false)] {
             let message = session.presenter_key(key).expect("a remote's key");
             session.update(message);
-            assert_eq!(session.view.presenting.map(|presenting| presenting.curtain), Some(drawn), "{key}");
+            assert_eq!(session.view.presenting.map(|presenting| presenting.curtain), Some(is_blank), "{key}");
         }
         session.update(PanelMessage::Close);
         assert_eq!((session.view.presenting, session.view.looks.theme), (None, Theme::Dark));

@@ -24,7 +24,10 @@ impl Shown {
     /// Explanation of the variable that the person asked about, at this process.
     pub fn explained_variable(&self, process: ProcessId) -> Option<(&'static str, TermView<'_>)> {
         let name = self.selection.term?;
-        Some((name, TermView { since: self.last_change(process, name), lines: self.lines_about(name) }))
+        Some((
+            name,
+            TermView { since: self.last_variable_change(process, name), lines: self.pseudocode_mentioning(name) },
+        ))
     }
 
     /// The lines of the pseudocode about the selected message.
@@ -34,11 +37,11 @@ impl Shown {
         let kind = kind.and_then(|kind| self.recording().algorithm().kinds().get(kind));
         // The pseudocode lacks a name's suffix in brackets, and may mention a response only under its request's name.
         let Some(name) = kind.and_then(|kind| kind.name.split(' ').next()) else { return Vec::new() };
-        let own = self.lines_about(name);
-        if own.is_empty() { self.lines_about(name.trim_end_matches("Response")) } else { own }
+        let lines = self.pseudocode_mentioning(name);
+        if lines.is_empty() { self.pseudocode_mentioning(name.trim_end_matches("Response")) } else { lines }
     }
 
-    fn lines_about(&self, name: &str) -> Vec<&str> {
+    fn pseudocode_mentioning(&self, name: &str) -> Vec<&str> {
         let is_name_char = |letter: char| letter.is_alphanumeric() || letter == '-';
         let mentions_name =
             |text: &str| text.split(|letter| !is_name_char(letter)).any(|word| word.eq_ignore_ascii_case(name));
@@ -46,21 +49,22 @@ impl Shown {
         lines.filter(|text| mentions_name(text)).take(MAX_LINES).collect()
     }
 
-    fn last_change(&self, process: ProcessId, name: &'static str) -> Option<(u32, String)> {
+    fn last_variable_change(&self, process: ProcessId, name: &'static str) -> Option<(u32, String)> {
         let value = |world: &World| -> Option<Value> {
             self.visible_variables(world, process)
                 .into_iter()
                 .find(|variable| variable.name == name)
                 .map(|found| found.value)
         };
-        let (recording, now) = (self.recording(), value(&self.world())?);
-        let history = recording.causal_order();
-        let lane = history.events_of(process);
-        let until = lane.partition_point(|event| *event <= self.playback.event);
-        let earlier_events = lane[..until].iter().rev().copied().filter(|event| *event > 0).take(MAX_SEARCHED_EVENTS);
-        let changed = |event: &u32| value(&recording.world_at(event - 1)).as_ref() != Some(&now);
+        let (recording, current_value) = (self.recording(), value(&self.world())?);
+        let order = recording.causal_order();
+        let lane = order.events_of(process);
+        let past_count = lane.partition_point(|event| *event <= self.playback.event);
+        let earlier_events =
+            lane[..past_count].iter().rev().copied().filter(|event| *event > 0).take(MAX_SEARCHED_EVENTS);
+        let changed = |event: &u32| value(&recording.world_at(event - 1)).as_ref() != Some(&current_value);
         let event = earlier_events.into_iter().find(changed)?;
-        drop(history);
+        drop(order);
         Some((event, consequence::outcome(recording, event, self.playback.event)))
     }
 }

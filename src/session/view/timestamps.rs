@@ -9,7 +9,7 @@ use crate::scene::input::time_scale::TimeAxis;
 use crate::scene::input::timestamps::{TimestampCache, TimestampKind};
 use crate::session::session::Session;
 use crate::session::shown::Shown;
-use crate::session::view::event_filter::FoundEvents;
+use crate::session::view::event_filter::FoundEventsCache;
 use crate::sim::Plan;
 
 /// Cached timestamps, folds and found events of one branch, keyed by its index, its number of decisions and its plan.
@@ -19,7 +19,7 @@ pub struct DiagramCache {
     timestamps: RefCell<TimestampCache>,
     folds: RefCell<Rc<FoldedStretches>>,
     /// Events that the filter of their list lets through.
-    pub(in crate::session) found: RefCell<FoundEvents>,
+    pub(in crate::session) found_events: RefCell<FoundEventsCache>,
 }
 
 impl Shown {
@@ -27,13 +27,13 @@ impl Shown {
         let (cache, recording) = (&self.caches.diagram, self.recording());
         let plan = recording.plan();
         let mut key = cache.key.borrow_mut();
-        let same = key.as_ref().is_some_and(|(branch, decisions, other)| {
-            (*branch, *decisions) == (self.run.branch, recording.decisions().len()) && Rc::ptr_eq(other, plan)
+        let is_current = key.as_ref().is_some_and(|(branch, decisions, cached_plan)| {
+            (*branch, *decisions) == (self.run.branch, recording.decisions().len()) && Rc::ptr_eq(cached_plan, plan)
         });
-        if !same {
+        if !is_current {
             *key = Some((self.run.branch, recording.decisions().len(), plan.clone()));
             cache.timestamps.take();
-            cache.found.take();
+            cache.found_events.take();
             cache.folds.replace(Rc::new(FoldedStretches::new(self.view.looks.unfolded.clone())));
         }
         cache
@@ -66,13 +66,13 @@ impl Shown {
             // This run's default is not carried over to the next run.
             TimestampKind::None if self.view.looks.stamp == self.default_stamp_kind() => TimestampKind::None,
             TimestampKind::None => self.view.looks.stamp,
-            opening => opening,
+            default_kind => default_kind,
         }
     }
 }
 
 impl Session {
-    pub(in crate::session) fn set_stamp(&mut self, stamp: TimestampKind) {
+    pub(in crate::session) fn set_stamp_kind(&mut self, stamp: TimestampKind) {
         self.view.looks.stamp = stamp;
         self.notify(stamp.sentence().to_owned());
     }
@@ -93,8 +93,8 @@ impl Session {
     }
 
     /// Unfolds the stretch that begins at this event.
-    pub(in crate::session) fn unfold(&mut self, first: u32) {
-        self.view.looks.unfolded.insert(first);
+    pub(in crate::session) fn unfold(&mut self, first_event: u32) {
+        self.view.looks.unfolded.insert(first_event);
         self.caches.diagram = DiagramCache::default();
     }
 }

@@ -116,8 +116,9 @@ impl Shown {
             None => {
                 // While a step is animated, the diagram is already scrolled to where the step ends.
                 let first = follow(input.time_scale().position_of_event(input.moment.ceil()), end, visible_steps);
-                let fits = end + 2.0 <= visible_steps || per_step < min_step_px || per_step >= 1.5 * min_step_px;
-                if fits { first } else { first + margin_px / per_step - 0.5 }
+                let skips_alignment =
+                    end + 2.0 <= visible_steps || per_step < min_step_px || per_step >= 1.5 * min_step_px;
+                if skips_alignment { first } else { first + margin_px / per_step - 0.5 }
             }
         };
         let view = Viewport { first, per_step, vertical: is_vertical };
@@ -176,19 +177,19 @@ impl Shown {
     /// the playhead keeps its position on the screen, or the middle does if the playhead is out of sight.
     pub(in crate::session) fn zoom_by(&mut self, by: i32) {
         let Some(extent) = self.diagram.last_extent.get() else { return };
-        let mut pixels = extent.view.per_step;
+        let mut step_px = extent.view.per_step;
         for _ in 0..by.unsigned_abs() {
-            pixels = next_zoom_level(pixels, by > 0);
+            step_px = next_zoom_level(step_px, by > 0);
         }
         if self.diagram.scroll.is_none() {
-            self.diagram.zoom = Zoom::At(pixels.clamp(extent.least.min(MAX_STEP_PX), MAX_STEP_PX));
+            self.diagram.zoom = Zoom::At(step_px.clamp(extent.least.min(MAX_STEP_PX), MAX_STEP_PX));
             return;
         }
         let playhead = self.time_scale().position_of_event(self.playback.event as f32);
         let first = extent.view.first;
         let anchor =
             if (first..=first + extent.places).contains(&playhead) { playhead } else { first + extent.places / 2.0 };
-        self.zoom_at(pixels / extent.view.per_step, anchor);
+        self.zoom_at(step_px / extent.view.per_step, anchor);
     }
 
     /// Does time run down on the screen?
@@ -245,9 +246,10 @@ impl Shown {
         let DiagramExtent { view, places: visible_steps, .. } =
             if self.comparison.compare.is_some() { last_extent } else { current_extent() };
         let time_scale = self.time_scale();
-        let lanes = if time_scale.axis.is_shared() { 1 } else { self.recording().plan().processes };
+        let lane_count = if time_scale.axis.is_shared() { 1 } else { self.recording().plan().processes };
         let time_scale = &time_scale;
-        let edges = |position| ProcessId::all(lanes).map(move |process| time_scale.first_event_at(process, position));
+        let edges =
+            |position| ProcessId::all(lane_count).map(move |process| time_scale.first_event_at(process, position));
         let (from, to) =
             (edges(view.first).min().unwrap_or(0), edges(view.first + visible_steps).max().unwrap_or(last));
         (from.min(last), to.min(last))
@@ -261,43 +263,45 @@ impl Shown {
     }
 
     /// Scrolls there, as far as there is something to be seen.
-    fn scroll_to(&mut self, first: f32, extent: DiagramExtent) {
-        if !first.is_finite() {
+    fn scroll_to(&mut self, first_position: f32, extent: DiagramExtent) {
+        if !first_position.is_finite() {
             return;
         }
         let end = self.time_scale().end();
-        let first = first.clamp((end - extent.places).min(0.0), end.max(0.0));
+        let first_position = first_position.clamp((end - extent.places).min(0.0), end.max(0.0));
         self.diagram.zoom = Zoom::At(extent.view.per_step);
-        self.diagram.scroll = Some(first);
-        self.diagram.last_extent.set(Some(DiagramExtent { view: Viewport { first, ..extent.view }, ..extent }));
+        self.diagram.scroll = Some(first_position);
+        self.diagram
+            .last_extent
+            .set(Some(DiagramExtent { view: Viewport { first: first_position, ..extent.view }, ..extent }));
     }
 
     /// The whole run; when it is shown already, the usual size again.
     pub(in crate::session) fn toggle_fit(&mut self) {
-        let whole = self.diagram.zoom == Zoom::Whole;
-        (self.diagram.zoom, self.diagram.scroll) = (if whole { Zoom::Usual } else { Zoom::Whole }, None);
+        let is_fitted = self.diagram.zoom == Zoom::Whole;
+        (self.diagram.zoom, self.diagram.scroll) = (if is_fitted { Zoom::Usual } else { Zoom::Whole }, None);
     }
 }
 
 /// The next larger or smaller zoom level, in pixels a step.
-fn next_zoom_level(pixels: f32, larger: bool) -> f32 {
+fn next_zoom_level(step_px: f32, larger: bool) -> f32 {
     let smallest = ZOOM_LEVELS[ZOOM_LEVELS.len() - 1];
     if larger {
-        if let Some(level) = ZOOM_LEVELS.iter().rev().find(|level| **level > pixels * 1.02) {
+        if let Some(level) = ZOOM_LEVELS.iter().rev().find(|level| **level > step_px * 1.02) {
             // Below the smallest level the stops are its halves.
             let mut level = *level;
-            while level <= smallest && level / 2.0 > pixels * 1.02 {
+            while level <= smallest && level / 2.0 > step_px * 1.02 {
                 level /= 2.0;
             }
             return level;
         }
         return MAX_STEP_PX;
     }
-    if let Some(level) = ZOOM_LEVELS.iter().find(|level| **level < pixels * 0.98) {
+    if let Some(level) = ZOOM_LEVELS.iter().find(|level| **level < step_px * 0.98) {
         return *level;
     }
     let mut level = smallest;
-    while level >= pixels * 0.98 && level > f32::MIN_POSITIVE {
+    while level >= step_px * 0.98 && level > f32::MIN_POSITIVE {
         level /= 2.0;
     }
     level
@@ -324,7 +328,7 @@ mod tests {
 
     const SIZE: (f32, f32) = (1046.0, 384.0);
 
-    fn laid_out(session: &Session) -> Viewport {
+    fn lay_out_viewport(session: &Session) -> Viewport {
         let extent =
             session.diagram_extent(&session.scene_input(session.playback.event as f32, None, 1.0), SIZE.0, SIZE.1);
         session.set_last_extent(extent);
@@ -332,53 +336,53 @@ mod tests {
     }
 
     /// Position of a place in the picture.
-    fn along(view: Viewport, position: f32) -> f32 {
+    fn to_pixels(view: Viewport, position: f32) -> f32 {
         DiagramGeometry::new(view, SIZE.0, SIZE.1, 5, 1.0).along(position)
     }
 
-    fn long() -> Session {
+    fn long_session() -> Session {
         let mut session = Session::landing();
         session.record_to(10_001);
-        laid_out(&session);
+        lay_out_viewport(&session);
         session
     }
 
     #[test]
-    fn from_the_whole_run_to_the_largest_and_back_the_stops_are_passed_in_order() {
-        let mut session = long();
+    fn zooming_in_and_out_passes_the_levels_in_order() {
+        let mut session = long_session();
         session.update(DiagramMessage::Fit);
-        let mut last = laid_out(&session).per_step;
+        let mut last = lay_out_viewport(&session).per_step;
         let end = session.recording().last() as f32;
-        assert!(along(laid_out(&session), end) <= SIZE.0, "the last event is in the picture");
-        let mut stops = 0;
+        assert!(to_pixels(lay_out_viewport(&session), end) <= SIZE.0, "the last event is in the picture");
+        let mut level_count = 0;
         while last < MAX_STEP_PX {
             session.update(DiagramMessage::Zoom(1));
-            let now = laid_out(&session).per_step;
+            let now = lay_out_viewport(&session).per_step;
             assert!(now > last && now <= last.max(ZOOM_LEVELS[ZOOM_LEVELS.len() - 1] / 2.0) * 2.0, "{last} {now}");
-            (last, stops) = (now, stops + 1);
+            (last, level_count) = (now, level_count + 1);
         }
-        assert!((12..30).contains(&stops), "{stops}");
+        assert!((12..30).contains(&level_count), "{level_count}");
         for _ in 0..60 {
             session.update(DiagramMessage::Zoom(-1));
-            laid_out(&session);
+            lay_out_viewport(&session);
         }
-        assert!(along(laid_out(&session), end) <= SIZE.0);
+        assert!(to_pixels(lay_out_viewport(&session), end) <= SIZE.0);
     }
 
     #[test]
     fn what_is_under_the_pointer_stays_there() {
         for axis in crate::scene::input::time_scale::TimeAxis::ALL {
-            let mut session = long();
+            let mut session = long_session();
             session.update(ViewMessage::SetAxis(axis));
             session.update(PlaybackMessage::Seek(5_000));
-            laid_out(&session);
+            lay_out_viewport(&session);
             session.update(DiagramMessage::Pan(-40.0));
-            let view = laid_out(&session);
+            let view = lay_out_viewport(&session);
             let anchor = view.first + 21.0;
-            let before = along(view, anchor);
+            let before = to_pixels(view, anchor);
             for times in [1.3, 2.0, 0.5, 0.9, 1.7] {
                 session.update(DiagramMessage::ZoomAt { times, at: anchor });
-                let after = along(laid_out(&session), anchor);
+                let after = to_pixels(lay_out_viewport(&session), anchor);
                 assert!((after - before).abs() < 0.6, "{axis:?}: {before} {after}");
             }
         }
@@ -386,7 +390,7 @@ mod tests {
 
     #[test]
     fn a_pan_ends_where_the_run_does_and_a_step_brings_the_playhead_back() {
-        let mut session = long();
+        let mut session = long_session();
         session.update(DiagramMessage::Pan(1e9));
         let end = session.recording().last() as f32;
         assert_eq!(session.diagram.scroll, Some(end));
@@ -394,7 +398,7 @@ mod tests {
         session.update(DiagramMessage::ZoomAt { times: 0.0, at: 3.0 });
         assert_eq!(session.diagram.scroll, Some(end), "what is no number changes nothing");
         session.update(DiagramMessage::Pan(-1e9));
-        assert_eq!(laid_out(&session).first, 0.0);
+        assert_eq!(lay_out_viewport(&session).first, 0.0);
         session.update(DiagramMessage::Centre(700));
         let extent = session.last_extent().expect("laid out");
         assert_eq!(extent.view.first + extent.places / 2.0, 700.0);
@@ -404,12 +408,12 @@ mod tests {
         assert_eq!(session.diagram.scroll, None);
         session.update(DiagramMessage::Follow);
         assert_eq!(session.diagram.zoom, Zoom::Usual);
-        assert!((MIN_STEP_PX..1.02 * MIN_STEP_PX).contains(&laid_out(&session).per_step));
+        assert!((MIN_STEP_PX..1.02 * MIN_STEP_PX).contains(&lay_out_viewport(&session).per_step));
     }
 
     #[test]
-    fn for_a_finger_steps_stand_as_far_apart_as_the_least_target() {
-        let mut session = long();
+    fn on_a_touch_screen_steps_are_at_least_the_min_hit_size_apart() {
+        let mut session = long_session();
         let per_step = |session: &Session, (width, height): (f32, f32)| {
             session
                 .diagram_extent(&session.scene_input(session.playback.event as f32, None, 1.0), width, height)
@@ -424,29 +428,29 @@ mod tests {
     }
 
     #[test]
-    fn the_first_turn_on_a_narrow_screen_turns() {
+    fn turning_the_diagram_on_a_narrow_screen_makes_it_horizontal() {
         let mut session = Session::landing();
-        let narrow = |session: &Session| {
+        let is_vertical_on_phone = |session: &Session| {
             let extent =
                 session.diagram_extent(&session.scene_input(session.playback.event as f32, None, 1.0), 390.0, 440.0);
             session.set_last_extent(extent);
             extent.view.vertical
         };
-        assert!(narrow(&session), "as the screen's shape suggests");
-        let down = |session: &Session| {
+        assert!(is_vertical_on_phone(&session), "as the screen's shape suggests");
+        let time_direction = |session: &Session| {
             let views = session.option_groups();
             let view = views.iter().find(|view| view.name == "Time runs").expect("a choice");
             view.options.iter().find(|option| option.chosen).map(|option| option.name.clone())
         };
-        assert_eq!(down(&session).as_deref(), Some("down"));
+        assert_eq!(time_direction(&session).as_deref(), Some("down"));
         session.update(ViewMessage::Turn);
-        assert!(!narrow(&session));
-        assert_eq!(down(&session).as_deref(), Some("right"));
+        assert!(!is_vertical_on_phone(&session));
+        assert_eq!(time_direction(&session).as_deref(), Some("right"));
     }
 
     #[test]
     fn a_link_keeps_how_large_the_diagram_is() {
-        let mut session = long();
+        let mut session = long_session();
         for zoom in [Zoom::Usual, Zoom::Whole, Zoom::At(0.25), Zoom::At(48.0)] {
             session.diagram.zoom = zoom;
             let mut other = Session::landing();
@@ -460,13 +464,13 @@ mod tests {
 
     #[test]
     fn fit_shows_all_and_then_the_usual_size_again() {
-        let mut session = long();
+        let mut session = long_session();
         session.update(DiagramMessage::Fit);
         assert_eq!(session.diagram.zoom, Zoom::Whole);
-        let view = laid_out(&session);
-        assert!(along(view, 0.0) > 0.0 && along(view, session.recording().last() as f32) < SIZE.0);
+        let view = lay_out_viewport(&session);
+        assert!(to_pixels(view, 0.0) > 0.0 && to_pixels(view, session.recording().last() as f32) < SIZE.0);
         session.update(DiagramMessage::Fit);
-        assert!((MIN_STEP_PX..1.02 * MIN_STEP_PX).contains(&laid_out(&session).per_step));
+        assert!((MIN_STEP_PX..1.02 * MIN_STEP_PX).contains(&lay_out_viewport(&session).per_step));
     }
 
     /// Thousands of heartbeats that take the room of a few steps: the whole run is in sight, with a count for each stretch.
@@ -474,28 +478,28 @@ mod tests {
     fn a_folded_run_is_fitted_as_it_is_folded() {
         let mut session = Session::landing();
         session.record_to(3_000);
-        let crowded = |session: &Session| {
-            let view = laid_out(session);
+        let has_no_fold_marks = |session: &Session| {
+            let view = lay_out_viewport(session);
             let input = session.scene_input(session.playback.event as f32, None, 1.0);
             let hits = crate::scene::diagram::space_time::space_time(&input, view, SIZE.0, SIZE.1).hits;
             !hits.iter().any(|hit| matches!(hit.id, crate::scene::draw::display_list::HitTarget::Fold(_)))
         };
         session.update(ViewMessage::ToggleQuiet);
         session.update(DiagramMessage::Fit);
-        assert!(!crowded(&session), "the counts are drawn");
+        assert!(!has_no_fold_marks(&session), "the counts are drawn");
         let end = session.recording().last();
         assert_eq!(session.visible_event_range(), (0, end));
         session.update(PlaybackMessage::Seek(2_000));
-        laid_out(&session);
+        lay_out_viewport(&session);
         assert_eq!(session.visible_event_range(), (0, end));
         session.update(ViewMessage::ToggleQuiet);
-        assert!(crowded(&session) && session.visible_event_range() == (0, end));
+        assert!(has_no_fold_marks(&session) && session.visible_event_range() == (0, end));
     }
 
     /// A run that is too long for the picture shows whole marks at both edges, at any step of it.
     #[test]
     fn no_mark_is_cut_at_an_edge_when_a_run_opens() {
-        let mut cut_by_zoom = 0;
+        let mut clipped_when_shifted = 0;
         for (width, height, scale) in
             [(1046.0, 384.0, 1.0), (1000.0, 384.0, 1.0), (731.0, 500.0, 1.0), (390.0, 470.0, 1.0), (1340.0, 500.0, 1.3)]
         {
@@ -503,22 +507,22 @@ mod tests {
             for event in 0..session.recording().last() {
                 session.update(PlaybackMessage::Seek(event));
                 let input = session.scene_input(event as f32, None, scale);
-                let cut = |view: Viewport| {
+                let clipped_count = |view: Viewport| {
                     let geometry = DiagramGeometry::of(&input, view, width, height);
-                    let (before, length) = geometry.plot_inset_and_length();
-                    let edges = [geometry.along(view.first) - before, geometry.along(view.first) - before + length];
+                    let (inset, length) = geometry.plot_inset_and_length();
+                    let edges = [geometry.along(view.first) - inset, geometry.along(view.first) - inset + length];
                     let radius = 8.0 * geometry.glyph_scale() - 0.01;
-                    let is_cut = |event: u32| {
+                    let is_clipped = |event: u32| {
                         let anchor = geometry.along(input.time_scale().position_of_event(event as f32));
                         edges.iter().any(|edge| (anchor - edge).abs() < radius)
                     };
-                    (0..=session.recording().last()).filter(|event| is_cut(*event)).count()
+                    (0..=session.recording().last()).filter(|event| is_clipped(*event)).count()
                 };
                 let extent = session.diagram_extent(&input, width, height);
-                assert_eq!(cut(extent.view), 0, "{width} x {height}, step {event}: {extent:?}");
-                cut_by_zoom += cut(Viewport { first: extent.view.first + 0.5, ..extent.view });
+                assert_eq!(clipped_count(extent.view), 0, "{width} x {height}, step {event}: {extent:?}");
+                clipped_when_shifted += clipped_count(Viewport { first: extent.view.first + 0.5, ..extent.view });
             }
         }
-        assert!(cut_by_zoom > 0, "elsewhere some are");
+        assert!(clipped_when_shifted > 0, "elsewhere some are");
     }
 }

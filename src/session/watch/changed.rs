@@ -11,7 +11,7 @@ const SETTLING_EVENTS: [u32; 3] = [10, 30, 200];
 
 /// The run as it was before somebody changed it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct OriginalView {
+pub struct OriginalRunView {
     pub branch: usize,
     /// How it ended: “as it was: B leads”.
     pub label: String,
@@ -20,7 +20,7 @@ pub struct OriginalView {
 }
 
 /// State of a run at its end, as far as it is compared.
-struct Ending {
+struct FinalState {
     /// Each process that leads.
     leaders: Vec<ProcessId>,
     /// The role of each process, `None` for one that is down.
@@ -29,8 +29,8 @@ struct Ending {
     liveness: Vec<(String, bool, String)>,
 }
 
-impl Ending {
-    fn of(world: &World) -> Ending {
+impl FinalState {
+    fn of(world: &World) -> FinalState {
         let processes = || ProcessId::all(world.plan().processes);
         let role = |process| world.role(process).map(|role| (role.name.to_owned(), role.style));
         let properties = world.algorithm().properties().iter().zip(world.property_statuses());
@@ -39,7 +39,7 @@ impl Ending {
             PropertyStatus::Open(why) | PropertyStatus::Blocked(why) => Some((property.name.to_owned(), false, why)),
             _ => None,
         });
-        Ending {
+        FinalState {
             leaders: processes().filter(|process| world.style(*process) == RoleStyle::Leader).collect(),
             roles: processes().map(role).collect(),
             liveness: reached.collect(),
@@ -52,9 +52,9 @@ impl Ending {
     }
 
     /// Sentence about the most important difference from the original run's ending.
-    fn describe_difference(&self, was: &Ending) -> Option<String> {
-        if self.leaders != was.leaders {
-            return Some(match (was.leaders.as_slice(), self.leaders.as_slice()) {
+    fn describe_difference(&self, original: &FinalState) -> Option<String> {
+        if self.leaders != original.leaders {
+            return Some(match (original.leaders.as_slice(), self.leaders.as_slice()) {
                 ([], leaders) => format!("Now {}.", leaders_phrase(leaders)),
                 (_, []) => "In the end nobody leads.".to_owned(),
                 ([old], [one, other]) if old == one || old == other => {
@@ -66,33 +66,38 @@ impl Ending {
                 (_, leaders) => format!("In the end {} instead.", leaders_phrase(leaders)),
             });
         }
-        let status = |name: &str| was.liveness.iter().find(|(other, ..)| other == name).map(|(_, reached, _)| *reached);
-        let flipped = self.liveness.iter().find(|(name, reached, _)| status(name).is_some_and(|was| was != *reached));
+        let was_reached =
+            |name: &str| original.liveness.iter().find(|(other, ..)| other == name).map(|(_, reached, _)| *reached);
+        let flipped = self
+            .liveness
+            .iter()
+            .find(|(name, reached, _)| was_reached(name).is_some_and(|original| original != *reached));
         if let Some((name, reached, why)) = flipped {
             let name = sentence::capital(name);
-            let full = format!("“{name}” does not come true. {}", sentence::with_full_stop(sentence::capital(why)));
+            let long_text =
+                format!("“{name}” does not come true. {}", sentence::with_full_stop(sentence::capital(why)));
             return Some(match reached {
                 true => format!("“{name}” comes true now, and did not before."),
-                false if why.is_empty() || full.chars().count() > telling::MAX_SENTENCE_CHARS => {
+                false if why.is_empty() || long_text.chars().count() > telling::MAX_SENTENCE_CHARS => {
                     format!("“{name}” does not come true.")
                 }
-                false => full,
+                false => long_text,
             });
         }
-        self.role_difference(was)
+        self.role_difference(original)
     }
 
     /// The first role that some processes have at the end, and that they did not have before.
-    fn role_difference(&self, was: &Ending) -> Option<String> {
+    fn role_difference(&self, old: &FinalState) -> Option<String> {
         let changed = |process: &ProcessId| {
-            let (is, was) = (self.roles.get(process.index())?.as_ref()?, was.roles.get(process.index())?.as_ref()?);
-            (is != was && !is.0.is_empty() && !was.0.is_empty()).then(|| (is.0.clone(), was.0.clone()))
+            let (new, old) = (self.roles.get(process.index())?.as_ref()?, old.roles.get(process.index())?.as_ref()?);
+            (new != old && !new.0.is_empty() && !old.0.is_empty()).then(|| (new.0.clone(), old.0.clone()))
         };
         let all = || ProcessId::all(self.roles.len() as u16);
-        let (is, before) = all().find_map(|process| changed(&process))?;
-        let same: Vec<ProcessId> =
-            all().filter(|process| changed(process) == Some((is.clone(), before.clone()))).collect();
-        Some(format!("{} in the end: {is}. As it was: {before}.", sentence::names(&same)))
+        let (new, old_role) = all().find_map(|process| changed(&process))?;
+        let affected: Vec<ProcessId> =
+            all().filter(|process| changed(process) == Some((new.clone(), old_role.clone()))).collect();
+        Some(format!("{} in the end: {new}. As it was: {old_role}.", sentence::names(&affected)))
     }
 }
 
@@ -108,36 +113,37 @@ impl Shown {
     }
 
     /// Did the last event change the run?
-    pub(in crate::session) fn has_just_changed(&self) -> bool {
-        self.fork_point().is_some_and(|(_, shared)| self.playback.event == shared + 1)
+    pub(in crate::session) fn is_at_fork_start(&self) -> bool {
+        self.fork_point().is_some_and(|(_, last_shared)| self.playback.event == last_shared + 1)
     }
 
     /// What was done, and how the run ended before.
     pub(in crate::session) fn change_summary(&self) -> Option<String> {
-        let (branch, shared) = self.fork_point()?;
-        let event_text = telling::narrate(self.recording(), shared + 1);
-        let done = event_text.split([':', ',']).next().unwrap_or_default().trim_end_matches('.');
-        let before = self.ending_text(branch).map(|end| format!(" Without that: {}", sentence::with_full_stop(end)));
-        Some(format!("{done}.{}", before.unwrap_or_default()))
+        let (branch, last_shared) = self.fork_point()?;
+        let event_text = telling::narrate(self.recording(), last_shared + 1);
+        let change_text = event_text.split([':', ',']).next().unwrap_or_default().trim_end_matches('.');
+        let original_ending =
+            self.ending_text(branch).map(|end| format!(" Without that: {}", sentence::with_full_stop(end)));
+        Some(format!("{change_text}.{}", original_ending.unwrap_or_default()))
     }
 
     /// How a branch ended, in the words of its story if it has one.
     fn ending_text(&self, branch: usize) -> Option<String> {
-        self.story_of(branch).map(|story| story.ending.to_owned()).or_else(|| self.ending(branch).leaders_text())
+        self.story_of(branch).map(|story| story.ending.to_owned()).or_else(|| self.final_state(branch).leaders_text())
     }
 
-    fn ending(&self, branch: usize) -> Ending {
+    fn final_state(&self, branch: usize) -> FinalState {
         let recording = &self.run.branches.get(branch).recording;
-        Ending::of(&recording.world_at(self.end_of_branch(branch)))
+        FinalState::of(&recording.world_at(self.story_end_of(branch)))
     }
 
     /// End of a branch, at which a property also counts as reached if that only takes some more events: a story ends when the
     /// outcome is known, and the others may not have heard of it yet.
-    fn settled_ending(&self, branch: usize) -> Ending {
-        let (recording, end) = (&self.run.branches.get(branch).recording, self.end_of_branch(branch));
-        let mut ending = self.ending(branch);
+    fn settled_final_state(&self, branch: usize) -> FinalState {
+        let (recording, end) = (&self.run.branches.get(branch).recording, self.story_end_of(branch));
+        let mut ending = self.final_state(branch);
         for later in SETTLING_EVENTS {
-            let later = Ending::of(&recording.world_at(end.saturating_add(later).min(recording.last())));
+            let later = FinalState::of(&recording.world_at(end.saturating_add(later).min(recording.last())));
             for (name, reached, _) in &mut ending.liveness {
                 *reached |= later.liveness.iter().any(|(other, reached, _)| other == name && *reached);
             }
@@ -147,22 +153,26 @@ impl Shown {
 
     /// What came of the change: what is different at the end, or that nothing is.
     pub(in crate::session) fn outcome_of_change(&self) -> Option<String> {
-        let (branch, shared) = self.fork_point()?;
-        let (original, changed) = (self.settled_ending(branch), self.settled_ending(self.run.branch));
-        let differs = changed.describe_difference(&original).or_else(|| self.value_difference(branch));
-        let Some(differs) = differs else { return Some("In the end nothing changed.".to_owned()) };
+        let (branch, last_shared) = self.fork_point()?;
+        let (original, changed) = (self.settled_final_state(branch), self.settled_final_state(self.run.branch));
+        let difference = changed.describe_difference(&original).or_else(|| self.value_difference(branch));
+        let Some(difference) = difference else { return Some("In the end nothing changed.".to_owned()) };
         let gap = (changed.leaders != original.leaders)
-            .then(|| leaderless_time(self.recording(), shared, &original, &changed))
+            .then(|| leaderless_time(self.recording(), last_shared, &original, &changed))
             .flatten();
-        let whole = gap.map(|gap| format!("{differs} For {gap} there was no leader."));
-        Some(whole.filter(|whole| whole.chars().count() <= telling::MAX_SENTENCE_CHARS).unwrap_or(differs))
+        let long_text = gap.map(|gap| format!("{difference} For {gap} there was no leader."));
+        Some(
+            long_text
+                .filter(|long_text| long_text.chars().count() <= telling::MAX_SENTENCE_CHARS)
+                .unwrap_or(difference),
+        )
     }
 
     /// The first process that is up and holds something else than in another branch, once both runs have come to their ends.
     fn value_difference(&self, branch: usize) -> Option<String> {
         let recording = |branch: usize| &self.run.branches.get(branch).recording;
         let both = [branch, self.run.branch];
-        let ends = both.iter().filter_map(|branch| recording(*branch).row(self.end_of_branch(*branch)));
+        let ends = both.iter().filter_map(|branch| recording(*branch).row(self.story_end_of(*branch)));
         let end = Time(ends.map(|row| row.at.0).max()?.saturating_add(1));
         let [original, changed] =
             both.map(|branch| recording(branch).world_at(recording(branch).last_event_before(end)));
@@ -172,32 +182,37 @@ impl Shown {
                 Some(if values.is_empty() { "nothing".to_owned() } else { values })
             };
             let (original, changed) = (values(&original)?, values(&changed)?);
-            let whole = Some(format!("{process} in the end: {changed}. As it was: {original}."));
-            let whole = whole.filter(|whole| whole.chars().count() <= telling::MAX_SENTENCE_CHARS);
+            let long_text = Some(format!("{process} in the end: {changed}. As it was: {original}."));
+            let long_text = long_text.filter(|long_text| long_text.chars().count() <= telling::MAX_SENTENCE_CHARS);
             (original != changed)
-                .then(|| whole.unwrap_or_else(|| format!("In the end {process} holds something else than before.")))
+                .then(|| long_text.unwrap_or_else(|| format!("In the end {process} holds something else than before.")))
         })
     }
 
     /// The run as it was, for the second line of the story.
-    pub(in crate::session) fn original_view(&self, milestones: &[u32]) -> Option<OriginalView> {
-        let (branch, shared) = self.fork_point()?;
-        let mark = milestones.partition_point(|mark| *mark <= shared).saturating_sub(1);
-        Some(OriginalView {
+    pub(in crate::session) fn original_view(&self, milestones: &[u32]) -> Option<OriginalRunView> {
+        let (branch, last_shared) = self.fork_point()?;
+        let milestone = milestones.partition_point(|milestone| *milestone <= last_shared).saturating_sub(1);
+        Some(OriginalRunView {
             branch,
             label: self
-                .ending(branch)
+                .final_state(branch)
                 .leaders_text()
                 .map_or("as it was".to_owned(), |text| format!("as it was: {text}")),
-            last_shared_index: mark,
+            last_shared_index: milestone,
         })
     }
 }
 
 /// Time from the crash of the only leader to the election of the next one.
-fn leaderless_time(recording: &Recording, shared: u32, original: &Ending, changed: &Ending) -> Option<String> {
+fn leaderless_time(
+    recording: &Recording,
+    last_shared: u32,
+    original: &FinalState,
+    changed: &FinalState,
+) -> Option<String> {
     let ([old], [new]) = (original.leaders.as_slice(), changed.leaders.as_slice()) else { return None };
-    let rows = || (shared + 1..=recording.last()).filter_map(|event| recording.row(event));
+    let rows = || (last_shared + 1..=recording.last()).filter_map(|event| recording.row(event));
     let crashed = rows().next().filter(|row| row.process == *old && row.kind.is_injected_fault());
     let is_elected =
         |row: &&crate::sim::EventRow| row.process == *new && row.has(flags::ROLE) && row.role == RoleStyle::Leader;

@@ -3,7 +3,7 @@
 use crate::document::Density;
 use crate::explore::{self, Story};
 use crate::model::{IndicationKind, RoleStyle, Set};
-use crate::session::lookup::first_interesting;
+use crate::session::lookup::first_interesting_event;
 use crate::session::session::Session;
 use crate::session::shown::Shown;
 use crate::sim::{EventKind, EventRow, flags};
@@ -32,24 +32,28 @@ impl Shown {
 
     /// Event at which the story ends. In a run without one it is the last that matters.
     pub(in crate::session) fn story_end(&self) -> u32 {
-        self.end_of_branch(self.run.branch)
+        self.story_end_of(self.run.branch)
     }
 
     /// Event at which the story of a branch ends. In a changed run it is the last one that decides something.
-    pub(in crate::session) fn end_of_branch(&self, branch: usize) -> u32 {
+    pub(in crate::session) fn story_end_of(&self, branch: usize) -> u32 {
         let Branch { recording, parent, .. } = self.run.branches.get(branch);
         if let Some(story) = self.story_of(branch) {
             return story.ends_at.min(recording.last());
         }
-        let all = recording.interesting();
-        let Some((_, shared)) = parent else { return all.last().copied().unwrap_or_else(|| recording.last()) };
-        let since = &all[all.partition_point(|event| *event <= shared + 1)..];
-        let last = |min_weight: u8| {
-            since.iter().rfind(|event| recording.row(**event).is_some_and(|row| weight(row, true) >= min_weight))
+        let interesting = recording.interesting();
+        let Some((_, last_shared)) = parent else {
+            return interesting.last().copied().unwrap_or_else(|| recording.last());
         };
-        last(DECISIVE_WEIGHT)
-            .or_else(|| last(ROLE_CHANGE_WEIGHT))
-            .or(since.last())
+        let after_fork = &interesting[interesting.partition_point(|event| *event <= last_shared + 1)..];
+        let last_with_weight = |min_weight: u8| {
+            after_fork
+                .iter()
+                .rfind(|event| recording.row(**event).is_some_and(|row| milestone_weight(row, true) >= min_weight))
+        };
+        last_with_weight(DECISIVE_WEIGHT)
+            .or_else(|| last_with_weight(ROLE_CHANGE_WEIGHT))
+            .or(after_fork.last())
             .copied()
             .unwrap_or_else(|| recording.last())
     }
@@ -67,7 +71,7 @@ impl Shown {
             let Some(row) = recording.row(event) else { continue };
             // Further steps of the same leader in the same term do not count as a new leader.
             let is_new_leader = row.role != RoleStyle::Leader || seen_leaders.insert((row.process, row.badge));
-            ranked.push((weight(row, is_new_leader), event));
+            ranked.push((milestone_weight(row, is_new_leader), event));
         }
         ranked.sort_by_key(|(weight, event)| (std::cmp::Reverse(*weight), *event));
         let strongest =
@@ -94,20 +98,20 @@ impl Session {
     /// The event at which *Play* stops next: a milestone, or beyond the story the next interesting event.
     pub(in crate::session) fn next_milestone(&mut self) -> u32 {
         let event = self.playback.event;
-        if self.has_just_changed() {
+        if self.is_at_fork_start() {
             // After a change, play straight to its outcome.
             return self.story_end().max(event + 1);
         }
         if let Some(milestone) = self.story_milestones().into_iter().find(|milestone| *milestone > event) {
             return milestone;
         }
-        let wanted = first_interesting(self.recording(), event + 1);
-        wanted.unwrap_or_else(|| event.saturating_add(crate::session::session::RECORDED_AHEAD))
+        let next_interesting = first_interesting_event(self.recording(), event + 1);
+        next_interesting.unwrap_or_else(|| event.saturating_add(crate::session::session::RECORDED_AHEAD))
     }
 }
 
 /// Importance of an event to a viewer; 0 is never a milestone.
-fn weight(row: &EventRow, is_new_leader: bool) -> u8 {
+fn milestone_weight(row: &EventRow, is_new_leader: bool) -> u8 {
     let indication = row.mark.unwrap_or(IndicationKind::Note);
     match row.kind {
         _ if row.has(flags::VIOLATION) => 9,

@@ -30,18 +30,18 @@ impl Session {
             let cuts = self.beat_cut().map(lesson_cut).into_iter().collect();
             return Options { screen, notes, lit: highlighted, cuts, ..Options::default() };
         };
-        let is_past = matches!(question.phase, Phase::Running | Phase::Told);
+        let is_after_question = matches!(question.phase, Phase::Running | Phase::Told);
         // In a presentation the run may go on without an answer.
-        let is_answered = is_past && question.given.is_some();
-        let highlighted = if shown.is_away_from(&question) { vec![event] } else { question.lit.clone() };
+        let is_answered = is_after_question && question.given.is_some();
+        let highlighted = if shown.is_playhead_away_from(&question) { vec![event] } else { question.lit.clone() };
         Options {
             screen,
             notes: question.notes.iter().cloned().collect(),
             question: Some(question.stop),
-            about: question.about.filter(|_| !is_past || is_answered),
+            about: question.about.filter(|_| !is_after_question || is_answered),
             // No process is highlighted before the question's stop.
             answered: is_answered || event < question.stop,
-            choices: question.choices(),
+            choices: question.answer_marks(),
             cuts: question.cut.iter().map(|cut| question_cut(cut, question.phase)).collect(),
             chosen: question.answers.iter().find(|answer| answer.chosen).and_then(answer_target),
             lit: highlighted.into_iter().filter(|highlighted| *highlighted <= event).collect(),
@@ -55,7 +55,7 @@ impl Shown {
     /// and the highlights.
     pub fn add_watch_options(&self, options: &mut Options) {
         let heading = explore::idea(self.run.entry.card.id).map_or(String::new(), |idea| idea.heading.to_owned());
-        let preview = self.selection.preview.clone().filter(|_| self.touch_view().is_some());
+        let preview = self.selection.previewed_fault.clone().filter(|_| self.selection_menu().is_some());
         options.now_panel = Some(NowPanelOptions { heading, preview, ..NowPanelOptions::default() });
         options.lit.insert(self.playback.event);
         if self.is_violated_at(self.playback.event) {
@@ -63,14 +63,14 @@ impl Shown {
             options.kept_in_view.extend(self.story_milestones());
         }
         // A change stays in view until it is known what came of it.
-        let changed = self.run.branches.get(self.run.branch).parent.map(|(_, shared)| shared + 1);
-        options
-            .kept_in_view
-            .extend(changed.filter(|changed| (changed + 1..=self.story_end()).contains(&self.playback.event)));
+        let change_event = self.run.branches.get(self.run.branch).parent.map(|(_, shared)| shared + 1);
+        options.kept_in_view.extend(
+            change_event.filter(|change_event| (change_event + 1..=self.story_end()).contains(&self.playback.event)),
+        );
     }
 
     /// Does somebody look at another step than that of the question or of its answer?
-    pub fn is_away_from(&self, question: &QuestionView) -> bool {
+    pub fn is_playhead_away_from(&self, question: &QuestionView) -> bool {
         match question.phase {
             _ if self.lens.viewpoint().is_some() => false,
             Phase::Open => self.playback.event < question.stop,
@@ -84,7 +84,7 @@ impl Shown {
 
 impl QuestionView {
     /// Marks in the picture that can be chosen, each with the number of its answer, from 1.
-    pub fn choices(&self) -> Vec<(HitTarget, u16)> {
+    pub fn answer_marks(&self) -> Vec<(HitTarget, u16)> {
         if self.phase == Phase::Coming {
             return Vec::new();
         }

@@ -8,7 +8,7 @@ use crate::session::shown::Shown;
 use crate::session::{Phase, QuestionMessage, SessionMessage};
 
 /// Number of runs of one algorithm after which its summary is offered.
-const ENOUGH_RUNS: usize = 3;
+const RUNS_BEFORE_SUMMARY: usize = 3;
 /// Most sentences of a summary: the last ones that were seen.
 const MAX_SENTENCES: usize = 6;
 
@@ -25,7 +25,7 @@ struct SeenItem {
     algorithm: String,
     scenario: String,
     /// Index of a question in its scenario; `None` for a run.
-    question: Option<u16>,
+    question_index: Option<u16>,
     /// What came of it.
     sentence: String,
     was_wrong: bool,
@@ -37,15 +37,17 @@ impl ViewingHistory {
     }
 
     /// Was this question of an algorithm answered already?
-    pub(in crate::session) fn has_question(&self, algorithm: &str, next: &QuestionRef) -> bool {
-        let algorithm = next.algorithm.as_deref().unwrap_or(algorithm);
-        self.of_algorithm(algorithm).any(|item| item.scenario == next.scenario && item.question == Some(next.index))
+    pub(in crate::session) fn has_answered(&self, algorithm: &str, question_id: &QuestionRef) -> bool {
+        let algorithm = question_id.algorithm.as_deref().unwrap_or(algorithm);
+        self.of_algorithm(algorithm)
+            .any(|item| item.scenario == question_id.scenario && item.question_index == Some(question_id.index))
     }
 
     /// Keeps what was seen last of a run or a question.
     fn add(&mut self, new: SeenItem) {
         let is_same = |item: &SeenItem| {
-            (&item.algorithm, &item.scenario, item.question) == (&new.algorithm, &new.scenario, new.question)
+            (&item.algorithm, &item.scenario, item.question_index)
+                == (&new.algorithm, &new.scenario, new.question_index)
         };
         self.items.retain(|item| !is_same(item));
         self.items.push(new);
@@ -62,7 +64,7 @@ pub struct SummaryView {
     /// A sentence for each run or question, and whether the answer was wrong.
     pub outcomes: Vec<(String, bool)>,
     /// The algorithm to look at next, and the message that opens its first run.
-    pub next: Option<(String, SessionMessage)>,
+    pub next_algorithm: Option<(String, SessionMessage)>,
     /// The laboratory that asks the question behind it.
     pub laboratory: Option<LabKind>,
 }
@@ -73,11 +75,15 @@ impl Shown {
     }
 
     /// The summary, as long as nothing else was done since it was asked for.
-    pub(in crate::session) fn summary(&self) -> Option<SummaryView> {
-        self.view.seen.summary_at.filter(|key| *key == self.playhead_key())?;
+    pub(in crate::session) fn summary_view(&self) -> Option<SummaryView> {
+        self.view.viewing_history.summary_at.filter(|key| *key == self.playhead_key())?;
         let (card, algorithm) = (self.run.entry.card, self.recording().algorithm());
-        let seen: Vec<(String, bool)> =
-            self.view.seen.of_algorithm(card.id).map(|item| (item.sentence.clone(), item.was_wrong)).collect();
+        let seen: Vec<(String, bool)> = self
+            .view
+            .viewing_history
+            .of_algorithm(card.id)
+            .map(|item| (item.sentence.clone(), item.was_wrong))
+            .collect();
         let next = catalog::find(algorithm.next_algorithm()).and_then(|entry| {
             let first = (entry.scenarios)().first()?.id.to_owned();
             let next = QuestionRef { algorithm: Some(entry.card.id.to_owned()), scenario: first, index: 0 };
@@ -87,30 +93,34 @@ impl Shown {
             name: card.name.to_owned(),
             takeaway: algorithm.takeaway().to_owned(),
             outcomes: seen[seen.len().saturating_sub(MAX_SENTENCES)..].to_vec(),
-            next,
+            next_algorithm: next,
             laboratory: LabKind::for_algorithm(card.id),
         })
     }
 
     /// Were enough runs of this algorithm seen to sum them up?
-    pub(in crate::session) fn has_seen_enough(&self) -> bool {
-        self.view.seen.of_algorithm(self.run.entry.card.id).filter(|item| item.question.is_none()).count()
-            >= ENOUGH_RUNS
+    pub(in crate::session) fn is_summary_due(&self) -> bool {
+        self.view
+            .viewing_history
+            .of_algorithm(self.run.entry.card.id)
+            .filter(|item| item.question_index.is_none())
+            .count()
+            >= RUNS_BEFORE_SUMMARY
     }
 
     /// The run or the question that ends here, if one does.
     fn item_ending_here(&self) -> Option<SeenItem> {
         let shipped = self.run.shipped.as_ref()?;
         let (algorithm, scenario) = (self.run.entry.card.id.to_owned(), shipped.id.to_owned());
-        if let Some(asked) = &self.questions.active {
-            let judged = asked.judgement.as_ref().filter(|_| asked.phase == Phase::Told)?;
-            let (sentence, was_wrong) = (judged.sentence.clone(), judged.is_right == Some(false));
-            return Some(SeenItem { algorithm, scenario, question: Some(asked.index), sentence, was_wrong });
+        if let Some(active) = &self.questions.active {
+            let judgement = active.judgement.as_ref().filter(|_| active.phase == Phase::Told)?;
+            let (sentence, was_wrong) = (judgement.sentence.clone(), judgement.is_right == Some(false));
+            return Some(SeenItem { algorithm, scenario, question_index: Some(active.index), sentence, was_wrong });
         }
         let story = self.shown_story()?;
         let is_end = self.playback.event == story.ends_at && self.playback.event > 0;
         let sentence = story.ending.to_owned();
-        is_end.then_some(SeenItem { algorithm, scenario, question: None, sentence, was_wrong: false })
+        is_end.then_some(SeenItem { algorithm, scenario, question_index: None, sentence, was_wrong: false })
     }
 }
 
@@ -118,7 +128,7 @@ impl Session {
     /// Remembers what has come to its end.
     pub(in crate::session) fn record_seen(&mut self) {
         if let Some(item) = self.item_ending_here() {
-            self.view.seen.add(item);
+            self.view.viewing_history.add(item);
         }
     }
 
@@ -126,10 +136,10 @@ impl Session {
     pub(in crate::session) fn show_summary(&mut self) {
         self.questions.active = None;
         self.playback.playing = false;
-        self.view.seen.summary_at = Some(self.playhead_key());
+        self.view.viewing_history.summary_at = Some(self.playhead_key());
         if !self.is_watched() {
-            let (name, learnt) = (self.run.entry.card.name, self.recording().algorithm().takeaway().to_owned());
-            self.notify(format!("That was {name}. {learnt}"));
+            let (name, takeaway) = (self.run.entry.card.name, self.recording().algorithm().takeaway().to_owned());
+            self.notify(format!("That was {name}. {takeaway}"));
         }
     }
 }

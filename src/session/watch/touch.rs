@@ -25,17 +25,17 @@ const MAX_RULE_CHOICES: usize = 4;
 
 /// Menu for the selected process, message or link.
 #[derive(Clone, Debug, PartialEq)]
-pub struct TouchView {
+pub struct SelectionMenu {
     pub name: String,
     /// State or content in a few words.
     pub description: String,
     /// Groups of choices: what clients ask, what breaks, how to look at it.
-    pub groups: Vec<Vec<TouchChoice>>,
+    pub groups: Vec<Vec<MenuChoice>>,
 }
 
 /// One choice.
 #[derive(Clone, Debug, PartialEq)]
-pub struct TouchChoice {
+pub struct MenuChoice {
     pub name: String,
     pub icon: GlyphKind,
     pub message: SessionMessage,
@@ -46,8 +46,8 @@ pub struct TouchChoice {
     /// What it would do: “2 messages on their way to B would be lost.”
     pub effect: Option<String>,
     /// The key that does the same at once, as it is shown.
-    pub key: Option<String>,
-    pub value: Option<RequestValue>,
+    pub shortcut: Option<String>,
+    pub request_value: Option<RequestValue>,
 }
 
 /// Value of a request, which can be typed.
@@ -60,9 +60,9 @@ pub struct RequestValue {
     pub current: u32,
 }
 
-impl TouchChoice {
+impl MenuChoice {
     /// Message that shows in the picture what this choice would hit.
-    pub fn preview(&self) -> SelectionMessage {
+    pub fn preview_message(&self) -> SelectionMessage {
         SelectionMessage::Preview(match &self.message {
             SessionMessage::Act(ActMessage::Action(Action::Fault(fault))) => Some(fault.clone()),
             _ => None,
@@ -70,23 +70,32 @@ impl TouchChoice {
     }
 
     /// A choice that changes nothing in the run.
-    pub(in crate::session) fn new(name: String, icon: GlyphKind, message: SessionMessage) -> TouchChoice {
-        TouchChoice { name, icon, message, plays_on: false, refusal: None, effect: None, key: None, value: None }
+    pub(in crate::session) fn new(name: String, icon: GlyphKind, message: SessionMessage) -> MenuChoice {
+        MenuChoice {
+            name,
+            icon,
+            message,
+            plays_on: false,
+            refusal: None,
+            effect: None,
+            shortcut: None,
+            request_value: None,
+        }
     }
 
     /// Makes the run play on after this choice.
-    pub(in crate::session) fn then_play(self) -> TouchChoice {
-        TouchChoice { plays_on: true, ..self }
+    pub(in crate::session) fn then_play(self) -> MenuChoice {
+        MenuChoice { plays_on: true, ..self }
     }
 
-    fn with_effect(self, effect: Option<String>) -> TouchChoice {
-        TouchChoice { effect, ..self }
+    fn with_effect(self, effect: Option<String>) -> MenuChoice {
+        MenuChoice { effect, ..self }
     }
 }
 
 impl Shown {
     /// Choices for the process or the message that is selected.
-    pub fn touch_view(&self) -> Option<TouchView> {
+    pub fn selection_menu(&self) -> Option<SelectionMenu> {
         match self.selection.selection {
             Selection::Process(process) => Some(self.process_menu(process)),
             Selection::Message(serial) => self.message_menu(serial),
@@ -103,17 +112,17 @@ impl Shown {
     }
 
     /// A choice that lets something happen in the run.
-    pub(in crate::session) fn action_choice(&self, name: String, icon: GlyphKind, action: Action) -> TouchChoice {
+    pub(in crate::session) fn action_choice(&self, name: String, icon: GlyphKind, action: Action) -> MenuChoice {
         let refused = self.world().refusal(&action).map(|refusal| refusal.to_string());
-        TouchChoice { refusal: refused, ..TouchChoice::new(name, icon, ActMessage::Action(action).into()).then_play() }
+        MenuChoice { refusal: refused, ..MenuChoice::new(name, icon, ActMessage::Action(action).into()).then_play() }
     }
 
     /// Adds its key to a choice. `key` is the default one; the person's own takes its place.
-    fn with_shortcut(&self, choice: TouchChoice, key: &str) -> TouchChoice {
-        TouchChoice { key: Some(self.view.keymap.key_label(key)).filter(|label| !label.is_empty()), ..choice }
+    fn with_shortcut(&self, choice: MenuChoice, key: &str) -> MenuChoice {
+        MenuChoice { shortcut: Some(self.view.keymap.key_label(key)).filter(|label| !label.is_empty()), ..choice }
     }
 
-    fn process_menu(&self, process: ProcessId) -> TouchView {
+    fn process_menu(&self, process: ProcessId) -> SelectionMenu {
         let world = self.world();
         let status = world.host(process).map_or(ProcessStatus::Up, |host| host.status());
         let fault = |name: String, icon, key, fault| {
@@ -125,13 +134,13 @@ impl Shown {
         };
         let faults = match status {
             ProcessStatus::Crashed => {
-                let back =
+                let recover =
                     fault(format!("Let {process} come back"), GlyphKind::Recover, "r", Fault::Recover { process });
                 let new_disk = world.host(process).is_some_and(has_stable_state).then(|| {
                     fault(format!("Give {process} a new disk"), GlyphKind::Recover, "F8", Fault::NewDisk { process })
                         .with_effect(Some(format!("{process} would come back with nothing that it has stored.")))
                 });
-                [back].into_iter().chain(new_disk).collect()
+                [recover].into_iter().chain(new_disk).collect()
             }
             ProcessStatus::Paused => {
                 vec![fault(format!("Let {process} go on"), GlyphKind::Resume, "r", Fault::Resume { process }), crash()]
@@ -155,23 +164,20 @@ impl Shown {
             )
         });
         let see_as = LensMessage::SeeAs(Some(process));
-        let see_as = TouchChoice::new(
-            format!("See only what {process} knows"),
-            GlyphKind::IconEye,
-            SessionMessage::Lens(see_as),
-        );
+        let see_as =
+            MenuChoice::new(format!("See only what {process} knows"), GlyphKind::IconEye, SessionMessage::Lens(see_as));
         let see_as = self.with_shortcut(see_as, "Shift+e");
         let requests = if status == ProcessStatus::Up { self.request_choices(process) } else { Vec::new() };
         let groups = [requests, faults.into_iter().chain(heals).collect(), vec![see_as]];
-        TouchView {
+        SelectionMenu {
             name: process.to_string(),
             description: world.role(process).map_or(String::new(), |role| role.name.to_owned()),
-            groups: groups.into_iter().filter(|group: &Vec<TouchChoice>| !group.is_empty()).collect(),
+            groups: groups.into_iter().filter(|group: &Vec<MenuChoice>| !group.is_empty()).collect(),
         }
     }
 
     /// What a client can ask of this process.
-    pub(in crate::session) fn request_choices(&self, process: ProcessId) -> Vec<TouchChoice> {
+    pub(in crate::session) fn request_choices(&self, process: ProcessId) -> Vec<MenuChoice> {
         let world = self.world();
         let offers = world.offers_at(process).take(MAX_REQUESTS);
         let request = |(offer, kind): (u8, &crate::sim::RequestKind<&str>)| {
@@ -191,7 +197,7 @@ impl Shown {
             let request_text = sentence::action(&**world.algorithm(), &action);
             let suffix = format!(" at {process}");
             let name = sentence::capital(request_text.strip_suffix(&suffix).unwrap_or(&request_text));
-            TouchChoice { value, ..self.action_choice(name, GlyphKind::Invoke, action) }
+            MenuChoice { request_value: value, ..self.action_choice(name, GlyphKind::Invoke, action) }
         };
         // Of those that would be refused one is enough, and only where no other is possible.
         let (possible, mut refused): (Vec<_>, Vec<_>) =
@@ -201,15 +207,15 @@ impl Shown {
     }
 
     /// What could have been otherwise in the whole run, in groups with a heading.
-    pub fn what_if_choices(&self) -> Vec<(&'static str, Vec<TouchChoice>)> {
+    pub fn what_if_choices(&self) -> Vec<(&'static str, Vec<MenuChoice>)> {
         let (world, plan, card) = (self.world(), self.recording().plan(), self.run.entry.card);
         let up = ProcessId::all(plan.processes)
             .filter(|process| world.host(*process).is_some_and(|host| host.status() != ProcessStatus::Crashed));
         let crash = |process| {
             self.action_choice(format!("{process} crashes"), GlyphKind::Crash, Action::Fault(Fault::Crash { process }))
         };
-        let next = messages_in_flight(&world).next_back().map(|message| message.id);
-        let lost = next.map(|message| {
+        let next_message = messages_in_flight(&world).next_back().map(|message| message.id);
+        let lost = next_message.map(|message| {
             (
                 format!("the message from {} to {} is lost", message.from, message.to),
                 GlyphKind::Lost,
@@ -229,7 +235,7 @@ impl Shown {
         let others = others.map(|(name, icon, fault)| self.action_choice(name, icon, Action::Fault(fault)));
         let from_here = up.take(MAX_CRASH_CHOICES).map(crash).chain(others).collect();
         let restart = |name: String, icon, setting| {
-            TouchChoice::new(name, icon, RunMessage::Configure(setting).into()).then_play()
+            MenuChoice::new(name, icon, RunMessage::Configure(setting).into()).then_play()
         };
         let mut restarts = vec![restart(
             "delays and timers are drawn anew".to_owned(),
@@ -246,16 +252,16 @@ impl Shown {
             restarts.push(restart("there is one process less".to_owned(), GlyphKind::IconClose, fewer));
         }
         let rules = card.variants.iter().take(MAX_RULE_CHOICES).map(|variant| {
-            let is_out = self.has_variant(variant.id);
-            let name = if is_out {
+            let is_rule_off = self.has_variant(variant.id);
+            let name = if is_rule_off {
                 format!("with the rule “{}”", variant.rule)
             } else {
                 format!("without “{}”", variant.rule)
             };
-            restart(name, GlyphKind::IconTurn, SetupMessage::Variant(variant.id.to_owned(), !is_out))
+            restart(name, GlyphKind::IconTurn, SetupMessage::Variant(variant.id.to_owned(), !is_rule_off))
         });
         let all = [("From here on", from_here), ("From the start, if", restarts), ("From the start", rules.collect())];
-        all.into_iter().filter(|(_, choices): &(_, Vec<TouchChoice>)| !choices.is_empty()).collect()
+        all.into_iter().filter(|(_, choices): &(_, Vec<MenuChoice>)| !choices.is_empty()).collect()
     }
 
     /// What a crash would lose besides the memory of the process.
@@ -270,11 +276,11 @@ impl Shown {
     }
 
     /// Choices for the space between two processes: the network is split there.
-    fn link_menu(&self, from: ProcessId, to: ProcessId) -> TouchView {
-        let processes = self.recording().plan().processes;
+    fn link_menu(&self, from: ProcessId, to: ProcessId) -> SelectionMenu {
+        let process_count = self.recording().plan().processes;
         let (group, others): (Vec<ProcessId>, Vec<ProcessId>) =
-            ProcessId::all(processes).partition(|process| *process <= from.min(to));
-        let majority = [&group, &others].into_iter().find(|side| 2 * side.len() > usize::from(processes));
+            ProcessId::all(process_count).partition(|process| *process <= from.min(to));
+        let majority = [&group, &others].into_iter().find(|side| 2 * side.len() > usize::from(process_count));
         let effect = match majority {
             Some(side) if side.len() > 1 => format!("Only {} are a majority.", sentence::names(side)),
             Some(side) => format!("Only {} is a majority.", sentence::names(side)),
@@ -284,7 +290,7 @@ impl Shown {
         let split = self.action_choice(name, GlyphKind::IconKnife, Action::Fault(Fault::Isolate { group }));
         let cut = Action::Fault(Fault::Cut { from, to, both: true });
         let cut = self.action_choice(format!("Cut only {from} from {to}"), GlyphKind::IconKnife, cut);
-        TouchView {
+        SelectionMenu {
             name: format!("Between {from} and {to}"),
             description: String::new(),
             groups: vec![vec![split.with_effect(Some(effect)), self.with_shortcut(cut, "x")]],
@@ -301,15 +307,15 @@ impl Shown {
         Some(next.at.since(arrival.at) + MILLISECOND)
     }
 
-    fn message_menu(&self, serial: u32) -> Option<TouchView> {
+    fn message_menu(&self, serial: u32) -> Option<SelectionMenu> {
         let row = self.recording().message(serial)?;
         let message = row.id;
         let fault = |name: &str, icon, key, fault| {
             self.with_shortcut(self.action_choice(name.to_owned(), icon, Action::Fault(fault)), key)
         };
-        let arrives =
+        let deliver =
             self.action_choice("Let it arrive now".to_owned(), GlyphKind::IconNext, Action::Deliver { message });
-        let later = self
+        let delay = self
             .reordering_delay(row)
             .map(|micros| fault("Let it come later", GlyphKind::IconDelay, "l", Fault::Delay { message, micros }));
         let faults = [
@@ -317,9 +323,9 @@ impl Shown {
             fault("Hold it back", GlyphKind::IconHold, "h", Fault::Hold { message }),
             fault("Let it come twice", GlyphKind::IconDuplicate, "u", Fault::Duplicate { message }),
         ];
-        let group = [self.with_shortcut(arrives, "Enter")].into_iter().chain(later).chain(faults);
+        let group = [self.with_shortcut(deliver, "Enter")].into_iter().chain(delay).chain(faults);
         let group = group.filter(|choice| choice.refusal.is_none()).collect::<Vec<_>>();
-        (!group.is_empty()).then(|| TouchView {
+        (!group.is_empty()).then(|| SelectionMenu {
             name: format!("{} to {}", message.from, message.to),
             description: sentence::message_title(self.recording(), row),
             groups: vec![group],

@@ -12,9 +12,9 @@ use crate::scene::words::{short, telling};
 use crate::session::message::SessionMessage;
 use crate::session::session::Session;
 use crate::session::shown::Shown;
-use crate::session::watch::changed::OriginalView;
+use crate::session::watch::changed::OriginalRunView;
 use crate::session::watch::summary::SummaryView;
-use crate::session::watch::touch::TouchChoice;
+use crate::session::watch::touch::MenuChoice;
 use crate::session::{PlaybackMessage, QuestionMessage, RunMessage, SetupMessage, TooLateMessage};
 use crate::sim::{Action, EventKind, EventRow, ProcessStatus, flags};
 
@@ -36,10 +36,10 @@ pub struct WatchView {
     /// What can be done next, the first as the one to try.
     pub suggestions: Vec<SuggestionView>,
     /// Heading over what each process waits for or holds.
-    pub heading: &'static str,
+    pub now_panel_heading: &'static str,
     pub can_undo: bool,
     /// The run as it was, after a change.
-    pub original: Option<OriginalView>,
+    pub original: Option<OriginalRunView>,
     /// What is to be remembered of the algorithm, once it was asked for.
     pub summary: Option<SummaryView>,
 }
@@ -58,7 +58,7 @@ pub struct MilestoneView {
 /// Suggestion of what to do next.
 #[derive(Clone, Debug, PartialEq)]
 pub struct SuggestionView {
-    pub choice: TouchChoice,
+    pub choice: MenuChoice,
     /// What it does to the run: “change this run”.
     pub description: String,
     /// Process on whose lane it is drawn.
@@ -92,17 +92,18 @@ impl Shown {
     }
 
     /// Role, values and next timer of each of the first processes, as a line for screen readers.
-    pub fn processes_in_words(&self) -> Vec<String> {
+    pub fn process_descriptions(&self) -> Vec<String> {
         let world = self.world();
         let is_known = |process: &ProcessId| self.lens.process.is_none_or(|viewer| viewer == *process);
         let line = |process: ProcessId| {
             let Some(role) = world.role(process) else { return format!("{process} is down.") };
-            let held = world.holdings_or_summary(process).unwrap_or_default();
-            let parts = [process.to_string(), role.name.to_owned(), held.state_or_cells_text(), held.count_text()];
+            let holdings = world.holdings_or_summary(process).unwrap_or_default();
+            let parts =
+                [process.to_string(), role.name.to_owned(), holdings.state_or_cells_text(), holdings.count_text()];
             let timers = world.host(process).into_iter().flat_map(|host| host.timers.iter());
             let due = timers.map(|timer| timer.due).min();
-            let waits = due.map(|due| format!("next timer in {}", short::short_duration(due.since(world.now()))));
-            parts.into_iter().chain(waits).filter(|part| !part.is_empty()).collect::<Vec<_>>().join(", ") + "."
+            let timer_text = due.map(|due| format!("next timer in {}", short::short_duration(due.since(world.now()))));
+            parts.into_iter().chain(timer_text).filter(|part| !part.is_empty()).collect::<Vec<_>>().join(", ") + "."
         };
         ProcessId::all(world.plan().processes).filter(is_known).take(MAX_SPOKEN_PROCESSES).map(line).collect()
     }
@@ -118,8 +119,8 @@ impl Shown {
             Some(row) => self.milestone_label(milestone, row),
             None => String::new(),
         };
-        let sign = self.recording().row(milestone).map_or(GlyphKind::Local, milestone_glyph);
-        MilestoneView { event: milestone, label, glyph: sign, is_past, is_current: milestone == last_passed }
+        let glyph = self.recording().row(milestone).map_or(GlyphKind::Local, milestone_glyph);
+        MilestoneView { event: milestone, label, glyph, is_past, is_current: milestone == last_passed }
     }
 
     fn milestone_label(&self, event: u32, row: &EventRow) -> String {
@@ -154,17 +155,18 @@ impl Shown {
         let last_active = self.recording().row(event).and_then(EventRow::at_process);
         let is_up =
             |process: &ProcessId| world.host(*process).is_some_and(|host| host.status() != ProcessStatus::Crashed);
-        let down = ProcessId::all(world.plan().processes).find(|process| !is_up(process));
-        let up = leader.or(last_active).filter(is_up).or_else(|| ProcessId::all(world.plan().processes).find(is_up));
+        let crashed = ProcessId::all(world.plan().processes).find(|process| !is_up(process));
+        let target =
+            leader.or(last_active).filter(is_up).or_else(|| ProcessId::all(world.plan().processes).find(is_up));
         let fault = |process: ProcessId, name: String, icon, fault| SuggestionView {
             choice: self.action_choice(name, icon, Action::Fault(fault)),
             description: "change this run".to_owned(),
             process: Some(process),
         };
-        let change = match (down, up) {
+        let change = match (crashed, target) {
             (Some(process), _) => {
-                let back = Fault::Recover { process };
-                Some(fault(process, format!("What if {process} comes back?"), GlyphKind::Recover, back))
+                let recover = Fault::Recover { process };
+                Some(fault(process, format!("What if {process} comes back?"), GlyphKind::Recover, recover))
             }
             (None, Some(process)) if world.cuts().next().is_some() => {
                 Some(fault(process, "What if the network heals?".to_owned(), GlyphKind::IconRelease, Fault::HealAll))
@@ -176,16 +178,16 @@ impl Shown {
             _ => None,
         };
         if event < end {
-            let play = TouchChoice::new("Go on".to_owned(), GlyphKind::IconPlay, PlaybackMessage::TogglePlay.into());
+            let play = MenuChoice::new("Go on".to_owned(), GlyphKind::IconPlay, PlaybackMessage::TogglePlay.into());
             let play = SuggestionView { choice: play, description: "to what matters next".to_owned(), process: None };
             return [play].into_iter().chain(change).filter(|suggestion| suggestion.choice.refusal.is_none()).collect();
         }
-        let asked = up.map(|process| (process, self.request_choices(process)));
-        let request = asked.and_then(|(process, choices)| {
+        let target_requests = target.map(|process| (process, self.request_choices(process)));
+        let request = target_requests.and_then(|(process, choices)| {
             let choice = choices.into_iter().find(|choice| choice.refusal.is_none())?;
             Some(SuggestionView { choice, description: "go on with this run".to_owned(), process: Some(process) })
         });
-        let next = if self.has_seen_enough() { Some(self.suggest_summary()) } else { self.suggest_next_run() };
+        let next = if self.is_summary_due() { Some(self.suggest_summary()) } else { self.suggest_next_run() };
         change.into_iter().chain(request).filter(|suggestion| suggestion.choice.refusal.is_none()).chain(next).collect()
     }
 
@@ -193,13 +195,13 @@ impl Shown {
     fn suggest_restoring_rule(&self) -> Option<SuggestionView> {
         let rule = self.run.entry.card.variants.iter().find(|variant| self.has_variant(variant.id))?;
         let message: SessionMessage = RunMessage::Configure(SetupMessage::Variant(rule.id.to_owned(), false)).into();
-        let choice = TouchChoice::new("With the rule".to_owned(), GlyphKind::IconTurn, message).then_play();
+        let choice = MenuChoice::new("With the rule".to_owned(), GlyphKind::IconTurn, message).then_play();
         Some(SuggestionView { choice, description: "the same run again".to_owned(), process: None })
     }
 
     fn suggest_summary(&self) -> SuggestionView {
         let message = QuestionMessage::ShowSummary.into();
-        let choice = TouchChoice::new("What was learnt".to_owned(), GlyphKind::IconTick, message);
+        let choice = MenuChoice::new("What was learnt".to_owned(), GlyphKind::IconTick, message);
         SuggestionView {
             choice,
             description: format!("after these runs of {}", self.run.entry.card.name),
@@ -210,12 +212,12 @@ impl Shown {
     /// The run that follows in the list of this algorithm.
     pub fn suggest_next_run(&self) -> Option<SuggestionView> {
         let (entry, shipped) = (self.run.entry, self.run.shipped.as_ref()?);
-        let all = (entry.scenarios)();
-        let index = all.iter().position(|other| other.id == shipped.id)?;
-        let next = all.get(index + 1)?;
+        let scenarios = (entry.scenarios)();
+        let index = scenarios.iter().position(|other| other.id == shipped.id)?;
+        let next = scenarios.get(index + 1)?;
         let (algorithm, scenario) = (Some(entry.card.id.to_owned()), next.id.to_owned());
         let message: SessionMessage = QuestionMessage::Open(QuestionRef { algorithm, scenario, index: 0 }).into();
-        let choice = TouchChoice::new(next.title.to_owned(), GlyphKind::IconPlay, message);
+        let choice = MenuChoice::new(next.title.to_owned(), GlyphKind::IconPlay, message);
         Some(SuggestionView { choice, description: format!("next run of {}", entry.card.name), process: None })
     }
 }
@@ -223,14 +225,14 @@ impl Shown {
 /// Suggestion to find the moment from which on a violation was likely.
 fn suggest_too_late() -> SuggestionView {
     let message = TooLateMessage::Ask.into();
-    let choice = TouchChoice::new("When was it too late?".to_owned(), GlyphKind::IconSearch, message);
+    let choice = MenuChoice::new("When was it too late?".to_owned(), GlyphKind::IconSearch, message);
     SuggestionView { choice, description: "many runs from each moment".to_owned(), process: None }
 }
 
 impl Session {
     /// The run for somebody who watches it; none while a question or a lesson is open.
     pub fn watch_view(&self) -> Option<WatchView> {
-        let mut view = self.is_watched().then(|| self.visible().build_watch_view(self.undo.can_undo()))?;
+        let mut view = self.is_watched().then(|| self.visible().build_watch_view(self.undo_stack.can_undo()))?;
         if let Some(question) = self.lecture_question() {
             view.sentence = question;
         }
@@ -247,7 +249,7 @@ impl Shown {
         let described_event = if self.playback.playing { last_passed } else { event };
         let story = self.shown_story();
         let idea = explore::idea(self.run.entry.card.id);
-        let start = match (event, idea) {
+        let introduction = match (event, idea) {
             (0, Some(idea)) => {
                 vec![idea.purpose.to_owned(), story.map_or(idea.rule, |story| story.situation).to_owned()]
             }
@@ -259,16 +261,16 @@ impl Shown {
             context_line: self.context_line(),
             disabled_rules: disabled_rules.map(|variant| variant.rule).collect(),
             sentence: self.watched_sentence(described_event),
-            introduction: start,
+            introduction,
             milestones: milestones
                 .iter()
                 .map(|milestone| self.milestone_view(*milestone, event, last_passed))
                 .collect(),
             suggestions: self.suggestions(),
-            heading: idea.map_or("", |idea| idea.heading),
+            now_panel_heading: idea.map_or("", |idea| idea.heading),
             can_undo,
             original: self.original_view(&milestones),
-            summary: self.summary(),
+            summary: self.summary_view(),
         }
     }
 }

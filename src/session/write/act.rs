@@ -8,7 +8,7 @@ use crate::session::field::{FieldId, LinkField};
 use crate::session::message::SessionMessage;
 use crate::session::session::Session;
 use crate::session::shown::Shown;
-use crate::session::write::difference::LineShift;
+use crate::session::write::difference::LineMapping;
 use crate::session::write::examples::{EXAMPLE_PROGRAMS, algorithm_name_in};
 use crate::session::write::kept::{SavedProgram, SavedPrograms};
 use crate::session::{BranchMessage, LessonMessage, Panel};
@@ -22,14 +22,14 @@ pub enum WriteMessage {
     /// Shows all programs, or puts them away.
     ToggleList,
     /// The text as somebody has typed it.
-    Type(String),
+    SetText(String),
     /// Applies the first correction that a mistake suggests.
     ApplyCorrection,
     /// Opens the example program with this index.
     OpenExample(usize),
     /// Opens the saved program with this index.
-    Open(usize),
-    Delete(usize),
+    OpenSaved(usize),
+    DeleteSaved(usize),
     /// Goes on with the program that is open.
     CloseList,
     /// Shows the run of a shipped algorithm with its algorithm as a program, if there is one.
@@ -55,7 +55,7 @@ pub enum WriteMessage {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ProgramDraft {
     pub text: String,
-    pub mistakes: Vec<ProgramError>,
+    pub errors: Vec<ProgramError>,
     /// Text of the program that runs. With another one the draft is out of date.
     pub running_text: String,
 }
@@ -64,7 +64,7 @@ pub struct ProgramDraft {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FoundBug {
     /// Number of states that were searched.
-    pub states: u64,
+    pub state_count: u64,
     /// The person's own run, as the text of a file.
     pub original_run: String,
 }
@@ -73,10 +73,10 @@ pub struct FoundBug {
 #[derive(Clone, Debug, Default)]
 pub struct WritingPanel {
     pub(in crate::session) draft: Option<ProgramDraft>,
-    pub(in crate::session) is_choosing: bool,
+    pub(in crate::session) is_choosing_program: bool,
     pub saved: SavedPrograms,
     /// Program that was deleted last, with its index.
-    pub(in crate::session) deleted: Option<(usize, SavedProgram)>,
+    pub(in crate::session) last_deleted: Option<(usize, SavedProgram)>,
     /// Line in which somebody types: all letters of it are one change to undo.
     pub(in crate::session) edited_line: Option<u16>,
     /// Number of the search that was begun here.
@@ -85,7 +85,7 @@ pub struct WritingPanel {
     pub(in crate::session) searched_plan: Option<Rc<Plan>>,
     /// Text that could not be read yet when another program was opened.
     pub(in crate::session) abandoned_draft: Option<String>,
-    pub(in crate::session) bug: Option<FoundBug>,
+    pub(in crate::session) found_bug: Option<FoundBug>,
 }
 
 impl Shown {
@@ -103,7 +103,7 @@ impl Session {
 
     /// Whether the page offers programs to begin with.
     pub fn is_choosing_program(&self) -> bool {
-        self.workspace.writing.is_choosing && self.is_writing()
+        self.workspace.writing.is_choosing_program && self.is_writing()
     }
 
     /// The draft, unless the run has another program by now.
@@ -115,42 +115,44 @@ impl Session {
     pub(in crate::session) fn update_writing(&mut self, message: WriteMessage) {
         match message {
             WriteMessage::Show => self.show_writing(),
-            WriteMessage::ToggleList => self.workspace.writing.is_choosing = !self.workspace.writing.is_choosing,
-            WriteMessage::CloseList => self.workspace.writing.is_choosing = false,
-            WriteMessage::ChangeAlgorithm => self.change_algorithm(),
-            WriteMessage::Type(text) => self.type_program(text),
+            WriteMessage::ToggleList => {
+                self.workspace.writing.is_choosing_program = !self.workspace.writing.is_choosing_program
+            }
+            WriteMessage::CloseList => self.workspace.writing.is_choosing_program = false,
+            WriteMessage::ChangeAlgorithm => self.convert_to_program(),
+            WriteMessage::SetText(text) => self.set_program_text(text),
             WriteMessage::ApplyCorrection => self.apply_correction(),
             WriteMessage::OpenExample(index) => {
                 if let Some(example) = EXAMPLE_PROGRAMS.get(index) {
                     self.save_program();
                     self.workspace.writing.saved.open_name = None;
                     self.open_program(example.text);
-                    self.workspace.writing.is_choosing = true;
+                    self.workspace.writing.is_choosing_program = true;
                 }
             }
-            WriteMessage::Open(index) => self.open_saved_program(index),
-            WriteMessage::Delete(index) => {
+            WriteMessage::OpenSaved(index) => self.open_saved_program(index),
+            WriteMessage::DeleteSaved(index) => {
                 let removed = self.workspace.writing.saved.remove(index);
                 if let Some(program) = removed {
                     self.notify(format!("“{}” is deleted. Undo brings it back.", program.name));
-                    self.workspace.writing.deleted = Some((index, program));
+                    self.workspace.writing.last_deleted = Some((index, program));
                 }
             }
             WriteMessage::SelectLine(line) => {
-                self.selection.line = Some(line).filter(|line| self.selection.line != Some(*line));
+                self.selection.program_line = Some(line).filter(|line| self.selection.program_line != Some(*line));
                 self.playback.playing = false;
             }
-            WriteMessage::DeselectLine => self.selection.line = None,
+            WriteMessage::DeselectLine => self.selection.program_line = None,
             WriteMessage::Undo => self.undo_writing(),
             WriteMessage::FindBug(faults) => self.find_bug(&faults),
             WriteMessage::AllowOvertaking => {
                 self.apply(SessionMessage::Field(FieldId::Links(None, LinkField::Order), "0".to_owned()));
                 self.find_bug("");
             }
-            WriteMessage::BackToRun => self.leave_bug(),
+            WriteMessage::BackToRun => self.close_found_bug(),
             WriteMessage::Explain(property) => {
                 self.causality.explained = None;
-                self.explain(property);
+                self.toggle_explanation(property);
             }
             WriteMessage::RestoreSaved(text) => self.workspace.writing.saved.load_json(&text),
         }
@@ -164,7 +166,7 @@ impl Session {
         if self.recording().plan().program.is_none() || self.questions.active.is_some() {
             if self.workspace.writing.saved.list.is_empty() {
                 self.open_program(EXAMPLE_PROGRAMS[0].text);
-                self.workspace.writing.is_choosing = true;
+                self.workspace.writing.is_choosing_program = true;
             } else {
                 self.open_saved_program(0);
             }
@@ -190,7 +192,7 @@ impl Session {
     pub(in crate::session) fn show_program(&mut self) {
         (self.view.density, self.view.panel) = (Density::Simple, Panel::None);
         let writing = &mut self.workspace.writing;
-        (writing.draft, writing.edited_line, writing.bug) = (None, None, None);
+        (writing.draft, writing.edited_line, writing.found_bug) = (None, None, None);
     }
 
     fn open_saved_program(&mut self, index: usize) {
@@ -198,7 +200,7 @@ impl Session {
         self.save_program();
         self.open_program(&program.run);
         let writing = &mut self.workspace.writing;
-        (writing.saved.open_name, writing.is_choosing) = (Some(program.name), false);
+        (writing.saved.open_name, writing.is_choosing_program) = (Some(program.name), false);
     }
 
     /// Saves the person's own program with its run. Unchanged examples are not saved.
@@ -212,23 +214,23 @@ impl Session {
         }
     }
 
-    fn type_program(&mut self, text: String) {
-        self.workspace.writing.is_choosing = false;
-        (self.workspace.writing.deleted, self.workspace.writing.abandoned_draft) = (None, None);
+    fn set_program_text(&mut self, text: String) {
+        self.workspace.writing.is_choosing_program = false;
+        (self.workspace.writing.last_deleted, self.workspace.writing.abandoned_draft) = (None, None);
         if algorithm_name_in(&text) != algorithm_name_in(self.program_text()) {
             // The steps of a bug say nothing of another algorithm.
-            self.leave_bug();
+            self.close_found_bug();
         }
         let running_text = self.program_text().to_owned();
         if text == running_text {
             self.workspace.writing.draft = None;
             return;
         }
-        let shift = LineShift::between(&running_text, &text);
-        let refused = match program::parse_program(&text) {
+        let line_mapping = LineMapping::between(&running_text, &text);
+        let failure = match program::parse_program(&text) {
             Ok(program) => match self.with_other_program(&program) {
                 Ok(next) => {
-                    self.run_again(next, &shift);
+                    self.adopt_edited_run(next, &line_mapping);
                     None
                 }
                 Err(why) => {
@@ -236,18 +238,18 @@ impl Session {
                     Some(Vec::new())
                 }
             },
-            Err(mistakes) => Some(mistakes),
+            Err(errors) => Some(errors),
         };
-        let draft = refused.map(|mistakes| ProgramDraft { text, mistakes, running_text });
+        let draft = failure.map(|errors| ProgramDraft { text, errors, running_text });
         self.workspace.writing.draft = draft;
     }
 
     /// Goes on with the run of the changed program. All letters that are typed in one line are one change.
-    fn run_again(&mut self, mut next: Shown, shift: &LineShift) {
-        next.selection.line = self.selection.line.and_then(|line| shift.to_new(line));
-        let line = shift.first_changed().filter(|_| shift.is_one_line());
+    fn adopt_edited_run(&mut self, mut next: Shown, line_mapping: &LineMapping) {
+        next.selection.program_line = self.selection.program_line.and_then(|line| line_mapping.to_new(line));
+        let line = line_mapping.first_changed().filter(|_| line_mapping.is_one_line_edit());
         let writing = &mut self.workspace.writing;
-        let is_same_edit = line.is_some() && writing.edited_line == line && self.undo.can_undo();
+        let is_same_edit = line.is_some() && writing.edited_line == line && self.undo_stack.can_undo();
         writing.edited_line = line;
         // The first change makes it a program of the person's own.
         writing.saved.open_name.get_or_insert_default();
@@ -260,12 +262,12 @@ impl Session {
     }
 
     fn apply_correction(&mut self) {
-        let mended = self.invalid_draft().and_then(|draft| {
-            let mistake = draft.mistakes.iter().find(|mistake| mistake.correction().is_some())?;
-            corrected(&draft.text, mistake)
+        let corrected_text = self.invalid_draft().and_then(|draft| {
+            let error = draft.errors.iter().find(|error| error.correction().is_some())?;
+            with_correction(&draft.text, error)
         });
-        if let Some(text) = mended {
-            self.type_program(text);
+        if let Some(text) = corrected_text {
+            self.set_program_text(text);
         }
     }
 
@@ -273,11 +275,11 @@ impl Session {
     fn undo_writing(&mut self) {
         let writing = &mut self.workspace.writing;
         writing.edited_line = None;
-        if let Some((index, program)) = writing.deleted.take() {
-            writing.saved.put_back(index, program);
+        if let Some((index, program)) = writing.last_deleted.take() {
+            writing.saved.restore(index, program);
         } else if let Some(text) = writing.abandoned_draft.take() {
             writing.saved.open_name = None;
-            self.type_program(text);
+            self.set_program_text(text);
         } else if self.invalid_draft().is_some() {
             self.workspace.writing.draft = None;
         } else {
@@ -288,9 +290,9 @@ impl Session {
 }
 
 /// The text with the correction of a mistake.
-fn corrected(text: &str, mistake: &ProgramError) -> Option<String> {
-    let correction = mistake.correction()?;
-    let location = mistake.location;
+fn with_correction(text: &str, error: &ProgramError) -> Option<String> {
+    let correction = error.correction()?;
+    let location = error.location;
     let mut lines: Vec<String> = text.split('\n').map(str::to_owned).collect();
     let line = lines.get_mut(usize::from(location.line).checked_sub(1)?)?;
     let (from, length) = (usize::from(location.column).checked_sub(1)?, usize::from(location.length));

@@ -16,11 +16,11 @@ impl Session {
         if self.invalid_draft().is_some() {
             return self.refuse("The search waits until the program can be read.".to_owned());
         }
-        self.leave_bug();
-        if let Some(broken) = self.recording().world_at(0).violations().first() {
+        self.close_found_bug();
+        if let Some(violated) = self.recording().world_at(0).violations().first() {
             return self.refuse(format!(
                 "No search is needed, for this is so from the start: {}.",
-                broken.violation.sentence.trim_end_matches('.')
+                violated.violation.sentence.trim_end_matches('.')
             ));
         }
         self.workspace.writing.searched_plan = Some(self.recording().plan().clone());
@@ -34,8 +34,8 @@ impl Session {
         self.workspace.checks = self.workspace.checks.with_defaults();
         self.workspace.checks.budget = budget;
         self.update_tool(|tools| tools.checks.update(CheckMessage::Start, &tools.shown));
-        let started = self.workspace.checks.last.as_ref().filter(|check| check.running).map(|check| check.number);
-        (self.workspace.writing.search_number, self.selection.line) = (started, None);
+        let job_number = self.workspace.checks.last.as_ref().filter(|check| check.running).map(|check| check.number);
+        (self.workspace.writing.search_number, self.selection.program_line) = (job_number, None);
     }
 
     /// The search that was begun here, as long as program and settings are those that it is about.
@@ -47,12 +47,12 @@ impl Session {
 
     /// Bounds within which that search found nothing: “in any order, with at most 3 timers, 2 requests”.
     pub(super) fn search_bounds_text(&self) -> String {
-        let covered =
+        let coverage =
             self.bug_search_job().into_iter().flat_map(|check| &check.news.answers).find_map(|reply| match reply {
-                PropertyReply::Nothing(covered) => Some(covered),
+                PropertyReply::Nothing(coverage) => Some(coverage),
                 _ => None,
             });
-        let Some(covered) = covered else { return String::new() };
+        let Some(coverage) = coverage else { return String::new() };
         let bound = |(what, max): (&str, &str)| match (what, max) {
             ("crashes", "1") => "1 crash".to_owned(),
             ("recoveries", "1") => "1 recovery".to_owned(),
@@ -61,8 +61,8 @@ impl Session {
             _ => format!("{max} {what}"),
         };
         let bounds: Vec<String> =
-            covered.budget.split(',').filter_map(|part| part.split_once('=')).map(bound).collect();
-        let order = match (covered.free, self.recording().plan().network.fifo) {
+            coverage.budget.split(',').filter_map(|part| part.split_once('=')).map(bound).collect();
+        let order = match (coverage.free, self.recording().plan().network.fifo) {
             (true, true) => "on links that keep order",
             (true, false) => "in any order",
             (false, _) => "by the clock",
@@ -80,31 +80,32 @@ impl Session {
         let found = check.news.answers.iter().enumerate().filter_map(|(goal, reply)| Some((length(reply)?, goal)));
         let Some((_, goal)) = found.min() else { return };
         let (states, original_run) = (check.news.states, self.document().to_json().unwrap_or_default());
-        let open = self.workspace.writing.saved.open_name.clone();
+        let open_name = self.workspace.writing.saved.open_name.clone();
         self.update_tool(|tools| tools.checks.update(CheckMessage::Open(goal), &tools.shown));
         let writing = &mut self.workspace.writing;
-        (writing.bug, writing.search_number, writing.saved.open_name) =
-            (Some(FoundBug { states, original_run }), None, open);
+        (writing.found_bug, writing.search_number, writing.saved.open_name) =
+            (Some(FoundBug { state_count: states, original_run }), None, open_name);
         self.explain_at_playhead();
     }
 
     /// Explains the property that the event at the playhead violates.
     fn explain_at_playhead(&mut self) {
         let (world, event) = (self.world(), self.playback.event);
-        let broken = |status: PropertyStatus| matches!(status, PropertyStatus::Broken { event: at, .. } if at == event);
-        let property = world.property_statuses().into_iter().position(broken);
+        let is_violated_here =
+            |status: PropertyStatus| matches!(status, PropertyStatus::Broken { event: at, .. } if at == event);
+        let property = world.property_statuses().into_iter().position(is_violated_here);
         self.causality.explained = property.and_then(|index| u8::try_from(index).ok());
     }
 
     /// Back to the run that was searched.
-    pub(in crate::session) fn leave_bug(&mut self) {
-        if let Some(bug) = self.workspace.writing.bug.take() {
-            let (text, open) = (self.program_text().to_owned(), self.workspace.writing.saved.open_name.clone());
+    pub(in crate::session) fn close_found_bug(&mut self) {
+        if let Some(bug) = self.workspace.writing.found_bug.take() {
+            let (text, open_name) = (self.program_text().to_owned(), self.workspace.writing.saved.open_name.clone());
             self.open_text(&bug.original_run);
-            self.workspace.writing.saved.open_name = open;
+            self.workspace.writing.saved.open_name = open_name;
             // What was changed since then stays.
             if text != self.program_text() {
-                self.update_writing(super::act::WriteMessage::Type(text));
+                self.update_writing(super::act::WriteMessage::SetText(text));
             }
         }
     }

@@ -72,15 +72,15 @@ pub fn with_equivalent_program(
 
 /// First event that is another one in the second run, as far as both are recorded.
 fn first_difference(one: &Recording, other: &Recording) -> Option<u32> {
-    let happens = |run: &Recording, event| {
+    let event_key = |run: &Recording, event| {
         run.row(event).map(|row| (row.at, row.kind, row.process, row.peer, row.timer, row.sent))
     };
-    (0..one.len().min(other.len())).find(|event| happens(one, *event) != happens(other, *event))
+    (0..one.len().min(other.len())).find(|event| event_key(one, *event) != event_key(other, *event))
 }
 
 impl Session {
     /// Shows the same run at the same step with its algorithm as a program, which can be changed. Undo leads back.
-    pub(in crate::session) fn change_algorithm(&mut self) {
+    pub(in crate::session) fn convert_to_program(&mut self) {
         if self.reveal_limit().is_some() {
             return self.refuse("A question is open: answer it first, then change the algorithm.".to_owned());
         }
@@ -106,7 +106,7 @@ impl Session {
         self.replace_run_with_undo(next);
         self.show_program();
         let writing = &mut self.workspace.writing;
-        (writing.saved.open_name, writing.is_choosing) = (None, false);
+        (writing.saved.open_name, writing.is_choosing_program) = (None, false);
         if !missing.is_empty() {
             let missing: Vec<String> = missing.iter().map(ToString::to_string).collect();
             self.notify(format!("The program differs from this run: {}.", missing.join("; ").trim_end_matches('.')));

@@ -18,7 +18,7 @@ pub enum HighlightKind {
 
 /// Words with a colour in the pictures.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct ColouredWords {
+pub struct ColouredNames {
     pub messages: Set<String>,
     pub phases: Set<String>,
 }
@@ -62,32 +62,32 @@ const KEYWORDS: [&str; 35] = [
     "return",
 ];
 
-impl ColouredWords {
-    pub fn of(program: &Program) -> ColouredWords {
-        ColouredWords {
+impl ColouredNames {
+    pub fn of(program: &Program) -> ColouredNames {
+        ColouredNames {
             messages: program.messages.iter().map(|message| message.name.name.clone()).collect(),
             phases: program.role_styles.iter().map(|(word, _)| word.name.clone()).collect(),
         }
     }
 
     /// Pieces of a line, which together are the line.
-    pub fn pieces<'a>(&self, line: &'a str) -> Vec<(HighlightKind, &'a str)> {
+    pub fn highlight_line<'a>(&self, line: &'a str) -> Vec<(HighlightKind, &'a str)> {
         let mut pieces: Vec<(HighlightKind, &str)> = Vec::new();
-        let (mut rest, mut is_first, mut expects_keyword) = (line, true, false);
+        let (mut rest, mut is_first_word, mut expects_keyword) = (line, true, false);
         while let Some(first_char) = rest.chars().next() {
-            let is_name = |letter: char| letter.is_alphanumeric() || letter == '_';
+            let is_name_char = |letter: char| letter.is_alphanumeric() || letter == '_';
             let (kind, length) = match first_char {
                 '#' => (HighlightKind::StringOrComment, rest.len()),
                 '"' => (HighlightKind::StringOrComment, rest[1..].find('"').map_or(rest.len(), |end| end + 2)),
-                letter if is_name(letter) => {
-                    let length = rest.find(|letter| !is_name(letter)).unwrap_or(rest.len());
+                letter if is_name_char(letter) => {
+                    let length = rest.find(|letter| !is_name_char(letter)).unwrap_or(rest.len());
                     let word = &rest[..length];
-                    let is_keyword = KEYWORDS.contains(&word) && (is_first || expects_keyword || word == "when");
+                    let is_keyword = KEYWORDS.contains(&word) && (is_first_word || expects_keyword || word == "when");
                     // “on start”, “after every event”, “clients see”.
                     expects_keyword = is_keyword
-                        && (is_first || expects_keyword)
+                        && (is_first_word || expects_keyword)
                         && ["on", "after", "every", "clients"].contains(&word);
-                    is_first = false;
+                    is_first_word = false;
                     let kind = match word {
                         _ if self.messages.contains(word) => HighlightKind::Message,
                         _ if self.phases.contains(word) => HighlightKind::Phase,
@@ -119,11 +119,11 @@ mod tests {
     use crate::program::parse_program;
 
     #[test]
-    fn a_line_is_cut_into_pieces_that_are_the_line() {
+    fn a_line_is_split_into_highlighted_pieces_without_loss() {
         let text = "state:\n    phase: idle | held\n\non request enter:\n    send ASK to others\n\non ASK from q:\n    phase = held\n\nshow held as holder\n";
-        let words = ColouredWords::of(&parse_program(text).unwrap());
+        let words = ColouredNames::of(&parse_program(text).unwrap());
         let coloured = |line| {
-            let pieces = words.pieces(line);
+            let pieces = words.highlight_line(line);
             assert_eq!(pieces.iter().map(|(_, piece)| *piece).collect::<String>(), line);
             pieces.into_iter().filter(|(kind, _)| *kind != HighlightKind::Plain).collect::<Vec<_>>()
         };

@@ -2,7 +2,7 @@
 
 /// Maps line numbers between a text and its edited version. Lines are counted from 1.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct LineShift {
+pub struct LineMapping {
     /// Number of lines that are the same at the beginning.
     common_prefix: usize,
     /// Number of lines that are the same at the end.
@@ -11,13 +11,13 @@ pub struct LineShift {
     new_len: usize,
 }
 
-impl LineShift {
-    pub fn between(old: &str, new: &str) -> LineShift {
+impl LineMapping {
+    pub fn between(old: &str, new: &str) -> LineMapping {
         let (old, new): (Vec<&str>, Vec<&str>) = (old.lines().collect(), new.lines().collect());
-        let before = old.iter().zip(&new).take_while(|(old, new)| old == new).count();
-        let rest = old[before..].iter().rev().zip(new[before..].iter().rev());
-        let after = rest.take_while(|(old, new)| old == new).count();
-        LineShift { common_prefix: before, common_suffix: after, old_len: old.len(), new_len: new.len() }
+        let common_prefix = old.iter().zip(&new).take_while(|(old, new)| old == new).count();
+        let rest = old[common_prefix..].iter().rev().zip(new[common_prefix..].iter().rev());
+        let common_suffix = rest.take_while(|(old, new)| old == new).count();
+        LineMapping { common_prefix, common_suffix, old_len: old.len(), new_len: new.len() }
     }
 
     /// Number in the new text of a line of the old one; `None` if it has changed.
@@ -32,7 +32,7 @@ impl LineShift {
 
     /// Number in the old text of a line of the new one; `None` if it has changed.
     pub fn to_old(&self, line: u16) -> Option<u16> {
-        LineShift { old_len: self.new_len, new_len: self.old_len, ..*self }.to_new(line)
+        LineMapping { old_len: self.new_len, new_len: self.old_len, ..*self }.to_new(line)
     }
 
     /// First line of the new text that has changed; `None` where both are the same.
@@ -42,7 +42,7 @@ impl LineShift {
     }
 
     /// Whether only this line differs.
-    pub fn is_one_line(&self) -> bool {
+    pub fn is_one_line_edit(&self) -> bool {
         self.old_len == self.new_len && self.common_prefix + self.common_suffix + 1 == self.new_len
     }
 }
@@ -53,15 +53,15 @@ mod tests {
 
     #[test]
     fn lines_are_found_again_below_a_change() {
-        let shift = LineShift::between("a\nb\nc\nd", "a\nx\ny\nc\nd");
-        assert_eq!([1, 2, 3, 4].map(|line| shift.to_new(line)), [Some(1), None, Some(4), Some(5)]);
-        assert_eq!([1, 2, 3, 4, 5].map(|line| shift.to_old(line)), [Some(1), None, None, Some(3), Some(4)]);
-        assert_eq!((shift.first_changed(), shift.is_one_line()), (Some(2), false));
-        assert!(LineShift::between("a\nb", "a\nbb").is_one_line());
-        let same = LineShift::between("a\na", "a\na");
+        let mapping = LineMapping::between("a\nb\nc\nd", "a\nx\ny\nc\nd");
+        assert_eq!([1, 2, 3, 4].map(|line| mapping.to_new(line)), [Some(1), None, Some(4), Some(5)]);
+        assert_eq!([1, 2, 3, 4, 5].map(|line| mapping.to_old(line)), [Some(1), None, None, Some(3), Some(4)]);
+        assert_eq!((mapping.first_changed(), mapping.is_one_line_edit()), (Some(2), false));
+        assert!(LineMapping::between("a\nb", "a\nbb").is_one_line_edit());
+        let same = LineMapping::between("a\na", "a\na");
         assert_eq!((same.first_changed(), same.to_new(2), same.to_new(3)), (None, Some(2), None));
         // A line that stands twice belongs to the beginning.
-        let fewer = LineShift::between("a\na\na", "a\na");
+        let fewer = LineMapping::between("a\na\na", "a\na");
         assert_eq!([1, 2, 3].map(|line| fewer.to_new(line)), [Some(1), Some(2), None]);
     }
 }

@@ -38,7 +38,7 @@ pub const EXAMPLE_PROGRAMS: &[ExampleProgram] = examples! {
 };
 
 /// Further programs that do the same as a shipped algorithm.
-pub const OTHER_EQUIVALENTS: &[ExampleProgram] = examples! {
+pub const EXTRA_EQUIVALENT_PROGRAMS: &[ExampleProgram] = examples! {
     "lamport-clock": "Clocks and time", Some("lamport-clock");
     "vector-clock": "Clocks and time", Some("vector-clock");
     "bully": "Leader election", Some("bully");
@@ -57,7 +57,7 @@ pub const OTHER_EQUIVALENTS: &[ExampleProgram] = examples! {
 
 /// All programs that come with Orrery.
 pub fn all() -> impl Iterator<Item = &'static ExampleProgram> {
-    EXAMPLE_PROGRAMS.iter().chain(OTHER_EQUIVALENTS)
+    EXAMPLE_PROGRAMS.iter().chain(EXTRA_EQUIVALENT_PROGRAMS)
 }
 
 /// Program that does the same as the algorithm with this id, if there is one.

@@ -59,8 +59,9 @@ pub fn with_program(mut document: Document, old: &Program, new: &Program) -> Doc
     links.retain(|rule| rule.from.max(rule.to).0 < *processes);
     clocks.retain(|clock| clock.process.0 < *processes);
     parameters.retain(|name, value| {
-        let known = new.parameters.iter().find(|parameter| parameter.name.name == *name);
-        known.is_some_and(|known| (known.min / known.unit()..=known.max / known.unit()).contains(value))
+        let declared = new.parameters.iter().find(|parameter| parameter.name.name == *name);
+        declared
+            .is_some_and(|declared| (declared.min / declared.unit()..=declared.max / declared.unit()).contains(value))
     });
     document.plan.program = Some(ProgramText::new(new.text.as_str()));
     for branch in &mut document.branches {
@@ -109,15 +110,15 @@ mod tests {
         let old = parse_program("on request go(x in 5..9):\n    timer t in 5 ms\n\non timer t:\n    pass\n").unwrap();
         let new = "on request stop:\n    pass\n\non timer s:\n    pass\n\non request go(x in 1..6):\n    timer t in 5 ms\n    timer s in 9 ms\n\non timer t:\n    pass\n";
         let new = parse_program(new).unwrap();
-        let names = IndexMapping { old: &old, new: &new };
-        let asked = Action::Request { process: A, offer: 0, argument: 9 };
-        assert_eq!(names.map_action(&asked), Some(Action::Request { process: A, offer: 1, argument: 6 }));
+        let mapping = IndexMapping { old: &old, new: &new };
+        let request = Action::Request { process: A, offer: 0, argument: 9 };
+        assert_eq!(mapping.map_action(&request), Some(Action::Request { process: A, offer: 1, argument: 6 }));
         assert_eq!(
-            names.map_action(&Action::Fire { process: A, timer: 0 }),
+            mapping.map_action(&Action::Fire { process: A, timer: 0 }),
             Some(Action::Fire { process: A, timer: 1 })
         );
-        let back = IndexMapping { old: &new, new: &old };
-        assert_eq!(back.map_action(&Action::Request { process: A, offer: 0, argument: 0 }), None);
+        let reverse = IndexMapping { old: &new, new: &old };
+        assert_eq!(reverse.map_action(&Action::Request { process: A, offer: 0, argument: 0 }), None);
     }
 
     #[test]

@@ -40,14 +40,15 @@ impl SavedPrograms {
     /// Saves the program that is open. One with another name than before is renamed; if that is taken, it gets a
     /// number.
     pub fn save(&mut self, name: &str, run: String) {
-        let open = self.open_name.take();
-        self.list.retain(|saved| Some(&saved.name) != open.as_ref());
+        let old_name = self.open_name.take();
+        self.list.retain(|saved| Some(&saved.name) != old_name.as_ref());
         let is_free = |name: &str| self.list.iter().all(|saved| saved.name != name);
         let numbered = |number: usize| if number == 1 { name.to_owned() } else { format!("{name} {number}") };
         // What has a number already keeps it.
-        let same = open.filter(|open| open.rsplit_once(' ').is_some_and(|(base, _)| base == name) && is_free(open));
-        let free = (1..=MAX_PROGRAMS + 1).map(numbered).find(|name| is_free(name));
-        let name = same.or(free).unwrap_or_else(|| name.to_owned());
+        let unchanged_name = old_name
+            .filter(|old_name| old_name.rsplit_once(' ').is_some_and(|(base, _)| base == name) && is_free(old_name));
+        let free_name = (1..=MAX_PROGRAMS + 1).map(numbered).find(|name| is_free(name));
+        let name = unchanged_name.or(free_name).unwrap_or_else(|| name.to_owned());
         self.list.insert(0, SavedProgram { name: name.clone(), run });
         self.list.truncate(MAX_PROGRAMS);
         (self.open_name, self.revision) = (Some(name), self.revision + 1);
@@ -61,7 +62,7 @@ impl SavedPrograms {
         Some(removed)
     }
 
-    pub fn put_back(&mut self, index: usize, program: SavedProgram) {
+    pub fn restore(&mut self, index: usize, program: SavedProgram) {
         self.list.insert(index.min(self.list.len()), program);
         self.revision += 1;
     }
@@ -73,26 +74,26 @@ mod tests {
 
     #[test]
     fn programs_are_kept_by_their_names() {
-        let mut kept = SavedPrograms::default();
-        let names = |kept: &SavedPrograms| kept.list.iter().map(|kept| kept.name.clone()).collect::<Vec<_>>();
-        kept.save("Lock", "#1".to_owned());
-        kept.save("Lock", "#2".to_owned());
-        assert_eq!((names(&kept), &*kept.list[0].run), (vec!["Lock".to_owned()], "#2"));
-        kept.open_name = None;
-        kept.save("Lock", "#3".to_owned());
-        kept.save("Lock", "#4".to_owned());
-        assert_eq!(names(&kept), ["Lock 2", "Lock"]);
-        kept.save("Vote", "#5".to_owned());
-        assert_eq!(names(&kept), ["Vote", "Lock"]);
+        let mut saved = SavedPrograms::default();
+        let names = |saved: &SavedPrograms| saved.list.iter().map(|saved| saved.name.clone()).collect::<Vec<_>>();
+        saved.save("Lock", "#1".to_owned());
+        saved.save("Lock", "#2".to_owned());
+        assert_eq!((names(&saved), &*saved.list[0].run), (vec!["Lock".to_owned()], "#2"));
+        saved.open_name = None;
+        saved.save("Lock", "#3".to_owned());
+        saved.save("Lock", "#4".to_owned());
+        assert_eq!(names(&saved), ["Lock 2", "Lock"]);
+        saved.save("Vote", "#5".to_owned());
+        assert_eq!(names(&saved), ["Vote", "Lock"]);
         let mut other = SavedPrograms::default();
-        other.load_json(&kept.to_json());
-        assert_eq!(other.list, kept.list);
+        other.load_json(&saved.to_json());
+        assert_eq!(other.list, saved.list);
         other.load_json("[{\"name\": 7}]");
         assert!(other.list.is_empty());
-        let removed = kept.remove(1).unwrap();
-        assert_eq!((removed.name.as_str(), kept.open_name.as_deref()), ("Lock", Some("Vote")));
-        kept.put_back(1, removed);
-        assert_eq!(names(&kept), ["Vote", "Lock"]);
-        assert_eq!(kept.remove(9), None);
+        let removed = saved.remove(1).unwrap();
+        assert_eq!((removed.name.as_str(), saved.open_name.as_deref()), ("Lock", Some("Vote")));
+        saved.restore(1, removed);
+        assert_eq!(names(&saved), ["Vote", "Lock"]);
+        assert_eq!(saved.remove(9), None);
     }
 }

@@ -31,12 +31,12 @@ impl Shown {
     pub fn executed_lines(&self, event: u32) -> Vec<LineTrace> {
         let (recording, replayed) = (self.recording(), self.recording().replayed(event));
         let (Some(row), Some(program)) = (recording.row(event), self.program()) else { return Vec::new() };
-        let passages = telling::with_process_step(recording, row, &replayed, |step| {
+        let traces = telling::with_process_step(recording, row, &replayed, |step| {
             program_run::trace_lines(&program, recording.plan(), step)
         });
-        let passages = passages.unwrap_or_default();
-        if !passages.is_empty() {
-            return passages;
+        let traces = traces.unwrap_or_default();
+        if !traces.is_empty() {
+            return traces;
         }
         let lines = replayed.step.effects.steps.iter().filter_map(|step| step.label.parse().ok());
         lines.map(|line| LineTrace { line, value: String::new(), run_count: 1 }).collect()

@@ -7,10 +7,10 @@ use crate::program::{LineTrace, Program, SourceLocation};
 use crate::scene::words::sentence;
 use crate::session::session::Session;
 use crate::session::shown::Shown;
-use crate::session::write::colours::ColouredWords;
-use crate::session::write::difference::LineShift;
+use crate::session::write::colours::ColouredNames;
+use crate::session::write::difference::LineMapping;
 use crate::session::write::examples;
-use crate::session::{PropertyReply, PropertyView, StatusTone, SuggestionView, TouchChoice};
+use crate::session::{MenuChoice, PropertyReply, PropertyView, StatusTone, SuggestionView};
 
 /// Most processes that a sentence names.
 const MAX_NAMED_PROCESSES: usize = 4;
@@ -35,12 +35,12 @@ pub struct LineView {
     /// What the line left: “clock = 1”, “true”, “to B, C”.
     pub value: String,
     /// Numbers of the events in the picture that went through it.
-    pub numbers: Vec<u16>,
+    pub event_numbers: Vec<u16>,
 }
 
 /// First mistake of a text.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct MistakeView {
+pub struct ProgramErrorView {
     pub line: u16,
     pub sentence: String,
     /// What to write instead, where that is known.
@@ -73,28 +73,28 @@ pub struct WriteHeading {
 pub struct WriteView {
     /// The text as it was typed last.
     pub text: String,
-    pub coloured_words: ColouredWords,
+    pub coloured_names: ColouredNames,
     /// Marked lines, ascending.
     pub lines: Vec<LineView>,
     /// Source locations of all mistakes.
-    pub mistake_locations: Vec<SourceLocation>,
-    pub mistake: Option<MistakeView>,
+    pub error_locations: Vec<SourceLocation>,
+    pub first_error: Option<ProgramErrorView>,
     pub heading: Option<WriteHeading>,
     /// What can be done now, or what is to be known.
     pub hint: String,
     pub search: BugSearch,
     /// Bounds of a search that found nothing, in words.
     pub search_bounds: String,
-    pub is_choosing: bool,
+    pub is_choosing_program: bool,
     /// Whether the run is one that a search has found.
-    pub is_bug: bool,
+    pub shows_found_bug: bool,
     pub can_undo: bool,
 }
 
 impl Shown {
     /// Events that have numbers in the picture, from 1 on: those of the line that is looked at, or those that explain a violation.
     pub fn numbered_events(&self) -> Rc<Vec<u32>> {
-        let Some(line) = self.selection.line else { return self.explained_events() };
+        let Some(line) = self.selection.program_line else { return self.explained_events() };
         let key = (self.run.branch, self.recording().len(), self.playback.event, line);
         self.caches
             .line_events
@@ -102,27 +102,27 @@ impl Shown {
     }
 
     /// Lines that are marked, in the program that runs.
-    fn marked_lines(&self, program: &Program, is_bug: bool) -> Vec<LineView> {
-        if let Some(line) = self.selection.line {
+    fn marked_lines(&self, program: &Program, shows_found_bug: bool) -> Vec<LineView> {
+        if let Some(line) = self.selection.program_line {
             let value = match self.numbered_events().len() {
                 0 => "not yet".to_owned(),
                 1 => "once".to_owned(),
                 times => format!("{times} times"),
             };
-            return vec![LineView { line, tone: LineTone::Highlighted, value, numbers: Vec::new() }];
+            return vec![LineView { line, tone: LineTone::Highlighted, value, event_numbers: Vec::new() }];
         }
         let evidence = self.explained_events();
         let mut lines: Vec<LineView> = match evidence.is_empty() {
             true => self.executed_lines(self.playback.event).into_iter().map(highlighted_line).collect(),
             false => self.explaining_lines(program, &evidence),
         };
-        if is_bug {
+        if shows_found_bug {
             let unused = self.unused_lines(program).into_iter();
             lines.extend(unused.map(|line| LineView {
                 line,
                 tone: LineTone::Unused,
                 value: String::new(),
-                numbers: Vec::new(),
+                event_numbers: Vec::new(),
             }));
         }
         lines.sort_by_key(|view| (view.line, view.tone));
@@ -134,25 +134,25 @@ impl Shown {
     fn explaining_lines(&self, program: &Program, evidence: &[u32]) -> Vec<LineView> {
         let property = self.causality.explained.unwrap_or_default();
         // Property 0 is built in (no line fails) and has no lines in the program.
-        let promise = usize::from(property).checked_sub(1);
+        let declared_index = usize::from(property).checked_sub(1);
         let read_variables: Vec<&str> =
-            promise.map_or(Vec::new(), |promise| program.variables_of_property(promise).collect());
+            declared_index.map_or(Vec::new(), |declared_index| program.variables_of_property(declared_index).collect());
         let mut lines: Vec<LineView> = Vec::new();
         for (number, event) in (1..).zip(evidence) {
-            for passage in relevant_lines(self.executed_lines(*event), &read_variables) {
-                match lines.iter_mut().find(|view| view.line == passage.line) {
-                    Some(known) => {
-                        (known.value, known.numbers) =
-                            (passage.value, known.numbers.iter().copied().chain([number]).collect())
+            for trace in relevant_lines(self.executed_lines(*event), &read_variables) {
+                match lines.iter_mut().find(|view| view.line == trace.line) {
+                    Some(existing) => {
+                        (existing.value, existing.event_numbers) =
+                            (trace.value, existing.event_numbers.iter().copied().chain([number]).collect())
                     }
-                    None => lines.push(LineView { numbers: vec![number], ..highlighted_line(passage) }),
+                    None => lines.push(LineView { event_numbers: vec![number], ..highlighted_line(trace) }),
                 }
             }
         }
-        let property_lines = promise.and_then(|promise| program.lines_of_property(promise));
+        let property_lines = declared_index.and_then(|declared_index| program.lines_of_property(declared_index));
         for line in property_lines.into_iter().flatten() {
             lines.retain(|view| view.line != line);
-            lines.push(LineView { line, tone: LineTone::Violated, value: String::new(), numbers: Vec::new() });
+            lines.push(LineView { line, tone: LineTone::Violated, value: String::new(), event_numbers: Vec::new() });
         }
         lines
     }
@@ -160,11 +160,11 @@ impl Shown {
     /// The violation of this event, in a sentence: “Mutual exclusion is violated: A and B are both held.”
     fn violation_sentence(&self, program: &Program) -> Option<String> {
         let world = self.world();
-        let broken = world.violations().iter().find(|broken| broken.event == self.playback.event)?;
-        let name = world.algorithm().properties().get(usize::from(broken.property))?.name;
+        let violated = world.violations().iter().find(|violated| violated.event == self.playback.event)?;
+        let name = world.algorithm().properties().get(usize::from(violated.property))?.name;
         let reason =
-            self.shared_value_text(program, broken.property).unwrap_or_else(|| broken.violation.sentence.clone());
-        Some(sentence::with_full_stop(match broken.property {
+            self.shared_value_text(program, violated.property).unwrap_or_else(|| violated.violation.sentence.clone());
+        Some(sentence::with_full_stop(match violated.property {
             0 => format!("A line cannot be carried out: {reason}"),
             _ => format!("“{}” is violated: {reason}", sentence::capital(name)),
         }))
@@ -173,25 +173,25 @@ impl Shown {
     /// Names the processes that share a value that they must not, if the property reads one variable whose values are
     /// words: “A and B are both held”.
     fn shared_value_text(&self, program: &Program, property: u8) -> Option<String> {
-        let promise = usize::from(property).checked_sub(1)?;
-        let mut read_variables = program.variables_of_property(promise);
+        let declared_index = usize::from(property).checked_sub(1)?;
+        let mut read_variables = program.variables_of_property(declared_index);
         let name = read_variables.next().filter(|_| read_variables.next().is_none())?;
-        let words = &program.variables.iter().find(|known| known.name.name == name)?.allowed_symbols;
-        let first = program.symbol_names.get(usize::from(*words.first()?))?;
+        let symbols = &program.variables.iter().find(|known| known.name.name == name)?.allowed_symbols;
+        let default_value = program.symbol_names.get(usize::from(*symbols.first()?))?;
         let world = self.world();
         let value = |process: ProcessId| {
             let variable = world.variables(process).into_iter().find(|variable| variable.name == name)?;
             Some((process, variable.value.to_string()))
         };
-        let others: Vec<(ProcessId, String)> = ProcessId::all(world.plan().processes).filter_map(value).collect();
-        let others: Vec<&(ProcessId, String)> = others.iter().filter(|(_, value)| value != first).collect();
-        let (_, value) = others.first()?;
-        if others.len() < 2 || others.len() > MAX_NAMED_PROCESSES || others.iter().any(|(_, other)| other != value) {
+        let holders: Vec<(ProcessId, String)> = ProcessId::all(world.plan().processes).filter_map(value).collect();
+        let holders: Vec<&(ProcessId, String)> = holders.iter().filter(|(_, value)| value != default_value).collect();
+        let (_, value) = holders.first()?;
+        if holders.len() < 2 || holders.len() > MAX_NAMED_PROCESSES || holders.iter().any(|(_, other)| other != value) {
             return None;
         }
-        let mut names: Vec<String> = others.iter().map(|(process, _)| process.to_string()).collect();
-        let (all, last) = (if names.len() == 2 { "both" } else { "all" }, names.pop()?);
-        Some(format!("{} and {last} are {all} {value}", names.join(", ")))
+        let mut names: Vec<String> = holders.iter().map(|(process, _)| process.to_string()).collect();
+        let (quantifier, last) = (if names.len() == 2 { "both" } else { "all" }, names.pop()?);
+        Some(format!("{} and {last} are {quantifier} {value}", names.join(", ")))
     }
 
     /// What somebody can ask of a process now: “Let C enter”.
@@ -207,18 +207,18 @@ impl Shown {
         if let Some(letter) = request_text.get_mut(..1) {
             letter.make_ascii_lowercase();
         }
-        let choice = TouchChoice { name: format!("Let {process} {request_text}"), ..choice };
+        let choice = MenuChoice { name: format!("Let {process} {request_text}"), ..choice };
         Some(SuggestionView { choice, description: String::new(), process: Some(process) })
     }
 
     /// How often the line that is looked at has run, and where.
     fn line_sentence(&self, line: u16) -> String {
         let events = self.events_of_line(line);
-        let mut processes: Vec<(ProcessId, usize)> = Vec::new();
+        let mut counts: Vec<(ProcessId, usize)> = Vec::new();
         for (_, process) in &events {
-            match processes.iter_mut().find(|(known, _)| known == process) {
+            match counts.iter_mut().find(|(known, _)| known == process) {
                 Some((_, times)) => *times += 1,
-                None => processes.push((*process, 1)),
+                None => counts.push((*process, 1)),
             }
         }
         let at = |(process, times): &(ProcessId, usize)| match times {
@@ -226,44 +226,44 @@ impl Shown {
             2 => format!("twice at {process}"),
             times => format!("{times} times at {process}"),
         };
-        let mut phrases: Vec<String> = processes.iter().map(at).collect();
+        let mut phrases: Vec<String> = counts.iter().map(at).collect();
         match (events.len(), phrases.pop()) {
             (0, _) | (_, None) => "This line has not run yet.".to_owned(),
             (1, Some(phrase)) => format!("This line has run once, {phrase}."),
-            (all, Some(_)) if processes.len() == 1 => {
-                format!("This line has run {all} times, all at {}.", processes[0].0)
+            (total, Some(_)) if counts.len() == 1 => {
+                format!("This line has run {total} times, all at {}.", counts[0].0)
             }
-            (all, Some(last)) => format!("This line has run {all} times: {}, and {last}.", phrases.join(", ")),
+            (total, Some(last)) => format!("This line has run {total} times: {}, and {last}.", phrases.join(", ")),
         }
     }
 }
 
 fn highlighted_line(LineTrace { line, value, run_count: times }: LineTrace) -> LineView {
     let value = if times > 1 { format!("{value} × {times}").trim_start().to_owned() } else { value };
-    LineView { line, tone: LineTone::Highlighted, value, numbers: Vec::new() }
+    LineView { line, tone: LineTone::Highlighted, value, event_numbers: Vec::new() }
 }
 
 /// Passages that tell something of variables that a property reads: where one was set, or something was sent, and the condition
 /// that let it happen.
-fn relevant_lines(passages: Vec<LineTrace>, read_variables: &[&str]) -> Vec<LineTrace> {
-    let sets = |passage: &LineTrace| {
-        let name = passage.value.split(" = ").next().unwrap_or_default();
-        read_variables.contains(&name) && passage.value.contains(" = ")
+fn relevant_lines(traces: Vec<LineTrace>, read_variables: &[&str]) -> Vec<LineTrace> {
+    let sets_variable = |trace: &LineTrace| {
+        let name = trace.value.split(" = ").next().unwrap_or_default();
+        read_variables.contains(&name) && trace.value.contains(" = ")
     };
-    let is_condition = |passage: &LineTrace| passage.value.starts_with("true") || passage.value.starts_with("false");
-    let sets_any = passages.iter().any(sets);
-    let is_relevant = |passage: &LineTrace| if sets_any { sets(passage) } else { passage.value.starts_with("to ") };
+    let is_condition = |trace: &LineTrace| trace.value.starts_with("true") || trace.value.starts_with("false");
+    let sets_any = traces.iter().any(sets_variable);
+    let is_relevant = |trace: &LineTrace| if sets_any { sets_variable(trace) } else { trace.value.starts_with("to ") };
     let mut relevant: Vec<LineTrace> = Vec::new();
     let mut condition = None;
-    for passage in &passages {
-        if is_condition(passage) {
-            condition = Some(passage);
-        } else if is_relevant(passage) {
+    for trace in &traces {
+        if is_condition(trace) {
+            condition = Some(trace);
+        } else if is_relevant(trace) {
             relevant.extend(condition.take().cloned());
-            relevant.push(passage.clone());
+            relevant.push(trace.clone());
         }
     }
-    if relevant.is_empty() { passages.into_iter().take(1).collect() } else { relevant }
+    if relevant.is_empty() { traces.into_iter().take(1).collect() } else { relevant }
 }
 
 impl Session {
@@ -272,63 +272,64 @@ impl Session {
         let program = self.program().filter(|_| self.is_writing())?;
         let (writing, draft) = (&self.workspace.writing, self.invalid_draft());
         let text = draft.map_or(program.text.as_str(), |draft| draft.text.as_str());
-        let shift = LineShift::between(&program.text, text);
-        let is_bug = writing.bug.is_some();
-        let mut lines = self.marked_lines(&program, is_bug);
-        lines.retain_mut(|view| shift.to_new(view.line).map(|line| view.line = line).is_some());
-        let mistakes = draft.map_or(&[][..], |draft| &draft.mistakes);
-        let mistake = mistakes.first().map(|mistake| MistakeView {
-            line: mistake.location.line,
-            sentence: sentence::with_full_stop(sentence::capital(&mistake.problem.to_string())),
-            correction: mistake.correction().map(str::to_owned),
+        let line_mapping = LineMapping::between(&program.text, text);
+        let shows_found_bug = writing.found_bug.is_some();
+        let mut lines = self.marked_lines(&program, shows_found_bug);
+        lines.retain_mut(|view| line_mapping.to_new(view.line).map(|line| view.line = line).is_some());
+        let errors = draft.map_or(&[][..], |draft| &draft.errors);
+        let error = errors.first().map(|error| ProgramErrorView {
+            line: error.location.line,
+            sentence: sentence::with_full_stop(sentence::capital(&error.problem.to_string())),
+            correction: error.correction().map(str::to_owned),
         });
         Some(WriteView {
-            coloured_words: ColouredWords::of(&program),
-            heading: self.editor_heading(&program, &shift, mistake.as_ref()),
-            hint: self.editor_hint(&program, mistake.as_ref(), &lines),
-            mistake_locations: mistakes.iter().map(|mistake| mistake.location).collect(),
+            coloured_names: ColouredNames::of(&program),
+            heading: self.editor_heading(&program, &line_mapping, error.as_ref()),
+            hint: self.editor_hint(&program, error.as_ref(), &lines),
+            error_locations: errors.iter().map(|error| error.location).collect(),
             text: text.to_owned(),
             search: self.bug_search(),
             search_bounds: self.search_bounds_text(),
-            is_choosing: writing.is_choosing,
+            is_choosing_program: writing.is_choosing_program,
             can_undo: draft.is_some()
-                || writing.deleted.is_some()
+                || writing.last_deleted.is_some()
                 || writing.abandoned_draft.is_some()
-                || self.undo.can_undo(),
-            is_bug,
+                || self.undo_stack.can_undo(),
+            shows_found_bug,
             lines,
-            mistake,
+            first_error: error,
         })
     }
 
     /// Properties of the program, each with its index. The built-in one (no line fails) is listed only once violated;
     /// from then on nothing is known to hold.
     pub fn program_properties(&self) -> Vec<(u8, PropertyView)> {
-        let mut all = self.property_views();
-        if all.first().is_some_and(|first| first.state == StatusTone::Broken) {
-            all.iter_mut()
+        let mut properties = self.property_views();
+        if properties.first().is_some_and(|first| first.state == StatusTone::Broken) {
+            properties
+                .iter_mut()
                 .filter(|view| view.state == StatusTone::Holds)
                 .for_each(|view| view.state = StatusTone::Open);
         }
-        let all = (0..).zip(all);
-        all.filter(|(index, view)| *index > 0 || view.state == StatusTone::Broken).collect()
+        let properties = (0..).zip(properties);
+        properties.filter(|(index, view)| *index > 0 || view.state == StatusTone::Broken).collect()
     }
 
     fn editor_heading(
         &self,
         program: &Program,
-        shift: &LineShift,
-        mistake: Option<&MistakeView>,
+        line_mapping: &LineMapping,
+        error: Option<&ProgramErrorView>,
     ) -> Option<WriteHeading> {
         let writing = &self.workspace.writing;
-        if writing.is_choosing {
+        if writing.is_choosing_program {
             return Some(WriteHeading {
                 shows_algorithm: false,
                 context_line: "Write an algorithm of your own.".to_owned(),
                 sentence: Some("Begin with one that runs.".to_owned()),
             });
         }
-        if let Some(line) = self.selection.line {
+        if let Some(line) = self.selection.program_line {
             let text = self.program_text().lines().nth(usize::from(line).saturating_sub(1)).unwrap_or_default();
             let sentence = Some(self.line_sentence(line));
             return Some(WriteHeading {
@@ -338,21 +339,21 @@ impl Session {
             });
         }
         let violated = self.violation_sentence(program);
-        if mistake.is_some() {
-            let line = shift.first_changed().unwrap_or(1);
+        if error.is_some() {
+            let line = line_mapping.first_changed().unwrap_or(1);
             let line = format!(" as it was before line {line} changed");
             return Some(WriteHeading { shows_algorithm: true, context_line: line, sentence: violated });
         }
-        let is_right = self.recording().head().violations().is_empty();
-        match &writing.bug {
+        let is_fixed = self.recording().head().violations().is_empty();
+        match &writing.found_bug {
             Some(bug) => Some(WriteHeading {
                 shows_algorithm: true,
-                context_line: if is_right {
+                context_line: if is_fixed {
                     ": the steps that led to the bug".to_owned()
                 } else {
-                    format!(": a bug, found in {} states", bug.states)
+                    format!(": a bug, found in {} states", bug.state_count)
                 },
-                sentence: if is_right { Some("These steps are all right now.".to_owned()) } else { violated },
+                sentence: if is_fixed { Some("These steps are all right now.".to_owned()) } else { violated },
             }),
             None => violated.map(|sentence| WriteHeading {
                 shows_algorithm: true,
@@ -362,18 +363,18 @@ impl Session {
         }
     }
 
-    fn editor_hint(&self, program: &Program, mistake: Option<&MistakeView>, lines: &[LineView]) -> String {
+    fn editor_hint(&self, program: &Program, error: Option<&ProgramErrorView>, lines: &[LineView]) -> String {
         let writing = &self.workspace.writing;
         let unused: Vec<u16> =
             lines.iter().filter(|view| view.tone == LineTone::Unused).map(|view| view.line).collect();
         let does_nothing = program.lines_of_handlers().is_empty();
         let is_known = writing.saved.open_name.is_some() || examples::all().any(|known| known.text == program.text);
-        match (mistake, unused.len()) {
-            (Some(mistake), _) => format!("The run follows when line {} can be read.", mistake.line),
-            _ if writing.is_choosing => {
+        match (error, unused.len()) {
+            (Some(error), _) => format!("The run follows when line {} can be read.", error.line),
+            _ if writing.is_choosing_program => {
                 "“on NAME” says what a process does when that message arrives. The rest is close to Python.".to_owned()
             }
-            _ if self.selection.line.is_some() => "A press on this line, or Escape, ends this.".to_owned(),
+            _ if self.selection.program_line.is_some() => "A press on this line, or Escape, ends this.".to_owned(),
             (_, 1) => format!("One line never ran: {}.", unused[0]),
             (_, 2..) => format!("{} lines never ran: {}.", unused.len(), format_ranges(&unused)),
             _ if does_nothing => "No process does anything yet. Write “on start:” or “on request …:”.".to_owned(),
@@ -384,13 +385,13 @@ impl Session {
 
     fn bug_search(&self) -> BugSearch {
         let Some(check) = self.bug_search_job() else { return BugSearch::Idle };
-        let is_whole = |reply: &PropertyReply| matches!(reply, PropertyReply::Nothing(extent) if extent.whole);
+        let is_fully_searched = |reply: &PropertyReply| matches!(reply, PropertyReply::Nothing(extent) if extent.whole);
         match check.running {
             true => BugSearch::Running(check.news.states),
             false if check.failed => BugSearch::Failed,
             false => BugSearch::NotFound {
                 states: check.news.states,
-                is_exhaustive: check.news.answers.iter().all(is_whole),
+                is_exhaustive: check.news.answers.iter().all(is_fully_searched),
             },
         }
     }
@@ -418,7 +419,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn neighbours_are_told_together() {
+    fn consecutive_numbers_become_ranges() {
         assert_eq!(format_ranges(&[20, 32, 33, 34, 36, 37]), "20, 32 to 34, 36, 37");
     }
 }

@@ -37,11 +37,11 @@ pub struct Orrery;
 pub fn expose(session: SharedSession, canvases: SharedCanvases, on_change: Callback<()>) {
     PAGE.set(Some((session, canvases, on_change)));
     STAYS_CALM.set(browser::query_parameter("view").as_deref() == Some("watch"));
-    let calls = JsValue::from(Orrery);
-    bind_methods(&calls);
+    let api_object = JsValue::from(Orrery);
+    bind_methods(&api_object);
     let placeholder = Reflect::get(&js_sys::global(), &"orrery".into());
     if let Some(placeholder) = placeholder.ok().and_then(|found| found.dyn_into::<js_sys::Object>().ok()) {
-        js_sys::Object::set_prototype_of(&placeholder, &calls.into());
+        js_sys::Object::set_prototype_of(&placeholder, &api_object.into());
     }
 }
 
@@ -50,8 +50,8 @@ pub fn expose(session: SharedSession, canvases: SharedCanvases, on_change: Callb
 fn bind_methods(object: &JsValue) {
     let names = Reflect::own_keys(&js_sys::Object::get_prototype_of(object)).unwrap_or_default();
     for name in names.iter().filter(|name| name.is_string() && *name != "constructor") {
-        let call = Reflect::get(object, &name).ok().and_then(|call| call.dyn_into::<js_sys::Function>().ok());
-        let bound = call.filter(|_| name != "free").map_or(JsValue::UNDEFINED, |call| call.bind0(object).into());
+        let method = Reflect::get(object, &name).ok().and_then(|method| method.dyn_into::<js_sys::Function>().ok());
+        let bound = method.filter(|_| name != "free").map_or(JsValue::UNDEFINED, |method| method.bind0(object).into());
         // If this fails, the method can still be called on the object.
         let _ = Reflect::set(object, &name, &bound);
     }
@@ -67,8 +67,8 @@ pub(in crate::ui) fn js_error(text: &str) -> JsValue {
 }
 
 /// Converts a value as if it went through JSON: `None` becomes `null`, a map an object.
-pub(in crate::ui) fn to_js_value(given: &impl Serialize) -> Result<JsValue, String> {
-    given.serialize(&Serializer::json_compatible()).map_err(|error| error.to_string())
+pub(in crate::ui) fn to_js_value(value: &impl Serialize) -> Result<JsValue, String> {
+    value.serialize(&Serializer::json_compatible()).map_err(|error| error.to_string())
 }
 
 /// Applies a message, and turns what the user would read as a refusal into an error.
@@ -86,9 +86,9 @@ pub(in crate::ui) fn change_session<T>(mutate: impl FnOnce(&mut Session) -> Resu
         if !STAYS_CALM.get() {
             session.borrow_mut().update(QuestionMessage::SetDensity(Density::Tools));
         }
-        let done = mutate(&mut session.borrow_mut());
+        let result = mutate(&mut session.borrow_mut());
         on_change.emit(());
-        done
+        result
     })
 }
 
@@ -188,27 +188,30 @@ impl Orrery {
     pub fn svg(&self, options: JsValue) -> Result<String, JsValue> {
         let options = CallOptions::new("svg", options, &["view", "theme", "axis", "width", "height"]);
         let theme = parse_theme(&options.text("theme").unwrap_or_else(|| "light".to_owned()))?;
-        let side = |name: &str, default: u32| options.number(name, default, (100, 8000));
+        let size_option = |name: &str, default: u32| options.number(name, default, (100, 8000));
         let view = options.text("view").unwrap_or_else(|| "space-time".to_owned());
         if view == "watch" {
-            let (ink, width, height) = (ExportColours::Theme(theme), side("width", 1280), side("height", 720));
-            let figure = ExportOptions { ink, width, height, ..ExportOptions::default() };
-            return with_session(|session, _| Ok((tools::require()?.calm_svg)(&mut session.borrow_mut(), &figure)));
+            let (ink, width, height) =
+                (ExportColours::Theme(theme), size_option("width", 1280), size_option("height", 720));
+            let export_options = ExportOptions { ink, width, height, ..ExportOptions::default() };
+            return with_session(|session, _| {
+                Ok((tools::require()?.calm_svg)(&mut session.borrow_mut(), &export_options))
+            });
         }
-        let size = (side("width", 1046) as f32, side("height", 384) as f32);
-        let named = |name: String| {
+        let size = (size_option("width", 1046) as f32, size_option("height", 384) as f32);
+        let parse_axis = |name: String| {
             let names = || TimeAxis::ALL.map(TimeAxis::name).join(", ");
             TimeAxis::named(&name).ok_or_else(|| js_error(&format!("there is no time axis “{name}”; use {}", names())))
         };
-        let axis = options.text("axis").map(named).transpose()?;
+        let axis = options.text("axis").map(parse_axis).transpose()?;
         with_session(|session, _| (tools::require()?.svg)(&session.borrow(), axis, &view, theme, size))
     }
 
     /// A promise of the picture of this moment as a PNG (a `Blob`): `{view: "both" | "space-time" | "arena" | "watch", theme: "light" |
     /// "dark" | "projector" | "greys", width, height, scale: 1 | 2 | 3, words, legend, clear}`.
     pub fn png(&self, options: JsValue) -> Result<js_sys::Promise, JsValue> {
-        let known = ["view", "theme", "width", "height", "scale", "words", "legend", "clear"];
-        let options = CallOptions::new("png", options, &known);
+        let known_options = ["view", "theme", "width", "height", "scale", "words", "legend", "clear"];
+        let options = CallOptions::new("png", options, &known_options);
         let view = options.text("view");
         let is_calm = view.as_deref() == Some("watch");
         let views = match view.as_deref() {
@@ -223,7 +226,7 @@ impl Orrery {
             Some("greys") => ExportColours::Greys,
             name => ExportColours::Theme(parse_theme(name.unwrap_or("light"))?),
         };
-        let figure = ExportOptions {
+        let export_options = ExportOptions {
             views,
             ink,
             width: options.number("width", 1280, (100, 4000)),
@@ -235,9 +238,9 @@ impl Orrery {
             ..ExportOptions::default()
         };
         if is_calm {
-            return with_session(|session, _| (tools::require()?.calm_png)(&mut session.borrow_mut(), &figure));
+            return with_session(|session, _| (tools::require()?.calm_png)(&mut session.borrow_mut(), &export_options));
         }
-        with_session(|session, _| (tools::require()?.png)(session.borrow().visible(), &figure))
+        with_session(|session, _| (tools::require()?.png)(session.borrow().visible(), &export_options))
     }
 
     /// The marks of a picture on the page, each with its sentence and a point of the window where the pointer is on it.
@@ -264,11 +267,11 @@ impl Orrery {
     pub fn record(&self, events: JsValue) -> Result<f64, JsValue> {
         let events = arguments::count("record", &events)?.unwrap_or(0);
         with_session(|session, on_change| {
-            let began = crate::ui::browser::browser::now_ms();
+            let started_ms = crate::ui::browser::browser::now_ms();
             session.borrow_mut().record_to(events);
-            let took = crate::ui::browser::browser::now_ms() - began;
+            let elapsed_ms = crate::ui::browser::browser::now_ms() - started_ms;
             on_change.emit(());
-            Ok(took)
+            Ok(elapsed_ms)
         })
     }
 
@@ -291,23 +294,23 @@ fn parse_theme(name: &str) -> Result<Theme, JsValue> {
 
 /// The picture of this moment for [`Orrery::svg`].
 pub(in crate::ui) fn picture_svg(
-    session: &Shown,
+    shown: &Shown,
     axis: Option<TimeAxis>,
     view: &str,
     theme: Theme,
     size: (f32, f32),
 ) -> Result<String, String> {
-    let list = outside::picture_on(axis.unwrap_or(session.view.looks.axis), session, view, theme, size)?;
+    let list = outside::picture_on(axis.unwrap_or(shown.view.looks.axis), shown, view, theme, size)?;
     Ok(crate::paint::svg::svg(&list, theme, &crate::paint::svg::SvgOptions::default()))
 }
 
 /// The marks of the canvas with this view, for [`Orrery::marks`]; none where the page does not show it.
 pub(in crate::ui) fn canvas_marks(canvases: &SharedCanvases, session: &Session, view: &str) -> Result<JsValue, String> {
-    let pane = match view {
+    let canvas_id = match view {
         "space-time" => CanvasId::Diagram,
         "arena" => CanvasId::Arena,
         other => return Err(format!("there is no view “{other}”; use space-time or arena")),
     };
     let canvases = canvases.borrow();
-    to_js_value(&canvases.as_ref().map_or(Vec::new(), |canvases| canvases.marks(session, pane)))
+    to_js_value(&canvases.as_ref().map_or(Vec::new(), |canvases| canvases.marks(session, canvas_id)))
 }

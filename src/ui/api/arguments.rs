@@ -14,21 +14,21 @@ pub struct CallOptions {
 
 impl CallOptions {
     /// Warns of each option that the call does not know.
-    pub fn new(call: &'static str, given: JsValue, known: &[&str]) -> CallOptions {
-        let options = CallOptions { method: call, object: given };
+    pub fn new(method: &'static str, value: JsValue, known_options: &[&str]) -> CallOptions {
+        let options = CallOptions { method, object: value };
         if !options.object.is_object() && options.object.is_truthy() {
             options.warn("its options are an object; this is ignored");
         } else if let Some(object) = options.object.dyn_ref::<Object>() {
             let names: Vec<String> = Object::keys(object).iter().filter_map(|name| name.as_string()).collect();
-            for name in names.iter().filter(|name| !known.contains(&name.as_str())) {
-                options.warn(&format!("it has no option “{name}”; there are {}", known.join(", ")));
+            for name in names.iter().filter(|name| !known_options.contains(&name.as_str())) {
+                options.warn(&format!("it has no option “{name}”; there are {}", known_options.join(", ")));
             }
         }
         options
     }
 
-    fn warn(&self, what: &str) {
-        warn(self.method, what);
+    fn warn(&self, warning: &str) {
+        warn(self.method, warning);
     }
 
     fn get(&self, name: &str) -> Option<JsValue> {
@@ -52,11 +52,11 @@ impl CallOptions {
             self.warn(&format!("“{name}” is ignored, because it is no number"));
             return default;
         };
-        let taken = number.clamp(min.into(), max.into());
-        if taken != number {
-            self.warn(&format!("“{name}” can be {min} to {max}; {taken} is taken"));
+        let clamped = number.clamp(min.into(), max.into());
+        if clamped != number {
+            self.warn(&format!("“{name}” can be {min} to {max}; {clamped} is taken"));
         }
-        taken as u32
+        clamped as u32
     }
 
     pub fn is_true(&self, name: &str) -> bool {
@@ -70,26 +70,26 @@ impl CallOptions {
 }
 
 /// Says in the browser's console what a call did not do as it was asked.
-pub fn warn(call: &str, what: &str) {
-    web_sys::console::warn_1(&format!("orrery.{call}: {what}.").into());
+pub fn warn(method: &str, warning: &str) {
+    web_sys::console::warn_1(&format!("orrery.{method}: {warning}.").into());
 }
 
 /// A number that a call takes, as JavaScript reads it from a text too; nothing where nothing is given.
-pub fn number(call: &str, given: &JsValue) -> Result<Option<f64>, JsValue> {
-    if given.is_undefined() || given.is_null() {
+pub fn number(method: &str, value: &JsValue) -> Result<Option<f64>, JsValue> {
+    if value.is_undefined() || value.is_null() {
         return Ok(None);
     }
-    match f64::try_from(given.clone()) {
+    match f64::try_from(value.clone()) {
         Ok(number) if !number.is_nan() => Ok(Some(number.trunc())),
-        _ => Err(js_error(&format!("orrery.{call} takes a number, and this is none"))),
+        _ => Err(js_error(&format!("orrery.{method} takes a number, and this is none"))),
     }
 }
 
 /// Reads a count: a whole number from 0.
-pub fn count(call: &str, given: &JsValue) -> Result<Option<u32>, JsValue> {
-    match number(call, given)? {
+pub fn count(method: &str, value: &JsValue) -> Result<Option<u32>, JsValue> {
+    match number(method, value)? {
         Some(number) if number < 0.0 => {
-            Err(js_error(&format!("orrery.{call} takes a whole number from 0, and this is {number}")))
+            Err(js_error(&format!("orrery.{method} takes a whole number from 0, and this is {number}")))
         }
         number => Ok(number.map(|number| number as u32)),
     }
@@ -97,7 +97,7 @@ pub fn count(call: &str, given: &JsValue) -> Result<Option<u32>, JsValue> {
 
 /// Writes a given value as JSON text. Values that JSON cannot hold are refused. As a text it is bounded before it is read,
 /// and a field that nobody knows is found.
-pub fn json(call: &str, given: &JsValue) -> Result<String, JsValue> {
-    let text = JSON::stringify(given).ok().map(JsValue::from).and_then(|text| text.as_string());
-    text.ok_or_else(|| js_error(&format!("orrery.{call} takes what can be written as JSON, and this cannot")))
+pub fn json(method: &str, value: &JsValue) -> Result<String, JsValue> {
+    let text = JSON::stringify(value).ok().map(JsValue::from).and_then(|text| text.as_string());
+    text.ok_or_else(|| js_error(&format!("orrery.{method} takes what can be written as JSON, and this cannot")))
 }

@@ -19,7 +19,7 @@ struct PendingPromise {
 
 #[derive(Default)]
 struct Subscribers {
-    waiting: Vec<PendingPromise>,
+    promises: Vec<PendingPromise>,
     listeners: Vec<Function>,
     /// Progress that the listeners were last told: the number of the search, its milliseconds, whether it is over.
     last_progress: (u32, u64, bool),
@@ -35,10 +35,10 @@ impl Orrery {
     /// be refused in the panel rejects it.
     pub fn check(&self, options: JsValue) -> Promise {
         let text = if options.is_undefined() { Ok("{}".to_owned()) } else { arguments::json("check", &options) };
-        let number = text.and_then(|text| change_session(|session| session.start_check_for_script(&text)));
-        Promise::new(&mut |resolve, reject| match &number {
-            Ok(number) => SUBSCRIBERS.with_borrow_mut(|subscribers| {
-                subscribers.waiting.push(PendingPromise { check_number: *number, resolve, reject })
+        let check_number = text.and_then(|text| change_session(|session| session.start_check_for_script(&text)));
+        Promise::new(&mut |resolve, reject| match &check_number {
+            Ok(check_number) => SUBSCRIBERS.with_borrow_mut(|subscribers| {
+                subscribers.promises.push(PendingPromise { check_number: *check_number, resolve, reject })
             }),
             Err(error) => call_script(&reject, error),
         })
@@ -59,36 +59,37 @@ impl Orrery {
 }
 
 /// The listener as a function. Fails if it is none, or if the event is unknown.
-fn validate_listener(call: &str, event: &JsValue, listener: JsValue) -> Result<Function, JsValue> {
+fn validate_listener(method: &str, event: &JsValue, listener: JsValue) -> Result<Function, JsValue> {
     let event = event.as_string().unwrap_or_default();
     if event != "progress" {
         return Err(js_error(&format!("there is no event “{event}”; there is progress")));
     }
-    listener.dyn_into().map_err(|_| js_error(&format!("orrery.{call} takes a function that is to hear of it")))
+    listener.dyn_into().map_err(|_| js_error(&format!("orrery.{method} takes a function that is to hear of it")))
 }
 
 /// Calls a script's function. Errors that it throws are ignored, because they are the script's own.
-fn call_script(function: &Function, given: &JsValue) {
-    let _ = function.call1(&JsValue::UNDEFINED, given);
+fn call_script(function: &Function, argument: &JsValue) {
+    let _ = function.call1(&JsValue::UNDEFINED, argument);
 }
 
 /// Reports the last search to listeners and pending promises. They may call the page in turn, so the session is not
 /// borrowed meanwhile.
-pub fn notify(session: &SharedSession) {
+pub fn notify_subscribers(session: &SharedSession) {
     let calls = due_calls(&session.borrow());
-    calls.iter().for_each(|(function, given)| call_script(function, given));
+    calls.iter().for_each(|(function, argument)| call_script(function, argument));
 }
 
 fn due_calls(session: &Session) -> Vec<(Function, JsValue)> {
     let mut calls = Vec::new();
     let Some(check) = &session.workspace.checks.last else { return calls };
-    let is_over = |waiting: &mut PendingPromise| waiting.check_number < check.number || !check.running;
-    let news = (check.number, check.news.millis, check.news.over);
+    let is_over = |promise: &mut PendingPromise| promise.check_number < check.number || !check.running;
+    let progress_key = (check.number, check.news.millis, check.news.over);
     let (listeners, settled) = SUBSCRIBERS.with_borrow_mut(|subscribers| {
-        let is_new = std::mem::replace(&mut subscribers.last_progress, news) != news && check.news.rounds > 0;
+        let is_new =
+            std::mem::replace(&mut subscribers.last_progress, progress_key) != progress_key && check.news.rounds > 0;
         (
             if is_new { subscribers.listeners.clone() } else { Vec::new() },
-            subscribers.waiting.extract_if(.., is_over).collect::<Vec<_>>(),
+            subscribers.promises.extract_if(.., is_over).collect::<Vec<_>>(),
         )
     });
     if let (false, Ok(progress)) = (listeners.is_empty(), to_js_value(&check.progress())) {

@@ -8,7 +8,7 @@ use crate::session::Session;
 use crate::ui::canvas::export::svg_node;
 
 /// The drawing of the step that is shown, if it is one.
-pub fn drawing(session: &Session) -> Option<Html> {
+pub fn drawing_slide(session: &Session) -> Option<Html> {
     let (title, list) = session.lecture_drawing()?;
     let options = SvgOptions { title, background: None, ..SvgOptions::default() };
     let picture = svg_node(&list, &Colours::of(session.view.looks.theme), &options)?;

@@ -10,65 +10,66 @@ use crate::paint::qr::full_screen_qr_code;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::{LectureMessage, PresentMessage, Session, SessionMessage, Shown, VotesView};
 use crate::ui::calm::WatchParts;
-use crate::ui::layout::header::{button, emit};
+use crate::ui::layout::header::{button, on_click_send};
 use crate::ui::panels::share;
 use crate::ui::widgets::icon::icon;
 
 /// Greatest side of a QR code, in modules, that the last row can still scan when it only replaces the answers.
 const MAX_SMALL_QR_MODULES: u16 = 49;
 
-/// Overlay of the picture in front of a room. `whole`: the run that the link carries, of which the room sees only what
+/// Overlay of the picture in front of a room. `session`: the run that the link carries, of which the room sees only what
 /// has happened.
-pub fn calm_overlay(whole: &Session, dispatch: &Callback<SessionMessage>) -> Html {
-    let Some(presenting) = whole.view.presenting else { return html! {} };
-    let lecture = whole.lecture_progress();
-    let (number, count) = lecture.unwrap_or_else(|| whole.question_progress());
-    let what = if lecture.is_some() { "Step" } else { "Question" };
-    let slide = whole.lecture_slide().map(|slide| {
+pub fn calm_overlay(session: &Session, dispatch: &Callback<SessionMessage>) -> Html {
+    let Some(presenting) = session.view.presenting else { return html! {} };
+    let lecture = session.lecture_progress();
+    let (number, count) = lecture.unwrap_or_else(|| session.question_progress());
+    let progress_noun = if lecture.is_some() { "Step" } else { "Question" };
+    let slide = session.lecture_slide().map(|slide| {
         html! { <section class="room-slide" aria-live="polite"><p>{ slide.title }</p><h2>{ slide.sentence }</h2></section> }
     });
     html! {
         <>
-            { drawing::drawing(whole) }
-            if presenting.code { { qr_figure(whole) } }
+            { drawing::drawing_slide(session) }
+            if presenting.code { { qr_figure(session) } }
             { slide }
-            if let Some(view) = whole.votes_view() { { vote_counter(&view, dispatch) } }
+            if let Some(view) = session.votes_view() { { vote_counter(&view, dispatch) } }
             <div class="room-foot">
                 { presenter_buttons(dispatch) }
-                if count > 0 { <progress max={count.to_string()} value={number.to_string()} aria-label={format!("{what} {number} of {count}")}></progress> }
+                if count > 0 { <progress max={count.to_string()} value={number.to_string()} aria-label={format!("{progress_noun} {number} of {count}")}></progress> }
             </div>
         </>
     }
 }
 
 /// Heading for a lesson's exercise that is no question, while presenting: the lesson's strip is hidden then.
-pub fn exercise_parts(whole: &Session) -> Option<WatchParts> {
-    whole.view.presenting?;
-    let beat = whole.beat_view().filter(|beat| !beat.is_elsewhere && whole.question_view().is_none())?;
-    let (line, spoken) = match beat.told {
-        Some(told) => (beat.ask, told),
-        None => (beat.situation, beat.ask),
+pub fn exercise_parts(session: &Session) -> Option<WatchParts> {
+    session.view.presenting?;
+    let lesson_step =
+        session.beat_view().filter(|lesson_step| !lesson_step.is_elsewhere && session.question_view().is_none())?;
+    let (lead_in, headline) = match lesson_step.told {
+        Some(explanation) => (lesson_step.ask, explanation),
+        None => (lesson_step.situation, lesson_step.ask),
     };
-    let heading = html! { <div class="ask"><p>{ line }</p><h1>{ spoken.clone() }</h1></div> };
-    Some(WatchParts { heading, overlay: html! {}, footer: html! {}, announcement: spoken })
+    let heading = html! { <div class="ask"><p>{ lead_in }</p><h1>{ headline.clone() }</h1></div> };
+    Some(WatchParts { heading, overlay: html! {}, footer: html! {}, announcement: headline })
 }
 
 /// The QR code alone, over the workbench, which has its own buttons.
-pub fn workbench_overlay(whole: &Session) -> Html {
-    if whole.view.presenting.is_some_and(|presenting| presenting.code) {
-        qr_figure(whole)
+pub fn workbench_overlay(session: &Session) -> Html {
+    if session.view.presenting.is_some_and(|presenting| presenting.code) {
+        qr_figure(session)
     } else {
         html! {}
     }
 }
 
 /// The classes by which the page's styles know what is shown.
-pub fn page_classes(whole: &Shown) -> Classes {
-    let presenting = whole.view.presenting;
-    let is = |holds: bool, name: &'static str| holds.then_some(name);
+pub fn page_classes(session: &Shown) -> Classes {
+    let presenting = session.view.presenting;
+    let class_if = |holds: bool, name: &'static str| holds.then_some(name);
     classes!(
-        is(presenting.is_some_and(|presenting| presenting.framed), "is-framed"),
-        is(presenting.is_some_and(|presenting| presenting.code), "has-code"),
+        class_if(presenting.is_some_and(|presenting| presenting.framed), "is-framed"),
+        class_if(presenting.is_some_and(|presenting| presenting.code), "has-code"),
     )
 }
 
@@ -81,8 +82,8 @@ fn qr_figure(session: &Session) -> Html {
         (Some(code), _) if is_drawing => (Some(code), "The same drawing on your phone"),
         (None, _) if is_drawing => (None, "This drawing is too long for a code: share its link"),
         (Some(code), _) => (Some(code), "The same run on your phone"),
-        (None, Some(short)) => {
-            (full_screen_qr_code(&short), "The scenario on your phone; this run is too long for a code")
+        (None, Some(scenario_url)) => {
+            (full_screen_qr_code(&scenario_url), "The scenario on your phone; this run is too long for a code")
         }
         (None, None) => (None, "This run is too long for a code: share its link, or its file"),
     };
@@ -97,11 +98,11 @@ fn qr_figure(session: &Session) -> Html {
 
 /// Hands for each answer, which the speaker counts, in the last vote and in the one before.
 fn vote_counter(view: &VotesView, dispatch: &Callback<SessionMessage>) -> Html {
-    let answer = |(index, (text, votes)): (u16, &(String, Vec<u16>))| {
-        let last = votes.last().copied().unwrap_or(0);
-        let count = |by: i16, sign: &'static str, word: &'static str| {
-            let label = format!("{word} for “{text}”");
-            html! { <button type="button" class="boxed" aria-label={label} onclick={emit(dispatch, LectureMessage::AddVotes(index, by))}>{ sign }</button> }
+    let answer_row = |(index, (text, votes)): (u16, &(String, Vec<u16>))| {
+        let latest_count = votes.last().copied().unwrap_or(0);
+        let count_button = |by: i16, sign: &'static str, description: &'static str| {
+            let label = format!("{description} for “{text}”");
+            html! { <button type="button" class="boxed" aria-label={label} onclick={on_click_send(dispatch, LectureMessage::AddVotes(index, by))}>{ sign }</button> }
         };
         let bars = votes.iter().map(|hands| {
             html! { <progress max={view.max_total.to_string()} value={hands.to_string()} aria-hidden="true"></progress> }
@@ -111,34 +112,34 @@ fn vote_counter(view: &VotesView, dispatch: &Callback<SessionMessage>) -> Html {
             <li key={index}>
                 <span>{ format!("{} {text}", index + 1) }</span>
                 <span class="vote-bars">{ for bars }</span><b>{ counts_text }</b>
-                { count(-1, "−", "One hand less") }{ count(1, "+", "One hand more") }{ count(10, "+10", "+10 hands") }
-                <span class="unseen">{ format!("{last} hands") }</span>
+                { count_button(-1, "−", "One hand less") }{ count_button(1, "+", "One hand more") }{ count_button(10, "+10", "+10 hands") }
+                <span class="unseen">{ format!("{latest_count} hands") }</span>
             </li>
         }
     };
     html! {
         <section class="room-votes" aria-label="Votes of the room">
-            <ol>{ for (0..).zip(&view.answers).map(answer) }</ol>
-            <button type="button" class="boxed" onclick={emit(dispatch, LectureMessage::VoteAgain)}>{ "Neighbours have talked: vote again" }</button>
+            <ol>{ for (0..).zip(&view.answers).map(answer_row) }</ol>
+            <button type="button" class="boxed" onclick={on_click_send(dispatch, LectureMessage::VoteAgain)}>{ "Neighbours have talked: vote again" }</button>
         </section>
     }
 }
 
 /// Buttons of the presenter. They appear when the pointer comes near.
 fn presenter_buttons(dispatch: &Callback<SessionMessage>) -> Html {
-    let control = |message: PresentMessage, title: &'static str, glyph: GlyphKind| {
+    let control_button = |message: PresentMessage, title: &'static str, glyph: GlyphKind| {
         button(dispatch, SessionMessage::Present(message), "", title, icon(glyph))
     };
     html! {
         <div class="band-doors">
-            { control(PresentMessage::Back, "Back one step (Page Up)", GlyphKind::IconPrev) }
-            { control(PresentMessage::On, "On one step (Page Down)", GlyphKind::IconNext) }
-            { control(PresentMessage::Code, "QR code (Y)", GlyphKind::IconShare) }
-            { control(PresentMessage::Votes, "Count the votes (V)", GlyphKind::IconTick) }
-            { control(PresentMessage::Notes, "Your notes, in a window of their own (N)", GlyphKind::IconList) }
-            { control(PresentMessage::Spotlight, "Spotlight (Shift I)", GlyphKind::IconSun) }
-            { control(PresentMessage::Curtain, "Curtain (B)", GlyphKind::IconMoon) }
-            { control(PresentMessage::Toggle, "Leave the presentation (Escape)", GlyphKind::IconClose) }
+            { control_button(PresentMessage::Back, "Back one step (Page Up)", GlyphKind::IconPrev) }
+            { control_button(PresentMessage::On, "On one step (Page Down)", GlyphKind::IconNext) }
+            { control_button(PresentMessage::Code, "QR code (Y)", GlyphKind::IconShare) }
+            { control_button(PresentMessage::ToggleVotes, "Count the votes (V)", GlyphKind::IconTick) }
+            { control_button(PresentMessage::ToggleNotes, "Your notes, in a window of their own (N)", GlyphKind::IconList) }
+            { control_button(PresentMessage::Spotlight, "Spotlight (Shift I)", GlyphKind::IconSun) }
+            { control_button(PresentMessage::Curtain, "Curtain (B)", GlyphKind::IconMoon) }
+            { control_button(PresentMessage::Toggle, "Leave the presentation (Escape)", GlyphKind::IconClose) }
         </div>
     }
 }

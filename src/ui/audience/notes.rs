@@ -18,18 +18,18 @@ thread_local! {
 
 /// Opens, fills and closes the window, as the session wants. A browser may refuse to open one.
 pub fn sync_window(session: &Session) {
-    let wanted = session.view.presenting.is_some_and(|presenting| presenting.shows_notes);
-    let open = NOTES_WINDOW.take();
-    if !wanted {
+    let shows_notes = session.view.presenting.is_some_and(|presenting| presenting.shows_notes);
+    let open_window = NOTES_WINDOW.take();
+    if !shows_notes {
         // What was closed already cannot be closed again.
-        _ = open.map(|(window, _)| window.close());
+        _ = open_window.map(|(window, _)| window.close());
         return;
     }
     let view = session.speaker_view();
-    let is_new = open.is_none();
-    let Some((window, written)) = open.or_else(|| Some((new_window()?, None))) else { return };
+    let is_new = open_window.is_none();
+    let Some((window, written_view)) = open_window.or_else(|| Some((new_window()?, None))) else { return };
     // Many messages a second come while a run plays.
-    if (is_new || written != view)
+    if (is_new || written_view != view)
         && let Some(page) = window.document()
     {
         // What cannot be written is missing there, and nowhere else.
@@ -53,7 +53,7 @@ fn write_notes(page: &Document, view: Option<SpeakerView>) -> Option<()> {
         &body,
         &[("font", "22px/32px system-ui, sans-serif"), ("margin", "24px"), ("color", "#111"), ("background", "#fff")],
     );
-    let line = |text: &str, properties: &[(&str, &str)]| -> Option<()> {
+    let append_line = |text: &str, properties: &[(&str, &str)]| -> Option<()> {
         let element: HtmlElement = page.create_element("p").ok()?.dyn_into().ok()?;
         element.set_text_content(Some(text));
         set_style(&element, &[("margin", "0 0 16px")]);
@@ -61,14 +61,14 @@ fn write_notes(page: &Document, view: Option<SpeakerView>) -> Option<()> {
         body.append_child(&element).ok().map(drop)
     };
     let Some(view) = view else {
-        return line("Notes stand here while a lecture is given. Learn has lectures.", &[]);
+        return append_line("Notes stand here while a lecture is given. Learn has lectures.", &[]);
     };
-    line(&view.progress, &[("color", "#555"), ("font-size", "18px")])?;
-    line(&view.title, &[("font-weight", "650"), ("font-size", "26px")])?;
-    line(&view.note, &[])?;
+    append_line(&view.progress, &[("color", "#555"), ("font-size", "18px")])?;
+    append_line(&view.title, &[("font-weight", "650"), ("font-size", "26px")])?;
+    append_line(&view.note, &[])?;
     if view.next_title.is_empty() {
         Some(())
     } else {
-        line(&format!("Next: {}", view.next_title), &[("color", "#555")])
+        append_line(&format!("Next: {}", view.next_title), &[("color", "#555")])
     }
 }

@@ -25,8 +25,7 @@ const LESSON_PREFIX: &str = "#lesson=";
 
 /// The part of a lesson that a fragment names.
 pub fn parse_lesson(fragment: &str) -> Option<LessonMessage> {
-    let (id, number) =
-        fragment.strip_prefix(LESSON_PREFIX).map(|named| named.split_once('/').unwrap_or((named, "")))?;
+    let (id, number) = fragment.strip_prefix(LESSON_PREFIX).map(|path| path.split_once('/').unwrap_or((path, "")))?;
     let id = id.to_owned();
     Some(match number.parse::<u16>() {
         Ok(number) => LessonMessage::OpenAt(id, number.saturating_sub(1)),
@@ -72,7 +71,7 @@ pub fn open_message(run: String) -> SessionMessage {
         _ if run == WRITE_FRAGMENT => WriteMessage::Show.into(),
         _ if run.starts_with(lab::LAB_LINK_PREFIX) => LabMessage::Open(run).into(),
         _ if Attempt::is_link(&run) => ChallengeMessage::OpenLink(run).into(),
-        (Some(place), _) => QuestionMessage::Open(place).into(),
+        (Some(question), _) => QuestionMessage::Open(question).into(),
         (_, Some(lesson)) => lesson.into(),
         _ => RunMessage::Opening(OpenMessage::Begin(run)).into(),
     }
@@ -83,7 +82,7 @@ pub fn open_message(run: String) -> SessionMessage {
 enum HistoryEntry {
     /// One more, so that Back leads to what was shown before.
     New,
-    Same,
+    Current,
 }
 
 /// Keeps the page's address in step with the session.
@@ -111,22 +110,22 @@ impl Address {
     }
 
     /// Adds an entry to the browser's history if another run was opened, and returns whether one was.
-    pub fn follow_opened(&mut self, session: &Session, is_simple: bool) -> bool {
-        let is_another = std::mem::replace(&mut self.runs_opened, session.run.opened) != session.run.opened;
-        if is_another {
+    pub fn push_if_new_run(&mut self, session: &Session, is_calm: bool) -> bool {
+        let is_new_run = std::mem::replace(&mut self.runs_opened, session.run.opened) != session.run.opened;
+        if is_new_run {
             browser::scroll_to_top();
         }
-        if is_another && !self.is_navigating && !self.is_embedded {
+        if is_new_run && !self.is_navigating && !self.is_embedded {
             // Back leads to the step at which the last run was left. A question, a lesson or a laboratory keeps its name.
-            let here = browser::fragment();
-            if !session.run.left.is_empty() && needs_view_parameter(&here) && !Attempt::is_link(&here) {
-                write_entry(HistoryEntry::Same, &session.run.left, None);
+            let old_fragment = browser::fragment();
+            if !session.run.left.is_empty() && needs_view_parameter(&old_fragment) && !Attempt::is_link(&old_fragment) {
+                write_entry(HistoryEntry::Current, &session.run.left, None);
             }
-            self.write(session, is_simple, HistoryEntry::New);
+            self.write(session, is_calm, HistoryEntry::New);
         }
         // It may take a while until that run is open.
         self.is_navigating &= session.run.opening.is_some();
-        is_another
+        is_new_run
     }
 
     /// Asks for [`AppMessage::WriteAddress`] shortly after the last change, and at intervals while the run plays.
@@ -138,30 +137,30 @@ impl Address {
     }
 
     /// Does the scheduled write and returns the fragment. `None` while a run is being opened: the address names that one.
-    pub fn write_scheduled(&mut self, session: &Session, is_simple: bool) -> Option<String> {
+    pub fn write_scheduled(&mut self, session: &Session, is_calm: bool) -> Option<String> {
         self.write_timer = None;
-        session.run.opening.is_none().then(|| self.write(session, is_simple, HistoryEntry::Same))
+        session.run.opening.is_none().then(|| self.write(session, is_calm, HistoryEntry::Current))
     }
 
     /// Stores the changes that a large file was not written for, before the page is closed or loaded again.
-    pub fn leave_page(&mut self, session: &Session) {
+    pub fn store_before_unload(&mut self, session: &Session) {
         if self.stored_digest.is_some() && session.fragment().is_empty() {
             self.store_file(session);
         }
     }
 
     /// Writes the address of what is shown. Returns its fragment, which is empty for a run that no link holds.
-    fn write(&mut self, session: &Session, is_simple: bool, entry: HistoryEntry) -> String {
+    fn write(&mut self, session: &Session, is_calm: bool, entry: HistoryEntry) -> String {
         // The picture of a long log comes first; its link or its file follows with the scheduled write.
         let recorded = session.recording().plan().recorded.as_ref();
         let is_deferred =
             entry == HistoryEntry::New && recorded.is_some_and(|recorded| recorded.0.events.len() > LONG_RUN_EVENTS);
-        let fragment = if is_deferred { String::new() } else { fragment_of(session, is_simple) };
+        let fragment = if is_deferred { String::new() } else { fragment_of(session, is_calm) };
         if !fragment.is_empty() || self.is_embedded {
             // After a reload the same thing is opened again, and Back must not lead to it.
-            let entry = if fragment == browser::fragment() { HistoryEntry::Same } else { entry };
+            let entry = if fragment == browser::fragment() { HistoryEntry::Current } else { entry };
             // Whoever copies the address gives others the view that they see.
-            let is_watched = is_simple && (self.is_embedded || needs_view_parameter(&fragment));
+            let is_watched = is_calm && (self.is_embedded || needs_view_parameter(&fragment));
             write_entry(entry, &browser::address_with_view(&fragment, is_watched), None);
             return fragment;
         }
@@ -181,21 +180,21 @@ impl Address {
         let file = session.file().ok().map(|(_, text)| text);
         let is_large = file.as_ref().is_some_and(|file| file.len() > LARGE_FILE_BYTES);
         self.stored_digest = is_large.then(|| session.content_digest());
-        write_entry(HistoryEntry::Same, "", file);
+        write_entry(HistoryEntry::Current, "", file);
     }
 }
 
 /// Fragment for what is shown: its name if it has one, else the link of the run.
-fn fragment_of(session: &Session, is_simple: bool) -> String {
-    let asked = session.named_question().filter(|_| is_simple);
-    let asked = asked.as_ref().or(session.awaited_question());
+fn fragment_of(session: &Session, is_calm: bool) -> String {
+    let question = session.linkable_question().filter(|_| is_calm);
+    let question = question.as_ref().or(session.awaited_question());
     let drawing = Some(&session.workspace.drawing).filter(|_| session.view.panel == Panel::Draw);
     let write_page = session.is_choosing_program().then(|| WRITE_FRAGMENT.to_owned());
     let worksheet = drawing.and_then(DrawingPanel::worksheet_link);
     let lab = session.lab_link().map(str::to_owned);
-    let named =
-        lab.or(write_page).or(worksheet).or_else(|| task_fragment(session)).or_else(|| asked.map(question_fragment));
-    named.or_else(|| session.own_question_fragment()).unwrap_or_else(|| session.fragment())
+    let named_fragment =
+        lab.or(write_page).or(worksheet).or_else(|| task_fragment(session)).or_else(|| question.map(question_fragment));
+    named_fragment.or_else(|| session.own_question_fragment()).unwrap_or_else(|| session.fragment())
 }
 
 /// Writes an entry of the browser's history: a relative address, and the file of a run that no link holds.
@@ -207,6 +206,6 @@ fn write_entry(entry: HistoryEntry, address: &str, file: Option<String>) {
     // Some browsers refuse when it is called too often, or for a large file; the next call will do.
     let _ = match entry {
         HistoryEntry::New => history.push_state_with_url(&file, "", Some(&address)),
-        HistoryEntry::Same => history.replace_state_with_url(&file, "", Some(&address)),
+        HistoryEntry::Current => history.replace_state_with_url(&file, "", Some(&address)),
     };
 }

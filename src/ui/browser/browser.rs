@@ -16,7 +16,7 @@ const LESSONS_KEY: &str = "orrery.lessons";
 const LABS_KEY: &str = "orrery.labs";
 const PROGRAMS_KEY: &str = "orrery.programs";
 const LECTURES_KEY: &str = "orrery.lectures";
-const CODE_KEY: &str = "orrery.code";
+const CODE_DOCKED_KEY: &str = "orrery.code";
 const VIEW_KEY: &str = "orrery.view";
 /// Name of the calm view, in the storage and in the address.
 const SIMPLE_VIEW: &str = "simple";
@@ -130,7 +130,7 @@ pub fn store_presenting(on: bool) {
 /// Whether the page opens in the calm view. `?view=watch` or `?view=tools` decides. Otherwise a page without a run
 /// opens in the view used last, on a first visit the simple one; a page with a run opens with all tools, unless this
 /// tab showed the calm view before a reload.
-pub fn opens_in_simple_view(has_run: bool) -> bool {
+pub fn opens_in_calm_view(has_run: bool) -> bool {
     match query_parameter("view").as_deref() {
         Some(WATCH_VIEW) => return true,
         Some(SIMPLE_VIEW) if !is_embedded() => return true,
@@ -144,8 +144,8 @@ pub fn opens_in_simple_view(has_run: bool) -> bool {
 }
 
 /// The view of the next visit, and of this tab after a reload.
-pub fn store_view(simple: bool) {
-    let name = if simple { SIMPLE_VIEW } else { TOOLS_VIEW };
+pub fn store_view(is_calm: bool) {
+    let name = if is_calm { SIMPLE_VIEW } else { TOOLS_VIEW };
     write_storage(VIEW_KEY, name);
     if let Some(storage) = tab_storage().filter(|_| !is_embedded()) {
         // Without it a reload merely opens all tools.
@@ -176,15 +176,15 @@ pub fn set_single_keys(on: bool) {
 }
 
 pub fn is_code_docked() -> bool {
-    read_storage(CODE_KEY).as_deref() == Some("docked")
+    read_storage(CODE_DOCKED_KEY).as_deref() == Some("docked")
 }
 
 pub fn set_code_docked(docked: bool) {
-    write_storage(CODE_KEY, if docked { "docked" } else { "folded" });
+    write_storage(CODE_DOCKED_KEY, if docked { "docked" } else { "folded" });
 }
 
 /// Scrolls the first highlighted line of the docked pseudocode into sight, and moves nothing else.
-pub fn reveal_code() {
+pub fn scroll_to_active_code() {
     if let Some(viewport) = element("code-room") {
         reveal_highlighted_line(&viewport, 1.0 / 3.0);
     }
@@ -192,8 +192,8 @@ pub fn reveal_code() {
 
 /// Scrolls the first highlighted line of a listing to this fraction of the height, unless it is in sight.
 pub fn reveal_highlighted_line(viewport: &Element, fraction: f64) {
-    if let Ok(Some(lit)) = viewport.query_selector(".is-lit") {
-        let (line, view) = (lit.get_bounding_client_rect(), viewport.get_bounding_client_rect());
+    if let Ok(Some(highlighted)) = viewport.query_selector(".is-lit") {
+        let (line, view) = (highlighted.get_bounding_client_rect(), viewport.get_bounding_client_rect());
         if line.top() < view.top() || line.bottom() > view.bottom() {
             viewport
                 .set_scroll_top(viewport.scroll_top() + (line.top() - view.top() - fraction * view.height()) as i32);
@@ -258,22 +258,26 @@ pub fn address_with_view(fragment: &str, is_watched: bool) -> String {
     // Of two views in an address the first would count.
     let is_replaced = |pair: &str| pair == WATCH_PARAMETER || is_watched && pair.starts_with("view=");
     let others = search.trim_start_matches('?').split('&').filter(|pair| !pair.is_empty() && !is_replaced(pair));
-    let all: Vec<&str> = others.chain(is_watched.then_some(WATCH_PARAMETER)).collect();
+    let parameters: Vec<&str> = others.chain(is_watched.then_some(WATCH_PARAMETER)).collect();
     // Without a query the address needs its path: an empty one would keep the query that it has.
     let path = web_sys::window().and_then(|window| window.location().pathname().ok()).unwrap_or_default();
-    if all.is_empty() { format!("{path}{fragment}") } else { format!("{path}?{}{fragment}", all.join("&")) }
+    if parameters.is_empty() {
+        format!("{path}{fragment}")
+    } else {
+        format!("{path}?{}{fragment}", parameters.join("&"))
+    }
 }
 
-/// Puts text on the clipboard; `done` hears whether that worked.
-pub fn copy_to_clipboard(text: &str, done: impl FnOnce(bool) + 'static) {
-    let Some(window) = web_sys::window() else { return done(false) };
+/// Puts text on the clipboard; `on_done` hears whether that worked.
+pub fn copy_to_clipboard(text: &str, on_done: impl FnOnce(bool) + 'static) {
+    let Some(window) = web_sys::window() else { return on_done(false) };
     // Outside a secure context there is no clipboard at all.
     let navigator: wasm_bindgen::JsValue = window.navigator().into();
     let clipboard = js_sys::Reflect::get(&navigator, &"clipboard".into()).ok().filter(|found| found.is_object());
-    let Some(clipboard) = clipboard else { return done(false) };
+    let Some(clipboard) = clipboard else { return on_done(false) };
     let promise = clipboard.unchecked_into::<web_sys::Clipboard>().write_text(text);
     wasm_bindgen_futures::spawn_local(async move {
-        done(wasm_bindgen_futures::JsFuture::from(promise).await.is_ok());
+        on_done(wasm_bindgen_futures::JsFuture::from(promise).await.is_ok());
     });
 }
 
@@ -317,9 +321,9 @@ pub fn consumes_key(element: Option<Element>, key: &str) -> bool {
 }
 
 /// The title of the page: what it is about, if that has words of its own.
-pub fn set_title(about: Option<&str>) {
+pub fn set_title(subject: Option<&str>) {
     if let Some(document) = document() {
-        document.set_title(&about.map_or("Orrery".to_owned(), |about| format!("{about} · Orrery")));
+        document.set_title(&subject.map_or("Orrery".to_owned(), |subject| format!("{subject} · Orrery")));
     }
 }
 
@@ -343,13 +347,13 @@ pub fn set_style(id: &str, properties: &[(&str, String)]) {
 }
 
 /// Element that has the keyboard focus.
-pub fn focused() -> Option<Element> {
+pub fn focused_element() -> Option<Element> {
     document()?.active_element()
 }
 
 /// Did the element that had the keyboard focus go, or has none had it yet?
 pub fn has_lost_focus() -> bool {
-    focused().is_none_or(|element| element.tag_name() == "BODY")
+    focused_element().is_none_or(|element| element.tag_name() == "BODY")
 }
 
 /// Moves the keyboard focus to the element with this id, if there is one.
@@ -363,9 +367,9 @@ pub fn focus(id: &str) -> bool {
 /// chose, so a refused choice would go on showing.
 pub fn sync_selects() {
     let page = document();
-    let Some(found) = page.and_then(|page| page.query_selector_all("select[data-now]").ok()) else { return };
-    for index in 0..found.length() {
-        let select = found.item(index).and_then(|node| node.dyn_into::<web_sys::HtmlSelectElement>().ok());
+    let Some(selects) = page.and_then(|page| page.query_selector_all("select[data-now]").ok()) else { return };
+    for index in 0..selects.length() {
+        let select = selects.item(index).and_then(|node| node.dyn_into::<web_sys::HtmlSelectElement>().ok());
         let Some(select) = select else { continue };
         select.set_value(&select.get_attribute("data-now").unwrap_or_default());
     }
@@ -379,9 +383,9 @@ pub fn worker_count() -> u32 {
 /// The address of the program's own script, which a worker loads too.
 pub fn script_url() -> Option<String> {
     let page = document()?;
-    let named = page.query_selector("meta[name=\"orrery:program\"]").ok()??.get_attribute("content")?;
+    let relative_url = page.query_selector("meta[name=\"orrery:program\"]").ok()??.get_attribute("content")?;
     let base = page.base_uri().ok()??;
-    Some(web_sys::Url::new_with_base(&named, &base).ok()?.href())
+    Some(web_sys::Url::new_with_base(&relative_url, &base).ok()?.href())
 }
 
 /// Milliseconds since the page, or the worker, began.
@@ -424,8 +428,8 @@ pub fn call_method(owner: &JsValue, name: &str, arguments: &[&JsValue]) -> Resul
     js_sys::Reflect::apply(&method, owner, &js_array(arguments))
 }
 
-pub fn js_array(given: &[&JsValue]) -> js_sys::Array {
-    given.iter().map(|value| (*value).clone()).collect()
+pub fn js_array(values: &[&JsValue]) -> js_sys::Array {
+    values.iter().map(|value| (*value).clone()).collect()
 }
 
 /// An object with these fields.
@@ -442,9 +446,9 @@ pub fn pixel_ratio() -> f64 {
 }
 
 /// Reads a file as text, or tells in a sentence why that cannot be.
-pub fn read_file(file: &web_sys::File, then: impl FnOnce(Result<String, String>) + 'static) {
+pub fn read_file(file: &web_sys::File, on_done: impl FnOnce(Result<String, String>) + 'static) {
     let file = file.clone();
-    wasm_bindgen_futures::spawn_local(async move { then(read_file_text(&file).await) });
+    wasm_bindgen_futures::spawn_local(async move { on_done(read_file_text(&file).await) });
 }
 
 /// Text of a file, however it was saved. The error is the end of a sentence.

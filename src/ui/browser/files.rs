@@ -6,7 +6,7 @@ use super::texts;
 use crate::session::{LectureMessage, LessonMessage, QuestionMessage, Session, SessionMessage};
 
 /// The file with all lectures, beside those of the lessons.
-const LECTURES: &str = "lectures";
+const LECTURES_FILE_ID: &str = "lectures";
 
 /// The files that are on their way.
 #[derive(Default)]
@@ -17,7 +17,7 @@ impl PendingFiles {
     pub fn fetch_wanted(&mut self, session: &Session, dispatch: &Callback<SessionMessage>) {
         let questions = session.wanted_questions().into_iter().map(|algorithm| ("questions", algorithm));
         let lessons = session.wanted_lessons().into_iter().map(|lesson| ("lessons", lesson.to_owned()));
-        let lectures = session.wants_lectures().then(|| ("lessons", LECTURES.to_owned()));
+        let lectures = session.wants_lectures().then(|| ("lessons", LECTURES_FILE_ID.to_owned()));
         let wanted: Vec<_> = questions
             .chain(lessons)
             .chain(lectures)
@@ -33,7 +33,7 @@ impl PendingFiles {
             wasm_bindgen_futures::spawn_local(async move {
                 let text = texts::load_text(&name).await;
                 dispatch.emit(match folder {
-                    _ if id == LECTURES => LectureMessage::Loaded(text).into(),
+                    _ if id == LECTURES_FILE_ID => LectureMessage::Loaded(text).into(),
                     "lessons" => LessonMessage::Loaded(id, text).into(),
                     _ => QuestionMessage::Loaded(id, text).into(),
                 });

@@ -17,7 +17,7 @@ const INLINE_REGIONS: [(&str, SessionMessage); REGION_COUNT - 1] = [
 #[derive(Default)]
 pub struct FocusTracker {
     panel: Panel,
-    open: [bool; REGION_COUNT],
+    is_region_open: [bool; REGION_COUNT],
     /// Element that had the focus before the last message. An element under a panel has lost the focus by the time that
     /// the page is drawn.
     last_focused: Option<HtmlElement>,
@@ -28,31 +28,31 @@ pub struct FocusTracker {
 impl FocusTracker {
     /// Notes which element has the focus, before a message is applied.
     pub fn remember_focused(&mut self) {
-        self.last_focused = browser::focused().and_then(|element| element.dyn_into().ok());
+        self.last_focused = browser::focused_element().and_then(|element| element.dyn_into().ok());
     }
 
     /// Moves the focus into what has opened, or back from what has closed, after the page was drawn.
-    pub fn follow(&mut self, session: &Shown) {
-        let open = [session.view.panel != Panel::None, session.view.looks.shown, session.view.looks.tracks];
-        let panel_changed = std::mem::replace(&mut self.panel, session.view.panel) != session.view.panel;
-        let was_open = std::mem::replace(&mut self.open, open);
+    pub fn follow(&mut self, shown: &Shown) {
+        let is_open = [shown.view.panel != Panel::None, shown.view.looks.shown, shown.view.looks.tracks];
+        let panel_changed = std::mem::replace(&mut self.panel, shown.view.panel) != shown.view.panel;
+        let was_open = std::mem::replace(&mut self.is_region_open, is_open);
         for region in 0..REGION_COUNT {
-            if open[region] && !was_open[region] {
+            if is_open[region] && !was_open[region] {
                 self.return_to[region] = self.last_focused.clone();
             }
             match region {
                 // Where there is something to type, typing is why the panel was opened.
-                0 if open[0] && panel_changed => _ = browser::focus("panel-field") || browser::focus("panel-first"),
+                0 if is_open[0] && panel_changed => _ = browser::focus("panel-field") || browser::focus("panel-first"),
                 0 => {}
-                _ if open[region] && !was_open[region] => _ = browser::focus(INLINE_REGIONS[region - 1].0),
+                _ if is_open[region] && !was_open[region] => _ = browser::focus(INLINE_REGIONS[region - 1].0),
                 _ => {}
             }
             // What was closed by a key of its own has taken the focus with it; elsewhere it stays.
-            if let Some(before) =
-                self.return_to[region].take_if(|_| !open[region]).filter(|_| browser::has_lost_focus())
+            if let Some(previous_element) =
+                self.return_to[region].take_if(|_| !is_open[region]).filter(|_| browser::has_lost_focus())
             {
                 // It may be gone; then the focus stays where the browser puts it.
-                let _ = before.focus();
+                let _ = previous_element.focus();
             }
         }
     }
@@ -61,11 +61,11 @@ impl FocusTracker {
 /// Handles Escape in the region around `target`. `Some(None)`: a drop-down list was closed here. `Some(Some(_))`: the
 /// message that closes the region. `None`: `target` is in no such region.
 pub fn handle_escape(target: &Element) -> Option<Option<SessionMessage>> {
-    let within = |class: &str| target.closest(&format!(".{class}")).ok().flatten();
-    if let Some(list) = within("lacks").filter(|list| list.has_attribute("open")) {
+    let ancestor_with_class = |class: &str| target.closest(&format!(".{class}")).ok().flatten();
+    if let Some(list) = ancestor_with_class("lacks").filter(|list| list.has_attribute("open")) {
         // Fails only for a name that no attribute can have.
         let _ = list.remove_attribute("open");
         return Some(None);
     }
-    INLINE_REGIONS.into_iter().find(|(class, _)| within(class).is_some()).map(|(_, message)| Some(message))
+    INLINE_REGIONS.into_iter().find(|(class, _)| ancestor_with_class(class).is_some()).map(|(_, message)| Some(message))
 }

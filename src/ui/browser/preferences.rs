@@ -14,7 +14,7 @@ pub struct PreferenceChanges {
     advances_presentation: bool,
     /// Number of changes to the progress in lessons.
     lesson_changes: u32,
-    was_simple: bool,
+    was_calm: bool,
 }
 
 impl PreferenceChanges {
@@ -28,14 +28,14 @@ impl PreferenceChanges {
             was_presenting: session.view.presenting.is_some(),
             advances_presentation: matches!(message, SessionMessage::Present(PresentMessage::On)),
             lesson_changes: session.workspace.learning.noted,
-            was_simple: calm::is_simple(session),
+            was_calm: calm::is_calm(session),
         }
     }
 
     pub fn store_changed(self, session: &Session) {
-        let presenting = session.view.presenting.is_some();
+        let is_presenting = session.view.presenting.is_some();
         // A theme chosen for a presentation is not stored.
-        if self.sets_theme && !presenting {
+        if self.sets_theme && !is_presenting {
             browser::store_theme(session.view.looks.theme);
         }
         if self.sets_keys {
@@ -45,13 +45,13 @@ impl PreferenceChanges {
             browser::store_lessons(&session.workspace.learning.progress.write());
         }
         // Nor is the view that a presentation shows.
-        if calm::is_simple(session) != self.was_simple && !presenting && !self.was_presenting && !session.is_writing() {
-            browser::store_view(!self.was_simple);
+        if calm::is_calm(session) != self.was_calm && !is_presenting && !self.was_presenting && !session.is_writing() {
+            browser::store_view(!self.was_calm);
         }
-        if presenting != self.was_presenting {
-            presentation::set_full_screen(presenting);
-            browser::store_presenting(presenting);
-        } else if presenting && self.advances_presentation && !browser::is_full_screen() {
+        if is_presenting != self.was_presenting {
+            presentation::set_full_screen(is_presenting);
+            browser::store_presenting(is_presenting);
+        } else if is_presenting && self.advances_presentation && !browser::is_full_screen() {
             // Escape, a reload and the window of the notes each take the full screen away, and only a press can ask for it again.
             presentation::set_full_screen(true);
         }

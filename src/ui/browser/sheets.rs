@@ -8,12 +8,12 @@ use wasm_bindgen::{JsCast, JsValue};
 use super::browser;
 
 thread_local! {
-    static ADOPTED: RefCell<Vec<&'static str>> = const { RefCell::new(Vec::new()) };
+    static ADOPTED_STYLES: RefCell<Vec<&'static str>> = const { RefCell::new(Vec::new()) };
 }
 
 /// Gives the page these styles, once.
 pub fn adopt_styles(styles: &'static str) {
-    let is_new = ADOPTED.with_borrow_mut(|adopted| {
+    let is_new = ADOPTED_STYLES.with_borrow_mut(|adopted| {
         let is_new = !adopted.iter().any(|known| std::ptr::eq(*known, styles));
         adopted.extend(is_new.then_some(styles));
         is_new
@@ -27,8 +27,8 @@ pub fn adopt_styles(styles: &'static str) {
 /// The security policy allows no style elements, but sheets that a script of the page makes.
 fn add_style_sheet(styles: &str) -> Result<(), JsValue> {
     let page = browser::document().ok_or(JsValue::NULL)?;
-    let make: js_sys::Function = Reflect::get(&js_sys::global(), &"CSSStyleSheet".into())?.dyn_into()?;
-    let sheet = Reflect::construct(&make, &Array::new())?;
+    let constructor: js_sys::Function = Reflect::get(&js_sys::global(), &"CSSStyleSheet".into())?.dyn_into()?;
+    let sheet = Reflect::construct(&constructor, &Array::new())?;
     browser::call_method(&sheet, "replaceSync", &[&styles.into()])?;
     let sheets = Array::from(&Reflect::get(&page, &"adoptedStyleSheets".into())?);
     sheets.push(&sheet);

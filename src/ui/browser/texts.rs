@@ -34,8 +34,8 @@ pub async fn load_text(name: &str) -> Option<String> {
 pub fn prefetch_when_idle() {
     let window = web_sys::window();
     let connection = window.as_ref().and_then(|window| Reflect::get(&window.navigator(), &"connection".into()).ok());
-    let saves = connection.and_then(|connection| Reflect::get(&connection, &"saveData".into()).ok());
-    if saves.is_some_and(|saves| saves.is_truthy()) {
+    let save_data = connection.and_then(|connection| Reflect::get(&connection, &"saveData".into()).ok());
+    if save_data.is_some_and(|save_data| save_data.is_truthy()) {
         return;
     }
     Timeout::new(PREFETCH_DELAY_MS, || spawn_local(async { _ = prefetch_all().await })).forget();
@@ -54,8 +54,8 @@ pub async fn prefetch_all() -> bool {
 }
 
 async fn fetch(address: &str) -> Option<String> {
-    let answer = web_sys::window()?.fetch_with_str(address);
-    let response: web_sys::Response = JsFuture::from(answer).await.ok()?.dyn_into().ok()?;
+    let promise = web_sys::window()?.fetch_with_str(address);
+    let response: web_sys::Response = JsFuture::from(promise).await.ok()?.dyn_into().ok()?;
     if !response.ok() {
         return None;
     }

@@ -2,13 +2,13 @@
 
 use yew::prelude::*;
 
-use super::picture::{CUT_BUTTON_ID, TURN_BUTTON_ID, answer_id, handle_id};
+use super::picture::{CUT_BUTTON_ID, TURN_BUTTON_ID, answer_id, cut_handle_id};
 use crate::model::ProcessId;
 use crate::question::GivenAnswer;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::{AnswerView, DrawnCut, Phase, QuestionMessage, QuestionView, SessionMessage};
 use crate::ui::browser::browser;
-use crate::ui::layout::header::emit;
+use crate::ui::layout::header::on_click_send;
 use crate::ui::widgets::icon::{icon, sized_icon};
 
 /// Lengths of an answer beyond which its font gets smaller: each answer has the same space.
@@ -16,25 +16,25 @@ const LONG_ANSWER_CHARS: usize = 18;
 const VERY_LONG_ANSWER_CHARS: usize = 36;
 
 /// Buttons of the answers. With `is_vote` a chosen answer is only shown, not graded.
-pub fn answers(question: &QuestionView, is_vote: bool, dispatch: &Callback<SessionMessage>) -> Html {
+pub fn answer_buttons(question: &QuestionView, is_vote: bool, dispatch: &Callback<SessionMessage>) -> Html {
     let list = question.answers.iter().enumerate().map(|(index, answer)| {
         let id = answer_id(index);
         let message = match is_vote {
             true => QuestionMessage::Vote(Some(index as u16)),
             false => QuestionMessage::Answer(GivenAnswer::Choice(index as u16)),
         };
-        let inside = if question.phase == Phase::Open {
-            open_answer(&id, index, answer, emit(dispatch, message))
+        let content = if question.phase == Phase::Open {
+            answer_button(&id, index, answer, on_click_send(dispatch, message))
         } else {
             decided_answer(&id, answer)
         };
-        html! { <li key={id}>{ inside }</li> }
+        html! { <li key={id}>{ content }</li> }
     });
     html! {
         <>
             if let Some(label) = question.turn.as_ref().filter(|_| !question.turned) {
                 <button key={TURN_BUTTON_ID} type="button" id={TURN_BUTTON_ID} class={classes!("turn", "primary", size_class(label))}
-                    onclick={emit(dispatch, QuestionMessage::Turn)}>
+                    onclick={on_click_send(dispatch, QuestionMessage::Turn)}>
                     { sized_icon(GlyphKind::IconTurn, 18, "") }<span>{ label.clone() }</span>
                     if label.chars().count() <= LONG_ANSWER_CHARS { <small>{ "change it" }</small> }
                 </button>
@@ -45,7 +45,7 @@ pub fn answers(question: &QuestionView, is_vote: bool, dispatch: &Callback<Sessi
     }
 }
 
-fn open_answer(id: &str, index: usize, answer: &AnswerView, onclick: Callback<MouseEvent>) -> Html {
+fn answer_button(id: &str, index: usize, answer: &AnswerView, onclick: Callback<MouseEvent>) -> Html {
     let number = (index + 1).to_string();
     html! {
         <button type="button" id={id.to_owned()} class={classes!("answer", size_class(&answer.text))} aria-keyshortcuts={number.clone()} {onclick}>
@@ -70,27 +70,27 @@ fn cut_answer(cut: &DrawnCut, question: &QuestionView, dispatch: &Callback<Sessi
     let handle = |index: usize| {
         let process = ProcessId(index as u16);
         let dispatch = dispatch.clone();
-        let moved = Callback::from(move |event: InputEvent| {
-            let events = browser::field_number(&event);
-            if let Some(events) = events {
-                dispatch.emit(QuestionMessage::MoveCut(process, events).into());
+        let on_move = Callback::from(move |event: InputEvent| {
+            let events_before = browser::field_number(&event);
+            if let Some(events_before) = events_before {
+                dispatch.emit(QuestionMessage::MoveCut(process, events_before).into());
             }
         });
-        let after = match cut.lanes[index] {
+        let position_text = match cut.lanes[index] {
             1 => "before its first event".to_owned(),
             _ => format!("after step {}", cut.last.get(index).copied().unwrap_or_default()),
         };
         html! {
-            <input key={handle_id(index as u32)} id={handle_id(index as u32)} class="handle" type="range" min="1"
+            <input key={cut_handle_id(index as u32)} id={cut_handle_id(index as u32)} class="handle" type="range" min="1"
                 max={cut.most.get(index).copied().unwrap_or(1).to_string()} value={cut.lanes[index].to_string()}
-                aria-label={format!("The cut at process {process}")} aria-valuetext={after} oninput={moved} />
+                aria-label={format!("The cut at process {process}")} aria-valuetext={position_text} oninput={on_move} />
         }
     };
     let message = QuestionMessage::Answer(GivenAnswer::Cut(cut.lanes.clone()));
     html! {
         <>
             { for (0..cut.lanes.len()).map(handle) }
-            <button key={CUT_BUTTON_ID} type="button" id={CUT_BUTTON_ID} class="answer" title="Press a lane to move the cut there" onclick={emit(dispatch, message)}>
+            <button key={CUT_BUTTON_ID} type="button" id={CUT_BUTTON_ID} class="answer" title="Press a lane to move the cut there" onclick={on_click_send(dispatch, message)}>
                 <span class="answer-key" aria-hidden="true"></span><span>{ "Your cut" }</span>
             </button>
         </>

@@ -7,30 +7,30 @@ use crate::scene::draw::glyph::GlyphKind;
 use crate::session::{
     LensMessage, PanelMessage, Phase, PlaybackMessage, QuestionMessage, QuestionView, SessionMessage, Shown,
 };
-use crate::ui::layout::header::emit;
+use crate::ui::layout::header::on_click_send;
 use crate::ui::widgets::icon::{icon, sized_icon};
 
 /// Id of the button that leads to the next question.
-pub const NEXT_ID: &str = "next-question";
+pub const NEXT_BUTTON_ID: &str = "next-question";
 
-pub fn footer(session: &Shown, question: Option<&QuestionView>, dispatch: &Callback<SessionMessage>) -> Html {
+pub fn footer(shown: &Shown, question: Option<&QuestionView>, dispatch: &Callback<SessionMessage>) -> Html {
     html! {
         <footer class="foot">
             // In the order of the Tab key this follows the answers.
             <div class="foot-next">
                 if let Some(question) = question {
-                    { lens_button(session, question, dispatch) }
+                    { lens_button(shown, question, dispatch) }
                     { wrong_answer_reason(question) }
                     if question.phase == Phase::Told && question.has_next {
-                        <button key="next" type="button" id={NEXT_ID} class="wide boxed" onclick={emit(dispatch, QuestionMessage::Next)}>{ "Next question" }</button>
+                        <button key="next" type="button" id={NEXT_BUTTON_ID} class="wide boxed" onclick={on_click_send(dispatch, QuestionMessage::Next)}>{ "Next question" }</button>
                     } else if question.is_last {
-                        <button key="next" type="button" id={NEXT_ID} class="wide boxed" onclick={emit(dispatch, QuestionMessage::ShowSummary)}>{ "What was learnt" }</button>
+                        <button key="next" type="button" id={NEXT_BUTTON_ID} class="wide boxed" onclick={on_click_send(dispatch, QuestionMessage::ShowSummary)}>{ "What was learnt" }</button>
                     }
                 }
             </div>
             <div class="foot-time">
-                { transport(session, question, dispatch) }
-                <p class="foot-hint">{ hint(session, question) }</p>
+                { playback_controls(shown, question, dispatch) }
+                <p class="foot-hint">{ hint(shown, question) }</p>
             </div>
         </footer>
     }
@@ -46,22 +46,22 @@ pub fn playback_button(
     glyph: GlyphKind,
 ) -> Html {
     html! {
-        <button type="button" {class} {disabled} aria-label={label} title={label} onclick={emit(dispatch, message)}>{ sized_icon(glyph, 18, "") }</button>
+        <button type="button" {class} {disabled} aria-label={label} title={label} onclick={on_click_send(dispatch, message)}>{ sized_icon(glyph, 18, "") }</button>
     }
 }
 
-fn transport(session: &Shown, question: Option<&QuestionView>, dispatch: &Callback<SessionMessage>) -> Html {
-    let playing = session.playback.playing;
+fn playback_controls(shown: &Shown, question: Option<&QuestionView>, dispatch: &Callback<SessionMessage>) -> Html {
+    let playing = shown.playback.playing;
     // Playback stops at an open question.
     let is_blocked =
-        question.is_some_and(|question| question.phase == Phase::Open && session.playback.event >= question.stop);
+        question.is_some_and(|question| question.phase == Phase::Open && shown.playback.event >= question.stop);
     let button =
         |message, class, label, disabled, glyph| playback_button(dispatch, message, class, label, disabled, glyph);
     let play = if playing { (GlyphKind::IconPause, "Pause") } else { (GlyphKind::IconPlay, "Play") };
     html! {
         <>
-            { button(PlaybackMessage::Start, "go only-wide", "To the start", session.playback.event == 0, GlyphKind::IconStart) }
-            { button(PlaybackMessage::Step(-1), "go", "Back one event", session.playback.event == 0, GlyphKind::IconPrev) }
+            { button(PlaybackMessage::Start, "go only-wide", "To the start", shown.playback.event == 0, GlyphKind::IconStart) }
+            { button(PlaybackMessage::Step(-1), "go", "Back one event", shown.playback.event == 0, GlyphKind::IconPrev) }
             { button(PlaybackMessage::TogglePlay, "go boxed", play.1, is_blocked, play.0) }
             { button(PlaybackMessage::Step(1), "go", "Forward one event", is_blocked, GlyphKind::IconNext) }
         </>
@@ -69,9 +69,9 @@ fn transport(session: &Shown, question: Option<&QuestionView>, dispatch: &Callba
 }
 
 /// Hint on what the person can do now.
-fn hint(session: &Shown, question: Option<&QuestionView>) -> &'static str {
+fn hint(shown: &Shown, question: Option<&QuestionView>) -> &'static str {
     match question {
-        Some(question) if picture::is_before_question(session, question) => {
+        Some(question) if picture::is_before_question(shown, question) => {
             "You look back. Forward leads to the question again."
         }
         Some(question) if question.phase == Phase::Open && question.cut.is_some() => {
@@ -83,8 +83,8 @@ fn hint(session: &Shown, question: Option<&QuestionView>) -> &'static str {
 }
 
 /// Button that limits the picture to what the process in question knows.
-fn lens_button(session: &Shown, question: &QuestionView, dispatch: &Callback<SessionMessage>) -> Html {
-    let lens_process = session.lens.process;
+fn lens_button(shown: &Shown, question: &QuestionView, dispatch: &Callback<SessionMessage>) -> Html {
+    let lens_process = shown.lens.process;
     let Some(process) = lens_process.or(question.about.filter(|_| question.phase == Phase::Open)) else {
         return html! {};
     };
@@ -106,8 +106,10 @@ fn lens_button(session: &Shown, question: &QuestionView, dispatch: &Callback<Ses
 /// The reason against an answer: the person's own if that was wrong, else the first that was. Another question has another
 /// element, so that its reason is closed.
 fn wrong_answer_reason(question: &QuestionView) -> Html {
-    let wrong = || question.answers.iter().filter(|answer| !answer.happened && answer.why.is_some());
-    let Some(answer) = wrong().find(|answer| answer.chosen).or_else(|| wrong().next()) else { return html! {} };
+    let wrong_answers = || question.answers.iter().filter(|answer| !answer.happened && answer.why.is_some());
+    let Some(answer) = wrong_answers().find(|answer| answer.chosen).or_else(|| wrong_answers().next()) else {
+        return html! {};
+    };
     html! {
         <details key={question.ask.clone()} class="reason">
             <summary class="wide"><span>{ format!("Why not {}?", inline_answer(&answer.text)) }</span></summary>

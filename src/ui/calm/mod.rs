@@ -28,7 +28,7 @@ use crate::ui::app::{App, AppMessage};
 use crate::ui::browser::browser;
 
 /// The first question of a first visit.
-pub fn first_question() -> QuestionMessage {
+pub fn first_question_message() -> QuestionMessage {
     let (algorithm, scenario) = (Some("two-phase-commit".to_owned()), "both-voted-yes".to_owned());
     QuestionMessage::Open(QuestionRef { algorithm, scenario, index: 0 })
 }
@@ -43,36 +43,37 @@ pub struct WatchParts {
     pub announcement: String,
 }
 
-/// The page. `session` is what may be shown: while a question is open it holds nothing that comes later.
+/// The page. `shown` is what may be shown: while a question is open it holds nothing that comes later.
 pub fn page(
-    session: &Shown,
+    shown: &Shown,
     (canvas, tooltip): (&NodeRef, &NodeRef),
     link: &Scope<App>,
     dispatch: &Callback<SessionMessage>,
-    watched: Option<&WatchParts>,
+    watch_parts: Option<&WatchParts>,
 ) -> Html {
-    let question = session.question_view();
+    let question = shown.question_view();
     let question = question.as_ref();
-    let label = format!("{} up to now", session.card().name);
+    let label = format!("{} up to now", shown.card().name);
     // Before its event a question waits.
-    let waits = question.is_some_and(|question| question.phase == Phase::Open && session.is_away_from(question));
+    let is_question_waiting =
+        question.is_some_and(|question| question.phase == Phase::Open && shown.is_playhead_away_from(question));
     // The keyboard comes to the answers first, and to the top line last; `static/calm.css` puts that above all.
     html! {
         <>
             <main class="question">
-                { watched.map_or_else(|| heading::heading(session, question, dispatch), |watched| watched.heading.clone()) }
-                <div class={classes!("sheet", waits.then_some("waits"))}>
+                { watch_parts.map_or_else(|| heading::heading(shown, question, dispatch), |watch_parts| watch_parts.heading.clone()) }
+                <div class={classes!("sheet", is_question_waiting.then_some("waits"))}>
                     <canvas ref={canvas.clone()} role="img" aria-label={label} aria-describedby={sheet::DESCRIPTION_ID}
                         onpointerdown={link.callback(AppMessage::CalmPress)} onwheel={link.callback(AppMessage::CalmWheel)}
                         onpointermove={link.callback(AppMessage::CalmMove)} onclick={link.callback(AppMessage::CalmClick)} onpointerleave={link.callback(|_| AppMessage::PointerLeave)} />
                     <p id={sheet::DESCRIPTION_ID} class="unseen"></p>
-                    if let Some(question) = question { { answers::answers(question, session.view.is_voting, dispatch) }{ vote::vote_card(question, dispatch) } }
-                    if let Some(watched) = watched { { watched.overlay.clone() } }
+                    if let Some(question) = question { { answers::answer_buttons(question, shown.view.is_voting, dispatch) }{ vote::vote_card(question, dispatch) } }
+                    if let Some(watch_parts) = watch_parts { { watch_parts.overlay.clone() } }
                     <div class="tooltip" ref={tooltip.clone()} aria-hidden="true"></div>
                 </div>
             </main>
-            { watched.map_or_else(|| foot::footer(session, question, dispatch), |watched| watched.footer.clone()) }
-            { top_bar(session, dispatch) }
+            { watch_parts.map_or_else(|| foot::footer(shown, question, dispatch), |watch_parts| watch_parts.footer.clone()) }
+            { top_bar(shown, dispatch) }
         </>
     }
 }
@@ -95,8 +96,8 @@ pub fn click_message(session: &Session, hit: HitTarget) -> Option<SessionMessage
 }
 
 /// Is this a session that the calm view shows?
-pub fn is_simple(session: &Shown) -> bool {
-    session.view.density == Density::Simple
+pub fn is_calm(shown: &Shown) -> bool {
+    shown.view.density == Density::Simple
 }
 
 /// Whether the effect of this message shows only in the workbench.
@@ -143,8 +144,8 @@ pub fn key_message(session: &Session, key: &str, shift: bool) -> Option<SessionM
 }
 
 /// Text for screen readers: the consequence once the run has decided, and each step that a person takes.
-pub fn announcement(whole: &Session) -> String {
-    let session = whole.visible();
+pub fn announcement(full_session: &Session) -> String {
+    let session = full_session.visible();
     match session.question_view() {
         Some(question)
             if question.phase == Phase::Told && session.playback.event == question.until.unwrap_or_default() =>
@@ -155,7 +156,7 @@ pub fn announcement(whole: &Session) -> String {
         _ if session.playback.playing => String::new(),
         question => question
             .and_then(|question| heading::step_sentence(session, &question))
-            .unwrap_or_else(|| whole.feedback.spoken.clone()),
+            .unwrap_or_else(|| full_session.feedback.spoken.clone()),
     }
 }
 
@@ -166,15 +167,15 @@ pub struct QuestionFocus(Option<(Phase, String)>);
 impl QuestionFocus {
     /// After the page was drawn anew. What had the keyboard's focus may be gone: it goes to what can be done next.
     pub fn follow(&mut self, question: Option<&QuestionView>) {
-        let now = question.map(|question| (question.phase, question.ask.clone()));
-        if now == self.0 {
+        let current = question.map(|question| (question.phase, question.ask.clone()));
+        if current == self.0 {
             return;
         }
         browser::set_title(question.map(|question| question.ask.as_str()));
-        let is_first = std::mem::replace(&mut self.0, now).is_none();
+        let is_first = std::mem::replace(&mut self.0, current).is_none();
         match question.map(|question| question.phase) {
             _ if is_first || !browser::has_lost_focus() => {}
-            Some(Phase::Told) => _ = browser::focus(picture::TURN_BUTTON_ID) || browser::focus(foot::NEXT_ID),
+            Some(Phase::Told) => _ = browser::focus(picture::TURN_BUTTON_ID) || browser::focus(foot::NEXT_BUTTON_ID),
             Some(Phase::Open) => _ = browser::focus(&picture::answer_id(0)),
             _ => {}
         }

@@ -13,7 +13,7 @@ pub const TURN_BUTTON_ID: &str = "turn";
 pub const CUT_BUTTON_ID: &str = "own-cut";
 
 /// The handle of the cut at a process, as an element for the keyboard.
-pub fn handle_id(process: u32) -> String {
+pub fn cut_handle_id(process: u32) -> String {
     format!("handle-{process}")
 }
 
@@ -29,14 +29,14 @@ const ANSWERS_LIFT_PX: f32 = 54.0;
 pub type ElementRects = Vec<(String, Rect)>;
 
 /// Does somebody look at what was before the open question?
-pub fn is_before_question(session: &Shown, question: &QuestionView) -> bool {
-    question.phase == Phase::Open && session.playback.event < question.stop
+pub fn is_before_question(shown: &Shown, question: &QuestionView) -> bool {
+    question.phase == Phase::Open && shown.playback.event < question.stop
 }
 
 /// The answer that this mark stands for, while it can be given.
 pub fn answer_message(question: &QuestionView, hit: HitTarget) -> Option<QuestionMessage> {
     let is_open = question.phase == Phase::Open;
-    let (_, number) = question.choices().into_iter().find(|(choice, _)| is_open && *choice == hit)?;
+    let (_, number) = question.answer_marks().into_iter().find(|(choice, _)| is_open && *choice == hit)?;
     Some(QuestionMessage::Answer(GivenAnswer::Choice(number - 1)))
 }
 
@@ -45,14 +45,14 @@ pub fn button_rects(
     layout: &Layout,
     connectors: &mut Vec<Way>,
     question: &QuestionView,
-    is_before: bool,
+    is_looking_back: bool,
 ) -> ElementRects {
     let lanes = layout.lanes();
     // Without a process in question the answers stand in the middle.
     let Some(lane) = question.about.or(lanes.get(lanes.len() / 2).map(|lane| lane.0)) else { return Vec::new() };
     // A cut that is drawn has a button of its own.
-    let cut_buttons = usize::from(question.cut.is_some());
-    let mut buttons = layout.buttons(lane, question.answers.len() + cut_buttons);
+    let cut_button_count = usize::from(question.cut.is_some());
+    let mut buttons = layout.buttons(lane, question.answers.len() + cut_button_count);
     if layout.is_vertical() && question.phase == Phase::Told {
         // The turn button needs space under them.
         buttons.iter_mut().for_each(|button| button.y -= ANSWERS_LIFT_PX);
@@ -65,8 +65,8 @@ pub fn button_rects(
         turn_rect = buttons.pop().unwrap_or(turn_rect);
     }
     for (answer, button) in question.answers.iter().zip(&buttons) {
-        let line = match question.phase {
-            Phase::Open if !is_before => Line::Open,
+        let line_style = match question.phase {
+            Phase::Open if !is_looking_back => Line::Open,
             Phase::Running if answer.chosen => Line::Chosen,
             Phase::Told if answer.happened => Line::Happened,
             Phase::Told if answer.chosen => Line::Chosen,
@@ -77,7 +77,7 @@ pub fn button_rects(
             _ => None,
         };
         if let Some(from) = answer_process.or(question.about) {
-            connectors.push(Way { from, to: layout.connector_end(button), line });
+            connectors.push(Way { from, to: layout.connector_end(button), line: line_style });
         }
     }
     let mut rects: ElementRects = Vec::new();
@@ -92,7 +92,7 @@ pub fn button_rects(
         connectors.push(Way { from: lane, to: layout.connector_end(&button), line: Line::Act });
         rects.push((TURN_BUTTON_ID.to_owned(), button));
     }
-    if cut_buttons > 0
+    if cut_button_count > 0
         && let Some(button) = buttons.pop()
     {
         rects.push((CUT_BUTTON_ID.to_owned(), button));

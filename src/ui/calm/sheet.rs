@@ -40,7 +40,7 @@ pub struct CalmPicture {
     /// Position of the playhead along time, as it was painted last, px.
     playhead_px: f32,
     /// Event and canvas size for which the buttons were placed; `None` after a change of the session.
-    placed_for: Option<(u32, (f32, f32))>,
+    buttons_placed_for: Option<(u32, (f32, f32))>,
     /// Lines from the lanes to those buttons.
     connectors: Vec<Way>,
 }
@@ -54,13 +54,13 @@ impl CalmPicture {
             reduces_motion: false,
             description: String::new(),
             playhead_px: 0.0,
-            placed_for: None,
+            buttons_placed_for: None,
             connectors: Vec::new(),
         })
     }
 
     /// The colours, and whether motion is unwelcome.
-    pub fn set_colours(&mut self, colours: Rc<Colours>, reduces_motion: bool) {
+    pub fn set_appearance(&mut self, colours: Rc<Colours>, reduces_motion: bool) {
         (self.colours, self.reduces_motion) = (colours, reduces_motion);
     }
 
@@ -69,51 +69,51 @@ impl CalmPicture {
     }
 
     /// Notices what the session did since the last time.
-    pub fn follow(&mut self, whole: &Session) {
-        self.placed_for = None;
-        self.motion.follow(whole.calm_run(), whole.pace(), self.reduces_motion);
+    pub fn follow(&mut self, full_session: &Session) {
+        self.buttons_placed_for = None;
+        self.motion.follow(full_session.calm_run(), full_session.pace(), self.reduces_motion);
     }
 
     /// Draws a frame. Returns how many events playback wants to go on, and whether another frame is needed.
-    pub fn tick(&mut self, whole: &Session, elapsed: f64) -> (u32, bool) {
-        let events = self.motion.advance(whole, whole.pace(), elapsed as f32);
-        self.paint(whole);
-        (events, whole.playback.playing || self.motion.is_animating())
+    pub fn tick(&mut self, full_session: &Session, elapsed_ms: f64) -> (u32, bool) {
+        let events_due = self.motion.advance(full_session, full_session.pace(), elapsed_ms as f32);
+        self.paint(full_session);
+        (events_due, full_session.playback.playing || self.motion.is_animating())
     }
 
     /// Paints the picture as it is now, and puts the buttons where it has room for them.
-    pub fn paint(&mut self, whole: &Session) {
+    pub fn paint(&mut self, full_session: &Session) {
         let (width, height) = self.surface.size();
         if width <= 0.0 || height <= 0.0 {
             return;
         }
-        let screen = match whole.view.presenting {
+        let screen = match full_session.view.presenting {
             Some(_) => Screen::Room,
             None if browser::matches_media(NARROW_WINDOW_QUERY) => Screen::Phone,
             None => Screen::Laptop,
         };
-        let session = whole.calm_run();
-        let watched = tools::loaded().filter(|_| whole.is_watched());
+        let session = full_session.calm_run();
+        let watch_tools = tools::loaded().filter(|_| full_session.is_watched());
         let (moment, lag) = match self.motion.step_progress() {
             Some((to, progress)) => Shown::calm_timing(to as f32 - 1.0, progress),
             None => (session.playback.event as f32, 0.0),
         };
         let mut input = session.scene_input(moment, None, 1.0);
-        if watched.is_none() || matches!(input.selection, Selection::Event(_)) {
+        if watch_tools.is_none() || matches!(input.selection, Selection::Event(_)) {
             // The question or the sentence says what to look at.
             input.selection = Selection::Nothing;
         }
-        let mut options = Options { scroll_lag: lag, ..whole.calm_options(screen) };
-        if let Some(tools) = watched {
+        let mut options = Options { scroll_lag: lag, ..full_session.calm_options(screen) };
+        if let Some(tools) = watch_tools {
             (tools.set_watch_options)(session, &mut options);
         }
         // The buttons rest while a step is animated, so most frames need no layout for them.
-        let now = (input.event, (width, height));
-        if self.placed_for.replace(now) != Some(now) {
-            self.place_buttons(whole, &Layout::of(&input, &options, width, height), (width, height));
+        let layout_key = (input.event, (width, height));
+        if self.buttons_placed_for.replace(layout_key) != Some(layout_key) {
+            self.place_buttons(full_session, &Layout::of(&input, &options, width, height), (width, height));
         }
         // A QR code stands in the place of the answers; in a low window they are above the picture.
-        let has_qr_code = whole.view.presenting.is_some_and(|presenting| presenting.code);
+        let has_qr_code = full_session.view.presenting.is_some_and(|presenting| presenting.code);
         if !(has_qr_code || (screen == Screen::Phone && browser::matches_media(LOW_WINDOW_QUERY))) {
             options.ways.clone_from(&self.connectors);
         }
@@ -124,11 +124,11 @@ impl CalmPicture {
     }
 
     /// Moves the buttons to their places in this layout, and notes the lines that lead to them.
-    fn place_buttons(&mut self, whole: &Session, layout: &Layout, size: (f32, f32)) {
-        let session = whole.calm_run();
+    fn place_buttons(&mut self, full_session: &Session, layout: &Layout, size: (f32, f32)) {
+        let session = full_session.calm_run();
         self.playhead_px = layout.playhead();
         self.connectors.clear();
-        if let Some(tools) = tools::loaded().filter(|_| whole.is_watched()) {
+        if let Some(tools) = tools::loaded().filter(|_| full_session.is_watched()) {
             move_elements(&(tools.watch_button_rects)(session, layout, size));
         }
         if let Some(question) = session.question_view() {
@@ -142,8 +142,8 @@ impl CalmPicture {
     }
 
     /// Puts the choices beside what was touched, where they have room.
-    fn move_touch_menu(&self, session: &Shown, (width, height): (f32, f32)) {
-        let Some(target) = session.selection.selection.hit() else { return };
+    fn move_touch_menu(&self, shown: &Shown, (width, height): (f32, f32)) {
+        let Some(target) = shown.selection.selection.hit() else { return };
         // A process has its name at the lane, too; its disc was drawn last.
         let hit = self.surface.list.hits.iter().rfind(|hit| hit.id == target);
         let at = hit.map(|hit| match hit.shape {
@@ -151,8 +151,9 @@ impl CalmPicture {
             HitShape::Segment(from, to) => from.lerp(to, 0.5),
             _ => pt(0.5 * width, 0.5 * height),
         });
-        let gap = self.link_segments().into_iter().find(|(_, _, ends)| HitTarget::Link(ends.0, ends.1) == target);
-        let Some(at) = at.or(gap.map(|(from, to, _)| from.lerp(to, 0.5))) else { return };
+        let link_segment =
+            self.link_segments().into_iter().find(|(_, _, ends)| HitTarget::Link(ends.0, ends.1) == target);
+        let Some(at) = at.or(link_segment.map(|(from, to, _)| from.lerp(to, 0.5))) else { return };
         let left = (at.x + 40.0).min(width - 320.0).max(8.0);
         // Shifted by the same share of its own height, so that the menu stays inside the picture.
         let percent = (100.0 * at.y / height).clamp(4.0, 96.0);
@@ -162,10 +163,10 @@ impl CalmPicture {
 
     /// Boxes of the handles of a cut.
     fn handle_rects(&self) -> ElementRects {
-        let top = self.surface.top();
+        let top = self.surface.offset_top();
         let handle = |hit: &Hit| match (hit.id, &hit.shape) {
             (HitTarget::Handle(process), HitShape::Circle(at, _)) => {
-                Some((picture::handle_id(process), Rect::centred(*at + pt(0.0, top), HANDLE_SIZE, HANDLE_SIZE)))
+                Some((picture::cut_handle_id(process), Rect::centred(*at + pt(0.0, top), HANDLE_SIZE, HANDLE_SIZE)))
             }
             _ => None,
         };
@@ -200,7 +201,7 @@ impl CalmPicture {
     /// The link whose segment of the playhead line is at this point.
     pub fn link_at(&self, x: f32, y: f32) -> Option<HitTarget> {
         let point = pt(x, y);
-        let near = |(from, to, _): &(Point, Point, (u16, u16))| {
+        let is_near = |(from, to, _): &(Point, Point, (u16, u16))| {
             let is_within = |value: f32, start: f32, end: f32| value > start.min(end) && value < start.max(end);
             let (across, start, end) = if browser::matches_media(NARROW_WINDOW_QUERY) {
                 (point.x, from.x, to.x)
@@ -209,7 +210,7 @@ impl CalmPicture {
             };
             (self.axis_position(x, y) - self.playhead_px).abs() < MIN_HIT_SIZE && is_within(across, start, end)
         };
-        self.link_segments().into_iter().find(near).map(|(_, _, (from, to))| HitTarget::Link(from, to))
+        self.link_segments().into_iter().find(is_near).map(|(_, _, (from, to))| HitTarget::Link(from, to))
     }
 
     /// The lane at this point, and the last event on it that stands before the point.

@@ -2,43 +2,43 @@
 
 use yew::prelude::*;
 
-use super::first_question;
+use super::first_question_message;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::{
     DrawMessage, Panel, PanelMessage, PresentMessage, QuestionMessage, SessionMessage, Shown, WriteMessage,
 };
-use crate::ui::layout::header::{emit, theme_button};
+use crate::ui::layout::header::{on_click_send, theme_button};
 use crate::ui::widgets::icon::{icon, sized_icon};
 use crate::ui::widgets::menu;
 
-pub fn top_bar(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
-    let search = emit(dispatch, PanelMessage::Show(Panel::Search));
+pub fn top_bar(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
+    let search = on_click_send(dispatch, PanelMessage::Show(Panel::Search));
     html! {
         <header class="top">
-            <button type="button" class="brand" title="To the first question" onclick={emit(dispatch, first_question())}>{ sized_icon(GlyphKind::IconOrrery, 20, "") }{ "Orrery" }</button>
-            <nav class="places" aria-label="Places">{ navigation_buttons(session, dispatch) }</nav>
+            <button type="button" class="brand" title="To the first question" onclick={on_click_send(dispatch, first_question_message())}>{ sized_icon(GlyphKind::IconOrrery, 20, "") }{ "Orrery" }</button>
+            <nav class="places" aria-label="Places">{ navigation_buttons(shown, dispatch) }</nav>
             <button type="button" class="top-search" aria-label="Search" onclick={search}>
-                { icon(GlyphKind::IconSearch) }<span>{ "Search" }</span><kbd class="kbd">{ session.view.keymap.key_label("/") }</kbd>
+                { icon(GlyphKind::IconSearch) }<span>{ "Search" }</span><kbd class="kbd">{ shown.view.keymap.key_label("/") }</kbd>
             </button>
-            <div class="top-end">{ share_and_present(dispatch) }{ theme_button(session, dispatch) }{ all_tools_button(dispatch) }</div>
+            <div class="top-end">{ share_and_present(dispatch) }{ theme_button(shown, dispatch) }{ all_tools_button(dispatch) }</div>
             // On a phone the rest is behind one button.
             <details class="top-menu">
                 <summary aria-label="Menu">{ sized_icon(GlyphKind::IconMenu, 18, "") }</summary>
-                <div class="menu-list" onclick={|event: MouseEvent| menu::close_enclosing(&event)}>{ navigation_buttons(session, dispatch) }{ share_and_present(dispatch) }{ theme_button(session, dispatch) }{ all_tools_button(dispatch) }</div>
+                <div class="menu-list" onclick={|event: MouseEvent| menu::close_enclosing(&event)}>{ navigation_buttons(shown, dispatch) }{ share_and_present(dispatch) }{ theme_button(shown, dispatch) }{ all_tools_button(dispatch) }</div>
             </details>
         </header>
     }
 }
 
-fn navigation_buttons(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
-    let writes = session.recording().plan().program.is_some();
+fn navigation_buttons(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
+    let has_program = shown.recording().plan().program.is_some();
     html! {
         <>
-            <button type="button" onclick={emit(dispatch, PanelMessage::Show(Panel::Explore))}>{ "Explore" }</button>
-            <button type="button" onclick={emit(dispatch, PanelMessage::Show(Panel::Learn))}>{ "Learn" }</button>
-            <button type="button" onclick={emit(dispatch, DrawMessage::Show)}>{ "Draw" }</button>
-            <button type="button" aria-current={writes.then_some("page")} onclick={emit(dispatch, WriteMessage::Show)}>{ "Write" }</button>
-            <button type="button" onclick={emit(dispatch, PanelMessage::Show(Panel::Open))}>{ "Open" }</button>
+            <button type="button" onclick={on_click_send(dispatch, PanelMessage::Show(Panel::Explore))}>{ "Explore" }</button>
+            <button type="button" onclick={on_click_send(dispatch, PanelMessage::Show(Panel::Learn))}>{ "Learn" }</button>
+            <button type="button" onclick={on_click_send(dispatch, DrawMessage::Show)}>{ "Draw" }</button>
+            <button type="button" aria-current={has_program.then_some("page")} onclick={on_click_send(dispatch, WriteMessage::Show)}>{ "Write" }</button>
+            <button type="button" onclick={on_click_send(dispatch, PanelMessage::Show(Panel::Open))}>{ "Open" }</button>
         </>
     }
 }
@@ -47,12 +47,12 @@ fn navigation_buttons(session: &Shown, dispatch: &Callback<SessionMessage>) -> H
 fn share_and_present(dispatch: &Callback<SessionMessage>) -> Html {
     html! {
         <>
-            <button type="button" onclick={emit(dispatch, PanelMessage::Show(Panel::Share))}>{ icon(GlyphKind::IconShare) }{ "Share" }</button>
-            <button type="button" onclick={emit(dispatch, PresentMessage::Toggle)}>{ icon(GlyphKind::IconPresent) }{ "Present" }</button>
+            <button type="button" onclick={on_click_send(dispatch, PanelMessage::Show(Panel::Share))}>{ icon(GlyphKind::IconShare) }{ "Share" }</button>
+            <button type="button" onclick={on_click_send(dispatch, PresentMessage::Toggle)}>{ icon(GlyphKind::IconPresent) }{ "Present" }</button>
         </>
     }
 }
 
 fn all_tools_button(dispatch: &Callback<SessionMessage>) -> Html {
-    html! { <button type="button" class="boxed" onclick={emit(dispatch, QuestionMessage::ToggleDensity)}>{ "All tools" }</button> }
+    html! { <button type="button" class="boxed" onclick={on_click_send(dispatch, QuestionMessage::ToggleDensity)}>{ "All tools" }</button> }
 }

@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use crate::question::GivenAnswer;
 use crate::session::{QuestionMessage, QuestionView, SessionMessage};
-use crate::ui::layout::header::emit;
+use crate::ui::layout::header::on_click_send;
 
 /// Number of patterns; each goes with a colour of its own.
 const PATTERN_COUNT: u16 = 4;
@@ -19,8 +19,8 @@ pub fn vote_card(question: &QuestionView, dispatch: &Callback<SessionMessage>) -
             <b>{ index + 1 }</b>
             <p role="status">{ answer.text.clone() }</p>
             <div>
-                <button type="button" class="boxed" onclick={emit(dispatch, QuestionMessage::Vote(None))}>{ "Another answer" }</button>
-                <button type="button" class="primary" onclick={emit(dispatch, QuestionMessage::Answer(GivenAnswer::Choice(index)))}>{ "It was shown" }</button>
+                <button type="button" class="boxed" onclick={on_click_send(dispatch, QuestionMessage::Vote(None))}>{ "Another answer" }</button>
+                <button type="button" class="primary" onclick={on_click_send(dispatch, QuestionMessage::Answer(GivenAnswer::Choice(index)))}>{ "It was shown" }</button>
             </div>
         </section>
     })

@@ -5,32 +5,32 @@ use std::rc::Rc;
 
 use wasm_bindgen::prelude::*;
 
-type Tick = Closure<dyn FnMut(f64)>;
+type FrameCallback = Closure<dyn FnMut(f64)>;
 
 /// A loop of animation frames that stops by itself when `tick` returns false.
 pub struct AnimationLoop {
     request_id: Rc<Cell<Option<i32>>>,
-    tick: Rc<RefCell<Option<Tick>>>,
+    tick: Rc<RefCell<Option<FrameCallback>>>,
 }
 
 impl AnimationLoop {
     /// `tick` gets the milliseconds since the frame before, at most 100, and says whether to go on.
     pub fn new(mut tick: impl FnMut(f64) -> bool + 'static) -> AnimationLoop {
         let request_id = Rc::new(Cell::new(None));
-        let callback: Rc<RefCell<Option<Tick>>> = Rc::default();
-        let (own_request_id, own_callback) = (request_id.clone(), Rc::downgrade(&callback));
-        let mut last = None::<f64>;
+        let callback: Rc<RefCell<Option<FrameCallback>>> = Rc::default();
+        let (shared_request_id, weak_callback) = (request_id.clone(), Rc::downgrade(&callback));
+        let mut last_frame_ms = None::<f64>;
         *callback.borrow_mut() = Some(Closure::new(move |now: f64| {
-            own_request_id.set(None);
+            shared_request_id.set(None);
             // After a pause, or in a tab that was hidden, time does not leap.
-            let elapsed = last.map_or(16.0, |last| (now - last).clamp(0.0, 100.0));
-            last = Some(now);
+            let elapsed = last_frame_ms.map_or(16.0, |last_frame_ms| (now - last_frame_ms).clamp(0.0, 100.0));
+            last_frame_ms = Some(now);
             if tick(elapsed) {
-                if let Some(callback) = own_callback.upgrade() {
-                    own_request_id.set(request(&callback));
+                if let Some(callback) = weak_callback.upgrade() {
+                    shared_request_id.set(schedule_frame(&callback));
                 }
             } else {
-                last = None;
+                last_frame_ms = None;
             }
         }));
         AnimationLoop { request_id, tick: callback }
@@ -39,7 +39,7 @@ impl AnimationLoop {
     /// Makes sure that a frame will come.
     pub fn request_frame(&self) {
         if self.request_id.get().is_none() {
-            self.request_id.set(request(&self.tick));
+            self.request_id.set(schedule_frame(&self.tick));
         }
     }
 }
@@ -53,7 +53,7 @@ impl Drop for AnimationLoop {
     }
 }
 
-fn request(tick: &Rc<RefCell<Option<Tick>>>) -> Option<i32> {
+fn schedule_frame(tick: &Rc<RefCell<Option<FrameCallback>>>) -> Option<i32> {
     let tick = tick.borrow();
     web_sys::window()?.request_animation_frame(tick.as_ref()?.as_ref().unchecked_ref()).ok()
 }

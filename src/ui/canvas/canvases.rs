@@ -55,11 +55,11 @@ pub struct Canvases {
 }
 
 impl Canvases {
-    pub fn new(arena: HtmlCanvasElement, diagram: HtmlCanvasElement, strip: HtmlCanvasElement) -> Option<Canvases> {
+    pub fn new(arena: HtmlCanvasElement, diagram: HtmlCanvasElement, scrubber: HtmlCanvasElement) -> Option<Canvases> {
         Some(Canvases {
             arena: Surface::new(arena)?,
             diagram: Surface::new(diagram)?,
-            scrubber: Surface::new(strip)?,
+            scrubber: Surface::new(scrubber)?,
             colours: Rc::new(Colours::of(Theme::Light)),
             scale: 1.0,
             reduces_motion: false,
@@ -72,7 +72,7 @@ impl Canvases {
     }
 
     /// The colours, how large everything is drawn, and whether motion is unwelcome.
-    pub fn set_colours(&mut self, colours: Rc<Colours>, scale: f32, reduces_motion: bool) {
+    pub fn set_appearance(&mut self, colours: Rc<Colours>, scale: f32, reduces_motion: bool) {
         (self.colours, self.scale, self.reduces_motion) = (colours, scale, reduces_motion);
     }
 
@@ -82,18 +82,20 @@ impl Canvases {
     }
 
     /// Notices what the session did since the last time.
-    pub fn follow(&mut self, whole: &Session) {
-        self.motion.follow(whole.visible(), whole.pace(), self.reduces_motion);
+    pub fn follow(&mut self, full_session: &Session) {
+        self.motion.follow(full_session.visible(), full_session.pace(), self.reduces_motion);
     }
 
     /// Draws a frame. Returns how many events playback wants to go on, and whether another frame is needed.
-    pub fn tick(&mut self, whole: &Session, elapsed: f64) -> (u32, bool) {
-        let (session, elapsed) = (whole.visible(), elapsed as f32);
-        let events = self.motion.advance(session, whole.pace(), elapsed);
-        self.rotation_elapsed_ms =
-            self.rotation_elapsed_ms.map(|lasted| lasted + elapsed).filter(|lasted| *lasted < turn::DURATION_MS);
+    pub fn tick(&mut self, full_session: &Session, elapsed_ms: f64) -> (u32, bool) {
+        let (session, elapsed_ms) = (full_session.visible(), elapsed_ms as f32);
+        let events_due = self.motion.advance(session, full_session.pace(), elapsed_ms);
+        self.rotation_elapsed_ms = self
+            .rotation_elapsed_ms
+            .map(|rotation_ms| rotation_ms + elapsed_ms)
+            .filter(|rotation_ms| *rotation_ms < turn::DURATION_MS);
         self.paint(session);
-        (events, session.playback.playing || self.motion.is_animating() || self.rotation_elapsed_ms.is_some())
+        (events_due, session.playback.playing || self.motion.is_animating() || self.rotation_elapsed_ms.is_some())
     }
 
     /// Starts or reverses the rotation if time runs in another direction than before in a picture of the same size.
@@ -103,101 +105,101 @@ impl Canvases {
             self.rotation_elapsed_ms = None;
         } else if before == Some((!vertical, size)) {
             self.rotation_elapsed_ms =
-                Some(self.rotation_elapsed_ms.map_or(0.0, |elapsed| turn::DURATION_MS - elapsed));
+                Some(self.rotation_elapsed_ms.map_or(0.0, |elapsed_ms| turn::DURATION_MS - elapsed_ms));
         }
     }
 
     /// Paints everything as it is now.
-    pub fn paint(&mut self, session: &Shown) {
-        let ratio = browser::pixel_ratio();
-        let presented_scale = session
+    pub fn paint(&mut self, shown: &Shown) {
+        let pixel_ratio = browser::pixel_ratio();
+        let presented_scale = shown
             .view
             .presenting
             .map(|_| (self.diagram.size().0 / PRESENTED_BASE_WIDTH).clamp(PRESENTING_SCALE, 1.5 * PRESENTING_SCALE));
-        let (moment, scale) = (self.motion.moment(session), presented_scale.unwrap_or(self.scale));
-        let input = session.scene_input(moment, self.hover, scale);
+        let (moment, scale) = (self.motion.moment(shown), presented_scale.unwrap_or(self.scale));
+        let input = shown.scene_input(moment, self.hover, scale);
         let (width, height) = self.diagram.size();
         let is_visible = width > 0.0 && height > 0.0;
         let comparison =
-            is_visible.then(|| session.comparison_picture((moment, self.hover, scale), (width, height))).flatten();
-        if let Some((list, geometry, shown)) = comparison {
-            session.set_last_extent(shown);
+            is_visible.then(|| shown.comparison_picture((moment, self.hover, scale), (width, height))).flatten();
+        if let Some((list, geometry, extent)) = comparison {
+            shown.set_last_extent(extent);
             self.geometry = Some(geometry);
-            self.diagram.show(list, &self.colours, Tone::Canvas, ratio);
+            self.diagram.show(list, &self.colours, Tone::Canvas, pixel_ratio);
         } else if is_visible {
-            let shown = session.diagram_extent(&input, width, height);
-            session.set_last_extent(shown);
-            let view = shown.view;
-            let size = session.diagram_size(&input, view, (width, height));
+            let extent = shown.diagram_extent(&input, width, height);
+            shown.set_last_extent(extent);
+            let view = extent.view;
+            let size = shown.diagram_size(&input, view, (width, height));
             let geometry = DiagramGeometry::of(&input, view, size.0, size.1);
             self.track_orientation(view.vertical, (width, height));
-            let mut list = session.diagram(&input, view, width, height);
-            if let Some(elapsed) = self.rotation_elapsed_ms {
-                let before = session.oriented_extent(!view.vertical, &input, width, height).view;
-                let other = session.diagram(&input, before, width, height);
-                let size = session.diagram_size(&input, before, (width, height));
-                let from = DiagramGeometry::of(&input, before, size.0, size.1);
-                let progress = elapsed / turn::DURATION_MS;
+            let mut list = shown.diagram(&input, view, width, height);
+            if let Some(elapsed_ms) = self.rotation_elapsed_ms {
+                let old_view = shown.oriented_extent(!view.vertical, &input, width, height).view;
+                let old_list = shown.diagram(&input, old_view, width, height);
+                let size = shown.diagram_size(&input, old_view, (width, height));
+                let old_geometry = DiagramGeometry::of(&input, old_view, size.0, size.1);
+                let progress = elapsed_ms / turn::DURATION_MS;
                 list = match view.vertical {
-                    true => turn::turning((&other, &from), (&list, &geometry), progress),
-                    false => turn::turning((&list, &geometry), (&other, &from), 1.0 - progress),
+                    true => turn::turning((&old_list, &old_geometry), (&list, &geometry), progress),
+                    false => turn::turning((&list, &geometry), (&old_list, &old_geometry), 1.0 - progress),
                 };
             }
             self.geometry = Some(geometry);
-            self.diagram.show(list, &self.colours, Tone::Canvas, ratio);
+            self.diagram.show(list, &self.colours, Tone::Canvas, pixel_ratio);
         }
         let (width, height) = self.arena.size();
         if width > 0.0 && height > 0.0 {
             let mut list = arena(&input, width, height);
-            if session.selection.split.open {
-                let group: Vec<ProcessId> = session.selection.group.iter().copied().collect();
-                split::draw(&mut list, &input, &group, session.selection.split.line);
+            if shown.selection.split.open {
+                let group: Vec<ProcessId> = shown.selection.group.iter().copied().collect();
+                split::draw(&mut list, &input, &group, shown.selection.split.line);
             }
-            self.arena.show(list, &self.colours, Tone::Canvas, ratio);
+            self.arena.show(list, &self.colours, Tone::Canvas, pixel_ratio);
         }
         let (width, height) = self.scrubber.size();
         if width > 0.0 && height > 0.0 {
-            let tracks = session.strip_tracks();
+            let tracks = shown.strip_tracks();
             let mut list = strip(&input, &tracks, width, height - HEIGHT);
             list.height = height;
             let span = span(tracks.iter().copied());
-            minimap(&mut list, &input, session.visible_event_range(), span, margin_after(tracks.len(), width));
-            self.scrubber.show(list, &self.colours, Tone::Panel, ratio);
+            minimap(&mut list, &input, shown.visible_event_range(), span, margin_after(tracks.len(), width));
+            self.scrubber.show(list, &self.colours, Tone::Panel, pixel_ratio);
         }
     }
 
-    fn surface(&self, pane: CanvasId) -> &Surface {
-        match pane {
+    fn surface(&self, canvas_id: CanvasId) -> &Surface {
+        match canvas_id {
             CanvasId::Arena => &self.arena,
             CanvasId::Diagram => &self.diagram,
         }
     }
 
     /// Mark at this point, with its sentence.
-    pub fn hit_test(&self, pane: CanvasId, x: f32, y: f32, touch: bool) -> Option<(HitTarget, String)> {
+    pub fn hit_test(&self, canvas_id: CanvasId, x: f32, y: f32, touch: bool) -> Option<(HitTarget, String)> {
         let hit_size = if touch { MIN_TOUCH_HIT_SIZE } else { MIN_HIT_SIZE };
-        let hit = self.surface(pane).list.hit_at(pt(x, y), hit_size)?;
+        let hit = self.surface(canvas_id).list.hit_at(pt(x, y), hit_size)?;
         Some((hit.id, hit.label.clone()))
     }
 
     /// Every mark that the pointer can be on, with its place in the window.
-    pub fn marks(&self, session: &Session, pane: CanvasId) -> Vec<MarkRecord> {
-        let surface = self.surface(pane);
+    pub fn marks(&self, session: &Session, canvas_id: CanvasId) -> Vec<MarkRecord> {
+        let surface = self.surface(canvas_id);
         let (left, top) = surface.top_left();
         let marks = outside::marks(session.visible(), &surface.list).into_iter();
         marks.map(|mark| MarkRecord { x: mark.x + left, y: mark.y + top, ..mark }).collect()
     }
 
     /// The processes on one side of a line through the arena.
-    pub fn processes_on_side(&self, session: &Shown, line: [Point; 2]) -> Vec<ProcessId> {
-        let input = session.scene_input(session.playback.event as f32, None, self.scale);
+    pub fn processes_on_side(&self, shown: &Shown, line: [Point; 2]) -> Vec<ProcessId> {
+        let input = shown.scene_input(shown.playback.event as f32, None, self.scale);
         let (width, height) = self.arena.size();
         split::side(&input, line, width, height)
     }
 
     /// Offset of this point of the arena from the unmoved place of a process.
-    pub fn process_offset_to(&self, session: &Shown, process: ProcessId, x: f32, y: f32) -> Option<ArenaOffset> {
-        let input = session.scene_input(session.playback.event as f32, None, self.scale);
+    pub fn process_offset_to(&self, shown: &Shown, process: ProcessId, x: f32, y: f32) -> Option<ArenaOffset> {
+        let input = shown.scene_input(shown.playback.event as f32, None, self.scale);
         let (width, height) = self.arena.size();
         arena::shift_to(&input, process, pt(x, y), width, height)
     }
@@ -215,8 +217,8 @@ impl Canvases {
     }
 
     /// The step at this point of the diagram.
-    pub fn step_at(&self, session: &Shown, x: f32, y: f32) -> u32 {
-        let time_scale = session.time_scale();
+    pub fn step_at(&self, shown: &Shown, x: f32, y: f32) -> u32 {
+        let time_scale = shown.time_scale();
         self.geometry.as_ref().map_or(0, |geometry| time_scale.nearest(geometry, geometry.step_at(pt(x, y))))
     }
 }

@@ -14,13 +14,13 @@ pub const MEDIA_QUERIES: [&str; 2] = ["(forced-colors: active)", "(prefers-contr
 /// The colours in force, and what they were made for.
 pub struct CanvasColours {
     /// The theme, whether colours are forced, and whether more contrast is asked for.
-    made_for: (Theme, bool, bool),
+    cache_key: (Theme, bool, bool),
     pub colours: Rc<Colours>,
 }
 
 impl CanvasColours {
     pub fn new(theme: Theme) -> CanvasColours {
-        CanvasColours { made_for: (theme, false, false), colours: Rc::new(Colours::of(theme)) }
+        CanvasColours { cache_key: (theme, false, false), colours: Rc::new(Colours::of(theme)) }
     }
 
     /// Sets the theme and evaluates the media queries again. The `Rc` stays the same while nothing has changed, so that
@@ -28,7 +28,7 @@ impl CanvasColours {
     pub fn set_theme(&mut self, theme: Theme) {
         let [forced, more_contrast] = MEDIA_QUERIES.map(browser::matches_media);
         // The system's colours may be others each time they are forced.
-        if self.made_for == (theme, forced, more_contrast) && !forced {
+        if self.cache_key == (theme, forced, more_contrast) && !forced {
             return;
         }
         let colours = match (forced, more_contrast) {
@@ -42,13 +42,13 @@ impl CanvasColours {
         if colours != *self.colours {
             self.colours = Rc::new(colours);
         }
-        self.made_for = (theme, forced, more_contrast);
+        self.cache_key = (theme, forced, more_contrast);
     }
 }
 
 /// A colour of the system by its keyword, as the browser works it out for an element of this page.
 fn system_colour(keyword: &str) -> String {
-    let found = || {
+    let computed_colour = || {
         let window = web_sys::window()?;
         let document = window.document()?;
         let probe: web_sys::HtmlElement = document.create_element("span").ok()?.dyn_into().ok()?;
@@ -59,5 +59,5 @@ fn system_colour(keyword: &str) -> String {
         probe.remove();
         colour.filter(|colour| !colour.is_empty())
     };
-    found().unwrap_or_else(|| keyword.to_owned())
+    computed_colour().unwrap_or_else(|| keyword.to_owned())
 }

@@ -43,73 +43,73 @@ pub enum ExportCommand {
     CancelFilm,
 }
 
-pub fn export_colours(figure: &ExportOptions) -> Colours {
-    match figure.ink {
+pub fn export_colours(export_options: &ExportOptions) -> Colours {
+    match export_options.ink {
         ExportColours::Theme(theme) => Colours::of(theme),
         ExportColours::Greys => Colours::greys(),
     }
 }
 
-fn background_tone(figure: &ExportOptions) -> Option<Tone> {
-    (!figure.clear).then_some(Tone::Canvas)
+fn background_tone(export_options: &ExportOptions) -> Option<Tone> {
+    (!export_options.clear).then_some(Tone::Canvas)
 }
 
 /// The picture as an SVG document that stands alone.
-pub fn svg(whole: &Session, figure: &ExportOptions) -> String {
-    let (session, list) = (whole.visible(), whole.chosen_figure(figure));
+pub fn svg(full_session: &Session, export_options: &ExportOptions) -> String {
+    let (session, list) = (full_session.visible(), full_session.chosen_figure(export_options));
     let title = format!("{}: {}, step {}", session.card().name, session.run.title, session.playback.event);
-    let description = match whole.exports_calm_view() {
-        true => whole.calm_heading().1,
+    let description = match full_session.exports_calm_view() {
+        true => full_session.calm_heading().1,
         false => sentence::event(session.recording(), session.playback.event),
     };
     let options = SvgOptions {
         title: &title,
         description: &description,
-        background: background_tone(figure),
+        background: background_tone(export_options),
         ..SvgOptions::default()
     };
-    svg_in(&list, &export_colours(figure), &options)
+    svg_in(&list, &export_colours(export_options), &options)
 }
 
 /// The calm view as an SVG document, whichever view the page shows.
-pub fn calm_svg(session: &mut Session, figure: &ExportOptions) -> String {
-    with_calm_view(session, |session| svg(session, figure))
+pub fn calm_svg(session: &mut Session, export_options: &ExportOptions) -> String {
+    with_calm_view(session, |session| svg(session, export_options))
 }
 
 /// A promise of the calm view as a PNG.
-pub fn calm_png(session: &mut Session, figure: &ExportOptions) -> Result<Promise, String> {
-    with_calm_view(session, |session| png_of(&session.calm_figure(figure), figure))
+pub fn calm_png(session: &mut Session, export_options: &ExportOptions) -> Result<Promise, String> {
+    with_calm_view(session, |session| png_of(&session.calm_figure(export_options), export_options))
 }
 
 /// Draws as if the calm view were shown and chosen, and leaves the session as it was.
 fn with_calm_view<T>(session: &mut Session, draw: impl FnOnce(&Session) -> T) -> T {
-    let before = (session.view.density, session.view.exports_tools);
-    (session.view.density, session.view.exports_tools) = (Density::Simple, false);
+    let before = (session.view.density, session.view.exports_tools_view);
+    (session.view.density, session.view.exports_tools_view) = (Density::Simple, false);
     let drawn = draw(session);
-    (session.view.density, session.view.exports_tools) = before;
+    (session.view.density, session.view.exports_tools_view) = before;
     drawn
 }
 
 /// A canvas of its own, outside the page, and what paints on it.
-pub fn offscreen_canvas(figure: &ExportOptions) -> Option<(HtmlCanvasElement, CanvasPainter)> {
+pub fn offscreen_canvas(export_options: &ExportOptions) -> Option<(HtmlCanvasElement, CanvasPainter)> {
     let document = browser::document()?;
     let canvas: HtmlCanvasElement = document.create_element("canvas").ok()?.dyn_into().ok()?;
-    let mut painter = CanvasPainter::new(canvas.clone(), !figure.clear).ok()?;
-    painter.resize(figure.width as f32, figure.height as f32, f64::from(figure.sharpness));
+    let mut painter = CanvasPainter::new(canvas.clone(), !export_options.clear).ok()?;
+    painter.resize(export_options.width as f32, export_options.height as f32, f64::from(export_options.sharpness));
     Some((canvas, painter))
 }
 
 /// A promise of the picture as a PNG.
-pub fn png(session: &Shown, figure: &ExportOptions) -> Result<Promise, String> {
-    png_of(&session.figure(figure, session.playback.event as f32), figure)
+pub fn png(shown: &Shown, export_options: &ExportOptions) -> Result<Promise, String> {
+    png_of(&shown.figure(export_options, shown.playback.event as f32), export_options)
 }
 
 /// A promise of any picture as a PNG.
-pub fn png_of(list: &DisplayList, figure: &ExportOptions) -> Result<Promise, String> {
-    let refused = || "The browser gave no canvas of this size; choose a smaller one.".to_owned();
-    let (canvas, mut painter) = offscreen_canvas(figure).ok_or_else(refused)?;
+pub fn png_of(list: &DisplayList, export_options: &ExportOptions) -> Result<Promise, String> {
+    let no_canvas_error = || "The browser gave no canvas of this size; choose a smaller one.".to_owned();
+    let (canvas, mut painter) = offscreen_canvas(export_options).ok_or_else(no_canvas_error)?;
     painter
-        .paint(list, &Rc::new(export_colours(figure)), background_tone(figure))
+        .paint(list, &Rc::new(export_colours(export_options)), background_tone(export_options))
         .map_err(|error| format!("Not painted: {error}."))?;
     Ok(png_blob(&canvas))
 }
@@ -117,7 +117,7 @@ pub fn png_of(list: &DisplayList, figure: &ExportOptions) -> Result<Promise, Str
 /// A promise of what is on a canvas, as a PNG.
 pub fn png_blob(canvas: &HtmlCanvasElement) -> Promise {
     Promise::new(&mut |resolve, reject| {
-        let done = Closure::once_into_js(move |blob: JsValue| {
+        let on_blob = Closure::once_into_js(move |blob: JsValue| {
             let settled = if blob.is_null() {
                 reject.call1(&JsValue::NULL, &js_sys::Error::new("the browser could not write the picture"))
             } else {
@@ -127,7 +127,7 @@ pub fn png_blob(canvas: &HtmlCanvasElement) -> Promise {
             let _ = settled;
         });
         // It fails only for a canvas that holds other people's pictures.
-        let _ = canvas.to_blob(done.unchecked_ref());
+        let _ = canvas.to_blob(on_blob.unchecked_ref());
     })
 }
 
@@ -139,27 +139,27 @@ pub fn svg_node(list: &DisplayList, colours: &Colours, options: &SvgOptions<'_>)
 }
 
 /// Puts the picture with its words on the sheet that only a printer sees. Text from outside is set as text.
-pub fn fill_print_sheet(whole: &Session) -> Option<()> {
+pub fn fill_print_sheet(full_session: &Session) -> Option<()> {
     let document = browser::document()?;
     remove_print_sheet();
-    if whole.view.panel == Panel::Draw {
+    if full_session.view.panel == Panel::Draw {
         // The session that is shown while a question is open has no drawing.
-        return draw::fill_print_sheet(&whole.workspace.drawing);
+        return draw::fill_print_sheet(&full_session.workspace.drawing);
     }
-    let session = whole.visible();
+    let session = full_session.visible();
     // The calm picture holds its own words.
-    let is_calm = whole.exports_calm_view();
-    let figure =
+    let is_calm = full_session.exports_calm_view();
+    let export_options =
         ExportOptions { width: 1120, height: 700, words: is_calm, clear: true, ..session.view.picture.clone() };
-    let list = whole.chosen_figure(&figure);
+    let list = full_session.chosen_figure(&export_options);
     let options = SvgOptions { background: background_tone(&session.view.picture), ..SvgOptions::default() };
-    let picture = svg_node(&list, &export_colours(&figure), &options)?;
-    let paper = document.create_element("div").ok()?;
-    paper.set_class_name("paper");
-    let line = |name: &str, text: &str| -> Option<()> {
-        let line = document.create_element(name).ok()?;
+    let picture = svg_node(&list, &export_colours(&export_options), &options)?;
+    let print_sheet = document.create_element("div").ok()?;
+    print_sheet.set_class_name("paper");
+    let line = |tag: &str, text: &str| -> Option<()> {
+        let line = document.create_element(tag).ok()?;
         line.set_text_content(Some(text));
-        paper.append_child(&line).ok().map(drop)
+        print_sheet.append_child(&line).ok().map(drop)
     };
     if !is_calm {
         line("h1", &format!("{}: {}", session.card().name, session.run.title))?;
@@ -172,19 +172,19 @@ pub fn fill_print_sheet(whole: &Session) -> Option<()> {
             ),
         )?;
     }
-    paper.append_child(&picture).ok()?;
+    print_sheet.append_child(&picture).ok()?;
     let address =
-        if is_calm { share::share_url(whole) } else { format!("{}{}", browser::address(), session.fragment()) };
-    let printed = if address.len() <= MAX_PRINTED_ADDRESS { address } else { browser::address() };
-    line("p", &printed)?;
-    document.body()?.append_child(&paper).ok().map(drop)
+        if is_calm { share::share_url(full_session) } else { format!("{}{}", browser::address(), session.fragment()) };
+    let printed_address = if address.len() <= MAX_PRINTED_ADDRESS { address } else { browser::address() };
+    line("p", &printed_address)?;
+    document.body()?.append_child(&print_sheet).ok().map(drop)
 }
 
 /// Takes the sheet away again.
 pub fn remove_print_sheet() {
     let page = browser::document();
-    if let Some(paper) = page.and_then(|page| page.query_selector(".paper").ok().flatten()) {
-        paper.remove();
+    if let Some(print_sheet) = page.and_then(|page| page.query_selector(".paper").ok().flatten()) {
+        print_sheet.remove();
     }
 }
 
@@ -204,31 +204,31 @@ pub fn perform(
     film: &mut Option<Film>,
     link: &Scope<App>,
 ) -> Option<String> {
-    let refused = "The browser did not allow saving a file.";
-    let whole = session.borrow();
-    let session = whole.visible();
-    let figure = &session.view.picture;
-    let name = |ending: &str| format!("{}.{ending}", session.figure_name(figure));
+    let download_error = "The browser did not allow saving a file.";
+    let full_session = session.borrow();
+    let session = full_session.visible();
+    let export_options = &session.view.picture;
+    let file_name = |extension: &str| format!("{}.{extension}", session.figure_name(export_options));
     match command {
         ExportCommand::Svg => {
-            let text = svg(&whole, figure);
-            browser::download(&name("svg"), "image/svg+xml", &text).is_none().then(|| refused.to_owned())
+            let text = svg(&full_session, export_options);
+            browser::download(&file_name("svg"), "image/svg+xml", &text).is_none().then(|| download_error.to_owned())
         }
-        ExportCommand::Png => match png_of(&whole.chosen_figure(figure), figure) {
+        ExportCommand::Png => match png_of(&full_session.chosen_figure(export_options), export_options) {
             Ok(promise) => {
-                let (name, link) = (name("png"), link.clone());
+                let (file_name, link) = (file_name("png"), link.clone());
                 wasm_bindgen_futures::spawn_local(async move {
                     let blob = wasm_bindgen_futures::JsFuture::from(promise).await.ok();
-                    let saved = blob.and_then(|blob| browser::download_blob(&name, blob.unchecked_ref()));
+                    let saved = blob.and_then(|blob| browser::download_blob(&file_name, blob.unchecked_ref()));
                     if saved.is_none() {
                         link.send_message(AppMessage::Session(SessionMessage::Panel(PanelMessage::Say(
-                            refused.to_owned(),
+                            download_error.to_owned(),
                         ))));
                     }
                 });
                 None
             }
-            Err(why) => Some(why),
+            Err(error) => Some(error),
         },
         ExportCommand::Print => {
             // The page hears of it before the browser draws, and fills the paper then.
@@ -236,11 +236,11 @@ pub fn perform(
             printed.is_none().then(|| "The browser did not open its print window.".to_owned())
         }
         ExportCommand::Film => match Film::start(session, link) {
-            Ok(begun) => {
-                *film = Some(begun);
+            Ok(new_film) => {
+                *film = Some(new_film);
                 None
             }
-            Err(why) => Some(why),
+            Err(error) => Some(error),
         },
         ExportCommand::NextFrame => {
             if let Some(film) = film {
@@ -249,8 +249,8 @@ pub fn perform(
             None
         }
         ExportCommand::FilmFinished(blob) => {
-            let name = film.take()?.name.clone();
-            browser::download_blob(&name, &blob).is_none().then(|| refused.to_owned())
+            let file_name = film.take()?.file_name.clone();
+            browser::download_blob(&file_name, &blob).is_none().then(|| download_error.to_owned())
         }
         ExportCommand::FilmFailed => {
             *film = None;
@@ -264,7 +264,7 @@ pub fn perform(
 }
 
 /// The panel in which pictures are chosen and saved.
-pub fn panel(session: &Shown, link: &Scope<App>, film_progress: Option<f64>) -> Html {
+pub fn panel(shown: &Shown, link: &Scope<App>, film_progress: Option<f64>) -> Html {
     let dispatch = link.callback(AppMessage::Session);
     let button = |command: fn() -> ExportCommand, name: &'static str, glyph: GlyphKind| {
         let onclick = link.callback(move |_: MouseEvent| AppMessage::Export(command()));
@@ -272,7 +272,7 @@ pub fn panel(session: &Shown, link: &Scope<App>, film_progress: Option<f64>) -> 
     };
     html! {
         <div class="output">
-            { fields::fields(&session.figure_fields(), &dispatch) }
+            { fields::fields(&shown.figure_fields(), &dispatch) }
             <div class="verbs">
                 { button(|| ExportCommand::Svg, "Save as SVG", GlyphKind::IconSave) }
                 { button(|| ExportCommand::Png, "Save as PNG", GlyphKind::IconPicture) }
@@ -280,11 +280,11 @@ pub fn panel(session: &Shown, link: &Scope<App>, film_progress: Option<f64>) -> 
             </div>
             <p class="hint">{ "An SVG names its fonts and does not carry them: without Inter and JetBrains Mono it is shown in the fonts of the reader. PNG, print and film look everywhere as they do here." }</p>
             <h3>{ "Film" }</h3>
-            { fields::fields(&session.film_fields(), &dispatch) }
-            <p class="hint">{ format!("It will be {}.{} s long.", session.film_length() / 1000, session.film_length() % 1000 / 100) }</p>
-            if let Some(shown) = film_progress {
+            { fields::fields(&shown.film_fields(), &dispatch) }
+            <p class="hint">{ format!("It will be {}.{} s long.", shown.film_length() / 1000, shown.film_length() % 1000 / 100) }</p>
+            if let Some(progress) = film_progress {
                 <label class="film"><span>{ "Recording; it is quickest while this page is in front" }</span>
-                    <progress max="1" value={shown.to_string()}></progress>
+                    <progress max="1" value={progress.to_string()}></progress>
                 </label>
                 <button type="button" class="boxed" onclick={link.callback(|_: MouseEvent| AppMessage::Export(ExportCommand::CancelFilm))}>{ icon(GlyphKind::IconClose) }{ "Cancel" }</button>
             } else {

@@ -37,14 +37,14 @@ pub struct Film {
     canvas: HtmlCanvasElement,
     painter: CanvasPainter,
     colours: Rc<Colours>,
-    figure: ExportOptions,
+    export_options: ExportOptions,
     /// Whether it shows the calm view.
     is_calm: bool,
     first_event: f64,
     last_event: f64,
     /// Length of the film, ms.
     duration_ms: u32,
-    pub name: String,
+    pub file_name: String,
     /// Whether the film has ended, so that nothing more is painted.
     has_ended: bool,
     _frame_timer: Interval,
@@ -59,48 +59,48 @@ enum Writer {
         _callbacks: [Closure<dyn FnMut(JsValue)>; 2],
     },
     /// A recording of the canvas since this moment.
-    Recorder { recorder: MediaRecorder, began: f64, _listeners: [Listener; 2] },
+    Recorder { recorder: MediaRecorder, started_ms: f64, _listeners: [Listener; 2] },
 }
 
 impl Film {
     /// Begins to film the steps that are chosen.
-    pub fn start(session: &Shown, link: &Scope<App>) -> Result<Film, String> {
-        let figure = ExportOptions { clear: false, ..session.view.picture.clone() };
-        let (canvas, painter) = offscreen_canvas(&figure).ok_or(UNSUPPORTED_NOTICE)?;
+    pub fn start(shown: &Shown, link: &Scope<App>) -> Result<Film, String> {
+        let export_options = ExportOptions { clear: false, ..shown.view.picture.clone() };
+        let (canvas, painter) = offscreen_canvas(&export_options).ok_or(UNSUPPORTED_NOTICE)?;
         let encoder = new_encoder(&canvas).ok();
         let writer = encoder.map_or_else(|| new_recorder(&canvas, link).ok_or(UNSUPPORTED_NOTICE), Ok)?;
-        let (from, to) = session.film_range();
-        let frames = link.clone();
+        let (from, to) = shown.film_range();
+        let timer_link = link.clone();
         // The encoder needs no time of the clock between two pictures.
-        let pause = if matches!(writer, Writer::Encoder { .. }) { 0 } else { FRAME_MS };
+        let interval_ms = if matches!(writer, Writer::Encoder { .. }) { 0 } else { FRAME_MS };
         let mut film = Film {
             writer,
             canvas,
             painter,
-            colours: Rc::new(export_colours(&figure)),
-            name: format!("{}.webm", session.film_name(&figure, (from, to))),
-            duration_ms: session.film_length(),
-            figure,
+            colours: Rc::new(export_colours(&export_options)),
+            file_name: format!("{}.webm", shown.film_name(&export_options, (from, to))),
+            duration_ms: shown.film_length(),
+            export_options,
             first_event: f64::from(from),
             last_event: f64::from(to),
             has_ended: false,
-            is_calm: session.exports_calm_view(),
-            _frame_timer: Interval::new(pause, move || {
-                frames.send_message(AppMessage::Export(ExportCommand::NextFrame))
+            is_calm: shown.exports_calm_view(),
+            _frame_timer: Interval::new(interval_ms, move || {
+                timer_link.send_message(AppMessage::Export(ExportCommand::NextFrame))
             }),
         };
         if let Writer::Recorder { recorder, .. } = &film.writer {
             recorder.start().map_err(|_| UNSUPPORTED_NOTICE)?;
-            film.paint(session, 0);
+            film.paint(shown, 0);
         }
         Ok(film)
     }
 
-    /// Paints the run as it is `at` milliseconds after the film's beginning.
-    fn paint(&mut self, session: &Shown, at: u32) {
-        let moment = self.first_event + f64::from(at) / 1000.0 * f64::from(self.figure.pace) / 100.0;
+    /// Paints the run as it is `time_ms` milliseconds after the film's beginning.
+    fn paint(&mut self, shown: &Shown, time_ms: u32) {
+        let moment = self.first_event + f64::from(time_ms) / 1000.0 * f64::from(self.export_options.pace) / 100.0;
         let draw = if self.is_calm { Shown::calm_frame } else { Shown::figure };
-        let list = draw(session, &self.figure, moment.min(self.last_event) as f32);
+        let list = draw(shown, &self.export_options, moment.min(self.last_event) as f32);
         if let Err(error) = self.painter.paint(&list, &self.colours, Some(Tone::Canvas)) {
             web_sys::console::error_1(&error.to_string().into());
         }
@@ -109,8 +109,8 @@ impl Film {
     /// Present time in the film, in milliseconds.
     fn position_ms(&self) -> u32 {
         match &self.writer {
-            Writer::Encoder { frames_submitted: given, .. } => given * FRAME_MS,
-            Writer::Recorder { began, .. } => (browser::now_ms() - began) as u32,
+            Writer::Encoder { frames_submitted: frame_count, .. } => frame_count * FRAME_MS,
+            Writer::Recorder { started_ms: began, .. } => (browser::now_ms() - began) as u32,
         }
     }
 
@@ -128,42 +128,42 @@ impl Film {
     }
 
     /// Makes the next picture, or ends the film.
-    pub fn record_frame(&mut self, session: &Shown, link: &Scope<App>) {
+    pub fn record_frame(&mut self, shown: &Shown, link: &Scope<App>) {
         if self.has_ended || self.is_busy() {
             return;
         }
-        let at = self.position_ms();
-        self.has_ended = at > self.duration_ms;
+        let time_ms = self.position_ms();
+        self.has_ended = time_ms > self.duration_ms;
         if !self.has_ended {
-            self.paint(session, at);
+            self.paint(shown, time_ms);
         }
         let size = (self.canvas.width(), self.canvas.height());
         match &mut self.writer {
             Writer::Recorder { recorder, .. } if self.has_ended => stop(recorder),
             Writer::Recorder { .. } => {}
             Writer::Encoder { encoder, frames, .. } if self.has_ended => {
-                let (link, frames, length) = (link.clone(), frames.clone(), self.duration_ms);
+                let (link, frames, duration_ms) = (link.clone(), frames.clone(), self.duration_ms);
                 let flushed = call_method(encoder, "flush", &[]).map(|promise| Promise::resolve(&promise));
                 wasm_bindgen_futures::spawn_local(async move {
                     let done = match flushed {
                         Ok(promise) => wasm_bindgen_futures::JsFuture::from(promise).await.is_ok(),
                         Err(_) => false,
                     };
-                    let file = done.then(|| Uint8Array::from(webm(size, length, &frames.borrow()).as_slice()));
-                    let film = file.and_then(|file| blob(&js_array(&[&file])));
+                    let file = done.then(|| Uint8Array::from(webm(size, duration_ms, &frames.borrow()).as_slice()));
+                    let film = file.and_then(|file| webm_blob(&js_array(&[&file])));
                     link.send_message(AppMessage::Export(
                         film.map_or(ExportCommand::FilmFailed, ExportCommand::FilmFinished),
                     ));
                 });
             }
-            Writer::Encoder { encoder, frames_submitted: given, .. } => {
-                let picture = js_object(&[("timestamp", (f64::from(at) * 1000.0).into())]);
-                let options = js_object(&[("keyFrame", (*given % KEYFRAME_EVERY == 0).into())]);
-                let encoded = construct("VideoFrame", &[&self.canvas, &picture]).and_then(|frame| {
+            Writer::Encoder { encoder, frames_submitted: frame_count, .. } => {
+                let frame_init = js_object(&[("timestamp", (f64::from(time_ms) * 1000.0).into())]);
+                let options = js_object(&[("keyFrame", (*frame_count % KEYFRAME_EVERY == 0).into())]);
+                let encoded = construct("VideoFrame", &[&self.canvas, &frame_init]).and_then(|frame| {
                     call_method(encoder, "encode", &[&frame, &options])?;
                     call_method(&frame, "close", &[])
                 });
-                *given += 1;
+                *frame_count += 1;
                 if encoded.is_err() {
                     link.send_message(AppMessage::Export(ExportCommand::FilmFailed));
                 }
@@ -190,16 +190,16 @@ fn new_encoder(canvas: &HtmlCanvasElement) -> Result<Writer, JsValue> {
         Closure::<dyn FnMut(JsValue)>::new(move |chunk: JsValue| {
             let number = |name: &str| get_property(&chunk, name).and_then(|found| found.as_f64()).unwrap_or_default();
             let data = Uint8Array::new_with_length(number("byteLength") as u32);
-            let key = get_property(&chunk, "type").is_some_and(|kind| kind == "key");
+            let is_keyframe = get_property(&chunk, "type").is_some_and(|kind| kind == "key");
             if call_method(&chunk, "copyTo", &[&data]).is_ok() {
-                let at = (number("timestamp") / 1000.0 + 0.5) as u32;
-                frames.borrow_mut().push(Frame { at, key, data: data.to_vec() });
+                let time_ms = (number("timestamp") / 1000.0 + 0.5) as u32;
+                frames.borrow_mut().push(Frame { at: time_ms, key: is_keyframe, data: data.to_vec() });
             }
         })
     };
     // What goes wrong is told by the next call, too.
-    let failed = Closure::<dyn FnMut(JsValue)>::new(|_| {});
-    let callbacks = js_object(&[("output", on_data.as_ref().clone()), ("error", failed.as_ref().clone())]);
+    let on_error = Closure::<dyn FnMut(JsValue)>::new(|_| {});
+    let callbacks = js_object(&[("output", on_data.as_ref().clone()), ("error", on_error.as_ref().clone())]);
     let encoder = construct("VideoEncoder", &[&callbacks])?;
     let config = js_object(&[
         ("codec", "vp8".into()),
@@ -209,17 +209,20 @@ fn new_encoder(canvas: &HtmlCanvasElement) -> Result<Writer, JsValue> {
         ("framerate", (1000 / FRAME_MS).into()),
     ]);
     call_method(&encoder, "configure", &[&config])?;
-    Ok(Writer::Encoder { encoder, frames, frames_submitted: 0, _callbacks: [on_data, failed] })
+    Ok(Writer::Encoder { encoder, frames, frames_submitted: 0, _callbacks: [on_data, on_error] })
 }
 
 /// The kinds of film that a browser may be able to record, the quickest first.
 const MIME_TYPES: [&str; 3] = ["video/webm;codecs=vp8", "video/webm;codecs=vp9", "video/webm"];
 
 fn new_recorder(canvas: &HtmlCanvasElement, link: &Scope<App>) -> Option<Writer> {
-    let able = Reflect::has(&js_sys::global(), &"MediaRecorder".into()).unwrap_or(false);
-    let kind = MIME_TYPES.into_iter().filter(|_| able).find(|kind| MediaRecorder::is_type_supported(kind))?;
+    let has_recorder = Reflect::has(&js_sys::global(), &"MediaRecorder".into()).unwrap_or(false);
+    let mime_type = MIME_TYPES
+        .into_iter()
+        .filter(|_| has_recorder)
+        .find(|mime_type| MediaRecorder::is_type_supported(mime_type))?;
     let options = MediaRecorderOptions::new();
-    options.set_mime_type(kind);
+    options.set_mime_type(mime_type);
     options.set_video_bits_per_second(BITS_PER_SECOND);
     let stream = canvas.capture_stream().ok()?;
     let recorder = MediaRecorder::new_with_media_stream_and_media_recorder_options(&stream, &options).ok()?;
@@ -230,13 +233,13 @@ fn new_recorder(canvas: &HtmlCanvasElement, link: &Scope<App>) -> Option<Writer>
             received.push(&part);
         }
     });
-    let finished = link.clone();
-    let ended = listen(&recorder, "stop", move |_| {
-        finished.send_message(AppMessage::Export(
-            blob(&parts).map_or(ExportCommand::FilmFailed, ExportCommand::FilmFinished),
+    let stop_link = link.clone();
+    let on_stop = listen(&recorder, "stop", move |_| {
+        stop_link.send_message(AppMessage::Export(
+            webm_blob(&parts).map_or(ExportCommand::FilmFailed, ExportCommand::FilmFinished),
         ));
     });
-    Some(Writer::Recorder { recorder, began: browser::now_ms(), _listeners: [on_data, ended] })
+    Some(Writer::Recorder { recorder, started_ms: browser::now_ms(), _listeners: [on_data, on_stop] })
 }
 
 fn stop(recorder: &MediaRecorder) {
@@ -246,7 +249,7 @@ fn stop(recorder: &MediaRecorder) {
     }
 }
 
-fn blob(parts: &Array) -> Option<Blob> {
+fn webm_blob(parts: &Array) -> Option<Blob> {
     let options = BlobPropertyBag::new();
     options.set_type("video/webm");
     Blob::new_with_blob_sequence_and_options(parts, &options).ok()

@@ -8,15 +8,15 @@ const STEP_MS: f32 = 600.0;
 /// A step under way: from one event to the next.
 #[derive(Clone, Copy)]
 struct AnimatedStep {
-    to: u32,
-    elapsed: f32,
-    duration: f32,
+    to_event: u32,
+    elapsed_ms: f32,
+    duration_ms: f32,
 }
 
 /// State of the animation between two events.
 pub struct Motion {
     /// The event, the branch and the jump count that were last shown.
-    shown: (u32, usize, u32),
+    last_shown: (u32, usize, u32),
     step: Option<AnimatedStep>,
     /// Fraction of an event by which playback has yet to go on.
     events_due: f32,
@@ -24,37 +24,37 @@ pub struct Motion {
 
 impl Default for Motion {
     fn default() -> Motion {
-        Motion { shown: (u32::MAX, 0, 0), step: None, events_due: 0.0 }
+        Motion { last_shown: (u32::MAX, 0, 0), step: None, events_due: 0.0 }
     }
 }
 
 impl Motion {
-    /// Notices what the session did since the last time. `pace`: events a second while it plays; `reduces_motion`: motion is unwelcome.
-    pub fn follow(&mut self, session: &Shown, pace: f32, reduces_motion: bool) {
-        let now = (session.playback.event, session.run.branch, session.playback.jumps);
-        if now == self.shown {
+    /// Notices what the session did since the last time. `events_per_second`: events a second while it plays; `reduces_motion`: motion is unwelcome.
+    pub fn follow(&mut self, shown: &Shown, events_per_second: f32, reduces_motion: bool) {
+        let current = (shown.playback.event, shown.run.branch, shown.playback.jumps);
+        if current == self.last_shown {
             return;
         }
-        let one_step = now.0 == self.shown.0.wrapping_add(1) && now.2 == self.shown.2;
-        let duration = if session.playback.playing { STEP_MS.min(800.0 / pace) } else { STEP_MS };
-        let is_animated = one_step && !reduces_motion && duration > 40.0;
-        self.step = is_animated.then_some(AnimatedStep { to: now.0, elapsed: 0.0, duration });
-        self.shown = now;
+        let is_one_step = current.0 == self.last_shown.0.wrapping_add(1) && current.2 == self.last_shown.2;
+        let duration_ms = if shown.playback.playing { STEP_MS.min(800.0 / events_per_second) } else { STEP_MS };
+        let is_animated = is_one_step && !reduces_motion && duration_ms > 40.0;
+        self.step = is_animated.then_some(AnimatedStep { to_event: current.0, elapsed_ms: 0.0, duration_ms });
+        self.last_shown = current;
     }
 
-    /// Advances by `elapsed` milliseconds. Returns how many events playback wants to go on.
-    pub fn advance(&mut self, session: &Shown, pace: f32, elapsed: f32) -> u32 {
+    /// Advances by `elapsed_ms` milliseconds. Returns how many events playback wants to go on.
+    pub fn advance(&mut self, shown: &Shown, events_per_second: f32, elapsed_ms: f32) -> u32 {
         if let Some(step) = &mut self.step {
-            step.elapsed += elapsed;
-            if step.elapsed >= step.duration {
+            step.elapsed_ms += elapsed_ms;
+            if step.elapsed_ms >= step.duration_ms {
                 self.step = None;
             }
         }
-        if !session.playback.playing {
+        if !shown.playback.playing {
             self.events_due = 0.0;
             return 0;
         }
-        self.events_due += elapsed / 1000.0 * pace;
+        self.events_due += elapsed_ms / 1000.0 * events_per_second;
         let events = self.events_due as u32;
         self.events_due -= events as f32;
         events
@@ -62,7 +62,7 @@ impl Motion {
 
     /// The event that a step under way leads to, and the part of its time that has passed.
     pub fn step_progress(&self) -> Option<(u32, f32)> {
-        self.step.map(|step| (step.to, (step.elapsed / step.duration).clamp(0.0, 1.0)))
+        self.step.map(|step| (step.to_event, (step.elapsed_ms / step.duration_ms).clamp(0.0, 1.0)))
     }
 
     pub fn is_animating(&self) -> bool {
@@ -70,22 +70,22 @@ impl Motion {
     }
 
     /// The moment to be shown, between two events while a step is animated.
-    pub fn moment(&self, session: &Shown) -> f32 {
+    pub fn moment(&self, shown: &Shown) -> f32 {
         match self.step {
             Some(step) => {
-                let progress = (step.elapsed / step.duration).clamp(0.0, 1.0);
+                let progress = (step.elapsed_ms / step.duration_ms).clamp(0.0, 1.0);
                 // Ease in and out.
                 let eased = progress * progress * (3.0 - 2.0 * progress);
-                (step.to as f32 - 1.0 + eased).min(step.to as f32 - 0.001)
+                (step.to_event as f32 - 1.0 + eased).min(step.to_event as f32 - 0.001)
             }
-            None => session.playback.event as f32,
+            None => shown.playback.event as f32,
         }
     }
 }
 
 /// Whether the run plays by itself up to a question, or up to the event that decides it. With reduced motion that is
 /// skipped.
-pub fn is_playing_to_question(session: &Shown) -> bool {
-    let comes = |phase: Phase| matches!(phase, Phase::Coming | Phase::Running);
-    session.playback.playing && session.question_view().is_some_and(|question| comes(question.phase))
+pub fn is_playing_to_question(shown: &Shown) -> bool {
+    let is_automatic = |phase: Phase| matches!(phase, Phase::Coming | Phase::Running);
+    shown.playback.playing && shown.question_view().is_some_and(|question| is_automatic(question.phase))
 }

@@ -66,13 +66,13 @@ impl ScrolledCanvas {
     }
 
     /// Position of the pointer on the canvas.
-    pub fn point(&self, event: &PointerEvent) -> Point {
+    pub fn pointer_position(&self, event: &PointerEvent) -> Point {
         pt(event.offset_x() as f32 / self.scale, event.offset_y() as f32 / self.scale)
     }
 
     /// Mark under the pointer. A finger reaches farther.
     pub fn hit_test(&self, event: &PointerEvent) -> Option<HitTarget> {
-        let reach = if event.pointer_type() == "touch" { MIN_TOUCH_HIT_SIZE } else { MIN_HIT_SIZE };
-        self.list.hit_at(self.point(event), reach).map(|hit| hit.id)
+        let hit_size = if event.pointer_type() == "touch" { MIN_TOUCH_HIT_SIZE } else { MIN_HIT_SIZE };
+        self.list.hit_at(self.pointer_position(event), hit_size).map(|hit| hit.id)
     }
 }

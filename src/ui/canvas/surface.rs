@@ -15,13 +15,13 @@ pub struct Surface {
     painter: CanvasPainter,
     pub list: DisplayList,
     /// Colours and pixel ratio of the picture on the canvas. `None`: nothing is painted yet, or no longer.
-    painted: Option<(Rc<Colours>, f64)>,
+    painted_with: Option<(Rc<Colours>, f64)>,
 }
 
 impl Surface {
     pub fn new(canvas: HtmlCanvasElement) -> Option<Surface> {
         let painter = CanvasPainter::new(canvas.clone(), true).ok()?;
-        Some(Surface { canvas, painter, list: DisplayList::new(0.0, 0.0), painted: None })
+        Some(Surface { canvas, painter, list: DisplayList::new(0.0, 0.0), painted_with: None })
     }
 
     /// Width and height, in pixels of the page.
@@ -36,28 +36,29 @@ impl Surface {
     }
 
     /// Distance from the upper edge of its parent, px.
-    pub fn top(&self) -> f32 {
+    pub fn offset_top(&self) -> f32 {
         self.canvas.offset_top() as f32
     }
 
     /// Forgets what was painted and cached, after the browser has lost and restored the canvas context.
     pub fn invalidate(&mut self) {
         self.painter.clear_caches();
-        self.painted = None;
+        self.painted_with = None;
     }
 
     /// Paints the list, unless the canvas shows it already: comparing is many times cheaper than painting.
-    pub fn show(&mut self, list: DisplayList, colours: &Rc<Colours>, background: Tone, ratio: f64) {
-        let alike =
-            |(old_colours, old_ratio): &(Rc<Colours>, f64)| Rc::ptr_eq(old_colours, colours) && *old_ratio == ratio;
+    pub fn show(&mut self, list: DisplayList, colours: &Rc<Colours>, background: Tone, pixel_ratio: f64) {
+        let has_same_settings = |(old_colours, old_ratio): &(Rc<Colours>, f64)| {
+            Rc::ptr_eq(old_colours, colours) && *old_ratio == pixel_ratio
+        };
         let size = |list: &DisplayList| (list.width, list.height);
-        let is_unchanged = self.painted.as_ref().is_some_and(alike)
+        let is_unchanged = self.painted_with.as_ref().is_some_and(has_same_settings)
             && size(&self.list) == size(&list)
             && self.list.items == list.items;
         if !is_unchanged {
-            self.painter.resize(list.width, list.height, ratio);
+            self.painter.resize(list.width, list.height, pixel_ratio);
             let painted = self.painter.paint(&list, colours, Some(background));
-            self.painted = painted.is_ok().then(|| (colours.clone(), ratio));
+            self.painted_with = painted.is_ok().then(|| (colours.clone(), pixel_ratio));
             if let Err(error) = painted {
                 web_sys::console::error_1(&error.to_string().into());
             }

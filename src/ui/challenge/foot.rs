@@ -9,17 +9,17 @@ use crate::session::{
     WatchView,
 };
 use crate::ui::browser::browser;
-use crate::ui::layout::header::emit;
+use crate::ui::layout::header::on_click_send;
 use crate::ui::watch;
 use crate::ui::widgets::icon::icon;
 
 pub fn footer(session: &Session, view: &ChallengeView, watch: &WatchView, dispatch: &Callback<SessionMessage>) -> Html {
-    let button = |key: &'static str, is_next: bool, message: ChallengeMessage| {
-        let class = if is_next { "wide primary" } else { "wide boxed" };
-        html! { <button {key} type="button" {class} onclick={emit(dispatch, message)}>{ key }</button> }
+    let button = |key: &'static str, is_primary: bool, message: ChallengeMessage| {
+        let class = if is_primary { "wide primary" } else { "wide boxed" };
+        html! { <button {key} type="button" {class} onclick={on_click_send(dispatch, message)}>{ key }</button> }
     };
     let is_concluded = view.phase == Phase::Told;
-    let next = match (is_concluded, view.is_known_impossible) {
+    let buttons = match (is_concluded, view.is_known_impossible) {
         (true, _) => html! {
             <>
                 if view.is_replayed {
@@ -42,20 +42,20 @@ pub fn footer(session: &Session, view: &ChallengeView, watch: &WatchView, dispat
         _ => html! {
             <>
                 if watch.can_undo {
-                    <button key="undo" type="button" class="wide" onclick={emit(dispatch, BranchMessage::Undo)}>{ icon(GlyphKind::IconBack) }{ "Undo" }</button>
+                    <button key="undo" type="button" class="wide" onclick={on_click_send(dispatch, BranchMessage::Undo)}>{ icon(GlyphKind::IconBack) }{ "Undo" }</button>
                 }
                 <button key="hint" type="button" class="wide" aria-pressed={view.hint.is_some().to_string()}
-                    onclick={emit(dispatch, ChallengeMessage::Hint)}>{ "Hint" }</button>
+                    onclick={on_click_send(dispatch, ChallengeMessage::ToggleHint)}>{ "Hint" }</button>
                 <button key="give-up" type="button" class="wide" title="It can’t be done, or I don’t see how"
-                    onclick={emit(dispatch, ChallengeMessage::GiveUp)}>{ "Give up" }</button>
+                    onclick={on_click_send(dispatch, ChallengeMessage::GiveUp)}>{ "Give up" }</button>
                 { action_menu(view, dispatch) }
             </>
         },
     };
     html! {
         <footer class="foot watch-foot challenge-foot">
-            <div class="foot-next">{ next }</div>
-            <div class="foot-time">{ watch::transport(session, dispatch) }{ watch::story_timeline(watch, dispatch) }</div>
+            <div class="foot-next">{ buttons }</div>
+            <div class="foot-time">{ watch::playback_controls(session, dispatch) }{ watch::story_timeline(watch, dispatch) }</div>
         </footer>
     }
 }
@@ -64,9 +64,9 @@ pub fn footer(session: &Session, view: &ChallengeView, watch: &WatchView, dispat
 fn action_menu(view: &ChallengeView, dispatch: &Callback<SessionMessage>) -> Html {
     let group = |group: &ActGroup| {
         let phrase = group.verb.phrase();
-        let choices = group.acts.iter().map(|(what, action)| {
-            let on_choose = emit(dispatch, ActMessage::Action(action.clone()));
-            html! { <li><button type="button" aria-label={format!("{phrase}: {what}")} onclick={on_choose}>{ what.clone() }</button></li> }
+        let choices = group.acts.iter().map(|(target_label, action)| {
+            let on_choose = on_click_send(dispatch, ActMessage::Action(action.clone()));
+            html! { <li><button type="button" aria-label={format!("{phrase}: {target_label}")} onclick={on_choose}>{ target_label.clone() }</button></li> }
         });
         html! { <li key={phrase}><b>{ capital(phrase) }</b><ul>{ for choices }</ul></li> }
     };
@@ -75,8 +75,8 @@ fn action_menu(view: &ChallengeView, dispatch: &Callback<SessionMessage>) -> Htm
         <details key={format!("acts-{}", view.acts_done)} class="reason what-if">
             <summary class="wide boxed">{ "Act" }</summary>
             <ul class="what-if-list">
-                if view.groups.is_empty() { <li><b>{ "Nothing that counts is possible here. Undo, or go to another step." }</b></li> }
-                { for view.groups.iter().map(group) }
+                if view.act_groups.is_empty() { <li><b>{ "Nothing that counts is possible here. Undo, or go to another step." }</b></li> }
+                { for view.act_groups.iter().map(group) }
             </ul>
         </details>
     }
@@ -88,15 +88,15 @@ fn share_button(session: &Session, dispatch: &Callback<SessionMessage>) -> Html 
         return html! {};
     };
     let dispatch = dispatch.clone();
-    let copy = Callback::from(move |_: MouseEvent| {
+    let on_copy = Callback::from(move |_: MouseEvent| {
         let dispatch = dispatch.clone();
-        browser::copy_to_clipboard(&link, move |done| {
-            let notice = match done {
+        browser::copy_to_clipboard(&link, move |is_copied| {
+            let notice = match is_copied {
                 true => "Copied: a link that shows what you did.",
                 false => "The browser did not allow copying. The address of this page is the link.",
             };
             dispatch.emit(PanelMessage::Say(notice.to_owned()).into());
         });
     });
-    html! { <button key="share" type="button" class="wide boxed" onclick={copy}>{ icon(GlyphKind::IconShare) }{ "Share" }</button> }
+    html! { <button key="share" type="button" class="wide boxed" onclick={on_copy}>{ icon(GlyphKind::IconShare) }{ "Share" }</button> }
 }

@@ -3,23 +3,23 @@
 use yew::prelude::*;
 
 use crate::session::{ChallengeView, Panel, PanelMessage, Phase, SessionMessage, Shown, WatchView};
-use crate::ui::layout::header::emit;
+use crate::ui::layout::header::on_click_send;
 
-pub fn heading(session: &Shown, view: &ChallengeView, watch: &WatchView, dispatch: &Callback<SessionMessage>) -> Html {
-    let card = emit(dispatch, PanelMessage::Show(Panel::Card));
-    let line = match (&view.explanation, &view.situation) {
+pub fn heading(shown: &Shown, view: &ChallengeView, watch: &WatchView, dispatch: &Callback<SessionMessage>) -> Html {
+    let on_show_card = on_click_send(dispatch, PanelMessage::Show(Panel::Card));
+    let lead_in = match (&view.explanation, &view.situation) {
         (Some(_), _) => &view.goal,
         (None, Some(situation)) => situation,
         (None, None) => &watch.sentence,
     };
-    let rule = watch.disabled_rules.first().map(|rule| rule.trim_end_matches('.'));
+    let disabled_rule = watch.disabled_rules.first().map(|disabled_rule| disabled_rule.trim_end_matches('.'));
     html! {
         <div class="ask is-challenge">
             <div>
                 <p>
-                    <button type="button" class="card-link" onclick={card}>{ session.card().name.to_owned() }</button>
-                    if let Some(rule) = rule { { format!(" without the rule “{rule}”") } }
-                    { format!(": {line}") }
+                    <button type="button" class="card-link" onclick={on_show_card}>{ shown.card().name.to_owned() }</button>
+                    if let Some(disabled_rule) = disabled_rule { { format!(" without the rule “{disabled_rule}”") } }
+                    { format!(": {lead_in}") }
                 </p>
                 <h1 key="sentence">{ view.explanation.clone().unwrap_or_else(|| view.goal.clone()) }</h1>
             </div>
@@ -30,7 +30,7 @@ pub fn heading(session: &Shown, view: &ChallengeView, watch: &WatchView, dispatc
 
 /// Acts that count, how many of them are left, and a hint.
 fn rules_box(view: &ChallengeView) -> Html {
-    let allowed: Vec<&str> = view.allowed.iter().map(|verb| verb.phrase()).collect();
+    let allowed: Vec<&str> = view.allowed_kinds.iter().map(|verb| verb.phrase()).collect();
     html! {
         <div class="challenge-terms" role="group" aria-label="What counts">
             <p><b>{ format!("Challenge {} of {}", view.number, view.count) }</b>{ format!(" · {} of {}", view.acts_done, act_count_text(view.max_acts)) }</p>

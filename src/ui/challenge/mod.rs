@@ -27,7 +27,7 @@ pub fn watch_parts(session: &Session, dispatch: &Callback<SessionMessage>) -> Op
         overlay: html! {
             <>
                 if session.view.looks.code { { watch::pseudocode_pane(session, dispatch) } }
-                if let Some(touched) = session.challenge_touch_view() { { watch::touch_menu(&touched, dispatch) } }
+                if let Some(touch_view) = session.challenge_selection_menu() { { watch::touch_menu(&touch_view, dispatch) } }
             </>
         },
         footer: foot::footer(session, &view, &watch, dispatch),
@@ -36,11 +36,11 @@ pub fn watch_parts(session: &Session, dispatch: &Callback<SessionMessage>) -> Op
 }
 
 /// What a screen reader says: the goal before anything has happened, each step, and what came of it.
-fn announcement(view: &ChallengeView, step: &str) -> String {
+fn announcement(view: &ChallengeView, step_sentence: &str) -> String {
     match (&view.explanation, &view.situation, &view.remark) {
-        (Some(told), ..) => told.clone(),
+        (Some(explanation), ..) => explanation.clone(),
         (None, Some(situation), _) => format!("{situation} {}", view.goal),
-        (None, None, Some(remark)) if view.phase == Phase::Open => format!("{step} {remark}"),
-        _ => step.to_owned(),
+        (None, None, Some(remark)) if view.phase == Phase::Open => format!("{step_sentence} {remark}"),
+        _ => step_sentence.to_owned(),
     }
 }

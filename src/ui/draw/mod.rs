@@ -17,7 +17,7 @@ use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::drawing::Blanks;
 use crate::session::{DrawMessage, DrawingPanel, Panel, PanelMessage, Session, SessionMessage, WriteMessage};
 use crate::ui::app::SharedSession;
-use crate::ui::layout::header::{emit, text_button};
+use crate::ui::layout::header::{on_click_send, text_button};
 use crate::ui::widgets::icon::{icon, sized_icon};
 use picture::DrawingCanvas;
 
@@ -54,16 +54,16 @@ pub fn page(
     }
 }
 
-/// Navigation bar, in which the tab of `here` is the current one.
-pub fn navigation_bar(dispatch: &Callback<SessionMessage>, here: Panel) -> Html {
+/// Navigation bar, in which the tab of `current_panel` is the current one.
+pub fn navigation_bar(dispatch: &Callback<SessionMessage>, current_panel: Panel) -> Html {
     let tab = |panel: Panel, name: &'static str| {
-        let current = (panel == here).then_some("page");
+        let current = (panel == current_panel).then_some("page");
         let message = if panel == Panel::Draw {
             DrawMessage::Show.into()
         } else {
             SessionMessage::from(PanelMessage::Show(panel))
         };
-        html! { <button type="button" aria-current={current} onclick={emit(dispatch, message)}>{ name }</button> }
+        html! { <button type="button" aria-current={current} onclick={on_click_send(dispatch, message)}>{ name }</button> }
     };
     html! {
         <header class="explore-top">
@@ -72,18 +72,18 @@ pub fn navigation_bar(dispatch: &Callback<SessionMessage>, here: Panel) -> Html 
                 { tab(Panel::Explore, "Explore") }
                 { tab(Panel::Learn, "Learn") }
                 { tab(Panel::Draw, "Draw") }
-                <button type="button" onclick={emit(dispatch, WriteMessage::Show)}>{ "Write" }</button>
+                <button type="button" onclick={on_click_send(dispatch, WriteMessage::Show)}>{ "Write" }</button>
                 { tab(Panel::Open, "Open") }
             </nav>
-            <button type="button" class="boxed" title="Escape" aria-label="Back to the run" onclick={emit(dispatch, PanelMessage::Show(Panel::None))}>
+            <button type="button" class="boxed" title="Escape" aria-label="Back to the run" onclick={on_click_send(dispatch, PanelMessage::Show(Panel::None))}>
                 { icon(GlyphKind::IconBack) }<span>{ "Back to the run" }</span>
             </button>
         </header>
     }
 }
 
-fn button(dispatch: &Callback<SessionMessage>, message: DrawMessage, name: &'static str, is_possible: bool) -> Html {
-    html! { <button type="button" class="boxed" disabled={!is_possible} onclick={emit(dispatch, message)}>{ name }</button> }
+fn button(dispatch: &Callback<SessionMessage>, message: DrawMessage, name: &'static str, is_enabled: bool) -> Html {
+    html! { <button type="button" class="boxed" disabled={!is_enabled} onclick={on_click_send(dispatch, message)}>{ name }</button> }
 }
 
 /// Everything that a pointer does in the picture, without dragging.
@@ -92,7 +92,7 @@ fn edit_buttons(panel: &DrawingPanel, dispatch: &Callback<SessionMessage>) -> Ht
         let back = button(dispatch, DrawMessage::Blanks(Blanks::None), "Show the timestamps, and draw on", true);
         return html! { <div key="fill" class="verbs draw-verbs">{ back }</div> };
     }
-    let chosen = panel.chosen().is_some();
+    let has_chosen_event = panel.chosen().is_some();
     html! {
         <div key="draw" class="verbs draw-verbs">
             if panel.begun.is_some() {
@@ -101,8 +101,8 @@ fn edit_buttons(panel: &DrawingPanel, dispatch: &Callback<SessionMessage>) -> Ht
                 { button(dispatch, DrawMessage::Begin, "No message", true) }
             } else {
                 { button(dispatch, DrawMessage::Add, "Add an event", true) }
-                { button(dispatch, DrawMessage::Begin, "Send a message", chosen) }
-                { button(dispatch, DrawMessage::Remove, "Remove the event", chosen) }
+                { button(dispatch, DrawMessage::Begin, "Send a message", has_chosen_event) }
+                { button(dispatch, DrawMessage::Remove, "Remove the event", has_chosen_event) }
             }
             { button(dispatch, DrawMessage::Do(Edit::AddProcess), "Add a process", true) }
             { button(dispatch, DrawMessage::Undo, "Undo", panel.can_undo()) }
@@ -131,7 +131,7 @@ fn text_editor(panel: &DrawingPanel, dispatch: &Callback<SessionMessage>) -> Htm
                 <textarea class="field mono" spellcheck="false" rows="7" value={panel.text.clone()} {oninput} />
             </label>
             <ul class="plain" aria-live="polite">
-                if let Some(refused) = &panel.refused { <li>{ refused.clone() }</li> }
+                if let Some(error) = &panel.refused { <li>{ error.clone() }</li> }
                 for remark in remarks { <li>{ remark.to_string() }</li> }
             </ul>
         </div>

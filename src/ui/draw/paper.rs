@@ -27,15 +27,15 @@ fn svg_options(panel: &DrawingPanel) -> SvgOptions<'_> {
 }
 
 /// Saves the drawing in a form, in the colours of the page.
-pub fn save_callback(shared: &SharedSession, colours: &Rc<Colours>, form: DrawingForm) -> Callback<MouseEvent> {
+pub fn save_callback(shared: &SharedSession, colours: &Rc<Colours>, file_format: DrawingForm) -> Callback<MouseEvent> {
     let (shared, colours) = (shared.clone(), colours.clone());
     Callback::from(move |_: MouseEvent| {
         let session = shared.borrow();
         let panel = &session.workspace.drawing;
         // A browser that allows no download says so itself.
-        let _ = match panel.file(form) {
-            Some((name, kind, text)) => browser::download(name, kind, &text),
-            None if form == DrawingForm::Svg => browser::download(
+        let _ = match panel.file(file_format) {
+            Some((name, mime_type, text)) => browser::download(name, mime_type, &text),
+            None if file_format == DrawingForm::Svg => browser::download(
                 "drawing.svg",
                 "image/svg+xml",
                 &svg_in(&panel.sheet(false).picture(&panel.run), &colours, &svg_options(panel)),
@@ -66,16 +66,16 @@ pub fn copy_link_callback(shared: &SharedSession, dispatch: &Callback<SessionMes
     Callback::from(move |_: MouseEvent| {
         let link = shared.borrow().workspace.drawing.worksheet_link();
         let dispatch = dispatch.clone();
-        let tell = move |said: &str| dispatch.emit(PanelMessage::Say(said.to_owned()).into());
+        let show_notice = move |text: &str| dispatch.emit(PanelMessage::Say(text.to_owned()).into());
         match link {
-            Some(link) => browser::copy_to_clipboard(&format!("{}{link}", share::base_url()), move |done| {
-                tell(if done {
+            Some(link) => browser::copy_to_clipboard(&format!("{}{link}", share::base_url()), move |is_copied| {
+                show_notice(if is_copied {
                     "Copied."
                 } else {
                     "The browser did not allow copying; the address of this page is the same link."
                 });
             }),
-            None => tell("This worksheet is too large for a link: save it as text."),
+            None => show_notice("This worksheet is too large for a link: save it as text."),
         }
     })
 }
@@ -91,14 +91,14 @@ pub fn print() {
 /// Puts the drawing on the sheets that only a printer sees: a worksheet, and its solution behind it.
 pub fn fill_print_sheet(panel: &DrawingPanel) -> Option<()> {
     let page = browser::document()?;
-    let paper = page.create_element("div").ok()?;
-    paper.set_class_name("paper is-drawing");
-    let sheets: &[bool] = if panel.blanks == Blanks::None { &[false] } else { &[true, false] };
-    for is_worksheet in sheets {
+    let container = page.create_element("div").ok()?;
+    container.set_class_name("paper is-drawing");
+    let worksheet_flags: &[bool] = if panel.blanks == Blanks::None { &[false] } else { &[true, false] };
+    for is_worksheet in worksheet_flags {
         let sheet = printed_sheet(&page, panel, *is_worksheet)?;
-        paper.append_child(&sheet).ok()?;
+        container.append_child(&sheet).ok()?;
     }
-    page.body()?.append_child(&paper).ok().map(drop)
+    page.body()?.append_child(&container).ok().map(drop)
 }
 
 /// One printed sheet.

@@ -24,7 +24,7 @@ use crate::ui::input::listeners::Listener;
 const DRAG_THRESHOLD: f32 = 6.0;
 
 /// Field of a worksheet, which lies on the chosen box.
-const ANSWER_ID: &str = "draw-answer";
+const ANSWER_FIELD_ID: &str = "draw-answer";
 
 #[derive(Properties)]
 pub struct Props {
@@ -48,7 +48,7 @@ pub struct DrawingCanvas {
     /// Whether the pointer draws a message: then a finger does not scroll.
     is_drawing_message: Rc<Cell<bool>>,
     /// Target that is pressed. It counts only if the press becomes a click: a finger may want to scroll.
-    pressed: Option<PointerTarget>,
+    pressed_target: Option<PointerTarget>,
     answer_field: NodeRef,
     /// Event and answer with which the field was filled last.
     field_content: Option<(u32, String)>,
@@ -63,7 +63,7 @@ pub enum CanvasMessage {
     Click,
     Cancel,
     /// The field has another text.
-    Answer,
+    AnswerChanged,
     Key(KeyboardEvent),
 }
 
@@ -84,7 +84,7 @@ impl Component for DrawingCanvas {
             layout: DrawingLayout::default(),
             drag: None,
             is_drawing_message: Rc::default(),
-            pressed: None,
+            pressed_target: None,
             answer_field: NodeRef::default(),
             field_content: None,
             touch_listener: None,
@@ -96,15 +96,15 @@ impl Component for DrawingCanvas {
         match message {
             CanvasMessage::Paint => return true,
             CanvasMessage::Press(event) => {
-                let at = self.scrolled.point(&event);
+                let at = self.scrolled.pointer_position(&event);
                 let session = ctx.props().session.borrow();
                 let target = self.target_under(&session.workspace.drawing, &event);
                 let is_worksheet = session.workspace.drawing.blanks != Blanks::None;
                 drop(session);
                 self.is_drawing_message.set(false);
-                self.pressed = target;
+                self.pressed_target = target;
                 if let Some(PointerTarget::Event(from)) =
-                    self.pressed.take_if(|target| !is_worksheet && matches!(target, PointerTarget::Event(_)))
+                    self.pressed_target.take_if(|target| !is_worksheet && matches!(target, PointerTarget::Event(_)))
                 {
                     self.is_drawing_message.set(true);
                     self.click_target(ctx, &PointerTarget::Event(from));
@@ -112,8 +112,10 @@ impl Component for DrawingCanvas {
                     browser::capture_pointer(&self.scrolled.canvas, &event);
                 }
             }
-            CanvasMessage::Click => self.pressed.take().into_iter().for_each(|target| self.click_target(ctx, &target)),
-            CanvasMessage::Answer => {
+            CanvasMessage::Click => {
+                self.pressed_target.take().into_iter().for_each(|target| self.click_target(ctx, &target))
+            }
+            CanvasMessage::AnswerChanged => {
                 if let (Some((event, _)), Some(field)) =
                     (&self.field_content, self.answer_field.cast::<HtmlInputElement>())
                 {
@@ -121,19 +123,19 @@ impl Component for DrawingCanvas {
                 }
             }
             CanvasMessage::Move(event) => {
-                let at = self.scrolled.point(&event);
-                if let Some((_, _, here)) = &mut self.drag {
-                    *here = at;
+                let at = self.scrolled.pointer_position(&event);
+                if let Some((_, _, drag_end)) = &mut self.drag {
+                    *drag_end = at;
                     let _ = self.paint(ctx.props());
                 }
             }
             CanvasMessage::Release(event) => {
                 let Some((from, start, _)) = self.drag.take() else { return false };
-                let at = self.scrolled.point(&event);
+                let at = self.scrolled.pointer_position(&event);
                 let session = ctx.props().session.borrow();
                 let panel = &session.workspace.drawing;
-                let is_drawn = panel.blanks == Blanks::None && start.distance(at) > DRAG_THRESHOLD;
-                let target = self.target_under(panel, &event).filter(|_| is_drawn);
+                let is_message_drag = panel.blanks == Blanks::None && start.distance(at) > DRAG_THRESHOLD;
+                let target = self.target_under(panel, &event).filter(|_| is_message_drag);
                 let sender = panel.run.event(from).map(|event| event.process);
                 drop(session);
                 match target {
@@ -145,7 +147,7 @@ impl Component for DrawingCanvas {
                 }
             }
             CanvasMessage::Cancel => {
-                (self.drag, self.pressed) = (None, None);
+                (self.drag, self.pressed_target) = (None, None);
                 return true;
             }
             CanvasMessage::Key(event) if event.target_dyn_into::<HtmlInputElement>().is_some() => {}
@@ -163,13 +165,13 @@ impl Component for DrawingCanvas {
                         let is_worksheet = ctx.props().session.borrow().workspace.drawing.blanks != Blanks::None;
                         if is_worksheet {
                             event.prevent_default();
-                            browser::focus(ANSWER_ID);
+                            browser::focus(ANSWER_FIELD_ID);
                             return false;
                         }
                         DrawMessage::Add
                     }
-                    key if key.starts_with(|sign: char| sign.is_ascii_digit() || sign == '(') => {
-                        browser::focus(ANSWER_ID);
+                    key if key.starts_with(|character: char| character.is_ascii_digit() || character == '(') => {
+                        browser::focus(ANSWER_FIELD_ID);
                         return false;
                     }
                     "m" | "M" => DrawMessage::Begin,
@@ -197,8 +199,8 @@ impl Component for DrawingCanvas {
                         onpointerdown={link.callback(CanvasMessage::Press)} onpointermove={link.callback(CanvasMessage::Move)}
                         onpointerup={link.callback(CanvasMessage::Release)} onpointercancel={link.callback(|_| CanvasMessage::Cancel)}
                         onclick={link.callback(|_| CanvasMessage::Click)} />
-                    <input id={ANSWER_ID} ref={self.answer_field.clone()} class="draw-answer" type="text" autocomplete="off" enterkeyhint="enter"
-                        aria-label={answer_label} onchange={link.callback(|_| CanvasMessage::Answer)} />
+                    <input id={ANSWER_FIELD_ID} ref={self.answer_field.clone()} class="draw-answer" type="text" autocomplete="off" enterkeyhint="enter"
+                        aria-label={answer_label} onchange={link.callback(|_| CanvasMessage::AnswerChanged)} />
                 </div>
             </div>
         }
@@ -225,18 +227,18 @@ impl DrawingCanvas {
         let Some(field) = self.answer_field.cast::<HtmlInputElement>() else { return };
         let session = props.session.borrow();
         let panel = &session.workspace.drawing;
-        let blank = panel.chosen().filter(|event| panel.blanks.has(&panel.run, *event));
-        let now = blank.map(|event| (event, panel.answers.get(&event).cloned().unwrap_or_default()));
+        let blank_event = panel.chosen().filter(|event| panel.blanks.has(&panel.run, *event));
+        let new_content = blank_event.map(|event| (event, panel.answers.get(&event).cloned().unwrap_or_default()));
         drop(session);
-        let before = std::mem::replace(&mut self.field_content, now);
+        let old_content = std::mem::replace(&mut self.field_content, new_content);
         let Some((event, text)) = &self.field_content else { return field.set_hidden(true) };
         self.move_field_to(&field, *event);
-        if before != self.field_content {
+        if old_content != self.field_content {
             field.set_value(text);
             if field.matches(":focus") == Ok(true) || browser::has_lost_focus() {
                 // A field that gets the keyboard anew is scrolled into view.
                 let _ = field.blur();
-                browser::focus(ANSWER_ID);
+                browser::focus(ANSWER_FIELD_ID);
             }
         }
     }
@@ -255,7 +257,7 @@ impl DrawingCanvas {
     }
 
     fn target_under(&self, panel: &DrawingPanel, event: &PointerEvent) -> Option<PointerTarget> {
-        let at = self.scrolled.point(event);
+        let at = self.scrolled.pointer_position(event);
         match self.scrolled.hit_test(event) {
             Some(HitTarget::Event(event)) => Some(PointerTarget::Event(event)),
             Some(HitTarget::Process(_)) => None,
@@ -271,27 +273,27 @@ impl DrawingCanvas {
         let send = |message: DrawMessage| ctx.props().dispatch.emit(message.into());
         let session = ctx.props().session.borrow();
         let panel = &session.workspace.drawing;
-        let (begun, is_worksheet) = (panel.begun, panel.blanks != Blanks::None);
+        let (pending_send, is_worksheet) = (panel.begun, panel.blanks != Blanks::None);
         match *target {
             PointerTarget::Event(event) => {
                 let Some(process) = panel.run.event(event).map(|event| event.process) else { return };
-                let nth = panel.run.lane(process).partition_point(|other| *other < event) as u32;
+                let index_in_lane = panel.run.lane(process).partition_point(|other| *other < event) as u32;
                 let is_blank = panel.blanks.has(&panel.run, event);
                 drop(session);
-                send(DrawMessage::Choose(process, nth));
-                if begun.is_some_and(|from| from != event) {
+                send(DrawMessage::Choose(process, index_in_lane));
+                if pending_send.is_some_and(|from| from != event) {
                     send(DrawMessage::Add);
                 } else if is_worksheet {
                     // At once: a phone shows its keyboard only in answer to a tap.
                     if let Some(field) = self.answer_field.cast::<HtmlInputElement>().filter(|_| is_blank) {
                         self.move_field_to(&field, event);
-                        browser::focus(ANSWER_ID);
+                        browser::focus(ANSWER_FIELD_ID);
                     }
                 }
             }
             PointerTarget::Lane(process, after) => {
                 drop(session);
-                match begun {
+                match pending_send {
                     Some(from) => {
                         send(DrawMessage::Begin);
                         send(DrawMessage::Do(Edit::Send { from, to: process, after }));

@@ -33,26 +33,26 @@ pub fn sidebar(
     colours: &Rc<Colours>,
     dispatch: &Callback<SessionMessage>,
 ) -> Html {
-    let clock = CLOCKS.iter().position(|(clock, _)| *clock == panel.clock).unwrap_or(0);
-    let counting = CountingRule::ALL.iter().position(|rule| *rule == panel.counting).unwrap_or(0);
-    let blanks = Blanks::ALL.iter().position(|blanks| *blanks == panel.blanks).unwrap_or(0);
-    let cuts = dispatch.clone();
-    let oncuts = Callback::from(move |event: Event| {
+    let clock_choice = CLOCKS.iter().position(|(clock_choice, _)| *clock_choice == panel.clock).unwrap_or(0);
+    let counting_choice = CountingRule::ALL.iter().position(|rule| *rule == panel.counting).unwrap_or(0);
+    let blanks_choice = Blanks::ALL.iter().position(|blanks_choice| *blanks_choice == panel.blanks).unwrap_or(0);
+    let cuts_dispatch = dispatch.clone();
+    let on_toggle_cuts = Callback::from(move |event: Event| {
         let on = event.target_dyn_into::<HtmlInputElement>().is_some_and(|input| input.checked());
-        cuts.emit(DrawMessage::Cuts(on).into());
+        cuts_dispatch.emit(DrawMessage::Cuts(on).into());
     });
     html! {
         <aside class="draw-side" aria-label="About this drawing">
-            { chosen_event(panel, dispatch) }
+            { chosen_event_details(panel, dispatch) }
             <div class="fields">
-                { select_field(dispatch, "Timestamps", &CLOCKS.map(|(_, name)| name), clock, |index| DrawMessage::Stamps(CLOCKS[index].0)) }
+                { select_field(dispatch, "Timestamps", &CLOCKS.map(|(_, name)| name), clock_choice, |index| DrawMessage::Stamps(CLOCKS[index].0)) }
                 if panel.clock.is_some() {
-                    { select_field(dispatch, "Clocks count", &COUNTING_LABELS, counting, |index| DrawMessage::Counting(CountingRule::ALL[index])) }
-                    { select_field(dispatch, "On a worksheet", &BLANKS_LABELS, blanks, |index| DrawMessage::Blanks(Blanks::ALL[index])) }
+                    { select_field(dispatch, "Clocks count", &COUNTING_LABELS, counting_choice, |index| DrawMessage::Counting(CountingRule::ALL[index])) }
+                    { select_field(dispatch, "On a worksheet", &BLANKS_LABELS, blanks_choice, |index| DrawMessage::Blanks(Blanks::ALL[index])) }
                 }
             </div>
             if !panel.run.cuts.is_empty() {
-                <label class="tick"><input type="checkbox" checked={panel.cuts} onchange={oncuts} /><span>{ "Show cuts" }</span></label>
+                <label class="tick"><input type="checkbox" checked={panel.cuts} onchange={on_toggle_cuts} /><span>{ "Show cuts" }</span></label>
             }
             if panel.blanks != Blanks::None { { score(panel, dispatch) } }
             <h3>{ "Save it as" }</h3>
@@ -79,11 +79,11 @@ pub fn sidebar(
 fn select_field(
     dispatch: &Callback<SessionMessage>,
     name: &'static str,
-    names: &[&'static str],
+    option_labels: &[&'static str],
     selected_index: usize,
     message: fn(usize) -> DrawMessage,
 ) -> Html {
-    let (dispatch, count) = (dispatch.clone(), names.len());
+    let (dispatch, count) = (dispatch.clone(), option_labels.len());
     let onchange = Callback::from(move |event: Event| {
         let index = browser::field_number(&event);
         index.filter(|index| *index < count).into_iter().for_each(|index| dispatch.emit(message(index).into()));
@@ -91,7 +91,7 @@ fn select_field(
     html! {
         <label><span>{ name }</span>
             <select data-now={selected_index.to_string()} {onchange}>
-                for (index, name) in names.iter().enumerate() {
+                for (index, name) in option_labels.iter().enumerate() {
                     <option value={index.to_string()} selected={index == selected_index}>{ *name }</option>
                 }
             </select>
@@ -105,11 +105,11 @@ pub fn answer_label(panel: &DrawingPanel) -> Option<String> {
 }
 
 /// The chosen event: its words, or its timestamp on a worksheet.
-fn chosen_event(panel: &DrawingPanel, dispatch: &Callback<SessionMessage>) -> Html {
+fn chosen_event_details(panel: &DrawingPanel, dispatch: &Callback<SessionMessage>) -> Html {
     let Some(event) = panel.chosen() else {
         return html! { <p class="hint">{ panel.spoken() }</p> };
     };
-    let known = &panel.run.events[event as usize];
+    let drawn_event = &panel.run.events[event as usize];
     let name = panel.run.label(event);
     let dispatch = dispatch.clone();
     if panel.blanks.has(&panel.run, event) {
@@ -127,15 +127,15 @@ fn chosen_event(panel: &DrawingPanel, dispatch: &Callback<SessionMessage>) -> Ht
     html! {
         <div class="draw-chosen">
             <label><span class="label">{ format!("What happens at {name}, in words") }</span>
-                <input key={event} class="field" type="text" value={known.words.to_string()} {onchange} />
+                <input key={event} class="field" type="text" value={drawn_event.words.to_string()} {onchange} />
             </label>
-            { relations(panel, &name) }
+            { causality_questions(panel, &name) }
         </div>
     }
 }
 
 /// How the other events stand to the chosen one: an exercise with its answer.
-fn relations(panel: &DrawingPanel, name: &str) -> Html {
+fn causality_questions(panel: &DrawingPanel, name: &str) -> Html {
     let Some(relations) = panel.relations() else { return html! {} };
     let row = |question: String, events: &[String]| {
         let events = if events.is_empty() { "none".to_owned() } else { events.join(", ") };
@@ -152,10 +152,10 @@ fn relations(panel: &DrawingPanel, name: &str) -> Html {
 }
 
 fn score(panel: &DrawingPanel, dispatch: &Callback<SessionMessage>) -> Html {
-    let (right, all) = panel.score();
+    let (correct_count, blank_count) = panel.score();
     html! {
         <div class="draw-score">
-            <p role="status">{ format!("{right} of {all} are right.") }</p>
+            <p role="status">{ format!("{correct_count} of {blank_count} are right.") }</p>
             if !panel.answers.is_empty() {
                 { text_button(dispatch, DrawMessage::Clear.into(), "boxed", html! { "Clear all answers" }) }
             }

@@ -12,7 +12,7 @@ const ITEM_SELECTOR: &str = ".shelves .stop";
 
 /// Does something within this element have the focus, or the search?
 pub fn has_focus(viewport: &HtmlElement) -> bool {
-    browser::focused().is_some_and(|active| {
+    browser::focused_element().is_some_and(|active| {
         active.tag_name() != "BODY"
             && (viewport.contains(Some(&active)) || active.closest(".explore").is_ok_and(|found| found.is_some()))
     })
@@ -74,25 +74,25 @@ pub fn handle_key(event: &KeyboardEvent) {
         return select_search_text();
     }
     let items = focusable_items();
-    let Some(here) = items.iter().position(|(item, _)| item.is_same_node(Some(&target))) else { return };
-    let at = &items[here].1;
+    let Some(focused_index) = items.iter().position(|(item, _)| item.is_same_node(Some(&target))) else { return };
+    let focused_rect = &items[focused_index].1;
     // In the next row, what stands nearest.
-    let distance = |index: &usize| (items[*index].1.left() - at.left()).abs() as i32;
+    let distance = |index: &usize| (items[*index].1.left() - focused_rect.left()).abs() as i32;
     let next = match key.as_str() {
-        "ArrowRight" => Some(here + 1).filter(|next| *next < items.len()),
-        "ArrowLeft" => here.checked_sub(1),
+        "ArrowRight" => Some(focused_index + 1).filter(|next| *next < items.len()),
+        "ArrowLeft" => focused_index.checked_sub(1),
         "ArrowDown" => {
-            let below = (here..items.len()).find(|index| items[*index].1.top() >= at.bottom());
+            let below = (focused_index..items.len()).find(|index| items[*index].1.top() >= focused_rect.bottom());
             below.and_then(|first| {
-                let row = items[first].1.top();
-                (first..items.len()).take_while(|index| items[*index].1.top() == row).min_by_key(distance)
+                let row_top = items[first].1.top();
+                (first..items.len()).take_while(|index| items[*index].1.top() == row_top).min_by_key(distance)
             })
         }
         "ArrowUp" => {
-            let above = (0..here).rev().find(|index| items[*index].1.bottom() <= at.top());
+            let above = (0..focused_index).rev().find(|index| items[*index].1.bottom() <= focused_rect.top());
             above.and_then(|last| {
-                let row = items[last].1.top();
-                (0..=last).rev().take_while(|index| items[*index].1.top() == row).min_by_key(distance)
+                let row_top = items[last].1.top();
+                (0..=last).rev().take_while(|index| items[*index].1.top() == row_top).min_by_key(distance)
             })
         }
         _ => return,

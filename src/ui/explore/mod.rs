@@ -20,7 +20,7 @@ use super::app::SharedSession;
 use super::draw;
 use crate::explore::chapters;
 use crate::session::{ExploreMessage, ExplorePage, Panel, Session, SessionMessage};
-use crate::ui::layout::header::emit;
+use crate::ui::layout::header::on_click_send;
 
 /// The whole screen.
 pub struct Explore {
@@ -55,11 +55,11 @@ impl Component for Explore {
         Explore { viewport: NodeRef::default(), page: session.borrow().workspace.explore.page }
     }
 
-    fn rendered(&mut self, ctx: &Context<Self>, first: bool) {
-        search::reveal_chosen();
+    fn rendered(&mut self, ctx: &Context<Self>, is_first_render: bool) {
+        search::scroll_to_chosen();
         let session = ctx.props().session.borrow();
         let page = session.workspace.explore.page;
-        if first && session.view.panel == Panel::Explore {
+        if is_first_render && session.view.panel == Panel::Explore {
             match page {
                 // On a phone the keyboard would cover the cards.
                 ExplorePage::Course if session.view.looks.touched => keys::focus_first_item(),
@@ -102,14 +102,14 @@ impl Component for Explore {
 /// The chapters, and the three lists.
 fn table_of_contents(session: &Session, dispatch: &Callback<SessionMessage>) -> Html {
     let page = session.workspace.explore.page;
-    let row = |number: String, title: &'static str, to: ExplorePage, is_here: bool| {
+    let row = |number: String, title: &'static str, target_page: ExplorePage, is_current: bool| {
         html! {
-            <li><button type="button" aria-current={is_here.then_some("true")} onclick={emit(dispatch, ExploreMessage::Show(to))}>
+            <li><button type="button" aria-current={is_current.then_some("true")} onclick={on_click_send(dispatch, ExploreMessage::Show(target_page))}>
                 <span aria-hidden="true">{ number }</span>{ title }
             </button></li>
         }
     };
-    let is_in = |index: usize, algorithms: &[&str]| match page {
+    let is_current_chapter = |index: usize, algorithms: &[&str]| match page {
         ExplorePage::Chapter(shown) => shown == index,
         ExplorePage::Algorithm(id) => algorithms.contains(&id),
         _ => false,
@@ -119,7 +119,7 @@ fn table_of_contents(session: &Session, dispatch: &Callback<SessionMessage>) -> 
             <ul>
                 { row(String::new(), "All chapters", ExplorePage::Course, page == ExplorePage::Course) }
                 for (index, chapter) in chapters().enumerate() {
-                    { row((index + 1).to_string(), chapter.title, ExplorePage::Chapter(index), is_in(index, chapter.algorithms)) }
+                    { row((index + 1).to_string(), chapter.title, ExplorePage::Chapter(index), is_current_chapter(index, chapter.algorithms)) }
                 }
                 { row(String::new(), "Laboratories", ExplorePage::Labs, page == ExplorePage::Labs) }
                 { row(String::new(), "Concepts", ExplorePage::Concepts, matches!(page, ExplorePage::Concepts | ExplorePage::Concept(_))) }

@@ -19,18 +19,18 @@ pub fn field(session: &Session, shared: &SharedSession, dispatch: &Callback<Sess
     let is_searching = !query.trim().is_empty();
     let groups = if is_searching { session.found_groups() } else { Vec::new() };
     let input = dispatch.reform(|event: InputEvent| ExploreMessage::Search(browser::field_text(&event)).into());
-    let (on_key, state) = (dispatch.clone(), shared.clone());
+    let (key_dispatch, key_session) = (dispatch.clone(), shared.clone());
     let onkeydown = Callback::from(move |event: KeyboardEvent| {
         let input = browser::field_text(&event);
         let is_searching = !input.trim().is_empty();
         match event.key().as_str() {
-            "ArrowDown" if is_searching => on_key.emit(ExploreMessage::Choose(1).into()),
-            "ArrowUp" if is_searching => on_key.emit(ExploreMessage::Choose(-1).into()),
+            "ArrowDown" if is_searching => key_dispatch.emit(ExploreMessage::Choose(1).into()),
+            "ArrowUp" if is_searching => key_dispatch.emit(ExploreMessage::Choose(-1).into()),
             "ArrowDown" => keys::focus_first_item(),
             "Enter" => {
-                let chosen = state.borrow().chosen_result(&input);
-                if let Some(thing) = chosen {
-                    open_result(&state, &on_key, thing);
+                let chosen = key_session.borrow().chosen_result(&input);
+                if let Some(target) = chosen {
+                    open_result(&key_session, &key_dispatch, target);
                 }
             }
             _ => return,
@@ -38,7 +38,7 @@ pub fn field(session: &Session, shared: &SharedSession, dispatch: &Callback<Sess
         // Enter would also press the button that has the focus in what opens.
         event.prevent_default();
     });
-    let count: usize = groups.iter().map(|group| group.answers.len() + group.more).sum();
+    let result_count: usize = groups.iter().map(|group| group.answers.len() + group.more).sum();
     // The page focuses this field whenever the search is asked for.
     let id = (session.view.panel == Panel::Search).then_some("panel-field");
     html! {
@@ -47,12 +47,12 @@ pub fn field(session: &Session, shared: &SharedSession, dispatch: &Callback<Sess
                 { sized_icon(GlyphKind::IconSearch, 20, "") }
                 <input {id} type="text" role="combobox" aria-label="Search" placeholder="Search: two leaders, split brain, exactly once"
                     aria-expanded={is_searching.to_string()} aria-controls="found" aria-autocomplete="list"
-                    aria-activedescendant={(count > 0).then_some(CHOSEN_RESULT_ID)}
+                    aria-activedescendant={(result_count > 0).then_some(CHOSEN_RESULT_ID)}
                     value={query.clone()} oninput={input} {onkeydown} autocomplete="off" autocapitalize="off" spellcheck="false" enterkeyhint="go" />
                 <kbd class="kbd" aria-hidden="true">{ "/" }</kbd>
             </label>
-            <p class="unseen" role="status">{ if is_searching && count > 0 { format!("{count} found") } else { String::new() } }</p>
-            if is_searching && count == 0 {
+            <p class="unseen" role="status">{ if is_searching && result_count > 0 { format!("{result_count} found") } else { String::new() } }</p>
+            if is_searching && result_count == 0 {
                 <p class="found is-empty" id="found" role="status">
                     { format!("Nothing is called “{}”. Try another word, or look through the chapters.", query.trim()) }
                 </p>
@@ -61,7 +61,7 @@ pub fn field(session: &Session, shared: &SharedSession, dispatch: &Callback<Sess
                     for group in groups {
                         <div role="group" aria-label={group.title}>
                             <p aria-hidden="true">{ group.title }if group.more > 0 { <small>{ format!("and {} more", group.more) }</small> }</p>
-                            for answer in group.answers { { row(answer, shared, dispatch) } }
+                            for result in group.answers { { result_row(result, shared, dispatch) } }
                         </div>
                     }
                 </div>
@@ -70,35 +70,35 @@ pub fn field(session: &Session, shared: &SharedSession, dispatch: &Callback<Sess
     }
 }
 
-fn row(answer: FoundView, shared: &SharedSession, dispatch: &Callback<SessionMessage>) -> Html {
-    let kind = match answer.thing {
+fn result_row(result: FoundView, shared: &SharedSession, dispatch: &Callback<SessionMessage>) -> Html {
+    let glyph = match result.thing {
         SearchTarget::Algorithm(_) => GlyphKind::IconOrrery,
         SearchTarget::Scenario(..) => GlyphKind::IconPlay,
         SearchTarget::Concept(_) => GlyphKind::IconHelp,
         SearchTarget::Property(_) => GlyphKind::LampOk,
         SearchTarget::Command(_) => GlyphKind::IconTurn,
     };
-    let (shared, dispatch, thing) = (shared.clone(), dispatch.clone(), answer.thing);
-    let onclick = Callback::from(move |_: MouseEvent| open_result(&shared, &dispatch, thing));
-    let is_command = matches!(thing, SearchTarget::Command(_));
+    let (shared, dispatch, target) = (shared.clone(), dispatch.clone(), result.thing);
+    let onclick = Callback::from(move |_: MouseEvent| open_result(&shared, &dispatch, target));
+    let is_command = matches!(target, SearchTarget::Command(_));
     html! {
-        <div role="option" id={answer.chosen.then_some(CHOSEN_RESULT_ID)} aria-selected={answer.chosen.to_string()} {onclick}>
-            { icon(kind) }<b>{ answer.title }</b>
-            if is_command && !answer.about.is_empty() { <kbd class="kbd">{ answer.about }</kbd> } else { <span>{ answer.about }</span> }
+        <div role="option" id={result.chosen.then_some(CHOSEN_RESULT_ID)} aria-selected={result.chosen.to_string()} {onclick}>
+            { icon(glyph) }<b>{ result.title }</b>
+            if is_command && !result.about.is_empty() { <kbd class="kbd">{ result.about }</kbd> } else { <span>{ result.about }</span> }
         </div>
     }
 }
 
 /// Sends the messages that open a search result, in order.
-pub fn open_result(shared: &SharedSession, dispatch: &Callback<SessionMessage>, thing: SearchTarget) {
-    let messages = shared.borrow().messages_to_open(thing);
+pub fn open_result(shared: &SharedSession, dispatch: &Callback<SessionMessage>, target: SearchTarget) {
+    let messages = shared.borrow().messages_to_open(target);
     for message in messages {
         dispatch.emit(message);
     }
 }
 
 /// Scrolls the list so that the chosen answer is in sight.
-pub fn reveal_chosen() {
+pub fn scroll_to_chosen() {
     if let Some(chosen) = browser::element(CHOSEN_RESULT_ID) {
         let nearest = browser::js_object(&[("block", "nearest".into())]);
         // Without it the list can still be scrolled.

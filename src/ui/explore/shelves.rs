@@ -13,7 +13,7 @@ use crate::session::{
 };
 use crate::ui::app::SharedSession;
 use crate::ui::lab;
-use crate::ui::layout::header::emit;
+use crate::ui::layout::header::on_click_send;
 use crate::ui::panels::keys;
 
 /// A component, so that typing into the search does not compare a hundred cards with themselves.
@@ -61,17 +61,17 @@ fn page(session: &Session, shared: &SharedSession, dispatch: &Callback<SessionMe
 }
 
 fn draw_shelf(shelf: ShelfView, shared: &SharedSession, dispatch: &Callback<SessionMessage>) -> Html {
-    let to = |page| emit(dispatch, ExploreMessage::Show(page));
+    let on_show_page = |page| on_click_send(dispatch, ExploreMessage::Show(page));
     html! {
         <section key={shelf.title} aria-label={shelf.title}>
             <div class="shelf-head">
                 <h2>{ shelf.title }</h2>
                 if !shelf.about.is_empty() { <p>{ shelf.about }</p> }
                 for (name, id) in shelf.also.iter() {
-                    <button type="button" onclick={to(ExplorePage::Algorithm(id))}>{ format!("also: {name}") }</button>
+                    <button type="button" onclick={on_show_page(ExplorePage::Algorithm(id))}>{ format!("also: {name}") }</button>
                 }
-                if let Some((page, runs)) = shelf.all {
-                    <button type="button" class="all" aria-label={format!("All {runs} runs: {}", shelf.title)} onclick={to(page)}>{ format!("All {runs} runs") }</button>
+                if let Some((page, run_count)) = shelf.all {
+                    <button type="button" class="all" aria-label={format!("All {run_count} runs: {}", shelf.title)} onclick={on_show_page(page)}>{ format!("All {run_count} runs") }</button>
                 }
             </div>
             <ul class="runs">for card in shelf.cards { { draw_card(card, shared, dispatch) } }</ul>
@@ -82,11 +82,11 @@ fn draw_shelf(shelf: ShelfView, shared: &SharedSession, dispatch: &Callback<Sess
 fn draw_card(card: CardView, shared: &SharedSession, dispatch: &Callback<SessionMessage>) -> Html {
     let onclick = match card.scenario {
         Some(scenario) => {
-            let (shared, dispatch, thing) =
+            let (shared, dispatch, target) =
                 (shared.clone(), dispatch.clone(), SearchTarget::Scenario(card.algorithm, scenario));
-            Callback::from(move |_: MouseEvent| search::open_result(&shared, &dispatch, thing))
+            Callback::from(move |_: MouseEvent| search::open_result(&shared, &dispatch, target))
         }
-        None => emit(dispatch, RunMessage::Load { algorithm: card.algorithm.to_owned(), scenario: None }),
+        None => on_click_send(dispatch, RunMessage::Load { algorithm: card.algorithm.to_owned(), scenario: None }),
     };
     let key = format!("{}/{}", card.algorithm, card.scenario.unwrap_or_default());
     html! {
@@ -102,14 +102,14 @@ fn draw_card(card: CardView, shared: &SharedSession, dispatch: &Callback<Session
 }
 
 fn concepts(session: &Session, dispatch: &Callback<SessionMessage>) -> Html {
-    let all = session.workspace.explore.concepts();
+    let all_concepts = session.workspace.explore.concepts();
     html! {
         <section aria-label="Concepts">
             <div class="shelf-head"><h2>{ "Concepts" }</h2></div>
-            if all.is_empty() { <p class="hint" role="status">{ "The texts have not arrived yet. Without a connection, look through the chapters." }</p> }
+            if all_concepts.is_empty() { <p class="hint" role="status">{ "The texts have not arrived yet. Without a connection, look through the chapters." }</p> }
             <ul class="lines">
-                for concept in all {
-                    <li key={concept.name}><button type="button" class="stop" onclick={emit(dispatch, ExploreMessage::Show(ExplorePage::Concept(concept)))}>
+                for concept in all_concepts {
+                    <li key={concept.name}><button type="button" class="stop" onclick={on_click_send(dispatch, ExploreMessage::Show(ExplorePage::Concept(concept)))}>
                         <b>{ concept.name }</b><span>{ concept.meaning }</span>
                     </button></li>
                 }
@@ -118,14 +118,14 @@ fn concepts(session: &Session, dispatch: &Callback<SessionMessage>) -> Html {
     }
 }
 
-fn all_commands(session: &Shown, shared: &SharedSession, dispatch: &Callback<SessionMessage>) -> Html {
+fn all_commands(shown: &Shown, shared: &SharedSession, dispatch: &Callback<SessionMessage>) -> Html {
     let row = |(number, command): (u16, crate::session::Command)| {
         let (shared, dispatch) = (shared.clone(), dispatch.clone());
         let onclick =
             Callback::from(move |_: MouseEvent| search::open_result(&shared, &dispatch, SearchTarget::Command(number)));
         html! {
             <li key={command.name}><button type="button" class="stop" {onclick}>
-                <span>{ command.name }</span>{ keys::key_cap(session, &command) }
+                <span>{ command.name }</span>{ keys::key_cap(shown, &command) }
             </button></li>
         }
     };

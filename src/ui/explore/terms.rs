@@ -7,8 +7,8 @@ use crate::explore::Glossary;
 use crate::session::{SessionMessage, Shown};
 
 /// The text as a block of its own.
-pub fn text_with_terms(session: &Shown, dispatch: &Callback<SessionMessage>, text: &str) -> Html {
-    html! { <TextWithTerms text={text.to_owned()} glossary={session.view.glossary} dispatch={dispatch.clone()} /> }
+pub fn text_with_terms(shown: &Shown, dispatch: &Callback<SessionMessage>, text: &str) -> Html {
+    html! { <TextWithTerms text={text.to_owned()} glossary={shown.view.glossary} dispatch={dispatch.clone()} /> }
 }
 
 #[derive(PartialEq, Properties)]
@@ -33,11 +33,11 @@ impl Component for TextWithTerms {
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let Props { text, glossary, .. } = ctx.props();
-        let piece = |(words, concept): crate::explore::Piece<'_>| match concept {
+        let piece = |(piece_text, concept): crate::explore::Piece<'_>| match concept {
             Some(concept) => html! {
-                <details class="term"><summary>{ words.to_owned() }</summary><p>{ concept.meaning }</p></details>
+                <details class="term"><summary>{ piece_text.to_owned() }</summary><p>{ concept.meaning }</p></details>
             },
-            None => html! { { words.to_owned() } },
+            None => html! { { piece_text.to_owned() } },
         };
         html! { <div class="terms">{ for glossary.terms(text).into_iter().map(piece) }</div> }
     }

@@ -21,7 +21,7 @@ pub struct Thumbnail {
     observer: Option<(IntersectionObserver, VisibilityCallback)>,
     /// Timer that draws the picture. It is dropped when the card leaves the view before.
     draw_timer: Option<Timeout>,
-    drawn: Option<Html>,
+    picture: Option<Html>,
 }
 
 #[derive(Properties)]
@@ -50,19 +50,19 @@ impl Component for Thumbnail {
     type Properties = Props;
 
     fn create(_: &Context<Self>) -> Self {
-        Thumbnail { container: NodeRef::default(), observer: None, draw_timer: None, drawn: None }
+        Thumbnail { container: NodeRef::default(), observer: None, draw_timer: None, picture: None }
     }
 
     fn changed(&mut self, ctx: &Context<Self>, _: &Props) -> bool {
         // The run stops elsewhere now.
-        if self.drawn.is_some() {
+        if self.picture.is_some() {
             self.draw(ctx);
         }
         true
     }
 
-    fn rendered(&mut self, ctx: &Context<Self>, first: bool) {
-        let Some(container) = self.container.cast::<Element>().filter(|_| first) else { return };
+    fn rendered(&mut self, ctx: &Context<Self>, is_first_render: bool) {
+        let Some(container) = self.container.cast::<Element>().filter(|_| is_first_render) else { return };
         let link = ctx.link().clone();
         let callback = Closure::<dyn FnMut(js_sys::Array)>::new(move |entries: js_sys::Array| {
             // The last one tells how it is now.
@@ -106,7 +106,7 @@ impl Component for Thumbnail {
     }
 
     fn view(&self, _: &Context<Self>) -> Html {
-        html! { <span class="thumbnail" ref={self.container.clone()}>{ self.drawn.clone().unwrap_or_default() }</span> }
+        html! { <span class="thumbnail" ref={self.container.clone()}>{ self.picture.clone().unwrap_or_default() }</span> }
     }
 }
 
@@ -114,6 +114,6 @@ impl Thumbnail {
     fn draw(&mut self, ctx: &Context<Self>) {
         let Props { session, algorithm, scenario, .. } = ctx.props();
         let list = session.borrow().thumbnail(algorithm, scenario, SIZE.0, SIZE.1);
-        self.drawn = list.map(|list| inline_svg(&list));
+        self.picture = list.map(|list| inline_svg(&list));
     }
 }

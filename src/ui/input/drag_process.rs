@@ -14,17 +14,17 @@ const DRAG_THRESHOLD: f64 = 6.0;
 /// A process that was pressed.
 pub struct ProcessDrag {
     process: ProcessId,
-    from: (f64, f64),
+    press_position: (f64, f64),
     /// Does it move along with the pointer already?
     is_moving: bool,
 }
 
 impl ProcessDrag {
-    pub fn start(pane: CanvasId, hit: Option<HitTarget>, event: &PointerEvent) -> Option<ProcessDrag> {
-        let (CanvasId::Arena, Some(HitTarget::Process(process)), false) = (pane, hit, event.shift_key()) else {
+    pub fn start(canvas_id: CanvasId, hit: Option<HitTarget>, event: &PointerEvent) -> Option<ProcessDrag> {
+        let (CanvasId::Arena, Some(HitTarget::Process(process)), false) = (canvas_id, hit, event.shift_key()) else {
             return None;
         };
-        Some(ProcessDrag { process: ProcessId(process), from: pointer_position(event), is_moving: false })
+        Some(ProcessDrag { process: ProcessId(process), press_position: pointer_position(event), is_moving: false })
     }
 
     /// Follows the pointer: where the process goes, once that is more than a click.
@@ -32,14 +32,14 @@ impl ProcessDrag {
         &mut self,
         event: &PointerEvent,
         canvases: Option<&Canvases>,
-        session: &Shown,
+        shown: &Shown,
     ) -> Option<SessionMessage> {
         let (x, y) = pointer_position(event);
-        self.is_moving |= (x - self.from.0).abs().max((y - self.from.1).abs()) > DRAG_THRESHOLD;
+        self.is_moving |= (x - self.press_position.0).abs().max((y - self.press_position.1).abs()) > DRAG_THRESHOLD;
         if event.buttons() == 0 || !self.is_moving {
             return None;
         }
-        move_message(canvases, session, self.process, event)
+        move_message(canvases, shown, self.process, event)
     }
 }
 
@@ -48,12 +48,12 @@ pub fn click_message(
     hit: Option<HitTarget>,
     event: &PointerEvent,
     canvases: Option<&Canvases>,
-    session: &Shown,
+    shown: &Shown,
 ) -> Option<SessionMessage> {
-    let (true, Selection::Process(process)) = (session.view.looks.moving, session.selection.selection) else {
+    let (true, Selection::Process(process)) = (shown.view.looks.moving, shown.selection.selection) else {
         return None;
     };
-    matches!(hit, None | Some(HitTarget::Link(..))).then(|| move_message(canvases, session, process, event)).flatten()
+    matches!(hit, None | Some(HitTarget::Link(..))).then(|| move_message(canvases, shown, process, event)).flatten()
 }
 
 fn pointer_position(event: &PointerEvent) -> (f64, f64) {
@@ -62,11 +62,11 @@ fn pointer_position(event: &PointerEvent) -> (f64, f64) {
 
 fn move_message(
     canvases: Option<&Canvases>,
-    session: &Shown,
+    shown: &Shown,
     process: ProcessId,
     event: &PointerEvent,
 ) -> Option<SessionMessage> {
     let (x, y) = pointer_position(event);
-    let shift = canvases?.process_offset_to(session, process, x as f32, y as f32)?;
+    let shift = canvases?.process_offset_to(shown, process, x as f32, y as f32)?;
     Some(SessionMessage::Arena(ArenaMessage::MoveTo(process, shift)))
 }

@@ -49,7 +49,7 @@ impl Gesture {
         axis_position: impl Fn(Point) -> (f32, f32),
     ) -> Vec<SessionMessage> {
         let Some(index) = self.fingers.iter().position(|(id, _)| *id == finger) else { return Vec::new() };
-        if self.fingers.len() == 1 && self.press_point.is_some_and(|began| began.distance(at) < DRAG_THRESHOLD) {
+        if self.fingers.len() == 1 && self.press_point.is_some_and(|start| start.distance(at) < DRAG_THRESHOLD) {
             return Vec::new();
         }
         self.press_point = None;
@@ -79,13 +79,13 @@ impl Gesture {
 
     /// Returns whether it was a click on the background.
     pub fn release(&mut self, finger: i32) -> bool {
-        let known = self.fingers.iter().any(|(id, _)| *id == finger);
+        let was_pressed = self.fingers.iter().any(|(id, _)| *id == finger);
         self.fingers.retain(|(id, _)| *id != finger);
-        let click = known && self.fingers.is_empty() && self.on_background && self.press_point.is_some();
+        let is_click = was_pressed && self.fingers.is_empty() && self.on_background && self.press_point.is_some();
         if self.fingers.is_empty() {
             self.on_background = false;
         }
-        click
+        is_click
     }
 }
 
@@ -96,12 +96,12 @@ pub fn wheel_message(
     canvas: Option<&Element>,
     axis_position: impl Fn(Point) -> Option<f32>,
 ) -> SessionMessage {
-    let unit = if event.delta_mode() == WheelEvent::DOM_DELTA_LINE { WHEEL_PX_PER_LINE } else { 1.0 };
-    let (across, down) = (event.delta_x() as f32 * unit, event.delta_y() as f32 * unit);
+    let px_per_unit = if event.delta_mode() == WheelEvent::DOM_DELTA_LINE { WHEEL_PX_PER_LINE } else { 1.0 };
+    let (delta_x, delta_y) = (event.delta_x() as f32 * px_per_unit, event.delta_y() as f32 * px_per_unit);
     if !(event.ctrl_key() || event.meta_key()) {
-        return SessionMessage::Diagram(DiagramMessage::Pan(across + down));
+        return SessionMessage::Diagram(DiagramMessage::Pan(delta_x + delta_y));
     }
-    let doublings = (-down / WHEEL_PX_PER_DOUBLING).clamp(-MAX_DOUBLINGS, MAX_DOUBLINGS);
+    let doublings = (-delta_y / WHEEL_PX_PER_DOUBLING).clamp(-MAX_DOUBLINGS, MAX_DOUBLINGS);
     let at = canvas.and_then(|canvas| {
         let area = canvas.get_bounding_client_rect();
         let (x, y) = (f64::from(event.client_x()) - area.left(), f64::from(event.client_y()) - area.top());
@@ -110,6 +110,6 @@ pub fn wheel_message(
     });
     match at {
         Some(at) => SessionMessage::Diagram(DiagramMessage::ZoomAt { times: libm::exp2f(doublings), at }),
-        None => SessionMessage::Diagram(DiagramMessage::Zoom(if down < 0.0 { 1 } else { -1 })),
+        None => SessionMessage::Diagram(DiagramMessage::Zoom(if delta_y < 0.0 { 1 } else { -1 })),
     }
 }

@@ -25,14 +25,14 @@ pub type Listener = EventListener;
 pub fn add_listeners(link: &Scope<App>, session: &SharedSession) -> Vec<Listener> {
     let mut listeners = Vec::new();
     if let Some(document) = browser::document() {
-        let keys = link.clone();
+        let key_link = link.clone();
         listeners.push(listen(&document, "keydown", move |event| {
-            keys.send_message(AppMessage::Key(event.unchecked_into()));
+            key_link.send_message(AppMessage::Key(event.unchecked_into()));
         }));
         // A file may be dropped anywhere on the page; without this the browser would go to it.
         listeners
             .push(listen(&document, "dragover", |event| event.unchecked_ref::<web_sys::Event>().prevent_default()));
-        let dropped = link.clone();
+        let drop_link = link.clone();
         listeners.push(listen(&document, "drop", move |event| {
             let event: web_sys::DragEvent = event.unchecked_into();
             event.prevent_default();
@@ -41,39 +41,40 @@ pub fn add_listeners(link: &Scope<App>, session: &SharedSession) -> Vec<Listener
                 .map(|files| (0..files.length()).filter_map(|index| files.get(index)).collect())
                 .unwrap_or_default();
             if !files.is_empty() {
-                dropped.send_message(AppMessage::OpenFiles(files));
+                drop_link.send_message(AppMessage::OpenFiles(files));
             }
         }));
-        let screen = link.clone();
-        listeners
-            .push(listen(&document, "fullscreenchange", move |_| screen.send_message(AppMessage::FullScreenChanged)));
+        let full_screen_link = link.clone();
+        listeners.push(listen(&document, "fullscreenchange", move |_| {
+            full_screen_link.send_message(AppMessage::FullScreenChanged)
+        }));
         // This event does not bubble, so it is caught in the capture phase.
-        let restored = link.clone();
+        let repaint_link = link.clone();
         listeners.push(listen_in_phase(EventListenerPhase::Capture, &document, "contextrestored", move |_| {
-            restored.send_message(AppMessage::RepaintAll);
+            repaint_link.send_message(AppMessage::RepaintAll);
         }));
     }
     if let Some(window) = web_sys::window() {
-        let opened = link.clone();
+        let navigation_link = link.clone();
         // Back, Forward, and another fragment in the address.
-        listeners.push(listen(&window, "popstate", move |_| opened.send_message(AppMessage::Navigated)));
-        let left = link.clone();
-        listeners.push(listen(&window, "beforeunload", move |_| left.send_message(AppMessage::LeavePage)));
-        let printed = session.clone();
+        listeners.push(listen(&window, "popstate", move |_| navigation_link.send_message(AppMessage::Navigated)));
+        let unload_link = link.clone();
+        listeners.push(listen(&window, "beforeunload", move |_| unload_link.send_message(AppMessage::LeavePage)));
+        let print_session = session.clone();
         listeners.push(listen(&window, "beforeprint", move |_| {
             // Without paper the page is printed as it is.
-            let _ = tools::loaded().and_then(|tools| (tools.fill_print_sheet)(&printed.borrow()));
+            let _ = tools::loaded().and_then(|tools| (tools.fill_print_sheet)(&print_session.borrow()));
         }));
         listeners.push(listen(&window, "afterprint", |_| export::remove_print_sheet()));
     }
     for query in colours::MEDIA_QUERIES {
         let Some(media) = browser::media_query(query) else { continue };
-        let changed = link.clone();
-        listeners.push(listen(&media, "change", move |_| changed.send_message(AppMessage::Resize)));
+        let media_link = link.clone();
+        listeners.push(listen(&media, "change", move |_| media_link.send_message(AppMessage::Resize)));
     }
     if let Some(media) = browser::media_query("(prefers-color-scheme: dark)") {
-        let changed = link.clone();
-        listeners.push(listen(&media, "change", move |_| changed.send_message(AppMessage::ColourSchemeChanged)));
+        let media_link = link.clone();
+        listeners.push(listen(&media, "change", move |_| media_link.send_message(AppMessage::ColourSchemeChanged)));
     }
     listeners
 }
@@ -91,23 +92,25 @@ pub type SizeObserver = (web_sys::ResizeObserver, Closure<dyn FnMut(JsValue)>);
 impl App {
     /// The loop of frames, which paints whatever pictures the page has.
     pub(in crate::ui) fn start_animation(&mut self, ctx: &Context<Self>) {
-        let (canvases, sheet, session) = (self.canvases.clone(), self.calm_picture.clone(), self.session.clone());
+        let (canvases, calm_picture, session) =
+            (self.canvases.clone(), self.calm_picture.clone(), self.session.clone());
         let dispatch = ctx.link().callback(AppMessage::Session);
-        self.animation = Some(AnimationLoop::new(move |elapsed| {
+        self.animation = Some(AnimationLoop::new(move |elapsed_ms| {
             let session = session.borrow();
             let mut canvases = canvases.borrow_mut();
             let tools = tools::loaded().zip(canvases.as_mut());
-            let tools = tools.map(|(tools, canvases)| (tools.tick)(canvases, &session, elapsed));
-            let simple = sheet.borrow_mut().as_mut().map(|sheet| sheet.tick(&session, elapsed));
+            let tools = tools.map(|(tools, canvases)| (tools.tick)(canvases, &session, elapsed_ms));
+            let calm_tick =
+                calm_picture.borrow_mut().as_mut().map(|calm_picture| calm_picture.tick(&session, elapsed_ms));
             let skips_to_question = browser::prefers_reduced_motion() && is_playing_to_question(&session);
             drop(session);
-            let (events, more) = tools.or(simple).unwrap_or_default();
+            let (events_due, needs_frame) = tools.or(calm_tick).unwrap_or_default();
             if skips_to_question {
                 dispatch.emit(QuestionMessage::Arrive.into());
-            } else if events > 0 {
-                dispatch.emit(SessionMessage::Playback(PlaybackMessage::Tick(events)));
+            } else if events_due > 0 {
+                dispatch.emit(SessionMessage::Playback(PlaybackMessage::Tick(events_due)));
             }
-            more
+            needs_frame
         }));
         // Text is measured for the page's own fonts; paint once more when they have arrived.
         let link = ctx.link().clone();
@@ -127,12 +130,12 @@ impl App {
             // What it calls is dropped with it.
             observer.disconnect();
         }
-        let simple = self.is_simple();
-        let nodes = if simple { vec![&self.calm_canvas] } else { vec![&self.arena, &self.diagram, &self.scrubber] };
+        let is_calm = self.is_calm();
+        let nodes = if is_calm { vec![&self.calm_canvas] } else { vec![&self.arena, &self.diagram, &self.scrubber] };
         let canvases: Vec<HtmlCanvasElement> = nodes.into_iter().filter_map(NodeRef::cast).collect();
         let link = ctx.link().clone();
-        let resized = Closure::<dyn FnMut(JsValue)>::new(move |_| link.send_message(AppMessage::Resize));
-        if let Ok(observer) = web_sys::ResizeObserver::new(resized.as_ref().unchecked_ref()) {
+        let on_resize = Closure::<dyn FnMut(JsValue)>::new(move |_| link.send_message(AppMessage::Resize));
+        if let Ok(observer) = web_sys::ResizeObserver::new(on_resize.as_ref().unchecked_ref()) {
             // In pixels of the screen: on another one there may be more of them to a picture of the same size.
             let options = browser::js_object(&[("box", "device-pixel-content-box".into())]);
             for element in &canvases {
@@ -140,24 +143,24 @@ impl App {
                     observer.observe(element);
                 }
             }
-            self.size_observer = Some((observer, resized));
+            self.size_observer = Some((observer, on_resize));
         }
         let mut canvases = canvases.into_iter();
         let mut next = || canvases.next();
-        *self.calm_picture.borrow_mut() = if simple { next().and_then(CalmPicture::new) } else { None };
+        *self.calm_picture.borrow_mut() = if is_calm { next().and_then(CalmPicture::new) } else { None };
         *self.canvases.borrow_mut() = match (next(), next(), next()) {
-            (Some(arena), Some(diagram), Some(strip)) => Canvases::new(arena, diagram, strip),
+            (Some(arena), Some(diagram), Some(scrubber)) => Canvases::new(arena, diagram, scrubber),
             _ => None,
         };
     }
 
     /// Reads the files of one run that the person chose.
     pub(in crate::ui) fn open_files(&mut self, ctx: &Context<Self>, files: Vec<web_sys::File>) {
-        let size: f64 = files.iter().map(|file| file.size()).sum();
-        if size > MAX_RECORD_BYTES as f64 {
+        let total_bytes: f64 = files.iter().map(|file| file.size()).sum();
+        if total_bytes > MAX_RECORD_BYTES as f64 {
             let notice = format!(
                 "Not opened: {} MB are more than the limit of {} MB.",
-                size as u64 >> 20,
+                total_bytes as u64 >> 20,
                 MAX_RECORD_BYTES >> 20
             );
             return self.perform(ctx, SessionMessage::Panel(PanelMessage::Say(notice)));
@@ -168,8 +171,9 @@ impl App {
             for file in &files {
                 match browser::read_file_text(file).await {
                     Ok(text) => texts.push((file.name(), text)),
-                    Err(why) => {
-                        return dispatch.emit(PanelMessage::Say(format!("Not opened: {}: {why}.", file.name())).into());
+                    Err(error) => {
+                        return dispatch
+                            .emit(PanelMessage::Say(format!("Not opened: {}: {error}.", file.name())).into());
                     }
                 }
             }
@@ -191,7 +195,7 @@ impl App {
         let dispatch = ctx.link().callback(AppMessage::Session);
         browser::read_file(&file, move |text| {
             dispatch.emit(text.map_or_else(
-                |why| SessionMessage::Panel(PanelMessage::Say(format!("Not opened: {why}."))),
+                |error| SessionMessage::Panel(PanelMessage::Say(format!("Not opened: {error}."))),
                 |text| SessionMessage::Run(RunMessage::Open(text)),
             ));
         });

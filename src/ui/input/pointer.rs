@@ -24,8 +24,14 @@ use crate::ui::widgets::tooltip;
 const MIN_SPLIT_LINE_PX: f32 = 24.0;
 
 impl App {
-    pub(in crate::ui) fn hit_test(&self, pane: CanvasId, x: f64, y: f64, touch: bool) -> Option<(HitTarget, String)> {
-        self.canvases.borrow().as_ref()?.hit_test(pane, x as f32, y as f32, touch)
+    pub(in crate::ui) fn hit_test(
+        &self,
+        canvas_id: CanvasId,
+        x: f64,
+        y: f64,
+        touch: bool,
+    ) -> Option<(HitTarget, String)> {
+        self.canvases.borrow().as_ref()?.hit_test(canvas_id, x as f32, y as f32, touch)
     }
 
     /// The event nearest to this point of the diagram.
@@ -34,7 +40,7 @@ impl App {
         self.canvases.borrow().as_ref().map(|canvases| canvases.step_at(session.visible(), x as f32, y as f32))
     }
 
-    pub(in crate::ui) fn move_pointer(&mut self, ctx: &Context<Self>, pane: CanvasId, event: &PointerEvent) {
+    pub(in crate::ui) fn on_pointer_move(&mut self, ctx: &Context<Self>, canvas_id: CanvasId, event: &PointerEvent) {
         presentation::follow_pointer(&self.pointer_marks, event);
         let (x, y) = (f64::from(event.offset_x()), f64::from(event.offset_y()));
         if let Some(handle_drag) = &mut self.handle_drag {
@@ -44,10 +50,10 @@ impl App {
                 .borrow()
                 .as_ref()
                 .map_or((0.0, 0), |canvases| (canvases.axis_position(at).1, canvases.lane_at(at)));
-            let dragged = handle_drag.drag_to(&self.session.borrow(), position);
-            return dragged.into_iter().for_each(|message| ctx.link().send_message(AppMessage::Session(message)));
+            let drag_message = handle_drag.drag_to(&self.session.borrow(), position);
+            return drag_message.into_iter().for_each(|message| ctx.link().send_message(AppMessage::Session(message)));
         }
-        if self.is_scrubbing && pane == CanvasId::Diagram {
+        if self.is_scrubbing && canvas_id == CanvasId::Diagram {
             let step = self.step_at(x, y);
             if let Some(step) = step.filter(|step| *step != self.session.borrow().visible().playback.event) {
                 let message = self.session.borrow().to_whole_run(SessionMessage::Playback(PlaybackMessage::Seek(step)));
@@ -55,31 +61,32 @@ impl App {
             }
             return;
         }
-        if let (Some(from), CanvasId::Arena) = (self.split_start, pane) {
+        if let (Some(from), CanvasId::Arena) = (self.split_start, canvas_id) {
             let to = pt(x as f32, y as f32);
             if event.buttons() == 0 {
                 self.split_start = None;
             } else if from.distance(to) > MIN_SPLIT_LINE_PX {
                 let (session, canvases) = (self.session.borrow(), self.canvases.borrow());
-                let side = canvases
+                let processes_on_side = canvases
                     .as_ref()
                     .map_or(Vec::new(), |canvases| canvases.processes_on_side(session.visible(), [from, to]));
-                let message = SessionMessage::Split(SplitMessage::Line([from, to], side));
+                let message = SessionMessage::Split(SplitMessage::Line([from, to], processes_on_side));
                 return ctx.link().send_message(AppMessage::Session(message));
             }
         }
-        if let (Some(process_drag), CanvasId::Arena) = (&mut self.process_drag, pane) {
+        if let (Some(process_drag), CanvasId::Arena) = (&mut self.process_drag, canvas_id) {
             let message = process_drag.follow_pointer(event, self.canvases.borrow().as_ref(), &self.session.borrow());
             if let Some(message) = message {
                 return ctx.link().send_message(AppMessage::Session(message));
             }
         }
-        if self.gesture.is_active() && pane == CanvasId::Diagram {
-            let along = |at| self.canvases.borrow().as_ref().map_or((0.0, 0.0), |canvases| canvases.axis_position(at));
-            let messages = self.gesture.move_finger(event.pointer_id(), pt(x as f32, y as f32), along);
+        if self.gesture.is_active() && canvas_id == CanvasId::Diagram {
+            let axis_position =
+                |at| self.canvases.borrow().as_ref().map_or((0.0, 0.0), |canvases| canvases.axis_position(at));
+            let messages = self.gesture.move_finger(event.pointer_id(), pt(x as f32, y as f32), axis_position);
             return messages.into_iter().for_each(|message| ctx.link().send_message(AppMessage::Session(message)));
         }
-        let hit = self.hit_test(pane, x, y, event.pointer_type() == "touch");
+        let hit = self.hit_test(canvas_id, x, y, event.pointer_type() == "touch");
         self.set_hover(hit, Some(event));
     }
 
@@ -114,23 +121,23 @@ impl App {
         }
         let (x, y) = (event.offset_x() as f32, event.offset_y() as f32);
         let mark = self.mark_at(event);
-        let link_hit = || self.calm_picture.borrow().as_ref().and_then(|sheet| sheet.link_at(x, y));
+        let link_hit = || self.calm_picture.borrow().as_ref().and_then(|picture| picture.link_at(x, y));
         let hit = mark.as_ref().map(|(id, _)| *id);
         let hit = hit.filter(|id| !id.is_ground()).or_else(link_hit).or(hit);
-        let answer = hit.and_then(|id| calm::click_message(&self.session.borrow(), id));
-        let answer = answer.or_else(|| self.move_cut_message(x, y));
-        let has_choices = matches!(hit, Some(HitTarget::Message(_))) && self.session.borrow().is_watched();
-        if let Some(before) =
-            hit.filter(|_| has_choices).and_then(|hit| self.session.borrow().last_event_in_flight(hit))
+        let message = hit.and_then(|id| calm::click_message(&self.session.borrow(), id));
+        let message = message.or_else(|| self.move_cut_message(x, y));
+        let opens_touch_menu = matches!(hit, Some(HitTarget::Message(_))) && self.session.borrow().is_watched();
+        if let Some(in_flight_event) =
+            hit.filter(|_| opens_touch_menu).and_then(|hit| self.session.borrow().last_event_in_flight(hit))
         {
-            self.perform(ctx, PlaybackMessage::Seek(before).into());
+            self.perform(ctx, PlaybackMessage::Seek(in_flight_event).into());
         }
-        let is_answer = matches!(answer, Some(SessionMessage::Question(_)));
-        if let Some(answer) = answer {
-            self.perform(ctx, answer);
+        let is_answer = matches!(message, Some(SessionMessage::Question(_)));
+        if let Some(message) = message {
+            self.perform(ctx, message);
         }
         // A finger cannot hover. A message has its choices instead.
-        self.show_mark_tooltip(mark.filter(|_| !is_answer && !has_choices), event);
+        self.show_mark_tooltip(mark.filter(|_| !is_answer && !opens_touch_menu), event);
     }
 
     /// Message that moves the cut of a question's answer to the pressed point of a lane.
@@ -139,9 +146,10 @@ impl App {
         session.question_view()?.cut?;
         let recording = session.recording();
         let is_on_lane = |event, lane| recording.row(event).and_then(|row| row.at_process()) == Some(ProcessId(lane));
-        let (lane, last) = self.calm_picture.borrow().as_ref()?.event_before(x, y, is_on_lane)?;
-        let events = recording.causal_order().events_of(ProcessId(lane)).partition_point(|event| *event <= last) as u32;
-        Some(QuestionMessage::MoveCut(ProcessId(lane), events).into())
+        let (lane, last_event) = self.calm_picture.borrow().as_ref()?.event_before(x, y, is_on_lane)?;
+        let events_before =
+            recording.causal_order().events_of(ProcessId(lane)).partition_point(|event| *event <= last_event) as u32;
+        Some(QuestionMessage::MoveCut(ProcessId(lane), events_before).into())
     }
 
     /// Raises the mark under the pointer and shows its sentence beside the pointer.
@@ -163,19 +171,19 @@ impl App {
         tooltip::show(&tooltip, &text, event.map(AsRef::as_ref));
     }
 
-    pub(in crate::ui) fn press_pointer(&mut self, ctx: &Context<Self>, pane: CanvasId, event: &PointerEvent) {
+    pub(in crate::ui) fn on_pointer_down(&mut self, ctx: &Context<Self>, canvas_id: CanvasId, event: &PointerEvent) {
         let (x, y) = (f64::from(event.offset_x()), f64::from(event.offset_y()));
-        let hit = self.hit_test(pane, x, y, event.pointer_type() == "touch").map(|(id, _)| id);
-        let move_process =
+        let hit = self.hit_test(canvas_id, x, y, event.pointer_type() == "touch").map(|(id, _)| id);
+        let move_message =
             drag_process::click_message(hit, event, self.canvases.borrow().as_ref(), &self.session.borrow());
-        if let (Some(message), CanvasId::Arena) = (move_process, pane) {
+        if let (Some(message), CanvasId::Arena) = (move_message, canvas_id) {
             return self.perform(ctx, message);
         }
-        self.process_drag = ProcessDrag::start(pane, hit, event);
+        self.process_drag = ProcessDrag::start(canvas_id, hit, event);
         // Between the processes a line begins that splits the network.
-        let starts_split = pane == CanvasId::Arena && matches!(hit, None | Some(HitTarget::Link(..)));
+        let starts_split = canvas_id == CanvasId::Arena && matches!(hit, None | Some(HitTarget::Link(..)));
         self.split_start = starts_split.then(|| pt(x as f32, y as f32));
-        if pane == CanvasId::Diagram {
+        if canvas_id == CanvasId::Diagram {
             let on_background = hit.is_none_or(|id| matches!(id, HitTarget::Lane(_)));
             let is_second_finger = self.gesture.press(event.pointer_id(), pt(x as f32, y as f32), on_background);
             if on_background || is_second_finger {
@@ -183,7 +191,7 @@ impl App {
                 return;
             }
         }
-        self.handle_drag = HandleDrag::start(pane, hit, event.alt_key());
+        self.handle_drag = HandleDrag::start(canvas_id, hit, event.alt_key());
         if self.handle_drag.is_some() {
             browser::capture_pointer(&self.diagram, event);
         }
@@ -192,14 +200,14 @@ impl App {
             Some(HitTarget::Handle(process)) => {
                 SessionMessage::Select(SelectionMessage::Select(Selection::Process(ProcessId(process as u16))))
             }
-            Some(HitTarget::Event(number)) if event.alt_key() => {
-                SessionMessage::Select(SelectionMessage::Select(Selection::Event(number)))
+            Some(HitTarget::Event(event_number)) if event.alt_key() => {
+                SessionMessage::Select(SelectionMessage::Select(Selection::Event(event_number)))
             }
-            Some(HitTarget::Event(number)) => SessionMessage::Playback(PlaybackMessage::Seek(number)),
+            Some(HitTarget::Event(event_number)) => SessionMessage::Playback(PlaybackMessage::Seek(event_number)),
             Some(HitTarget::Stack(from, to)) => {
                 SessionMessage::Select(SelectionMessage::OnLink(ProcessId(from), ProcessId(to)))
             }
-            Some(HitTarget::Other(number)) => SessionMessage::Compare(CompareMessage::Other(number)),
+            Some(HitTarget::Other(event_number)) => SessionMessage::Compare(CompareMessage::Other(event_number)),
             Some(HitTarget::Message(serial)) => {
                 SessionMessage::Select(SelectionMessage::Select(Selection::Message(serial)))
             }

@@ -22,7 +22,7 @@ pub struct TimeDrag {
     /// The event that was shown then.
     start_event: u32,
     /// Whether the playhead is dragged, and not the diagram.
-    holds_playhead: bool,
+    drags_playhead: bool,
     /// Whether it has gone a step: then it is no press.
     pub has_moved: bool,
 }
@@ -31,14 +31,14 @@ impl App {
     pub(in crate::ui) fn start_time_drag(&mut self, event: &PointerEvent) {
         self.time_drag = None;
         let session = self.session.borrow();
-        let sheet = self.calm_picture.borrow();
-        let Some(sheet) = sheet.as_ref().filter(|_| event.button() == 0) else { return };
-        let from = sheet.axis_position(event.offset_x() as f32, event.offset_y() as f32);
-        let holds_playhead = (from - sheet.playhead_px()).abs() < PLAYHEAD_GRAB_PX;
+        let picture = self.calm_picture.borrow();
+        let Some(picture) = picture.as_ref().filter(|_| event.button() == 0) else { return };
+        let start_px = picture.axis_position(event.offset_x() as f32, event.offset_y() as f32);
+        let drags_playhead = (start_px - picture.playhead_px()).abs() < PLAYHEAD_GRAB_PX;
         self.time_drag = Some(TimeDrag {
-            start_px: from,
+            start_px,
             start_event: session.visible().playback.event,
-            holds_playhead,
+            drags_playhead,
             has_moved: false,
         });
     }
@@ -46,23 +46,23 @@ impl App {
     /// Follows a move of the pointer. Returns whether a drag has gone at least one step.
     pub(in crate::ui) fn continue_time_drag(&mut self, ctx: &Context<Self>, event: &PointerEvent) -> bool {
         let Some(mut drag) = self.time_drag.filter(|_| event.buttons() & 1 != 0) else { return false };
-        let along = self
+        let pointer_px = self
             .calm_picture
             .borrow()
             .as_ref()
-            .map(|sheet| sheet.axis_position(event.offset_x() as f32, event.offset_y() as f32));
-        let steps = along.map_or(0.0, |along| (along - drag.start_px) / DRAG_PX_PER_STEP).round() as i64;
+            .map(|picture| picture.axis_position(event.offset_x() as f32, event.offset_y() as f32));
+        let steps = pointer_px.map_or(0.0, |pointer_px| (pointer_px - drag.start_px) / DRAG_PX_PER_STEP).round() as i64;
         drag.has_moved |= steps != 0;
         self.time_drag = Some(drag);
         // Dragging the diagram forward goes back in time.
-        let wanted = i64::from(drag.start_event) + if drag.holds_playhead { steps } else { -steps };
-        let wanted = u32::try_from(wanted.max(0)).unwrap_or(u32::MAX);
+        let target_event = i64::from(drag.start_event) + if drag.drags_playhead { steps } else { -steps };
+        let target_event = u32::try_from(target_event.max(0)).unwrap_or(u32::MAX);
         let seek = {
             let session = self.session.borrow();
             let shown = session.visible();
-            let wanted = wanted.min(shown.recording().last());
-            let seek = session.to_whole_run(SessionMessage::Playback(PlaybackMessage::Seek(wanted)));
-            (wanted != shown.playback.event).then_some(seek)
+            let target_event = target_event.min(shown.recording().last());
+            let seek = session.to_whole_run(SessionMessage::Playback(PlaybackMessage::Seek(target_event)));
+            (target_event != shown.playback.event).then_some(seek)
         };
         seek.into_iter().for_each(|seek| ctx.link().send_message(AppMessage::Session(seek)));
         drag.has_moved

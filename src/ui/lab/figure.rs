@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use crate::lab::{DragHandle, Figure, Move, MoveKind, Shape};
 use crate::session::{LabMessage, SessionMessage};
-use crate::ui::layout::header::emit;
+use crate::ui::layout::header::on_click_send;
 
 /// Drag in the figure.
 #[derive(Default)]
@@ -21,7 +21,7 @@ pub struct Drag {
 fn shapes(figure: &Figure, dispatch: &Callback<SessionMessage>) -> Html {
     let shape = |shape: &Shape| match shape {
         Shape::Path { class, outline, on_press: press } => {
-            html! { <path class={*class} d={outline.clone()} onclick={press.map(|lab_move| emit(dispatch, LabMessage::Play(lab_move)))} /> }
+            html! { <path class={*class} d={outline.clone()} onclick={press.map(|lab_move| on_click_send(dispatch, LabMessage::Play(lab_move)))} /> }
         }
         Shape::Text { class, position: at, text } => {
             html! { <text class={*class} x={at.0.to_string()} y={at.1.to_string()} aria-hidden="true">{ text.clone() }</text> }
@@ -42,30 +42,32 @@ pub fn thumbnail(figure: &Figure, dispatch: &Callback<SessionMessage>) -> Html {
 /// The figure on the page.
 pub fn figure(figure: &Figure, label: String, drag: &Rc<Drag>, dispatch: &Callback<SessionMessage>) -> Html {
     let onpointermove = {
-        let (drag, dispatch, Figure { width, height, drag_step: step, .. }) = (drag.clone(), dispatch.clone(), figure);
-        let (width, height, step) = (*width, *height, *step);
+        let (drag, dispatch, Figure { width, height, drag_step, .. }) = (drag.clone(), dispatch.clone(), figure);
+        let (width, height, drag_step) = (*width, *height, *drag_step);
         Callback::from(move |event: PointerEvent| {
-            let (Some((lab_move, start, last)), Some(element)) = (drag.held_grip.get(), drag.figure.cast::<Element>())
+            let (Some((lab_move, start_x, last_number)), Some(element)) =
+                (drag.held_grip.get(), drag.figure.cast::<Element>())
             else {
                 return;
             };
             let bounds = element.get_bounding_client_rect();
             let scale = (bounds.width() as f32 / width).min(bounds.height() as f32 / height);
-            let number =
-                lab_move.number.saturating_add_signed(((event.client_x() - start) as f32 / scale / step) as isize);
-            if number != last {
-                drag.held_grip.set(Some((lab_move, start, number)));
+            let number = lab_move
+                .number
+                .saturating_add_signed(((event.client_x() - start_x) as f32 / scale / drag_step) as isize);
+            if number != last_number {
+                drag.held_grip.set(Some((lab_move, start_x, number)));
                 dispatch.emit(LabMessage::Play(lab_move.kind.with_number(number)).into());
             }
         })
     };
     let released_drag = drag.clone();
-    let release = Callback::from(move |_: PointerEvent| released_drag.held_grip.set(None));
+    let on_release = Callback::from(move |_: PointerEvent| released_drag.held_grip.set(None));
     html! {
         <svg ref={drag.figure.clone()} class="lab-figure" viewBox={view_box(figure)} role="group" aria-label={label}
-            {onpointermove} onpointerup={release.clone()} onpointercancel={release}>
+            {onpointermove} onpointerup={on_release.clone()} onpointercancel={on_release}>
             { shapes(figure, dispatch) }
-            { figure.handles.iter().enumerate().map(|(index, one)| drag_handle(index, one, drag, dispatch)).collect::<Html>() }
+            { figure.handles.iter().enumerate().map(|(index, handle)| drag_handle(index, handle, drag, dispatch)).collect::<Html>() }
         </svg>
     }
 }

@@ -12,13 +12,13 @@ use yew::prelude::*;
 
 use super::app::SharedSession;
 use super::browser::{browser, sheets, texts};
-use super::layout::header::emit;
+use super::layout::header::on_click_send;
 use crate::lab::{Lab, LabKind, LabTexts, TOO_LATE_BADGE};
 use crate::session::{LabMessage, Panel, PanelMessage, SessionMessage, TooLateMessage};
 
 thread_local! {
     /// The words, once they and the styles have arrived.
-    static WORDS: Cell<Option<&'static LabTexts>> = const { Cell::new(None) };
+    static LAB_TEXTS: Cell<Option<&'static LabTexts>> = const { Cell::new(None) };
 }
 
 /// Windows in which figures are drawn for a phone, as in `lab.css`.
@@ -55,10 +55,10 @@ impl PartialEq for Props {
 }
 
 async fn load_texts_and_styles() -> Option<()> {
-    let (words, styles) = (texts::load_text("labs/words.txt").await?, texts::load_text("labs/lab.css").await?);
+    let (lab_texts, styles) = (texts::load_text("labs/words.txt").await?, texts::load_text("labs/lab.css").await?);
     // Both are kept as long as the page.
     sheets::adopt_styles(styles.leak());
-    WORDS.set(Some(Box::leak(Box::new(LabTexts::new(words.leak())))));
+    LAB_TEXTS.set(Some(Box::leak(Box::new(LabTexts::new(lab_texts.leak())))));
     Some(())
 }
 
@@ -68,7 +68,7 @@ impl Component for Laboratories {
     type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> Self {
-        if WORDS.get().is_none() {
+        if LAB_TEXTS.get().is_none() {
             let link = ctx.link().clone();
             wasm_bindgen_futures::spawn_local(
                 async move { link.send_message(load_texts_and_styles().await.is_none()) },
@@ -99,13 +99,13 @@ impl Component for Laboratories {
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let Props { session, dispatch } = ctx.props();
-        match (WORDS.get(), session) {
-            (Some(words), Some(session)) => page::page(&session.borrow(), words, &self.drag, dispatch),
-            (Some(words), None) => card_list(words, dispatch),
+        match (LAB_TEXTS.get(), session) {
+            (Some(lab_texts), Some(session)) => page::page(&session.borrow(), lab_texts, &self.drag, dispatch),
+            (Some(lab_texts), None) => card_list(lab_texts, dispatch),
             (None, _) if self.has_failed => html! {
                 <p role="status">
                     { "The laboratories could not be loaded. Try again when you are connected. " }
-                    <button type="button" class="boxed" onclick={emit(dispatch, PanelMessage::Show(Panel::None))}>{ "Back to the run" }</button>
+                    <button type="button" class="boxed" onclick={on_click_send(dispatch, PanelMessage::Show(Panel::None))}>{ "Back to the run" }</button>
                 </p>
             },
             (None, _) => html! { <p>{ "Loading …" }</p> },
@@ -113,25 +113,25 @@ impl Component for Laboratories {
     }
 }
 
-fn understood_badge(words: &LabTexts, is_understood: bool) -> Html {
-    html! { if is_understood { <span class="l-yes">{ words.get("understood") }</span> } }
+fn understood_badge(lab_texts: &LabTexts, is_understood: bool) -> Html {
+    html! { if is_understood { <span class="l-yes">{ lab_texts.get("understood") }</span> } }
 }
 
 /// Cards of all laboratories, each with its first figure.
-fn card_list(words: &LabTexts, dispatch: &Callback<SessionMessage>) -> Html {
+fn card_list(lab_texts: &LabTexts, dispatch: &Callback<SessionMessage>) -> Html {
     let badges = browser::stored_lab_badges();
-    let card = |id: &str, picture: Html, open: LabMessage, is_understood: bool| {
-        let text = |index| words.nth(id, index);
+    let card = |id: &str, picture: Html, open_message: LabMessage, is_understood: bool| {
+        let text = |index| lab_texts.nth(id, index);
         html! {
-            <li><button type="button" id={(id == LabKind::Consistency.id()).then_some("panel-first")} class="boxed stop" onclick={emit(dispatch, open)}>
+            <li><button type="button" id={(id == LabKind::Consistency.id()).then_some("panel-first")} class="boxed stop" onclick={on_click_send(dispatch, open_message)}>
                 { picture }
                 <b>{ text(0) }</b><span>{ text(1) }</span><small>{ text(2) }</small>
-                { understood_badge(words, is_understood) }
+                { understood_badge(lab_texts, is_understood) }
             </button></li>
         }
     };
-    let pages = LabKind::ALL.map(|kind| {
-        let picture = figure::thumbnail(&Lab::new(kind).screen(words, 0, false).figure, dispatch);
+    let lab_cards = LabKind::ALL.map(|kind| {
+        let picture = figure::thumbnail(&Lab::new(kind).screen(lab_texts, 0, false).figure, dispatch);
         card(kind.id(), picture, LabMessage::Show(kind), kind.is_completed(badges))
     });
     let rising_curve = html! {
@@ -143,8 +143,8 @@ fn card_list(words: &LabTexts, dispatch: &Callback<SessionMessage>) -> Html {
         card("late", rising_curve, LabMessage::TooLate(TooLateMessage::OpenExample), badges & TOO_LATE_BADGE != 0);
     html! {
         <section class="lab-cards" aria-label="Laboratories">
-            <div class="shelf-head"><h2>{ "Laboratories" }</h2><p>{ words.get("about") }</p></div>
-            <ul>{ for pages }{ too_late_card }</ul>
+            <div class="shelf-head"><h2>{ "Laboratories" }</h2><p>{ lab_texts.get("about") }</p></div>
+            <ul>{ for lab_cards }{ too_late_card }</ul>
         </section>
     }
 }

@@ -11,14 +11,14 @@ use crate::lab::{Button, ButtonAction, ButtonGroup, LabTexts, Screen, Slider};
 use crate::session::{HistoryMessage, LabMessage, Panel, PanelMessage, Session, SessionMessage};
 use crate::ui::browser::{address, browser};
 use crate::ui::draw;
-use crate::ui::layout::header::{emit, theme_button};
+use crate::ui::layout::header::{on_click_send, theme_button};
 
 /// The open laboratory.
-pub fn page(session: &Session, words: &LabTexts, drag: &Rc<Drag>, dispatch: &Callback<SessionMessage>) -> Html {
+pub fn page(session: &Session, texts: &LabTexts, drag: &Rc<Drag>, dispatch: &Callback<SessionMessage>) -> Html {
     let Some(lab) = &session.workspace.labs.open else { return html! {} };
     let badges = browser::stored_lab_badges() | session.workspace.labs.badges;
-    let screen = Rc::new(lab.screen(words, badges, browser::matches_media(NARROW_WINDOW_QUERY)));
-    let (title, is_presenting) = (words.nth(lab.kind.id(), 0), session.view.presenting.is_some());
+    let screen = Rc::new(lab.screen(texts, badges, browser::matches_media(NARROW_WINDOW_QUERY)));
+    let (title, is_presenting) = (texts.nth(lab.kind.id(), 0), session.view.presenting.is_some());
     let onkeydown = {
         let (screen, dispatch) = (screen.clone(), dispatch.clone());
         Callback::from(move |event: KeyboardEvent| {
@@ -29,46 +29,48 @@ pub fn page(session: &Session, words: &LabTexts, drag: &Rc<Drag>, dispatch: &Cal
         })
     };
     let groups = |groups: &[ButtonGroup]| {
-        groups.iter().enumerate().map(|(index, one)| button_group(index, one, dispatch)).collect::<Html>()
+        groups.iter().enumerate().map(|(index, control)| button_group(index, control, dispatch)).collect::<Html>()
     };
     html! {
         <div id="panel-first" class={classes!("lab", is_presenting.then_some("is-room"))} role="dialog" aria-modal="true" aria-label={title} tabindex="-1" {onkeydown}>
             { draw::navigation_bar(dispatch, Panel::Lab) }
             <div class="lab-head">
-                <p><b>{ title }</b>{ understood_badge(words, lab.kind.is_completed(badges)) }{ " " }{ screen.context_line.clone() }</p>
+                <p><b>{ title }</b>{ understood_badge(texts, lab.kind.is_completed(badges)) }{ " " }{ screen.context_line.clone() }</p>
                 <h1>{ screen.headline.clone() }</h1>
                 <div>
-                    <button type="button" onclick={copy_link_callback(lab.link(), words, dispatch)}>{ words.get("copy") }</button>
-                    <button type="button" aria-pressed={is_presenting.to_string()} onclick={emit(dispatch, LabMessage::Present)}>{ words.get("present") }</button>
+                    <button type="button" onclick={copy_link_callback(lab.link(), texts, dispatch)}>{ texts.get("copy") }</button>
+                    <button type="button" aria-pressed={is_presenting.to_string()} onclick={on_click_send(dispatch, LabMessage::TogglePresentation)}>{ texts.get("present") }</button>
                     { theme_button(session, dispatch) }
                 </div>
             </div>
             <div class="lab-paper">
                 { figure(&screen.figure, screen.announcement.clone(), drag, dispatch) }
                 if !screen.operation_order.is_empty() {
-                    <ol class="unseen" aria-label={words.get("order")}>for step in &screen.operation_order { <li>{ step.clone() }</li> }</ol>
+                    <ol class="unseen" aria-label={texts.get("order")}>for step in &screen.operation_order { <li>{ step.clone() }</li> }</ol>
                 }
                 <div class="lab-under">{ groups(&screen.groups_below) }</div>
             </div>
-            <div class="lab-side">{ screen.slider.as_ref().map(|one| slider(one, dispatch)) }{ groups(&screen.side_groups) }</div>
+            <div class="lab-side">{ screen.slider.as_ref().map(|control| slider(control, dispatch)) }{ groups(&screen.side_groups) }</div>
             <div class="lab-foot"><p>{ screen.instruction.clone() }</p>{ buttons(&screen.footer_buttons, dispatch) }</div>
             <p class="unseen" role="status">{ format!("{} {} {}", screen.context_line, screen.headline, screen.announcement) }</p>
         </div>
     }
 }
 
-fn copy_link_callback(link: String, words: &LabTexts, dispatch: &Callback<SessionMessage>) -> Callback<MouseEvent> {
-    let (dispatch, copied, refused) = (dispatch.clone(), words.nth("copied", 0), words.nth("copy-refused", 0));
+fn copy_link_callback(link: String, texts: &LabTexts, dispatch: &Callback<SessionMessage>) -> Callback<MouseEvent> {
+    let (dispatch, copied_notice, refused_notice) =
+        (dispatch.clone(), texts.nth("copied", 0), texts.nth("copy-refused", 0));
     Callback::from(move |_| {
         let dispatch = dispatch.clone();
-        let tell =
-            move |is_done| dispatch.emit(PanelMessage::Say(if is_done { copied } else { refused }.to_owned()).into());
-        browser::copy_to_clipboard(&(browser::address() + &link), tell);
+        let show_notice = move |is_done| {
+            dispatch.emit(PanelMessage::Say(if is_done { copied_notice } else { refused_notice }.to_owned()).into())
+        };
+        browser::copy_to_clipboard(&(browser::address() + &link), show_notice);
     })
 }
 
-fn press_message(press: ButtonAction) -> Option<SessionMessage> {
-    Some(match press {
+fn action_message(action: ButtonAction) -> Option<SessionMessage> {
+    Some(match action {
         ButtonAction::Disabled => return None,
         ButtonAction::Move(lab_move) => LabMessage::Play(lab_move).into(),
         ButtonAction::Undo => LabMessage::Undo.into(),
@@ -85,21 +87,23 @@ fn key_message(screen: &Screen, event: &KeyboardEvent, is_presenting: bool) -> O
         _ if event.ctrl_key() || event.meta_key() => format!("Control+{key}"),
         _ if key.len() == 1 && !browser::uses_single_keys() => return None,
         "/" => {
-            let moves =
-                screen.searchable_actions().into_iter().filter_map(|(name, press)| Some((name, press_message(press)?)));
+            let moves = screen
+                .searchable_actions()
+                .into_iter()
+                .filter_map(|(name, action)| Some((name, action_message(action)?)));
             return Some(LabMessage::Search(moves.collect()).into());
         }
         _ if key.len() == 1 => key.to_ascii_lowercase(),
-        "PageUp" if is_presenting => return press_message(ButtonAction::Undo),
+        "PageUp" if is_presenting => return action_message(ButtonAction::Undo),
         "PageDown" if is_presenting => {
-            return press_message(screen.action_for_key("Enter").or_else(|| screen.action_for_key("ArrowRight"))?);
+            return action_message(screen.action_for_key("Enter").or_else(|| screen.action_for_key("ArrowRight"))?);
         }
         "Enter" if tag != "DIV" => return None,
         _ if tag == "INPUT" => return None,
         _ if event.shift_key() => format!("Shift+{key}"),
         _ => key,
     };
-    press_message(screen.action_for_key(&name)?)
+    action_message(screen.action_for_key(&name)?)
 }
 
 fn button_group(index: usize, group: &ButtonGroup, dispatch: &Callback<SessionMessage>) -> Html {
@@ -114,10 +118,10 @@ fn button_group(index: usize, group: &ButtonGroup, dispatch: &Callback<SessionMe
 /// Buttons, keyed by their text: the focus never stays on one that has become another.
 fn buttons(buttons: &[Button], dispatch: &Callback<SessionMessage>) -> Html {
     let button = |button: &Button| {
-        let onclick = press_message(button.action.clone()).map(|message| emit(dispatch, message));
+        let onclick = action_message(button.action.clone()).map(|message| on_click_send(dispatch, message));
         html! {
             <button key={button.text.clone()} type="button" class={classes!("l-button", button.class)} title={button.shortcut} aria-keyshortcuts={button.shortcut}
-                aria-pressed={button.pressed.map(|is| is.to_string())} aria-disabled={(button.action == ButtonAction::Disabled).then_some("true")} {onclick}>
+                aria-pressed={button.pressed.map(|is_pressed| is_pressed.to_string())} aria-disabled={(button.action == ButtonAction::Disabled).then_some("true")} {onclick}>
                 <kbd aria-hidden="true">{ button.shortcut.unwrap_or_default() }</kbd>
                 <b>{ button.text.clone() }</b>
                 for (class, note) in &button.notes { <small class={*class}>{ note.clone() }</small> }
@@ -128,10 +132,10 @@ fn buttons(buttons: &[Button], dispatch: &Callback<SessionMessage>) -> Html {
 }
 
 fn slider(slider: &Slider, dispatch: &Callback<SessionMessage>) -> Html {
-    let at = slider.current_move;
+    let current_move = slider.current_move;
     let oninput = dispatch.reform(move |event: InputEvent| {
         let number = browser::field_number(&event);
-        LabMessage::Play(at.kind.with_number(number.unwrap_or(at.number))).into()
+        LabMessage::Play(current_move.kind.with_number(number.unwrap_or(current_move.number))).into()
     });
-    html! { <label>{ slider.label.clone() }<input type="range" max={slider.max.to_string()} step="5" value={at.number.to_string()} {oninput} /></label> }
+    html! { <label>{ slider.label.clone() }<input type="range" max={slider.max.to_string()} step="5" value={current_move.number.to_string()} {oninput} /></label> }
 }

@@ -3,7 +3,7 @@
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::header::{button, emit, text_button};
+use super::header::{button, on_click_send, text_button};
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::path::pt;
 use crate::scene::draw::theme::{Hue, Tone};
@@ -19,37 +19,37 @@ use crate::ui::widgets::icon::{coloured_icon, icon};
 const THUMBNAIL_SIZE: (f32, f32) = (250.0, 18.0);
 
 /// Classes of the strip, which tell its number of rows.
-pub fn strip_classes(session: &Shown) -> Classes {
-    let rows = session.fork_tracks().len();
+pub fn strip_classes(shown: &Shown) -> Classes {
+    let rows = shown.fork_tracks().len();
     classes!("strip", (rows > 1).then(|| format!("rows-{rows}")))
 }
 
 /// Lies over the tracks of the strip: a click on one goes to its fork, and so does its name.
-pub fn track_labels(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
-    let forks = session.forks();
+pub fn track_labels(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
+    let forks = shown.forks();
     if forks.len() < 2 {
         return html! {};
     }
-    let span = span(session.strip_tracks()) as f32;
+    let span = span(shown.strip_tracks()) as f32;
     let percent = |event: u32| format!("{}%", (event as f32 / span * 10_000.0).round() / 100.0);
-    let tracks = session.fork_tracks();
+    let tracks = shown.fork_tracks();
     let track_line = |(row, track): (usize, &BranchTrackView)| {
         let y = (TOP + PITCH * row as f32).to_string();
         let (from, to) = (percent(track.leaves.map_or(0, |(_, from)| from)), percent(forks[track.branch].events));
-        let go = emit(dispatch, BranchMessage::Switch(track.branch));
-        html! { <line class="track-way" x1={from} x2={to} y1={y.clone()} y2={y} onclick={go} /> }
+        let on_switch = on_click_send(dispatch, BranchMessage::Switch(track.branch));
+        html! { <line class="track-way" x1={from} x2={to} y1={y.clone()} y2={y} onclick={on_switch} /> }
     };
-    let name = |(row, track): (usize, &BranchTrackView)| {
+    let name_button = |(row, track): (usize, &BranchTrackView)| {
         let fork = &forks[track.branch];
         // The scrubber lies over the whole first row.
-        let gap = if row == 0 { "100%".to_owned() } else { percent(fork.events) };
+        let spacer_width = if row == 0 { "100%".to_owned() } else { percent(fork.events) };
         html! {
             <li>
                 // A spacer as wide as the track: the security policy forbids a style attribute.
-                <svg width={gap} height="1" aria-hidden="true"></svg>
+                <svg width={spacer_width} height="1" aria-hidden="true"></svg>
                 <button type="button" class="fork-name" aria-pressed={fork.current.to_string()} title={description(fork)} data-fork={track.branch.to_string()}
                     onpointerdown={Callback::from(capture_pointer)} onpointerup={compare_on_drop(dispatch, track.branch)}
-                    onclick={emit(dispatch, BranchMessage::Switch(track.branch))}>
+                    onclick={on_click_send(dispatch, BranchMessage::Switch(track.branch))}>
                     if fork.starred { { coloured_icon(GlyphKind::Star, Hue::Green) } }
                     if fork.violated { { coloured_icon(GlyphKind::Violation, Hue::Red) } }
                     <span>{ fork.name.clone() }</span>
@@ -60,7 +60,7 @@ pub fn track_labels(session: &Shown, dispatch: &Callback<SessionMessage>) -> Htm
     html! {
         <nav class="fork-names" aria-label="Forks">
             <svg class="track-ways" aria-hidden="true">{ for tracks.iter().enumerate().skip(1).map(track_line) }</svg>
-            <ul>{ for tracks.iter().enumerate().map(name) }</ul>
+            <ul>{ for tracks.iter().enumerate().map(name_button) }</ul>
         </nav>
     }
 }
@@ -80,8 +80,8 @@ fn compare_on_drop(dispatch: &Callback<SessionMessage>, fork: usize) -> Callback
     Callback::from(move |event: PointerEvent| {
         let page = browser::document();
         let (x, y) = (event.client_x() as f32, event.client_y() as f32);
-        let under = page.and_then(|page| page.element_from_point(x, y));
-        let name = under.and_then(|under| under.closest("[data-fork]").ok().flatten());
+        let drop_target = page.and_then(|page| page.element_from_point(x, y));
+        let name = drop_target.and_then(|drop_target| drop_target.closest("[data-fork]").ok().flatten());
         let other = name.and_then(|name| name.get_attribute("data-fork")).and_then(|number| number.parse().ok());
         if let Some(other) = other.filter(|other| *other != fork) {
             dispatch.emit(SessionMessage::Compare(CompareMessage::Pair(fork, other)));
@@ -90,19 +90,19 @@ fn compare_on_drop(dispatch: &Callback<SessionMessage>, fork: usize) -> Callback
 }
 
 /// Button that opens the list of all forks; it says how many have no track.
-pub fn panel_button(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
-    let (forks, shown) = (session.run.branches.list().len(), session.fork_tracks().len());
-    if forks < 2 {
+pub fn panel_button(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
+    let (fork_count, track_count) = (shown.run.branches.list().len(), shown.fork_tracks().len());
+    if fork_count < 2 {
         return html! {};
     }
-    let more = (forks > shown).then(|| format!("+{}", forks - shown));
-    let label = format!("All {forks} forks: rename, star, remove (Shift N)");
+    let overflow_label = (fork_count > track_count).then(|| format!("+{}", fork_count - track_count));
+    let label = format!("All {fork_count} forks: rename, star, remove (Shift N)");
     button(
         dispatch,
         SessionMessage::Panel(PanelMessage::Show(Panel::Forks)),
         "",
         &label,
-        html! { <>{ icon(GlyphKind::IconFork) }{ more }</> },
+        html! { <>{ icon(GlyphKind::IconFork) }{ overflow_label }</> },
     )
 }
 
@@ -114,36 +114,36 @@ fn description(fork: &BranchView) -> String {
 /// Every fork, with what can be done with it.
 pub fn panel(session: &Session, dispatch: &Callback<SessionMessage>) -> Html {
     let forks = session.forks();
-    let to_session = |message| SessionMessage::Branch(message);
-    let longest = forks.iter().map(|fork| fork.events).max().unwrap_or(0).max(1);
+    let branch_message = |message| SessionMessage::Branch(message);
+    let max_events = forks.iter().map(|fork| fork.events).max().unwrap_or(0).max(1);
     let row = |(index, fork): (usize, &BranchView)| {
-        let rename = dispatch.clone();
+        let rename_dispatch = dispatch.clone();
         let onchange = Callback::from(move |event: Event| {
             if let Some(input) = event.target_dyn_into::<HtmlInputElement>() {
-                rename.emit(SessionMessage::Branch(BranchMessage::Rename(index, input.value())));
+                rename_dispatch.emit(SessionMessage::Branch(BranchMessage::Rename(index, input.value())));
             }
         });
-        let go = if fork.current { "Here" } else { "Go" };
-        let star = if fork.starred { "Take the star away" } else { "Give it a star" };
+        let switch_label = if fork.current { "Here" } else { "Go" };
+        let star_label = if fork.starred { "Take the star away" } else { "Give it a star" };
         let origin = match (fork.parent, fork.from) {
             (Some(parent), Some(from)) => format!("leaves {} after step {from}", forks[parent].name),
             _ => "the first run".to_owned(),
         };
         html! {
             <li key={index} class={fork.current.then_some("is-current")}>
-                <button type="button" class="boxed" aria-pressed={fork.current.to_string()} onclick={emit(dispatch, BranchMessage::Switch(index))}
-                    aria-label={format!("{go}: {}", fork.name)}>{ go }</button>
+                <button type="button" class="boxed" aria-pressed={fork.current.to_string()} onclick={on_click_send(dispatch, BranchMessage::Switch(index))}
+                    aria-label={format!("{switch_label}: {}", fork.name)}>{ switch_label }</button>
                 <input class="field" value={fork.name.clone()} {onchange} aria-label="Name" maxlength="80" />
-                { thumbnail(&session.run.branches.get(index).recording, fork.from.unwrap_or(0), longest) }
+                { thumbnail(&session.run.branches.get(index).recording, fork.from.unwrap_or(0), max_events) }
                 <small>{ format!("{origin}; {} events", fork.events) }if fork.violated { <>{ " " }{ coloured_icon(GlyphKind::Violation, Hue::Red) }{ " a rule is broken" }</> }</small>
                 <span class="fork-acts">
-                    <button type="button" aria-pressed={fork.starred.to_string()} aria-label={format!("{star}: {}", fork.name)} title={star}
-                        onclick={emit(dispatch, to_session(BranchMessage::Star(index)))}>{ icon(GlyphKind::Star) }</button>
+                    <button type="button" aria-pressed={fork.starred.to_string()} aria-label={format!("{star_label}: {}", fork.name)} title={star_label}
+                        onclick={on_click_send(dispatch, branch_message(BranchMessage::Star(index)))}>{ icon(GlyphKind::Star) }</button>
                     if !fork.current {
                         { button(dispatch, Session::compare_with(index), "boxed", &format!("Compare with: {}", fork.name), html! { "Compare" }) }
                     }
                     if index > 0 {
-                        { button(dispatch, to_session(BranchMessage::Remove(index)), "", &format!("Remove: {}", fork.name), icon(GlyphKind::IconClose)) }
+                        { button(dispatch, branch_message(BranchMessage::Remove(index)), "", &format!("Remove: {}", fork.name), icon(GlyphKind::IconClose)) }
                     }
                 </span>
             </li>
@@ -155,7 +155,7 @@ pub fn panel(session: &Session, dispatch: &Callback<SessionMessage>) -> Html {
             <ul>{ for forks.iter().enumerate().map(row) }</ul>
             <div class="verbs">
                 if let Some(name) = session.last_removed_fork() {
-                    { text_button(dispatch, to_session(BranchMessage::Undo), "boxed", html! { format!("Undo: put “{name}” back") }) }
+                    { text_button(dispatch, branch_message(BranchMessage::Undo), "boxed", html! { format!("Undo: put “{name}” back") }) }
                 }
                 { text_button(dispatch, SessionMessage::Panel(PanelMessage::Show(Panel::Share)), "boxed", html! { "Share or save them all" }) }
             </div>
@@ -164,15 +164,15 @@ pub fn panel(session: &Session, dispatch: &Callback<SessionMessage>) -> Html {
 }
 
 /// A whole run as a line with its landmarks; what it shares with another is thin.
-fn thumbnail(recording: &Recording, from: u32, longest: u32) -> Html {
-    let x = |event: f32| 8.0 + event / longest as f32 * (THUMBNAIL_SIZE.0 - 16.0);
-    let middle = (THUMBNAIL_SIZE.1 / 2.0).to_string();
-    let marks = landmarks_of(recording, from, |event| pt(x(event), THUMBNAIL_SIZE.1 / 2.0));
-    let (start, end) = (x(from as f32).to_string(), x(recording.last() as f32).to_string());
+fn thumbnail(recording: &Recording, fork_event: u32, max_events: u32) -> Html {
+    let x = |event: f32| 8.0 + event / max_events as f32 * (THUMBNAIL_SIZE.0 - 16.0);
+    let middle_y = (THUMBNAIL_SIZE.1 / 2.0).to_string();
+    let marks = landmarks_of(recording, fork_event, |event| pt(x(event), THUMBNAIL_SIZE.1 / 2.0));
+    let (start, end) = (x(fork_event as f32).to_string(), x(recording.last() as f32).to_string());
     html! {
         <svg class="thumb" width={THUMBNAIL_SIZE.0.to_string()} height={THUMBNAIL_SIZE.1.to_string()} aria-hidden="true">
-            <line class="thumb-shared" x1={x(0.0).to_string()} x2={start.clone()} y1={middle.clone()} y2={middle.clone()} />
-            <line class="thumb-own" x1={start} x2={end} y1={middle.clone()} y2={middle} />
+            <line class="thumb-shared" x1={x(0.0).to_string()} x2={start.clone()} y1={middle_y.clone()} y2={middle_y.clone()} />
+            <line class="thumb-own" x1={start} x2={end} y1={middle_y.clone()} y2={middle_y} />
             for (_, glyph) in marks.iter() {
                 <g transform={format!("translate({} 1)", glyph.centre.x - 8.0)}>
                     { if let Tone::Hue(hue) = glyph.tone { coloured_icon(glyph.kind, hue) } else { icon(glyph.kind) } }

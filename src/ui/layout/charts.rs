@@ -4,17 +4,18 @@ use yew::prelude::*;
 
 use crate::session::Shown;
 
-pub fn values_table(session: &Shown) -> Html {
-    if !session.view.looks.charts {
+pub fn values_table(shown: &Shown) -> Html {
+    if !shown.view.looks.charts {
         return html! {};
     }
-    let (drawn, all) = session.charts_drawn();
-    let drawn_note = if drawn < all { format!("; {drawn} of {all} drawn") } else { String::new() };
+    let (drawn_count, chart_count) = shown.charts_drawn();
+    let drawn_note =
+        if drawn_count < chart_count { format!("; {drawn_count} of {chart_count} drawn") } else { String::new() };
     html! {
         <details class="chart-words">
-            <summary>{ format!("Charts in words, at step {}{drawn_note}", session.playback.event) }</summary>
+            <summary>{ format!("Charts in words, at step {}{drawn_note}", shown.playback.event) }</summary>
             <table>
-                for row in session.chart_rows() {
+                for row in shown.chart_rows() {
                     <tr>
                         <th scope="row">{ row.name }</th>
                         <td>{ if row.values.is_empty() { "nobody".to_owned() } else { row.values.join(", ") } }</td>

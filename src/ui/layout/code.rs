@@ -3,15 +3,15 @@
 
 use yew::prelude::*;
 
-use super::header::{button, emit};
+use super::header::{button, on_click_send};
 use super::source::SourceFile;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::{CodeLineView, SessionMessage, Shown, ViewMessage};
 use crate::ui::widgets::icon::icon;
 
 /// The labels that the event that is looked at went through; all of it on demand.
-pub fn collapsible(session: &Shown) -> Html {
-    let layers = session.pseudocode();
+pub fn collapsible(shown: &Shown) -> Html {
+    let layers = shown.pseudocode();
     // A recorded run has none.
     if layers.iter().all(|(_, lines)| lines.is_empty()) {
         return html! {};
@@ -29,49 +29,49 @@ pub fn collapsible(session: &Shown) -> Html {
 }
 
 /// Docked pane with the whole pseudocode, or the source.
-pub fn pane(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
-    let event = session.event_for_code();
-    let who = session.recording().row(event).and_then(|row| row.at_process());
-    let at = who.map_or(format!("step {event}"), |process| format!("{process}, step {event}"));
-    let source = session.view.looks.source;
-    let (close, name) = match source {
+pub fn pane(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
+    let event = shown.event_for_code();
+    let event_process = shown.recording().row(event).and_then(|row| row.at_process());
+    let step_label = event_process.map_or(format!("step {event}"), |process| format!("{process}, step {event}"));
+    let shows_source = shown.view.looks.source;
+    let (close, name) = match shows_source {
         true => (SessionMessage::View(ViewMessage::ToggleSource), "Close the source (Shift R)"),
         false => (SessionMessage::View(ViewMessage::ToggleCode), "Close the pseudocode (Shift C)"),
     };
-    let tab = |message: SessionMessage, name: &'static str, shown: bool| {
+    let tab = |message: SessionMessage, name: &'static str, is_selected: bool| {
         // What is shown already would be closed.
-        let onclick = if shown { Callback::noop() } else { emit(dispatch, message) };
-        html! { <button type="button" aria-pressed={shown.to_string()} {onclick}>{ name }</button> }
+        let onclick = if is_selected { Callback::noop() } else { on_click_send(dispatch, message) };
+        html! { <button type="button" aria-pressed={is_selected.to_string()} {onclick}>{ name }</button> }
     };
     html! {
         <section class="code-pane" aria-label="Code">
             <div class="sub">
-                <h2 class="unseen">{ if source { "Rust source" } else { "Pseudocode" } }</h2>
+                <h2 class="unseen">{ if shows_source { "Rust source" } else { "Pseudocode" } }</h2>
                 <div class="seg" role="group" aria-label="Which code">
-                    { tab(SessionMessage::View(ViewMessage::ToggleCode), "Pseudocode", !source) }
-                    { tab(SessionMessage::View(ViewMessage::ToggleSource), "Source", source) }
+                    { tab(SessionMessage::View(ViewMessage::ToggleCode), "Pseudocode", !shows_source) }
+                    { tab(SessionMessage::View(ViewMessage::ToggleSource), "Source", shows_source) }
                 </div>
-                <span class="label">{ at }</span>
+                <span class="label">{ step_label }</span>
                 { button(dispatch, close, "", name, icon(GlyphKind::IconClose)) }
             </div>
             // Whoever has no pointer scrolls it with the arrow keys.
             <div class="code-room" id="code-room" tabindex="0" role="group" aria-label="Lines">
-                if source { <SourceFile files={session.source()} /> } else { { layer_listings(session.pseudocode()) } }
+                if shows_source { <SourceFile files={shown.source()} /> } else { { layer_listings(shown.pseudocode()) } }
             </div>
         </section>
     }
 }
 
 /// The pseudocode of every layer that is shown, with the executed lines highlighted.
-pub fn listing(session: &Shown) -> Html {
-    layer_listings(session.pseudocode())
+pub fn listing(shown: &Shown) -> Html {
+    layer_listings(shown.pseudocode())
 }
 
 fn layer_listings(layers: Vec<(&str, Vec<CodeLineView<'_>>)>) -> Html {
-    let named = layers.len() > 1;
+    let shows_layer_names = layers.len() > 1;
     html! {
         for (name, lines) in layers {
-            if named { <p class="layer">{ name.to_owned() }</p> }
+            if shows_layer_names { <p class="layer">{ name.to_owned() }</p> }
             <ol class="code" aria-label="Pseudocode; the lines of this step are lit">
                 for line in lines {
                     <li class={line.lit.then_some("is-lit")} aria-current={line.lit.then_some("step")}>

@@ -2,35 +2,30 @@
 
 use yew::prelude::*;
 
-use super::header::emit;
+use super::header::on_click_send;
 use crate::session::{LoadingView, QuestionMessage, SessionMessage, Shown};
 use crate::ui::calm;
 
 /// The title that the run will have, over an empty picture.
-pub fn loading_page(
-    session: &Shown,
-    view: &LoadingView,
-    has_top_bar: bool,
-    dispatch: &Callback<SessionMessage>,
-) -> Html {
-    let LoadingView { category: line, title, has_failed, has_run } = view;
+pub fn loading_page(shown: &Shown, view: &LoadingView, has_top_bar: bool, dispatch: &Callback<SessionMessage>) -> Html {
+    let LoadingView { category, title, has_failed, can_show_run: has_run } = view;
     html! {
         <>
             <main class="question">
-                <div class="ask"><p>{ line.clone() }</p><h1>{ title.clone() }</h1></div>
+                <div class="ask"><p>{ category.clone() }</p><h1>{ title.clone() }</h1></div>
                 <div class="sheet is-coming">
                     if *has_failed {
                         <p role="alert">{ "This could not be loaded. Check the connection." }</p>
-                        <button type="button" class="wide boxed" onclick={emit(dispatch, QuestionMessage::RetryLoading)}>{ "Try again" }</button>
+                        <button type="button" class="wide boxed" onclick={on_click_send(dispatch, QuestionMessage::RetryLoading)}>{ "Try again" }</button>
                         if *has_run {
-                            <button type="button" class="wide" onclick={emit(dispatch, QuestionMessage::SkipLoading)}>{ "Show the run without its question" }</button>
+                            <button type="button" class="wide" onclick={on_click_send(dispatch, QuestionMessage::SkipLoading)}>{ "Show the run without its question" }</button>
                         }
                     } else {
                         <p class="is-late" role="status">{ "Loading …" }</p>
                     }
                 </div>
             </main>
-            if has_top_bar { { calm::top_bar(session, dispatch) } }
+            if has_top_bar { { calm::top_bar(shown, dispatch) } }
         </>
     }
 }

@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use super::header::{button, emit, text_button};
+use super::header::{button, on_click_send, text_button};
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::{CompareMessage, CompareView, SessionMessage, Shown};
 use crate::trace::Alignment;
@@ -16,37 +16,37 @@ const LEGEND: &str = "Pale: in both, and its process cannot tell them apart (≡
     ≠: in both, but it comes out differently. =: it leads to the same state again. Dotted strip: what they share.";
 
 /// The column at the side while forks are compared.
-pub fn sidebar(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
-    let Some(view) = session.comparison() else { return html! {} };
-    let to_session = |message| SessionMessage::Compare(message);
+pub fn sidebar(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
+    let Some(view) = shown.comparison() else { return html! {} };
+    let compare_message = |message| SessionMessage::Compare(message);
     html! {
         <section class="compare" aria-label="Two forks compared" tabindex="0">
             <div class="sub">
                 <h2>{ "Two forks compared" }</h2>
-                { button(dispatch, to_session(CompareMessage::Toggle), "", "End the comparison (Escape)", icon(GlyphKind::IconClose)) }
+                { button(dispatch, compare_message(CompareMessage::Toggle), "", "End the comparison (Escape)", icon(GlyphKind::IconClose)) }
             </div>
             <p class="hint small-screen">{ "Comparing needs a larger screen; here is what differs, in words." }</p>
             <p class="pair"><b class="side-letter">{ "1" }</b><span>{ view.names[0].clone() }</span><small>{ format!("step {}", view.moments[0]) }</small></p>
-            <p class="pair"><b class="side-letter">{ "2" }</b>{ fork_picker(session, &view, dispatch) }<small>{ format!("step {}", view.moments[1]) }</small></p>
+            <p class="pair"><b class="side-letter">{ "2" }</b>{ fork_picker(shown, &view, dispatch) }<small>{ format!("step {}", view.moments[1]) }</small></p>
             <div class="verbs">
-                { text_button(dispatch, to_session(CompareMessage::Swap), "boxed", html! { "Swap" }) }
+                { text_button(dispatch, compare_message(CompareMessage::Swap), "boxed", html! { "Swap" }) }
                 <div class="seg" role="group" aria-label="Moments correspond by">
                     for (align, name) in ALIGNMENTS {
-                        <button type="button" aria-pressed={(view.align == align).to_string()} onclick={emit(dispatch, to_session(CompareMessage::Align(align)))}>{ name }</button>
+                        <button type="button" aria-pressed={(view.align == align).to_string()} onclick={on_click_send(dispatch, compare_message(CompareMessage::Align(align)))}>{ name }</button>
                     }
                 </div>
             </div>
             <div class="seg" role="group" aria-label="Drawn">
                 for (overlaid, name) in [(false, "one above the other"), (true, "on the same lanes")] {
                     <button type="button" aria-pressed={(view.overlaid == overlaid).to_string()}
-                        onclick={if view.overlaid == overlaid { Callback::noop() } else { emit(dispatch, to_session(CompareMessage::Overlay)) }}>{ name }</button>
+                        onclick={if view.overlaid == overlaid { Callback::noop() } else { on_click_send(dispatch, compare_message(CompareMessage::Overlay)) }}>{ name }</button>
                 }
             </div>
             <p>{ view.divergence.clone() }</p>
             if view.cut { <p class="hint">{ format!("Only the first {} events after that are compared.", crate::trace::MAX_COMPARED_EVENTS) }</p> }
             { differences_table(&view) }
             { distinguishability_list(&view, dispatch) }
-            <button type="button" class="boxed" aria-expanded={view.explained.is_some().to_string()} onclick={emit(dispatch, to_session(CompareMessage::Explain))}>
+            <button type="button" class="boxed" aria-expanded={view.explained.is_some().to_string()} onclick={on_click_send(dispatch, compare_message(CompareMessage::Explain))}>
                 { "Why they decide differently" }
             </button>
             if let Some(sentences) = &view.explained {
@@ -58,27 +58,26 @@ pub fn sidebar(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
 }
 
 /// Classes of the area with the pictures, which tell how they share its space.
-pub fn stage_class(session: &Shown) -> Classes {
-    let comparing = session.comparison.compare.is_some();
-    let charted = !comparing && session.view.looks.charts;
-    classes!("stage", comparing.then_some("is-comparing"), charted.then_some("is-charted"))
+pub fn stage_class(shown: &Shown) -> Classes {
+    let comparing = shown.comparison.compare.is_some();
+    let shows_charts = !comparing && shown.view.looks.charts;
+    classes!("stage", comparing.then_some("is-comparing"), shows_charts.then_some("is-charted"))
 }
 
 /// Text alternative of the diagram, for screen readers.
-pub fn diagram_label(session: &Shown) -> String {
-    match session.comparison.compare {
+pub fn diagram_label(shown: &Shown) -> String {
+    match shown.comparison.compare {
         Some(compare) => {
-            let how = if compare.overlaid { "on the same lanes" } else { "one above the other" };
-            format!("Two forks, {how}. What differs is told beside them in words.")
+            let arrangement = if compare.overlaid { "on the same lanes" } else { "one above the other" };
+            format!("Two forks, {arrangement}. What differs is told beside them in words.")
         }
-        None => format!(
-            "Space-time diagram at step {}. The list of events tells the same in words.",
-            session.playback.event
-        ),
+        None => {
+            format!("Space-time diagram at step {}. The list of events tells the same in words.", shown.playback.event)
+        }
     }
 }
 
-fn fork_picker(session: &Shown, view: &CompareView, dispatch: &Callback<SessionMessage>) -> Html {
+fn fork_picker(shown: &Shown, view: &CompareView, dispatch: &Callback<SessionMessage>) -> Html {
     let dispatch = dispatch.clone();
     let onchange = Callback::from(move |event: Event| {
         if let Some(other) = browser::field_number(&event) {
@@ -87,7 +86,7 @@ fn fork_picker(session: &Shown, view: &CompareView, dispatch: &Callback<SessionM
     });
     html! {
         <select aria-label="Compare with" data-now={view.other.to_string()} {onchange}>
-            for (index, fork) in session.forks().into_iter().enumerate().filter(|(_, fork)| !fork.current) {
+            for (index, fork) in shown.forks().into_iter().enumerate().filter(|(_, fork)| !fork.current) {
                 <option value={index.to_string()} selected={index == view.other}>{ fork.name }</option>
             }
         </select>
@@ -115,14 +114,14 @@ fn differences_table(view: &CompareView) -> Html {
 
 /// For each process, whether it could know in which of the two it is.
 fn distinguishability_list(view: &CompareView, dispatch: &Callback<SessionMessage>) -> Html {
-    let tie_lanes = |process| SessionMessage::Compare(CompareMessage::Twin(Some(process)));
+    let tie_lanes_message = |process| SessionMessage::Compare(CompareMessage::Twin(Some(process)));
     html! {
         <>
             <h3 class="label">{ "Which process can tell the two runs apart?" }</h3>
             <ul class="twins">
                 for row in view.knowledge().iter() {
                     <li>
-                        <button type="button" class="boxed" aria-pressed={row.chosen.to_string()} onclick={emit(dispatch, tie_lanes(row.process))}
+                        <button type="button" class="boxed" aria-pressed={row.chosen.to_string()} onclick={on_click_send(dispatch, tie_lanes_message(row.process))}
                             aria-label={format!("Tie the lanes of {}", row.process)}>{ row.process.to_string() }</button>
                         <b class="twin-sign" aria-hidden="true">{ if row.twin { "≡" } else { "≠" } }</b>
                         <span>{ row.sentence.clone() }</span>

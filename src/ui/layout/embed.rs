@@ -57,16 +57,16 @@ impl Embed {
 }
 
 /// Row of controls. `fragment` is the last that was written to the address.
-pub fn controls(session: &Shown, dispatch: &Callback<SessionMessage>, fragment: &str) -> Html {
-    let play = if session.playback.playing { (GlyphKind::IconPause, "Pause") } else { (GlyphKind::IconPlay, "Play") };
+pub fn controls(shown: &Shown, dispatch: &Callback<SessionMessage>, fragment: &str) -> Html {
+    let play = if shown.playback.playing { (GlyphKind::IconPause, "Pause") } else { (GlyphKind::IconPlay, "Play") };
     let full_page_url = format!("{}{fragment}", browser::address().split('?').next().unwrap_or_default());
     html! {
         <footer class="row">
             { button(dispatch, SessionMessage::Playback(PlaybackMessage::Step(-1)), "go", "Back one event", icon(GlyphKind::IconPrev)) }
             { button(dispatch, SessionMessage::Playback(PlaybackMessage::TogglePlay), "go boxed", play.1, sized_icon(play.0, 18, "")) }
             { button(dispatch, SessionMessage::Playback(PlaybackMessage::Step(1)), "go", "Forward one event", icon(GlyphKind::IconNext)) }
-            <span class="count"><b>{ session.playback.event }</b>{ format!(" of {}", session.recording().last()) }</span>
-            <div class="row-line">{ dock::scrubber(session, dispatch) }</div>
+            <span class="count"><b>{ shown.playback.event }</b>{ format!(" of {}", shown.recording().last()) }</span>
+            <div class="row-line">{ dock::scrubber(shown, dispatch) }</div>
             <a class="row-full" href={full_page_url} target="_blank" rel="noopener">{ icon(GlyphKind::IconOrrery) }<span>{ "Open in full" }</span></a>
         </footer>
     }

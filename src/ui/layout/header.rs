@@ -18,10 +18,10 @@ pub fn button(
     message: SessionMessage,
     class: &'static str,
     label: &str,
-    inside: Html,
+    content: Html,
 ) -> Html {
-    let onclick = emit(dispatch, message);
-    html! { <button type="button" {class} {onclick} aria-label={label.to_owned()} title={label.to_owned()}>{ inside }</button> }
+    let onclick = on_click_send(dispatch, message);
+    html! { <button type="button" {class} {onclick} aria-label={label.to_owned()} title={label.to_owned()}>{ content }</button> }
 }
 
 /// A button whose text is its name.
@@ -29,26 +29,27 @@ pub fn text_button(
     dispatch: &Callback<SessionMessage>,
     message: SessionMessage,
     class: &'static str,
-    inside: Html,
+    content: Html,
 ) -> Html {
-    let onclick = emit(dispatch, message);
-    html! { <button type="button" {class} {onclick}>{ inside }</button> }
+    let onclick = on_click_send(dispatch, message);
+    html! { <button type="button" {class} {onclick}>{ content }</button> }
 }
 
-pub fn header(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
-    let plan = session.recording().plan();
-    let unmet_assumptions = session.unmet_assumptions();
-    let variants = session.run.entry.card.variants.iter();
-    let rules: Vec<&str> = variants.filter(|variant| session.has_variant(variant.id)).map(|rule| rule.rule).collect();
-    let has_rule_off = !rules.is_empty();
-    let rule_off_text = format!("rule off: {}", rules.join(" "));
-    let corrections = session.missing_corrections();
+pub fn header(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
+    let plan = shown.recording().plan();
+    let unmet_assumptions = shown.unmet_assumptions();
+    let variants = shown.run.entry.card.variants.iter();
+    let disabled_rules: Vec<&str> =
+        variants.filter(|variant| shown.has_variant(variant.id)).map(|rule| rule.rule).collect();
+    let has_rule_off = !disabled_rules.is_empty();
+    let rule_off_text = format!("rule off: {}", disabled_rules.join(" "));
+    let corrections = shown.missing_corrections();
     html! {
         <header class={classes!("head", has_rule_off.then_some("is-broken"))}>
-            <button type="button" class="title" onclick={emit(dispatch, PanelMessage::Show(Panel::Explore))} title="Choose an algorithm or a scenario">
+            <button type="button" class="title" onclick={on_click_send(dispatch, PanelMessage::Show(Panel::Explore))} title="Choose an algorithm or a scenario">
                 { sized_icon(GlyphKind::IconOrrery, 20, "") }
-                <b>{ session.run.title.clone() }</b>
-                <span>{ format!("{}, {} processes", session.card().name, plan.processes) }</span>
+                <b>{ shown.run.title.clone() }</b>
+                <span>{ format!("{}, {} processes", shown.card().name, plan.processes) }</span>
                 { sized_icon(GlyphKind::IconDown, 14, "") }
             </button>
             if has_rule_off {
@@ -70,13 +71,13 @@ pub fn header(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
                     </ul>
                 </details>
             }
-            { lens::process_picker(session, dispatch) }
+            { lens::process_picker(shown, dispatch) }
             <div class="doors">
                 { text_button(dispatch, SessionMessage::Panel(PanelMessage::Show(Panel::Setup)), "", html! { <>{ icon(GlyphKind::IconTurn) }<span>{ "Set up" }</span></> }) }
                 { text_button(dispatch, SessionMessage::Panel(PanelMessage::Show(Panel::Card)), "", html! { <>{ icon(GlyphKind::IconList) }<span>{ "About" }</span></> }) }
                 { text_button(dispatch, SessionMessage::Panel(PanelMessage::Show(Panel::Share)), "", html! { <>{ icon(GlyphKind::IconShare) }<span>{ "Share" }</span></> }) }
                 { text_button(dispatch, SessionMessage::Present(PresentMessage::Toggle), "", html! { <>{ icon(GlyphKind::IconPresent) }<span>{ "Present" }</span></> }) }
-                { theme_button(session, dispatch) }
+                { theme_button(shown, dispatch) }
                 { button(dispatch, SessionMessage::Panel(PanelMessage::Show(Panel::Search)), "", "Search", icon(GlyphKind::IconSearch)) }
                 { button(dispatch, SessionMessage::Panel(PanelMessage::Show(Panel::Keys)), "", "Keys and help", icon(GlyphKind::IconHelp)) }
                 { text_button(dispatch, SessionMessage::Question(QuestionMessage::ToggleDensity), "simple-door", html! { <>{ icon(GlyphKind::IconPicture) }<span>{ "Simple view" }</span></> }) }
@@ -86,8 +87,8 @@ pub fn header(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
 }
 
 /// Button that switches to the next theme.
-pub fn theme_button(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
-    let (glyph, name) = match session.view.looks.theme {
+pub fn theme_button(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
+    let (glyph, name) = match shown.view.looks.theme {
         Theme::Light => (GlyphKind::IconSun, "Light theme; switch to dark"),
         Theme::Dark => (GlyphKind::IconMoon, "Dark theme; switch to projector"),
         Theme::Projector => (GlyphKind::IconProjector, "Projector theme; switch to light"),
@@ -96,21 +97,21 @@ pub fn theme_button(session: &Shown, dispatch: &Callback<SessionMessage>) -> Htm
 }
 
 /// Row with the status of each property, and the buttons of the checker and of histories.
-pub fn properties_row(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
+pub fn properties_row(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
     html! {
-        <div key={session.run.opened} class="property-row">
+        <div key={shown.run.opened} class="property-row">
             // The row may be wider than the screen; whoever has no pointer scrolls it with the arrow keys.
             <ul class="property-list" aria-label="Properties" tabindex="0">
-                for (index, view) in session.property_views().iter().enumerate() { { property_status(session, index as u8, view, dispatch) } }
-                if let Some(process) = session.lens.process { { lens::no_verdict_note(process) } }
+                for (index, view) in shown.property_views().iter().enumerate() { { property_status(shown, index as u8, view, dispatch) } }
+                if let Some(process) = shown.lens.process { { lens::no_verdict_note(process) } }
             </ul>
-            if session.lens.process.is_none() {
+            if shown.lens.process.is_none() {
                 <div class="beyond">
                     // A record is one run, and no rules from which others could follow.
-                    if session.recording().algorithm().recorded().is_none() {
+                    if shown.recording().algorithm().recorded().is_none() {
                         { text_button(dispatch, SessionMessage::Panel(PanelMessage::Show(Panel::Check)), "", html! { "Find a bug" }) }
                     }
-                    if session.recording().algorithm().clients_see().is_some() {
+                    if shown.recording().algorithm().clients_see().is_some() {
                         { text_button(dispatch, SessionMessage::History(HistoryMessage::Show), "", html! { "Client history" }) }
                     }
                 </div>
@@ -120,13 +121,13 @@ pub fn properties_row(session: &Shown, dispatch: &Callback<SessionMessage>) -> H
 }
 
 /// Click handler that sends this message.
-pub fn emit(dispatch: &Callback<SessionMessage>, message: impl Into<SessionMessage>) -> Callback<MouseEvent> {
+pub fn on_click_send(dispatch: &Callback<SessionMessage>, message: impl Into<SessionMessage>) -> Callback<MouseEvent> {
     let (dispatch, message) = (dispatch.clone(), message.into());
     Callback::from(move |_: MouseEvent| dispatch.emit(message.clone()))
 }
 
-fn property_status(session: &Shown, index: u8, view: &PropertyView, dispatch: &Callback<SessionMessage>) -> Html {
-    let word = match view.state {
+fn property_status(shown: &Shown, index: u8, view: &PropertyView, dispatch: &Callback<SessionMessage>) -> Html {
+    let status_text = match view.state {
         StatusTone::Holds => "holds",
         StatusTone::Reached => "reached",
         StatusTone::Open => "open",
@@ -138,11 +139,11 @@ fn property_status(session: &Shown, index: u8, view: &PropertyView, dispatch: &C
         first.make_ascii_uppercase();
     }
     let title = format!("{} {}", view.promise, view.sentence);
-    let class = classes!("property-status", format!("is-{word}"));
-    let inside = html! { <>{ status_icon(view.state) }<span>{ name }</span><span class="unseen">{ format!(": {word}. {}", view.sentence) }</span></> };
-    let open = session.causality.explained == Some(index);
+    let class = classes!("property-status", format!("is-{status_text}"));
+    let content = html! { <>{ status_icon(view.state) }<span>{ name }</span><span class="unseen">{ format!(": {status_text}. {}", view.sentence) }</span></> };
+    let is_expanded = shown.causality.explained == Some(index);
     html! {
-        <li {class}><button type="button" {title} aria-expanded={open.to_string()} onclick={emit(dispatch, CausalityMessage::Explain(index))}>{ inside }</button></li>
+        <li {class}><button type="button" {title} aria-expanded={is_expanded.to_string()} onclick={on_click_send(dispatch, CausalityMessage::Explain(index))}>{ content }</button></li>
     }
 }
 

@@ -20,31 +20,31 @@ thread_local! {
 
 fn entry(mark: LegendMark, label: String) -> Html {
     let sample =
-        SAMPLE_CACHE.with_borrow_mut(|drawn| drawn.get_or_insert_with(mark, || inline_svg(&mark.sample())).clone());
+        SAMPLE_CACHE.with_borrow_mut(|cache| cache.get_or_insert_with(mark, || inline_svg(&mark.sample())).clone());
     html! { <li>{ sample }{ label }</li> }
 }
 
 /// Legend of the marks on this screen.
-pub fn legend(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
+pub fn legend(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
     html! {
         <section class="legend" aria-label="On this screen">
             <div class="sub">
                 <span class="label">{ "On this screen" }</span>
                 { button(dispatch, SessionMessage::Panel(PanelMessage::Show(Panel::Legend)), "", "What every mark means", icon(GlyphKind::IconList)) }
             </div>
-            <ul class="key">for seen in session.legend().into_iter().take(MAX_MARKS) { { entry(seen.mark, seen.words) } }</ul>
+            <ul class="key">for on_screen in shown.legend().into_iter().take(MAX_MARKS) { { entry(on_screen.mark, on_screen.words) } }</ul>
         </section>
     }
 }
 
 /// All marks, those on the screen first.
-pub fn panel(session: &Shown) -> Html {
-    let seen = session.legend();
-    let rest = LegendMark::ALL.into_iter().filter(|mark| seen.iter().all(|entry| entry.mark != *mark));
+pub fn panel(shown: &Shown) -> Html {
+    let on_screen = shown.legend();
+    let rest = LegendMark::ALL.into_iter().filter(|mark| on_screen.iter().all(|entry| entry.mark != *mark));
     html! {
         <div class="marks">
             <h3>{ "Here and now" }</h3>
-            <ul class="key">for seen in seen.iter() { { entry(seen.mark, seen.words.clone()) } }</ul>
+            <ul class="key">for on_screen in on_screen.iter() { { entry(on_screen.mark, on_screen.words.clone()) } }</ul>
             <h3>{ "Elsewhere" }</h3>
             <ul class="key">for mark in rest { { entry(mark, mark.words().to_owned()) } }</ul>
         </div>

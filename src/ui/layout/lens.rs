@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use super::header::emit;
+use super::header::on_click_send;
 use crate::model::ProcessId;
 use crate::session::{LensMessage, Panel, QuestionMessage, SessionMessage, Shown};
 use crate::ui::widgets::process_list::{self, ProcessList};
@@ -11,19 +11,19 @@ use crate::ui::widgets::process_list::{self, ProcessList};
 const MAX_BUTTONS: u16 = 9;
 
 /// "See as" in the header.
-pub fn process_picker(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
-    let count = session.recording().plan().processes;
+pub fn process_picker(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
+    let count = shown.recording().plan().processes;
     if process_list::is_needed(count, MAX_BUTTONS) {
         let choose = dispatch.reform(|process| SessionMessage::Lens(LensMessage::SeeAs(process)));
-        return html! { <ProcessList class="lens" name="See as" none="All" run={session.run.opened} {count} chosen={session.lens.process} {choose} /> };
+        return html! { <ProcessList class="lens" name="See as" none="All" run={shown.run.opened} {count} chosen={shown.lens.process} {choose} /> };
     }
-    let view = session.lenses();
+    let view = shown.lenses();
     html! {
         <div class="lens" role="group" aria-label={view.name}>
             <span class="label">{ view.name }</span>
             <div class="seg">
                 for option in view.options.iter() {
-                    <button type="button" aria-pressed={option.chosen.to_string()} onclick={emit(dispatch, option.message.clone())}>{ option.name.clone() }</button>
+                    <button type="button" aria-pressed={option.chosen.to_string()} onclick={on_click_send(dispatch, option.message.clone())}>{ option.name.clone() }</button>
                 }
             </div>
         </div>
@@ -31,14 +31,14 @@ pub fn process_picker(session: &Shown, dispatch: &Callback<SessionMessage>) -> H
 }
 
 /// In the place of the narration: how far the knowledge of the process reaches, and what was heard of whom.
-pub fn knowledge_summary(session: &Shown, process: ProcessId) -> Html {
+pub fn knowledge_summary(shown: &Shown, process: ProcessId) -> Html {
     html! {
         <section class="say is-lens" aria-label="What is known">
             <h2>{ format!("As {process} sees it") }</h2>
-            <p>{ session.lens_sentence() }</p>
-            <details class="links" open={session.recording().plan().processes <= 5}>
+            <p>{ shown.lens_sentence() }</p>
+            <details class="links" open={shown.recording().plan().processes <= 5}>
                 <summary>{ "What was heard of the others" }</summary>
-                <ul class="changed">for (_, sentence) in session.last_heard() { <li>{ sentence }</li> }</ul>
+                <ul class="changed">for (_, sentence) in shown.last_heard() { <li>{ sentence }</li> }</ul>
             </details>
             <p class="try">{ "Your own hand still reaches everything: what you do happens in the whole run." }</p>
         </section>
@@ -51,22 +51,22 @@ pub fn no_verdict_note(process: ProcessId) -> Html {
 }
 
 /// Notice in place of a panel that tells more than the process knows.
-pub fn hidden_notice(session: &Shown, panel: Panel, dispatch: &Callback<SessionMessage>) -> Option<Html> {
-    if !session.is_hidden_by_lens(panel) {
+pub fn hidden_notice(shown: &Shown, panel: Panel, dispatch: &Callback<SessionMessage>) -> Option<Html> {
+    if !shown.is_hidden_by_lens(panel) {
         return None;
     }
-    let Some(process) = session.lens.process else {
+    let Some(process) = shown.lens.process else {
         return Some(html! {
             <>
                 <p>{ "This tells how the run goes on. Answer the question first, or leave it." }</p>
-                <button type="button" class="boxed" onclick={emit(dispatch, QuestionMessage::Leave)}>{ "Leave the question" }</button>
+                <button type="button" class="boxed" onclick={on_click_send(dispatch, QuestionMessage::Leave)}>{ "Leave the question" }</button>
             </>
         });
     };
     Some(html! {
         <>
             <p>{ format!("This tells of the whole run, and you see it as {process} does.") }</p>
-            <button type="button" class="boxed" onclick={emit(dispatch, LensMessage::SeeAs(None))}>{ "See everything" }</button>
+            <button type="button" class="boxed" onclick={on_click_send(dispatch, LensMessage::SeeAs(None))}>{ "See everything" }</button>
         </>
     })
 }

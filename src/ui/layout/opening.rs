@@ -9,12 +9,12 @@ use crate::session::{OpenMessage, RunMessage, Session, SessionMessage};
 /// bar tells them on request.
 pub fn progress_notice(session: &Session, dispatch: &Callback<SessionMessage>) -> Html {
     let Some(opening) = &session.run.opening else { return html! {} };
-    let (done, all) = opening.progress();
+    let (replayed_events, total_events) = opening.progress();
     html! {
         <div class="notice opening">
             <span role="status">{ "Opening: the run is made again from its start." }</span>
-            <progress aria-label="Events made again" value={done.to_string()} max={all.to_string()} />
-            <span aria-hidden="true">{ format!("{done} of {all}") }</span>
+            <progress aria-label="Events made again" value={replayed_events.to_string()} max={total_events.to_string()} />
+            <span aria-hidden="true">{ format!("{replayed_events} of {total_events}") }</span>
             { text_button(dispatch, SessionMessage::Run(RunMessage::Opening(OpenMessage::Stop)), "boxed", html! { "Stop" }) }
         </div>
     }

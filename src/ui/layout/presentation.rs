@@ -14,13 +14,13 @@ use crate::ui::browser::browser;
 use crate::ui::widgets::icon::icon;
 
 /// Band under the pictures, with the caption.
-pub fn caption_bar(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
-    let caption = session.caption();
-    let last = session.recording().last();
+pub fn caption_bar(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
+    let caption = shown.caption();
+    let last_event = shown.recording().last();
     html! {
         <footer class="band">
             <p class={classes!("caption", caption.headline.then_some("is-headline"))}>{ caption.text }</p>
-            <span class="band-step">{ format!("{} / {last}", session.playback.event) }</span>
+            <span class="band-step">{ format!("{} / {last_event}", shown.playback.event) }</span>
             <div class="band-doors">
                 { button(dispatch, SessionMessage::Playback(PlaybackMessage::Step(-1)), "", "Back one event (←)", icon(GlyphKind::IconPrev)) }
                 { button(dispatch, SessionMessage::Playback(PlaybackMessage::Step(1)), "", "Forward one event (→)", icon(GlyphKind::IconNext)) }
@@ -30,16 +30,16 @@ pub fn caption_bar(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html
                 { button(dispatch, SessionMessage::Present(PresentMessage::Toggle), "", "Leave the presentation (Escape)", icon(GlyphKind::IconClose)) }
             </div>
             <div class="band-line">
-                <progress max={last.max(1).to_string()} value={session.playback.event.to_string()} aria-hidden="true"></progress>
-                { dock::scrubber(session, dispatch) }
+                <progress max={last_event.max(1).to_string()} value={shown.playback.event.to_string()} aria-hidden="true"></progress>
+                { dock::scrubber(shown, dispatch) }
             </div>
         </footer>
     }
 }
 
 /// The room sees nothing until the curtain is drawn again.
-pub fn curtain(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
-    if !session.view.presenting.is_some_and(|presenting| presenting.curtain) {
+pub fn curtain(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
+    if !shown.view.presenting.is_some_and(|presenting| presenting.curtain) {
         return html! {};
     }
     let dispatch = dispatch.clone();
@@ -55,11 +55,11 @@ const TRAIL_DOTS: u32 = 14;
 const TRAIL_SPACING_PX: f64 = 18.0;
 
 /// Marks that show a room where the pointer is: a spotlight if it is on, a ring, and a trail of dots that fade.
-pub fn pointer_overlay(session: &Shown, ring: &NodeRef) -> Html {
-    let spot = session.view.presenting.is_some_and(|presenting| presenting.spot);
+pub fn pointer_overlay(shown: &Shown, overlay_ref: &NodeRef) -> Html {
+    let has_spotlight = shown.view.presenting.is_some_and(|presenting| presenting.spot);
     html! {
-        <div class="pointer" ref={ring.clone()} aria-hidden="true">
-            <div class={classes!("spot", spot.then_some("is-on"))}></div>
+        <div class="pointer" ref={overlay_ref.clone()} aria-hidden="true">
+            <div class={classes!("spot", has_spotlight.then_some("is-on"))}></div>
             <div class="ring"></div>
             { for (0..TRAIL_DOTS).map(|_| html! { <i class="trail"></i> }) }
         </div>
@@ -73,10 +73,10 @@ thread_local! {
 
 /// Moves the ring and the spotlight to the pointer, and leaves a dot when it has come far enough. The dots fade by themselves,
 /// so nothing moves when the pointer does not.
-pub fn follow_pointer(pointer: &NodeRef, event: &PointerEvent) {
-    let Some(pointer) = pointer.cast::<HtmlElement>() else { return };
+pub fn follow_pointer(overlay: &NodeRef, event: &PointerEvent) {
+    let Some(overlay) = overlay.cast::<HtmlElement>() else { return };
     let (x, y) = (f64::from(event.client_x()), f64::from(event.client_y()));
-    let parts = pointer.children();
+    let parts = overlay.children();
     let part = |index: u32| parts.item(index).and_then(|part| part.dyn_into::<HtmlElement>().ok());
     let move_here = |part: &HtmlElement| {
         // These properties exist everywhere; without them there is merely no ring.
@@ -84,15 +84,15 @@ pub fn follow_pointer(pointer: &NodeRef, event: &PointerEvent) {
         let _ = part.style().set_property("visibility", "visible");
     };
     [0, 1].into_iter().filter_map(part).for_each(|part| move_here(&part));
-    let (next, last_x, last_y) = TRAIL_HEAD.get();
+    let (next_dot, last_x, last_y) = TRAIL_HEAD.get();
     if (x - last_x).abs().max((y - last_y).abs()) < TRAIL_SPACING_PX || browser::prefers_reduced_motion() {
         return;
     }
-    TRAIL_HEAD.set(((next + 1) % (2 * TRAIL_DOTS), x, y));
-    if let Some(dot) = part(2 + next % TRAIL_DOTS) {
+    TRAIL_HEAD.set(((next_dot + 1) % (2 * TRAIL_DOTS), x, y));
+    if let Some(dot) = part(2 + next_dot % TRAIL_DOTS) {
         move_here(&dot);
         // Switching to an animation with another name restarts the fade.
-        dot.set_class_name(if next < TRAIL_DOTS { "trail is-odd" } else { "trail is-even" });
+        dot.set_class_name(if next_dot < TRAIL_DOTS { "trail is-odd" } else { "trail is-even" });
     }
 }
 
@@ -104,8 +104,8 @@ pub fn set_full_screen(on: bool) {
     } else {
         browser::is_full_screen().then(|| (document.into(), "exitFullscreen"))
     };
-    let Some((owner, name)) = target else { return };
-    if let Ok(promise) = browser::call_method(&owner, name, &[]) {
+    let Some((owner, method)) = target else { return };
+    if let Ok(promise) = browser::call_method(&owner, method, &[]) {
         // A refusal would otherwise be reported as an error that nobody handled.
         let promise = js_sys::Promise::resolve(&promise);
         wasm_bindgen_futures::spawn_local(async move {

@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use super::header::{button, emit, text_button};
+use super::header::{button, on_click_send, text_button};
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::theme::Hue;
 use crate::session::{ExplanationView, Panel, PanelMessage, PlaybackMessage, SessionMessage, StatusTone};
@@ -27,7 +27,7 @@ pub fn explanation(view: &ExplanationView, dispatch: &Callback<SessionMessage>) 
                 } }</p>
                 <ol class="explained-steps">
                     for (number, (event, sentence)) in view.events.iter().enumerate() {
-                        <li><button type="button" onclick={emit(dispatch, PlaybackMessage::Seek(*event))}>
+                        <li><button type="button" onclick={on_click_send(dispatch, PlaybackMessage::Seek(*event))}>
                             <b aria-hidden="true">{ number + 1 }</b><span>{ sentence.clone() }</span><small>{ format!("step {event}") }</small>
                         </button></li>
                     }

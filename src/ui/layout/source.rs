@@ -53,7 +53,7 @@ impl Component for SourceFile {
     }
 
     fn rendered(&mut self, _: &Context<Self>, _: bool) {
-        browser::reveal_code();
+        browser::scroll_to_active_code();
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
@@ -85,11 +85,11 @@ impl SourceFile {
         let text = match self.loaded.iter().find(|(loaded, _)| *loaded == file) {
             Some((_, Some(text))) => text,
             Some((_, None)) => {
-                let again = ctx.link().callback(|_: MouseEvent| SourceMessage::Retry);
+                let on_retry = ctx.link().callback(|_: MouseEvent| SourceMessage::Retry);
                 return html! {
                     <p class="hint" role="status">
                         { format!("{file} could not be loaded; without a connection the pseudocode still tells what happens. ") }
-                        <button type="button" class="boxed" onclick={again}>{ "Try again" }</button>
+                        <button type="button" class="boxed" onclick={on_retry}>{ "Try again" }</button>
                     </p>
                 };
             }

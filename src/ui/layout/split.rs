@@ -2,18 +2,18 @@
 
 use yew::prelude::*;
 
-use super::header::{button, emit};
+use super::header::{button, on_click_send};
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::{SessionMessage, Shown, SplitMessage};
 use crate::ui::widgets::icon::icon;
 
-pub fn split_controls(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
-    if session.view.presenting.is_some() || session.comparison.compare.is_some() {
+pub fn split_controls(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
+    if shown.view.presenting.is_some() || shown.comparison.compare.is_some() {
         return html! {};
     }
-    let Some(view) = session.split() else {
+    let Some(view) = shown.split() else {
         return html! {
-            <button type="button" class="split-door" onclick={emit(dispatch, SessionMessage::Split(SplitMessage::Toggle))}
+            <button type="button" class="split-door" onclick={on_click_send(dispatch, SessionMessage::Split(SplitMessage::Toggle))}
                 title="Split the network: tick processes, or draw a line between them">
                 { icon(GlyphKind::IconKnife) }{ "Split" }
             </button>
@@ -30,7 +30,7 @@ pub fn split_controls(session: &Shown, dispatch: &Callback<SessionMessage>) -> H
                     } />{ process.to_string() }</label>
                 }
             </fieldset>
-            <button type="button" class="boxed is-main" disabled={view.name.is_none()} onclick={emit(dispatch, SessionMessage::Split(SplitMessage::Apply))}>
+            <button type="button" class="boxed is-main" disabled={view.name.is_none()} onclick={on_click_send(dispatch, SessionMessage::Split(SplitMessage::Apply))}>
                 { icon(GlyphKind::IconKnife) }<span>{ view.name.clone().unwrap_or_else(|| "Split the network".to_owned()) }</span>
             </button>
             { button(dispatch, SessionMessage::Split(SplitMessage::Toggle), "", "Do not split the network", icon(GlyphKind::IconClose)) }

@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use super::header::{button, emit};
+use super::header::{button, on_click_send};
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::input::scene_input::Selection;
 use crate::session::{SelectionMessage, SessionMessage, Shown};
@@ -11,12 +11,12 @@ use crate::ui::widgets::icon::icon;
 /// Greatest number of buttons that fit on a phone.
 const MAX_BUTTONS: usize = 4;
 
-pub fn bar(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
-    if !matches!(session.selection.selection, Selection::Message(_) | Selection::Process(_) | Selection::Link(..)) {
+pub fn bar(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
+    if !matches!(shown.selection.selection, Selection::Message(_) | Selection::Process(_) | Selection::Link(..)) {
         return html! {};
     }
-    let view = session.inspector();
-    let title = match session.selection.selection {
+    let view = shown.inspector();
+    let title = match shown.selection.selection {
         Selection::Process(_) => view.standing,
         _ => view.title,
     };
@@ -26,7 +26,7 @@ pub fn bar(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
             { button(dispatch, SessionMessage::Select(SelectionMessage::Select(Selection::Nothing)), "", "Nothing selected", icon(GlyphKind::IconClose)) }
             <div class="touch-verbs">
                 for action in view.verbs.iter().filter(|action| action.refused.is_none()).take(MAX_BUTTONS) {
-                    <button type="button" class="boxed" onclick={emit(dispatch, action.message.clone())}>{ action.name.clone() }</button>
+                    <button type="button" class="boxed" onclick={on_click_send(dispatch, action.message.clone())}>{ action.name.clone() }</button>
                 }
             </div>
         </section>

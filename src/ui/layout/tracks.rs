@@ -6,7 +6,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
-use super::header::{emit, text_button};
+use super::header::{on_click_send, text_button};
 use crate::model::ProcessId;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::{
@@ -17,22 +17,22 @@ use crate::ui::panels::fault_picker::FaultPicker;
 use crate::ui::widgets::icon::icon;
 
 /// Position of an event on the axis, in thousandths of its length.
-fn position_permille(event: u32, last: u32) -> u32 {
-    (u64::from(event) * 1000 / u64::from(last.max(1))) as u32
+fn position_permille(event: u32, last_event: u32) -> u32 {
+    (u64::from(event) * 1000 / u64::from(last_event.max(1))) as u32
 }
 
-pub fn tracks(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
-    if !session.view.looks.tracks {
+pub fn tracks(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
+    if !shown.view.looks.tracks {
         return html! {};
     }
-    let (tracks, more) = session.tracks();
+    let (tracks, hidden_count) = shown.tracks();
     html! {
-        <section key={session.run.opened} class="tracks" id="tracks" tabindex="-1" aria-label="Fault script">
+        <section key={shown.run.opened} class="tracks" id="tracks" tabindex="-1" aria-label="Fault script">
             <div class="tracks-head">
                 <b>{ "Fault script" }</b>
                 <small>{ "Drag an end, or move it with the arrow keys. A change of the past makes a fork." }</small>
                 { text_button(dispatch, SessionMessage::Script(ScriptMessage::Keep), "", html! { "Add my changes to the script" }) }
-                <button type="button" aria-label="Hide the fault script" title="Hide the fault script (f)" onclick={emit(dispatch, ViewMessage::ToggleTracks)}>
+                <button type="button" aria-label="Hide the fault script" title="Hide the fault script (f)" onclick={on_click_send(dispatch, ViewMessage::ToggleTracks)}>
                     { icon(GlyphKind::IconClose) }
                 </button>
             </div>
@@ -40,45 +40,45 @@ pub fn tracks(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
                 <p class="hint">{ "The script of this run is empty." }</p>
             }
             <ul>
-                for track in tracks.iter() { { row(session, dispatch, track) } }
+                for track in tracks.iter() { { track_row(shown, dispatch, track) } }
             </ul>
-            if more > 0 {
-                <p class="hint">{ format!("{more} more entries are not shown.") }</p>
+            if hidden_count > 0 {
+                <p class="hint">{ format!("{hidden_count} more entries are not shown.") }</p>
             }
-            { new_entry_form(session, dispatch) }
+            { new_entry_form(shown, dispatch) }
         </section>
     }
 }
 
-fn row(session: &Shown, dispatch: &Callback<SessionMessage>, track: &FaultTrackView) -> Html {
-    let last = session.recording().last();
-    let from = track.start.event.map(|event| position_permille(event, last));
-    let to = track
+fn track_row(shown: &Shown, dispatch: &Callback<SessionMessage>, track: &FaultTrackView) -> Html {
+    let last_event = shown.recording().last();
+    let start_permille = track.start.event.map(|event| position_permille(event, last_event));
+    let end_permille = track
         .end
         .as_ref()
         .and_then(|end| end.event)
-        .map_or(if track.end.is_some() { 1000 } else { 0 }, |event| position_permille(event, last));
-    let trouble =
+        .map_or(if track.end.is_some() { 1000 } else { 0 }, |event| position_permille(event, last_event));
+    let warning =
         |entry: &ScriptEntryView| (!entry.trouble.is_empty()).then(|| format!("{}: {}", entry.sentence, entry.trouble));
-    let troubles: Vec<String> =
-        [Some(&track.start), track.end.as_ref()].into_iter().flatten().filter_map(trouble).collect();
+    let warnings: Vec<String> =
+        [Some(&track.start), track.end.as_ref()].into_iter().flatten().filter_map(warning).collect();
     html! {
         <li>
             <div class="track-text">
                 <span>{ track.start.sentence.clone() }</span>
                 if let Some(end) = &track.end { <span>{ format!("… {}", end.sentence) }</span> }
-                for trouble in troubles { <small>{ trouble }</small> }
+                for warning in warnings { <small>{ warning }</small> }
             </div>
             <div class="track">
                 <svg viewBox="0 0 1000 20" preserveAspectRatio="none" aria-hidden="true">
                     <line x1="0" y1="10" x2="1000" y2="10" class="track-line" />
-                    if let Some(from) = from {
-                        <rect x={from.to_string()} y="5" width={to.saturating_sub(from).max(2).to_string()} height="10" class="track-span" />
+                    if let Some(start_permille) = start_permille {
+                        <rect x={start_permille.to_string()} y="5" width={end_permille.saturating_sub(start_permille).max(2).to_string()} height="10" class="track-span" />
                     }
-                    <line x1={position_permille(session.playback.event, last).to_string()} y1="0" x2={position_permille(session.playback.event, last).to_string()} y2="20" class="track-now" />
+                    <line x1={position_permille(shown.playback.event, last_event).to_string()} y1="0" x2={position_permille(shown.playback.event, last_event).to_string()} y2="20" class="track-now" />
                 </svg>
-                { slider(dispatch, &track.start, last) }
-                if let Some(end) = &track.end { { slider(dispatch, end, last) } }
+                { slider(dispatch, &track.start, last_event) }
+                if let Some(end) = &track.end { { slider(dispatch, end, last_event) } }
             </div>
             { remove_button(dispatch, &track.start) }
             if let Some(end) = &track.end { { remove_button(dispatch, end) } }
@@ -87,7 +87,7 @@ fn row(session: &Shown, dispatch: &Callback<SessionMessage>, track: &FaultTrackV
 }
 
 /// An end with a time can be moved; one that waits for something cannot.
-fn slider(dispatch: &Callback<SessionMessage>, entry: &ScriptEntryView, last: u32) -> Html {
+fn slider(dispatch: &Callback<SessionMessage>, entry: &ScriptEntryView, last_event: u32) -> Html {
     let (Some(_), Some(event)) = (entry.at, entry.event) else { return html! {} };
     let (dispatch, entry_index) = (dispatch.clone(), entry.index());
     let onchange = Callback::from(move |event: Event| {
@@ -96,7 +96,7 @@ fn slider(dispatch: &Callback<SessionMessage>, entry: &ScriptEntryView, last: u3
         }
     });
     html! {
-        <input type="range" min="0" max={last.to_string()} value={event.to_string()} {onchange}
+        <input type="range" min="0" max={last_event.to_string()} value={event.to_string()} {onchange}
             aria-label={entry.sentence.clone()} aria-valuetext={format!("before event {}", event + 1)} title={entry.sentence.clone()} />
     }
 }
@@ -105,7 +105,7 @@ fn remove_button(dispatch: &Callback<SessionMessage>, entry: &ScriptEntryView) -
     let label = format!("Remove: {}", entry.sentence);
     html! {
         <button type="button" class="verb" aria-label={label.clone()} title={label}
-            onclick={emit(dispatch, ScriptMessage::Remove { cue: entry.index() })}>{ icon(GlyphKind::IconClose) }</button>
+            onclick={on_click_send(dispatch, ScriptMessage::Remove { cue: entry.index() })}>{ icon(GlyphKind::IconClose) }</button>
     }
 }
 
@@ -124,28 +124,28 @@ fn field_value(id: &str) -> String {
     }
 }
 
-fn new_entry_form(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
-    let acts = session.script_acts();
-    let moments = session.script_moments();
-    let add = dispatch.clone();
+fn new_entry_form(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
+    let actions = shown.script_acts();
+    let moments = shown.script_moments();
+    let add_dispatch = dispatch.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
         let number = |id: &str| field_value(id).trim().parse::<u32>().ok();
-        let (Some(act), Some(count), Some(ms)) =
+        let (Some(action_index), Some(count), Some(delay_ms)) =
             (number(ACTION_FIELD_ID), number(COUNT_FIELD_ID), number(DELAY_FIELD_ID))
         else {
-            return add.emit(SessionMessage::Panel(PanelMessage::Say(
+            return add_dispatch.emit(SessionMessage::Panel(PanelMessage::Say(
                 "Choose what is to happen; milliseconds and the occurrence need whole numbers.".to_owned(),
             )));
         };
         let moment = number(MOMENT_FIELD_ID).map(|moment| moment as usize);
         let process = number(PROCESS_FIELD_ID).map(|process| ProcessId(process as u16));
-        let composed = NewEntryForm { act: act as usize, moment, process, count, ms: u64::from(ms) };
-        add.emit(SessionMessage::Script(ScriptMessage::Compose(composed)));
+        let form = NewEntryForm { act: action_index as usize, moment, process, count, ms: u64::from(delay_ms) };
+        add_dispatch.emit(SessionMessage::Script(ScriptMessage::Compose(form)));
     });
     // Only the names are shown; an action is chosen by its index.
-    let groups: Vec<_> = acts
+    let groups: Vec<_> = actions
         .into_iter()
-        .map(|(group, acts)| (group, acts.into_iter().map(|(name, _)| name).collect::<Vec<_>>()))
+        .map(|(group, actions)| (group, actions.into_iter().map(|(name, _)| name).collect::<Vec<_>>()))
         .collect();
     html! {
         <div class="tracks-form">
@@ -159,7 +159,7 @@ fn new_entry_form(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html 
             <label><span>{ "at process" }</span>
                 <select id={PROCESS_FIELD_ID}>
                     <option value="" selected=true>{ "any" }</option>
-                    for process in ProcessId::all(session.recording().plan().processes) {
+                    for process in ProcessId::all(shown.recording().plan().processes) {
                         <option value={process.0.to_string()}>{ process.to_string() }</option>
                     }
                 </select>

@@ -8,16 +8,16 @@ use crate::session::{
 };
 use crate::ui::browser::sheets;
 use crate::ui::challenge;
-use crate::ui::layout::header::emit;
+use crate::ui::layout::header::on_click_send;
 use crate::ui::widgets::icon::icon;
 
 /// Tabs for lessons, challenges and laboratories.
 pub fn tabs(session: &Session, dispatch: &Callback<SessionMessage>) -> Html {
     sheets::adopt_styles(challenge::STYLES);
-    let tab = |name: &'static str, is_listed: bool| {
-        let is_here = session.workspace.challenges.is_listed == is_listed;
+    let tab = |name: &'static str, shows_challenges: bool| {
+        let is_current = session.workspace.challenges.is_list_shown == shows_challenges;
         html! {
-            <button type="button" aria-pressed={is_here.to_string()} onclick={emit(dispatch, ChallengeMessage::ShowList(is_listed))}>{ name }</button>
+            <button type="button" aria-pressed={is_current.to_string()} onclick={on_click_send(dispatch, ChallengeMessage::ShowList(shows_challenges))}>{ name }</button>
         }
     };
     let onclick = {
@@ -40,12 +40,12 @@ pub fn challenges(session: &Session, dispatch: &Callback<SessionMessage>) -> Htm
         let is_loading = !session.wanted_lessons().is_empty();
         return html! { <p role="status">{ if is_loading { "The challenges are being loaded." } else { "The challenges could not be loaded. Try again when you are connected." } }</p> };
     }
-    let solved = rows.iter().filter(|row| row.is_solved).count();
+    let solved_count = rows.iter().filter(|row| row.is_solved).count();
     let row = |(index, row): (u16, &ChallengeRow)| {
         let label = row.is_solved.then_some("solved");
         html! {
             <li key={index}>
-                <button type="button" onclick={emit(dispatch, ChallengeMessage::Open(index))}>
+                <button type="button" onclick={on_click_send(dispatch, ChallengeMessage::Open(index))}>
                     <i aria-hidden="true">if row.is_solved { { icon(GlyphKind::IconTick) } } else { { index + 1 } }</i>
                     <span><b>{ row.goal.clone() }</b><small>{ format!("{} · {}", row.algorithm, challenge::act_count_text(row.max_acts)) }</small></span>
                     if let Some(label) = label { <em>{ label }</em> }
@@ -55,7 +55,7 @@ pub fn challenges(session: &Session, dispatch: &Callback<SessionMessage>) -> Htm
     };
     html! {
         <>
-            <p>{ format!("Bring a run to a goal, from easy to hard. {solved} of {} solved. Some can’t be done: there “Give up” is right, and says why.", rows.len()) }</p>
+            <p>{ format!("Bring a run to a goal, from easy to hard. {solved_count} of {} solved. Some can’t be done: there “Give up” is right, and says why.", rows.len()) }</p>
             <ol class="challenges">{ for (0..).zip(&rows).map(row) }</ol>
         </>
     }

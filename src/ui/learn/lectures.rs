@@ -10,25 +10,26 @@ use crate::session::{
 };
 use crate::ui::app::{App, AppMessage};
 use crate::ui::browser::browser;
-use crate::ui::layout::header::emit;
+use crate::ui::layout::header::on_click_send;
 use crate::ui::panels::share;
 use crate::ui::widgets::fields::on_change;
 use crate::ui::widgets::icon::icon;
 
 pub fn lectures(session: &Session, dispatch: &Callback<SessionMessage>) -> Html {
     let (own, shipped) = session.lecture_list();
-    let resume_label = session.interrupted_lecture().map(|(title, at)| format!("Go on with “{title}”, step {at}"));
+    let resume_label =
+        session.interrupted_lecture().map(|(title, step_number)| format!("Go on with “{title}”, step {step_number}"));
     html! {
         <section class="lectures" aria-labelledby="lectures-title">
             <h3 id="lectures-title" tabindex="-1">{ "Lectures, to be given to a room" }</h3>
             <p class="hint">{ "Page Down goes from one thing to the next. N shows your notes in a window that the room does not see." }</p>
             <p class="lesson-doors">
                 if let Some(resume_label) = resume_label {
-                    <button type="button" class="boxed" onclick={emit(dispatch, LectureMessage::Resume)}>{ resume_label }</button>
+                    <button type="button" class="boxed" onclick={on_click_send(dispatch, LectureMessage::Resume)}>{ resume_label }</button>
                 }
-                <button type="button" class="boxed" onclick={emit(dispatch, LectureMessage::New)}>{ "Begin one of your own with what is shown now" }</button>
+                <button type="button" class="boxed" onclick={on_click_send(dispatch, LectureMessage::New)}>{ "Begin one of your own with what is shown now" }</button>
                 if session.has_deleted_lecture() {
-                    <button type="button" class="boxed" onclick={emit(dispatch, LectureMessage::UndoDelete)}>{ "Undo: put the deleted one back" }</button>
+                    <button type="button" class="boxed" onclick={on_click_send(dispatch, LectureMessage::UndoDelete)}>{ "Undo: put the deleted one back" }</button>
                 }
             </p>
             <ul>{ for own.iter().chain(&shipped).map(|lecture| row(lecture, dispatch)) }</ul>
@@ -42,15 +43,19 @@ fn row(lecture: &LectureRow, dispatch: &Callback<SessionMessage>) -> Html {
         LectureId::Shipped(index) => format!("shipped-{index}"),
         LectureId::Lesson(id) => id.clone(),
     };
-    let facts =
-        format!("{} · {}", count_with_noun(lecture.steps, "step"), count_with_noun(lecture.minutes as usize, "minute"));
-    let (look, give) = (LectureMessage::Select(Some(lecture.id.clone())), LectureMessage::Present(lecture.id.clone()));
+    let length_text = format!(
+        "{} · {}",
+        count_with_noun(lecture.step_count, "step"),
+        count_with_noun(lecture.minutes as usize, "minute")
+    );
+    let (select_message, present_message) =
+        (LectureMessage::Select(Some(lecture.id.clone())), LectureMessage::Present(lecture.id.clone()));
     html! {
         <li {key}>
-            <div><b>{ lecture.title.clone() }</b><span>{ lecture.question.clone() }</span><small>{ facts }</small></div>
+            <div><b>{ lecture.title.clone() }</b><span>{ lecture.question.clone() }</span><small>{ length_text }</small></div>
             <p class="lesson-doors">
-                <button type="button" class="boxed" aria-label={format!("Present: {}", lecture.title)} onclick={emit(dispatch, give)}>{ "Present" }</button>
-                <button type="button" class="boxed" aria-label={format!("Steps and notes: {}", lecture.title)} onclick={emit(dispatch, look)}>{ "Steps and notes" }</button>
+                <button type="button" class="boxed" aria-label={format!("Present: {}", lecture.title)} onclick={on_click_send(dispatch, present_message)}>{ "Present" }</button>
+                <button type="button" class="boxed" aria-label={format!("Steps and notes: {}", lecture.title)} onclick={on_click_send(dispatch, select_message)}>{ "Steps and notes" }</button>
             </p>
         </li>
     }
@@ -71,30 +76,30 @@ pub fn lecture_details(view: &LectureView, link: &Scope<App>, dispatch: &Callbac
         None if text.is_empty() => html! {},
         None => html! { <p><small>{ label }</small>{ text.to_owned() }</p> },
     };
-    let file = lecture.to_json();
+    let json = lecture.to_json();
     let name = format!("{}.lecture.json", file_name(&lecture.title));
-    let save = Callback::from(move |_: MouseEvent| _ = browser::download(&name, "application/json", &file));
+    let save = Callback::from(move |_: MouseEvent| _ = browser::download(&name, "application/json", &json));
     html! {
         <section class="lecture">
             <p class="lesson-doors">
-                <button type="button" class="boxed" onclick={emit(dispatch, LectureMessage::Select(None))}>{ icon(GlyphKind::IconBack) }{ "All lessons and lectures" }</button>
-                <button type="button" class="boxed" onclick={emit(dispatch, LectureMessage::Present(view.id.clone()))}>{ "Present" }</button>
+                <button type="button" class="boxed" onclick={on_click_send(dispatch, LectureMessage::Select(None))}>{ icon(GlyphKind::IconBack) }{ "All lessons and lectures" }</button>
+                <button type="button" class="boxed" onclick={on_click_send(dispatch, LectureMessage::Present(view.id.clone()))}>{ "Present" }</button>
                 if let Some(fragment) = &view.link { { copy_link_button(link, format!("{}{fragment}", share::base_url())) } }
                 <button type="button" class="boxed" onclick={save}>{ icon(GlyphKind::IconSave) }{ "Save as a file" }</button>
                 if let Some(index) = own_index {
-                    <button type="button" class="boxed" onclick={emit(dispatch, LectureMessage::Delete(index))}>{ "Delete" }</button>
+                    <button type="button" class="boxed" onclick={on_click_send(dispatch, LectureMessage::Delete(index))}>{ "Delete" }</button>
                 } else {
-                    <button type="button" class="boxed" onclick={emit(dispatch, LectureMessage::Copy(view.id.clone()))}>{ "Change it: make it yours" }</button>
+                    <button type="button" class="boxed" onclick={on_click_send(dispatch, LectureMessage::Copy(view.id.clone()))}>{ "Change it: make it yours" }</button>
                 }
             </p>
             if own_index.is_none() { <h3>{ lecture.title.clone() }</h3> } else { { field("Title", &lecture.title, LectureField::Title) } }
             { field("Say aloud first: ", &lecture.ask, LectureField::Question) }
-            <ol>{ for (0..).zip(&lecture.steps).map(|(index, step)| self::step(view, index, step, own_index.is_some(), dispatch)) }</ol>
+            <ol>{ for (0..).zip(&lecture.steps).map(|(index, step)| self::step_row(view, index, step, own_index.is_some(), dispatch)) }</ol>
             { field("To remember: ", &lecture.remember, LectureField::Takeaway) }
             if own_index.is_some() {
                 <p class="lesson-doors">
-                    <button type="button" class="boxed" onclick={emit(dispatch, LectureMessage::Add)}>{ "Add what is shown now" }</button>
-                    <button type="button" class="boxed" onclick={emit(dispatch, LectureMessage::AddDrawing)}>{ "Add your drawing" }</button>
+                    <button type="button" class="boxed" onclick={on_click_send(dispatch, LectureMessage::AddShown)}>{ "Add what is shown now" }</button>
+                    <button type="button" class="boxed" onclick={on_click_send(dispatch, LectureMessage::AddDrawing)}>{ "Add your drawing" }</button>
                 </p>
                 <p class="hint">{ "Open a question, a run or a part of a lesson, and press F4 there or come back here. A drawing is added as it stands in Draw." }</p>
             }
@@ -102,9 +107,15 @@ pub fn lecture_details(view: &LectureView, link: &Scope<App>, dispatch: &Callbac
     }
 }
 
-fn step(view: &LectureView, index: u16, step: &LectureStep, is_own: bool, dispatch: &Callback<SessionMessage>) -> Html {
-    let title = view.titles.get(usize::from(index)).cloned().unwrap_or_default();
-    let (last, number) = (view.lecture.steps.len() as u16 - 1, index + 1);
+fn step_row(
+    view: &LectureView,
+    index: u16,
+    step: &LectureStep,
+    is_own: bool,
+    dispatch: &Callback<SessionMessage>,
+) -> Html {
+    let title = view.step_titles.get(usize::from(index)).cloned().unwrap_or_default();
+    let (last_index, number) = (view.lecture.steps.len() as u16 - 1, index + 1);
     let kind = match &step.show {
         LectureItem::Question(_) => "Question",
         LectureItem::Change(_) => "Change",
@@ -123,16 +134,16 @@ fn step(view: &LectureView, index: u16, step: &LectureStep, is_own: bool, dispat
             </li>
         };
     }
-    let icon_button = |message: LectureMessage, label: String, sign: GlyphKind, disabled: bool| {
-        html! { <button type="button" class="boxed" {disabled} aria-label={label.clone()} title={label} onclick={emit(dispatch, message)}>{ icon(sign) }</button> }
+    let icon_button = |message: LectureMessage, label: String, glyph: GlyphKind, disabled: bool| {
+        html! { <button type="button" class="boxed" {disabled} aria-label={label.clone()} title={label} onclick={on_click_send(dispatch, message)}>{ icon(glyph) }</button> }
     };
     html! {
         <li key={index}>
             <b>{ title }</b><small>{ kind }</small>
             <span class="lecture-moves">
                 { icon_button(LectureMessage::MoveStep(index, -1), format!("Move step {number} up"), GlyphKind::IconPrev, index == 0) }
-                { icon_button(LectureMessage::MoveStep(index, 1), format!("Move step {number} down"), GlyphKind::IconNext, index == last) }
-                { icon_button(LectureMessage::RemoveStep(index), format!("Take step {number} out"), GlyphKind::IconClose, last == 0) }
+                { icon_button(LectureMessage::MoveStep(index, 1), format!("Move step {number} down"), GlyphKind::IconNext, index == last_index) }
+                { icon_button(LectureMessage::RemoveStep(index), format!("Take step {number} out"), GlyphKind::IconClose, last_index == 0) }
             </span>
             if matches!(step.show, LectureItem::Run(_)) {
                 <label><span class="label">{ "Ask before it plays" }</span>
@@ -146,8 +157,8 @@ fn step(view: &LectureView, index: u16, step: &LectureStep, is_own: bool, dispat
     }
 }
 
-fn count_with_noun(number: usize, thing: &str) -> String {
-    format!("{number} {thing}{}", if number == 1 { "" } else { "s" })
+fn count_with_noun(number: usize, noun: &str) -> String {
+    format!("{number} {noun}{}", if number == 1 { "" } else { "s" })
 }
 
 fn on_field_change(dispatch: &Callback<SessionMessage>, field: LectureField) -> Callback<Event> {
@@ -155,7 +166,7 @@ fn on_field_change(dispatch: &Callback<SessionMessage>, field: LectureField) -> 
 }
 
 fn copy_link_button(link: &Scope<App>, address: String) -> Html {
-    let copy = link.callback(move |_: MouseEvent| AppMessage::Copy(address.clone()));
+    let copy = link.callback(move |_: MouseEvent| AppMessage::CopyToClipboard(address.clone()));
     html! { <button type="button" class="boxed" title="With your notes" onclick={copy}>{ icon(GlyphKind::IconCopy) }{ "Copy the link" }</button> }
 }
 

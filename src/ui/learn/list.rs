@@ -6,11 +6,11 @@ use yew::prelude::*;
 use crate::session::{LectureId, LectureMessage, LessonMessage, LessonRow, Session, SessionMessage};
 use crate::ui::app::{App, AppMessage};
 use crate::ui::browser::browser;
-use crate::ui::layout::header::emit;
+use crate::ui::layout::header::on_click_send;
 
 pub fn lessons(session: &Session, link: &Scope<App>, dispatch: &Callback<SessionMessage>) -> Html {
     let rows = session.lesson_list();
-    let begun = rows.iter().any(|row| row.done > 0);
+    let has_progress = rows.iter().any(|row| row.done > 0);
     html! {
         <div class="lessons">
             <nav class="lesson-doors" aria-label="In this panel">
@@ -21,17 +21,17 @@ pub fn lessons(session: &Session, link: &Scope<App>, dispatch: &Callback<Session
             if rows.is_empty() {
                 <p role="status">{ if session.wanted_lessons().is_empty() { "The lessons could not be loaded. Try again when you are connected." } else { "The lessons are being loaded." } }</p>
             }
-            <ul>{ for rows.iter().map(|row| lesson(session, row, link, dispatch)) }</ul>
-            if begun {
+            <ul>{ for rows.iter().map(|row| lesson_row(session, row, link, dispatch)) }</ul>
+            if has_progress {
                 <p class="hint">{ "What you do stays in this browser." }
-                    <button type="button" class="boxed" onclick={emit(dispatch, LessonMessage::Forget)}>{ "Forget it" }</button>
+                    <button type="button" class="boxed" onclick={on_click_send(dispatch, LessonMessage::Forget)}>{ "Forget it" }</button>
                 </p>
             }
         </div>
     }
 }
 
-fn lesson(session: &Session, row: &LessonRow, link: &Scope<App>, dispatch: &Callback<SessionMessage>) -> Html {
+fn lesson_row(session: &Session, row: &LessonRow, link: &Scope<App>, dispatch: &Callback<SessionMessage>) -> Html {
     let label = match row.done {
         0 => "Begin",
         done if done < row.beats => "Go on",
@@ -45,12 +45,12 @@ fn lesson(session: &Session, row: &LessonRow, link: &Scope<App>, dispatch: &Call
             <p class="lesson-facts">{ format!("{} · {} minutes · {} of {} done", row.chapter, row.minutes, row.done, row.beats) }</p>
             <ul class="plain">{ for row.learns.iter().map(|sentence| html! { <li>{ sentence.clone() }</li> }) }</ul>
             <p class="lesson-doors">
-                <button type="button" class="boxed" aria-label={format!("{label}: {}", row.title)} onclick={emit(dispatch, message)}>{ label }</button>
+                <button type="button" class="boxed" aria-label={format!("{label}: {}", row.title)} onclick={on_click_send(dispatch, message)}>{ label }</button>
                 <button type="button" aria-label={format!("Present it: {}", row.title)}
-                    onclick={emit(dispatch, LectureMessage::Present(LectureId::Lesson(row.id.clone())))}>{ "Present it" }</button>
+                    onclick={on_click_send(dispatch, LectureMessage::Present(LectureId::Lesson(row.id.clone())))}>{ "Present it" }</button>
                 if let Some(address) = submission_link {
                     <button type="button" aria-label={format!("Copy the link to hand in: {}", row.title)}
-                        onclick={link.callback(move |_: MouseEvent| AppMessage::Copy(address.clone()))}>{ "Copy the link to hand in" }</button>
+                        onclick={link.callback(move |_: MouseEvent| AppMessage::CopyToClipboard(address.clone()))}>{ "Copy the link to hand in" }</button>
                 }
             </p>
         </li>

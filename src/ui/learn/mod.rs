@@ -6,7 +6,7 @@ mod submission;
 mod lectures;
 mod list;
 
-pub use beat::{LessonFocus, answers, lesson_strip};
+pub use beat::{LessonFocus, answer_buttons, lesson_strip};
 
 use yew::html::Scope;
 use yew::prelude::*;
@@ -20,7 +20,7 @@ pub fn panel(session: &Session, link: &Scope<App>, dispatch: &Callback<SessionMe
         (Some(view), ..) => submission::submissions(&view, dispatch),
         (None, Some(view), _) => lectures::lecture_details(&view, link, dispatch),
         (None, None, Some(view)) => submission::lesson_summary(session, &view, link, dispatch),
-        (None, None, None) if session.workspace.challenges.is_listed => {
+        (None, None, None) if session.workspace.challenges.is_list_shown => {
             html! { <>{ challenges::tabs(session, dispatch) }{ challenges::challenges(session, dispatch) }</> }
         }
         (None, None, None) => html! {

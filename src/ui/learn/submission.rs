@@ -9,13 +9,13 @@ use crate::scene::draw::glyph::GlyphKind;
 use crate::session::{ClassView, LessonEndView, LessonMessage, Session, SessionMessage};
 use crate::ui::app::{App, AppMessage};
 use crate::ui::browser::browser;
-use crate::ui::layout::header::emit;
+use crate::ui::layout::header::on_click_send;
 use crate::ui::panels::share;
 use crate::ui::widgets::icon::icon;
 
 pub fn submissions(view: &ClassView, dispatch: &Callback<SessionMessage>) -> Html {
-    let table = view.csv.clone();
-    let save = Callback::from(move |_: MouseEvent| _ = browser::download("handed-in.csv", "text/csv", &table));
+    let csv = view.csv.clone();
+    let save = Callback::from(move |_: MouseEvent| _ = browser::download("handed-in.csv", "text/csv", &csv));
     html! {
         <div class="lessons">
             if view.pending_count > 0 {
@@ -23,17 +23,17 @@ pub fn submissions(view: &ClassView, dispatch: &Callback<SessionMessage>) -> Htm
             }
             { match view.reports.as_slice() {
                 [] => html! {},
-                [one] => html! {
+                [report] => html! {
                     <>
-                        <h3>{ format!("Handed in: {}{}", one.lesson, author_suffix(&one.name)) }</h3>
-                        <p role="status">{ format!("{} of {} right. Every answer and every act was run again just now.", one.right, one.beats.len()) }</p>
-                        { graded_beats(one) }
+                        <h3>{ format!("Handed in: {}{}", report.lesson, author_suffix(&report.name)) }</h3>
+                        <p role="status">{ format!("{} of {} right. Every answer and every act was run again just now.", report.right, report.beats.len()) }</p>
+                        { graded_beats(report) }
                     </>
                 },
-                all => class_list(all),
+                reports => class_list(reports),
             } }
             <p class="lesson-doors">
-                <button type="button" class="boxed" onclick={emit(dispatch, LessonMessage::PutAway)}>{ "All lessons" }</button>
+                <button type="button" class="boxed" onclick={on_click_send(dispatch, LessonMessage::PutAway)}>{ "All lessons" }</button>
                 <button type="button" class="boxed" onclick={save}>{ icon(GlyphKind::IconSave) }{ "Save as a table" }</button>
             </p>
         </div>
@@ -44,10 +44,10 @@ pub fn submissions(view: &ClassView, dispatch: &Callback<SessionMessage>) -> Htm
 pub fn paste_form(dispatch: &Callback<SessionMessage>) -> Html {
     let dispatch = dispatch.clone();
     let field = NodeRef::default();
-    let pasted = field.clone();
+    let text_area = field.clone();
     // Not when the field is left: a teacher goes to the next mail and comes back.
     let on_grade = Callback::from(move |_: MouseEvent| {
-        let text = pasted.cast::<HtmlTextAreaElement>().map(|area| area.value()).unwrap_or_default();
+        let text = text_area.cast::<HtmlTextAreaElement>().map(|area| area.value()).unwrap_or_default();
         dispatch.emit(LessonMessage::Receive(text).into());
     });
     html! {
@@ -67,18 +67,18 @@ pub fn lesson_summary(
     link: &Scope<App>,
     dispatch: &Callback<SessionMessage>,
 ) -> Html {
-    let address = session.submission_link(&view.lesson).map(|fragment| format!("{}{fragment}", share::base_url()));
-    let write = dispatch.clone();
+    let address = session.submission_link(&view.lesson_id).map(|fragment| format!("{}{fragment}", share::base_url()));
+    let name_dispatch = dispatch.clone();
     let on_name = Callback::from(move |event: InputEvent| {
         let name = browser::field_text(&event);
-        write.emit(LessonMessage::SetLearnerName(name).into());
+        name_dispatch.emit(LessonMessage::SetLearnerName(name).into());
     });
-    let wrong = (0..).zip(&view.report.beats).filter(|(_, beat)| beat.mark != Grade::Right);
+    let missed_beats = (0..).zip(&view.report.beats).filter(|(_, beat)| beat.mark != Grade::Right);
     let retry_row = |(index, beat): (u16, &GradedBeat)| {
-        let open = LessonMessage::OpenAt(view.lesson.clone(), index);
+        let retry_message = LessonMessage::OpenAt(view.lesson_id.clone(), index);
         html! {
             <li key={index}><span>{ beat.ask.clone() }<small>{ beat.situation.clone() }</small></span><b>{ beat.mark.label() }</b>
-                <button type="button" class="boxed" aria-label={format!("Again: {}", beat.ask)} onclick={emit(dispatch, open)}>{ "Again" }</button></li>
+                <button type="button" class="boxed" aria-label={format!("Again: {}", beat.ask)} onclick={on_click_send(dispatch, retry_message)}>{ "Again" }</button></li>
         }
     };
     html! {
@@ -89,18 +89,18 @@ pub fn lesson_summary(
                 <h4>{ "Hand it in" }</h4>
                 <label><span class="label">{ "Your name, if your teacher wants it" }</span>
                     <input class="field" type="text" maxlength={MAX_LEARNER_NAME_CHARS.to_string()} autocomplete="name" oninput={on_name} /></label>
-                <p class="lesson-doors"><button type="button" class="boxed" onclick={link.callback(move |_: MouseEvent| AppMessage::Copy(address.clone()))}>
+                <p class="lesson-doors"><button type="button" class="boxed" onclick={link.callback(move |_: MouseEvent| AppMessage::CopyToClipboard(address.clone()))}>
                     { icon(GlyphKind::IconCopy) }{ "Copy the link to hand in" }</button></p>
             }
             <p class="lesson-doors">
-                if let Some((id, title)) = &view.next {
-                    <button type="button" class="boxed" onclick={emit(dispatch, LessonMessage::Open(id.clone()))}>{ format!("Next lesson: {title}") }</button>
+                if let Some((id, title)) = &view.next_lesson {
+                    <button type="button" class="boxed" onclick={on_click_send(dispatch, LessonMessage::Open(id.clone()))}>{ format!("Next lesson: {title}") }</button>
                 }
-                <button type="button" class="boxed" onclick={emit(dispatch, LessonMessage::PutAway)}>{ "All lessons" }</button>
+                <button type="button" class="boxed" onclick={on_click_send(dispatch, LessonMessage::PutAway)}>{ "All lessons" }</button>
             </p>
             if view.report.right < view.report.beats.len() {
                 <h4>{ "Worth another look" }</h4>
-                <ul class="handed">{ for wrong.map(retry_row) }</ul>
+                <ul class="handed">{ for missed_beats.map(retry_row) }</ul>
             }
         </section>
     }

@@ -3,30 +3,30 @@
 use yew::prelude::*;
 
 use crate::session::{CausalityMessage, Panel, PanelMessage, PlaybackMessage, SessionMessage, Shown};
-use crate::ui::layout::header::{emit, text_button};
+use crate::ui::layout::header::{on_click_send, text_button};
 
 /// Folded in the inspector: stamps, causes and effects of the event that is looked at, the pair, the cut.
-pub fn collapsible(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
-    let open = session.causality.pinned.is_some()
-        || session.causality.cut.is_some()
-        || session.causality.slide.is_some()
-        || session.view.looks.causality;
-    let unfolded = dispatch.clone();
+pub fn collapsible(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
+    let open = shown.causality.pinned.is_some()
+        || shown.causality.cut.is_some()
+        || shown.causality.slide.is_some()
+        || shown.view.looks.causality;
+    let toggle_dispatch = dispatch.clone();
     let ontoggle = Callback::from(move |event: Event| {
         if let Some(details) = event.target_dyn_into::<web_sys::Element>() {
-            unfolded.emit(SessionMessage::Causality(CausalityMessage::Show(details.has_attribute("open"))));
+            toggle_dispatch.emit(SessionMessage::Causality(CausalityMessage::Show(details.has_attribute("open"))));
         }
     });
     html! {
         <details class="links causality" {open} {ontoggle}>
             <summary>{ "Causality" }</summary>
-            if open { { contents(session, dispatch) } }
+            if open { { contents(shown, dispatch) } }
         </details>
     }
 }
 
-fn contents(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
-    let (view, cone) = (&session.causality(), session.view.looks.cone);
+fn contents(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
+    let (view, shows_cone) = (&shown.causality(), shown.view.looks.cone);
     let button = |name: &'static str, message| {
         text_button(dispatch, SessionMessage::Causality(message), "boxed", html! { name })
     };
@@ -38,7 +38,7 @@ fn contents(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
             html! { <>{ name }<kbd class="kbd">{ key }</kbd></> },
         )
     };
-    let pin = match view.pinned {
+    let pin_label = match view.pinned {
         Some(event) if event == view.event => "Unpin",
         Some(_) => "Pin this one instead",
         None => "Pin, to compare",
@@ -63,9 +63,9 @@ fn contents(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
             }
             if let Some(slide) = &view.slide { <p>{ slide.clone() }</p> }
             <div class="verbs" role="group" aria-label="Ask about causality">
-                { button(if cone { "Show past and future under the pointer only" } else { "Show past and future" }, CausalityMessage::Cone) }
-                { button(pin, CausalityMessage::Pin) }
-                if session.lens.process.is_none() { { button("Cut here", CausalityMessage::CutHere) } }
+                { button(if shows_cone { "Show past and future under the pointer only" } else { "Show past and future" }, CausalityMessage::Cone) }
+                { button(pin_label, CausalityMessage::Pin) }
+                if shown.lens.process.is_none() { { button("Cut here", CausalityMessage::CutHere) } }
                 if let Some(cut) = &view.cut {
                     if !cut.consistent {
                         { button("Widen it", CausalityMessage::Widen) }
@@ -76,7 +76,7 @@ fn contents(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
                     { button("Remove the cut", CausalityMessage::NoCut) }
                 }
                 // Cuts and slides are of the whole run.
-                if session.lens.process.is_none() {
+                if shown.lens.process.is_none() {
                 { button_with_key("Slide earlier".to_owned(), "(", CausalityMessage::Slide(-1)) }
                 { button_with_key("Slide later".to_owned(), ")", CausalityMessage::Slide(1)) }
                 if view.slide.is_some() { { button("Put it back", CausalityMessage::NoSlide) } }
@@ -96,7 +96,7 @@ fn event_list(name: &str, steps: &[(u32, String)], dispatch: &Callback<SessionMe
             <span class="label">{ name.to_owned() }</span>
             <ul class="changed">
                 for (event, sentence) in steps.iter() {
-                    <li><button type="button" onclick={emit(dispatch, PlaybackMessage::Seek(*event))}>{ format!("{event}. {sentence}") }</button></li>
+                    <li><button type="button" onclick={on_click_send(dispatch, PlaybackMessage::Seek(*event))}>{ format!("{event}. {sentence}") }</button></li>
                 }
             </ul>
         </>
@@ -104,15 +104,15 @@ fn event_list(name: &str, steps: &[(u32, String)], dispatch: &Callback<SessionMe
 }
 
 /// For each violated property the events that brought it about.
-pub fn violation_causes(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
-    let all = session.violation_causes();
+pub fn violation_causes(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
+    let violations = shown.violation_causes();
     html! {
         <>
-            if all.is_empty() { <p>{ "No safety property is violated up to here." }</p> }
-            for why in all.iter() {
-                <h3>{ why.property.clone() }</h3>
-                <p>{ why.sentence.clone() }</p>
-                { event_list("How it came about", &why.events, dispatch) }
+            if violations.is_empty() { <p>{ "No safety property is violated up to here." }</p> }
+            for violation in violations.iter() {
+                <h3>{ violation.property.clone() }</h3>
+                <p>{ violation.sentence.clone() }</p>
+                { event_list("How it came about", &violation.events, dispatch) }
             }
         </>
     }

@@ -17,12 +17,12 @@ fn select_field(
     name: &str,
     value: &str,
     id: Option<&'static str>,
-    change: Callback<Event>,
+    on_select: Callback<Event>,
     options: Vec<(String, String)>,
 ) -> Html {
     html! {
         <label>{ name.to_owned() }
-            <select class="field" {id} onchange={change}>
+            <select class="field" {id} onchange={on_select}>
                 for (key, text) in options { <option selected={key == value} value={key.clone()}>{ text }</option> }
             </select>
         </label>
@@ -30,8 +30,8 @@ fn select_field(
 }
 
 /// Error in a typed value. It stands under the button, which must not move away from a pointer that is on it.
-fn field_error(id: &'static str, why: Option<String>) -> Html {
-    html! { if let Some(why) = why { <p class="wrong" {id}>{ why }</p> } }
+fn field_error(id: &'static str, error: Option<String>) -> Html {
+    html! { if let Some(error) = error { <p class="wrong" {id}>{ error }</p> } }
 }
 
 pub fn panel(session: &Session, dispatch: &Callback<SessionMessage>) -> Html {
@@ -42,45 +42,45 @@ pub fn panel(session: &Session, dispatch: &Callback<SessionMessage>) -> Html {
         .as_ref()
         .is_some_and(|check| check.title != session.run.title || is_other_algorithm(session, check));
     let mut properties = vec![("all".to_owned(), "all of them".to_owned())];
-    for (index, (name, promise, always)) in session.checkable_properties().into_iter().enumerate() {
-        let when = if always { "always" } else { "eventually" };
+    for (index, (name, promise, is_safety)) in session.checkable_properties().into_iter().enumerate() {
+        let when = if is_safety { "always" } else { "eventually" };
         properties.push((index.to_string(), format!("{name} ({when}): {promise}")));
     }
     let property = checks.property.map_or("all".to_owned(), |index| index.to_string());
-    let here = if checks.here { "here" } else { "start" };
-    let from = vec![
+    let start_choice = if checks.here { "here" } else { "start" };
+    let start_options = vec![
         ("start".to_owned(), "from the start".to_owned()),
         ("here".to_owned(), format!("from event {}, where the playhead is", session.playback.event)),
     ];
     let symmetry = session.workspace.checks.symmetry_of(session);
     let (budget_error, states_error) = (checks.budget_error(), checks.states_error());
-    let invalid = |why: &Option<String>| why.is_some().then_some("true");
-    let pace = match checks.pace {
+    let aria_invalid = |error: &Option<String>| error.is_some().then_some("true");
+    let scheduling_choice = match checks.pace {
         None => "usual",
         Some(SchedulingMode::Free) => "free",
         Some(SchedulingMode::Clock) => "clock",
     };
-    let paces = [
+    let scheduling_options = [
         ("usual", "as the property needs it"),
         ("free", "any order: a message may arrive, a timer may go off at any moment"),
         ("clock", "the clock: links, timers and script as planned, and departures from it"),
     ];
-    let paces = paces.map(|(key, text)| (key.to_owned(), text.to_owned())).to_vec();
+    let scheduling_options = scheduling_options.map(|(key, text)| (key.to_owned(), text.to_owned())).to_vec();
     html! {
         <div class="search sweep">
             <p class="hint">{ "Tries every order in which messages, timers, requests and faults can come, and looks for a shortest run that violates a property. Your changes up to there are kept." }</p>
             <div class="search-ask">
                 { select_field("Property", &property, Some("panel-field"), on_change(dispatch, |value| CheckMessage::Property(value.parse().ok())), properties) }
-                { select_field("Where", here, None, on_change(dispatch, |value| CheckMessage::Here(value == "here")), from) }
-                { select_field("Order of events", pace, None, on_change(dispatch, |value| CheckMessage::Pace(match value.as_str() {
+                { select_field("Where", start_choice, None, on_change(dispatch, |value| CheckMessage::Here(value == "here")), start_options) }
+                { select_field("Order of events", scheduling_choice, None, on_change(dispatch, |value| CheckMessage::Pace(match value.as_str() {
                     "free" => Some(SchedulingMode::Free),
                     "clock" => Some(SchedulingMode::Clock),
                     _ => None,
-                })), paces) }
+                })), scheduling_options) }
                 <label>{ "What may happen, and how often" }
                     <input class="field" value={checks.budget.clone()} placeholder="as much as the script asks for and breaks"
                         title={format!("For example crashes=1,timers=2. There are {}; a number or the word any. What is not named does not happen.", budget_words())}
-                        aria-invalid={invalid(&budget_error)} aria-describedby={invalid(&budget_error).map(|_| "wrong-budget")}
+                        aria-invalid={aria_invalid(&budget_error)} aria-describedby={aria_invalid(&budget_error).map(|_| "wrong-budget")}
                         onchange={on_change(dispatch, CheckMessage::Budget)} />
                 </label>
                 if checks.symmetry || symmetry.is_ok() {
@@ -93,7 +93,7 @@ pub fn panel(session: &Session, dispatch: &Callback<SessionMessage>) -> Html {
                 }
                 <label>{ "States at most, for each property" }
                     <input class="field" type="number" min="1000" max="5000000" value={checks.states.clone()}
-                        aria-invalid={invalid(&states_error)} aria-describedby={invalid(&states_error).map(|_| "wrong-states")}
+                        aria-invalid={aria_invalid(&states_error)} aria-describedby={aria_invalid(&states_error).map(|_| "wrong-states")}
                         onchange={on_change(dispatch, CheckMessage::States)} />
                 </label>
                 if running {
@@ -111,23 +111,34 @@ pub fn panel(session: &Session, dispatch: &Callback<SessionMessage>) -> Html {
 /// A number with commas between its thousands: “41,000”.
 pub fn format_thousands(number: u64) -> String {
     let digits = number.to_string();
-    let comma = |index: usize| index > 0 && (digits.len() - index).is_multiple_of(3);
+    let needs_comma = |index: usize| index > 0 && (digits.len() - index).is_multiple_of(3);
     digits.char_indices().fold(String::new(), |mut text, (index, digit)| {
-        text.extend(comma(index).then_some(','));
+        text.extend(needs_comma(index).then_some(','));
         text.push(digit);
         text
     })
 }
 
 /// Is another algorithm on the screen than the one that was searched?
-fn is_other_algorithm(session: &Shown, check: &CheckJob) -> bool {
-    check.algorithm != session.run.entry.card.id
+fn is_other_algorithm(shown: &Shown, check: &CheckJob) -> bool {
+    check.algorithm != shown.run.entry.card.id
 }
 
-fn results(session: &Shown, check: &CheckJob, dispatch: &Callback<SessionMessage>) -> Html {
-    let CheckProgress { round, rounds, states, transitions, depth, waiting, bytes, millis, free, budget, .. } =
-        &check.news;
-    let state = match (check.running, check.failed, check.news.over) {
+fn results(shown: &Shown, check: &CheckJob, dispatch: &Callback<SessionMessage>) -> Html {
+    let CheckProgress {
+        round,
+        rounds,
+        states,
+        transitions,
+        depth,
+        waiting,
+        bytes,
+        millis,
+        free: is_any_order,
+        budget,
+        ..
+    } = &check.news;
+    let status_text = match (check.running, check.failed, check.news.over) {
         (_, true, _) => "It could not be searched here.",
         (true, ..) => "Searching …",
         (.., true) => "Done.",
@@ -138,45 +149,46 @@ fn results(session: &Shown, check: &CheckJob, dispatch: &Callback<SessionMessage
     } else {
         format!(", {} states a second", format_thousands(states * 1000 / millis))
     };
-    let within =
+    let budget_text =
         if budget.is_empty() { "with nothing beyond the plan".to_owned() } else { format!("with at most {budget}") };
-    let order = if *free { "in any order" } else { "by the clock" };
+    let order = if *is_any_order { "in any order" } else { "by the clock" };
     html! {
         <>
             <h3>{ check.title.clone() }</h3>
             if check.running { <progress aria-label="The search goes on"></progress> }
-            <p class="hint" role="status">{ state }</p>
+            <p class="hint" role="status">{ status_text }</p>
             if check.news.rounds > 0 {
                 <p class="hint">
                     { format!("{} states, {} transitions", format_thousands(*states), format_thousands(*transitions)) }
                     if check.running {
-                        { format!(", depth {depth}, {} waiting{rate}, {} MB. Round {round} of {rounds}: {order}, {within}.", format_thousands(*waiting as u64), bytes >> 20) }
+                        { format!(", depth {depth}, {} waiting{rate}, {} MB. Round {round} of {rounds}: {order}, {budget_text}.", format_thousands(*waiting as u64), bytes >> 20) }
                     } else {
                         { format!(" in {round} of {rounds} rounds{rate}, {} MB.", bytes >> 20) }
                     }
                     if !check.news.alike.is_empty() { { format!(" States that differ only by renaming {} count once.", check.news.alike.join(", ")) } }
                 </p>
             }
-            for (goal, (name, reply)) in check.names.iter().zip(&check.news.answers).enumerate() {
-                { property_result(session, check, goal, name, reply, dispatch) }
+            for (property_index, (name, reply)) in check.names.iter().zip(&check.news.answers).enumerate() {
+                { property_result(shown, check, property_index, name, reply, dispatch) }
             }
         </>
     }
 }
 
 fn property_result(
-    session: &Shown,
+    shown: &Shown,
     check: &CheckJob,
-    goal: usize,
+    property_index: usize,
     name: &str,
     reply: &PropertyReply,
     dispatch: &Callback<SessionMessage>,
 ) -> Html {
-    let at_most = |budget: &str| if budget.is_empty() { String::new() } else { format!(" with at most {budget}") };
-    let order = |free: bool| if free { "in any order" } else { "by the clock" };
-    let where_silent = |silent: &str| if silent.is_empty() { String::new() } else { format!(", where {silent}") };
-    let waits = match reply {
-        PropertyReply::Nothing(extent) | PropertyReply::Unknown(Some(extent)) => extent.waits.as_str(),
+    let budget_clause =
+        |budget: &str| if budget.is_empty() { String::new() } else { format!(" with at most {budget}") };
+    let order = |is_any_order: bool| if is_any_order { "in any order" } else { "by the clock" };
+    let silence_clause = |silent: &str| if silent.is_empty() { String::new() } else { format!(", where {silent}") };
+    let waiting_note = match reply {
+        PropertyReply::Nothing(coverage) | PropertyReply::Unknown(Some(coverage)) => coverage.waits.as_str(),
         PropertyReply::Found { .. } | PropertyReply::Unknown(None) => "",
     };
     let (glyph, hue, verdict) = match reply {
@@ -187,9 +199,9 @@ fn property_result(
                 "violated already by event {from}, where the search begins. Search from the start to see how that comes about."
             ),
         ),
-        PropertyReply::Found { steps, faults, shortest, minimal, round, free, .. } => {
+        PropertyReply::Found { steps, faults, shortest, minimal, round: cycle, free: is_any_order, .. } => {
             let shortest = match shortest {
-                Some(within) => format!("no shorter way{}", at_most(within)),
+                Some(searched_budget) => format!("no shorter way{}", budget_clause(searched_budget)),
                 None if *minimal => "none of its steps can be left out, but another way may be shorter".to_owned(),
                 None => "there may be shorter ways".to_owned(),
             };
@@ -198,59 +210,64 @@ fn property_result(
                 1 => "with one fault".to_owned(),
                 faults => format!("with {faults} faults"),
             };
-            let clock = if *free { "" } else { ", by the clock" };
-            let round = round.map_or(String::new(), |round| format!("; after event {round} it goes round for ever"));
-            (GlyphKind::Violation, Hue::Red, format!("violated in {steps} steps {faults}{clock} ({shortest}){round}"))
+            let clock = if *is_any_order { "" } else { ", by the clock" };
+            let cycle = cycle.map_or(String::new(), |cycle| format!("; after event {cycle} it goes round for ever"));
+            (GlyphKind::Violation, Hue::Red, format!("violated in {steps} steps {faults}{clock} ({shortest}){cycle}"))
         }
-        PropertyReply::Nothing(CoverageReply { free, budget, states, silent, .. }) => (
+        PropertyReply::Nothing(CoverageReply { free: is_any_order, budget, states, silent, .. }) => (
             GlyphKind::LampOk,
             Hue::Green,
             format!(
                 "no violation {}{}{}: all {} states of this bounded search were seen. Beyond these bounds it proves nothing.",
-                order(*free),
-                at_most(budget),
-                where_silent(silent),
+                order(*is_any_order),
+                budget_clause(budget),
+                silence_clause(silent),
                 format_thousands(u64::from(*states))
             ),
         ),
         PropertyReply::Unknown(_) if check.running => {
             (GlyphKind::LampUnknown, Hue::Slate, "nothing found so far".to_owned())
         }
-        PropertyReply::Unknown(extent) => {
-            let why = extent.as_ref().and_then(|extent| extent.limit.as_ref());
-            let why = why.map_or(String::new(), |limit| format!("; the limit of {limit} was reached"));
-            let seen = extent.as_ref().map_or("not searched".to_owned(), |extent| {
-                let order = order(extent.free);
-                let at_most = at_most(&extent.budget) + &where_silent(&extent.silent);
-                let (states, depth) = (format_thousands(u64::from(extent.states)), extent.depth);
-                if extent.whole {
-                    format!("no violation {order}{at_most}: all {states} states were seen; what goes beyond them was not searched")
+        PropertyReply::Unknown(coverage) => {
+            let reason = coverage.as_ref().and_then(|coverage| coverage.limit.as_ref());
+            let reason = reason.map_or(String::new(), |limit| format!("; the limit of {limit} was reached"));
+            let coverage_text = coverage.as_ref().map_or("not searched".to_owned(), |coverage| {
+                let order = order(coverage.free);
+                let budget_clause = budget_clause(&coverage.budget) + &silence_clause(&coverage.silent);
+                let (states, depth) = (format_thousands(u64::from(coverage.states)), coverage.depth);
+                if coverage.whole {
+                    format!("no violation {order}{budget_clause}: all {states} states were seen; what goes beyond them was not searched")
                 } else {
-                    format!("no violation in {states} states to depth {depth} {order}{at_most}")
+                    format!("no violation in {states} states to depth {depth} {order}{budget_clause}")
                 }
             });
-            (GlyphKind::LampUnknown, Hue::Slate, format!("{seen}{why}. This is a bounded search, not a proof."))
+            (
+                GlyphKind::LampUnknown,
+                Hue::Slate,
+                format!("{coverage_text}{reason}. This is a bounded search, not a proof."),
+            )
         }
     };
-    let (glyph, hue) = if waits.is_empty() { (glyph, hue) } else { (GlyphKind::Pause, Hue::Amber) };
-    let found = matches!(reply, PropertyReply::Found { steps: 1.., .. });
-    let open = if is_other_algorithm(session, check) { "Open it, instead of this run" } else { "Open it as a fork" };
+    let (glyph, hue) = if waiting_note.is_empty() { (glyph, hue) } else { (GlyphKind::Pause, Hue::Amber) };
+    let has_counterexample = matches!(reply, PropertyReply::Found { steps: 1.., .. });
+    let open_label =
+        if is_other_algorithm(shown, check) { "Open it, instead of this run" } else { "Open it as a fork" };
     html! {
         <section class="search-answer">
             <p><span class="standing">{ coloured_icon(glyph, hue) }<strong>{ name.to_owned() }</strong></span>{ format!(": {verdict}") }</p>
-            if !waits.is_empty() { <p>{ format!("{MAY_WAIT}: {waits}.") }</p> }
+            if !waiting_note.is_empty() { <p>{ format!("{MAY_WAIT}: {waiting_note}.") }</p> }
             if let PropertyReply::Found { not_promised, .. } = reply {
-                for why in not_promised { <p>{ format!("Not promised here: {why}.") }</p> }
+                for reason in not_promised { <p>{ format!("Not promised here: {reason}.") }</p> }
             }
-            if found {
+            if has_counterexample {
                 <p class="search-acts">
-                    { text_button(dispatch, SessionMessage::Check(CheckMessage::Open(goal)), "boxed", html! { { open } }) }
+                    { text_button(dispatch, SessionMessage::Check(CheckMessage::Open(property_index)), "boxed", html! { { open_label } }) }
                     if check.breaks {
-                        { text_button(dispatch, SessionMessage::Check(CheckMessage::Restore(goal)), "boxed", html! { "Restore the rule and replay it" }) }
+                        { text_button(dispatch, SessionMessage::Check(CheckMessage::Restore(property_index)), "boxed", html! { "Restore the rule and replay it" }) }
                     }
                 </p>
                 <ol class="search-steps">
-                    for sentence in check.told.get(goal).into_iter().flatten() { <li>{ sentence.clone() }</li> }
+                    for sentence in check.told.get(property_index).into_iter().flatten() { <li>{ sentence.clone() }</li> }
                 </ol>
             }
         </section>

@@ -5,19 +5,19 @@ use yew::prelude::*;
 use crate::model::ProcessId;
 use crate::session::{EventFilter, EventFilterMessage, PlaybackMessage, Session, SessionMessage, Shown};
 use crate::ui::browser::browser;
-use crate::ui::layout::header::{button, emit, text_button};
+use crate::ui::layout::header::{button, on_click_send, text_button};
 
 /// Events shown in the list at a time.
 const MAX_ROWS: u32 = 80;
 
 pub fn panel(session: &Session, dispatch: &Callback<SessionMessage>) -> Html {
     let (visible, filter) = (session.visible(), &session.workspace.events);
-    let (now, last) = (visible.playback.event, visible.recording().last());
+    let (current_event, last_event) = (visible.playback.event, visible.recording().last());
     let list = visible.event_list(filter, MAX_ROWS);
     let hint = match (list.found, list.searched) {
-        (None, _) => format!("{} events so far; shown are those round step {now}.", last + 1),
-        (Some(found), None) => format!("{found} of {} events so far.", last + 1),
-        (Some(found), Some((from, to))) => format!("{found} found between step {from} and step {to}."),
+        (None, _) => format!("{} events so far; shown are those round step {current_event}.", last_event + 1),
+        (Some(match_count), None) => format!("{match_count} of {} events so far.", last_event + 1),
+        (Some(match_count), Some((from, to))) => format!("{match_count} found between step {from} and step {to}."),
     };
     let move_message = |forward: bool| match (list.found, forward) {
         (Some(_), _) => EventFilterMessage::Go(forward).into(),
@@ -44,8 +44,8 @@ pub fn panel(session: &Session, dispatch: &Callback<SessionMessage>) -> Html {
             <ol class="events">
                 for (index, (number, sentence, interesting)) in list.rows.into_iter().enumerate() {
                     <li key={index}>
-                        <button type="button" class={classes!(interesting.then_some("is-interesting"), (number > now).then_some("is-future"))}
-                            aria-current={(number == now).then_some("step")} onclick={emit(dispatch, PlaybackMessage::Seek(number))}>
+                        <button type="button" class={classes!(interesting.then_some("is-interesting"), (number > current_event).then_some("is-future"))}
+                            aria-current={(number == current_event).then_some("step")} onclick={on_click_send(dispatch, PlaybackMessage::Seek(number))}>
                             <span class="number">{ number }</span><span>{ sentence }</span>
                         </button>
                     </li>
@@ -56,36 +56,36 @@ pub fn panel(session: &Session, dispatch: &Callback<SessionMessage>) -> Html {
 }
 
 fn search_field(filter: &EventFilter, dispatch: &Callback<SessionMessage>) -> Html {
-    let typed = dispatch.reform(|event: InputEvent| {
+    let on_input = dispatch.reform(|event: InputEvent| {
         let text = browser::field_text(&event);
         EventFilterMessage::Text(text).into()
     });
-    let on_key = dispatch.clone();
+    let key_dispatch = dispatch.clone();
     let onkeydown = Callback::from(move |event: KeyboardEvent| {
         if event.key() == "Enter" {
             event.prevent_default();
-            on_key.emit(EventFilterMessage::Go(!event.shift_key()).into());
+            key_dispatch.emit(EventFilterMessage::Go(!event.shift_key()).into());
         }
     });
     html! {
         <label><span class="label">{ "Words in the event; Enter goes to the next" }</span>
-            <input class="field" id="panel-field" type="search" value={filter.text.clone()} oninput={typed} {onkeydown}
+            <input class="field" id="panel-field" type="search" value={filter.text.clone()} oninput={on_input} {onkeydown}
                 autocomplete="off" autocapitalize="off" spellcheck="false" enterkeyhint="next" />
         </label>
     }
 }
 
-fn process_filter(session: &Shown, filter: &EventFilter, dispatch: &Callback<SessionMessage>) -> Html {
+fn process_filter(shown: &Shown, filter: &EventFilter, dispatch: &Callback<SessionMessage>) -> Html {
     let onchange = dispatch.reform(|event: Event| {
         let chosen = browser::field_number(&event);
         EventFilterMessage::Process(chosen.map(ProcessId)).into()
     });
-    let now = filter.process.map_or(String::new(), |process| process.0.to_string());
+    let selected_value = filter.process.map_or(String::new(), |process| process.0.to_string());
     html! {
         <label><span class="label">{ "Process" }</span>
-            <select class="field" data-now={now} {onchange}>
+            <select class="field" data-now={selected_value} {onchange}>
                 <option value="" selected={filter.process.is_none()}>{ "every process" }</option>
-                for process in (0..session.recording().plan().processes).map(ProcessId) {
+                for process in (0..shown.recording().plan().processes).map(ProcessId) {
                     <option value={process.0.to_string()} selected={filter.process == Some(process)}>{ process.to_string() }</option>
                 }
             </select>
@@ -98,12 +98,12 @@ fn kind_filter(filter: &EventFilter, dispatch: &Callback<SessionMessage>) -> Htm
         let chosen = browser::field_number(&event);
         EventFilterMessage::Kind(chosen.unwrap_or(0)).into()
     });
-    let now = EventFilter::KINDS.iter().position(|(kind, _)| *kind == filter.kind).unwrap_or(0);
+    let selected_index = EventFilter::KINDS.iter().position(|(kind, _)| *kind == filter.kind).unwrap_or(0);
     html! {
         <label><span class="label">{ "Kind" }</span>
-            <select class="field" data-now={now.to_string()} {onchange}>
+            <select class="field" data-now={selected_index.to_string()} {onchange}>
                 for (index, (_, name)) in EventFilter::KINDS.iter().enumerate() {
-                    <option value={index.to_string()} selected={index == now}>{ *name }</option>
+                    <option value={index.to_string()} selected={index == selected_index}>{ *name }</option>
                 }
             </select>
         </label>

@@ -9,18 +9,18 @@ use crate::scene::draw::glyph::GlyphKind;
 use crate::session::{
     AnswerDraftView, Claim, DraftField, DraftView, ExerciseMessage, MAX_DRAFT_ANSWERS, SessionMessage, Shown,
 };
-use crate::ui::layout::header::{emit, text_button};
+use crate::ui::layout::header::{on_click_send, text_button};
 use crate::ui::widgets::fields::on_change;
 use crate::ui::widgets::icon::icon;
 
 /// Id of the `<datalist>` with the words that processes report in this run.
 const SUGGESTIONS_ID: &str = "said-here";
 
-pub fn panel(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
-    let step = session.playback.event;
-    let write = |message: fn(String) -> ExerciseMessage| on_change(dispatch, message);
-    let density = session.exercise().density;
-    let densities = [
+pub fn panel(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
+    let step = shown.playback.event;
+    let on_edit = |message: fn(String) -> ExerciseMessage| on_change(dispatch, message);
+    let selected_view = shown.exercise().density;
+    let view_options = [
         (None, "the simple view if something is asked"),
         (Some(Density::Simple), "the simple view"),
         (Some(Density::Tools), "all tools"),
@@ -29,22 +29,25 @@ pub fn panel(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
         let dispatch = dispatch.clone();
         Callback::from(move |event: Event| {
             let index = event.target_dyn_into::<HtmlSelectElement>().map_or(0, |select| select.selected_index());
-            let density = usize::try_from(index).ok().and_then(|index| densities.get(index)).and_then(|(one, _)| *one);
-            dispatch.emit(ExerciseMessage::Density(density).into());
+            let selected_view = usize::try_from(index)
+                .ok()
+                .and_then(|index| view_options.get(index))
+                .and_then(|(view_option, _)| *view_option);
+            dispatch.emit(ExerciseMessage::Density(selected_view).into());
         })
     };
     html! {
         <div class="exercise">
-            { text_field("Title", &session.run.title, write(ExerciseMessage::Title), None) }
-            { text_field(&format!("Words beside step {step}"), &session.own_note(), write(ExerciseMessage::Note), None) }
+            { text_field("Title", &shown.run.title, on_edit(ExerciseMessage::Title), None) }
+            { text_field(&format!("Words beside step {step}"), &shown.own_note(), on_edit(ExerciseMessage::Note), None) }
             <label><span class="label">{ "Others see" }</span>
                 <select onchange={on_select}>
-                    for (one, name) in densities { <option selected={one == density}>{ name }</option> }
+                    for (view_option, name) in view_options { <option selected={view_option == selected_view}>{ name }</option> }
                 </select>
             </label>
-            { questions(session, dispatch) }
-            if let Some(draft) = session.draft_view() {
-                { question_form(session, &draft, dispatch) }
+            { questions(shown, dispatch) }
+            if let Some(draft) = shown.draft_view() {
+                { question_form(shown, &draft, dispatch) }
             } else {
                 { text_button(dispatch, ExerciseMessage::Begin.into(), "boxed", html! { format!("Ask something after step {step}") }) }
             }
@@ -52,20 +55,20 @@ pub fn panel(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
     }
 }
 
-fn questions(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
-    let all = session.own_questions();
-    if all.is_empty() {
+fn questions(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
+    let own_questions = shown.own_questions();
+    if own_questions.is_empty() {
         return html! {};
     }
     html! {
         <ul class="plain">
-            for (index, (stop, ask)) in (0..).zip(all) {
+            for (index, (stop_event, question_text)) in (0..).zip(own_questions) {
                 <li>
-                    <span>{ match stop {
-                        Some(stop) => format!("After step {stop}: {ask}"),
-                        None => format!("{ask} (In the run as it is now, this does not come up.)"),
+                    <span>{ match stop_event {
+                        Some(stop_event) => format!("After step {stop_event}: {question_text}"),
+                        None => format!("{question_text} (In the run as it is now, this does not come up.)"),
                     } }</span>
-                    <button type="button" aria-label={format!("Remove: {ask}")} title="Remove" onclick={emit(dispatch, ExerciseMessage::Remove(index))}>
+                    <button type="button" aria-label={format!("Remove: {question_text}")} title="Remove" onclick={on_click_send(dispatch, ExerciseMessage::Remove(index))}>
                         { icon(GlyphKind::IconClose) }
                     </button>
                 </li>
@@ -74,22 +77,22 @@ fn questions(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
     }
 }
 
-fn question_form(session: &Shown, draft: &DraftView, dispatch: &Callback<SessionMessage>) -> Html {
-    let write = |field: DraftField| on_change(dispatch, move |text| ExerciseMessage::Write(field, text));
+fn question_form(shown: &Shown, draft: &DraftView, dispatch: &Callback<SessionMessage>) -> Html {
+    let on_edit = |field: DraftField| on_change(dispatch, move |text| ExerciseMessage::Write(field, text));
     html! {
         <fieldset>
             <legend>{ format!("A question after step {}", draft.draft.stop) }</legend>
-            { text_field("What has happened", &draft.draft.situation, write(DraftField::Situation), None) }
-            { text_field("The question", &draft.draft.ask, write(DraftField::Ask), None) }
+            { text_field("What has happened", &draft.draft.situation, on_edit(DraftField::Situation), None) }
+            { text_field("The question", &draft.draft.ask, on_edit(DraftField::Ask), None) }
             <datalist id={SUGGESTIONS_ID}>for word in draft.words.iter() { <option value={word.clone()} /> }</datalist>
-            for (index, answer) in (0..).zip(&draft.answers) { { answer_form(session, draft, index, answer, dispatch) } }
+            for (index, answer) in (0..).zip(&draft.answers) { { answer_form(shown, draft, index, answer, dispatch) } }
             if draft.answers.len() < MAX_DRAFT_ANSWERS {
                 { text_button(dispatch, ExerciseMessage::AddAnswer.into(), "boxed", html! { "Add an answer" }) }
             }
-            { text_field("What to say afterwards (may be empty)", &draft.draft.consequence, write(DraftField::Consequence), None) }
+            { text_field("What to say afterwards (may be empty)", &draft.draft.consequence, on_edit(DraftField::Consequence), None) }
             if let Some(missing) = &draft.missing { <p class="hint" role="status">{ missing.clone() }</p> }
             <div class="verbs">
-                <button type="button" class="boxed" onclick={emit(dispatch, ExerciseMessage::Keep)}>{ "Keep it and try it" }</button>
+                <button type="button" class="boxed" onclick={on_click_send(dispatch, ExerciseMessage::Keep)}>{ "Keep it and try it" }</button>
                 { text_button(dispatch, ExerciseMessage::Drop.into(), "", html! { "Give it up" }) }
             </div>
         </fieldset>
@@ -97,18 +100,18 @@ fn question_form(session: &Shown, draft: &DraftView, dispatch: &Callback<Session
 }
 
 fn answer_form(
-    session: &Shown,
+    shown: &Shown,
     draft: &DraftView,
     answer_index: u8,
     answer: &AnswerDraftView,
     dispatch: &Callback<SessionMessage>,
 ) -> Html {
     let number = answer_index + 1;
-    let write = |field: DraftField| on_change(dispatch, move |text| ExerciseMessage::Write(field, text));
+    let on_edit = |field: DraftField| on_change(dispatch, move |text| ExerciseMessage::Write(field, text));
     let on_select = on_change(dispatch, move |value| ExerciseMessage::Write(DraftField::Claim(answer_index), value));
     html! {
         <div class={classes!("answer-form", answer.is_right.then_some("is-right"))} role="group" aria-label={format!("Answer {number}")}>
-            { text_field(&format!("Answer {number}"), &answer.draft.text, write(DraftField::Answer(answer_index)), None) }
+            { text_field(&format!("Answer {number}"), &answer.draft.text, on_edit(DraftField::Answer(answer_index)), None) }
             <label><span class="label">{ "is right when" }</span>
                 <select data-now={answer.claim.to_string()} onchange={on_select}>
                     for (index, claim) in draft.claims.iter().enumerate() {
@@ -117,15 +120,15 @@ fn answer_form(
                 </select>
             </label>
             if matches!(answer.draft.claim, Claim::Says(_)) {
-                { text_field("this word", &answer.draft.word, write(DraftField::Word(answer_index)), Some(&draft.words)) }
+                { text_field("this word", &answer.draft.word, on_edit(DraftField::Word(answer_index)), Some(&draft.words)) }
             } else if answer.draft.claim.needs_word() {
-                { text_field("this value", &answer.draft.word, write(DraftField::Word(answer_index)), None) }
+                { text_field("this value", &answer.draft.word, on_edit(DraftField::Word(answer_index)), None) }
             }
             <p class="mark">{ if answer.is_right && !answer.draft.text.is_empty() { html! { <>{ icon(GlyphKind::IconTick) }{ "Right in this run" }</> } } else { html! {} } }</p>
             if draft.answers.len() > 2 {
-                <button type="button" aria-label={format!("Remove answer {number}")} title="Remove" onclick={emit(dispatch, ExerciseMessage::RemoveAnswer(answer_index))}>{ icon(GlyphKind::IconClose) }</button>
+                <button type="button" aria-label={format!("Remove answer {number}")} title="Remove" onclick={on_click_send(dispatch, ExerciseMessage::RemoveAnswer(answer_index))}>{ icon(GlyphKind::IconClose) }</button>
             }
-            if let Some(example) = session.claim_example(&answer.draft.claim, draft.draft.stop) { <p class="hint">{ example }</p> }
+            if let Some(example) = shown.claim_hint(&answer.draft.claim, draft.draft.stop) { <p class="hint">{ example }</p> }
         </div>
     }
 }

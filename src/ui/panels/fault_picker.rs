@@ -37,24 +37,24 @@ impl Component for FaultPicker {
         let words: Vec<&str> = query.split_whitespace().collect();
         // An option's value is its index across all groups.
         let mut index = 0;
-        let mut found: Vec<(&str, Vec<(usize, &String)>)> = Vec::new();
+        let mut matching_groups: Vec<(&str, Vec<(usize, &String)>)> = Vec::new();
         for (group, names) in groups {
-            let fits = |name: &String| {
+            let matches_query = |name: &String| {
                 let text = format!("{group} {name}").to_lowercase();
                 // A single letter is a process, and no part of a word.
-                let has = |word: &&str| match word.len() {
-                    1 => text.split(|letter: char| !letter.is_alphanumeric()).any(|own| own == *word),
+                let contains_word = |word: &&str| match word.len() {
+                    1 => text.split(|letter: char| !letter.is_alphanumeric()).any(|token| token == *word),
                     _ => text.contains(*word),
                 };
-                words.iter().all(has)
+                words.iter().all(contains_word)
             };
-            let matching: Vec<_> = (index..).zip(names).filter(|(_, name)| fits(name)).collect();
+            let matching: Vec<_> = (index..).zip(names).filter(|(_, name)| matches_query(name)).collect();
             index += names.len();
             if !matching.is_empty() {
-                found.push((*group, matching));
+                matching_groups.push((*group, matching));
             }
         }
-        let first = found.first().and_then(|(_, matching)| matching.first()).map(|(index, _)| *index);
+        let first_match = matching_groups.first().and_then(|(_, matching)| matching.first()).map(|(index, _)| *index);
         html! {
             <>
                 <label><span>{ "Find" }</span>
@@ -63,11 +63,11 @@ impl Component for FaultPicker {
                 <label><span>{ "Do" }</span>
                     // Another search begins with its first answer.
                     <select id={*id} key={self.query.clone()}>
-                        if found.is_empty() { <option value="">{ "nothing has these words" }</option> }
-                        for (group, matching) in found {
+                        if matching_groups.is_empty() { <option value="">{ "nothing has these words" }</option> }
+                        for (group, matching) in matching_groups {
                             <optgroup label={group.to_owned()}>
                                 for (index, name) in matching {
-                                    <option value={index.to_string()} selected={first == Some(index)}>{ name.clone() }</option>
+                                    <option value={index.to_string()} selected={first_match == Some(index)}>{ name.clone() }</option>
                                 }
                             </optgroup>
                         }

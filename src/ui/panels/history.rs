@@ -21,7 +21,7 @@ use crate::session::{
 use crate::ui::app::SharedSession;
 use crate::ui::browser::browser;
 use crate::ui::canvas::scrolled::ScrolledCanvas;
-use crate::ui::layout::header::{emit, text_button};
+use crate::ui::layout::header::{on_click_send, text_button};
 use crate::ui::widgets::fields::on_change;
 use crate::ui::widgets::icon::coloured_icon;
 
@@ -30,15 +30,15 @@ const DRAG_THRESHOLD: f32 = 4.0;
 /// Factor of one step of the zoom.
 const ZOOM_STEP: f32 = 1.5;
 
-fn send_on_click(dispatch: &Callback<SessionMessage>, message: HistoryMessage) -> Callback<MouseEvent> {
-    emit(dispatch, SessionMessage::History(message))
+fn on_click_send_history(dispatch: &Callback<SessionMessage>, message: HistoryMessage) -> Callback<MouseEvent> {
+    on_click_send(dispatch, SessionMessage::History(message))
 }
 
 /// Button that opens the history in the laboratory, if that can show it.
 fn laboratory_button(judged: &JudgedHistory, dispatch: &Callback<SessionMessage>) -> Option<Html> {
     let link = lab::read::import_history(&judged.history, judged.model)?.link();
     Some(
-        html! { <p><button type="button" class="boxed" onclick={emit(dispatch, LabMessage::Open(link))}>{ "What may a read return?" }</button></p> },
+        html! { <p><button type="button" class="boxed" onclick={on_click_send(dispatch, LabMessage::Open(link))}>{ "What may a read return?" }</button></p> },
     )
 }
 
@@ -46,15 +46,15 @@ fn message_button(dispatch: &Callback<SessionMessage>, message: HistoryMessage, 
     text_button(dispatch, SessionMessage::History(message), "boxed", html! { name.to_owned() })
 }
 
-/// Click handler for a button that cannot be pressed again afterwards: it moves the focus to the element `next`.
+/// Click handler for a button that cannot be pressed again afterwards: it moves the focus to the element `focus_id`.
 fn send_and_focus(
     dispatch: &Callback<SessionMessage>,
     message: HistoryMessage,
-    next: &'static str,
+    focus_id: &'static str,
 ) -> Callback<MouseEvent> {
-    let dispatch = send_on_click(dispatch, message);
+    let dispatch = on_click_send_history(dispatch, message);
     Callback::from(move |event: MouseEvent| {
-        browser::focus(next);
+        browser::focus(focus_id);
         dispatch.emit(event);
     })
 }
@@ -106,7 +106,7 @@ fn on_file_chosen(dispatch: Callback<SessionMessage>) -> Callback<Event> {
         browser::read_file(&file, move |text| {
             dispatch.emit(match text {
                 Ok(text) => SessionMessage::History(HistoryMessage::Read { name, text }),
-                Err(why) => SessionMessage::Panel(PanelMessage::Say(format!("Not opened: {why}."))),
+                Err(error) => SessionMessage::Panel(PanelMessage::Say(format!("Not opened: {error}."))),
             });
         });
     })
@@ -118,9 +118,9 @@ pub fn panel(
     dispatch: &Callback<SessionMessage>,
 ) -> Html {
     let history = session.workspace.histories.judged();
-    let (model, consistency) =
+    let (model_index, consistency_index) =
         history.map_or((0, session.workspace.histories.consistency), JudgedHistory::chosen_indices);
-    let pasted = {
+    let on_paste = {
         let dispatch = dispatch.clone();
         Callback::from(move |event: Event| {
             let text = browser::field_text(&event);
@@ -130,13 +130,13 @@ pub fn panel(
             }
         })
     };
-    let file = history.and_then(|history| history.file.as_deref());
+    let file_name = history.and_then(|history| history.file.as_deref());
     html! {
         <div class="history">
             <div class="history-ask">
-                { select_field(dispatch, ("Consistency", Some("panel-field")), consistencies(), consistency, HistoryMessage::Consistency) }
-                if file.is_some() {
-                    { select_field(dispatch, ("Object", None), models(), model, HistoryMessage::Model) }
+                { select_field(dispatch, ("Consistency", Some("panel-field")), consistencies(), consistency_index, HistoryMessage::Consistency) }
+                if file_name.is_some() {
+                    { select_field(dispatch, ("Object", None), models(), model_index, HistoryMessage::Model) }
                     { initial_value_field(history.and_then(JudgedHistory::initial), dispatch) }
                     { vanishing_button(dispatch, HistoryMessage::Run, "Back to this run") }
                 }
@@ -146,15 +146,15 @@ pub fn panel(
                         <input type="file" onchange={on_file_chosen(dispatch.clone())} />
                     </label>
                     <label><span class="label">{ "Or its text, read when you leave the field" }</span>
-                        <textarea class="field mono" rows="3" spellcheck="false" onchange={pasted} />
+                        <textarea class="field mono" rows="3" spellcheck="false" onchange={on_paste} />
                     </label>
                 </details>
             </div>
             if let Some(notice) = &session.feedback.notice { <p class="hint" role="alert">{ notice.text.clone() }</p> }
             if let Some(history) = history {
-                <h3>{ file.unwrap_or(&session.run.title).to_owned() }</h3>
+                <h3>{ file_name.unwrap_or(&session.run.title).to_owned() }</h3>
                 <p class="hint">{ history.summary() }</p>
-                { status(history.verdict(), "status") }
+                { verdict_line(history.verdict(), "status") }
                 if history.may_take_longer() { { vanishing_button(dispatch, HistoryMessage::Longer, "Search ten times as long") } }
                 { laboratory_button(history, dispatch) }
                 <HistoryCanvas movable={history.points.is_some()} session={shared.clone()} colours={colours.clone()} dispatch={dispatch.clone()} />
@@ -172,7 +172,7 @@ pub fn panel(
 }
 
 /// Verdict as icon and words, like the status of a property.
-fn status((status, text): (JudgementStatus, String), role: &'static str) -> Html {
+fn verdict_line((status, text): (JudgementStatus, String), role: &'static str) -> Html {
     let (glyph, hue) = match status {
         JudgementStatus::Fits => (GlyphKind::LampOk, Hue::Green),
         JudgementStatus::Fails => (GlyphKind::Violation, Hue::Red),
@@ -183,43 +183,43 @@ fn status((status, text): (JudgementStatus, String), role: &'static str) -> Html
 
 /// Chosen operation, with its buttons and the verdict on the points.
 fn chosen_operation(history: &JudgedHistory, dispatch: &Callback<SessionMessage>) -> Html {
-    let movable = history.points.is_some();
+    let has_movable_points = history.points.is_some();
     html! {
         <div class="history-chosen">
             if let Some(sentence) = history.describe_chosen() { <p aria-live="polite"><strong>{ sentence }</strong></p> }
             <div class="verbs">
                 { message_button(dispatch, HistoryMessage::Next(false), "Previous operation") }
                 { message_button(dispatch, HistoryMessage::Next(true), "Next operation") }
-                if movable {
+                if has_movable_points {
                     { message_button(dispatch, HistoryMessage::Pass(false), "Earlier") }
                     { message_button(dispatch, HistoryMessage::Pass(true), "Later") }
-                    if history.is_open() { { message_button(dispatch, HistoryMessage::Toggle, "Takes effect, or not") } }
+                    if history.is_chosen_unanswered() { { message_button(dispatch, HistoryMessage::Toggle, "Takes effect, or not") } }
                     <button type="button" class="boxed" disabled={!history.has_moved()} onclick={send_and_focus(dispatch, HistoryMessage::PutBack, "history-room")}>
                         { if history.refusal().is_none() { "Back to the order that was found" } else { "Put the points back" } }
                     </button>
                 }
                 if history.is_run() { { message_button(dispatch, HistoryMessage::Jump, "Go to its call in the run") } }
             </div>
-            if let Some(judged) = history.points_verdict() { { status(judged, "status") } }
+            if let Some(verdict) = history.points_verdict() { { verdict_line(verdict, "status") } }
         </div>
     }
 }
 
 fn order_list(
     history: &JudgedHistory,
-    OrderView { title, rows, more }: OrderView,
+    OrderView { title, rows, more: hidden_count }: OrderView,
     dispatch: &Callback<SessionMessage>,
 ) -> Html {
     html! {
         <section>
             <h4>{ title }</h4>
             <ol class="history-order">
-                for (number, sentence) in rows {
-                    <li><button type="button" aria-current={(history.chosen == Some(number)).then_some("true")}
-                        onclick={send_on_click(dispatch, HistoryMessage::Choose(number))}>{ sentence }</button></li>
+                for (operation_index, sentence) in rows {
+                    <li><button type="button" aria-current={(history.chosen == Some(operation_index)).then_some("true")}
+                        onclick={on_click_send_history(dispatch, HistoryMessage::Choose(operation_index))}>{ sentence }</button></li>
                 }
             </ol>
-            if more > 0 { <p class="hint">{ format!("And {more} more.") }</p> }
+            if hidden_count > 0 { <p class="hint">{ format!("And {hidden_count} more.") }</p> }
         </section>
     }
 }
@@ -302,12 +302,12 @@ impl Component for HistoryCanvas {
             }
             CanvasMessage::Press(event) => {
                 let operation = match self.scrolled.hit_test(&event) {
-                    Some(HitTarget::Handle(number)) => Some(number),
+                    Some(HitTarget::Handle(operation_index)) => Some(operation_index),
                     _ => None,
                 };
                 self.drag = Some(Drag { operation, last_position: pointer_position(&event), has_moved: false });
                 browser::capture_pointer(&self.scrolled.canvas, &event);
-                operation.into_iter().for_each(|number| send(HistoryMessage::Choose(number)));
+                operation.into_iter().for_each(|operation_index| send(HistoryMessage::Choose(operation_index)));
                 return false;
             }
             CanvasMessage::Move(event) => {
@@ -315,19 +315,19 @@ impl Component for HistoryCanvas {
                 let (Some(drag), Some(time_scale), Some(viewport)) = (&mut self.drag, self.time_scale, viewport) else {
                     return false;
                 };
-                let by = (at.0 - drag.last_position.0, at.1 - drag.last_position.1);
-                drag.has_moved |= by.0.abs().max(by.1.abs()) > DRAG_THRESHOLD;
+                let delta = (at.0 - drag.last_position.0, at.1 - drag.last_position.1);
+                drag.has_moved |= delta.0.abs().max(delta.1.abs()) > DRAG_THRESHOLD;
                 if !drag.has_moved {
                     return false;
                 }
                 match drag.operation {
-                    Some(number) => send(HistoryMessage::Slide(
-                        number,
+                    Some(operation_index) => send(HistoryMessage::Slide(
+                        operation_index,
                         time_scale.place((at.0 + viewport.scroll_left() as f32) / self.scrolled.scale),
                     )),
                     None => {
-                        viewport.set_scroll_left(viewport.scroll_left() - by.0 as i32);
-                        viewport.set_scroll_top(viewport.scroll_top() - by.1 as i32);
+                        viewport.set_scroll_left(viewport.scroll_left() - delta.0 as i32);
+                        viewport.set_scroll_top(viewport.scroll_top() - delta.1 as i32);
                         drag.last_position = at;
                     }
                 }
@@ -367,7 +367,7 @@ impl Component for HistoryCanvas {
                 "Up and down choose an operation in the picture.",
             ),
         };
-        let zoom = |zoom_factor: f32, name: &'static str| {
+        let zoom_button = |zoom_factor: f32, name: &'static str| {
             let onclick = link.callback(move |_: MouseEvent| CanvasMessage::Zoom(zoom_factor));
             html! { <button type="button" class="boxed" {onclick}>{ name }</button> }
         };
@@ -382,8 +382,8 @@ impl Component for HistoryCanvas {
                     </div>
                 </div>
                 <div class="verbs history-zoom">
-                    { zoom(ZOOM_STEP, "Wider") }
-                    { zoom(1.0 / ZOOM_STEP, "Narrower") }
+                    { zoom_button(ZOOM_STEP, "Wider") }
+                    { zoom_button(1.0 / ZOOM_STEP, "Narrower") }
                     <span class="hint">{ hint }</span>
                 </div>
             </>

@@ -11,7 +11,7 @@ use crate::session::{
 };
 use crate::ui::app::{App, AppMessage};
 use crate::ui::browser::{browser, focus};
-use crate::ui::layout::header::emit;
+use crate::ui::layout::header::on_click_send;
 use crate::ui::widgets::icon::icon;
 use crate::ui::{calm, explore};
 
@@ -38,28 +38,28 @@ impl App {
             return Some(message);
         }
         let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
-        let escapes = key == "Escape" && session.view.panel == Panel::None;
-        if let Some(closed) = target.as_ref().filter(|_| escapes).and_then(focus::handle_escape) {
-            return closed;
+        let may_close_region = key == "Escape" && session.view.panel == Panel::None;
+        if let Some(close_message) = target.as_ref().filter(|_| may_close_region).and_then(focus::handle_escape) {
+            return close_message;
         }
         if key != "Escape" && browser::consumes_key(target, &key) {
             return None;
         }
-        let letter = !has_command_key && key.chars().count() == 1;
-        if letter && key != " " && session.view.panel == Panel::Explore && explore::focus_search() {
+        let is_character = !has_command_key && key.chars().count() == 1;
+        if is_character && key != " " && session.view.panel == Panel::Explore && explore::focus_search() {
             // The browser writes it into the field that has the focus now.
             return None;
         }
         // Letters typed before the search has opened go to its field.
         let open_search = SessionMessage::Panel(PanelMessage::Show(Panel::Search));
-        if letter && (session.view.panel == Panel::Search || self.waiting_for_tools.contains(&open_search)) {
+        if is_character && (session.view.panel == Panel::Search || self.waiting_for_tools.contains(&open_search)) {
             return Some(ExploreMessage::Type(key).into());
         }
         if session.view.panel != Panel::None && key != "Escape" {
             return None;
         }
-        let single = letter && key != " ";
-        if single && !self.uses_single_keys {
+        let is_single_key = is_character && key != " ";
+        if is_single_key && !self.uses_single_keys {
             return None;
         }
         // What the browser calls Z while Control and Shift are held.
@@ -68,7 +68,7 @@ impl App {
             // Nobody acts on a run that is not shown.
             return session.key(&key, event.shift_key()).filter(|message| matches!(message, SessionMessage::Panel(_)));
         }
-        match self.is_simple() {
+        match self.is_calm() {
             true => calm::key_message(&session, &key, event.shift_key()),
             false => session.key(&key, event.shift_key()),
         }
@@ -76,35 +76,35 @@ impl App {
 }
 
 /// The key of a command, if it has one.
-pub fn key_cap(session: &Shown, command: &Command) -> Html {
-    match session.view.keymap.keys(command).first() {
+pub fn key_cap(shown: &Shown, command: &Command) -> Html {
+    match shown.view.keymap.keys(command).first() {
         Some(key) => html! { <kbd class="kbd">{ key_name(key) }</kbd> },
         None => html! {},
     }
 }
 
 /// All commands with their keys; those first that can do something now.
-pub fn panel(session: &Session, link: &Scope<App>, single_keys: bool, all_shown: bool) -> Html {
+pub fn panel(session: &Session, link: &Scope<App>, uses_single_keys: bool, shows_all: bool) -> Html {
     let dispatch = link.callback(AppMessage::Session);
-    let all = commands();
-    let onchange = link.callback(move |_: Event| AppMessage::SetSingleKeys(!single_keys));
-    let onfilter = link.callback(move |_: Event| AppMessage::ShowAllKeys(!all_shown));
-    let shown = |command: &&Command| {
-        all_shown || (!session.view.keymap.keys(command).is_empty() && session.can(&command.message))
+    let all_commands = commands();
+    let onchange = link.callback(move |_: Event| AppMessage::SetSingleKeys(!uses_single_keys));
+    let onfilter = link.callback(move |_: Event| AppMessage::ShowAllKeys(!shows_all));
+    let is_listed = |command: &&Command| {
+        shows_all || (!session.view.keymap.keys(command).is_empty() && session.can(&command.message))
     };
     html! {
         <div class="keys">
             <div class="keys-head">
                 <label class="check">
-                    <input type="checkbox" checked={all_shown} onchange={onfilter} />
+                    <input type="checkbox" checked={shows_all} onchange={onfilter} />
                     <span>{ "All commands, also those that can do nothing now" }</span>
                 </label>
                 <label class="check">
-                    <input type="checkbox" id="single-keys" checked={single_keys} {onchange} />
+                    <input type="checkbox" id="single-keys" checked={uses_single_keys} {onchange} />
                     <span>{ "Single letters act as commands (switch off for speech input)" }</span>
                 </label>
                 if session.view.keymap.has_own() {
-                    <button type="button" class="boxed" onclick={emit(&dispatch, KeymapMessage::ResetAll)}>{ "Give every command its usual key again" }</button>
+                    <button type="button" class="boxed" onclick={on_click_send(&dispatch, KeymapMessage::ResetAll)}>{ "Give every command its usual key again" }</button>
                 }
                 if let Some(notice) = &session.feedback.notice { <p class="hint" role="status">{ notice.text.clone() }</p> }
             </div>
@@ -112,7 +112,7 @@ pub fn panel(session: &Session, link: &Scope<App>, single_keys: bool, all_shown:
                 <section>
                     <h3>{ group }</h3>
                     <ul>
-                        for command in all.iter().filter(|command| command.group == group).filter(shown) { { row(session, &dispatch, command) } }
+                        for command in all_commands.iter().filter(|command| command.group == group).filter(is_listed) { { row(session, &dispatch, command) } }
                         if group == "Faults and requests" {
                             <li><span>{ "Let the n-th event under “Next up” happen" }</span><kbd class="kbd">{ "1–9" }</kbd></li>
                         }
@@ -123,26 +123,26 @@ pub fn panel(session: &Session, link: &Scope<App>, single_keys: bool, all_shown:
     }
 }
 
-fn row(session: &Shown, dispatch: &Callback<SessionMessage>, command: &Command) -> Html {
+fn row(shown: &Shown, dispatch: &Callback<SessionMessage>, command: &Command) -> Html {
     let name = command.name;
-    let awaits = session.view.keymap.awaits == Some(name);
-    let has_custom_key = session.view.keymap.is_own(command);
-    let toggle_capture = SessionMessage::Keymap(KeymapMessage::Await((!awaits).then_some(name)));
-    let fixed = command.message == SessionMessage::Panel(PanelMessage::Close);
+    let is_capturing_key = shown.view.keymap.awaits == Some(name);
+    let has_custom_key = shown.view.keymap.is_own(command);
+    let toggle_capture = SessionMessage::Keymap(KeymapMessage::Await((!is_capturing_key).then_some(name)));
+    let has_fixed_key = command.message == SessionMessage::Panel(PanelMessage::Close);
     html! {
         <li key={name}>
             <span>{ name }</span>
-            if awaits {
-                <button type="button" class="boxed" aria-live="polite" onclick={emit(dispatch, toggle_capture)}>{ "Press a key …" }</button>
+            if is_capturing_key {
+                <button type="button" class="boxed" aria-live="polite" onclick={on_click_send(dispatch, toggle_capture)}>{ "Press a key …" }</button>
             } else {
-                { key_cap(session, command) }
+                { key_cap(shown, command) }
                 if has_custom_key {
                     <button type="button" aria-label={format!("The usual key again for: {name}")} title="The usual key again"
-                        onclick={emit(dispatch, KeymapMessage::Reset(name))}>{ icon(GlyphKind::IconTurn) }</button>
+                        onclick={on_click_send(dispatch, KeymapMessage::Reset(name))}>{ icon(GlyphKind::IconTurn) }</button>
                 }
-                if !fixed {
+                if !has_fixed_key {
                     <button type="button" aria-label={format!("Change the key of: {name}")} title="Another key"
-                        onclick={emit(dispatch, toggle_capture)}>{ "Change" }</button>
+                        onclick={on_click_send(dispatch, toggle_capture)}>{ "Change" }</button>
                 }
             }
         </li>

@@ -12,32 +12,32 @@ use crate::ui::layout::header::text_button;
 
 pub fn panel(session: &Session, link: &Scope<App>, dispatch: &Callback<SessionMessage>) -> Html {
     let panel = &session.workspace.reading;
-    let chosen = link.callback(|event: Event| {
+    let on_files_chosen = link.callback(|event: Event| {
         let files = event.target_dyn_into::<HtmlInputElement>().and_then(|input| input.files());
         let files = files.map(|files| (0..files.length()).filter_map(|index| files.get(index)).collect());
         AppMessage::OpenFiles(files.unwrap_or_default())
     });
-    let paste = dispatch.clone();
-    let pasted = Callback::from(move |event: Event| {
+    let paste_dispatch = dispatch.clone();
+    let on_paste = Callback::from(move |event: Event| {
         let text = browser::field_text(&event);
-        paste.emit(ReadMessage::Files(vec![(PASTED.to_owned(), text)]).into());
+        paste_dispatch.emit(ReadMessage::Files(vec![(PASTED.to_owned(), text)]).into());
     });
     html! {
         <div class="open-run">
             <p>{ "A run that a program has logged or somebody has drawn opens like any other: logs with vector clocks (ShiViz, GoVector), \
                 JSON lines, spans of OpenTelemetry or Jaeger, the journal of Maelstrom (net-journal.fressian), Mermaid and PlantUML sequence diagrams, links and files of Orrery." }</p>
             <label class="file"><span class="label">{ "Files: one, or one for each process" }</span>
-                <input type="file" multiple=true onchange={chosen} />
+                <input type="file" multiple=true onchange={on_files_chosen} />
             </label>
             <label><span class="label">{ "Or paste the text" }</span>
-                <textarea class="field mono" rows="4" onchange={pasted} spellcheck="false" />
+                <textarea class="field mono" rows="4" onchange={on_paste} spellcheck="false" />
             </label>
             if let Some(preview) = &panel.preview {
                 <section class="open-preview" aria-live="polite">
                     <h3>{ "What was understood" }</h3>
                     { match preview {
                         Ok(lines) => html! { <ul class="plain">for line in lines.iter() { <li>{ line.clone() }</li> }</ul> },
-                        Err(why) => html! { <p role="alert">{ why.clone() }</p> },
+                        Err(error) => html! { <p role="alert">{ error.clone() }</p> },
                     } }
                     if panel.has_fields() { { field_mapping(session, dispatch) } }
                     <div class="verbs">

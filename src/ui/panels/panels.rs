@@ -11,7 +11,7 @@ use crate::scene::draw::glyph::GlyphKind;
 use crate::session::{Panel, PanelMessage, Session, SessionMessage, Shown, WriteMessage, equivalent_program};
 use crate::ui::app::{App, SharedSession};
 use crate::ui::canvas::export;
-use crate::ui::layout::header::emit;
+use crate::ui::layout::header::on_click_send;
 use crate::ui::layout::{branches, code, legend, lens};
 use crate::ui::widgets::fields;
 use crate::ui::widgets::icon::icon;
@@ -21,14 +21,14 @@ pub fn panel(
     session: &Session,
     link: &Scope<App>,
     dispatch: &Callback<SessionMessage>,
-    (single_keys, all_keys): (bool, bool),
-    film: Option<f64>,
+    (uses_single_keys, shows_all_keys): (bool, bool),
+    film_progress: Option<f64>,
     canvas_inputs: (&SharedSession, &Rc<Colours>),
 ) -> Html {
     let visible = session.visible();
     let recorded = visible.recording().algorithm().recorded();
     let hidden_notice = lens::hidden_notice(visible, session.view.panel, dispatch);
-    let (name, inside) = match session.view.panel {
+    let (name, content) = match session.view.panel {
         Panel::None => return html! {},
         Panel::Explore | Panel::Search => {
             return html! { <explore::Explore session={canvas_inputs.0.clone()} dispatch={dispatch.clone()} /> };
@@ -42,11 +42,11 @@ pub fn panel(
         Panel::Forks => ("Forks", hidden_notice.unwrap_or_else(|| branches::panel(session, dispatch))),
         Panel::Setup => ("Set up this run", setup::panel(visible, dispatch)),
         Panel::Interfere => ("More faults", fault_forms(visible, dispatch)),
-        Panel::Card => ("About this algorithm", card(visible, dispatch)),
-        Panel::Keys => ("Keys", keys::panel(session, link, single_keys, all_keys)),
+        Panel::Card => ("About this algorithm", algorithm_card(visible, dispatch)),
+        Panel::Keys => ("Keys", keys::panel(session, link, uses_single_keys, shows_all_keys)),
         Panel::Exercise => ("A question of your own", exercise::panel(session, dispatch)),
         Panel::Share => ("Share or save this run", share::panel(session, link)),
-        Panel::Picture => ("Pictures, print, film", export::panel(visible, link, film)),
+        Panel::Picture => ("Pictures, print, film", export::panel(visible, link, film_progress)),
         Panel::Legend => ("What every mark means", legend::panel(visible)),
         Panel::Events => ("Events", events::panel(session, dispatch)),
         Panel::States => ("Global states", hidden_notice.unwrap_or_else(|| states::panel(session, dispatch))),
@@ -79,53 +79,53 @@ pub fn panel(
     // Nothing in it takes the keyboard, so that it can be scrolled only if it does so itself.
     let needs_focus = session.view.panel == Panel::Legend;
     html! {
-        <div class="veil" onclick={emit(dispatch, PanelMessage::Close)}>
+        <div class="veil" onclick={on_click_send(dispatch, PanelMessage::Close)}>
             // Another panel begins at its top.
             <div key={session.view.panel as usize} class={classes!("panel", wide.then_some("is-wide"))} role="dialog" aria-modal="true" aria-label={name}
                 onclick={Callback::from(|event: MouseEvent| event.stop_propagation())}>
                 <div class="panel-head">
                     <h2>{ name }</h2>
-                    <button type="button" id="panel-first" aria-label="Close" title="Close (Escape)" onclick={emit(dispatch, PanelMessage::Close)}>
+                    <button type="button" id="panel-first" aria-label="Close" title="Close (Escape)" onclick={on_click_send(dispatch, PanelMessage::Close)}>
                         { icon(GlyphKind::IconClose) }
                     </button>
                 </div>
-                <div class="panel-body" tabindex={needs_focus.then_some("0")}>{ inside }</div>
+                <div class="panel-body" tabindex={needs_focus.then_some("0")}>{ content }</div>
             </div>
         </div>
     }
 }
 
-fn card(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
-    let card = session.card();
+fn algorithm_card(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
+    let card = shown.card();
     let list =
         |items: &[&str]| html! { <ul class="plain">for item in items.iter() { <li>{ item.to_string() }</li> }</ul> };
     html! {
         <div class="card">
             <div class="card-main">
                 <h3 class="card-name">{ card.name.to_owned() }</h3>
-                <div class="card-purpose">{ explore::text_with_terms(session, dispatch, card.purpose) }</div>
+                <div class="card-purpose">{ explore::text_with_terms(shown, dispatch, card.purpose) }</div>
                 <dl class="facts">
                     { assumption_term("timing", card.timing.label(), card.timing.meaning()) }
                     { assumption_term("failures", card.failures.label(), card.failures.meaning()) }
                     { assumption_term("links", card.links.label(), card.links.meaning()) }
                 </dl>
-                { explore::text_with_terms(session, dispatch, card.assumes) }
-                { setup::unmet_assumptions(session) }
+                { explore::text_with_terms(shown, dispatch, card.assumes) }
+                { setup::unmet_assumptions(shown) }
                 <h4>{ "Pseudocode, after the paper" }</h4>
-                { code::listing(session) }
+                { code::listing(shown) }
                 { edit_program_button(card.id, dispatch) }
             </div>
             <div class="card-side">
                 <h4>{ "Costs" }</h4>
                 <table class="state"><tbody>
-                    for (what, cost) in card.costs.iter() { <tr><th scope="row">{ what.to_string() }</th><td>{ cost.to_string() }</td></tr> }
+                    for (measure, cost) in card.costs.iter() { <tr><th scope="row">{ measure.to_string() }</th><td>{ cost.to_string() }</td></tr> }
                 </tbody></table>
                 <h4>{ "Roles" }</h4>
                 <table class="state"><tbody>
-                    for (role, does) in card.roles.iter() { <tr><th scope="row">{ role.to_string() }</th><td class="words">{ does.to_string() }</td></tr> }
+                    for (role, duty) in card.roles.iter() { <tr><th scope="row">{ role.to_string() }</th><td class="words">{ duty.to_string() }</td></tr> }
                 </tbody></table>
                 <h4>{ "Rules: untick one to break it" }</h4>
-                { setup::rule_switches(session, dispatch) }
+                { setup::rule_switches(shown, dispatch) }
                 <h4>{ "What is simplified" }</h4>
                 { list(card.simplified) }
                 <h4>{ "Sources" }</h4>
@@ -141,22 +141,22 @@ fn edit_program_button(algorithm: &str, dispatch: &Callback<SessionMessage>) -> 
         return html! {};
     }
     html! {
-        <p><button type="button" class="boxed" onclick={emit(dispatch, WriteMessage::ChangeAlgorithm)}>{ "Change this algorithm" }</button></p>
+        <p><button type="button" class="boxed" onclick={on_click_send(dispatch, WriteMessage::ChangeAlgorithm)}>{ "Change this algorithm" }</button></p>
     }
 }
 
 /// One assumption of the algorithm: a technical term that opens into its meaning.
-fn assumption_term(name: &'static str, word: &'static str, meaning: &'static str) -> Html {
-    html! { <div><dt>{ name }</dt><dd><details><summary>{ word }</summary><p>{ meaning }</p></details></dd></div> }
+fn assumption_term(name: &'static str, term: &'static str, meaning: &'static str) -> Html {
+    html! { <div><dt>{ name }</dt><dd><details><summary>{ term }</summary><p>{ meaning }</p></details></dd></div> }
 }
 
 /// Panel of the fault forms, for faults that need numbers.
-fn fault_forms(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
+fn fault_forms(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
     html! {
         <div class="interfere">
-            { fields::fields(&[session.target_field()], dispatch) }
+            { fields::fields(&[shown.target_field()], dispatch) }
             <div class="folds">
-                for group in session.fault_form_groups().iter() { { fields::group(group, dispatch, true, html! {}) } }
+                for group in shown.fault_form_groups().iter() { { fields::group(group, dispatch, true, html! {}) } }
             </div>
         </div>
     }

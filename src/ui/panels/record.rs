@@ -9,12 +9,12 @@ use crate::ui::layout::header::text_button;
 /// Remarks that are listed.
 const MAX_REMARKS: usize = 100;
 
-pub fn panel(session: &Shown, run: &RecordedRun, dispatch: &Callback<SessionMessage>) -> Html {
-    let (processes, events, messages) = (run.processes.len(), run.events.len(), run.messages.len());
+pub fn panel(shown: &Shown, run: &RecordedRun, dispatch: &Callback<SessionMessage>) -> Html {
+    let (process_count, event_count, message_count) = (run.processes.len(), run.events.len(), run.messages.len());
     html! {
         <div class="open-run">
-            <h3 class="card-name">{ session.run.title.clone() }</h3>
-            <p>{ format!("Events: {events}. Messages: {messages}. Processes: {processes}.") }</p>
+            <h3 class="card-name">{ shown.run.title.clone() }</h3>
+            <p>{ format!("Events: {event_count}. Messages: {message_count}. Processes: {process_count}.") }</p>
             <p>{ "What happened is given here, and no algorithm says what else could happen. You can still interfere: drop a message, \
                 and whatever depended on it does not happen." }</p>
             if !run.remarks.is_empty() {

@@ -8,45 +8,45 @@ use crate::session::{
     LinkCellView, Panel, PanelMessage, RunMessage, SelectionMessage, SessionMessage, SetupMessage, Shown,
 };
 use crate::ui::browser::browser;
-use crate::ui::layout::header::{emit, text_button};
+use crate::ui::layout::header::{on_click_send, text_button};
 use crate::ui::widgets::fields;
 
-pub fn panel(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
-    let (card, plan) = (session.card(), session.recording().plan());
-    let range = card.processes;
+pub fn panel(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
+    let (card, plan) = (shown.card(), shown.recording().plan());
+    let process_range = card.processes;
     html! {
         <div class="setup">
-            { unmet_assumptions(session) }
+            { unmet_assumptions(shown) }
             <p class="hint">{ "Each change starts the run again. The script of a shipped scenario stays; what no longer fits is skipped." }</p>
             <div class="fields">
-                { number_field(dispatch, "Processes", &format!("{} to {}", range.min, range.max), i64::from(plan.processes), (i64::from(range.min), i64::from(range.max)),
+                { number_field(dispatch, "Processes", &format!("{} to {}", process_range.min, process_range.max), i64::from(plan.processes), (i64::from(process_range.min), i64::from(process_range.max)),
                     |value| u16::try_from(value).ok().map(SetupMessage::Processes)) }
                 { number_field(dispatch, "Seed", "the same seed gives the same run", i64::try_from(plan.seed).unwrap_or(0), (0, i64::MAX),
                     |value| u64::try_from(value).ok().map(SetupMessage::Seed)) }
-                { fields::field(&session.preset_field(), dispatch) }
+                { fields::field(&shown.network_preset_field(), dispatch) }
                 for parameter in card.parameters.iter() {
-                    { number_field(dispatch, parameter.name, parameter.meaning, session.parameter(parameter.name), (parameter.min, parameter.max), {
+                    { number_field(dispatch, parameter.name, parameter.meaning, shown.parameter(parameter.name), (parameter.min, parameter.max), {
                         let name = parameter.name.to_owned();
                         move |value| Some(SetupMessage::Parameter(name.clone(), value))
                     }) }
                 }
             </div>
             <p>{ text_button(dispatch, SessionMessage::Panel(PanelMessage::Show(Panel::Sweep)), "boxed", html! { "Many seeds at once" }) }</p>
-            for group in session.setup_groups().iter() {
+            for group in shown.setup_groups().iter() {
                 { fields::group(group, dispatch, false, if group.name == "Clocks" && !plan.clocks.is_empty() {
                     text_button(dispatch, SessionMessage::Run(RunMessage::Configure(SetupMessage::PerfectClocks)), "boxed", html! { "Make every clock perfect" })
                 } else { html! {} }) }
             }
-            { links(session, dispatch) }
+            { link_settings(shown, dispatch) }
             <h3>{ "Rules: untick one to break it" }</h3>
-            { rule_switches(session, dispatch) }
+            { rule_switches(shown, dispatch) }
         </div>
     }
 }
 
 /// Assumptions of the algorithm that this run does not meet.
-pub fn unmet_assumptions(session: &Shown) -> Html {
-    let unmet_assumptions = session.unmet_assumptions();
+pub fn unmet_assumptions(shown: &Shown) -> Html {
+    let unmet_assumptions = shown.unmet_assumptions();
     if unmet_assumptions.is_empty() {
         return html! {};
     }
@@ -59,11 +59,11 @@ pub fn unmet_assumptions(session: &Shown) -> Html {
 }
 
 /// Links that are unlike the others: a table to choose one from, and what it does.
-fn links(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
+fn link_settings(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
     html! {
         <details class="fold">
-            <summary><b>{ "Single links" }</b><span>{ session.links_state() }</span></summary>
-            if let Some(rows) = session.link_table() {
+            <summary><b>{ "Single links" }</b><span>{ shown.links_summary() }</span></summary>
+            if let Some(rows) = shown.link_table() {
                 <p class="hint">{ "Choose a link: a row sends, a column receives. × there is no link, ∿ it flaps, ≠ it has another network." }</p>
                 <table class="link-table">
                     <thead><tr><td></td>for from in ProcessId::all(rows.len() as u16) { <th scope="col">{ from.to_string() }</th> }</tr></thead>
@@ -77,8 +77,8 @@ fn links(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
                     </tbody>
                 </table>
             }
-            { fields::fields(&session.single_link_fields(), dispatch) }
-            if !session.recording().plan().links.is_empty() {
+            { fields::fields(&shown.single_link_fields(), dispatch) }
+            if !shown.recording().plan().links.is_empty() {
                 { text_button(dispatch, SessionMessage::Run(RunMessage::Configure(SetupMessage::Alike)), "boxed", html! { "Make all links alike" }) }
             }
         </details>
@@ -93,7 +93,7 @@ fn link_cell(cell: &LinkCellView, dispatch: &Callback<SessionMessage>) -> Html {
     let name = format!("{from} to {to}: {meaning}");
     html! {
         <button type="button" title={name.clone()} aria-label={name} aria-pressed={selected.to_string()}
-            onclick={emit(dispatch, SelectionMessage::Select(Selection::Link(from, to)))}>{ sign }</button>
+            onclick={on_click_send(dispatch, SelectionMessage::Select(Selection::Link(from, to)))}>{ sign }</button>
     }
 }
 
@@ -105,12 +105,14 @@ fn number_field(
     (min, max): (i64, i64),
     setting: impl Fn(i64) -> Option<SetupMessage> + 'static,
 ) -> Html {
-    let (dispatch, named) = (dispatch.clone(), name.to_owned());
+    let (dispatch, field_name) = (dispatch.clone(), name.to_owned());
     let onchange = Callback::from(move |event: Event| {
         let typed = browser::field_text(&event);
         match typed.trim().parse().ok().and_then(&setting) {
             Some(setting) => dispatch.emit(SessionMessage::Run(RunMessage::Configure(setting))),
-            None => dispatch.emit(SessionMessage::Panel(PanelMessage::Say(format!("{named} needs a whole number.")))),
+            None => {
+                dispatch.emit(SessionMessage::Panel(PanelMessage::Say(format!("{field_name} needs a whole number."))))
+            }
         }
     });
     html! {
@@ -122,18 +124,18 @@ fn number_field(
 }
 
 /// The rules as switches: on is as the paper has it.
-pub fn rule_switches(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
+pub fn rule_switches(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
     html! {
         <ul class="rules">
-            for variant in session.run.entry.card.variants.iter() {
+            for variant in shown.run.entry.card.variants.iter() {
                 <li>
                     <label class="check">
-                        <input type="checkbox" checked={!session.has_variant(variant.id)} onchange={
-                            let (dispatch, message) = (dispatch.clone(), session.toggle_variant(variant.id));
+                        <input type="checkbox" checked={!shown.has_variant(variant.id)} onchange={
+                            let (dispatch, message) = (dispatch.clone(), shown.toggle_variant_message(variant.id));
                             Callback::from(move |_: Event| dispatch.emit(message.clone()))
                         } />
                         <span>{ variant.rule }<small>{ format!("Without it: {} Violated then: {}.", variant.instead, variant.breaks) }</small>
-                            if let Some(why) = session.idle_variant(variant.id) {
+                            if let Some(why) = shown.idle_variant(variant.id) {
                                 <small class="idle">{ format!("Makes no difference here: {why}.") }</small>
                             }
                         </span>

@@ -11,7 +11,7 @@ use crate::scene::draw::glyph::GlyphKind;
 use crate::session::{ExerciseMessage, Panel, PanelMessage, RunMessage, Session, Shown};
 use crate::ui::app::{App, AppMessage};
 use crate::ui::browser::{address, browser};
-use crate::ui::calm::is_simple;
+use crate::ui::calm::is_calm;
 use crate::ui::canvas::export;
 use crate::ui::layout::header::text_button;
 use crate::ui::widgets::icon::icon;
@@ -28,7 +28,7 @@ pub fn panel(session: &Session, link: &Scope<App>) -> Html {
     let fragment = session.fragment_to_share();
     let address = share_url(session);
     let dispatch = link.callback(AppMessage::Session);
-    let undone = session.undone_fork_count();
+    let undone_fork_count = session.undone_fork_count();
     let on_share_undone = link.callback(|event: Event| {
         let on = event.target_dyn_into::<HtmlInputElement>().is_some_and(|input| input.checked());
         AppMessage::Session(ExerciseMessage::ShareUndone(on).into())
@@ -40,7 +40,7 @@ pub fn panel(session: &Session, link: &Scope<App>) -> Html {
             } else {
                 { copy_field(link, link_description(session), "Copy the link", &address, true) }
             }
-            if undone > 0 {
+            if undone_fork_count > 0 {
                 <label class="tick"><input type="checkbox" checked={session.workspace.shares_undone} onchange={on_share_undone} />
                     <span>{ "With what you have undone" }</span></label>
             }
@@ -52,7 +52,7 @@ pub fn panel(session: &Session, link: &Scope<App>) -> Html {
                 </details>
             }
             { text_button(&dispatch, PanelMessage::Show(Panel::Exercise).into(), "boxed", html! { "Write a question for others" }) }
-            <button type="button" class="boxed" onclick={link.callback(|_: MouseEvent| AppMessage::Save)}>
+            <button type="button" class="boxed" onclick={link.callback(|_: MouseEvent| AppMessage::SaveRun)}>
                 { icon(GlyphKind::IconSave) }{ "Save as a file" }
             </button>
             { export::panel_button(&dispatch) }
@@ -67,7 +67,7 @@ fn link_description(session: &Session) -> &'static str {
     match session.own_questions().len() {
         _ if session.lesson_and_beat().is_some() => "This part of the lesson",
         _ if session.challenge_link().is_some() => "This challenge, with what you did",
-        0 if session.named_question().is_some() => "This question, without your answer",
+        0 if session.linkable_question().is_some() => "This question, without your answer",
         0 => "This run, at this event, with its forks",
         1 => "This run with its question",
         _ => "This run with its questions, from the first one on",
@@ -75,8 +75,8 @@ fn link_description(session: &Session) -> &'static str {
 }
 
 /// Read-only field with a text, and the button that copies it.
-fn copy_field(link: &Scope<App>, label: &'static str, button: &'static str, text: &str, is_long: bool) -> Html {
-    let copied = text.to_owned();
+fn copy_field(link: &Scope<App>, label: &'static str, button_label: &'static str, text: &str, is_long: bool) -> Html {
+    let text_to_copy = text.to_owned();
     // A short link leaves the room to what comes after it.
     let rows = text.len().div_ceil(LINK_CHARS_PER_LINE).clamp(1, 4).to_string();
     html! {
@@ -88,30 +88,30 @@ fn copy_field(link: &Scope<App>, label: &'static str, button: &'static str, text
                     <input class="field mono" type="text" readonly=true value={text.to_owned()} />
                 }
             </label>
-            <button type="button" class="boxed" onclick={link.callback(move |_: MouseEvent| AppMessage::Copy(copied.clone()))}>
-                { icon(GlyphKind::IconCopy) }{ button }
+            <button type="button" class="boxed" onclick={link.callback(move |_: MouseEvent| AppMessage::CopyToClipboard(text_to_copy.clone()))}>
+                { icon(GlyphKind::IconCopy) }{ button_label }
             </button>
         </>
     }
 }
 
 /// The QR code of the run, else that of its scenario, with what is missing there.
-fn qr_section(session: &Shown, address: &str, link: &Scope<App>) -> Html {
+fn qr_section(shown: &Shown, address: &str, link: &Scope<App>) -> Html {
     if let Some(code) = qr_for_text(address) {
         return html! { <figure class="share-code">{ code }<figcaption>{ "For a telephone. In front of a room, Y shows it large." }</figcaption></figure> };
     }
-    let short = scenario_url(session);
-    let why = "The link is too long for a QR code that a telephone could read.";
-    match short.and_then(|short| Some((qr_for_text(&short)?, short))) {
-        Some((code, short)) => html! {
+    let short_url = scenario_url(shown);
+    let too_long_note = "The link is too long for a QR code that a telephone could read.";
+    match short_url.and_then(|short_url| Some((qr_for_text(&short_url)?, short_url))) {
+        Some((code, short_url)) => html! {
             <figure class="share-code">{ code }
-                <figcaption>{ format!("{why} This one opens the scenario without your changes.") }</figcaption>
-                <button type="button" class="boxed" onclick={link.callback(move |_: MouseEvent| AppMessage::Copy(short.clone()))}>
+                <figcaption>{ format!("{too_long_note} This one opens the scenario without your changes.") }</figcaption>
+                <button type="button" class="boxed" onclick={link.callback(move |_: MouseEvent| AppMessage::CopyToClipboard(short_url.clone()))}>
                     { icon(GlyphKind::IconCopy) }{ "Copy the scenario's link" }
                 </button>
             </figure>
         },
-        None => html! { <p class="hint">{ why }</p> },
+        None => html! { <p class="hint">{ too_long_note }</p> },
     }
 }
 
@@ -133,14 +133,14 @@ pub fn qr_svg(code: &Code) -> Html {
 /// The link of the run as it is given to others; without a fragment where the run is too large for one.
 pub fn share_url(session: &Session) -> String {
     let fragment = address::task_fragment(session).unwrap_or_else(|| run_fragment(session));
-    let view = if is_simple(session) && address::needs_view_parameter(&fragment) { "?view=watch" } else { "" };
-    format!("{}{view}{fragment}", base_url())
+    let view_query = if is_calm(session) && address::needs_view_parameter(&fragment) { "?view=watch" } else { "" };
+    format!("{}{view_query}{fragment}", base_url())
 }
 
 /// The run with its question, by name where that says all.
 fn run_fragment(session: &Session) -> String {
     session
-        .named_question()
+        .linkable_question()
         .map_or_else(|| session.fragment_to_share(), |question| address::question_fragment(&question))
 }
 
@@ -149,21 +149,21 @@ pub fn audience_url(session: &Session) -> String {
     if let Some(drawing) = session.lecture_drawing_link() {
         return format!("{}{drawing}", base_url());
     }
-    match session.named_question().as_ref().map(address::question_fragment).or_else(|| session.question_fragment()) {
+    match session.linkable_question().as_ref().map(address::question_fragment).or_else(|| session.question_fragment()) {
         Some(fragment) => format!("{}?vote=1{fragment}", base_url()),
         None => share_url(session),
     }
 }
 
 /// The link of the scenario as everybody knows it, with the question that is asked.
-pub fn scenario_url(session: &Shown) -> Option<String> {
-    let fragment = question_fragment(session).or_else(|| session.scenario_fragment())?;
-    let view = if is_simple(session) && address::needs_view_parameter(&fragment) { "?view=watch" } else { "" };
-    Some(format!("{}{view}{fragment}", base_url()))
+pub fn scenario_url(shown: &Shown) -> Option<String> {
+    let fragment = question_fragment(shown).or_else(|| shown.scenario_fragment())?;
+    let view_query = if is_calm(shown) && address::needs_view_parameter(&fragment) { "?view=watch" } else { "" };
+    Some(format!("{}{view_query}{fragment}", base_url()))
 }
 
-fn question_fragment(session: &Shown) -> Option<String> {
-    Some(address::question_fragment(&session.question_view()?.place?))
+fn question_fragment(shown: &Shown) -> Option<String> {
+    Some(address::question_fragment(&shown.question_view()?.place?))
 }
 
 /// The address of this page, without query and fragment.
@@ -173,33 +173,33 @@ pub fn base_url() -> String {
 
 /// HTML that embeds the run in another page. There only the calm view has space for questions.
 fn iframe_html(session: &Session) -> String {
-    let (view, fragment, (width, height)) = match is_simple(session) || session.question_view().is_some() {
+    let (view_query, fragment, (width, height)) = match is_calm(session) || session.question_view().is_some() {
         true => ("&view=watch", run_fragment(session), CALM_IFRAME_SIZE),
         false => ("", session.document_to_share().to_link().unwrap_or_default(), IFRAME_SIZE),
     };
     let title = escape(&format!("{}: {}", session.card().name, session.visible().run.title));
-    let source = escape(&format!("{}?embed=1{view}{fragment}", base_url()));
+    let source = escape(&format!("{}?embed=1{view_query}{fragment}", base_url()));
     format!(r#"<iframe src="{source}" width="{width}" height="{height}" style="border: 0" title="{title}"></iframe>"#)
 }
 
 /// Fields that open a run from a file or from pasted text.
 fn open_fields(link: &Scope<App>) -> Html {
-    let opened = link.callback(|event: Event| {
+    let on_file_chosen = link.callback(|event: Event| {
         let input = event.target_dyn_into::<HtmlInputElement>();
         let file = input.and_then(|input| input.files()).and_then(|files| files.get(0));
         AppMessage::OpenFile(file)
     });
-    let pasted = link.callback(|event: Event| {
+    let on_paste = link.callback(|event: Event| {
         let text = browser::field_text(&event);
         AppMessage::Session(RunMessage::Open(text).into())
     });
     html! {
         <>
             <label class="file"><span class="label">{ "Open a file (.orrery.json)" }</span>
-                <input type="file" accept=".json,application/json" onchange={opened} />
+                <input type="file" accept=".json,application/json" onchange={on_file_chosen} />
             </label>
             <label><span class="label">{ "Or paste a link or a file's text" }</span>
-                <textarea class="field mono" rows="3" onchange={pasted} spellcheck="false" />
+                <textarea class="field mono" rows="3" onchange={on_paste} spellcheck="false" />
             </label>
         </>
     }

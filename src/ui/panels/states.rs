@@ -15,9 +15,9 @@ use crate::ui::browser::browser;
 const MIN_HIT_RADIUS: f32 = 12.0;
 
 /// The lattice, and what can be said of it.
-pub fn panel(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
-    let view = session.states();
-    let picture = lattice(&session.recording().causal_order(), &view.lattice, &view.path, &view.broken);
+pub fn panel(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
+    let view = shown.states();
+    let picture = lattice(&shown.recording().causal_order(), &view.lattice, &view.path, &view.broken);
     html! {
         <>
             for sentence in view.sentences.iter() { <p>{ sentence.clone() }</p> }
@@ -127,13 +127,13 @@ impl Component for LatticePicture {
     }
 }
 
-fn node(index: usize, shape: &HitShape, label: String, shown: bool, link: &html::Scope<LatticePicture>) -> Html {
+fn node(index: usize, shape: &HitShape, label: String, is_current: bool, link: &html::Scope<LatticePicture>) -> Html {
     let HitShape::Circle(at, radius) = *shape else { return Html::default() };
-    let show = move |_| StatesMessage::PointAt(index);
+    let point_at = move |_| StatesMessage::PointAt(index);
     html! {
         <circle id={node_id(index)} class="state" cx={at.x.to_string()} cy={at.y.to_string()} r={radius.max(MIN_HIT_RADIUS).min(2.2 * radius).to_string()}
-            role="button" tabindex={if shown { "0" } else { "-1" }} aria-label={label}
-            onpointerenter={link.callback(move |_: PointerEvent| show(()))} onfocus={link.callback(move |_: FocusEvent| show(()))}
+            role="button" tabindex={if is_current { "0" } else { "-1" }} aria-label={label}
+            onpointerenter={link.callback(move |_: PointerEvent| point_at(()))} onfocus={link.callback(move |_: FocusEvent| point_at(()))}
             onclick={link.callback(move |_| StatesMessage::Choose(index))} />
     }
 }

@@ -8,16 +8,16 @@ use crate::scene::draw::theme::Hue;
 use crate::session::{MOST_SEEDS, Session, SessionMessage, SweepJob, SweepMessage, SweepSorting};
 use crate::sweep::{Distribution, FinalStatus, RunOutcome};
 use crate::ui::browser::browser;
-use crate::ui::layout::header::{emit, text_button};
+use crate::ui::layout::header::{on_click_send, text_button};
 use crate::ui::widgets::icon::coloured_icon;
 
-fn send_on_click(dispatch: &Callback<SessionMessage>, message: SweepMessage) -> Callback<MouseEvent> {
-    emit(dispatch, SessionMessage::Sweep(message))
+fn on_click_send_sweep(dispatch: &Callback<SessionMessage>, message: SweepMessage) -> Callback<MouseEvent> {
+    on_click_send(dispatch, SessionMessage::Sweep(message))
 }
 
 pub fn panel(session: &Session, dispatch: &Callback<SessionMessage>) -> Html {
     let sweeps = &session.workspace.sweeps;
-    let seeds = {
+    let on_seeds_change = {
         let dispatch = dispatch.clone();
         Callback::from(move |event: Event| {
             let typed = browser::field_text(&event);
@@ -32,7 +32,7 @@ pub fn panel(session: &Session, dispatch: &Callback<SessionMessage>) -> Html {
                 What you did by hand is left out.", session.run.title) }</p>
             <div class="sweep-start">
                 <label>{ "Seeds" }
-                    <input id="panel-field" class="field" type="number" min="1" max={MOST_SEEDS.to_string()} value={sweeps.seeds.to_string()} onchange={seeds} />
+                    <input id="panel-field" class="field" type="number" min="1" max={MOST_SEEDS.to_string()} value={sweeps.seeds.to_string()} onchange={on_seeds_change} />
                 </label>
                 if running { { text_button(dispatch, SessionMessage::Sweep(SweepMessage::Cancel), "boxed", html! { "Stop" }) } }
                 else { { text_button(dispatch, SessionMessage::Sweep(SweepMessage::Start), "boxed", html! { "Run" }) } }
@@ -43,8 +43,8 @@ pub fn panel(session: &Session, dispatch: &Callback<SessionMessage>) -> Html {
 }
 
 fn results(sweep: &SweepJob, dispatch: &Callback<SessionMessage>) -> Html {
-    let SweepJob { wanted, tally, .. } = sweep;
-    let state = match (sweep.running, tally.runs == *wanted) {
+    let SweepJob { wanted: seed_count, tally, .. } = sweep;
+    let status_text = match (sweep.running, tally.runs == *seed_count) {
         (true, _) => "running",
         (false, true) => "done",
         (false, false) => "stopped",
@@ -58,15 +58,15 @@ fn results(sweep: &SweepJob, dispatch: &Callback<SessionMessage>) -> Html {
     html! {
         <>
             <h3>{ format!("{}: {}", sweep.job.entry.card.name, sweep.title) }</h3>
-            <progress max={wanted.to_string()} value={tally.runs.to_string()} aria-label="Progress of the sweep"></progress>
-            <p class="hint" role="status">{ format!("{} of {wanted} runs, {state}{workers_note}.", tally.runs) }</p>
+            <progress max={seed_count.to_string()} value={tally.runs.to_string()} aria-label="Progress of the sweep"></progress>
+            <p class="hint" role="status">{ format!("{} of {seed_count} runs, {status_text}{workers_note}.", tally.runs) }</p>
             if tally.runs > 0 {
                 <div class="sweep-sums">
                     <section><h4>{ "How the runs ended" }</h4>{ outcome_counts(sweep) }</section>
                     { histogram("Messages sent", tally.messages.distribution(), |messages| messages.to_string()) }
                     { histogram("Time to the first decision", tally.decided.distribution(), format_time) }
-                    for (info, reached) in property_names(sweep).into_iter().zip(&tally.reached) {
-                        { histogram(&format!("Time until “{info}”"), reached.distribution(), format_time) }
+                    for (property_name, reached) in property_names(sweep).into_iter().zip(&tally.reached) {
+                        { histogram(&format!("Time until “{property_name}”"), reached.distribution(), format_time) }
                     }
                 </div>
                 { table(sweep, dispatch) }
@@ -85,7 +85,7 @@ fn property_names(sweep: &SweepJob) -> Vec<String> {
 }
 
 /// Final status as icon and word.
-fn status(status: FinalStatus) -> Html {
+fn status_label(status: FinalStatus) -> Html {
     let (glyph, hue) = match status {
         FinalStatus::Holds | FinalStatus::Reached => (GlyphKind::LampOk, Hue::Green),
         FinalStatus::Blocked => (GlyphKind::Pause, Hue::Amber),
@@ -98,10 +98,11 @@ fn status(status: FinalStatus) -> Html {
 /// Runs by their worst property, and then property by property where not all runs agree.
 fn outcome_counts(sweep: &SweepJob) -> Html {
     let counts = |name: &str, counts: &[u32; 5]| {
-        let some: Vec<_> = FinalStatus::ALL.into_iter().zip(*counts).filter(|(_, count)| *count > 0).collect();
+        let nonzero_counts: Vec<_> =
+            FinalStatus::ALL.into_iter().zip(*counts).filter(|(_, count)| *count > 0).collect();
         html! {
             <tr><th scope="row">{ name.to_owned() }</th>
-                <td>for (each, count) in some { <span class="count">{ status(each) }{ " " }{ count }</span> }</td>
+                <td>for (final_status, count) in nonzero_counts { <span class="count">{ status_label(final_status) }{ " " }{ count }</span> }</td>
             </tr>
         }
     };
@@ -109,7 +110,7 @@ fn outcome_counts(sweep: &SweepJob) -> Html {
         <>
         <table class="state"><tbody>
             { counts("all in all", &sweep.tally.standings) }
-            for (name, counted) in property_names(sweep).into_iter().zip(&sweep.tally.properties) { { counts(&name, counted) } }
+            for (name, status_counts) in property_names(sweep).into_iter().zip(&sweep.tally.properties) { { counts(&name, status_counts) } }
         </tbody></table>
         for (name, why) in sweep.reasons_not_promised() { <p>{ format!("“{name}” is not promised here: {why}.") }</p> }
         </>
@@ -120,61 +121,65 @@ fn outcome_counts(sweep: &SweepJob) -> Html {
 const HISTOGRAM_WIDTH: u32 = 240;
 const HISTOGRAM_HEIGHT: u32 = 56;
 
-fn histogram(what: &str, distribution: Option<Distribution>, format_value: fn(u64) -> String) -> Html {
-    let Some(Distribution { values, min, quartiles, max, first, width, bins }) = distribution else { return html! {} };
+fn histogram(title: &str, distribution: Option<Distribution>, format_value: fn(u64) -> String) -> Html {
+    let Some(Distribution { values: run_count, min, quartiles, max, first: first_bin_start, width: bin_width, bins }) =
+        distribution
+    else {
+        return html! {};
+    };
     let [lower, median, upper] = quartiles.map(format_value);
     let summary =
         format!("least {}, quartiles {lower}, {median}, {upper}, most {}", format_value(min), format_value(max));
     let max_count = bins.iter().copied().max().unwrap_or(1);
     // A bar is at most an eighth of the width, however few bins there are.
-    let step = HISTOGRAM_WIDTH / (bins.len() as u32).max(8);
+    let bar_pitch = HISTOGRAM_WIDTH / (bins.len() as u32).max(8);
     let bar = |(index, count): (usize, &u32)| {
         let bar_height = (u64::from(*count) * u64::from(HISTOGRAM_HEIGHT)).div_ceil(u64::from(max_count)) as u32;
-        let from = first + index as u64 * width;
+        let bin_start = first_bin_start + index as u64 * bin_width;
         html! {
-            <rect x={(index as u32 * step).to_string()} y={(HISTOGRAM_HEIGHT - bar_height).to_string()} width={(step - 1).to_string()} height={bar_height.to_string()}>
-                <title>{ format!("{count} from {}", format_value(from)) }</title>
+            <rect x={(index as u32 * bar_pitch).to_string()} y={(HISTOGRAM_HEIGHT - bar_height).to_string()} width={(bar_pitch - 1).to_string()} height={bar_height.to_string()}>
+                <title>{ format!("{count} from {}", format_value(bin_start)) }</title>
             </rect>
         }
     };
     html! {
         <figure>
-            <h4>{ what.to_owned() }</h4>
-            <svg class="histogram" viewBox={format!("0 0 {HISTOGRAM_WIDTH} {HISTOGRAM_HEIGHT}")} role="img" aria-label={format!("{what}: {summary}")}>
-                for each in bins.iter().enumerate().map(bar) { { each } }
+            <h4>{ title.to_owned() }</h4>
+            <svg class="histogram" viewBox={format!("0 0 {HISTOGRAM_WIDTH} {HISTOGRAM_HEIGHT}")} role="img" aria-label={format!("{title}: {summary}")}>
+                for bar_element in bins.iter().enumerate().map(bar) { { bar_element } }
             </svg>
-            <div class="ends" aria-hidden="true"><span>{ format_value(first) }</span><span>{ format_value(first + bins.len() as u64 * width) }</span></div>
-            <figcaption>{ format!("{values} runs: {summary}") }</figcaption>
+            <div class="ends" aria-hidden="true"><span>{ format_value(first_bin_start) }</span><span>{ format_value(first_bin_start + bins.len() as u64 * bin_width) }</span></div>
+            <figcaption>{ format!("{run_count} runs: {summary}") }</figcaption>
         </figure>
     }
 }
 
 fn table(sweep: &SweepJob, dispatch: &Callback<SessionMessage>) -> Html {
-    let head = |name: &'static str, order: SweepSorting| {
+    let column_header = |name: &'static str, order: SweepSorting| {
         let sorted = sweep.order == order;
         let direction = if order == SweepSorting::Seed { "ascending" } else { "descending" };
         html! {
             <th scope="col" aria-sort={sorted.then_some(direction)}>
-                <button type="button" onclick={send_on_click(dispatch, SweepMessage::Sort(order))}>{ name }{ if sorted { " ▾" } else { "" } }</button>
+                <button type="button" onclick={on_click_send_sweep(dispatch, SweepMessage::Sort(order))}>{ name }{ if sorted { " ▾" } else { "" } }</button>
             </th>
         }
     };
-    let (rows, more) = sweep.rows();
+    let (rows, hidden_count) = sweep.rows();
     html! {
         <>
             <table class="runs">
                 <caption>{ "The runs. A seed opens its run; + stands where a run was stopped, not over." }</caption>
                 <thead><tr>
-                    { head("Seed", SweepSorting::Seed) }
-                    { head("Outcome", SweepSorting::Outcome) }
-                    { head("Messages", SweepSorting::Messages) }
-                    { head("Decision", SweepSorting::Decision) }
-                    { head("Events", SweepSorting::Events) }
+                    { column_header("Seed", SweepSorting::Seed) }
+                    { column_header("Outcome", SweepSorting::Outcome) }
+                    { column_header("Messages", SweepSorting::Messages) }
+                    { column_header("Decision", SweepSorting::Decision) }
+                    { column_header("Events", SweepSorting::Events) }
                 </tr></thead>
                 <tbody>for outcome in rows { { row(outcome, dispatch) } }</tbody>
             </table>
-            if more > 0 {
-                { text_button(dispatch, SessionMessage::Sweep(SweepMessage::MoreRows), "boxed", html! { format!("Show more of {more}") }) }
+            if hidden_count > 0 {
+                { text_button(dispatch, SessionMessage::Sweep(SweepMessage::MoreRows), "boxed", html! { format!("Show more of {hidden_count}") }) }
             }
         </>
     }
@@ -184,8 +189,8 @@ fn row(outcome: &RunOutcome, dispatch: &Callback<SessionMessage>) -> Html {
     html! {
         <tr key={outcome.seed}>
             <td><button type="button" class="boxed" aria-label={format!("Open the run with seed {}", outcome.seed)}
-                onclick={send_on_click(dispatch, SweepMessage::Open(outcome.seed))}>{ outcome.seed }</button></td>
-            <td>{ status(outcome.standing()) }</td>
+                onclick={on_click_send_sweep(dispatch, SweepMessage::Open(outcome.seed))}>{ outcome.seed }</button></td>
+            <td>{ status_label(outcome.standing()) }</td>
             <td>{ outcome.messages }</td>
             <td>{ outcome.decided.map_or("–".to_owned(), |moment| format_time(moment.at.0)) }</td>
             <td>{ outcome.events }{ if outcome.over { "" } else { " +" } }</td>

@@ -5,46 +5,46 @@ use yew::prelude::*;
 use super::on_choose;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::{
-    BranchMessage, MilestoneView, PlaybackMessage, SessionMessage, Shown, TouchChoice, ViewMessage, WatchView,
+    BranchMessage, MenuChoice, MilestoneView, PlaybackMessage, SessionMessage, Shown, ViewMessage, WatchView,
 };
 use crate::ui::calm::playback_button;
-use crate::ui::layout::header::emit;
+use crate::ui::layout::header::on_click_send;
 use crate::ui::widgets::icon::{icon, sized_icon};
 use crate::ui::widgets::menu;
 
 /// Speeds on offer, by their indices in [`SPEEDS`](crate::session::SPEEDS), with their names.
 const WATCHED_SPEEDS: [(usize, &str); 4] = [(1, "½×"), (2, "1×"), (3, "2×"), (4, "4×")];
 
-pub fn footer(session: &Shown, view: &WatchView, dispatch: &Callback<SessionMessage>) -> Html {
+pub fn footer(shown: &Shown, view: &WatchView, dispatch: &Callback<SessionMessage>) -> Html {
     html! {
         <footer class="foot watch-foot">
             <div class="foot-next">
                 if view.can_undo {
-                    <button key="undo" type="button" class="wide" onclick={emit(dispatch, BranchMessage::Undo)}>{ icon(GlyphKind::IconBack) }{ "Undo" }</button>
+                    <button key="undo" type="button" class="wide" onclick={on_click_send(dispatch, BranchMessage::Undo)}>{ icon(GlyphKind::IconBack) }{ "Undo" }</button>
                 }
-                if session.pseudocode().iter().any(|(_, lines)| !lines.is_empty()) {
-                    <button key="code" type="button" class="wide only-wide" aria-pressed={session.view.looks.code.to_string()}
-                        onclick={emit(dispatch, ViewMessage::ToggleCode)}>{ "Pseudocode" }</button>
+                if shown.pseudocode().iter().any(|(_, lines)| !lines.is_empty()) {
+                    <button key="code" type="button" class="wide only-wide" aria-pressed={shown.view.looks.code.to_string()}
+                        onclick={on_click_send(dispatch, ViewMessage::ToggleCode)}>{ "Pseudocode" }</button>
                 }
-                { what_if_menu(session, dispatch) }
+                { what_if_menu(shown, dispatch) }
             </div>
-            <div class="foot-time">{ transport(session, dispatch) }{ story_timeline(view, dispatch) }</div>
+            <div class="foot-time">{ playback_controls(shown, dispatch) }{ story_timeline(view, dispatch) }</div>
         </footer>
     }
 }
 
-pub fn transport(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
+pub fn playback_controls(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
     let button =
         |message, class, label, disabled, glyph| playback_button(dispatch, message, class, label, disabled, glyph);
-    let at_start = session.playback.event == 0;
-    let (play_glyph, label) = match session.playback.playing {
+    let at_start = shown.playback.event == 0;
+    let (play_glyph, label) = match shown.playback.playing {
         true => (GlyphKind::IconPause, "Pause"),
         false => (GlyphKind::IconPlay, "Play to what matters next"),
     };
     html! {
         <>
-            if session.playback.playing {
-                { speed_button(session, dispatch) }
+            if shown.playback.playing {
+                { speed_button(shown, dispatch) }
             } else {
                 { button(PlaybackMessage::Start, "go only-wide", "To the start", at_start, GlyphKind::IconStart) }
             }
@@ -56,49 +56,51 @@ pub fn transport(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
 }
 
 /// Speed while the run plays. Each press takes the next one.
-fn speed_button(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
-    let index = session.view.speed;
-    let (name, next) = match WATCHED_SPEEDS.iter().position(|(speed, _)| *speed == index) {
-        Some(at) => (WATCHED_SPEEDS[at].1, WATCHED_SPEEDS[(at + 1) % WATCHED_SPEEDS.len()].0),
+fn speed_button(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
+    let speed_index = shown.view.speed;
+    let (name, next_speed) = match WATCHED_SPEEDS.iter().position(|(speed, _)| *speed == speed_index) {
+        Some(offered_index) => {
+            (WATCHED_SPEEDS[offered_index].1, WATCHED_SPEEDS[(offered_index + 1) % WATCHED_SPEEDS.len()].0)
+        }
         None => ("…×", WATCHED_SPEEDS[1].0),
     };
     let label = format!("Speed: {name}. Press for the next one");
     html! {
-        <button type="button" class="go only-wide" aria-label={label.clone()} title={label} onclick={emit(dispatch, PlaybackMessage::SetSpeed(next))}>{ name }</button>
+        <button type="button" class="go only-wide" aria-label={label.clone()} title={label} onclick={on_click_send(dispatch, PlaybackMessage::SetSpeed(next_speed))}>{ name }</button>
     }
 }
 
 /// The marks of the story on a line. Those ahead of the playhead have no label.
 pub fn story_timeline(view: &WatchView, dispatch: &Callback<SessionMessage>) -> Html {
     let original = view.original.as_ref();
-    let mark = |(index, mark): (usize, &MilestoneView)| {
-        let class = classes!("mark", mark.is_past.then_some("past"), mark.is_current.then_some("here"));
-        let label = if mark.is_past { mark.label.clone() } else { "what comes next".to_owned() };
+    let milestone = |(index, milestone): (usize, &MilestoneView)| {
+        let class = classes!("mark", milestone.is_past.then_some("past"), milestone.is_current.then_some("here"));
+        let label = if milestone.is_past { milestone.label.clone() } else { "what comes next".to_owned() };
         html! {
-            <li key={mark.event} {class}>
-                <button type="button" aria-label={label.clone()} title={label} aria-current={mark.is_current.then_some("step")}
-                    onclick={emit(dispatch, PlaybackMessage::Seek(mark.event))}>
-                    if mark.is_past && !mark.is_current && mark.event > 0 { { sized_icon(mark.glyph, 16, "") } } else { <i></i> }
+            <li key={milestone.event} {class}>
+                <button type="button" aria-label={label.clone()} title={label} aria-current={milestone.is_current.then_some("step")}
+                    onclick={on_click_send(dispatch, PlaybackMessage::Seek(milestone.event))}>
+                    if milestone.is_past && !milestone.is_current && milestone.event > 0 { { sized_icon(milestone.glyph, 16, "") } } else { <i></i> }
                 </button>
-                <span aria-hidden="true">{ mark.label.clone() }</span>
+                <span aria-hidden="true">{ milestone.label.clone() }</span>
                 // The button back to the original run is at the last mark that both runs share.
                 if let Some(original) = original.filter(|original| original.last_shared_index == index) {
                     <button type="button" class="as-it-was" title="Show the run as it was"
-                        onclick={emit(dispatch, BranchMessage::Switch(original.branch))}>{ original.label.clone() }</button>
+                        onclick={on_click_send(dispatch, BranchMessage::Switch(original.branch))}>{ original.label.clone() }</button>
                 }
             </li>
         }
     };
     html! {
         <ol class={classes!("story", original.map(|_| "has-original"))} aria-label="What matters in this run">
-            { for view.milestones.iter().enumerate().map(mark) }
+            { for view.milestones.iter().enumerate().map(milestone) }
         </ol>
     }
 }
 
 /// Menu of the changes that concern the whole run.
-fn what_if_menu(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
-    let list = |(name, choices): (&'static str, Vec<TouchChoice>)| {
+fn what_if_menu(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
+    let choice_group = |(name, choices): (&'static str, Vec<MenuChoice>)| {
         html! {
             <li key={name}>
                 <b>{ name }</b>
@@ -113,7 +115,7 @@ fn what_if_menu(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
     html! {
         <details key="what-if" class="reason what-if" onkeydown={|event: KeyboardEvent| if event.key() == "Escape" { menu::close_enclosing(&event) }}>
             <summary class="wide boxed">{ "What if…?" }</summary>
-            <ul class="what-if-list" onclick={|event: MouseEvent| menu::close_enclosing(&event)}>{ for session.what_if_choices().into_iter().map(list) }</ul>
+            <ul class="what-if-list" onclick={|event: MouseEvent| menu::close_enclosing(&event)}>{ for shown.what_if_choices().into_iter().map(choice_group) }</ul>
         </details>
     }
 }

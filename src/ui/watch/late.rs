@@ -7,7 +7,7 @@ use crate::lab::TOO_LATE_BADGE;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::{LabMessage, PlaybackMessage, SessionMessage, TooLateMessage, TooLateView};
 use crate::ui::browser::browser;
-use crate::ui::layout::header::emit;
+use crate::ui::layout::header::on_click_send;
 use crate::ui::widgets::icon::icon;
 
 const SLIDER_ID: &str = "late-step";
@@ -31,8 +31,8 @@ impl Component for TooLateStrip {
         TooLateStrip
     }
 
-    fn changed(&mut self, ctx: &Context<Self>, before: &Props) -> bool {
-        if ctx.props().is_presenting != before.is_presenting {
+    fn changed(&mut self, ctx: &Context<Self>, old_props: &Props) -> bool {
+        if ctx.props().is_presenting != old_props.is_presenting {
             focus_slider();
         }
         true
@@ -58,29 +58,29 @@ impl Component for TooLateStrip {
                 }
             })
         };
-        let (now, (first, last)) = (view.playhead, view.event_range);
+        let (playhead, (first_event, last_event)) = (view.playhead, view.event_range);
         let oninput = dispatch.reform(move |event: InputEvent| {
             let step = browser::field_number(&event);
-            PlaybackMessage::Seek(step.unwrap_or(now)).into()
+            PlaybackMessage::Seek(step.unwrap_or(playhead)).into()
         });
-        let choice = |(index, (name, message)): (usize, &(String, SessionMessage))| {
+        let choice_button = |(index, (name, message)): (usize, &(String, SessionMessage))| {
             html! {
                 <button key={name.clone()} type="button" class={if index == 0 { "primary" } else { "boxed" }}
-                    aria-keyshortcuts={(index + 1).to_string()} onclick={emit(dispatch, message.clone())}>{ name.clone() }</button>
+                    aria-keyshortcuts={(index + 1).to_string()} onclick={on_click_send(dispatch, message.clone())}>{ name.clone() }</button>
             }
         };
         html! {
             <section class="late" aria-label="When was it too late?" {onkeydown}>
                 <div class="late-curve">
                     <p aria-hidden="true">{ view.playhead_caption.clone() }</p>
-                    if !view.violation_percents.is_empty() { { curve(view) } }
+                    if !view.violation_percents.is_empty() { { violation_curve(view) } }
                     <input key="step" id={SLIDER_ID} type="range" aria-label="Step" aria-valuetext={view.playhead_caption.clone()}
-                        min={first.to_string()} max={last.to_string()} value={now.to_string()} {oninput} />
+                        min={first_event.to_string()} max={last_event.to_string()} value={playhead.to_string()} {oninput} />
                 </div>
                 <div class="late-words">
                     <p role="status"><b>{ "When was it too late?" }if view.is_solved { { " Understood." } }</b>{ view.sentence.clone() }</p>
-                    <div>{ for view.choices.iter().enumerate().map(choice) }</div>
-                    <button type="button" aria-label="Close" onclick={emit(dispatch, TooLateMessage::Close)}>{ icon(GlyphKind::IconClose) }</button>
+                    <div>{ for view.choices.iter().enumerate().map(choice_button) }</div>
+                    <button type="button" aria-label="Close" onclick={on_click_send(dispatch, TooLateMessage::Close)}>{ icon(GlyphKind::IconClose) }</button>
                 </div>
             </section>
         }
@@ -108,17 +108,17 @@ fn key_message(view: &TooLateView, event: &KeyboardEvent, is_presenting: bool) -
 }
 
 /// The curve with its scale. Its units are steps across and per cent down.
-fn curve(view: &TooLateView) -> Html {
-    let (first, last) = view.event_range;
-    let corners: String =
+fn violation_curve(view: &TooLateView) -> Html {
+    let (first_event, last_event) = view.event_range;
+    let points: String =
         view.violation_percents.iter().map(|(event, percent)| format!(" {event} {}", 100 - percent)).collect();
     html! {
         <>
             <small aria-hidden="true"><span>{ "all" }</span><span>{ "half" }</span><span>{ "none" }</span></small>
-            <svg viewBox={format!("{first} 0 {} 100", (last - first).max(1))} preserveAspectRatio="none" aria-hidden="true">
-                <path class="late-area" d={format!("M{corners}V100H{first}Z")} />
-                <path class="late-half" d={format!("M{first} 50H{last}")} />
-                <path class="late-line" d={format!("M{corners}")} />
+            <svg viewBox={format!("{first_event} 0 {} 100", (last_event - first_event).max(1))} preserveAspectRatio="none" aria-hidden="true">
+                <path class="late-area" d={format!("M{points}V100H{first_event}Z")} />
+                <path class="late-half" d={format!("M{first_event} 50H{last_event}")} />
+                <path class="late-line" d={format!("M{points}")} />
                 if let Some(event) = view.too_late_event { <path class="late-from" d={format!("M{event} 0V100")} /> }
             </svg>
         </>

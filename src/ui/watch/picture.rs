@@ -22,34 +22,34 @@ pub fn continue_button_id(index: usize) -> String {
 }
 
 /// Sets the picture options for a watched run, with space for its buttons.
-pub fn set_picture_options(session: &Shown, options: &mut Options) {
-    session.add_watch_options(options);
+pub fn set_picture_options(shown: &Shown, options: &mut Options) {
+    shown.add_watch_options(options);
     let button_space = match options.screen {
         Screen::Phone => PHONE_BUTTONS_HEIGHT,
         Screen::Room => 0.0,
         Screen::Laptop if browser::matches_media(SMALL_WINDOW_QUERY) => 0.0,
         Screen::Laptop | Screen::Card => BUTTONS_WIDTH,
     };
-    options.now_panel.iter_mut().for_each(|now| now.buttons_width = button_space);
+    options.now_panel.iter_mut().for_each(|panel| panel.buttons_width = button_space);
 }
 
 /// Boxes of the buttons that continue the run, by element id.
-pub fn button_rects(session: &Shown, layout: &Layout, (width, height): (f32, f32)) -> Vec<(String, Rect)> {
-    let continuations = session.suggestions();
-    if continuations.is_empty() {
+pub fn button_rects(shown: &Shown, layout: &Layout, (width, height): (f32, f32)) -> Vec<(String, Rect)> {
+    let suggestions = shown.suggestions();
+    if suggestions.is_empty() {
         return Vec::new();
     }
     if layout.is_vertical() {
-        let slot_width = (width - 32.0 + 8.0) / continuations.len() as f32;
+        let slot_width = (width - 32.0 + 8.0) / suggestions.len() as f32;
         let rect = |n: usize| {
             Rect::new(16.0 + n as f32 * slot_width, height - PHONE_BUTTONS_HEIGHT + 8.0, slot_width - 8.0, 60.0)
         };
-        return (0..continuations.len()).map(|n| (continue_button_id(n), rect(n))).collect();
+        return (0..suggestions.len()).map(|n| (continue_button_id(n), rect(n))).collect();
     }
-    let lane = continuations.iter().find_map(|way| way.process).unwrap_or(ProcessId(0));
-    let buttons = layout.buttons(lane, continuations.len());
+    let lane = suggestions.iter().find_map(|suggestion| suggestion.process).unwrap_or(ProcessId(0));
+    let buttons = layout.buttons(lane, suggestions.len());
     // Where there are several, each has a second line that explains it.
-    let extra_height = if continuations.len() > 1 { 14.0 } else { 0.0 };
+    let extra_height = if suggestions.len() > 1 { 14.0 } else { 0.0 };
     let taller = |button: Rect| Rect::centred(button.centre(), button.w, button.h + extra_height);
     buttons.into_iter().enumerate().map(|(n, button)| (continue_button_id(n), taller(button))).collect()
 }

@@ -14,16 +14,16 @@ thread_local! {
     static GLOSSARY_REQUESTED: Cell<bool> = const { Cell::new(false) };
 }
 
-pub fn sentence_heading(session: &Shown, text: String, dispatch: &Callback<SessionMessage>) -> Html {
-    let glossary = session.view.glossary;
+pub fn sentence_heading(shown: &Shown, text: String, dispatch: &Callback<SessionMessage>) -> Html {
+    let glossary = shown.view.glossary;
     if !GLOSSARY_REQUESTED.replace(true) && glossary.concepts().next().is_none() {
         fetch_glossary(dispatch.clone());
     }
-    let piece = |(words, concept): Piece<'_>| match concept.filter(|_| session.view.presenting.is_none()) {
+    let piece = |(piece_text, concept): Piece<'_>| match concept.filter(|_| shown.view.presenting.is_none()) {
         Some(concept) => html! {
-            <dfn tabindex="0" aria-description={concept.meaning} onkeydown={blur_on_escape}>{ words.to_owned() }</dfn>
+            <dfn tabindex="0" aria-description={concept.meaning} onkeydown={blur_on_escape}>{ piece_text.to_owned() }</dfn>
         },
-        None => html! { { words.to_owned() } },
+        None => html! { { piece_text.to_owned() } },
     };
     html! { <h1>{ for glossary.terms(&text).into_iter().map(piece) }</h1> }
 }

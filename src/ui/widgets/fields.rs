@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use crate::session::{FieldControl, FieldId, FieldView, GroupView, SelectionMessage, SessionMessage};
 use crate::ui::browser::browser;
-use crate::ui::layout::header::emit;
+use crate::ui::layout::header::on_click_send;
 use crate::ui::layout::side::action_button;
 
 /// Change handler that sends the message made of the field's text.
@@ -16,19 +16,19 @@ pub fn on_change<M: Into<SessionMessage>>(
     dispatch.reform(move |event: Event| message(browser::field_text(&event)).into())
 }
 
-/// A group that folds, with `inside` under its fields.
-pub fn group(view: &GroupView, dispatch: &Callback<SessionMessage>, open: bool, inside: Html) -> Html {
+/// A group that folds, with `extra_content` under its fields.
+pub fn group(view: &GroupView, dispatch: &Callback<SessionMessage>, open: bool, extra_content: Html) -> Html {
     html! {
         <details class="fold" {open}>
             <summary><b>{ view.name }</b><span>{ view.state.clone() }</span></summary>
             if !view.hint.is_empty() { <p class="hint">{ view.hint }</p> }
             { fields(&view.fields, dispatch) }
-            { inside }
+            { extra_content }
             if !view.acts.is_empty() {
                 <div class="verbs">
                     for action in view.acts.iter() { { action_button(action, dispatch) } }
                 </div>
-                if let Some(why) = view.acts.iter().find_map(|action| action.refused.clone()) { <p class="hint">{ why }</p> }
+                if let Some(refusal) = view.acts.iter().find_map(|action| action.refused.clone()) { <p class="hint">{ refusal }</p> }
             }
         </details>
     }
@@ -43,11 +43,11 @@ pub fn fields(views: &[FieldView], dispatch: &Callback<SessionMessage>) -> Html 
 }
 
 pub fn field(view: &FieldView, dispatch: &Callback<SessionMessage>) -> Html {
-    let (own_dispatch, id) = (dispatch.clone(), view.id());
+    let (change_dispatch, id) = (dispatch.clone(), view.id());
     let control = match &view.control {
         FieldControl::Number { value, fraction } => {
             let onchange = Callback::from(move |event: Event| {
-                own_dispatch.emit(SessionMessage::Field(id, browser::field_text(&event)));
+                change_dispatch.emit(SessionMessage::Field(id, browser::field_text(&event)));
             });
             let step = if *fraction { "any" } else { "1" };
             html! { <input class="field" type="number" {step} value={value.clone()} {onchange} /> }
@@ -55,7 +55,7 @@ pub fn field(view: &FieldView, dispatch: &Callback<SessionMessage>) -> Html {
         FieldControl::Choice { options, chosen } => {
             let onchange = Callback::from(move |event: Event| {
                 if let Some(select) = event.target_dyn_into::<HtmlSelectElement>() {
-                    own_dispatch.emit(SessionMessage::Field(id, select.value()));
+                    change_dispatch.emit(SessionMessage::Field(id, select.value()));
                 }
             });
             html! {
@@ -75,8 +75,8 @@ pub fn field(view: &FieldView, dispatch: &Callback<SessionMessage>) -> Html {
                 <div class="many" role="group" aria-label={view.name.clone()}>
                     <span>{ view.name.clone() }</span>
                     <div class="seg">
-                        for (process, on) in processes.iter() {
-                            <button type="button" aria-pressed={on.to_string()} onclick={emit(dispatch, message(*process))}>{ process.to_string() }</button>
+                        for (process, is_chosen) in processes.iter() {
+                            <button type="button" aria-pressed={is_chosen.to_string()} onclick={on_click_send(dispatch, message(*process))}>{ process.to_string() }</button>
                         }
                     </div>
                     <small>{ view.meaning }</small>

@@ -24,7 +24,7 @@ pub fn coloured_icon(kind: GlyphKind, hue: Hue) -> Html {
 pub fn sized_icon(kind: GlyphKind, size: u32, class: &'static str) -> Html {
     // Every render needs some fifty icons, and they never change.
     ICON_CACHE
-        .with_borrow_mut(|drawn| drawn.get_or_insert_with((kind, size, class), || draw(kind, size, class)).clone())
+        .with_borrow_mut(|cache| cache.get_or_insert_with((kind, size, class), || draw(kind, size, class)).clone())
 }
 
 thread_local! {
@@ -105,14 +105,14 @@ fn draw_items(rest: &mut std::slice::Iter<'_, DrawItem>) -> Html {
                     text-anchor="middle">{ text.text.clone() }</text>
             },
             DrawItem::Push(ItemGroup::Opacity(opacity)) => html! { <g opacity={svg_number(*opacity)}>{ draw_items(rest) }</g> },
-            DrawItem::Push(ItemGroup::Shift(by)) => {
-                html! { <g transform={format!("translate({} {})", svg_number(by.x), svg_number(by.y))}>{ draw_items(rest) }</g> }
+            DrawItem::Push(ItemGroup::Shift(offset)) => {
+                html! { <g transform={format!("translate({} {})", svg_number(offset.x), svg_number(offset.y))}>{ draw_items(rest) }</g> }
             }
             // An element of its own shows nothing outside its box.
             DrawItem::Push(ItemGroup::Clip(clip)) => {
                 let [x, y, width, height] = [clip.x, clip.y, clip.w, clip.h].map(svg_number);
-                let view = format!("{x} {y} {width} {height}");
-                html! { <svg {x} {y} {width} {height} viewBox={view}>{ draw_items(rest) }</svg> }
+                let view_box = format!("{x} {y} {width} {height}");
+                html! { <svg {x} {y} {width} {height} viewBox={view_box}>{ draw_items(rest) }</svg> }
             }
             DrawItem::Pop => break,
         });

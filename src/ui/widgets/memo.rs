@@ -57,6 +57,6 @@ pub fn is_diagram_only(message: &SessionMessage) -> bool {
 }
 
 /// Whether the text may skip this frame. `elapsed_ms`: time since its last update.
-pub fn is_too_fast_to_read(session: &Shown, elapsed_ms: f64) -> bool {
-    session.playback.playing && SPEEDS[session.view.speed] > MAX_LEGIBLE_SPEED && elapsed_ms < TEXT_UPDATE_MS
+pub fn is_too_fast_to_read(shown: &Shown, elapsed_ms: f64) -> bool {
+    shown.playback.playing && SPEEDS[shown.view.speed] > MAX_LEGIBLE_SPEED && elapsed_ms < TEXT_UPDATE_MS
 }

@@ -8,9 +8,9 @@ use crate::model::ProcessId;
 const MAX_BUTTON_CHARS: usize = 28;
 
 /// Is there to be a list, because buttons for all processes would take too much room?
-pub fn is_needed(count: u16, max_buttons: u16) -> bool {
-    let letters = |process: ProcessId| process.to_string().chars().count();
-    count > max_buttons || ProcessId::all(count).map(letters).sum::<usize>() > MAX_BUTTON_CHARS
+pub fn is_needed(process_count: u16, max_buttons: u16) -> bool {
+    let name_length = |process: ProcessId| process.to_string().chars().count();
+    process_count > max_buttons || ProcessId::all(process_count).map(name_length).sum::<usize>() > MAX_BUTTON_CHARS
 }
 
 /// A component, so that a step does not compare hundreds of options with themselves.

@@ -15,23 +15,23 @@ pub fn show(tooltip: &HtmlElement, text: &str, event: Option<&MouseEvent>) {
     tooltip.set_text_content(Some(text));
     let style = tooltip.style();
     // These properties always exist; a browser that refused them would only misplace the tooltip.
-    let set = |name: &str, value: &str| _ = style.set_property(name, value);
-    let Some(event) = event.filter(|_| !text.is_empty()) else { return set("visibility", "hidden") };
+    let set_style = |name: &str, value: &str| _ = style.set_property(name, value);
+    let Some(event) = event.filter(|_| !text.is_empty()) else { return set_style("visibility", "hidden") };
     let window = web_sys::window();
-    let inner = |size: Option<JsValue>| size.and_then(|size| size.as_f64()).unwrap_or(1000.0);
-    let width = inner(window.as_ref().and_then(|window| window.inner_width().ok()));
-    let height = inner(window.as_ref().and_then(|window| window.inner_height().ok()));
+    let size_or_default = |size: Option<JsValue>| size.and_then(|size| size.as_f64()).unwrap_or(1000.0);
+    let window_width = size_or_default(window.as_ref().and_then(|window| window.inner_width().ok()));
+    let window_height = size_or_default(window.as_ref().and_then(|window| window.inner_height().ok()));
     let (x, y) = (f64::from(event.client_x()), f64::from(event.client_y()));
     let (tooltip_width, tooltip_height) = (f64::from(tooltip.offset_width()), f64::from(tooltip.offset_height()));
-    let left = if x > 0.6 * width { x - POINTER_OFFSET.0 - tooltip_width } else { x + POINTER_OFFSET.0 };
-    let top = if y + POINTER_OFFSET.1 + tooltip_height + EDGE_MARGIN > height {
+    let left = if x > 0.6 * window_width { x - POINTER_OFFSET.0 - tooltip_width } else { x + POINTER_OFFSET.0 };
+    let top = if y + POINTER_OFFSET.1 + tooltip_height + EDGE_MARGIN > window_height {
         y - POINTER_OFFSET.1 - tooltip_height
     } else {
         y + POINTER_OFFSET.1
     };
-    let left = left.min(width - tooltip_width - EDGE_MARGIN).max(EDGE_MARGIN);
-    set("transform", &format!("translate({left}px, {}px)", top.max(EDGE_MARGIN)));
-    set("visibility", "visible");
+    let left = left.min(window_width - tooltip_width - EDGE_MARGIN).max(EDGE_MARGIN);
+    set_style("transform", &format!("translate({left}px, {}px)", top.max(EDGE_MARGIN)));
+    set_style("visibility", "visible");
 }
 
 /// Whether the mark under the pointer stays where it is after this message.

@@ -11,24 +11,24 @@ use crate::session::{CheckJob, CheckMessage, CheckProgress, CheckTask, RunningCh
 use crate::ui::browser::browser;
 
 /// Time between two reports of progress, ms.
-const REPORT_MS: f64 = 150.0;
+const REPORT_INTERVAL_MS: f64 = 150.0;
 /// Length of a slice of work in the page's own thread, ms: half a frame.
 const SLICE_MS: f64 = 8.0;
 
 thread_local! {
-    static RUNNING: RefCell<Option<RunningCheck>> = const { RefCell::new(None) };
+    static RUNNING_CHECK: RefCell<Option<RunningCheck>> = const { RefCell::new(None) };
 }
 
 /// In a worker: takes the task of a search. Returns whether it could be read.
 pub fn prepare(task: &str) -> bool {
     let running = CheckTask::begin(task).ok();
-    RUNNING.set(running);
-    RUNNING.with_borrow(Option::is_some)
+    RUNNING_CHECK.set(running);
+    RUNNING_CHECK.with_borrow(Option::is_some)
 }
 
 /// In a worker: searches for `millis` milliseconds. Returns the progress as JSON; empty if there is nothing to do.
-pub fn work(millis: f64) -> String {
-    let progress = RUNNING.with_borrow_mut(|running| Some(running.as_mut()?.work(millis, browser::now_ms)));
+pub fn advance_search(millis: f64) -> String {
+    let progress = RUNNING_CHECK.with_borrow_mut(|running| Some(running.as_mut()?.work(millis, browser::now_ms)));
     progress.and_then(|progress| serde_json::to_string(&progress).ok()).unwrap_or_default()
 }
 
@@ -65,7 +65,7 @@ impl CheckRunner {
                 *search.worker.borrow_mut() = Some(worker);
                 search.request_work();
             }
-            None => search.work_in_page(),
+            None => search.fall_back_to_page(),
         }
         CheckRunner { check_number: number, _search: search }
     }
@@ -83,13 +83,13 @@ impl Search {
 
     fn request_work(&self) {
         if let Some(worker) = &*self.worker.borrow() {
-            worker.post_task(&[REPORT_MS]);
+            worker.post_task(&[REPORT_INTERVAL_MS]);
         }
     }
 
     fn receive(self: &Rc<Self>, answer: Option<String>) {
         let progress: Option<CheckProgress> = answer.and_then(|text| serde_json::from_str(&text).ok());
-        let Some(progress) = progress else { return self.work_in_page() };
+        let Some(progress) = progress else { return self.fall_back_to_page() };
         let is_over = progress.over;
         self.dispatch.emit(SessionMessage::Check(CheckMessage::News(self.check_number, progress)));
         if !is_over {
@@ -98,7 +98,7 @@ impl Search {
     }
 
     /// Starts again without a worker. It is dropped in a later task, because the caller may be its callback.
-    fn work_in_page(self: &Rc<Self>) {
+    fn fall_back_to_page(self: &Rc<Self>) {
         self.defer(|search| {
             search.worker.borrow_mut().take();
             match CheckTask::begin(&search.task) {
@@ -117,7 +117,7 @@ impl Search {
         self.in_page.borrow_mut().0 = Some(running);
         if !progress.over {
             self.defer(Search::run_slice);
-            if browser::now_ms() - self.reported_at.get() < REPORT_MS {
+            if browser::now_ms() - self.reported_at.get() < REPORT_INTERVAL_MS {
                 return;
             }
         }

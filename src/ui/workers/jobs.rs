@@ -24,7 +24,7 @@ pub struct BackgroundJobs {
     tool_jobs: ToolJobs,
     /// The next slice of the run that is being opened, and how many milliseconds all of them have taken.
     slice_timer: Option<Timeout>,
-    spent_ms: Rc<Cell<f64>>,
+    replay_ms: Rc<Cell<f64>>,
     /// Text of the notice, and the timer that removes it.
     notice: Option<(String, Timeout)>,
     files: PendingFiles,
@@ -36,9 +36,9 @@ pub struct ToolJobs {
     sweep_runner: Option<SweepRunner>,
     check_runner: Option<CheckRunner>,
     /// Number of changes to the person's programs and lectures that the browser has kept.
-    stored_changes: (u32, u32),
+    stored_revisions: (u32, u32),
     /// The run is presented to a room.
-    is_presenting: bool,
+    was_presenting: bool,
 }
 
 /// Time for which a notice stays, ms. A refusal stays until the next act.
@@ -62,25 +62,25 @@ impl BackgroundJobs {
         }
         self.files.fetch_wanted(&state, &dispatch);
         if state.run.opening.is_some() {
-            self.slice_timer = Some(self.next_slice(session.clone(), dispatch.clone()));
+            self.slice_timer = Some(self.schedule_replay_slice(session.clone(), dispatch.clone()));
         } else {
             self.slice_timer = None;
-            self.spent_ms.set(0.0);
+            self.replay_ms.set(0.0);
         }
     }
 
     /// Timer for the next slice of the run that is being opened. The last message of a slice goes through the page,
     /// which shows the progress and plans the next slice.
-    fn next_slice(&self, session: SharedSession, dispatch: Callback<SessionMessage>) -> Timeout {
-        let spent_ms = self.spent_ms.clone();
+    fn schedule_replay_slice(&self, session: SharedSession, dispatch: Callback<SessionMessage>) -> Timeout {
+        let spent_ms = self.replay_ms.clone();
         Timeout::new(0, move || {
-            let (before, began) = (spent_ms.get(), browser::now_ms());
+            let (earlier_ms, started_ms) = (spent_ms.get(), browser::now_ms());
             let mut worked_ms = 0.0;
             while session.borrow().run.opening.is_some() && worked_ms < SLICE_MS {
-                session.borrow_mut().update(RunMessage::Opening(OpenMessage::Go((before + worked_ms) as u32)));
-                worked_ms = browser::now_ms() - began;
+                session.borrow_mut().update(RunMessage::Opening(OpenMessage::Go((earlier_ms + worked_ms) as u32)));
+                worked_ms = browser::now_ms() - started_ms;
             }
-            spent_ms.set(before + worked_ms);
+            spent_ms.set(earlier_ms + worked_ms);
             dispatch.emit(SessionMessage::Run(RunMessage::Opening(OpenMessage::Go(spent_ms.get() as u32))));
         })
     }
@@ -99,18 +99,18 @@ fn prefetch_for_lecture(dispatch: Callback<SessionMessage>) {
 
 /// Starts the sweep and the search that the session wants, and stops what it does not want any more.
 pub fn sync_tool_jobs(jobs: &mut ToolJobs, session: &SharedSession, dispatch: &Callback<SessionMessage>) {
-    check_api::notify(session);
+    check_api::notify_subscribers(session);
     let state = session.borrow();
     let (programs, lectures) = (&state.workspace.writing.saved, &state.workspace.lectures);
-    if std::mem::replace(&mut jobs.stored_changes.0, programs.revision) != programs.revision {
+    if std::mem::replace(&mut jobs.stored_revisions.0, programs.revision) != programs.revision {
         browser::store_programs(&programs.to_json());
     }
-    if std::mem::replace(&mut jobs.stored_changes.1, lectures.revision) != lectures.revision {
+    if std::mem::replace(&mut jobs.stored_revisions.1, lectures.revision) != lectures.revision {
         browser::store_lectures(&lectures.own_to_json());
     }
     notes::sync_window(&state);
     let is_presenting = state.view.presenting.is_some();
-    if !std::mem::replace(&mut jobs.is_presenting, is_presenting) && is_presenting {
+    if !std::mem::replace(&mut jobs.was_presenting, is_presenting) && is_presenting {
         prefetch_for_lecture(dispatch.clone());
     }
     let search = state.workspace.checks.last.as_ref().filter(|check| check.running);

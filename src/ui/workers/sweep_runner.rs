@@ -27,21 +27,22 @@ const SLICE_MS: f64 = 8.0;
 const EVENTS_BETWEEN_CLOCK_READS: u32 = 200;
 
 thread_local! {
-    static JOB: RefCell<Option<SweepPlan>> = const { RefCell::new(None) };
+    static SWEEP_PLAN: RefCell<Option<SweepPlan>> = const { RefCell::new(None) };
 }
 
 /// In a worker: takes the document of a sweep. Returns whether it could be read.
-pub fn prepare(document: &str, events: u32) -> bool {
-    let job = document::open(document).and_then(|opened| SweepPlan::new(&opened.document, events, FOREVER));
-    JOB.set(job.ok());
-    JOB.with_borrow(Option::is_some)
+pub fn prepare(document: &str, max_events: u32) -> bool {
+    let plan = document::open(document).and_then(|opened| SweepPlan::new(&opened.document, max_events, FOREVER));
+    SWEEP_PLAN.set(plan.ok());
+    SWEEP_PLAN.with_borrow(Option::is_some)
 }
 
-/// In a worker: the outcomes of `count` seeds from `first` on, as rows of numbers in JSON.
-pub fn run(first: u32, count: u32) -> String {
-    let row = |job: &SweepPlan, seed: u32| job.run(seed.into()).row();
-    let rows: Vec<Vec<u64>> =
-        JOB.with_borrow(|job| job.iter().flat_map(|job| (first..first + count).map(|seed| row(job, seed))).collect());
+/// In a worker: the outcomes of `count` seeds from `first_seed` on, as rows of numbers in JSON.
+pub fn run(first_seed: u32, count: u32) -> String {
+    let row = |plan: &SweepPlan, seed: u32| plan.run(seed.into()).row();
+    let rows: Vec<Vec<u64>> = SWEEP_PLAN.with_borrow(|plan| {
+        plan.iter().flat_map(|plan| (first_seed..first_seed + count).map(|seed| row(plan, seed))).collect()
+    });
     serde_json::to_string(&rows).unwrap_or_default()
 }
 
@@ -53,7 +54,7 @@ pub struct SweepRunner {
 
 struct Pool {
     sweep_number: u32,
-    job: SweepPlan,
+    plan: SweepPlan,
     last_seed: u32,
     next_seed: Cell<u32>,
     worker_count: Cell<u32>,
@@ -80,15 +81,15 @@ struct WorkInPage {
 
 impl SweepRunner {
     pub fn start(sweep: &SweepJob, session: SharedSession, dispatch: Callback<SessionMessage>) -> SweepRunner {
-        let (number, job, last_seed) = (sweep.number, sweep.job.clone(), sweep.wanted);
-        let (next_seed, workers, members, in_page) =
+        let (number, plan, last_seed) = (sweep.number, sweep.job.clone(), sweep.wanted);
+        let (next_seed, worker_count, members, in_page) =
             (Cell::new(1), Cell::new(0), RefCell::default(), RefCell::default());
         let pool = Rc::new(Pool {
             sweep_number: number,
-            job,
+            plan,
             last_seed,
             next_seed,
-            worker_count: workers,
+            worker_count,
             session,
             dispatch,
             members,
@@ -100,13 +101,13 @@ impl SweepRunner {
                 None => break,
             }
         }
-        let workers = pool.members.borrow().len();
-        pool.worker_count.set(workers as u32);
-        if workers == 0 {
-            pool.work_in_page();
+        let worker_count = pool.members.borrow().len();
+        pool.worker_count.set(worker_count as u32);
+        if worker_count == 0 {
+            pool.fall_back_to_page();
         } else {
-            pool.send(SweepMessage::Workers { number, workers: workers as u32 });
-            (0..workers).for_each(|member| pool.assign_batch(member));
+            pool.send(SweepMessage::Workers { number, workers: worker_count as u32 });
+            (0..worker_count).for_each(|member| pool.assign_batch(member));
         }
         SweepRunner { sweep_number: number, _pool: pool }
     }
@@ -120,9 +121,9 @@ impl Pool {
     /// A worker that has been told what to run.
     fn start_worker(self: &Rc<Self>) -> Option<PoolWorker> {
         let index = self.members.borrow().len();
-        let document = self.job.document().to_json().ok()?;
+        let document = self.plan.document().to_json().ok()?;
         let pool = Rc::downgrade(self);
-        let worker = WebWorker::new(&[document.into(), self.job.events.into()], move |answer| {
+        let worker = WebWorker::new(&[document.into(), self.plan.events.into()], move |answer| {
             if let Some(pool) = pool.upgrade() {
                 pool.receive(index, &answer.get(0).as_string().unwrap_or_default(), answer.get(1).as_f64());
             }
@@ -132,32 +133,33 @@ impl Pool {
 
     /// Gives a worker its next seeds, if any are left.
     fn assign_batch(&self, index: usize) {
-        let first = self.next_seed.get();
+        let first_seed = self.next_seed.get();
         let mut members = self.members.borrow_mut();
-        let Some(member) = members.get_mut(index).filter(|_| first <= self.last_seed) else { return };
+        let Some(member) = members.get_mut(index).filter(|_| first_seed <= self.last_seed) else { return };
         // The last seeds are shared out, so that nobody waits for one worker at the end.
-        let share = (self.last_seed - first + 1).div_ceil(self.worker_count.get().max(1));
-        let count = member.batch_size.min(share);
-        self.next_seed.set(first + count);
-        member.worker.post_task(&[first.into(), count.into()]);
+        let fair_share = (self.last_seed - first_seed + 1).div_ceil(self.worker_count.get().max(1));
+        let count = member.batch_size.min(fair_share);
+        self.next_seed.set(first_seed + count);
+        member.worker.post_task(&[first_seed.into(), count.into()]);
     }
 
     /// Takes a worker's answer. `worked_ms`: time that it took, ms.
     fn receive(self: &Rc<Self>, index: usize, answer: &str, worked_ms: Option<f64>) {
         let rows: Option<Vec<Vec<u64>>> = serde_json::from_str(answer).ok();
         let outcomes = rows.and_then(|rows| rows.iter().map(|row| RunOutcome::of_row(row)).collect::<Option<Vec<_>>>());
-        let Some(outcomes) = outcomes.filter(|outcomes| !outcomes.is_empty()) else { return self.work_in_page() };
+        let Some(outcomes) = outcomes.filter(|outcomes| !outcomes.is_empty()) else { return self.fall_back_to_page() };
         if let Some(member) = self.members.borrow_mut().get_mut(index) {
             // Eight times as many at a time is as far as one measurement is trusted.
-            let wanted = f64::from(member.batch_size) * (BATCH_MS / worked_ms.unwrap_or(BATCH_MS).max(0.1)).min(8.0);
-            member.batch_size = (wanted as u32).clamp(1, MAX_BATCH_SIZE);
+            let ideal_size =
+                f64::from(member.batch_size) * (BATCH_MS / worked_ms.unwrap_or(BATCH_MS).max(0.1)).min(8.0);
+            member.batch_size = (ideal_size as u32).clamp(1, MAX_BATCH_SIZE);
         }
         self.assign_batch(index);
         self.send(SweepMessage::Came { number: self.sweep_number, outcomes });
     }
 
     /// Goes on without workers. They are dropped in a later task, because the caller may be one of their callbacks.
-    fn work_in_page(self: &Rc<Self>) {
+    fn fall_back_to_page(self: &Rc<Self>) {
         if let Some(sweep) = &self.session.borrow().workspace.sweeps.last {
             self.in_page.borrow_mut().done_seeds = sweep.outcomes.iter().map(|outcome| outcome.seed as u32).collect();
         }
@@ -184,10 +186,10 @@ impl Pool {
 
     /// Does one slice of the sweep in the page's thread, and schedules the next.
     fn run_slice(self: Rc<Self>) {
-        let until = browser::now_ms() + SLICE_MS;
+        let deadline_ms = browser::now_ms() + SLICE_MS;
         let mut outcomes = Vec::new();
         let mut run = self.in_page.borrow_mut().run.take();
-        while browser::now_ms() < until {
+        while browser::now_ms() < deadline_ms {
             match run.take().or_else(|| self.next_run()) {
                 None => break,
                 Some(mut current) => {
@@ -199,12 +201,12 @@ impl Pool {
                 }
             }
         }
-        let more = run.is_some() || self.next_seed.get() <= self.last_seed;
+        let has_more_work = run.is_some() || self.next_seed.get() <= self.last_seed;
         self.in_page.borrow_mut().run = run;
         if !outcomes.is_empty() {
             self.send(SweepMessage::Came { number: self.sweep_number, outcomes });
         }
-        if more {
+        if has_more_work {
             self.defer(Pool::run_slice, Rc::downgrade(&self));
         }
     }
@@ -215,6 +217,6 @@ impl Pool {
             next_seed += 1;
         }
         self.next_seed.set(next_seed.saturating_add(1));
-        (next_seed <= self.last_seed).then(|| self.job.start(next_seed.into()))
+        (next_seed <= self.last_seed).then(|| self.plan.start(next_seed.into()))
     }
 }

@@ -7,8 +7,8 @@ use crate::ui::browser::browser;
 
 pub struct WebWorker {
     worker: web_sys::Worker,
-    _answer: Closure<dyn FnMut(web_sys::MessageEvent)>,
-    _failure: Closure<dyn FnMut(JsValue)>,
+    _on_message: Closure<dyn FnMut(web_sys::MessageEvent)>,
+    _on_error: Closure<dyn FnMut(JsValue)>,
 }
 
 impl WebWorker {
@@ -18,14 +18,14 @@ impl WebWorker {
         options.set_type(web_sys::WorkerType::Module);
         let worker = web_sys::Worker::new_with_options("worker.js", &options).ok()?;
         let on_message = on_answer.clone();
-        let answer = Closure::new(move |event: web_sys::MessageEvent| on_message(Array::from(&event.data())));
-        let failure = Closure::new(move |_: JsValue| on_answer(Array::new()));
-        worker.set_onmessage(Some(answer.as_ref().unchecked_ref()));
-        worker.set_onerror(Some(failure.as_ref().unchecked_ref()));
-        let all = Array::of2(&browser::script_url()?.into(), &wasm_bindgen::module());
-        arguments.iter().for_each(|argument| _ = all.push(argument));
-        worker.post_message(&all).ok()?;
-        Some(WebWorker { worker, _answer: answer, _failure: failure })
+        let message_handler = Closure::new(move |event: web_sys::MessageEvent| on_message(Array::from(&event.data())));
+        let error_handler = Closure::new(move |_: JsValue| on_answer(Array::new()));
+        worker.set_onmessage(Some(message_handler.as_ref().unchecked_ref()));
+        worker.set_onerror(Some(error_handler.as_ref().unchecked_ref()));
+        let init_message = Array::of2(&browser::script_url()?.into(), &wasm_bindgen::module());
+        arguments.iter().for_each(|argument| _ = init_message.push(argument));
+        worker.post_message(&init_message).ok()?;
+        Some(WebWorker { worker, _on_message: message_handler, _on_error: error_handler })
     }
 
     /// Sends the worker its next task, in numbers.

@@ -6,17 +6,17 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlTextAreaElement, KeyboardEvent};
 use yew::prelude::*;
 
-use crate::session::{HighlightKind, LineShift, LineTone, LineView, SessionMessage, WriteMessage, WriteView};
+use crate::session::{HighlightKind, LineMapping, LineTone, LineView, SessionMessage, WriteMessage, WriteView};
 use crate::ui::browser::browser;
-use crate::ui::layout::header::emit;
+use crate::ui::layout::header::on_click_send;
 
 /// Characters of a line and its value that are surely in sight. A value that needs more stands behind its line, not over it.
 const VISIBLE_COLUMNS: usize = 60;
 
 /// The text field.
-pub const PROGRAM_ID: &str = "program";
+pub const EDITOR_ID: &str = "program";
 /// Time from the last keystroke until the text is read, ms.
-const READ_AFTER_MS: u32 = 400;
+const SUBMIT_DELAY_MS: u32 = 400;
 /// Spaces of one level.
 const INDENT: &str = "    ";
 
@@ -39,7 +39,7 @@ pub struct Editor {
     /// The text as it stands in the field.
     text: String,
     /// What was typed waits to be read.
-    read_timer: Option<Timeout>,
+    submit_timer: Option<Timeout>,
     /// Line that was brought into sight last.
     revealed_line: Option<u16>,
 }
@@ -48,7 +48,7 @@ pub enum Message {
     Typed,
     Key(KeyboardEvent),
     /// The text is read now.
-    Read,
+    Submit,
 }
 
 impl Component for Editor {
@@ -61,15 +61,15 @@ impl Component for Editor {
             viewport: NodeRef::default(),
             text_area: NodeRef::default(),
             text,
-            read_timer: None,
+            submit_timer: None,
             revealed_line: None,
         }
     }
 
-    fn changed(&mut self, ctx: &Context<Self>, before: &Props) -> bool {
+    fn changed(&mut self, ctx: &Context<Self>, old_props: &Props) -> bool {
         let text = &ctx.props().view.text;
         // What somebody types right now is newer.
-        if self.read_timer.is_none() && *text != before.view.text {
+        if self.submit_timer.is_none() && *text != old_props.view.text {
             self.text.clone_from(text);
         }
         true
@@ -82,12 +82,12 @@ impl Component for Editor {
                     self.text = area.value();
                 }
                 let link = ctx.link().clone();
-                self.read_timer = Some(Timeout::new(READ_AFTER_MS, move || link.send_message(Message::Read)));
+                self.submit_timer = Some(Timeout::new(SUBMIT_DELAY_MS, move || link.send_message(Message::Submit)));
                 true
             }
-            Message::Read => {
-                if self.read_timer.take().is_some() {
-                    ctx.props().dispatch.emit(WriteMessage::Type(self.text.clone()).into());
+            Message::Submit => {
+                if self.submit_timer.take().is_some() {
+                    ctx.props().dispatch.emit(WriteMessage::SetText(self.text.clone()).into());
                 }
                 false
             }
@@ -99,31 +99,36 @@ impl Component for Editor {
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
-        let first = ctx.props().view.lines.iter().find(|view| view.tone == LineTone::Highlighted).map(|view| view.line);
+        let first_highlighted =
+            ctx.props().view.lines.iter().find(|view| view.tone == LineTone::Highlighted).map(|view| view.line);
         let Some(viewport) =
-            self.viewport.cast::<Element>().filter(|_| first != self.revealed_line && !self.has_caret())
+            self.viewport.cast::<Element>().filter(|_| first_highlighted != self.revealed_line && !self.has_focus())
         else {
             return;
         };
-        self.revealed_line = first;
+        self.revealed_line = first_highlighted;
         browser::reveal_highlighted_line(&viewport, 0.5);
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let (link, view) = (ctx.link(), &ctx.props().view);
-        let shift = LineShift::between(&view.text, &self.text);
-        let marked = |line: u16| shift.to_old(line).and_then(|old| view.lines.iter().find(|mark| mark.line == old));
+        let shift = LineMapping::between(&view.text, &self.text);
+        let line_view_of =
+            |line: u16| shift.to_old(line).and_then(|old| view.lines.iter().find(|line_view| line_view.line == old));
         // An empty line at the end can be written into, too.
-        let lines =
-            self.text.split('\n').zip(1..).map(|(text, line)| self.draw_line(ctx, (line, text), marked(line), &shift));
+        let lines = self
+            .text
+            .split('\n')
+            .zip(1..)
+            .map(|(text, line)| self.draw_line(ctx, (line, text), line_view_of(line), &shift));
         let label = format!("Program, {} lines. Escape leaves it.", self.text.lines().count());
         html! {
             <div class="script-room" ref={self.viewport.clone()}>
                 <div class="script-page">
                     <ol>{ for lines }</ol>
-                    <textarea id={PROGRAM_ID} ref={self.text_area.clone()} aria-label={label} spellcheck="false" autocomplete="off"
+                    <textarea id={EDITOR_ID} ref={self.text_area.clone()} aria-label={label} spellcheck="false" autocomplete="off"
                         autocapitalize="off" wrap="off" value={self.text.clone()} oninput={link.callback(|_: InputEvent| Message::Typed)}
-                        onkeydown={link.callback(Message::Key)} onblur={link.callback(|_: FocusEvent| Message::Read)} />
+                        onkeydown={link.callback(Message::Key)} onblur={link.callback(|_: FocusEvent| Message::Submit)} />
                 </div>
             </div>
         }
@@ -138,11 +143,11 @@ impl Editor {
         ctx: &Context<Self>,
         (line, text): (u16, &str),
         line_view: Option<&LineView>,
-        shift: &LineShift,
+        shift: &LineMapping,
     ) -> Html {
         let (view, dispatch) = (&ctx.props().view, &ctx.props().dispatch);
-        let mistake = view.mistake_locations.iter().find(|location| shift.to_old(line) == Some(location.line));
-        let class = match (mistake, line_view.map(|line_view| line_view.tone)) {
+        let error_location = view.error_locations.iter().find(|location| shift.to_old(line) == Some(location.line));
+        let class = match (error_location, line_view.map(|line_view| line_view.tone)) {
             (Some(_), _) => "is-wrong",
             (None, Some(LineTone::Highlighted)) => "is-lit",
             (None, Some(LineTone::Violated)) => "is-broken",
@@ -159,32 +164,32 @@ impl Editor {
                 HighlightKind::Phase => html! { <span class="is-phase">{ piece }</span> },
             }
         };
-        let underline = mistake.map(|location| {
-            let before = usize::from(location.column).saturating_sub(1);
-            let letters = text.chars().skip(before).take(usize::from(location.length.max(1)));
-            let (indent, word) = (" ".repeat(before), letters.collect::<String>());
+        let underline = error_location.map(|location| {
+            let chars_before = usize::from(location.column).saturating_sub(1);
+            let letters = text.chars().skip(chars_before).take(usize::from(location.length.max(1)));
+            let (indent, word) = (" ".repeat(chars_before), letters.collect::<String>());
             html! { <s>{ indent }<u>{ word }</u></s> }
         });
         let value = line_view.map(|line_view| {
             html! {
                 <output class={(text.chars().count() + line_view.value.chars().count() > VISIBLE_COLUMNS).then_some("is-behind")} title={line_view.value.clone()}>
                     <span>{ line_view.value.clone() }</span>
-                    for number in line_view.numbers.iter() { <em>{ number.to_string() }</em> }
+                    for number in line_view.event_numbers.iter() { <em>{ number.to_string() }</em> }
                 </output>
             }
         });
         html! {
             <li {class}>
                 <button type="button" tabindex="-1" aria-label={format!("Events of line {line}")} title="The events that went through this line"
-                    onclick={emit(dispatch, WriteMessage::SelectLine(line))}>{ line.to_string() }</button>
-                <code aria-hidden="true">{ for view.coloured_words.pieces(text).into_iter().map(piece) }{ underline }</code>
+                    onclick={on_click_send(dispatch, WriteMessage::SelectLine(line))}>{ line.to_string() }</button>
+                <code aria-hidden="true">{ for view.coloured_names.highlight_line(text).into_iter().map(piece) }{ underline }</code>
                 { value }
             </li>
         }
     }
 
-    fn has_caret(&self) -> bool {
-        browser::focused().is_some_and(|element| element.id() == PROGRAM_ID)
+    fn has_focus(&self) -> bool {
+        browser::focused_element().is_some_and(|element| element.id() == EDITOR_ID)
     }
 
     fn handle_key(&mut self, ctx: &Context<Self>, event: &KeyboardEvent) {
@@ -193,8 +198,8 @@ impl Editor {
         let offset = |offset: Result<Option<u32>, _>| offset.ok().flatten().unwrap_or_default();
         let (from, to) = (offset(area.selection_start()), offset(area.selection_end()));
         let text = area.value();
-        let before = utf16_prefix(&text, from);
-        let line = before.rsplit('\n').next().unwrap_or_default();
+        let before_caret = utf16_prefix(&text, from);
+        let line_prefix = before_caret.rsplit('\n').next().unwrap_or_default();
         let send = |message: WriteMessage| ctx.props().dispatch.emit(message.into());
         match event.key().as_str() {
             "Escape" => {
@@ -203,25 +208,25 @@ impl Editor {
                 send(WriteMessage::DeselectLine);
             }
             "Enter" if has_command_key => {
-                let number = before.matches('\n').count() + 1;
-                send(WriteMessage::SelectLine(u16::try_from(number).unwrap_or(u16::MAX)));
+                let line_number = before_caret.matches('\n').count() + 1;
+                send(WriteMessage::SelectLine(u16::try_from(line_number).unwrap_or(u16::MAX)));
             }
             "." if has_command_key => {
-                Component::update(self, ctx, Message::Read);
+                Component::update(self, ctx, Message::Submit);
                 send(WriteMessage::ApplyCorrection);
             }
             "Enter" if !event.shift_key() => {
-                let indent: String = line.chars().take_while(|letter| *letter == ' ').collect();
-                let inner = if line.trim_end().ends_with(':') { INDENT } else { "" };
-                replace_selection(&area, &format!("\n{indent}{inner}"));
+                let indent: String = line_prefix.chars().take_while(|letter| *letter == ' ').collect();
+                let extra_indent = if line_prefix.trim_end().ends_with(':') { INDENT } else { "" };
+                replace_selection(&area, &format!("\n{indent}{extra_indent}"));
             }
             "Tab" if event.shift_key() => {
-                let spaces = line.chars().take_while(|letter| *letter == ' ').count().min(INDENT.len()) as u32;
-                let start = from - line.encode_utf16().count() as u32;
-                if spaces > 0 && area.set_selection_range(start, start + spaces).is_ok() {
+                let spaces = line_prefix.chars().take_while(|letter| *letter == ' ').count().min(INDENT.len()) as u32;
+                let line_start = from - line_prefix.encode_utf16().count() as u32;
+                if spaces > 0 && area.set_selection_range(line_start, line_start + spaces).is_ok() {
                     replace_selection(&area, "");
-                    let back = |offset: u32| offset.saturating_sub(spaces).max(start);
-                    let _ = area.set_selection_range(back(from), back(to));
+                    let after_dedent = |offset: u32| offset.saturating_sub(spaces).max(line_start);
+                    let _ = area.set_selection_range(after_dedent(from), after_dedent(to));
                 }
             }
             "Tab" => replace_selection(&area, INDENT),
@@ -234,10 +239,10 @@ impl Editor {
 
 /// The first `units` UTF-16 code units of a text; the browser counts selections in these.
 fn utf16_prefix(text: &str, units: u32) -> &str {
-    let mut left = units as usize;
+    let mut units_left = units as usize;
     let end = text.char_indices().find(|(_, letter)| {
-        let is_end = left == 0;
-        left = left.saturating_sub(letter.len_utf16());
+        let is_end = units_left == 0;
+        units_left = units_left.saturating_sub(letter.len_utf16());
         is_end
     });
     &text[..end.map_or(text.len(), |(end, _)| end)]
@@ -247,10 +252,10 @@ fn utf16_prefix(text: &str, units: u32) -> &str {
 fn replace_selection(area: &HtmlTextAreaElement, text: &str) {
     let page = area.owner_document();
     let command = if text.is_empty() { "delete" } else { "insertText" };
-    let done = page.and_then(|page| {
+    let result = page.and_then(|page| {
         browser::call_method(&page, "execCommand", &[&command.into(), &false.into(), &text.into()]).ok()
     });
-    if done.and_then(|done| done.as_bool()) != Some(true) {
+    if result.and_then(|result| result.as_bool()) != Some(true) {
         // Without that command the text changes all the same, and the field tells so itself.
         let _ = area.set_range_text(text);
         if let Ok(event) = web_sys::Event::new("input") {

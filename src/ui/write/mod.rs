@@ -10,10 +10,10 @@ pub use run::{button_rects, set_picture_options, watch_parts};
 use yew::prelude::*;
 
 use crate::scene::draw::glyph::GlyphKind;
-use crate::session::{MistakeView, SessionMessage, WriteMessage, WriteView};
+use crate::session::{ProgramErrorView, SessionMessage, WriteMessage, WriteView};
 use crate::ui::app::App;
 use crate::ui::browser::sheets;
-use crate::ui::layout::header::emit;
+use crate::ui::layout::header::on_click_send;
 use crate::ui::widgets::icon::icon;
 use editor::Editor;
 
@@ -25,23 +25,23 @@ pub fn program_editor(app: &App, dispatch: &Callback<SessionMessage>) -> Option<
     let view = run::visible_write_view(&session)?;
     sheets::adopt_styles(STYLES);
     let foot = footer(&view, dispatch);
-    let mistake = view.mistake.as_ref().map(|mistake| mistake_strip(mistake, dispatch));
+    let error = view.first_error.as_ref().map(|error| error_strip(error, dispatch));
     Some(html! {
         <section key="script" class="script" aria-label="Program">
             <Editor {view} dispatch={dispatch.clone()} />
-            <div class="script-strip" aria-live="polite">{ mistake }</div>
+            <div class="script-strip" aria-live="polite">{ error }</div>
             { foot }
         </section>
     })
 }
 
 /// The first mistake, under the program, with a button that mends it if it is known how.
-fn mistake_strip(mistake: &MistakeView, dispatch: &Callback<SessionMessage>) -> Html {
+fn error_strip(error: &ProgramErrorView, dispatch: &Callback<SessionMessage>) -> Html {
     html! {
         <p>
-            <b>{ format!("Line {}", mistake.line) }</b><span>{ mistake.sentence.clone() }</span>
-            if let Some(correction) = &mistake.correction {
-                <button type="button" class="boxed" title="Ctrl ." onclick={emit(dispatch, WriteMessage::ApplyCorrection)}>{ format!("Write “{correction}”") }</button>
+            <b>{ format!("Line {}", error.line) }</b><span>{ error.sentence.clone() }</span>
+            if let Some(correction) = &error.correction {
+                <button type="button" class="boxed" title="Ctrl ." onclick={on_click_send(dispatch, WriteMessage::ApplyCorrection)}>{ format!("Write “{correction}”") }</button>
             }
         </p>
     }
@@ -50,9 +50,9 @@ fn mistake_strip(mistake: &MistakeView, dispatch: &Callback<SessionMessage>) -> 
 fn footer(view: &WriteView, dispatch: &Callback<SessionMessage>) -> Html {
     html! {
         <div class="script-foot">
-            if !view.is_choosing { <button type="button" class="wide" onclick={emit(dispatch, WriteMessage::ToggleList)}>{ "Programs" }</button> }
-            if view.can_undo || !view.is_choosing {
-                <button type="button" class="wide" disabled={!view.can_undo} onclick={emit(dispatch, WriteMessage::Undo)}>{ icon(GlyphKind::IconBack) }{ "Undo" }</button>
+            if !view.is_choosing_program { <button type="button" class="wide" onclick={on_click_send(dispatch, WriteMessage::ToggleList)}>{ "Programs" }</button> }
+            if view.can_undo || !view.is_choosing_program {
+                <button type="button" class="wide" disabled={!view.can_undo} onclick={on_click_send(dispatch, WriteMessage::Undo)}>{ icon(GlyphKind::IconBack) }{ "Undo" }</button>
             }
             <reference::Reference />
             <p>{ view.hint.clone() }</p>

@@ -8,11 +8,11 @@ const MANUAL: &str = include_str!("../../../docs/language.md");
 #[function_component]
 pub fn Reference() -> Html {
     let is_open = use_state(|| false);
-    let set = |open: bool| {
+    let setter_for = |open: bool| {
         let is_open = is_open.clone();
         move || is_open.set(open)
     };
-    let (toggle, close) = (set(!*is_open), set(false));
+    let (toggle, close) = (setter_for(!*is_open), setter_for(false));
     let onkeydown = move |event: KeyboardEvent| {
         if event.key() == "Escape" {
             close();

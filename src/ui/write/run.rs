@@ -12,7 +12,7 @@ use crate::session::{
 };
 use crate::ui::browser::browser;
 use crate::ui::calm::WatchParts;
-use crate::ui::layout::header::emit;
+use crate::ui::layout::header::on_click_send;
 use crate::ui::layout::property::status_icon;
 use crate::ui::panels::check::format_thousands;
 use crate::ui::watch;
@@ -29,13 +29,13 @@ pub fn visible_write_view(session: &Session) -> Option<WriteView> {
 
 /// The parts of the page for a run that is watched, whether it has a program beside it or not.
 pub fn watch_parts(session: &Session, dispatch: &Callback<SessionMessage>) -> Option<WatchParts> {
-    let watched = watch::watch_parts(session, dispatch)?;
-    let Some(view) = visible_write_view(session) else { return Some(watched) };
+    let base_parts = watch::watch_parts(session, dispatch)?;
+    let Some(view) = visible_write_view(session) else { return Some(base_parts) };
     let heading = match &view.heading {
-        Some(write_heading) => heading(session, write_heading, &watched.announcement, dispatch),
-        None => watched.heading,
+        Some(write_heading) => heading(session, write_heading, &base_parts.announcement, dispatch),
+        None => base_parts.heading,
     };
-    if view.is_choosing {
+    if view.is_choosing_program {
         return Some(WatchParts {
             heading,
             overlay: start::program_list(session, dispatch),
@@ -43,23 +43,26 @@ pub fn watch_parts(session: &Session, dispatch: &Callback<SessionMessage>) -> Op
             announcement: String::new(),
         });
     }
-    let spoken =
-        view.heading.as_ref().and_then(|write_heading| write_heading.sentence.clone()).unwrap_or(watched.announcement);
-    let foot = html! { <>{ properties_row(session, &view, dispatch) }{ watched.footer }</> };
-    Some(WatchParts { heading, overlay: watched.overlay, footer: foot, announcement: spoken })
+    let announcement = view
+        .heading
+        .as_ref()
+        .and_then(|write_heading| write_heading.sentence.clone())
+        .unwrap_or(base_parts.announcement);
+    let foot = html! { <>{ properties_row(session, &view, dispatch) }{ base_parts.footer }</> };
+    Some(WatchParts { heading, overlay: base_parts.overlay, footer: foot, announcement })
 }
 
 fn heading(
-    session: &Shown,
+    shown: &Shown,
     write_heading: &WriteHeading,
     step_sentence: &str,
     dispatch: &Callback<SessionMessage>,
 ) -> Html {
-    let card = emit(dispatch, PanelMessage::Show(Panel::Card));
+    let on_show_card = on_click_send(dispatch, PanelMessage::Show(Panel::Card));
     html! {
         <div class="ask">
             <p>
-                if write_heading.shows_algorithm { <button type="button" class="card-link" onclick={card}>{ session.card().name.to_owned() }</button> }
+                if write_heading.shows_algorithm { <button type="button" class="card-link" onclick={on_show_card}>{ shown.card().name.to_owned() }</button> }
                 { write_heading.context_line.clone() }
             </p>
             <h1 key="sentence">{ write_heading.sentence.clone().unwrap_or_else(|| step_sentence.to_owned()) }</h1>
@@ -69,28 +72,28 @@ fn heading(
 
 /// What the program promises, and the search for a run that breaks it.
 fn properties_row(session: &Session, view: &WriteView, dispatch: &Callback<SessionMessage>) -> Html {
-    let promise = |(index, view): (u8, crate::session::PropertyView)| {
-        let word = match view.state {
+    let property_item = |(index, view): (u8, crate::session::PropertyView)| {
+        let status_text = match view.state {
             StatusTone::Holds | StatusTone::Reached => "holds",
             StatusTone::Open => "not yet",
             StatusTone::Blocked => "waits",
             StatusTone::Broken => "violated",
         };
-        let is_broken = view.state == StatusTone::Broken;
-        let inside = html! { <>{ status_icon(view.state) }<span>{ view.name.clone() }</span><span class="unseen">{ format!(": {word}") }</span></> };
+        let is_violated = view.state == StatusTone::Broken;
+        let content = html! { <>{ status_icon(view.state) }<span>{ view.name.clone() }</span><span class="unseen">{ format!(": {status_text}") }</span></> };
         html! {
-            <li key={index} class={is_broken.then_some("is-broken")} title={format!("{} {}", view.promise, view.sentence)}>
-                if is_broken {
-                    <button type="button" onclick={emit(dispatch, WriteMessage::Explain(index))}>{ inside }</button>
+            <li key={index} class={is_violated.then_some("is-broken")} title={format!("{} {}", view.promise, view.sentence)}>
+                if is_violated {
+                    <button type="button" onclick={on_click_send(dispatch, WriteMessage::Explain(index))}>{ content }</button>
                 } else {
-                    { inside }
+                    { content }
                 }
             </li>
         }
     };
     html! {
         <div class="promises">
-            <ul aria-label="Properties">{ for session.program_properties().into_iter().map(promise) }</ul>
+            <ul aria-label="Properties">{ for session.program_properties().into_iter().map(property_item) }</ul>
             { bug_search(view, session.recording().plan().network.fifo, dispatch) }
         </div>
     }
@@ -98,30 +101,30 @@ fn properties_row(session: &Session, view: &WriteView, dispatch: &Callback<Sessi
 
 fn bug_search(view: &WriteView, is_fifo: bool, dispatch: &Callback<SessionMessage>) -> Html {
     let button = |message: SessionMessage, name: &'static str| {
-        html! { <button type="button" class="boxed" disabled={view.mistake.is_some()} onclick={emit(dispatch, message)}>{ name }</button> }
+        html! { <button type="button" class="boxed" disabled={view.first_error.is_some()} onclick={on_click_send(dispatch, message)}>{ name }</button> }
     };
-    let find = |faults: &str, name| button(WriteMessage::FindBug(faults.to_owned()).into(), name);
+    let search_button = |fault_budget: &str, name| button(WriteMessage::FindBug(fault_budget.to_owned()).into(), name);
     html! {
         <div class="bug-search" role="status">
-            if view.is_bug {
-                { button(WriteMessage::BackToRun.into(), "Back to your run") }{ find("", "Search again") }
+            if view.shows_found_bug {
+                { button(WriteMessage::BackToRun.into(), "Back to your run") }{ search_button("", "Search again") }
             } else {
                 { match view.search {
-                    BugSearch::Idle => find("", "Find a bug"),
+                    BugSearch::Idle => search_button("", "Find a bug"),
                     BugSearch::Running(states) => html! {
                         <><span>{ format!("Searching: {} states", format_thousands(states)) }</span>{ button(CheckMessage::Cancel.into(), "Stop") }</>
                     },
                     BugSearch::NotFound { states, is_exhaustive: true } => html! {
                         <>
                             <span>{ format!("Not broken {}: all {} states tried.", view.search_bounds, format_thousands(states)) }</span>
-                            { find("crashes=1,recoveries=1", "Allow a crash") }{ find("drops=1", "Allow a lost message") }
+                            { search_button("crashes=1,recoveries=1", "Allow a crash") }{ search_button("drops=1", "Allow a lost message") }
                             if is_fifo { { button(WriteMessage::AllowOvertaking.into(), "Allow overtaking") } }
                         </>
                     },
                     BugSearch::NotFound { states, .. } => html! {
-                        <><span>{ format!("Not broken in {} states.", format_thousands(states)) }</span>{ find("", "Search again") }</>
+                        <><span>{ format!("Not broken in {} states.", format_thousands(states)) }</span>{ search_button("", "Search again") }</>
                     },
-                    BugSearch::Failed => html! { <><span>{ "The search could not go on." }</span>{ find("", "Search again") }</> },
+                    BugSearch::Failed => html! { <><span>{ "The search could not go on." }</span>{ search_button("", "Search again") }</> },
                 } }
             }
         </div>
@@ -129,30 +132,30 @@ fn bug_search(view: &WriteView, is_fifo: bool, dispatch: &Callback<SessionMessag
 }
 
 /// Sets the picture options for a watched run. Events of a line, or those that explain a violation, get numbers.
-pub fn set_picture_options(session: &Shown, options: &mut Options) {
-    watch::set_picture_options(session, options);
-    if session.recording().plan().program.is_some() {
-        if let Some(now) = options.now_panel.as_mut().filter(|_| options.screen == Screen::Laptop) {
+pub fn set_picture_options(shown: &Shown, options: &mut Options) {
+    watch::set_picture_options(shown, options);
+    if shown.recording().plan().program.is_some() {
+        if let Some(panel) = options.now_panel.as_mut().filter(|_| options.screen == Screen::Laptop) {
             // The button stands over its lane, and the values have all the room on it.
-            now.buttons_width = 0.0;
+            panel.buttons_width = 0.0;
         }
         // Beside a program the picture is narrow: it is compressed to keep the story's events in sight.
-        options.kept_in_view.extend(session.story_milestones());
-        let events = session.numbered_events();
+        options.kept_in_view.extend(shown.story_milestones());
+        let events = shown.numbered_events();
         options.lit.extend(events.iter().copied());
         options.choices = events.iter().map(|event| HitTarget::Event(*event)).zip(1..).collect();
     }
 }
 
 /// Boxes of the buttons in the picture, by element id.
-pub fn button_rects(session: &Shown, layout: &Layout, size: (f32, f32)) -> Vec<(String, Rect)> {
-    let mut rects = watch::button_rects(session, layout, size);
-    if session.recording().plan().program.is_some() && !layout.is_vertical() {
+pub fn button_rects(shown: &Shown, layout: &Layout, size: (f32, f32)) -> Vec<(String, Rect)> {
+    let mut rects = watch::button_rects(shown, layout, size);
+    if shown.recording().plan().program.is_some() && !layout.is_vertical() {
         for (_, rect) in &mut rects {
-            let lane = rect.y + rect.h / 2.0;
+            let lane_y = rect.y + rect.h / 2.0;
             *rect = Rect::new(
                 rect.right() - BUTTON_WIDTH,
-                lane - BUTTON_HEIGHT - BUTTON_LANE_GAP,
+                lane_y - BUTTON_HEIGHT - BUTTON_LANE_GAP,
                 BUTTON_WIDTH,
                 BUTTON_HEIGHT,
             );

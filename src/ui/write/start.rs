@@ -2,13 +2,13 @@
 
 use yew::prelude::*;
 
-use super::editor::PROGRAM_ID;
+use super::editor::EDITOR_ID;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::{
     EXAMPLE_PROGRAMS, ExampleProgram, Panel, PanelMessage, SavedProgram, Session, SessionMessage, WriteMessage,
 };
 use crate::ui::browser::browser;
-use crate::ui::layout::header::emit;
+use crate::ui::layout::header::on_click_send;
 use crate::ui::widgets::icon::{icon, inline_svg};
 
 /// Size of the small run, px. The row stretches it to its own width.
@@ -20,7 +20,7 @@ pub fn program_list(session: &Session, dispatch: &Callback<SessionMessage>) -> H
         let is_open = stored.open_name.is_none() && example.name() == open_name;
         html! {
             <li key={index} class={is_open.then_some("is-open")}>
-                <button type="button" aria-current={is_open.then_some("true")} onclick={emit(dispatch, WriteMessage::OpenExample(index))}>
+                <button type="button" aria-current={is_open.then_some("true")} onclick={on_click_send(dispatch, WriteMessage::OpenExample(index))}>
                     <b>{ example.name() }</b><span>{ example.chapter }</span><span>{ format!("{} lines", example.line_count()) }</span>
                 </button>
                 if is_open { { inline_svg(&session.run_thumbnail(PREVIEW_SIZE.0, PREVIEW_SIZE.1)) } }
@@ -31,8 +31,8 @@ pub fn program_list(session: &Session, dispatch: &Callback<SessionMessage>) -> H
         let name = program.name.clone();
         html! {
             <li key={format!("own {name}")}>
-                <button type="button" onclick={emit(dispatch, WriteMessage::Open(index))}><b>{ name.clone() }</b><span>{ "yours" }</span></button>
-                <button type="button" class="delete" aria-label={format!("Delete {name}")} title="Delete" onclick={emit(dispatch, WriteMessage::Delete(index))}>{ icon(GlyphKind::IconClose) }</button>
+                <button type="button" onclick={on_click_send(dispatch, WriteMessage::OpenSaved(index))}><b>{ name.clone() }</b><span>{ "yours" }</span></button>
+                <button type="button" class="delete" aria-label={format!("Delete {name}")} title="Delete" onclick={on_click_send(dispatch, WriteMessage::DeleteSaved(index))}>{ icon(GlyphKind::IconClose) }</button>
             </li>
         }
     };
@@ -49,20 +49,20 @@ pub fn program_list(session: &Session, dispatch: &Callback<SessionMessage>) -> H
 }
 
 pub fn footer(session: &Session, dispatch: &Callback<SessionMessage>) -> Html {
-    let begin = {
+    let on_begin = {
         let dispatch = dispatch.clone();
         Callback::from(move |_: MouseEvent| {
             dispatch.emit(WriteMessage::CloseList.into());
-            browser::focus(PROGRAM_ID);
+            browser::focus(EDITOR_ID);
         })
     };
     html! {
         <footer class="foot programs-foot">
             <div class="foot-next">
-                <button type="button" class="wide primary" onclick={begin}>{ format!("Begin with {}", session.card().name) }</button>
+                <button type="button" class="wide primary" onclick={on_begin}>{ format!("Begin with {}", session.card().name) }</button>
             </div>
             <div class="foot-time">
-                <button type="button" class="wide" onclick={emit(dispatch, PanelMessage::Show(Panel::Open))}>{ "Open a file" }</button>
+                <button type="button" class="wide" onclick={on_click_send(dispatch, PanelMessage::Show(Panel::Open))}>{ "Open a file" }</button>
             </div>
         </footer>
     }
