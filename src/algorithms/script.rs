@@ -18,6 +18,6 @@ pub fn with_fault(plan: Plan, millis: u64, fault: Fault) -> Plan {
 }
 
 /// Adds requests, each with its time in ms and its process.
-pub fn with_requests<R: Copy + Into<(u8, u32)>>(plan: Plan, order: &[(u64, ProcessId, R)]) -> Plan {
-    order.iter().fold(plan, |plan, &(time, process, request)| plan.at(ms(time)).request(process, request))
+pub fn with_requests<R: Copy + Into<(u8, u32)>>(plan: Plan, requests: &[(u64, ProcessId, R)]) -> Plan {
+    requests.iter().fold(plan, |plan, &(time, process, request)| plan.at(ms(time)).request(process, request))
 }

@@ -24,8 +24,8 @@ pub fn possessives(me: ProcessId, from: impl IntoIterator<Item: Borrow<ProcessId
     let (own, others): (Vec<ProcessId>, Vec<ProcessId>) =
         from.into_iter().map(|process| *process.borrow()).partition(|process| *process == me);
     let own = own.iter().map(|_| "its own".to_owned());
-    let whose: Vec<String> = own.chain(others.iter().map(|process| format!("{process}’s"))).collect();
-    join_with_and(&whose)
+    let phrases: Vec<String> = own.chain(others.iter().map(|process| format!("{process}’s"))).collect();
+    join_with_and(&phrases)
 }
 
 /// “x, y and z”
@@ -37,10 +37,10 @@ pub fn join_with_and(parts: &[String]) -> String {
 }
 
 /// “All 3 have”: everybody but one process.
-pub fn all_others_have(processes: u16) -> String {
-    match processes {
+pub fn all_others_have(process_count: u16) -> String {
+    match process_count {
         2 => "The other one has".to_owned(),
-        _ => format!("All {} have", processes - 1),
+        _ => format!("All {} have", process_count - 1),
     }
 }
 

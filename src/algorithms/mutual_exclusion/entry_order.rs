@@ -5,17 +5,17 @@ use crate::sim::prelude::*;
 /// What the observer remembers: the stamp of the latest entry, and the first entry that came out of order.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct EntryOrder {
-    latest: Option<LamportTimestamp>,
+    latest_stamp: Option<LamportTimestamp>,
     /// The entry before, and the one with a smaller stamp that came after it.
     first_inversion: Option<(LamportTimestamp, LamportTimestamp)>,
 }
 
 impl EntryOrder {
     pub(super) fn record_entry(&mut self, stamp: LamportTimestamp) {
-        if let Some(before) = self.latest.filter(|before| *before > stamp) {
+        if let Some(before) = self.latest_stamp.filter(|before| *before > stamp) {
             self.first_inversion = self.first_inversion.or(Some((before, stamp)));
         }
-        self.latest = Some(stamp);
+        self.latest_stamp = Some(stamp);
     }
 
     /// Violation if any two entries were out of stamp order, even if their requests never waited at the same time:

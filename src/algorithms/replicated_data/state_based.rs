@@ -21,10 +21,10 @@ pub struct RoundRobin(u16);
 
 impl RoundRobin {
     /// Next receiver: the others in the order of a ring, beginning with the one after `me`.
-    pub fn next(&mut self, me: ProcessId, replicas: u16) -> ProcessId {
-        let step = self.0 + 1;
-        self.0 = step % (replicas - 1);
-        ProcessId((me.0 + step) % replicas)
+    pub fn next(&mut self, me: ProcessId, replica_count: u16) -> ProcessId {
+        let offset = self.0 + 1;
+        self.0 = offset % (replica_count - 1);
+        ProcessId((me.0 + offset) % replica_count)
     }
 }
 

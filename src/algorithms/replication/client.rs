@@ -9,28 +9,28 @@ pub use crate::former::items::client::*;
 /// Roles of the processes: servers come first, then the process that watches them, and clients last.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Roles {
-    servers: u16,
-    processes: u16,
+    server_count: u16,
+    process_count: u16,
 }
 
 impl Roles {
     /// There are at least two servers, however many clients the plan wants.
     pub fn of(settings: &PlanSettings<'_>) -> Roles {
-        let count = settings.processes();
-        let clients = u16::try_from(settings.number("clients")).unwrap_or(1);
-        Roles { servers: count.saturating_sub(clients + 1).max(2), processes: count }
+        let process_count = settings.processes();
+        let client_count = u16::try_from(settings.number("clients")).unwrap_or(1);
+        Roles { server_count: process_count.saturating_sub(client_count + 1).max(2), process_count }
     }
 
     pub fn servers(self) -> impl DoubleEndedIterator<Item = ProcessId> + Clone {
-        ProcessId::all(self.servers)
+        ProcessId::all(self.server_count)
     }
 
     pub fn watcher(self) -> ProcessId {
-        ProcessId(self.servers)
+        ProcessId(self.server_count)
     }
 
     pub fn clients(self) -> impl DoubleEndedIterator<Item = ProcessId> + Clone {
-        ProcessId::all(self.processes).filter(move |process| process.0 > self.servers)
+        ProcessId::all(self.process_count).filter(move |process| process.0 > self.server_count)
     }
 }
 
@@ -124,14 +124,14 @@ pub struct Client {
 pub const BUSY: &str = "its last operation has not ended";
 
 impl Client {
-    pub fn begin(&mut self, what: Request) {
+    pub fn begin(&mut self, request: Request) {
         self.number += 1;
-        self.open = Some(what);
+        self.open = Some(request);
     }
 
     /// The command that has not been answered.
     pub fn command(&self, me: ProcessId) -> Option<Command> {
-        self.open.map(|what| Command { client: me, number: self.number, what })
+        self.open.map(|request| Command { client: me, number: self.number, what: request })
     }
 
     /// Ends the open request and returns it; `None` if the answer is to another one.
@@ -245,20 +245,22 @@ impl AtomicityMonitor {
 
     /// A write comes after all that had ended before it began, and a read misses none of it.
     pub fn end(&mut self, client: ProcessId, answer: Answer, is_write: bool) {
-        let ended = self.seq_at_begin.remove(&client).unwrap_or(0);
-        let told = *self.values.get_or_insert_with(answer.place, || answer.value);
-        if answer.place < ended + u32::from(is_write) || told != answer.value {
-            self.wrong_answer.get_or_insert((client, answer, ended, told));
+        let prior_seq = self.seq_at_begin.remove(&client).unwrap_or(0);
+        let known_value = *self.values.get_or_insert_with(answer.place, || answer.value);
+        if answer.place < prior_seq + u32::from(is_write) || known_value != answer.value {
+            self.wrong_answer.get_or_insert((client, answer, prior_seq, known_value));
         }
         self.greatest_seq = self.greatest_seq.max(answer.place);
     }
 
     pub fn violation(&self) -> Option<Violation> {
-        let (client, Answer { value, place, .. }, ended, told) = self.wrong_answer?;
-        let sentence = if told == value {
-            format!("{client}'s answer is as of command {place}, and one that ended before is as of command {ended}")
+        let (client, Answer { value, place, .. }, prior_seq, known_value) = self.wrong_answer?;
+        let sentence = if known_value == value {
+            format!(
+                "{client}'s answer is as of command {place}, and one that ended before is as of command {prior_seq}"
+            )
         } else {
-            format!("{client} was told {value} as of command {place}, and somebody was told {told} before")
+            format!("{client} was told {value} as of command {place}, and somebody was told {known_value} before")
         };
         Some(Violation { process: Some(client), variable: "operation", sentence })
     }

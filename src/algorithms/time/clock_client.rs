@@ -15,20 +15,20 @@ pub enum Request {
     Local,
 }
 
-const fn offer(name: &'static str) -> RequestKind {
+const fn request_kind(name: &'static str) -> RequestKind {
     RequestKind { name, argument: None }
 }
 
 /// One kind of request for each receiver, so that each has its own button; at most six processes take part.
 impl sim::Request for Request {
     const OFFERS: &'static [RequestKind] = &[
-        offer("send to A"),
-        offer("send to B"),
-        offer("send to C"),
-        offer("send to D"),
-        offer("send to E"),
-        offer("send to F"),
-        offer("local event"),
+        request_kind("send to A"),
+        request_kind("send to B"),
+        request_kind("send to C"),
+        request_kind("send to D"),
+        request_kind("send to E"),
+        request_kind("send to F"),
+        request_kind("local event"),
     ];
 
     fn from_offer(offer: u8, _: u32) -> Option<Self> {

@@ -13,7 +13,7 @@ use crate::model::{Map, ProcessId};
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 struct Event<S> {
     stamp: S,
-    past: VectorClock,
+    causal_past: VectorClock,
 }
 
 /// An event of the history: the n-th (from 1) of its process.
@@ -27,7 +27,7 @@ pub struct StampedEvent<'a, S> {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct ClockHistory<S> {
     /// The events of each process, in order. Shared, because a recording keeps many states of a history.
-    lanes: Vec<Vec<Rc<Event<S>>>>,
+    events_by_process: Vec<Vec<Rc<Event<S>>>>,
     /// By sender and number of a message: the index of its send event in the sender's lane.
     send_indices: Map<(ProcessId, u32), u32>,
     latest_process: Option<ProcessId>,
@@ -35,41 +35,41 @@ pub struct ClockHistory<S> {
 
 impl<S> Default for ClockHistory<S> {
     fn default() -> Self {
-        ClockHistory { lanes: Vec::new(), send_indices: Map::new(), latest_process: None }
+        ClockHistory { events_by_process: Vec::new(), send_indices: Map::new(), latest_process: None }
     }
 }
 
 impl<S: Clone> ClockHistory<S> {
-    /// Records the event that `process`, one of `count`, has just had.
-    pub fn record(&mut self, count: u16, process: ProcessId, event: &Stamped<S>) {
-        self.lanes.resize_with(usize::from(count), Vec::new);
-        let last = self.lanes[process.index()].last();
-        let mut past = last.map_or_else(|| VectorClock::new(count), |last| last.past.clone());
+    /// Records the event that `process`, one of `process_count`, has just had.
+    pub fn record(&mut self, process_count: u16, process: ProcessId, event: &Stamped<S>) {
+        self.events_by_process.resize_with(usize::from(process_count), Vec::new);
+        let last = self.events_by_process[process.index()].last();
+        let mut past = last.map_or_else(|| VectorClock::new(process_count), |last| last.causal_past.clone());
         if let ClockEvent::Received(from, number) = event.happening
-            && let Some(&sending) = self.send_indices.get(&(from, number))
+            && let Some(&send_index) = self.send_indices.get(&(from, number))
         {
-            past.merge(&self.lanes[from.index()][sending as usize].past);
+            past.merge(&self.events_by_process[from.index()][send_index as usize].causal_past);
         }
         past.tick(process);
-        let lane = &mut self.lanes[process.index()];
+        let events = &mut self.events_by_process[process.index()];
         if let ClockEvent::Sent(number) = event.happening {
-            self.send_indices.insert((process, number), lane.len() as u32);
+            self.send_indices.insert((process, number), events.len() as u32);
         }
-        lane.push(Rc::new(Event { stamp: event.stamp.clone(), past }));
+        events.push(Rc::new(Event { stamp: event.stamp.clone(), causal_past: past }));
         self.latest_process = Some(process);
     }
 
     /// The event that was recorded last.
     pub fn latest(&self) -> Option<StampedEvent<'_, S>> {
         let process = self.latest_process?;
-        self.event_at(process, self.lanes[process.index()].len() as u32)
+        self.event_at(process, self.events_by_process[process.index()].len() as u32)
     }
 
     /// All stamped events, process by process.
     pub fn all(&self) -> impl Iterator<Item = StampedEvent<'_, S>> {
-        let lanes = ProcessId::all(self.lanes.len() as u16).zip(&self.lanes);
-        lanes.flat_map(move |(process, lane)| {
-            (1..=lane.len() as u32).filter_map(move |number| self.event_at(process, number))
+        let per_process = ProcessId::all(self.events_by_process.len() as u16).zip(&self.events_by_process);
+        per_process.flat_map(move |(process, events)| {
+            (1..=events.len() as u32).filter_map(move |number| self.event_at(process, number))
         })
     }
 
@@ -97,8 +97,9 @@ impl<S: Clone> ClockHistory<S> {
 
     /// Last event of each other process.
     pub fn last_of_others(&self) -> impl Iterator<Item = StampedEvent<'_, S>> {
-        let others = ProcessId::all(self.lanes.len() as u16).filter(|process| Some(*process) != self.latest_process);
-        others.filter_map(|process| self.event_at(process, self.lanes[process.index()].len() as u32))
+        let others =
+            ProcessId::all(self.events_by_process.len() as u16).filter(|process| Some(*process) != self.latest_process);
+        others.filter_map(|process| self.event_at(process, self.events_by_process[process.index()].len() as u32))
     }
 
     /// The earlier events of the process that had the latest one.
@@ -109,19 +110,20 @@ impl<S: Clone> ClockHistory<S> {
 
     /// Number of each process's events that happened before the latest one.
     fn past_counts(&self) -> impl Iterator<Item = (ProcessId, u32)> + '_ {
-        let latest = self.latest_process.and_then(|process| Some((process, self.lanes[process.index()].last()?)));
-        latest.into_iter().flat_map(|(own, event)| {
-            let counts = event.past.0.iter().enumerate();
+        let latest =
+            self.latest_process.and_then(|process| Some((process, self.events_by_process[process.index()].last()?)));
+        latest.into_iter().flat_map(|(latest_process, event)| {
+            let counts = event.causal_past.0.iter().enumerate();
             counts.map(move |(index, &known)| {
                 let process = ProcessId(index as u16);
-                (process, if process == own { known - 1 } else { known })
+                (process, if process == latest_process { known - 1 } else { known })
             })
         })
     }
 
     fn event_at(&self, process: ProcessId, number: u32) -> Option<StampedEvent<'_, S>> {
         let index = (number as usize).checked_sub(1)?;
-        let event = self.lanes.get(process.index())?.get(index)?;
+        let event = self.events_by_process.get(process.index())?.get(index)?;
         Some(StampedEvent { process, number, stamp: &event.stamp })
     }
 }

@@ -20,14 +20,14 @@ fn signed_duration(micros: i64) -> Value {
         1.. => "+",
         _ => "−",
     };
-    let (unit, name) = match micros.unsigned_abs() {
+    let (unit, unit_name) = match micros.unsigned_abs() {
         0..SECOND => (MILLISECOND, "ms"),
         SECOND..MINUTE => (SECOND, "s"),
         _ => (MINUTE, "min"),
     };
     let (whole, thousandths) = (micros.unsigned_abs() / unit, micros.unsigned_abs() % unit * 1_000 / unit);
     Value::text(match thousandths {
-        0 => format!("{sign}{whole} {name}"),
-        _ => format!("{sign}{whole}.{thousandths:03} {name}"),
+        0 => format!("{sign}{whole} {unit_name}"),
+        _ => format!("{sign}{whole}.{thousandths:03} {unit_name}"),
     })
 }

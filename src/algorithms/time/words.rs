@@ -9,10 +9,10 @@ pub fn magnitude_text(micros: i64) -> String {
 }
 
 /// “25 ms ahead of A”, “10 min behind A”, “level with A”
-pub fn offset_text(micros: i64, from: ProcessId) -> String {
+pub fn offset_text(micros: i64, reference: ProcessId) -> String {
     match micros {
-        0 => format!("level with {from}"),
-        1.. => format!("{} ahead of {from}", magnitude_text(micros)),
-        _ => format!("{} behind {from}", magnitude_text(micros)),
+        0 => format!("level with {reference}"),
+        1.. => format!("{} ahead of {reference}", magnitude_text(micros)),
+        _ => format!("{} behind {reference}", magnitude_text(micros)),
     }
 }

@@ -13,7 +13,7 @@ impl Appearance for Spanner {
         let (name, style) = match self {
             Self::Shard(shard) if shard.lock.is_some() => ("locked", RoleStyle::Holder),
             Self::Shard(_) => ("shard", RoleStyle::Coordinator),
-            Self::Client(client) if client.open_request.is_some() => ("asking", RoleStyle::Candidate),
+            Self::Client(client) if client.pending_request.is_some() => ("asking", RoleStyle::Candidate),
             Self::Client(_) => ("client", RoleStyle::Plain),
         };
         Role { name, style }
@@ -23,13 +23,13 @@ impl Appearance for Spanner {
         super::words::tell(step)
     }
 
-    fn holdings(&self, own: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
-        let held = Holdings::from_summary(&self.summary(own.process_count));
-        let Self::Shard(shard) = self else { return Some(held) };
-        let ahead =
-            shard.lock.as_ref().and_then(|writing| writing.timestamp.checked_sub(own.clock.0)).filter(|by| *by > 0);
-        let (label, result) = ahead.map_or(("", String::new()), |by| ("ahead by", Time(by).to_string()));
-        Some(Holdings { label: label.to_owned(), result, ..held })
+    fn holdings(&self, env: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
+        let holdings = Holdings::from_summary(&self.summary(env.process_count));
+        let Self::Shard(shard) = self else { return Some(holdings) };
+        let ahead_micros =
+            shard.lock.as_ref().and_then(|write| write.timestamp.checked_sub(env.clock.0)).filter(|micros| *micros > 0);
+        let (label, result) = ahead_micros.map_or(("", String::new()), |micros| ("ahead by", Time(micros).to_string()));
+        Some(Holdings { label: label.to_owned(), result, ..holdings })
     }
 
     fn summary(&self, _: u16) -> ProcessSummary {
@@ -38,13 +38,13 @@ impl Appearance for Spanner {
             Self::Shard(shard) => {
                 (summary.cells, summary.first) = (shard.versions.cells(), 1);
                 let timestamp =
-                    shard.lock.as_ref().filter(|writing| writing.timestamp > 0).map(|writing| Time(writing.timestamp));
+                    shard.lock.as_ref().filter(|write| write.timestamp > 0).map(|write| Time(write.timestamp));
                 summary.notes.extend(timestamp.map(|at| ("timestamp", Value::Time(at))));
             }
             Self::Client(client) => {
                 summary
                     .notes
-                    .extend(client.open_request.map(|request| ("wants to", Value::text(request.description()))));
+                    .extend(client.pending_request.map(|request| ("wants to", Value::text(request.description()))));
             }
         }
         summary
@@ -59,14 +59,14 @@ impl Variables for Spanner {
                 vec![
                     Variable::volatile("versions", shard.versions.to_value()),
                     Variable::volatile("last", Time(shard.last).to_value()),
-                    Variable::volatile("lock", shard.lock.as_ref().map(|writing| name(writing.id)).to_value()),
+                    Variable::volatile("lock", shard.lock.as_ref().map(|write| name(write.id)).to_value()),
                     Variable::volatile("reads that wait", shard.waiting_reads.len() as u32),
                 ]
             }
             Self::Client(client) => {
                 vec![Variable::volatile(
                     "operation",
-                    client.open_request.map(|request| request.description()).to_value(),
+                    client.pending_request.map(|request| request.description()).to_value(),
                 )]
             }
         }

@@ -41,7 +41,7 @@ pub enum Spanner {
 pub struct Client {
     /// Number of its last transaction.
     last_number: u32,
-    open_request: Option<Request>,
+    pending_request: Option<Request>,
     /// Timestamp of its last read, in microseconds.
     read_timestamp: u64,
     /// Value that each shard has returned for that read.
@@ -123,7 +123,7 @@ impl Algorithm for Spanner {
     fn refusal(&self, _: &Request) -> Option<&'static str> {
         match self {
             Self::Shard(_) => Some(NOT_A_CLIENT),
-            Self::Client(client) => client.open_request.is_some().then_some("its last transaction has not ended"),
+            Self::Client(client) => client.pending_request.is_some().then_some("its last transaction has not ended"),
         }
     }
 
@@ -149,7 +149,7 @@ const NOT_A_CLIENT: &str = "only clients have transactions";
 impl Client {
     fn begin(&mut self, request: Request, ctx: &mut Ctx<'_>) {
         self.last_number += 1;
-        self.open_request = Some(request);
+        self.pending_request = Some(request);
         ctx.indicate(Indication::Begins(request));
         let number = self.last_number;
         let (shard, value, both) = match request {
@@ -167,7 +167,7 @@ impl Client {
     }
 
     fn upon_done(&mut self, number: u32, at: u64, ctx: &mut Ctx<'_>) {
-        if number != self.last_number || self.open_request.take().is_none() {
+        if number != self.last_number || self.pending_request.take().is_none() {
             return ctx.ignore("that transaction is over");
         }
         ctx.step("end");
@@ -175,13 +175,13 @@ impl Client {
     }
 
     fn upon_value(&mut self, from: ProcessId, number: u32, value: u32, ctx: &mut Ctx<'_>) {
-        if number != self.last_number || self.open_request != Some(Request::ReadBoth) {
+        if number != self.last_number || self.pending_request != Some(Request::ReadBoth) {
             return ctx.ignore("that transaction is over");
         }
         ctx.step("end");
         self.read_values.insert(from, value);
         if let (Some(&x), Some(&y)) = (self.read_values.get(&X), self.read_values.get(&Y)) {
-            self.open_request = None;
+            self.pending_request = None;
             ctx.indicate(Indication::Read { x, y, at: self.read_timestamp });
         }
     }

@@ -16,22 +16,22 @@ pub struct Ghost {
 
 impl Ghost {
     pub(super) fn observe(&mut self, client: ProcessId, indication: &Indication) {
-        let (at, is_write) = match *indication {
+        let (timestamp, is_write) = match *indication {
             Indication::Begins(_) => {
                 self.max_at_begin.insert(client, self.max_timestamps);
                 return;
             }
-            Indication::Written { at } => (at, true),
-            Indication::Read { at, .. } => (at, false),
+            Indication::Written { at: timestamp } => (timestamp, true),
+            Indication::Read { at: timestamp, .. } => (timestamp, false),
         };
         // Two reads need not be in order: whatever the first has seen, the second sees too.
-        let (written, read) = self.max_at_begin.remove(&client).unwrap_or_default();
-        let before = if is_write { written.max(read) } else { written };
-        if at <= before && (is_write || at < before) {
-            self.inversion.get_or_insert((client, at, before));
+        let (max_write, max_read) = self.max_at_begin.remove(&client).unwrap_or_default();
+        let max_earlier = if is_write { max_write.max(max_read) } else { max_write };
+        if timestamp <= max_earlier && (is_write || timestamp < max_earlier) {
+            self.inversion.get_or_insert((client, timestamp, max_earlier));
         }
         let greatest = if is_write { &mut self.max_timestamps.0 } else { &mut self.max_timestamps.1 };
-        *greatest = at.max(*greatest);
+        *greatest = timestamp.max(*greatest);
     }
 }
 
@@ -47,7 +47,7 @@ pub fn all() -> &'static [Property<Spanner>] {
             Property::always(
                 "the past stays as it is",
                 "Once something was read at a time, nothing is written at that time or before.",
-                past_stays,
+                past_is_immutable,
             )
             .with_label("the past does not change"),
             Property::eventually("every transaction ends", "Each client gets an answer.", every_transaction_ends)
@@ -60,21 +60,23 @@ pub fn all() -> &'static [Property<Spanner>] {
 type Global<'a> = GlobalState<'a, Spanner>;
 
 fn external_consistency(view: &Global<'_>) -> Option<Violation> {
-    let (client, at, before) = view.ghost().inversion?;
-    let (at, before) = (Time(at), Time(before));
-    let sentence = format!("{client}'s transaction has timestamp {at}, and one that had ended before has {before}");
+    let (client, timestamp, earlier_timestamp) = view.ghost().inversion?;
+    let (timestamp, earlier_timestamp) = (Time(timestamp), Time(earlier_timestamp));
+    let sentence = format!(
+        "{client}'s transaction has timestamp {timestamp}, and one that had ended before has {earlier_timestamp}"
+    );
     Some(Violation { process: Some(client), variable: "operation", sentence })
 }
 
-fn past_stays(view: &Global<'_>) -> Option<Violation> {
+fn past_is_immutable(view: &Global<'_>) -> Option<Violation> {
     let (id, Spanner::Shard(shard)) = view.touched()? else { return None };
     let sentence = format!("{id} writes at {}, and a later time was read already", Time(shard.missed_write.0?));
     Some(Violation { process: Some(id), variable: "versions", sentence })
 }
 
 fn every_transaction_ends(view: &Global<'_>) -> LivenessProgress {
-    let asks = |process: &Spanner| matches!(process, Spanner::Client(client) if client.open_request.is_some());
-    let Some((id, _)) = view.live().find(|(_, process)| asks(process)) else { return LivenessProgress::Reached };
+    let is_waiting = |process: &Spanner| matches!(process, Spanner::Client(client) if client.pending_request.is_some());
+    let Some((id, _)) = view.live().find(|(_, process)| is_waiting(process)) else { return LivenessProgress::Reached };
     match ProcessId::all(view.count()).find(|&process| !view.is_up(process)) {
         Some(down) => LivenessProgress::Blocked(format!("{id} waits for an answer, and {down} is crashed")),
         None => LivenessProgress::NotYet(format!("{id} waits for an answer")),

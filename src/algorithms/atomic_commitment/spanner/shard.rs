@@ -50,13 +50,13 @@ impl Shard {
             }
             Message::Prepare { transaction, value } => self.enqueue(transaction, value, ShardRole::Participant, ctx),
             Message::Prepared { transaction, at } => match self.lock.as_ref() {
-                Some(writing) if writing.id == transaction => self.choose_timestamp(at, ctx),
+                Some(write) if write.id == transaction => self.choose_timestamp(at, ctx),
                 _ => ctx.ignore("that transaction is over"),
             },
             Message::Commit { transaction, at } => match self.lock.take() {
-                Some(writing) if writing.id == transaction => {
+                Some(write) if write.id == transaction => {
                     ctx.step("apply");
-                    self.apply(&writing, at, ctx);
+                    self.apply(&write, at, ctx);
                 }
                 other => {
                     self.lock = other;
@@ -77,8 +77,8 @@ impl Shard {
 
     fn enqueue(&mut self, id: TransactionId, value: u32, role: ShardRole, ctx: &mut Ctx<'_>) {
         let (earliest, latest) = now_interval(ctx);
-        let requested = if ctx.options().earliest { earliest } else { latest };
-        self.queue.push(PendingWrite { id, value, role, requested_at: requested, timestamp: 0 });
+        let requested_at = if ctx.options().earliest { earliest } else { latest };
+        self.queue.push(PendingWrite { id, value, role, requested_at, timestamp: 0 });
         self.lock_next(ctx);
     }
 
@@ -87,15 +87,15 @@ impl Shard {
             return;
         }
         ctx.step("lock");
-        let mut writing = self.queue.remove(0);
-        let (transaction, value, role) = (writing.id, writing.value, writing.role);
+        let mut write = self.queue.remove(0);
+        let (transaction, value, role) = (write.id, write.value, write.role);
         if role == ShardRole::Participant {
             ctx.step("prepare");
             self.last += 1;
-            writing.timestamp = self.last;
+            write.timestamp = self.last;
             ctx.send(super::X, Message::Prepared { transaction, at: self.last });
         }
-        self.lock = Some(writing);
+        self.lock = Some(write);
         match role {
             ShardRole::Alone => self.choose_timestamp(0, ctx),
             ShardRole::Coordinator => ctx.send(Y, Message::Prepare { transaction, value }),
@@ -104,38 +104,38 @@ impl Shard {
     }
 
     /// Chooses the timestamp, and waits until that time has certainly passed.
-    fn choose_timestamp(&mut self, prepared: u64, ctx: &mut Ctx<'_>) {
-        let Some(writing) = &mut self.lock else { return };
+    fn choose_timestamp(&mut self, min_timestamp: u64, ctx: &mut Ctx<'_>) {
+        let Some(write) = &mut self.lock else { return };
         ctx.step("choose");
-        writing.timestamp = prepared.max(writing.requested_at).max(self.last + 1);
-        self.last = writing.timestamp;
+        write.timestamp = min_timestamp.max(write.requested_at).max(self.last + 1);
+        self.last = write.timestamp;
         // Until the earliest time that it can be is later.
-        let wait = (writing.timestamp + 1 + ctx.options().epsilon).saturating_sub(ctx.now().0);
-        if wait == 0 || ctx.options().no_wait {
+        let wait_micros = (write.timestamp + 1 + ctx.options().epsilon).saturating_sub(ctx.now().0);
+        if wait_micros == 0 || ctx.options().no_wait {
             return self.upon_wait_over(ctx);
         }
-        ctx.set_timer(Timer::WaitOver, wait);
+        ctx.set_timer(Timer::WaitOver, wait_micros);
     }
 
     pub(super) fn upon_wait_over(&mut self, ctx: &mut Ctx<'_>) {
-        let Some(writing) = self.lock.take_if(|writing| writing.role != ShardRole::Participant) else {
+        let Some(write) = self.lock.take_if(|write| write.role != ShardRole::Participant) else {
             return ctx.ignore("nothing waits to be committed");
         };
         ctx.step("commit");
-        let (transaction, at) = (writing.id, writing.timestamp);
+        let (transaction, at) = (write.id, write.timestamp);
         let (client, number) = transaction;
-        if writing.role == ShardRole::Coordinator {
+        if write.role == ShardRole::Coordinator {
             ctx.send(Y, Message::Commit { transaction, at });
         }
         ctx.send(client, Message::Done { number, at });
-        self.apply(&writing, at, ctx);
+        self.apply(&write, at, ctx);
     }
 
-    fn apply(&mut self, writing: &PendingWrite, at: u64, ctx: &mut Ctx<'_>) {
+    fn apply(&mut self, write: &PendingWrite, at: u64, ctx: &mut Ctx<'_>) {
         if at <= self.max_read_timestamp.0 {
             self.missed_write = Unhashed(Some(at));
         }
-        self.versions.add(at, writing.value);
+        self.versions.add(at, write.value);
         self.last = self.last.max(at);
         self.serve_reads(ctx);
         self.lock_next(ctx);
@@ -144,10 +144,11 @@ impl Shard {
     /// Answers reads at times at which nothing can be written any more.
     fn serve_reads(&mut self, ctx: &mut Ctx<'_>) {
         let at_once = ctx.options().answer_at_once;
-        let pending =
-            self.lock.as_ref().filter(|writing| writing.timestamp > 0 && !at_once).map(|writing| writing.timestamp);
-        let safe = pending.map_or(self.last, |pending| self.last.min(pending - 1));
-        let (due, waiting): (Vec<_>, Vec<_>) = self.waiting_reads.iter().copied().partition(|(_, _, at)| *at <= safe);
+        let pending_timestamp =
+            self.lock.as_ref().filter(|write| write.timestamp > 0 && !at_once).map(|write| write.timestamp);
+        let safe_time = pending_timestamp.map_or(self.last, |pending_timestamp| self.last.min(pending_timestamp - 1));
+        let (due, waiting): (Vec<_>, Vec<_>) =
+            self.waiting_reads.iter().copied().partition(|(_, _, at)| *at <= safe_time);
         self.waiting_reads = waiting;
         for (client, number, at) in due {
             ctx.step("answer");

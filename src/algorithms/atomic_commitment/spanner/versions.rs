@@ -15,8 +15,8 @@ impl Versions {
 
     /// The value at this time.
     pub fn at(&self, time: u64) -> u32 {
-        let later = self.0.partition_point(|(at, _)| *at <= time);
-        later.checked_sub(1).map_or(0, |index| self.0[index].1)
+        let next_index = self.0.partition_point(|(at, _)| *at <= time);
+        next_index.checked_sub(1).map_or(0, |index| self.0[index].1)
     }
 
     pub fn latest(&self) -> u32 {

@@ -42,16 +42,16 @@ fn tell_client(step: &StepView<'_, Spanner>, from: ProcessId, after: &Client) ->
 fn tell_shard(step: &StepView<'_, Spanner>, from: ProcessId, after: &Shard) -> Option<String> {
     let me = step.me;
     let variable = if me == X { "x" } else { "y" };
-    let done = step.sent().find_map(|(to, message)| match message {
+    let done_reply = step.sent().find_map(|(to, message)| match message {
         Message::Done { at, .. } => Some((to, Time(*at))),
         _ => None,
     });
     let readers: Set<ProcessId> =
         step.sent().filter(|(_, message)| matches!(message, Message::Value { .. })).map(|(to, _)| to).collect();
-    let chosen = after.lock.as_ref().map(|writing| writing.timestamp);
+    let lock_timestamp = after.lock.as_ref().map(|write| write.timestamp);
     Some(match &step.cause {
         StepCause::Timer { .. } => {
-            let (client, at) = done?;
+            let (client, at) = done_reply?;
             format!("Timestamp {at} is surely past by now: {me} tells {client} that the write is done.")
         }
         StepCause::Message { message: Message::Commit { at, .. }, .. } => {
@@ -65,7 +65,7 @@ fn tell_shard(step: &StepView<'_, Spanner>, from: ProcessId, after: &Shard) -> O
             }
         }
         StepCause::Message { message: Message::Read { at, .. }, .. } => match readers.contains(&from) {
-            true if chosen.is_some_and(|chosen| chosen > 0 && chosen <= *at) => {
+            true if lock_timestamp.is_some_and(|lock_timestamp| lock_timestamp > 0 && lock_timestamp <= *at) => {
                 format!("{me} answers {from} at once, although an earlier write may still come.")
             }
             true => {
@@ -79,16 +79,16 @@ fn tell_shard(step: &StepView<'_, Spanner>, from: ProcessId, after: &Shard) -> O
         },
         StepCause::Message { message, .. } => {
             let is_ready = matches!(message, Message::Prepared { .. });
-            match done {
+            match done_reply {
                 Some((client, at)) => {
                     format!("{me} gives the write timestamp {at} and does not wait: {me} answers {client}.")
                 }
                 None if step.ran_line("choose") && is_ready => {
-                    let at = Time(chosen?);
+                    let at = Time(lock_timestamp?);
                     format!("{from} is ready too: {me} gives the write timestamp {at} and waits until {at} is past.")
                 }
                 None if step.ran_line("choose") => {
-                    let at = Time(chosen?);
+                    let at = Time(lock_timestamp?);
                     format!("{me} gives the write timestamp {at} and waits until {at} is surely past.")
                 }
                 None if step.ran_line("prepare") => {

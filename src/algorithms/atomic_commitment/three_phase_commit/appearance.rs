@@ -26,8 +26,8 @@ impl Appearance for ThreePhaseCommit {
         super::words::tell(step)
     }
 
-    fn holdings(&self, own: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
-        let held = match self.state {
+    fn holdings(&self, env: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
+        let holdings = match self.state {
             Phase::Initial => Holdings::default(),
             Phase::Wait if self.is_coordinator() => Holdings::default(),
             Phase::Wait => Holdings::state("in doubt"),
@@ -36,32 +36,37 @@ impl Appearance for ThreePhaseCommit {
             Phase::Aborted => Holdings::settled("aborts"),
             Phase::Recovered => Holdings::state("has forgotten it"),
         };
-        Some(held.with_count(HeldCount::from_summary(&self.summary(own.process_count))))
+        Some(holdings.with_count(HeldCount::from_summary(&self.summary(env.process_count))))
     }
 
-    fn summary(&self, processes: u16) -> ProcessSummary {
+    fn summary(&self, process_count: u16) -> ProcessSummary {
         let mut summary = ProcessSummary::default();
         if !self.is_coordinator() || self.is_decided() {
             return summary;
         }
         summary.notes.push(("state", self.state.label().into()));
-        let of = processes - 1 - self.id.0;
-        if of > 0 && self.state != Phase::Initial {
+        let follower_count = process_count - 1 - self.id.0;
+        if follower_count > 0 && self.state != Phase::Initial {
             let label = if self.collects_votes() { "yes votes" } else { "acknowledged" };
             let have = self.answered.len() as u16;
-            summary.pips.push(QuorumProgress { label: label.to_owned(), have, of, enough: of });
+            summary.pips.push(QuorumProgress {
+                label: label.to_owned(),
+                have,
+                of: follower_count,
+                enough: follower_count,
+            });
             summary.quorum = self.answered.iter().copied().collect();
         }
         summary
     }
 
     fn counts_for(&self, from: ProcessId, message: &Message) -> Option<u8> {
-        let awaited = match message {
+        let is_awaited = match message {
             Message::Vote { yes } => *yes && self.collects_votes(),
             Message::Ack => self.is_coordinator() && !self.is_decided() && !self.collects_votes(),
             _ => false,
         };
-        (awaited && !self.answered.contains(&from)).then_some(0)
+        (is_awaited && !self.answered.contains(&from)).then_some(0)
     }
 }
 

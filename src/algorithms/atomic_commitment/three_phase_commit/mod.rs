@@ -189,13 +189,14 @@ impl Algorithm for ThreePhaseCommit {
     }
 
     fn idle_variant(id: &str, settings: &PlanSettings<'_>) -> Option<&'static str> {
-        let two = settings.processes() == 2 && ["decide-alone", "skip-first-phase"].contains(&id);
-        two.then_some("a single participant has nobody to ask or to tell")
+        let is_idle = settings.processes() == 2 && ["decide-alone", "skip-first-phase"].contains(&id);
+        is_idle.then_some("a single participant has nobody to ask or to tell")
     }
 
     fn unmet_assumption(settings: &PlanSettings<'_>) -> Option<&'static str> {
-        let (answer, coordinator) = (settings.micros("answer-timeout"), settings.micros("coordinator-timeout"));
-        let is_short = |delay: u64| answer < 2 * delay || coordinator < answer + 2 * delay;
+        let (answer_timeout, coordinator_timeout) =
+            (settings.micros("answer-timeout"), settings.micros("coordinator-timeout"));
+        let is_short = |delay: u64| answer_timeout < 2 * delay || coordinator_timeout < answer_timeout + 2 * delay;
         if settings.longest_delay().is_some_and(is_short) {
             return Some(
                 "assumes that whoever is silent has crashed; here a timeout is too short for that: the coordinator must wait two \
@@ -366,14 +367,14 @@ impl ThreePhaseCommit {
         ctx.step("take-over");
         self.coordinator = self.id;
         ctx.cancel_timer(Timer::CoordinatorDue);
-        let prepared = self.state == Phase::Prepared;
-        if !prepared {
+        let is_prepared = self.state == Phase::Prepared;
+        if !is_prepared {
             self.state = Phase::Wait; // Also where it has not been asked for its vote.
         }
         if ctx.options().skip_first_phase || self.followers(ctx).next().is_none() {
             return self.decide(ctx);
         }
-        self.ask_followers(if prepared { &Message::PreCommit } else { &Message::Wait }, ctx);
+        self.ask_followers(if is_prepared { &Message::PreCommit } else { &Message::Wait }, ctx);
     }
 
     fn send_outcome(&self, to: ProcessId, ctx: &mut Ctx<'_>) {

@@ -13,13 +13,13 @@ pub struct Ghost {
 
 impl Ghost {
     pub(super) fn observe(&mut self, process: ProcessId, indication: &Indication) {
-        let done = match indication {
+        let processes = match indication {
             Indication::VotesYes => &mut self.voted_yes,
             Indication::Commits => &mut self.committed,
             Indication::Aborts => &mut self.aborted,
             Indication::VotesNo => return,
         };
-        done.insert(process);
+        processes.insert(process);
     }
 }
 
@@ -62,8 +62,8 @@ fn agreement(view: &Global<'_>) -> Option<Violation> {
 
 fn commit_validity(view: &Global<'_>) -> Option<Violation> {
     let committed = *view.ghost().committed.iter().next()?;
-    let refused = ProcessId::all(view.count()).skip(1).find(|process| !view.ghost().voted_yes.contains(process))?;
-    let sentence = format!("{committed} committed, but {refused} did not vote yes");
+    let without_yes = ProcessId::all(view.count()).skip(1).find(|process| !view.ghost().voted_yes.contains(process))?;
+    let sentence = format!("{committed} committed, but {without_yes} did not vote yes");
     Some(Violation { process: Some(committed), variable: "state", sentence })
 }
 

@@ -11,11 +11,11 @@ pub fn tell(step: &StepView<'_, ThreePhaseCommit>) -> Option<String> {
         return tell_ignored(me, step.sender()?, reason);
     }
     let from = step.sender().unwrap_or(me);
-    let (all_have, time) = (all_others_have(step.process_count), timer_duration(step));
-    let followers = step.process_count - 1 - me.0;
-    let (have, commits, knows) =
+    let (all_have, timeout) = (all_others_have(step.process_count), timer_duration(step));
+    let follower_count = step.process_count - 1 - me.0;
+    let (answer_count, is_committed, was_prepared) =
         (after.answered.len(), after.state == Phase::Committed, before.state == Phase::Prepared);
-    let outcome = if commits { "commit" } else { "abort" };
+    let outcome = if is_committed { "commit" } else { "abort" };
     let old_coordinator = before.coordinator;
     Some(match &step.cause {
         _ if step.ran_line("vote") && step.ran_line("commit") => {
@@ -30,7 +30,7 @@ pub fn tell(step: &StepView<'_, ThreePhaseCommit>) -> Option<String> {
         _ if step.ran_line("ack") && step.ran_line("abort") => {
             format!("All whom {me} has asked now wait like {me}: {me} decides to abort.")
         }
-        _ if step.ran_line("take-over") && after.is_decided() => match (followers, commits) {
+        _ if step.ran_line("take-over") && after.is_decided() => match (follower_count, is_committed) {
             (0, true) => format!("{me} is the last in line and knows that all voted yes: {me} commits."),
             (0, false) => format!("{me} is the last in line and does not know that all voted yes: {me} aborts."),
             (_, true) => format!("{me} takes over, knows that all voted yes, and commits at once without asking."),
@@ -43,12 +43,12 @@ pub fn tell(step: &StepView<'_, ThreePhaseCommit>) -> Option<String> {
         _ if step.ran_line("vote-no") => format!("{me} cannot commit: {me} votes no and aborts at once."),
         _ if step.ran_line("pre-commit") => format!("{all_have} voted yes: {me} tells them so before anyone commits."),
         _ if step.ran_line("vote") => {
-            format!("{from} votes yes: {me} has {have} of {followers} votes and needs them all.")
+            format!("{from} votes yes: {me} has {answer_count} of {follower_count} votes and needs them all.")
         }
         _ if step.ran_line("answers-due") => {
-            format!("Some have not answered after {time}: {me} believes that they are down, and {outcome}s.")
+            format!("Some have not answered after {timeout}: {me} believes that they are down, and {outcome}s.")
         }
-        _ if step.ran_line("ack") => format!("{from} confirms: {me} has {have} of {followers} answers."),
+        _ if step.ran_line("ack") => format!("{from} confirms: {me} has {answer_count} of {follower_count} answers."),
         _ if step.ran_line("move") && after.state == Phase::Prepared => {
             format!("{from} says that all voted yes: {me} is ready to commit and says so.")
         }
@@ -56,10 +56,10 @@ pub fn tell(step: &StepView<'_, ThreePhaseCommit>) -> Option<String> {
         _ if step.ran_line("outcome") => format!("{from} has decided to {outcome}: {me} {outcome}s too."),
         StepCause::Timer { .. } if step.ran_line("take-over") => {
             format!(
-                "No word from {old_coordinator} for {time}: {me} believes that {old_coordinator} is down, and takes over."
+                "No word from {old_coordinator} for {timeout}: {me} believes that {old_coordinator} is down, and takes over."
             )
         }
-        _ if step.ran_line("take-over") && knows => {
+        _ if step.ran_line("take-over") && was_prepared => {
             format!("{from} asks {me} for help: {me} takes over and tells the others that all voted yes.")
         }
         _ if step.ran_line("take-over") => {
@@ -68,10 +68,10 @@ pub fn tell(step: &StepView<'_, ThreePhaseCommit>) -> Option<String> {
         _ if step.ran_line("help") => {
             let next = after.coordinator;
             format!(
-                "No word from {old_coordinator} for {time}: {me} believes that {old_coordinator} is down, and asks {next} for help."
+                "No word from {old_coordinator} for {timeout}: {me} believes that {old_coordinator} is down, and asks {next} for help."
             )
         }
-        _ if step.ran_line("coordinator-due") => match commits {
+        _ if step.ran_line("coordinator-due") => match is_committed {
             true => format!("{me} knows that all voted yes and waits no longer: {me} commits alone."),
             false => format!("{me} does not know that all voted yes and waits no longer: {me} aborts alone."),
         },

@@ -27,16 +27,16 @@ impl Appearance for TwoPhaseCommit {
         (number > 0).then_some(Badge { letter: 'T', number })
     }
 
-    fn holdings(&self, own: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
+    fn holdings(&self, env: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
         Some(match self {
-            Self::Coordinator(coordinator) => coordinator.held(own.process_count),
-            Self::Cohort(cohort) => cohort.held(),
+            Self::Coordinator(coordinator) => coordinator.holdings(env.process_count),
+            Self::Cohort(cohort) => cohort.holdings(),
         })
     }
 
-    fn summary(&self, processes: u16) -> ProcessSummary {
+    fn summary(&self, process_count: u16) -> ProcessSummary {
         match self {
-            Self::Coordinator(coordinator) => coordinator.summary(processes),
+            Self::Coordinator(coordinator) => coordinator.summary(process_count),
             Self::Cohort(cohort) => cohort.summary(),
         }
     }

@@ -152,14 +152,14 @@ impl Cohort {
     }
 
     pub(super) fn variables(&self) -> Vec<Variable> {
-        let Self { log, will_vote_no: refusing } = self;
+        let Self { log, will_vote_no } = self;
         let mut variables = log.variables();
-        variables.push(Variable::volatile("will vote no", *refusing));
+        variables.push(Variable::volatile("will vote no", *will_vote_no));
         variables
     }
 
     /// Phase of the latest transaction that it has heard of, for display.
-    pub(super) fn held(&self) -> Holdings {
+    pub(super) fn holdings(&self) -> Holdings {
         match self.log.phase(self.latest_transaction()) {
             Phase::Init => Holdings::default(),
             Phase::Prepared => Holdings::state("in doubt"),

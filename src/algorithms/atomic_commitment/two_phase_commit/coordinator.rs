@@ -92,8 +92,8 @@ impl Coordinator {
     pub(super) fn upon_ack(&mut self, from: ProcessId, transaction: Transaction, ctx: &mut Ctx<'_>) {
         // Whoever was asked by a participant in doubt may have aborted before the votes were in.
         let Some(missing) = self.unacked.get_mut(&transaction) else {
-            let decided = self.log.outcome(transaction).is_some();
-            return ctx.ignore(if decided { "ended already" } else { "not decided yet" });
+            let is_decided = self.log.outcome(transaction).is_some();
+            return ctx.ignore(if is_decided { "ended already" } else { "not decided yet" });
         };
         if !missing.remove(&from) {
             return ctx.ignore("acknowledged already");
@@ -167,7 +167,7 @@ impl Coordinator {
     }
 
     pub(super) fn counts_for(&self, from: ProcessId, message: &Message) -> Option<u8> {
-        let counts = match *message {
+        let is_awaited = match *message {
             Message::Vote { transaction, yes: true } => {
                 self.voting_on == Some(transaction) && !self.voted_yes.contains(&from)
             }
@@ -177,27 +177,33 @@ impl Coordinator {
             }
             _ => false,
         };
-        counts.then_some(0)
+        is_awaited.then_some(0)
     }
 
-    pub(super) fn held(&self, processes: u16) -> Holdings {
+    pub(super) fn holdings(&self, process_count: u16) -> Holdings {
         match self.log.outcome(self.log.latest_transaction) {
-            _ if self.is_voting() => Holdings::default().with_count(HeldCount::from_summary(&self.summary(processes))),
+            _ if self.is_voting() => {
+                Holdings::default().with_count(HeldCount::from_summary(&self.summary(process_count)))
+            }
             Some(outcome) => Holdings::settled(format!("{}s", outcome.name())),
             None => Holdings::default(),
         }
     }
 
-    pub(super) fn summary(&self, processes: u16) -> ProcessSummary {
-        let of = processes - 1;
-        let pips =
-            |label: &str, have: usize| QuorumProgress { label: label.to_owned(), have: have as u16, of, enough: of };
+    pub(super) fn summary(&self, process_count: u16) -> ProcessSummary {
+        let cohort_count = process_count - 1;
+        let progress = |label: &str, have: usize| QuorumProgress {
+            label: label.to_owned(),
+            have: have as u16,
+            of: cohort_count,
+            enough: cohort_count,
+        };
         let mut summary = ProcessSummary { cells: self.log.cells(), ..ProcessSummary::default() };
         if self.is_voting() {
-            summary.pips.push(pips("yes votes", self.voted_yes.len()));
+            summary.pips.push(progress("yes votes", self.voted_yes.len()));
             summary.quorum = self.voted_yes.iter().copied().collect();
         } else if let Some(missing) = self.unacked.get(&self.log.latest_transaction) {
-            summary.pips.push(pips("acknowledged", usize::from(of).saturating_sub(missing.len())));
+            summary.pips.push(progress("acknowledged", usize::from(cohort_count).saturating_sub(missing.len())));
         }
         if let Some(outcome) = self.log.outcome(self.log.latest_transaction) {
             summary.notes.push(("decision", outcome.name().into()));

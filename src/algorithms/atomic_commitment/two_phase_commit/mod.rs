@@ -270,10 +270,10 @@ impl From<Outcome> for ReplyVerdict {
 
 /// A decision is not yes or no, but commit or abort.
 fn verdict_word(kind: u16, verdict: ReplyVerdict) -> &'static str {
-    let decides = <Message as sim::Message>::KINDS[usize::from(kind)].name == "DECISION";
+    let is_decision = <Message as sim::Message>::KINDS[usize::from(kind)].name == "DECISION";
     match verdict {
-        ReplyVerdict::Yes if decides => Outcome::Commit.label(),
-        ReplyVerdict::No if decides => Outcome::Abort.label(),
+        ReplyVerdict::Yes if is_decision => Outcome::Commit.label(),
+        ReplyVerdict::No if is_decision => Outcome::Abort.label(),
         _ => verdict.word(),
     }
 }

@@ -30,12 +30,12 @@ impl Ghost {
                 {
                     self.needless_abort.0.get_or_insert(transaction);
                 }
-                self.decide(transaction, process, outcome);
+                self.record_decision(transaction, process, outcome);
             }
         }
     }
 
-    fn decide(&mut self, transaction: Transaction, process: ProcessId, outcome: Outcome) {
+    fn record_decision(&mut self, transaction: Transaction, process: ProcessId, outcome: Outcome) {
         if self.opposite_decision(transaction, process, outcome).is_some() {
             self.conflict = self.conflict.or(Some((transaction, process)));
         }
@@ -172,8 +172,8 @@ fn agreement_evidence(view: &Global<'_>) -> Evidence {
 /// A process that has committed, and a participant that has not said yes.
 fn missing_yes_evidence(view: &Global<'_>) -> Evidence {
     let pair = view.ghost().latest_commit.and_then(|(transaction, process)| {
-        let yes = view.ghost().voted_yes.get(&transaction);
-        let cohort = cohorts(view).find(|cohort| yes.is_none_or(|yes| !yes.contains(cohort)))?;
+        let yes_voters = view.ghost().voted_yes.get(&transaction);
+        let cohort = cohorts(view).find(|cohort| yes_voters.is_none_or(|yes_voters| !yes_voters.contains(cohort)))?;
         Some((process, cohort))
     });
     Evidence::between(pair)

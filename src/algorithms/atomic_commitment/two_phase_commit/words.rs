@@ -13,7 +13,7 @@ pub fn tell(step: &StepView<'_, TwoPhaseCommit>) -> Option<String> {
 }
 
 fn tell_coordinator(step: &StepView<'_, TwoPhaseCommit>, after: &Coordinator) -> Option<String> {
-    let (me, others) = (step.me, step.process_count - 1);
+    let (me, cohort_count) = (step.me, step.process_count - 1);
     let from = step.sender().unwrap_or(me);
     let all_have = all_others_have(step.process_count);
     // Participants whose answer would still count.
@@ -43,8 +43,8 @@ fn tell_coordinator(step: &StepView<'_, TwoPhaseCommit>, after: &Coordinator) ->
             if step.before?.counts_for(from, vote).is_none() {
                 return Some(format!("{from}’s yes comes a second time: it counts only once."));
             }
-            let have = usize::from(others) - missing(step.after, vote).len();
-            format!("{from} votes yes: {me} has {have} of {others} votes and needs them all.")
+            let vote_count = usize::from(cohort_count) - missing(step.after, vote).len();
+            format!("{from} votes yes: {me} has {vote_count} of {cohort_count} votes and needs them all.")
         }
         _ if step.ran_line("end") => {
             format!("{from} is the last to confirm the decision: {me} notes that all is done.")
@@ -65,8 +65,8 @@ fn tell_coordinator(step: &StepView<'_, TwoPhaseCommit>, after: &Coordinator) ->
 fn tell_cohort(step: &StepView<'_, TwoPhaseCommit>, after: &Cohort) -> Option<String> {
     let me = step.me;
     let from = step.sender().unwrap_or(me);
-    let before = |transaction| match step.before {
-        Some(TwoPhaseCommit::Cohort(before)) => before.phase(transaction),
+    let previous = |transaction| match step.before {
+        Some(TwoPhaseCommit::Cohort(previous)) => previous.phase(transaction),
         _ => Phase::Init,
     };
     Some(match step.cause {
@@ -75,15 +75,15 @@ fn tell_cohort(step: &StepView<'_, TwoPhaseCommit>, after: &Cohort) -> Option<St
         }
         _ if step.ran_line("vote-no") => format!("{me} cannot commit: {me} votes no and aborts at once."),
         StepCause::Message { message: &Message::Decision { transaction, outcome }, .. } => {
-            let (name, before) = (outcome.name(), before(transaction));
-            match before {
-                Phase::Decided(done) if done != outcome => {
-                    format!("{from} says “{name}”, but {me} has done the opposite: that is final.")
+            let (verb, previous) = (outcome.name(), previous(transaction));
+            match previous {
+                Phase::Decided(own_outcome) if own_outcome != outcome => {
+                    format!("{from} says “{verb}”, but {me} has done the opposite: that is final.")
                 }
                 Phase::Decided(_) => format!("{me} knows this decision already and only confirms it."),
-                _ if from == COORDINATOR => format!("{from} has decided to {name}: {me} {name}s too."),
-                Phase::Prepared => format!("{from} knows the decision: {me} {name}s and is no longer in doubt."),
-                Phase::Init => format!("{from} knows the decision: {me} {name}s too."),
+                _ if from == COORDINATOR => format!("{from} has decided to {verb}: {me} {verb}s too."),
+                Phase::Prepared => format!("{from} knows the decision: {me} {verb}s and is no longer in doubt."),
+                Phase::Init => format!("{from} knows the decision: {me} {verb}s too."),
             }
         }
         _ if step.ran_line("recover") => {

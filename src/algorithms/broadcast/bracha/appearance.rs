@@ -20,18 +20,18 @@ impl Appearance for Bracha {
         super::words::tell(step)
     }
 
-    fn holdings(&self, own: &LocalEnv, options: &Options) -> Option<Holdings> {
+    fn holdings(&self, env: &LocalEnv, options: &Options) -> Option<Holdings> {
         let m = self.shown_content()?;
-        let members = |said: &Map<ProcessId, Content>| -> Vec<ProcessId> {
-            said.iter().filter(|(_, other)| **other == m).map(|(&process, _)| process).collect()
+        let senders = |by_sender: &Map<ProcessId, Content>| -> Vec<ProcessId> {
+            by_sender.iter().filter(|(_, other)| **other == m).map(|(&process, _)| process).collect()
         };
         let count = match self.sent_ready {
             Some(_) => {
-                HeldCount::new("ready", &members(&self.readies), (ready_quorum(own.process_count), own.process_count))
+                HeldCount::new("ready", &senders(&self.readies), (ready_quorum(env.process_count), env.process_count))
             }
             None => {
-                let enough = echo_quorum(own.process_count, options);
-                HeldCount::new("echo", &members(&self.echoes), (enough, own.process_count))
+                let quorum_size = echo_quorum(env.process_count, options);
+                HeldCount::new("echo", &senders(&self.echoes), (quorum_size, env.process_count))
             }
         };
         Some(match self.delivered {
@@ -40,17 +40,17 @@ impl Appearance for Bracha {
         })
     }
 
-    fn summary(&self, processes: u16) -> ProcessSummary {
+    fn summary(&self, process_count: u16) -> ProcessSummary {
         let mut summary = ProcessSummary::default();
         if let Some(m) = self.shown_content() {
-            let pips = |label: &str, said: &Map<ProcessId, Content>, enough| QuorumProgress {
+            let progress = |label: &str, by_sender: &Map<ProcessId, Content>, enough| QuorumProgress {
                 label: format!("{label} {m}"),
-                have: count_senders(said, m),
-                of: processes,
+                have: count_senders(by_sender, m),
+                of: process_count,
                 enough,
             };
-            summary.pips.push(pips("echo", &self.echoes, *self.echo_quorum));
-            summary.pips.push(pips("ready for", &self.readies, ready_quorum(processes)));
+            summary.pips.push(progress("echo", &self.echoes, *self.echo_quorum));
+            summary.pips.push(progress("ready for", &self.readies, ready_quorum(process_count)));
         }
         summary.notes.extend(self.delivered.map(|m| ("delivered", m.to_value())));
         summary
@@ -65,19 +65,19 @@ impl Appearance for Bracha {
     }
 }
 
-fn ready_quorum(processes: u16) -> u16 {
-    2 * max_faulty(processes) + 1
+fn ready_quorum(process_count: u16) -> u16 {
+    2 * max_faulty(process_count) + 1
 }
 
 impl Bracha {
     /// Content whose ECHOs and READYs are displayed: the one delivered, else sent in a READY, else echoed, else heard
     /// from others.
     fn shown_content(&self) -> Option<Content> {
-        let heard = || self.echoes.values().chain(self.readies.values()).next().copied();
-        self.delivered.or(self.sent_ready).or(self.sent_echo).or_else(heard)
+        let first_received = || self.echoes.values().chain(self.readies.values()).next().copied();
+        self.delivered.or(self.sent_ready).or(self.sent_echo).or_else(first_received)
     }
 }
 
-pub(super) fn contents_value(said: &Map<ProcessId, Content>) -> Value {
-    said.iter().map(|(process, m)| format!("{process}: {m}")).collect::<Vec<String>>().to_value()
+pub(super) fn contents_value(by_sender: &Map<ProcessId, Content>) -> Value {
+    by_sender.iter().map(|(process, m)| format!("{process}: {m}")).collect::<Vec<String>>().to_value()
 }

@@ -148,19 +148,19 @@ const NOT_SENDER: &str = "only the sender broadcasts";
 const SENT_ALREADY: &str = "it has sent its message already";
 
 /// Greatest f with N > 3f.
-fn max_faulty(processes: u16) -> u16 {
-    (processes - 1) / 3
+fn max_faulty(process_count: u16) -> u16 {
+    (process_count - 1) / 3
 }
 
 /// Least number of processes that is more than (N + f) / 2: two different messages cannot both have this quorum of ECHOs, because
 /// then more than f processes would have sent both.
-fn echo_quorum(processes: u16, options: &Options) -> u16 {
-    if options.half_echo { processes.div_ceil(2) } else { (processes + max_faulty(processes)) / 2 + 1 }
+fn echo_quorum(process_count: u16, options: &Options) -> u16 {
+    if options.half_echo { process_count.div_ceil(2) } else { (process_count + max_faulty(process_count)) / 2 + 1 }
 }
 
 /// Number of processes that have sent `m`.
-fn count_senders(said: &Map<ProcessId, Content>, m: Content) -> u16 {
-    said.values().filter(|other| **other == m).count() as u16
+fn count_senders(by_sender: &Map<ProcessId, Content>, m: Content) -> u16 {
+    by_sender.values().filter(|other| **other == m).count() as u16
 }
 
 impl Bracha {
@@ -207,12 +207,12 @@ impl Bracha {
         }
         ctx.step("count ready");
         self.readies.insert(from, m);
-        let liars = max_faulty(ctx.count());
-        if count_senders(&self.readies, m) > liars && self.sent_ready.is_none() && !ctx.options().no_amplification {
+        let max_liars = max_faulty(ctx.count());
+        if count_senders(&self.readies, m) > max_liars && self.sent_ready.is_none() && !ctx.options().no_amplification {
             ctx.step("join");
             self.send_ready(m, ctx);
         }
-        if count_senders(&self.readies, m) > 2 * liars {
+        if count_senders(&self.readies, m) > 2 * max_liars {
             self.deliver(m, ctx);
         }
     }

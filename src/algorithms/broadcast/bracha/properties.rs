@@ -73,8 +73,8 @@ fn all_deliver(view: &Global<'_>) -> LivenessProgress {
     let Some((id, _)) = correct_processes(view).find(|(_, process)| process.delivered.is_none()) else {
         return LivenessProgress::Reached;
     };
-    let failed = view.count() - correct_processes(view).count() as u16;
-    if failed > max_faulty(view.count()) {
+    let faulty_count = view.count() - correct_processes(view).count() as u16;
+    if faulty_count > max_faulty(view.count()) {
         return LivenessProgress::Blocked(format!("{id} has delivered nothing, and too many others are down or lie"));
     }
     LivenessProgress::NotYet(format!("{id} has delivered nothing"))

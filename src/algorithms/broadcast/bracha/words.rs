@@ -16,7 +16,7 @@ pub fn tell(step: &StepView<'_, Bracha>) -> Option<String> {
         }
         _ => return None,
     };
-    let liars = max_faulty(step.process_count);
+    let max_liars = max_faulty(step.process_count);
     Some(match message {
         Message::Send(m) if step.ran_line("deliver") => {
             format!("{from} says {m}, as enough others do: {me} repeats it, and delivers {m}.")
@@ -28,40 +28,55 @@ pub fn tell(step: &StepView<'_, Bracha>) -> Option<String> {
             format!("{from} says {m}. It may say something else to others: {me} tells all what it heard.")
         }
         Message::Echo(m) => {
-            let have = count_senders(&after.echoes, m);
-            match have {
+            let sender_count = count_senders(&after.echoes, m);
+            match sender_count {
                 _ if step.ran_line("deliver") && !step.ran_line("ready") => {
-                    format!("{have} of {} repeat {m}: here that is enough, and {me} delivers {m}.", step.process_count)
+                    format!(
+                        "{sender_count} of {} repeat {m}: here that is enough, and {me} delivers {m}.",
+                        step.process_count
+                    )
                 }
                 _ if step.ran_line("deliver") => {
-                    format!("{have} of {} repeat {m}, and enough are ready: {me} delivers {m}.", step.process_count)
+                    format!(
+                        "{sender_count} of {} repeat {m}, and enough are ready: {me} delivers {m}.",
+                        step.process_count
+                    )
                 }
                 _ if step.ran_line("ready") => {
-                    format!("{have} of {} repeat {m}: {me} is ready to deliver {m}, and says so.", step.process_count)
+                    format!(
+                        "{sender_count} of {} repeat {m}: {me} is ready to deliver {m}, and says so.",
+                        step.process_count
+                    )
                 }
                 _ if after.sent_ready.is_some() => {
                     format!("{from} repeats {m}: that changes nothing, for {me} is ready already.")
                 }
                 _ if from == SENDER => {
-                    format!("{from} repeats its own {m}: that makes {have} of {}.", step.process_count)
+                    format!("{from} repeats its own {m}: that makes {sender_count} of {}.", step.process_count)
                 }
-                _ => format!("{from} has heard {m} from {SENDER}: that makes {have} of {}.", step.process_count),
+                _ => {
+                    format!("{from} has heard {m} from {SENDER}: that makes {sender_count} of {}.", step.process_count)
+                }
             }
         }
         Message::Ready(m) => {
-            let have = count_senders(&after.readies, m);
-            match have {
+            let sender_count = count_senders(&after.readies, m);
+            match sender_count {
                 _ if step.ran_line("join") && step.ran_line("deliver") => {
                     format!("More are ready for {m} than can lie: {me} joins them, and delivers {m}.")
                 }
                 _ if step.ran_line("join") => {
-                    format!("{have} are ready for {m}, and no more than {liars} can lie: {me} is ready for {m} too.")
+                    format!(
+                        "{sender_count} are ready for {m}, and no more than {max_liars} can lie: {me} is ready for {m} too."
+                    )
                 }
                 _ if step.ran_line("deliver") => {
-                    format!("{have} of {} are ready for {m}: {me} delivers {m}.", step.process_count)
+                    format!("{sender_count} of {} are ready for {m}: {me} delivers {m}.", step.process_count)
                 }
                 _ if after.delivered.is_some() => format!("{from} is ready for {m}: {me} has delivered already."),
-                _ => format!("{from} is ready for {m}: that makes {have}, and {me} needs {}.", 2 * liars + 1),
+                _ => {
+                    format!("{from} is ready for {m}: that makes {sender_count}, and {me} needs {}.", 2 * max_liars + 1)
+                }
             }
         }
     })

@@ -42,6 +42,6 @@ impl Appearance for Causal {
     }
 }
 
-pub(super) fn buffer_value(held: &[(ProcessId, Stamped)]) -> Value {
-    held.iter().map(|(j, message)| message.name(*j)).collect::<Vec<String>>().to_value()
+pub(super) fn buffer_value(buffer: &[(ProcessId, Stamped)]) -> Value {
+    buffer.iter().map(|(j, message)| message.name(*j)).collect::<Vec<String>>().to_value()
 }

@@ -67,8 +67,8 @@ impl Uses<Reliable<Stamped>> for Causal {
         below
     }
 
-    fn options_below(own: &Options) -> &reliable::Options {
-        &own.reliable
+    fn options_below(options: &Options) -> &reliable::Options {
+        &options.reliable
     }
 }
 
@@ -143,11 +143,11 @@ impl Algorithm for Causal {
     }
 
     fn observe(ghost: &mut Ghost, process: ProcessId, _: &Self, Indication { key, number }: &Indication) {
-        ghost.deliver(process, *key, digest_of(number));
+        ghost.record_delivery(process, *key, digest_of(number));
     }
 
-    fn is_interchangeable(options: &Options, process: ProcessId, asked: bool) -> bool {
-        Reliable::<Stamped>::is_interchangeable(&options.reliable, process, asked)
+    fn is_interchangeable(options: &Options, process: ProcessId, gets_requests: bool) -> bool {
+        Reliable::<Stamped>::is_interchangeable(&options.reliable, process, gets_requests)
     }
 }
 
@@ -158,17 +158,18 @@ impl Causal {
             if j != ctx.me() {
                 ctx.step("receive");
                 self.received[j.index()] += 1;
-                let nth = payload.stamp[j.index()];
+                let sequence_number = payload.stamp[j.index()];
                 self.buffer.push((j, payload));
-                self.drain(ctx);
-                if self.buffer.last().is_some_and(|(k, message)| (*k, message.stamp[k.index()]) == (j, nth)) {
+                self.deliver_buffered(ctx);
+                if self.buffer.last().is_some_and(|(k, message)| (*k, message.stamp[k.index()]) == (j, sequence_number))
+                {
                     ctx.buffer();
                 }
             }
         }
     }
 
-    fn drain(&mut self, ctx: &mut Ctx<'_>) {
+    fn deliver_buffered(&mut self, ctx: &mut Ctx<'_>) {
         while let Some(index) =
             self.buffer.iter().position(|(j, message)| self.is_deliverable(*j, message, ctx.options()))
         {
@@ -187,15 +188,15 @@ impl Causal {
     fn is_deliverable(&self, j: ProcessId, message: &Stamped, options: &Options) -> bool {
         let (stamp, v) = (&message.stamp, &self.v);
         let seen = if options.count_received { &self.received } else { v };
-        let next = if options.gaps { stamp[j.index()] > v[j.index()] } else { stamp[j.index()] == v[j.index()] + 1 };
-        let past = || (0..stamp.len()).all(|k| k == j.index() || stamp[k] <= seen[k]);
-        options.no_check || next && (!options.causal || past())
+        let is_next = if options.gaps { stamp[j.index()] > v[j.index()] } else { stamp[j.index()] == v[j.index()] + 1 };
+        let has_all_causes = || (0..stamp.len()).all(|k| k == j.index() || stamp[k] <= seen[k]);
+        options.no_check || is_next && (!options.causal || has_all_causes())
     }
 
     /// First undelivered message that must precede this message of `j`.
     fn first_missing(&self, j: ProcessId, message: &Stamped) -> Option<BroadcastId> {
-        let before = |k: ProcessId| message.stamp[k.index()] - u32::from(k == j);
-        let is_behind = |k: &ProcessId| self.v[k.index()] < before(*k);
+        let required_count = |k: ProcessId| message.stamp[k.index()] - u32::from(k == j);
+        let is_behind = |k: &ProcessId| self.v[k.index()] < required_count(*k);
         let k = ProcessId::all(self.v.len() as u16).find(is_behind)?;
         Some((k, self.v[k.index()] + 1))
     }

@@ -18,22 +18,22 @@ pub struct Ghost {
 }
 
 impl Ghost {
-    pub(super) fn deliver(&mut self, process: ProcessId, key: BroadcastId, digest: u64) {
+    pub(super) fn record_delivery(&mut self, process: ProcessId, key: BroadcastId, digest: u64) {
         self.deliveries.deliver(process, key, digest);
         let delivered = self.delivered.get_or_insert_with(process, RangeSet::new);
         if key.0 == process {
             let mut past = delivered.clone();
-            for before in delivered.iter().filter_map(|before| self.past.get(&before)) {
-                past.extend(before);
+            for predecessor in delivered.iter().filter_map(|predecessor| self.past.get(&predecessor)) {
+                past.extend(predecessor);
             }
             self.past.insert(key, past);
         } else if let Some(past) = self.past.get(&key) {
             let missing = past.first_missing_in(delivered);
             self.causal_violation = self.causal_violation.or(missing.map(|missing| (process, key, missing)));
         }
-        let before = (key.0, key.1.saturating_sub(1));
-        if before.1 > 0 && !delivered.contains(&before) {
-            self.fifo_violation = self.fifo_violation.or(Some((process, key, before)));
+        let predecessor = (key.0, key.1.saturating_sub(1));
+        if predecessor.1 > 0 && !delivered.contains(&predecessor) {
+            self.fifo_violation = self.fifo_violation.or(Some((process, key, predecessor)));
         }
         delivered.insert(key);
     }
@@ -55,8 +55,8 @@ pub fn all() -> &'static [Property<Causal>] {
             )
             .with_label("no answer before its question")
             .unless(|view| {
-                let promised = view.options().causal;
-                (!promised).then(|| "FIFO order looks at each sender by itself".to_owned())
+                let is_promised = view.options().causal;
+                (!is_promised).then(|| "FIFO order looks at each sender by itself".to_owned())
             }),
             Property::<Causal>::always("no duplication", "No message is delivered twice by a process.", |view| {
                 view.ghost().deliveries.duplication()
@@ -80,8 +80,8 @@ pub fn all() -> &'static [Property<Causal>] {
 }
 
 fn order_violation(found: Option<(ProcessId, BroadcastId, BroadcastId)>) -> Option<Violation> {
-    let (process, key, before) = found?;
-    let sentence = format!("{process} delivered {} before {}", broadcast_name(key), broadcast_name(before));
+    let (process, key, predecessor) = found?;
+    let sentence = format!("{process} delivered {} before {}", broadcast_name(key), broadcast_name(predecessor));
     Some(Violation { process: Some(process), variable: "delivered", sentence })
 }
 
@@ -95,11 +95,11 @@ fn nothing_waits(view: &GlobalState<'_, Causal>) -> LivenessProgress {
     for (id, process) in correct() {
         for (j, message) in &process.buffer {
             let Some(missing) = process.first_missing(*j, message) else { continue };
-            let why = format!("{} waits at {id} for {}", message.name(*j), broadcast_name(missing));
+            let reason = format!("{} waits at {id} for {}", message.name(*j), broadcast_name(missing));
             if will_arrive(missing) {
-                return LivenessProgress::NotYet(why);
+                return LivenessProgress::NotYet(reason);
             }
-            progress = LivenessProgress::Blocked(format!("{why}, which nobody has who is up"));
+            progress = LivenessProgress::Blocked(format!("{reason}, which nobody has who is up"));
         }
     }
     progress

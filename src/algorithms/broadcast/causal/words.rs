@@ -50,9 +50,11 @@ fn tell_arrival(step: &StepView<'_, Causal>, before: &Causal, origin: ProcessId,
             format!("{me} does not wait for {missing} here, which comes before {m}: {me} delivers {m}.")
         }
         [_] => match after.buffer.first() {
-            Some((other, held)) if let Some(still) = after.first_missing(*other, held).map(broadcast_name) => {
-                let held = held.name(*other);
-                format!("{me} has all that comes before {m} and delivers {m}. {held} still waits for {still}.")
+            Some((held_sender, held))
+                if let Some(still_missing) = after.first_missing(*held_sender, held).map(broadcast_name) =>
+            {
+                let held = held.name(*held_sender);
+                format!("{me} has all that comes before {m} and delivers {m}. {held} still waits for {still_missing}.")
             }
             _ if message.stamp.iter().sum::<u32>() == 1 => {
                 format!("Nothing has to come before {m}: {me} delivers {m}.")

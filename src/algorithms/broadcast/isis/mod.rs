@@ -181,12 +181,12 @@ impl Isis {
 
     /// The first message of the queue, if its number is final.
     fn next_deliverable(&self, options: &Options) -> Option<BroadcastId> {
-        let order = |key: BroadcastId, (number, process): Stamp| match options.own_first_on_tie {
+        let sort_key = |key: BroadcastId, (number, process): Stamp| match options.own_first_on_tie {
             true => (number, ProcessId(u16::from(key.0 != self.id)), key),
             false => (number, process, key),
         };
         let waiting = self.queue.iter().filter(|(_, queued)| queued.is_final || !options.deliver_when_final);
-        let (&key, first) = waiting.min_by_key(|&(&key, queued)| order(key, queued.stamp))?;
+        let (&key, first) = waiting.min_by_key(|&(&key, queued)| sort_key(key, queued.stamp))?;
         first.is_final.then_some(key)
     }
 }

@@ -37,8 +37,8 @@ pub fn all() -> &'static [Property<Isis>] {
 
 fn everybody_delivers(view: &GlobalState<'_, Isis>) -> LivenessProgress {
     let members = || view.live().filter(|(_, process)| !process.recovered);
-    let reason = view.ghost().deliveries().all().find_map(|(key, by)| {
-        let (id, _) = members().find(|(id, _)| !by.contains(id))?;
+    let reason = view.ghost().deliveries().all().find_map(|(key, delivered_by)| {
+        let (id, _) = members().find(|(id, _)| !delivered_by.contains(id))?;
         Some(format!("{id} has not delivered {}", broadcast_name(key)))
     });
     let Some(reason) = reason else { return LivenessProgress::Reached };

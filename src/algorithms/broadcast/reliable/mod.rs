@@ -69,8 +69,8 @@ impl<P: Payload> Uses<Heartbeat> for Reliable<P> {
         Timer(below)
     }
 
-    fn options_below(own: &Options) -> &heartbeat::Options {
-        &own.detector
+    fn options_below(options: &Options) -> &heartbeat::Options {
+        &options.detector
     }
 }
 
@@ -91,13 +91,13 @@ impl<P: Payload> Algorithm for Reliable<P> {
     };
 
     fn on_start(ctx: &mut Ctx<'_, P>) -> Self {
-        let lazy = ctx.options().relays == RelayMode::Lazy;
+        let is_lazy = ctx.options().relays == RelayMode::Lazy;
         Reliable {
             n: 0,
             delivered: RangeSet::new(),
             from: Map::new(),
             crashed: Set::new(),
-            detector: lazy.then(|| ctx.call(Heartbeat::on_start).0),
+            detector: is_lazy.then(|| ctx.call(Heartbeat::on_start).0),
             recovered: false,
         }
     }

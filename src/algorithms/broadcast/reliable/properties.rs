@@ -21,9 +21,9 @@ impl Deliveries {
     }
 
     pub fn deliver(&mut self, process: ProcessId, key: BroadcastId, digest: u64) {
-        let new = !self.messages.contains_key(&key);
-        let (sent, delivered_by) = self.messages.get_or_insert_with(key, || (digest, Set::new()));
-        if (new && process != key.0) || *sent != digest {
+        let is_new = !self.messages.contains_key(&key);
+        let (sent_digest, delivered_by) = self.messages.get_or_insert_with(key, || (digest, Set::new()));
+        if (is_new && process != key.0) || *sent_digest != digest {
             self.first_invented = self.first_invented.or(Some((process, key)));
         }
         if !delivered_by.insert(process) {

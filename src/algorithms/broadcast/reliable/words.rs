@@ -33,29 +33,29 @@ pub fn tell<P: Payload>(step: &StepView<'_, Reliable<P>>) -> Option<String> {
 
 fn tell_arrival<P: Payload>(step: &StepView<'_, Reliable<P>>, from: ProcessId, key: BroadcastId) -> Option<String> {
     let (me, origin, m) = (step.me, key.0, broadcast_name(key));
-    let again = step.before?.delivered.contains(&key);
-    let relays = step.sent().next().is_some();
+    let is_duplicate = step.before?.delivered.contains(&key);
+    let has_relayed = step.sent().next().is_some();
     Some(match step.ignore_reason() {
         Some(_) if origin == me => format!("{m} comes back to {me}, which sent it first: nothing changes."),
         Some(_) => format!("{me} has delivered {m} already: the copy from {from} changes nothing."),
-        None if step.ran_line("orphan") => match relays {
+        None if step.ran_line("orphan") => match has_relayed {
             true => format!("{me} believes that {origin} is down: {me} delivers {m} and sends it to all others."),
             false => format!("{me} believes that {origin} is down: {me} delivers {m}, and still sends it to nobody."),
         },
-        None if step.ran_line("keep") && again => {
+        None if step.ran_line("keep") && is_duplicate => {
             format!("{me} does not remember {m}: {me} delivers {m} once more, and keeps a copy.")
         }
         None if step.ran_line("keep") => {
             format!("{m} is new to {me}: {me} delivers {m} and keeps a copy, in case {origin} has crashed.")
         }
-        None if step.ran_line("eager") => match relays {
-            true if again => {
+        None if step.ran_line("eager") => match has_relayed {
+            true if is_duplicate => {
                 format!("{me} does not remember {m}: {me} delivers {m} once more, and sends it to all again.")
             }
             true => format!("{m} is new to {me}: {me} delivers {m} and sends it to all, in case {origin} has crashed."),
             false => format!("{m} is new to {me}: {me} delivers {m}, and sends it to nobody."),
         },
-        None if again => format!("{me} does not remember {m}: {me} delivers {m} once more."),
+        None if is_duplicate => format!("{me} does not remember {m}: {me} delivers {m} once more."),
         None => format!("{m} is new to {me}: {me} delivers {m}. In this run nobody sends a message on."),
     })
 }
@@ -65,7 +65,7 @@ fn tell_detection<P: Payload>(step: &StepView<'_, Reliable<P>>) -> Option<String
     let (me, after, before) = (step.me, step.after, step.before?);
     let suspected: Vec<&ProcessId> = after.crashed.iter().filter(|p| !before.crashed.contains(*p)).collect();
     let restored: Vec<&ProcessId> = before.crashed.iter().filter(|p| !after.crashed.contains(*p)).collect();
-    let has_some = |p: ProcessId| after.from.range((p, 0)..=(p, u32::MAX)).next().is_some();
+    let has_messages_from = |p: ProcessId| after.from.range((p, 0)..=(p, u32::MAX)).next().is_some();
     Some(match (&suspected[..], &restored[..]) {
         ([], [p]) => format!("{p} is up after all: {me} no longer believes that {p} is down."),
         ([], _) => return None,
@@ -79,7 +79,7 @@ fn tell_detection<P: Payload>(step: &StepView<'_, Reliable<P>>) -> Option<String
             let count = suspected.len();
             format!("{me} hears nothing from {count} others, and sends on what it has of them, in case they crashed.")
         }
-        ([p], _) if has_some(**p) => {
+        ([p], _) if has_messages_from(**p) => {
             format!("{me} believes that {p} is down, and still sends nobody what came from {p} before.")
         }
         ([p], _) => format!("{me} believes that {p} is down, and has no message of {p} to send on."),

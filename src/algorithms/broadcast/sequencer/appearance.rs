@@ -21,14 +21,14 @@ impl Appearance for TotalOrder {
     fn summary(&self, _: u16) -> ProcessSummary {
         let cell =
             |key: BroadcastId, settled| LogCell { text: broadcast_name(key), tint: u32::from(key.0.0) + 1, settled };
-        let missing = || LogCell { text: "·".to_owned(), tint: 0, settled: false };
+        let gap_cell = || LogCell { text: "·".to_owned(), tint: 0, settled: false };
         let mut summary = ProcessSummary { first: 1, ..ProcessSummary::default() };
         summary.cells.extend(self.delivered.iter().map(|&key| cell(key, true)));
-        let last = self.order.keys().next_back().copied().unwrap_or(0);
-        let waiting = self.next..=last;
+        let last_number = self.order.keys().next_back().copied().unwrap_or(0);
+        let waiting = self.next..=last_number;
         summary
             .cells
-            .extend(waiting.map(|number| self.order.get(&number).map_or_else(missing, |&key| cell(key, false))));
+            .extend(waiting.map(|number| self.order.get(&number).map_or_else(gap_cell, |&key| cell(key, false))));
         let unnumbered = self.received.keys().filter(|key| self.order.values().all(|numbered| numbered != *key));
         let unnumbered: Vec<String> = unnumbered.map(|&key| broadcast_name(key)).collect();
         if !unnumbered.is_empty() {

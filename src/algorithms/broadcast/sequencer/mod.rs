@@ -161,7 +161,7 @@ impl TotalOrder {
         self.order.insert(number, data.key);
         self.received.insert(data.key, data.payload);
         self.deliver_in_order(ctx);
-        self.note_waiting(number, ctx);
+        self.report_if_buffered(number, ctx);
     }
 
     fn upon_data(&mut self, data: Data<u32>, ctx: &mut Ctx<'_>) {
@@ -184,7 +184,7 @@ impl TotalOrder {
         ctx.step("ordered");
         self.order.insert(number, key);
         self.deliver_in_order(ctx);
-        self.note_waiting(number, ctx);
+        self.report_if_buffered(number, ctx);
     }
 
     fn deliver_in_order(&mut self, ctx: &mut Ctx<'_>) {
@@ -209,7 +209,7 @@ impl TotalOrder {
         Some((number, Data { key: *key, payload: *self.received.get(key)? }))
     }
 
-    fn note_waiting(&self, number: u32, ctx: &mut Ctx<'_>) {
+    fn report_if_buffered(&self, number: u32, ctx: &mut Ctx<'_>) {
         if self.order.contains_key(&number) {
             ctx.step("hold");
             ctx.buffer();
@@ -224,6 +224,6 @@ impl TotalOrder {
 
 /// The process that numbers the messages of `sender`: always the same one, but for the variant, where two share the work.
 fn sequencer_of(sender: ProcessId, ctx: &Ctx<'_>) -> ProcessId {
-    let second = ctx.options().two_sequencers && sender.0 % 2 == 1;
-    ProcessId(SEQUENCER.0 + u16::from(second))
+    let uses_second = ctx.options().two_sequencers && sender.0 % 2 == 1;
+    ProcessId(SEQUENCER.0 + u16::from(uses_second))
 }

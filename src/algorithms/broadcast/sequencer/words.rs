@@ -6,14 +6,14 @@ use crate::algorithms::broadcast::words::message_names;
 /// Sentence for a step; `None` where the generic sentence is enough.
 pub fn tell(step: &StepView<'_, TotalOrder>) -> Option<String> {
     let (me, after, before) = (step.me, step.after, step.before?);
-    let new = after.delivered.get(before.delivered.len()..)?;
-    let place = |key: &BroadcastId| before.order.iter().find(|(_, known)| *known == key).map(|(place, _)| *place);
+    let newly_delivered = after.delivered.get(before.delivered.len()..)?;
+    let number = |key: &BroadcastId| before.order.iter().find(|(_, known)| *known == key).map(|(number, _)| *number);
     Some(match &step.cause {
         StepCause::Request(_) if step.ran_line("number") => tell_numbering(step, before, (me, after.sent)),
         StepCause::Request(_) => {
             let m = broadcast_name((me, after.sent));
             match step.sent().next()? {
-                _ if !new.is_empty() => {
+                _ if !newly_delivered.is_empty() => {
                     format!("{me} has a new message, {m}, and delivers {m} at once, before {m} has a number.")
                 }
                 (sequencer, Message::Submit(_)) => {
@@ -25,7 +25,7 @@ pub fn tell(step: &StepView<'_, TotalOrder>) -> Option<String> {
         StepCause::Message { message: Message::Submit(data), .. } => tell_numbering(step, before, data.key),
         StepCause::Message { message: Message::Data(data), .. } => {
             let m = broadcast_name(data.key);
-            match (new, place(&data.key)) {
+            match (newly_delivered, number(&data.key)) {
                 _ if step.ran_line("order") => {
                     let k = after.last_number;
                     format!(
@@ -43,14 +43,14 @@ pub fn tell(step: &StepView<'_, TotalOrder>) -> Option<String> {
             let m = broadcast_name(*key);
             match before.received.contains_key(key) {
                 false => format!("{me} knows that {m} is number {k}, but {m} has not come yet: {me} waits for {m}."),
-                true if new.len() == 1 => {
+                true if newly_delivered.len() == 1 => {
                     format!("{m} has waited at {me}, and now gets number {k}: {me} delivers {m}.")
                 }
                 true => tell_ordered(step, before, *key, *k),
             }
         }
-        StepCause::Message { message: Message::Sequenced { place, data }, .. } => {
-            tell_ordered(step, before, data.key, *place)
+        StepCause::Message { message: Message::Sequenced { place: number, data }, .. } => {
+            tell_ordered(step, before, data.key, *number)
         }
         _ => return None,
     })

@@ -15,7 +15,7 @@ impl Appearance for Uniform {
         super::words::tell(step)
     }
 
-    fn summary(&self, processes: u16) -> ProcessSummary {
+    fn summary(&self, process_count: u16) -> ProcessSummary {
         let cell = |&key: &BroadcastId| {
             let settled = self.delivered.contains(&key);
             LogCell { text: broadcast_name(key), tint: u32::from(key.0.0) + 1, settled }
@@ -25,11 +25,11 @@ impl Appearance for Uniform {
         if let Some(key) = &self.shown_message() {
             summary.quorum = self.ack.get(key).map(|ack| ack.iter().copied().collect()).unwrap_or_default();
             let have = summary.quorum.len() as u16;
-            let enough = if self.detector.is_some() { 0 } else { processes / 2 + 1 };
+            let enough = if self.detector.is_some() { 0 } else { process_count / 2 + 1 };
             summary.pips.push(QuorumProgress {
                 label: format!("have {}", broadcast_name(*key)),
                 have,
-                of: processes,
+                of: process_count,
                 enough,
             });
         }
@@ -46,8 +46,8 @@ impl Appearance for Uniform {
 
     fn counts_for(&self, from: ProcessId, message: &Message) -> Option<u8> {
         let Message::Data(reliable::Message::Data(Data { payload, .. })) = message else { return None };
-        let known = self.ack.get(&payload.key).is_some_and(|ack| ack.contains(&from));
-        (!known && self.shown_message() == Some(payload.key)).then_some(0)
+        let has_acked = self.ack.get(&payload.key).is_some_and(|ack| ack.contains(&from));
+        (!has_acked && self.shown_message() == Some(payload.key)).then_some(0)
     }
 }
 
@@ -57,8 +57,9 @@ impl Variables for Uniform {
         let list = |keys: &mut dyn Iterator<Item = BroadcastId>| {
             Value::List(keys.map(|key| Value::text(broadcast_name(key))).collect())
         };
-        let acks =
-            ack.iter().map(|(&key, by)| Value::text(format!("{}: {}", broadcast_name(key), Value::processes(by))));
+        let acks = ack
+            .iter()
+            .map(|(&key, ackers)| Value::text(format!("{}: {}", broadcast_name(key), Value::processes(ackers))));
         let mut variables = vec![
             Variable::volatile("n", *n),
             Variable::volatile("pending", list(&mut pending.keys().copied())),

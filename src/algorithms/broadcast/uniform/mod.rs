@@ -61,8 +61,8 @@ impl Uses<Reliable<Original>> for Uniform {
         Timer(below.0)
     }
 
-    fn options_below(own: &Options) -> &reliable::Options {
-        &own.best_effort
+    fn options_below(options: &Options) -> &reliable::Options {
+        &options.best_effort
     }
 }
 
@@ -77,8 +77,8 @@ impl Uses<Heartbeat> for Uniform {
         Timer(below)
     }
 
-    fn options_below(own: &Options) -> &heartbeat::Options {
-        &own.detector
+    fn options_below(options: &Options) -> &heartbeat::Options {
+        &options.detector
     }
 }
 
@@ -202,17 +202,17 @@ impl Uniform {
 
     fn upon_data(&mut self, deliveries: Vec<Deliver<Original>>, ctx: &mut Ctx<'_>) {
         self.record_acks(&deliveries, ctx);
-        let mut new = Vec::new();
+        let mut new_keys = Vec::new();
         for Deliver(Data { payload: original, .. }) in deliveries {
             let key = original.key;
             if !self.pending.contains_key(&key) {
                 ctx.step("pass on");
-                new.push(key);
+                new_keys.push(key);
                 self.pass_on(original, ctx);
             }
             self.try_deliver(key, ctx);
         }
-        if new.iter().any(|key| !self.delivered.contains(key)) {
+        if new_keys.iter().any(|key| !self.delivered.contains(key)) {
             ctx.buffer();
         }
     }

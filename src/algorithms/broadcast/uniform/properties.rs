@@ -52,34 +52,33 @@ fn too_many_crashed(view: &Global<'_>) -> bool {
 
 /// A process that is up holds all that it has delivered, so its own events cannot violate this.
 fn held_by_correct(view: &Global<'_>) -> Option<Violation> {
-    let forgets_nothing = |(_, process): (_, &Uniform)| !process.recovered;
-    if view.touched().is_some_and(forgets_nothing) || too_many_crashed(view) || correct_processes(view).next().is_none()
-    {
+    let never_crashed = |(_, process): (_, &Uniform)| !process.recovered;
+    if view.touched().is_some_and(never_crashed) || too_many_crashed(view) || correct_processes(view).next().is_none() {
         return None;
     }
-    let lost = |(key, delivered_by): &(_, &Set<ProcessId>)| {
+    let is_lost = |(key, delivered_by): &(_, &Set<ProcessId>)| {
         !delivered_by.is_empty() && !correct_processes(view).any(|(_, process)| process.pending.contains_key(key))
     };
-    let (key, delivered_by) = view.ghost().all().find(lost)?;
+    let (key, delivered_by) = view.ghost().all().find(is_lost)?;
     let process = delivered_by.first().copied();
     let sentence = format!("{} was delivered, and nobody who is up has it", broadcast_name(key));
     Some(Violation { process, variable: "pending", sentence })
 }
 
-/// Progress towards every correct process having delivered the messages that are `due`.
+/// Progress towards every correct process having delivered the messages for which `is_required` holds.
 fn delivery_progress(
     view: &Global<'_>,
-    due: fn((ProcessId, u32), &Set<ProcessId>, ProcessId) -> bool,
+    is_required: fn((ProcessId, u32), &Set<ProcessId>, ProcessId) -> bool,
 ) -> LivenessProgress {
     for (key, delivered_by) in view.ghost().all() {
         if let Some((id, _)) =
-            correct_processes(view).find(|(id, _)| due(key, delivered_by, *id) && !delivered_by.contains(id))
+            correct_processes(view).find(|(id, _)| is_required(key, delivered_by, *id) && !delivered_by.contains(id))
         {
-            let why = format!("{id} has not delivered {}", broadcast_name(key));
+            let reason = format!("{id} has not delivered {}", broadcast_name(key));
             return if too_many_crashed(view) {
-                LivenessProgress::Blocked(format!("{why}: no majority is up"))
+                LivenessProgress::Blocked(format!("{reason}: no majority is up"))
             } else {
-                LivenessProgress::NotYet(why)
+                LivenessProgress::NotYet(reason)
             };
         }
     }

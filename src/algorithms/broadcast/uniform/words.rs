@@ -6,16 +6,18 @@ use crate::algorithms::words::names;
 /// Sentence for a step; `None` where the generic sentence is enough.
 pub fn tell(step: &StepView<'_, Uniform>) -> Option<String> {
     let (me, after, before) = (step.me, step.after, step.before?);
-    let (count, need) = (step.process_count, step.process_count / 2 + 1);
+    let (process_count, majority) = (step.process_count, step.process_count / 2 + 1);
     Some(match &step.cause {
         StepCause::Request(_) => {
             let m = broadcast_name((me, after.n));
             match (after.delivered.contains(&(me, after.n)), after.detector.is_some()) {
-                (true, _) if after.crashed.len() + 1 == usize::from(count) => {
+                (true, _) if after.crashed.len() + 1 == usize::from(process_count) => {
                     format!("{me} believes that all others are down: {me} sends {m} out, and delivers {m} at once.")
                 }
                 (true, _) => format!("{me} waits for nobody here: {me} delivers {m} at once, and sends {m} to all."),
-                (false, false) => format!("{me} sends {m} to all others, and waits until {need} of {count} have {m}."),
+                (false, false) => {
+                    format!("{me} sends {m} to all others, and waits until {majority} of {process_count} have {m}.")
+                }
                 (false, true) => format!("{me} sends {m} to all others, and waits until all who are up have {m}."),
             }
         }
@@ -42,15 +44,17 @@ pub fn tell(step: &StepView<'_, Uniform>) -> Option<String> {
 
 /// Sentence for a copy of a message, which shows that `from` has it.
 fn tell_arrival(step: &StepView<'_, Uniform>, before: &Uniform, from: ProcessId, key: BroadcastId) -> String {
-    let (me, after, count, m) = (step.me, step.after, step.process_count, broadcast_name(key));
-    let need = count / 2 + 1;
-    let have = after.ack.get(&key).map_or(0, Set::len);
+    let (me, after, process_count, m) = (step.me, step.after, step.process_count, broadcast_name(key));
+    let majority = process_count / 2 + 1;
+    let ack_count = after.ack.get(&key).map_or(0, Set::len);
     let (is_new, waits_for_all) = (!before.pending.contains_key(&key), after.detector.is_some());
-    let has_majority = have >= usize::from(need);
+    let has_majority = ack_count >= usize::from(majority);
     match (before.delivered.contains(&key), after.delivered.contains(&key)) {
-        (true, _) => format!("{from} has {m} too: that makes {have} of {count}. {me} has delivered {m} already."),
+        (true, _) => {
+            format!("{from} has {m} too: that makes {ack_count} of {process_count}. {me} has delivered {m} already.")
+        }
         (false, true) if is_new && !has_majority && !waits_for_all => format!(
-            "{have} of {count} have {m}, and that counts as enough here: {me} delivers {m} and sends it to all."
+            "{ack_count} of {process_count} have {m}, and that counts as enough here: {me} delivers {m} and sends it to all."
         ),
         (false, true) if is_new => {
             format!("{from} and {me} have {m}, and that is enough: {me} delivers {m} and sends it to all.")
@@ -59,19 +63,25 @@ fn tell_arrival(step: &StepView<'_, Uniform>, before: &Uniform, from: ProcessId,
             format!("{from} has {m} too. Now all who are up have {m}: {me} delivers {m}.")
         }
         (false, true) if has_majority => {
-            format!("{from} has {m} too. That makes {have} of {count}, a majority: {me} delivers {m}.")
+            format!("{from} has {m} too. That makes {ack_count} of {process_count}, a majority: {me} delivers {m}.")
         }
-        (false, true) => format!("{from} has {m} too. {have} of {count} count as enough here: {me} delivers {m}."),
+        (false, true) => {
+            format!("{from} has {m} too. {ack_count} of {process_count} count as enough here: {me} delivers {m}.")
+        }
         (false, false) if is_new && waits_for_all => {
             format!("{m} is new to {me}: {me} sends {m} to all, and waits until all who are up have {m}.")
         }
         (false, false) if is_new => {
-            format!("{from} and {me} have {m}, and {need} of {count} are needed: {me} sends {m} to all, and waits.")
+            format!(
+                "{from} and {me} have {m}, and {majority} of {process_count} are needed: {me} sends {m} to all, and waits."
+            )
         }
         (false, false) if waits_for_all => {
-            format!("{from} has {m} too: that makes {have} of {count}, and {me} waits for all who are up.")
+            format!("{from} has {m} too: that makes {ack_count} of {process_count}, and {me} waits for all who are up.")
         }
-        (false, false) => format!("{from} has {m} too: that makes {have} of {count}, and {me} needs {need}."),
+        (false, false) => {
+            format!("{from} has {m} too: that makes {ack_count} of {process_count}, and {me} needs {majority}.")
+        }
     }
 }
 

@@ -163,8 +163,8 @@ impl Algorithm for RemoteCall {
         ghost.observe(process, indication);
     }
 
-    fn is_interchangeable(_: &Options, process: ProcessId, asked: bool) -> bool {
-        process != SERVER && !asked
+    fn is_interchangeable(_: &Options, process: ProcessId, gets_requests: bool) -> bool {
+        process != SERVER && !gets_requests
     }
 }
 
@@ -206,6 +206,6 @@ impl RemoteCall {
 /// Each client's last call as the inspector shows it.
 fn answered_value(answered: &Map<ProcessId, Answered>) -> Value {
     let last = |(client, last): (&ProcessId, &Answered)| format!("{client}: call {} → {}", last.number, last.result);
-    let all: Vec<String> = answered.iter().map(last).collect();
-    if all.is_empty() { Value::Nothing } else { Value::text(all.join(", ")) }
+    let texts: Vec<String> = answered.iter().map(last).collect();
+    if texts.is_empty() { Value::Nothing } else { Value::text(texts.join(", ")) }
 }

@@ -6,11 +6,11 @@ use crate::algorithms::words::{join_with_and, timer_duration};
 /// Sentence for a step; `None` where the generic sentence is enough.
 pub fn tell(step: &StepView<'_, RemoteCall>) -> Option<String> {
     let (me, after) = (step.me, step.after);
-    let Stable { number: last, total, answered } = &after.stable;
+    let Stable { number: last_number, total, answered } = &after.stable;
     Some(match (&step.cause, step.ignore_reason()) {
-        (StepCause::Recovery, _) if !after.is_server => match last {
+        (StepCause::Recovery, _) if !after.is_server => match last_number {
             0 => format!("{me} is back, and counts its calls from 1."),
-            _ => format!("{me} is back, and waits for no result any more: its last call was call {last}."),
+            _ => format!("{me} is back, and waits for no result any more: its last call was call {last_number}."),
         },
         (StepCause::Recovery, _) if answered.is_empty() && *total > 0 => {
             format!("{me} is back, and still knows the total, {total}, but not for which calls.")
@@ -19,7 +19,7 @@ pub fn tell(step: &StepView<'_, RemoteCall>) -> Option<String> {
             format!("{me} is back, and still knows what it has charged, and for which calls.")
         }
         (StepCause::Request(Request::Charge(amount)), None) => {
-            format!("{me} asks the server, {SERVER}, to charge {amount}: this is {me}’s call {last}.")
+            format!("{me} asks the server, {SERVER}, to charge {amount}: this is {me}’s call {last_number}.")
         }
         (StepCause::Timer { .. }, None) => {
             let numbers: Vec<String> = after.waiting.keys().map(u32::to_string).collect();

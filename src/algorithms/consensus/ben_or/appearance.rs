@@ -26,7 +26,7 @@ impl Appearance for BenOr {
         Some(Badge { letter: 'R', number: self.round })
     }
 
-    fn summary(&self, processes: u16) -> ProcessSummary {
+    fn summary(&self, process_count: u16) -> ProcessSummary {
         let mut summary = ProcessSummary::default();
         let (label, quorum): (_, Vec<ProcessId>) = if self.proposed {
             ("proposals", self.proposals.get(&self.round).into_iter().flat_map(Map::keys).copied().collect())
@@ -35,7 +35,7 @@ impl Appearance for BenOr {
         };
         if !self.halted {
             let have = quorum.len() as u16;
-            summary.pips.push(QuorumProgress { label: label.to_owned(), have, of: processes, enough: 0 });
+            summary.pips.push(QuorumProgress { label: label.to_owned(), have, of: process_count, enough: 0 });
             summary.quorum = quorum;
         }
         summary.notes.push(("x", self.value.to_value()));
@@ -48,16 +48,16 @@ impl Appearance for BenOr {
     }
 
     fn counts_for(&self, from: ProcessId, message: &Message) -> Option<u8> {
-        let counts = match (message, self.proposed) {
+        let is_awaited = match (message, self.proposed) {
             (Message::Report { round, .. }, false) => {
-                *round == self.round && !self.reports.get(round).is_some_and(|heard| heard.contains_key(&from))
+                *round == self.round && !self.reports.get(round).is_some_and(|received| received.contains_key(&from))
             }
             (Message::Proposal { round, .. }, true) => {
-                *round == self.round && !self.proposals.get(round).is_some_and(|heard| heard.contains_key(&from))
+                *round == self.round && !self.proposals.get(round).is_some_and(|received| received.contains_key(&from))
             }
             _ => false,
         };
-        (counts && !self.halted).then_some(0)
+        (is_awaited && !self.halted).then_some(0)
     }
 
     fn holds(&self, message: &Message) -> bool {
@@ -69,18 +69,19 @@ impl Appearance for BenOr {
 }
 
 /// Values heard, by round and process, for display.
-fn rounds_value<T>(heard: &Map<u32, Map<ProcessId, T>>, to_text: impl Fn(&T) -> String) -> Value {
-    let each = |(round, heard): (&u32, &Map<ProcessId, T>)| {
-        let said: Vec<String> = heard.iter().map(|(process, value)| format!("{process} {}", to_text(value))).collect();
-        Value::text(format!("{round}: {}", said.join(", ")))
+fn rounds_value<T>(received: &Map<u32, Map<ProcessId, T>>, to_text: impl Fn(&T) -> String) -> Value {
+    let round_value = |(round, received): (&u32, &Map<ProcessId, T>)| {
+        let entries: Vec<String> =
+            received.iter().map(|(process, value)| format!("{process} {}", to_text(value))).collect();
+        Value::text(format!("{round}: {}", entries.join(", ")))
     };
-    Value::List(heard.iter().map(each).collect())
+    Value::List(received.iter().map(round_value).collect())
 }
 
-pub(super) fn reports_value(heard: &Map<u32, Map<ProcessId, u32>>) -> Value {
-    rounds_value(heard, u32::to_string)
+pub(super) fn reports_value(received: &Map<u32, Map<ProcessId, u32>>) -> Value {
+    rounds_value(received, u32::to_string)
 }
 
-pub(super) fn proposals_value(heard: &Map<u32, Map<ProcessId, Option<u32>>>) -> Value {
-    rounds_value(heard, |value| value.map_or("none".to_owned(), |value| value.to_string()))
+pub(super) fn proposals_value(received: &Map<u32, Map<ProcessId, Option<u32>>>) -> Value {
+    rounds_value(received, |value| value.map_or("none".to_owned(), |value| value.to_string()))
 }

@@ -114,14 +114,14 @@ impl Algorithm for BenOr {
     }
 
     fn idle_variant(id: &str, settings: &PlanSettings<'_>) -> Option<&'static str> {
-        let never = settings.number("coin") == 0 && 2 * settings.number("ones") == i64::from(settings.processes());
+        let stays_tied = settings.number("coin") == 0 && 2 * settings.number("ones") == i64::from(settings.processes());
         match id {
             "no-adopt" if settings.number("coin") == 0 => Some("without a coin, a process keeps its value"),
             "no-adopt" | "decide-at-one" if max_failures(settings) == 0 => {
                 Some("where no crash is borne, one proposal is enough")
             }
             "half-of-heard" if max_failures(settings) == 0 => Some("where no crash is borne, everybody is heard"),
-            "decide-at-one" if never => Some("without a coin, no value is ever that of more than half"),
+            "decide-at-one" if stays_tied => Some("without a coin, no value is ever that of more than half"),
             _ => None,
         }
     }
@@ -157,18 +157,18 @@ impl BenOr {
     fn try_advance(&mut self, ctx: &mut Ctx<'_>) -> bool {
         let quorum = usize::from(ctx.count()) - ctx.options().failures;
         if self.proposed {
-            let heard = self.proposals.get(&self.round).filter(|heard| heard.len() >= quorum).cloned();
-            heard.is_some_and(|heard| self.end_round(&heard, ctx))
+            let received = self.proposals.get(&self.round).filter(|received| received.len() >= quorum).cloned();
+            received.is_some_and(|received| self.end_round(&received, ctx))
         } else {
-            let heard = self.reports.get(&self.round).filter(|heard| heard.len() >= quorum).cloned();
-            heard.is_some_and(|heard| self.propose(&heard, ctx))
+            let received = self.reports.get(&self.round).filter(|received| received.len() >= quorum).cloned();
+            received.is_some_and(|received| self.propose(&received, ctx))
         }
     }
 
-    fn propose(&mut self, heard: &Map<ProcessId, u32>, ctx: &mut Ctx<'_>) -> bool {
+    fn propose(&mut self, received: &Map<ProcessId, u32>, ctx: &mut Ctx<'_>) -> bool {
         ctx.step("propose");
-        let all = if ctx.options().half_of_heard { heard.len() } else { usize::from(ctx.count()) };
-        let has_majority = |value: &u32| 2 * heard.values().filter(|other| *other == value).count() > all;
+        let total = if ctx.options().half_of_heard { received.len() } else { usize::from(ctx.count()) };
+        let has_majority = |value: &u32| 2 * received.values().filter(|other| *other == value).count() > total;
         let (round, value) = (self.round, [0, 1].into_iter().find(has_majority));
         self.proposed = true;
         self.proposals.get_or_insert_with(round, Map::new).insert(ctx.me(), value);
@@ -179,17 +179,17 @@ impl BenOr {
         true
     }
 
-    fn end_round(&mut self, heard: &Map<ProcessId, Option<u32>>, ctx: &mut Ctx<'_>) -> bool {
+    fn end_round(&mut self, received: &Map<ProcessId, Option<u32>>, ctx: &mut Ctx<'_>) -> bool {
         let Options { failures, no_coin, no_adopt, decide_at_one, .. } = *ctx.options();
-        let proposed = heard.values().flatten().next().copied();
-        let votes = heard.values().flatten().count();
+        let proposed = received.values().flatten().next().copied();
+        let vote_count = received.values().flatten().count();
         if self.decided.is_some() && self.round > self.decision_round {
             ctx.step("halt");
             self.halted = true;
             return false;
         }
         match proposed {
-            Some(value) if votes > failures || decide_at_one => {
+            Some(value) if vote_count > failures || decide_at_one => {
                 ctx.step("decide");
                 (self.value, self.decided, self.decision_round) = (value, Some(value), self.round);
                 ctx.indicate(Indication::Decided(value));

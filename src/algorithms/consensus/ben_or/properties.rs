@@ -57,7 +57,7 @@ pub fn all() -> &'static [Property<BenOr>] {
 type Global<'a> = GlobalState<'a, BenOr>;
 
 fn validity(view: &Global<'_>) -> Option<Violation> {
-    let (id, value) = view.ghost().decisions.first?;
+    let (id, value) = view.ghost().decisions.first_decision?;
     let ones = view.options().ones;
     let is_nobodys_input = if value == 1 { ones == 0 } else { ones >= view.count() };
     is_nobodys_input.then(|| {
@@ -75,9 +75,9 @@ fn one_proposal(view: &Global<'_>) -> Option<Violation> {
 fn everybody_decides(view: &Global<'_>) -> LivenessProgress {
     let undecided = |(_, process): &(ProcessId, &BenOr)| process.decided.is_none() && !process.halted;
     let Some((id, _)) = view.live().find(undecided) else { return LivenessProgress::Reached };
-    let (up, enough) = (view.live().count(), usize::from(view.count()) - view.options().failures);
-    if up < enough {
-        return LivenessProgress::Blocked(format!("{up} processes are up, and each waits for {enough}"));
+    let (live_count, quorum_size) = (view.live().count(), usize::from(view.count()) - view.options().failures);
+    if live_count < quorum_size {
+        return LivenessProgress::Blocked(format!("{live_count} processes are up, and each waits for {quorum_size}"));
     }
     if view.options().no_coin {
         return LivenessProgress::Blocked(format!(

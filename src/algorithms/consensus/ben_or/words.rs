@@ -4,15 +4,15 @@ use super::*;
 
 /// Sentence for a step; `None` where the generic sentence is enough.
 pub fn tell(step: &StepView<'_, BenOr>) -> Option<String> {
-    let (me, after, count) = (step.me, step.after, step.process_count);
+    let (me, after, process_count) = (step.me, step.after, step.process_count);
     let StepCause::Message { from, message } = &step.cause else {
         return matches!(step.cause, StepCause::Start).then(|| "Each server tells the others its value.".to_owned());
     };
     let (before, value) = (step.before?, after.value);
     let (Message::Report { round, .. } | Message::Proposal { round, .. }) = message;
     let proposals = known_proposals(step, before, *from, message);
-    let votes = proposals.values().flatten().count();
-    let need = proposals.len();
+    let vote_count = proposals.values().flatten().count();
+    let proposal_count = proposals.len();
     Some(match step.ignore_reason() {
         Some("enough others have answered already") => {
             format!("{from}’s message comes late: {me} has heard enough others already.")
@@ -23,16 +23,16 @@ pub fn tell(step: &StepView<'_, BenOr>) -> Option<String> {
         None if step.ran_line("halt") => {
             format!("{me} decided a round ago and has helped the others since: {me} stops.")
         }
-        None if step.ran_line("decide") && votes == 1 => {
+        None if step.ran_line("decide") && vote_count == 1 => {
             format!("{me} has heard one proposal for {value}, and decides {value} at once.")
         }
         None if step.ran_line("decide") => {
-            format!("{votes} of {need} propose {value}, which is enough: {me} decides {value}.")
+            format!("{vote_count} of {proposal_count} propose {value}, which is enough: {me} decides {value}.")
         }
         None if step.ran_line("adopt") => {
-            format!("{votes} of {need} propose {value}, too few to decide: {me} takes over {value}.")
+            format!("{vote_count} of {proposal_count} propose {value}, too few to decide: {me} takes over {value}.")
         }
-        None if step.ran_line("toss") && votes > 0 => {
+        None if step.ran_line("toss") && vote_count > 0 => {
             format!("{me} has heard a proposal, but tosses a coin anyway and gets {value}.")
         }
         None if step.ran_line("toss") => {
@@ -44,7 +44,9 @@ pub fn tell(step: &StepView<'_, BenOr>) -> Option<String> {
         None if step.ran_line("propose") => {
             let reports = after.reports.get(&after.round)?;
             match after.proposals.get(&after.round)?.get(&me)? {
-                Some(value) if 2 * reports.values().filter(|other| *other == value).count() > usize::from(count) => {
+                Some(value)
+                    if 2 * reports.values().filter(|other| *other == value).count() > usize::from(process_count) =>
+                {
                     format!("More than half of all have {value}: {me} proposes {value}.")
                 }
                 Some(value) => format!("Most of those that {me} has heard have {value}: {me} proposes {value}."),
@@ -54,14 +56,16 @@ pub fn tell(step: &StepView<'_, BenOr>) -> Option<String> {
         None if *round > after.round => format!("{from} is in the next round already: {me} keeps this for later."),
         None => match message {
             Message::Report { value, .. } => {
-                let have = after.reports.get(round).map_or(0, Map::len);
-                format!("{from} has {value}: {me} has heard the values of {have} of {count}, and waits for more.")
+                let received_count = after.reports.get(round).map_or(0, Map::len);
+                format!(
+                    "{from} has {value}: {me} has heard the values of {received_count} of {process_count}, and waits for more."
+                )
             }
             Message::Proposal { value, .. } => {
-                let have = after.proposals.get(round).map_or(0, Map::len);
+                let received_count = after.proposals.get(round).map_or(0, Map::len);
                 let value = value.map_or("none".to_owned(), |value| value.to_string());
                 format!(
-                    "{from} proposes {value}: {me} has heard the proposals of {have} of {count}, and waits for more."
+                    "{from} proposes {value}: {me} has heard the proposals of {received_count} of {process_count}, and waits for more."
                 )
             }
         },
@@ -75,14 +79,14 @@ fn known_proposals(
     from: ProcessId,
     message: &Message,
 ) -> Map<ProcessId, Option<u32>> {
-    let mut heard = before.proposals.get(&before.round).cloned().unwrap_or_default();
-    let own = step.sent().map(|(_, message)| (step.me, message));
-    for (process, message) in own.chain([(from, message)]) {
+    let mut proposals = before.proposals.get(&before.round).cloned().unwrap_or_default();
+    let own_messages = step.sent().map(|(_, message)| (step.me, message));
+    for (process, message) in own_messages.chain([(from, message)]) {
         if let Message::Proposal { round, value } = message
             && *round == before.round
         {
-            heard.insert(process, *value);
+            proposals.insert(process, *value);
         }
     }
-    heard
+    proposals
 }

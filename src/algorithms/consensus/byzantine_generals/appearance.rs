@@ -26,12 +26,13 @@ impl Appearance for General {
     fn holdings(&self, _: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
         let who: Vec<ProcessId> =
             self.votes().into_iter().filter(|(_, vote)| *vote == Order::Attack).map(|(who, _)| who).collect();
-        let of = self.general_count - 1;
-        let heard = (self.me != COMMANDER).then(|| HeldCount::new("say attack", &who, (of / 2 + 1, of)));
+        let lieutenant_count = self.general_count - 1;
+        let attack_count = (self.me != COMMANDER)
+            .then(|| HeldCount::new("say attack", &who, (lieutenant_count / 2 + 1, lieutenant_count)));
         Some(match self.decision {
-            Some(Order::Attack) => Holdings::settled("attacks").with_count(heard),
-            Some(Order::Retreat) => Holdings::settled("retreats").with_count(heard),
-            None => Holdings::default().with_count(heard),
+            Some(Order::Attack) => Holdings::settled("attacks").with_count(attack_count),
+            Some(Order::Retreat) => Holdings::settled("retreats").with_count(attack_count),
+            None => Holdings::default().with_count(attack_count),
         })
     }
 
@@ -40,11 +41,16 @@ impl Appearance for General {
         if self.me != COMMANDER {
             let votes = self.votes();
             let have = votes.iter().filter(|(_, vote)| *vote == Order::Attack).count() as u16;
-            let of = self.general_count - 1;
-            summary.pips.push(QuorumProgress { label: "attack".to_owned(), have, of, enough: of / 2 + 1 });
-            let cell = |(who, vote): (ProcessId, Order)| {
+            let lieutenant_count = self.general_count - 1;
+            summary.pips.push(QuorumProgress {
+                label: "attack".to_owned(),
+                have,
+                of: lieutenant_count,
+                enough: lieutenant_count / 2 + 1,
+            });
+            let cell = |(general, vote): (ProcessId, Order)| {
                 let tint = if vote == Order::Attack { 3 } else { 2 };
-                LogCell { text: format!("{who} {}", vote.short_label()), tint, settled: self.decision.is_some() }
+                LogCell { text: format!("{general} {}", vote.short_label()), tint, settled: self.decision.is_some() }
             };
             summary.cells = votes.into_iter().map(cell).collect();
         }
@@ -59,8 +65,8 @@ impl General {
     /// Votes from the orders that have arrived. Silence is left out, so that an order on its way is not shown as "retreat".
     fn votes(&self) -> Vec<(ProcessId, Order)> {
         let depth = self.orders.keys().map(Vec::len).max().unwrap_or(1);
-        let branches = self.votes_under(&vec![COMMANDER], depth, true);
-        branches.iter().filter_map(|(who, vote)| Some((*who, (*vote)?))).collect()
+        let votes = self.votes_under(&vec![COMMANDER], depth, true);
+        votes.iter().filter_map(|(who, vote)| Some((*who, (*vote)?))).collect()
     }
 }
 

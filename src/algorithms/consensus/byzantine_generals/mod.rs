@@ -116,18 +116,18 @@ impl Algorithm for General {
     }
 
     fn unmet_assumption(settings: &PlanSettings<'_>) -> Option<&'static str> {
-        let traitors = settings.number("m");
-        if i64::from(settings.processes()) <= 3 * traitors {
+        let max_traitors = settings.number("m");
+        if i64::from(settings.processes()) <= 3 * max_traitors {
             return Some("assumes more than three times as many generals as traitors, N > 3m");
         }
-        let round = settings.micros("round");
-        if settings.longest_delay().is_some_and(|delay| delay >= round) {
+        let round_micros = settings.micros("round");
+        if settings.longest_delay().is_some_and(|delay| delay >= round_micros) {
             return Some("assumes that a round is longer than any message takes; here a message may take longer");
         }
         if !settings.clocks_have_same_rate() {
             return Some("assumes that all begin a round at the same time; here the clocks do not run alike");
         }
-        (settings.faulty_processes().len() as i64 > traitors)
+        (settings.faulty_processes().len() as i64 > max_traitors)
             .then_some("assumes at most m traitors; here there are more")
     }
 
@@ -204,10 +204,10 @@ impl General {
         if path.len() >= rounds {
             return self.received_order(path, no_default);
         }
-        let branches = self.votes_under(path, rounds, no_default);
-        let votes = || branches.iter().filter_map(|(_, vote)| *vote);
-        let attack = votes().filter(|vote| *vote == Order::Attack).count();
-        Some(if 2 * attack > votes().count() { Order::Attack } else { Order::Retreat })
+        let child_votes = self.votes_under(path, rounds, no_default);
+        let votes = || child_votes.iter().filter_map(|(_, vote)| *vote);
+        let attack_count = votes().filter(|vote| *vote == Order::Attack).count();
+        Some(if 2 * attack_count > votes().count() { Order::Attack } else { Order::Retreat })
     }
 
     /// The votes under a path, each with the general it came from; the own one is what this process heard itself.
@@ -228,11 +228,11 @@ impl General {
     fn paths(&self, length: usize) -> Vec<Path> {
         let mut paths = vec![vec![COMMANDER]];
         for _ in 1..length {
-            let longer = |path: Path| {
+            let extensions = |path: Path| {
                 let next = ProcessId::all(self.general_count).filter(|next| *next != self.me && !path.contains(next));
                 next.map(|next| extended_path(&path, next)).collect::<Vec<Path>>()
             };
-            paths = paths.into_iter().flat_map(longer).collect();
+            paths = paths.into_iter().flat_map(extensions).collect();
         }
         paths
     }

@@ -56,11 +56,15 @@ fn tell_decision(step: &StepView<'_, General>) -> Option<String> {
     let votes = |no_default: bool| -> Vec<Order> {
         after.votes_under(&vec![COMMANDER], rounds, no_default).into_iter().filter_map(|(_, vote)| vote).collect()
     };
-    let (all, heard) = (votes(false), votes(true));
-    let have = all.iter().filter(|vote| **vote == Order::Attack).count();
+    let (with_defaults, received) = (votes(false), votes(true));
+    let attack_count = with_defaults.iter().filter(|vote| **vote == Order::Attack).count();
     Some(match decision {
-        _ if all != heard => format!("The rounds are over: by the votes that count here, {me} {verb}s."),
-        Order::Attack => format!("{have} of {} votes say “attack”, a majority: {me} attacks.", all.len()),
-        Order::Retreat => format!("Only {have} of {} votes say “attack”, no majority: {me} retreats.", all.len()),
+        _ if with_defaults != received => format!("The rounds are over: by the votes that count here, {me} {verb}s."),
+        Order::Attack => {
+            format!("{attack_count} of {} votes say “attack”, a majority: {me} attacks.", with_defaults.len())
+        }
+        Order::Retreat => {
+            format!("Only {attack_count} of {} votes say “attack”, no majority: {me} retreats.", with_defaults.len())
+        }
     })
 }

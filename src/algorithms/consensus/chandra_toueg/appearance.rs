@@ -25,12 +25,12 @@ impl Appearance for ChandraToueg {
         self.decided.is_none().then_some(Badge { letter: 'r', number: self.round })
     }
 
-    fn holdings(&self, own: &LocalEnv, _: &Options) -> Option<Holdings> {
-        let enough = (own.process_count / 2 + 1, own.process_count);
+    fn holdings(&self, env: &LocalEnv, _: &Options) -> Option<Holdings> {
+        let quorum_and_total = (env.process_count / 2 + 1, env.process_count);
         let agreed: Vec<ProcessId> = self.replies.iter().filter(|(_, taken)| **taken).map(|(&who, _)| who).collect();
         let count = match self.phase {
-            Phase::Collecting => Some(HeldCount::new("ask", self.estimates.keys(), enough)),
-            Phase::Agreed if !agreed.is_empty() => Some(HeldCount::new("agree", &agreed, enough)),
+            Phase::Collecting => Some(HeldCount::new("ask", self.estimates.keys(), quorum_and_total)),
+            Phase::Agreed if !agreed.is_empty() => Some(HeldCount::new("agree", &agreed, quorum_and_total)),
             _ => None,
         };
         Some(match self.decided {
@@ -39,17 +39,17 @@ impl Appearance for ChandraToueg {
         })
     }
 
-    fn summary(&self, processes: u16) -> ProcessSummary {
+    fn summary(&self, process_count: u16) -> ProcessSummary {
         let mut summary = ProcessSummary::default();
-        let pips = |label: &str, have: usize| QuorumProgress {
+        let progress = |label: &str, have: usize| QuorumProgress {
             label: label.to_owned(),
             have: have as u16,
-            of: processes,
-            enough: processes / 2 + 1,
+            of: process_count,
+            enough: process_count / 2 + 1,
         };
         if !self.estimates.is_empty() {
-            summary.pips.push(pips("estimates", self.estimates.len()));
-            summary.pips.push(pips("agree", self.replies.values().filter(|taken| **taken).count()));
+            summary.pips.push(progress("estimates", self.estimates.len()));
+            summary.pips.push(progress("agree", self.replies.values().filter(|taken| **taken).count()));
         }
         summary.notes.push(("x", self.x.to_value()));
         summary.notes.push(("ts", self.ts.to_value()));

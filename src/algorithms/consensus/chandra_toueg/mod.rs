@@ -179,12 +179,12 @@ impl ChandraToueg {
         let (estimate, coordinator) = (Estimate { ts: self.ts, x: self.x }, coordinator(round, ctx));
         if !ctx.options().no_suspicion {
             // The coordinator waits longer, to hear from those who do not wait any more.
-            let times = if coordinator == ctx.me() { 2 * round } else { round };
-            ctx.set_timer(Timer::PatienceOver, u64::from(times) * ctx.options().patience);
+            let timeout_factor = if coordinator == ctx.me() { 2 * round } else { round };
+            ctx.set_timer(Timer::PatienceOver, u64::from(timeout_factor) * ctx.options().patience);
         }
         if coordinator == ctx.me() {
             self.phase = Phase::Collecting;
-            return self.collect(coordinator, estimate, ctx);
+            return self.collect_estimate(coordinator, estimate, ctx);
         }
         self.phase = Phase::Waiting;
         ctx.send(coordinator, Message::Estimate { round, x: estimate.x, ts: estimate.ts });
@@ -200,11 +200,11 @@ impl ChandraToueg {
         }
         // With half of them instead of a majority its own estimate may have been enough.
         if self.phase == Phase::Collecting {
-            self.collect(from, estimate, ctx);
+            self.collect_estimate(from, estimate, ctx);
         }
     }
 
-    fn collect(&mut self, from: ProcessId, estimate: Estimate, ctx: &mut Ctx<'_>) {
+    fn collect_estimate(&mut self, from: ProcessId, estimate: Estimate, ctx: &mut Ctx<'_>) {
         ctx.step("collect");
         self.estimates.insert(from, estimate);
         if self.estimates.len() < quorum_size(ctx) {

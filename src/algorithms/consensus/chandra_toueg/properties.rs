@@ -51,8 +51,8 @@ fn agreement(view: &Global<'_>) -> Option<Violation> {
 }
 
 fn validity(view: &Global<'_>) -> Option<Violation> {
-    let made_up = |(_, v): &(&ProcessId, &Proposal)| !(1..=u32::from(view.count())).contains(*v);
-    let (&process, v) = view.ghost().0.iter().find(made_up)?;
+    let is_invented = |(_, v): &(&ProcessId, &Proposal)| !(1..=u32::from(view.count())).contains(*v);
+    let (&process, v) = view.ghost().0.iter().find(is_invented)?;
     let sentence = format!("{process} decides {v}, which nobody has proposed");
     Some(Violation { process: Some(process), variable: "decided", sentence })
 }

@@ -31,15 +31,15 @@ impl Appearance for EPaxos {
         Some(Holdings::cells(cells))
     }
 
-    fn summary(&self, processes: u16) -> ProcessSummary {
+    fn summary(&self, process_count: u16) -> ProcessSummary {
         let mut summary = ProcessSummary::default();
         for (instance, proposal) in self.ordered_proposals() {
             let (text, tint) = (proposal.command.to_string(), u32::from(instance.leader.0) + 1);
             summary.cells.push(LogCell { text, tint, settled: self.committed_proposal(instance).is_some() });
         }
         if let Some(attempt) = self.leading.last() {
-            let (have, enough) = (attempt.replies.len() as u16, replies_needed(attempt, processes));
-            summary.pips.push(QuorumProgress { label: "replies".to_owned(), have, of: processes, enough });
+            let (have, enough) = (attempt.replies.len() as u16, replies_needed(attempt, process_count));
+            summary.pips.push(QuorumProgress { label: "replies".to_owned(), have, of: process_count, enough });
             summary.quorum = attempt.replies.keys().copied().collect();
         }
         summary.notes.push(("executed", (self.executed.len() as u32).into()));
@@ -56,10 +56,10 @@ impl EPaxos {
 }
 
 /// Number of replies that an attempt waits for.
-pub(super) fn replies_needed(attempt: &Attempt, replicas: u16) -> u16 {
+pub(super) fn replies_needed(attempt: &Attempt, replica_count: u16) -> u16 {
     let may_be_fast =
         attempt.ballot.round == 0 && attempt.votes().all(|vote| vote.status == Status::PreAcceptedUnchanged);
-    if may_be_fast { fast_quorum(replicas) } else { replicas / 2 + 1 }
+    if may_be_fast { fast_quorum(replica_count) } else { replica_count / 2 + 1 }
 }
 
 /// Dependencies in a few words: “A.1 and B.1”.

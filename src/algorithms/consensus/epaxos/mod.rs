@@ -115,8 +115,8 @@ impl Algorithm for EPaxos {
 }
 
 /// Size of a fast quorum, the command leader included: 2F of 2F + 1.
-fn fast_quorum(replicas: u16) -> u16 {
-    replicas - 1
+fn fast_quorum(replica_count: u16) -> u16 {
+    replica_count - 1
 }
 
 impl EPaxos {
@@ -158,17 +158,17 @@ impl EPaxos {
     }
 
     fn upon_pre_accept_ok(&mut self, from: ProcessId, instance: Instance, vote: Vote, ctx: &mut Ctx<'_>) {
-        let timer_runs = self.awaiting_fast_quorum(ctx).is_some();
-        let Some(attempt) = self.count_to_majority(from, instance, Some(vote), ctx) else { return };
-        let unchanged = attempt.votes().all(|vote| vote.status == Status::PreAcceptedUnchanged);
-        let may_be_fast = attempt.ballot.round == 0 && (unchanged || ctx.options().always_fast);
+        let is_timer_running = self.awaiting_fast_quorum(ctx).is_some();
+        let Some(attempt) = self.count_reply(from, instance, Some(vote), ctx) else { return };
+        let all_unchanged = attempt.votes().all(|vote| vote.status == Status::PreAcceptedUnchanged);
+        let may_be_fast = attempt.ballot.round == 0 && (all_unchanged || ctx.options().always_fast);
         if !may_be_fast {
             ctx.step("slow path");
             self.begin_accept(&attempt, attempt.union(), ctx);
         } else if attempt.replies.len() >= usize::from(fast_quorum(ctx.count())) {
             ctx.step("fast path");
             self.commit(instance, attempt.union(), ctx);
-        } else if !timer_runs {
+        } else if !is_timer_running {
             ctx.set_timer(Timer::SlowPathDue, ctx.options().patience / 4);
         }
     }
@@ -195,7 +195,7 @@ impl EPaxos {
     }
 
     fn upon_accept_ok(&mut self, from: ProcessId, instance: Instance, ctx: &mut Ctx<'_>) {
-        if let Some(attempt) = self.count_to_majority(from, instance, None, ctx) {
+        if let Some(attempt) = self.count_reply(from, instance, None, ctx) {
             ctx.step("accepted");
             // ACCEPT-OK carries no vote, so the union is the replica's own proposal.
             self.commit(instance, attempt.union(), ctx);
@@ -224,16 +224,17 @@ impl EPaxos {
     /// Guards of all handlers: why a message is out of date, if it is.
     fn reason_to_ignore(&self, message: &Message) -> Option<&'static str> {
         let instance = message.instance();
-        let unless_leading = |ballot, phase| {
-            let leads = self.attempt(instance).is_some_and(|own| own.ballot == ballot && own.phase == phase);
-            (!leads).then_some("that phase is over")
+        let reason_if_stale = |ballot, phase| {
+            let is_leading =
+                self.attempt(instance).is_some_and(|attempt| attempt.ballot == ballot && attempt.phase == phase);
+            (!is_leading).then_some("that phase is over")
         };
         match *message {
             Message::Prepare { .. } if self.committed_proposal(instance).is_some() => None,
             _ if self.committed_proposal(instance).is_some() => Some("it is committed already"),
-            Message::PreAcceptOk { ref vote, .. } => unless_leading(vote.ballot, Phase::PreAccept),
-            Message::AcceptOk { ballot, .. } => unless_leading(ballot, Phase::Accept),
-            Message::PrepareOk { ballot, .. } => unless_leading(ballot, Phase::Prepare),
+            Message::PreAcceptOk { ref vote, .. } => reason_if_stale(vote.ballot, Phase::PreAccept),
+            Message::AcceptOk { ballot, .. } => reason_if_stale(ballot, Phase::Accept),
+            Message::PrepareOk { ballot, .. } => reason_if_stale(ballot, Phase::Prepare),
             Message::PreAccept { ballot, .. } | Message::Accept { ballot, .. } | Message::Prepare { ballot, .. }
                 if ballot < self.records.get(&instance)?.promised =>
             {

@@ -7,11 +7,11 @@ use super::*;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Ghost {
     instances: Map<Instance, InstanceHistory>,
-    agreement: Option<ObservedViolation>,
-    validity: Option<ObservedViolation>,
-    visibility: Option<ObservedViolation>,
-    consistency: Option<ObservedViolation>,
-    linearizability: Option<ObservedViolation>,
+    agreement_violation: Option<ObservedViolation>,
+    validity_violation: Option<ObservedViolation>,
+    visibility_violation: Option<ObservedViolation>,
+    consistency_violation: Option<ObservedViolation>,
+    real_time_violation: Option<ObservedViolation>,
 }
 
 /// What has become of one instance.
@@ -39,7 +39,7 @@ impl Ghost {
         match *indication {
             Indication::Proposed { instance, command } => {
                 let earlier = self.committed_conflicts(command).map(|(other, _)| other).collect();
-                let history = self.history(instance);
+                let history = self.history_mut(instance);
                 (history.proposed, history.earlier_conflicts) = (command, earlier);
             }
             Indication::Committed { instance, ref proposal } => self.observe_commit(process, instance, proposal),
@@ -48,7 +48,7 @@ impl Ghost {
         }
     }
 
-    fn history(&mut self, instance: Instance) -> &mut InstanceHistory {
+    fn history_mut(&mut self, instance: Instance) -> &mut InstanceHistory {
         self.instances.get_or_insert_with(instance, InstanceHistory::default)
     }
 
@@ -62,44 +62,48 @@ impl Ghost {
 
     fn observe_commit(&mut self, process: ProcessId, instance: Instance, proposal: &Proposal) {
         let violation = |other, sentence| Some(ObservedViolation { process, other, sentence });
-        let (other, first) =
-            self.history(instance).first_commit.get_or_insert_with(|| (process, proposal.clone())).clone();
-        if first != *proposal {
-            let sentence = if first.deps == proposal.deps {
+        let (other, first_proposal) =
+            self.history_mut(instance).first_commit.get_or_insert_with(|| (process, proposal.clone())).clone();
+        if first_proposal != *proposal {
+            let sentence = if first_proposal.deps == proposal.deps {
                 format!("{other} and {process} commit {instance} with different commands or sequence numbers")
             } else {
                 format!(
                     "{other} commits {instance} after {}, {process} after {}",
-                    dependencies_text(&first),
+                    dependencies_text(&first_proposal),
                     dependencies_text(proposal)
                 )
             };
-            self.agreement = violation(other, sentence);
+            self.agreement_violation = violation(other, sentence);
         }
-        if ![Command::NoOp, self.history(instance).proposed].contains(&proposal.command) {
-            self.validity = violation(process, format!("{} was not proposed as {instance}", proposal.command));
+        if ![Command::NoOp, self.history_mut(instance).proposed].contains(&proposal.command) {
+            self.validity_violation =
+                violation(process, format!("{} was not proposed as {instance}", proposal.command));
         }
-        let unordered = self.committed_conflicts(first.command).find(|(rival, theirs)| {
-            *rival != instance && !first.deps.contains(rival) && !theirs.deps.contains(&instance)
+        let unordered = self.committed_conflicts(first_proposal.command).find(|(rival, rival_proposal)| {
+            *rival != instance && !first_proposal.deps.contains(rival) && !rival_proposal.deps.contains(&instance)
         });
         if let Some((rival, _)) = unordered {
-            self.visibility = violation(process, format!("neither of {rival} and {instance} depends on the other"));
+            self.visibility_violation =
+                violation(process, format!("neither of {rival} and {instance} depends on the other"));
         }
     }
 
     /// Checks a write against the order of writes to its key: no other write may have been executed at the same index.
     fn observe_execution(&mut self, process: ProcessId, state: &EPaxos, instance: Instance, command: Command) {
-        let before: Set<Instance> = state.executed.iter().copied().take_while(|other| *other != instance).collect();
-        if let Some(earlier) = self.history(instance).earlier_conflicts.iter().find(|earlier| !before.contains(earlier))
+        let executed_before: Set<Instance> =
+            state.executed.iter().copied().take_while(|other| *other != instance).collect();
+        if let Some(earlier) =
+            self.history_mut(instance).earlier_conflicts.iter().find(|earlier| !executed_before.contains(earlier))
         {
             let sentence =
                 format!("{process} executes {instance} before {earlier}, which was committed before {instance} began");
-            self.linearizability = Some(ObservedViolation { process, other: process, sentence });
+            self.real_time_violation = Some(ObservedViolation { process, other: process, sentence });
         }
         let conflicts = |other: &&Instance| {
-            state.committed_proposal(**other).is_some_and(|theirs| theirs.command.conflicts_with(command))
+            state.committed_proposal(**other).is_some_and(|proposal| proposal.command.conflicts_with(command))
         };
-        let index = before.iter().filter(conflicts).count() as u32;
+        let index = executed_before.iter().filter(conflicts).count() as u32;
         for (&rival, history) in &self.instances {
             if let Some((other, rival_index)) = history.first_execution
                 && rival_index == index
@@ -107,10 +111,10 @@ impl Ghost {
                 && history.proposed.conflicts_with(command)
             {
                 let sentence = format!("{other} executes {rival} first, {process} executes {instance} first");
-                self.consistency.get_or_insert(ObservedViolation { process, other, sentence });
+                self.consistency_violation.get_or_insert(ObservedViolation { process, other, sentence });
             }
         }
-        self.history(instance).first_execution.get_or_insert((process, index));
+        self.history_mut(instance).first_execution.get_or_insert((process, index));
     }
 }
 
@@ -120,33 +124,33 @@ pub fn all() -> &'static [Property<EPaxos>] {
             Property::<EPaxos>::always(
                 "agreement",
                 "All replicas commit an instance with the same command, dependencies and sequence number.",
-                |view| to_violation(view.ghost().agreement.as_ref(), "cmds"),
+                |view| to_violation(view.ghost().agreement_violation.as_ref(), "cmds"),
             )
             .with_label("all commit the same")
             .with_evidence(agreement_evidence),
             Property::<EPaxos>::always(
                 "validity",
                 "A committed command was proposed in that instance, or is a no-op.",
-                |view| to_violation(view.ghost().validity.as_ref(), "cmds"),
+                |view| to_violation(view.ghost().validity_violation.as_ref(), "cmds"),
             )
             .with_label("nothing is made up"),
             Property::<EPaxos>::always(
                 "visibility",
                 "Of two committed commands that conflict, at least one depends on the other.",
-                |view| to_violation(view.ghost().visibility.as_ref(), "cmds"),
+                |view| to_violation(view.ghost().visibility_violation.as_ref(), "cmds"),
             )
             .with_label("no conflict is missed"),
             Property::<EPaxos>::always(
                 "execution consistency",
                 "All replicas execute conflicting commands in the same order.",
-                |view| to_violation(view.ghost().consistency.as_ref(), "executed"),
+                |view| to_violation(view.ghost().consistency_violation.as_ref(), "executed"),
             )
             .with_label("one order for each key")
-            .with_evidence(|view| to_evidence(view.ghost().consistency.as_ref())),
+            .with_evidence(|view| to_evidence(view.ghost().consistency_violation.as_ref())),
             Property::<EPaxos>::always(
                 "execution linearizability",
                 "A command that was committed before a conflicting one was proposed is executed before it.",
-                |view| to_violation(view.ghost().linearizability.as_ref(), "executed"),
+                |view| to_violation(view.ghost().real_time_violation.as_ref(), "executed"),
             )
             .with_label("earlier writes come first"),
             Property::eventually(
@@ -186,7 +190,7 @@ fn commands_are_executed(view: &GlobalState<'_, EPaxos>) -> LivenessProgress {
 /// Evidence against agreement: the dependencies with which each replica has committed.
 fn agreement_evidence(view: &GlobalState<'_, EPaxos>) -> Evidence {
     let heading = "what each has committed".to_owned();
-    Evidence { heading, ..to_evidence(view.ghost().agreement.as_ref()) }.with_values(view, |_, replica| {
+    Evidence { heading, ..to_evidence(view.ghost().agreement_violation.as_ref()) }.with_values(view, |_, replica| {
         let cell = |&instance| {
             Some(HeldCell::new(instance, format!("after {}", dependencies_text(replica.committed_proposal(instance)?))))
         };

@@ -7,10 +7,11 @@ use super::*;
 impl EPaxos {
     /// Keeps the recovery timer running for the first instance that is not committed.
     pub(super) fn await_first_uncommitted(&mut self, ctx: &mut Ctx<'_>) {
-        let first = self.records.keys().copied().find(|&instance| self.committed_proposal(instance).is_none());
-        if first != self.awaited {
-            self.awaited = first;
-            match first {
+        let first_uncommitted =
+            self.records.keys().copied().find(|&instance| self.committed_proposal(instance).is_none());
+        if first_uncommitted != self.awaited {
+            self.awaited = first_uncommitted;
+            match first_uncommitted {
                 Some(instance) => self.set_recovery_timer(instance, ctx),
                 None => ctx.cancel_timer(Timer::RecoveryDue),
             }
@@ -61,7 +62,7 @@ impl EPaxos {
         vote: Option<Vote>,
         ctx: &mut Ctx<'_>,
     ) {
-        let Some(attempt) = self.count_to_majority(from, instance, vote, ctx) else { return };
+        let Some(attempt) = self.count_reply(from, instance, vote, ctx) else { return };
         let with_status = |status| attempt.votes().filter(move |vote| vote.status == status);
         if let Some(vote) = with_status(Status::Committed).next() {
             ctx.step("found committed");
@@ -84,11 +85,11 @@ impl EPaxos {
 ///
 /// A fast quorum leaves out one replica, so ⌊N/2⌋ of any majority are in it. With the command leader these are a majority that has
 /// looked for conflicts, so the proposal is safe even if it was not committed. A command leader that replies has given its ballot up.
-fn possible_fast_commit(attempt: &Attempt, replicas: u16) -> Option<&Vote> {
+fn possible_fast_commit(attempt: &Attempt, replica_count: u16) -> Option<&Vote> {
     if attempt.replies.contains_key(&attempt.instance.leader) {
         return None;
     }
     let mut unchanged =
         attempt.votes().filter(|vote| vote.ballot.round == 0 && vote.status == Status::PreAcceptedUnchanged);
-    unchanged.nth(usize::from(replicas / 2) - 1)
+    unchanged.nth(usize::from(replica_count / 2) - 1)
 }

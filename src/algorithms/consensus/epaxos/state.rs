@@ -181,15 +181,15 @@ impl EPaxos {
     }
 
     pub(super) fn stop_leading(&mut self, instance: Instance, ctx: &mut Ctx<'_>) {
-        let has_waited = self.awaiting_fast_quorum(ctx).is_some();
+        let was_waiting = self.awaiting_fast_quorum(ctx).is_some();
         self.leading.retain(|attempt| attempt.instance != instance);
-        if has_waited && self.awaiting_fast_quorum(ctx).is_none() {
+        if was_waiting && self.awaiting_fast_quorum(ctx).is_none() {
             ctx.cancel_timer(Timer::SlowPathDue);
         }
     }
 
     /// Counts a reply, and returns the attempt if a majority has replied.
-    pub(super) fn count_to_majority(
+    pub(super) fn count_reply(
         &mut self,
         from: ProcessId,
         instance: Instance,

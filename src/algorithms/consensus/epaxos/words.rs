@@ -4,10 +4,10 @@ use super::appearance::{dependencies_text, replies_needed};
 use super::*;
 use crate::algorithms::words::timer_duration;
 
-type Told<'a> = StepView<'a, EPaxos>;
+type EPaxosStep<'a> = StepView<'a, EPaxos>;
 
 /// Sentence for a step; `None` where the generic sentence is enough.
-pub fn tell(step: &Told<'_>) -> Option<String> {
+pub fn tell(step: &EPaxosStep<'_>) -> Option<String> {
     let (me, after) = (step.me, step.after);
     Some(match &step.cause {
         StepCause::Start => "There is no leader: any replica may take a write.".to_owned(),
@@ -39,7 +39,7 @@ pub fn tell(step: &Told<'_>) -> Option<String> {
     })
 }
 
-fn tell_arrival(step: &Told<'_>, from: ProcessId, message: &Message) -> Option<String> {
+fn tell_arrival(step: &EPaxosStep<'_>, from: ProcessId, message: &Message) -> Option<String> {
     let (me, instance) = (step.me, message.instance());
     if let Some(reason) = step.ignore_reason() {
         return Some(format!("{me} ignores {from}’s message about {instance}: {reason}."));
@@ -107,26 +107,26 @@ fn tell_arrival(step: &Told<'_>, from: ProcessId, message: &Message) -> Option<S
         }
         _ => {
             let attempt = step.after.attempt(instance)?;
-            let (have, need) = (attempt.replies.len(), replies_needed(attempt, step.process_count));
+            let (reply_count, quorum_size) = (attempt.replies.len(), replies_needed(attempt, step.process_count));
             format!(
-                "{from} answers about {instance}: with its own, {me} has {have} of the {need} answers that it needs."
+                "{from} answers about {instance}: with its own, {me} has {reply_count} of the {quorum_size} answers that it needs."
             )
         }
     })
 }
 
 /// What a commit lets the replica execute, or what it has to wait for.
-fn execution_text(step: &Told<'_>, instance: Instance) -> String {
+fn execution_text(step: &EPaxosStep<'_>, instance: Instance) -> String {
     let (me, after) = (step.me, step.after);
     if let Err(missing) = after.dependency_closure(instance) {
-        let waits = if after.has_executed(instance) { "does not wait" } else { "must wait" };
-        return format!("{me} {waits} for {missing}");
+        let verb = if after.has_executed(instance) { "does not wait" } else { "must wait" };
+        return format!("{me} {verb} for {missing}");
     }
-    let new = after.executed.iter().skip(step.before.map_or(0, |before| before.executed.len()));
-    let new: Vec<String> = new.map(Instance::to_string).collect();
-    let order = match new.len() {
+    let newly_executed = after.executed.iter().skip(step.before.map_or(0, |before| before.executed.len()));
+    let newly_executed: Vec<String> = newly_executed.map(Instance::to_string).collect();
+    let order = match newly_executed.len() {
         1 => "it".to_owned(),
-        2 | 3 => new.join(", then "),
+        2 | 3 => newly_executed.join(", then "),
         many => format!("{many} commands"),
     };
     format!("{me} executes {}{order}", if step.ran_line("cycle") { "a cycle: " } else { "" })

@@ -25,8 +25,8 @@ impl Appearance for FloodSet {
 
     fn holdings(&self, _: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
         let cells = self.values.iter().map(|value| HeldCell::new("", value)).collect();
-        let (words, result) = self.decided.map_or(("", String::new()), |value| ("decides", value.to_string()));
-        Some(Holdings { cells, label: words.to_owned(), result, settled: self.decided.is_some(), count: None })
+        let (label, result) = self.decided.map_or(("", String::new()), |value| ("decides", value.to_string()));
+        Some(Holdings { cells, label: label.to_owned(), result, settled: self.decided.is_some(), count: None })
     }
 
     fn summary(&self, _: u16) -> ProcessSummary {

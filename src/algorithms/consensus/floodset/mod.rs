@@ -96,9 +96,9 @@ impl Algorithm for FloodSet {
 
     fn on_timer(&mut self, Timer::RoundDue: Timer, ctx: &mut Ctx<'_>) {
         let Options { failures, one_round_less, stop_when_unchanged, .. } = *ctx.options();
-        let last = if one_round_less { failures } else { failures + 1 };
-        let unchanged = stop_when_unchanged && self.round > 0 && self.values.len() as u32 == self.previous_count;
-        if self.round >= last || unchanged {
+        let last_round = if one_round_less { failures } else { failures + 1 };
+        let stops_early = stop_when_unchanged && self.round > 0 && self.values.len() as u32 == self.previous_count;
+        if self.round >= last_round || stops_early {
             return self.decide(ctx);
         }
         ctx.step("tell");
@@ -109,8 +109,8 @@ impl Algorithm for FloodSet {
     }
 
     fn unmet_assumption(settings: &PlanSettings<'_>) -> Option<&'static str> {
-        let round = settings.micros("round");
-        if settings.longest_delay().is_some_and(|delay| delay >= round) {
+        let round_micros = settings.micros("round");
+        if settings.longest_delay().is_some_and(|delay| delay >= round_micros) {
             return Some("assumes that a round is longer than any message takes; here a message may take longer");
         }
         if !settings.clocks_have_same_rate() {
@@ -131,10 +131,10 @@ impl Algorithm for FloodSet {
 
 impl FloodSet {
     fn decide(&mut self, ctx: &mut Ctx<'_>) {
-        let Some(&least) = self.values.first() else { return ctx.ignore("it has no value") };
+        let Some(&min_value) = self.values.first() else { return ctx.ignore("it has no value") };
         ctx.step("decide");
-        self.decided = Some(least);
-        ctx.indicate(Decision(least));
+        self.decided = Some(min_value);
+        ctx.indicate(Decision(min_value));
     }
 }
 

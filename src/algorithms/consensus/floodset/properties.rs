@@ -30,7 +30,7 @@ pub fn all() -> &'static [Property<FloodSet>] {
 type Global<'a> = GlobalState<'a, FloodSet>;
 
 fn validity(view: &Global<'_>) -> Option<Violation> {
-    let (id, value) = view.ghost().first?;
+    let (id, value) = view.ghost().first_decision?;
     let is_input = ProcessId::all(view.count()).any(|process| initial_value(process, view.options()) == value);
     (!is_input).then(|| {
         let sentence = format!("{id} decides {value}, which nobody had");

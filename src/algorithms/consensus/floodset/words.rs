@@ -5,8 +5,8 @@ use super::*;
 /// Sentence for a step; `None` where the generic sentence is enough.
 pub fn tell(step: &StepView<'_, FloodSet>) -> Option<String> {
     let (me, after) = (step.me, step.after);
-    let listed = |values: Vec<String>| values.join(", ");
-    let values = listed(after.values.iter().map(u32::to_string).collect());
+    let join_values = |values: Vec<String>| values.join(", ");
+    let values = join_values(after.values.iter().map(u32::to_string).collect());
     Some(match step.cause {
         StepCause::Start => "Each server knows only its own value.".to_owned(),
         StepCause::Message { from, .. } if step.ignore_reason().is_some() => {
@@ -14,12 +14,12 @@ pub fn tell(step: &StepView<'_, FloodSet>) -> Option<String> {
         }
         StepCause::Message { from, message } => {
             let known = &step.before?.values;
-            let new: Vec<String> =
+            let new_values: Vec<String> =
                 message.values.iter().filter(|value| !known.contains(*value)).map(u32::to_string).collect();
-            match new.len() {
+            match new_values.len() {
                 0 => format!("{from} tells only what {me} knows already."),
-                1 => format!("{me} hears a new value from {from}: {}.", listed(new)),
-                _ => format!("{me} hears new values from {from}: {}.", listed(new)),
+                1 => format!("{me} hears a new value from {from}: {}.", join_values(new_values)),
+                _ => format!("{me} hears new values from {from}: {}.", join_values(new_values)),
             }
         }
         StepCause::Timer { .. } if step.ran_line("decide") => {

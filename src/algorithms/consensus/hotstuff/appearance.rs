@@ -26,16 +26,16 @@ impl Appearance for HotStuff {
         (self.part != ReplicaRole::Gone).then_some(Badge { letter: 'V', number: self.view })
     }
 
-    fn holdings(&self, own: &LocalEnv, _: &Options) -> Option<Holdings> {
+    fn holdings(&self, env: &LocalEnv, _: &Options) -> Option<Holdings> {
         if self.part == ReplicaRole::Gone {
             return Some(Holdings::state("has forgotten everything"));
         }
-        let enough = (quorum(own.process_count), own.process_count);
-        let count = self.quorum_so_far().map(|(label, members)| HeldCount::new(label, &members, enough));
+        let quorum_and_total = (quorum_size(env.process_count), env.process_count);
+        let count = self.quorum_so_far().map(|(label, members)| HeldCount::new(label, &members, quorum_and_total));
         Some(Holdings::cells(self.cells(self.tip())).with_count(count))
     }
 
-    fn summary(&self, processes: u16) -> ProcessSummary {
+    fn summary(&self, process_count: u16) -> ProcessSummary {
         let mut summary = ProcessSummary { first: 1, ..ProcessSummary::default() };
         for entry in &self.tip().chain {
             let settled = self.committed.chain.contains(entry);
@@ -43,7 +43,7 @@ impl Appearance for HotStuff {
         }
         if let Some((label, members)) = self.quorum_so_far() {
             let (label, have) = (label.to_owned(), members.len() as u16);
-            summary.pips.push(QuorumProgress { label, have, of: processes, enough: quorum(processes) });
+            summary.pips.push(QuorumProgress { label, have, of: process_count, enough: quorum_size(process_count) });
             summary.quorum = members;
         }
         summary.notes.extend((self.locked.view() > 0).then(|| ("locked", block_name_value(&self.locked))));

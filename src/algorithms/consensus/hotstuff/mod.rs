@@ -86,8 +86,8 @@ type Ctx<'a> = Context<'a, HotStuff>;
 const HAS_CRASHED: &str = "it has crashed, and takes no part any more";
 
 /// Size of a quorum, N − f: any two have a correct replica in common.
-fn quorum(replicas: u16) -> u16 {
-    replicas - (replicas - 1) / 3
+fn quorum_size(replica_count: u16) -> u16 {
+    replica_count - (replica_count - 1) / 3
 }
 
 impl HotStuff {
@@ -132,11 +132,11 @@ impl HotStuff {
             ctx.step("lock");
             self.locked = parent.clone();
         }
-        let (first, distance) = if ctx.options().commit_locked { (parent, 1) } else { (parent.parent(), 2) };
-        let is_consecutive = first.view() + distance == certified.view();
-        if (is_consecutive || ctx.options().allow_gaps) && first.view() > self.committed.view() {
+        let (to_commit, view_distance) = if ctx.options().commit_locked { (parent, 1) } else { (parent.parent(), 2) };
+        let is_consecutive = to_commit.view() + view_distance == certified.view();
+        if (is_consecutive || ctx.options().allow_gaps) && to_commit.view() > self.committed.view() {
             self.proof = certified;
-            self.commit(first, ctx);
+            self.commit(to_commit, ctx);
         }
     }
 
@@ -150,9 +150,9 @@ impl HotStuff {
     /// Commit of a block, after those of its ancestors that are not committed yet.
     fn commit(&mut self, block: Block, ctx: &mut Ctx<'_>) {
         ctx.step("commit");
-        let done = block.chain.iter().zip(&self.committed.chain).take_while(|(new, old)| new == old).count();
-        for last in done..block.chain.len() {
-            ctx.indicate(Indication::Commits(Block { chain: block.chain[..=last].to_vec() }));
+        let common_length = block.chain.iter().zip(&self.committed.chain).take_while(|(new, old)| new == old).count();
+        for last_index in common_length..block.chain.len() {
+            ctx.indicate(Indication::Commits(Block { chain: block.chain[..=last_index].to_vec() }));
         }
         self.pending.retain(|&command| !block.includes(command));
         self.committed = block;
@@ -169,7 +169,7 @@ impl HotStuff {
         }
         ctx.step("count");
         self.votes.insert(from, block.clone());
-        if self.voters(&block).len() >= usize::from(quorum(ctx.count())) {
+        if self.voters(&block).len() >= usize::from(quorum_size(ctx.count())) {
             ctx.step("certify");
             self.update_highest(&block);
             self.lead(block.view() + 1);
@@ -241,7 +241,7 @@ impl Algorithm for HotStuff {
     }
 
     fn unmet_assumption(settings: &PlanSettings<'_>) -> Option<&'static str> {
-        (settings.faulty_processes().len() > usize::from(settings.processes() - quorum(settings.processes())))
+        (settings.faulty_processes().len() > usize::from(settings.processes() - quorum_size(settings.processes())))
             .then_some("assumes that at most f replicas of 3f + 1 fail; in the script there are more")
     }
 

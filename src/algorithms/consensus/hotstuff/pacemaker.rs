@@ -9,8 +9,8 @@ pub(super) const VIEWS_TO_COMMIT: u32 = 4;
 const MAX_DOUBLINGS: u32 = 20;
 
 impl Options {
-    pub(super) fn leader(&self, view: u32, replicas: u16) -> ProcessId {
-        ProcessId((view.saturating_sub(1) / self.views_per_leader % u32::from(replicas)) as u16)
+    pub(super) fn leader(&self, view: u32, replica_count: u16) -> ProcessId {
+        ProcessId((view.saturating_sub(1) / self.views_per_leader % u32::from(replica_count)) as u16)
     }
 }
 
@@ -37,7 +37,7 @@ impl HotStuff {
         self.update_highest(highest);
         if leader(view, ctx) == ctx.me() && self.new_views.get(&from) < Some(&view) {
             self.new_views.insert(from, view);
-            if self.new_view_senders(view).len() >= usize::from(quorum(ctx.count())) {
+            if self.new_view_senders(view).len() >= usize::from(quorum_size(ctx.count())) {
                 self.lead(view);
             }
         }
@@ -48,19 +48,23 @@ impl HotStuff {
     pub(super) fn help_catch_up(
         &mut self,
         replica: ProcessId,
-        committed: u32,
+        committed_view: u32,
         pending: Option<Command>,
         ctx: &mut Ctx<'_>,
     ) {
         self.add_pending(pending, ctx);
-        if committed < self.committed.view() {
+        if committed_view < self.committed.view() {
             ctx.step("help");
             ctx.send(replica, Message::CatchUp { proof: self.proof.clone() });
         }
     }
 
     pub(super) fn new_view_senders(&self, view: u32) -> Vec<ProcessId> {
-        self.new_views.iter().filter(|(_, asked)| **asked == view).map(|(&replica, _)| replica).collect()
+        self.new_views
+            .iter()
+            .filter(|(_, requested_view)| **requested_view == view)
+            .map(|(&replica, _)| replica)
+            .collect()
     }
 
     pub(super) fn knows_command(&self, command: Command) -> bool {
@@ -101,8 +105,8 @@ impl HotStuff {
         if self.pending.is_empty() {
             return ctx.cancel_timer(Timer::ViewOver);
         }
-        let overdue = self.view.saturating_sub(self.committed.view() + VIEWS_TO_COMMIT);
-        let doublings = (overdue / ctx.options().views_per_leader).min(MAX_DOUBLINGS);
+        let overdue_views = self.view.saturating_sub(self.committed.view() + VIEWS_TO_COMMIT);
+        let doublings = (overdue_views / ctx.options().views_per_leader).min(MAX_DOUBLINGS);
         ctx.set_timer(Timer::ViewOver, ctx.options().timeout << doublings);
     }
 }

@@ -47,22 +47,25 @@ fn is_correct(global: &Global<'_>, id: ProcessId) -> bool {
 /// The correct replica that has just moved, and one that has committed a conflicting block. A liar's commits count too, because
 /// only its messages are forged.
 fn conflict<'a>(global: &Global<'a>) -> Option<[(ProcessId, &'a Block); 2]> {
-    let (id, HotStuff { committed: own, .. }) = global.touched().filter(|(id, _)| global.is_correct(*id))?;
-    let rivals = global.ghost().committed.iter().filter(|(_, block)| !own.extends(block) && !block.extends(own));
+    let (id, HotStuff { committed: own_block, .. }) = global.touched().filter(|(id, _)| global.is_correct(*id))?;
+    let rivals =
+        global.ghost().committed.iter().filter(|(_, block)| !own_block.extends(block) && !block.extends(own_block));
     let (&other, block) = rivals.min_by_key(|(other, _)| (!global.is_correct(**other), **other == id))?;
-    Some([(id, own), (other, block)])
+    Some([(id, own_block), (other, block)])
 }
 
 fn agreement(global: &Global<'_>) -> Option<Violation> {
-    let [(id, own), (other, rival)] = conflict(global)?;
-    let sentence = format!("{id} commits {}, and {other} {} of another branch", own.description(), rival.description());
+    let [(id, own_block), (other, rival)] = conflict(global)?;
+    let sentence =
+        format!("{id} commits {}, and {other} {} of another branch", own_block.description(), rival.description());
     Some(Violation { process: Some(id), variable: "committed", sentence })
 }
 
 fn agreement_evidence(global: &Global<'_>) -> Evidence {
     let pair = conflict(global).map(|[(id, _), (other, _)]| (id, other)).filter(|(id, other)| id != other);
-    let read = global.live().map(|(id, replica)| (id, Holdings::cells(replica.cells(&replica.committed)))).collect();
-    Evidence { heading: "what each has committed".to_owned(), values_read: read, ..Evidence::between(pair) }
+    let committed_chains =
+        global.live().map(|(id, replica)| (id, Holdings::cells(replica.cells(&replica.committed)))).collect();
+    Evidence { heading: "what each has committed".to_owned(), values_read: committed_chains, ..Evidence::between(pair) }
 }
 
 fn one_certificate(global: &Global<'_>) -> Option<Violation> {
@@ -79,13 +82,13 @@ fn every_command_executed(global: &Global<'_>) -> LivenessProgress {
     let Some((id, command)) = correct().find_map(|(id, replica)| Some((id, replica.pending.first()?))) else {
         return LivenessProgress::Reached;
     };
-    let (have, need) = (correct().count(), quorum(global.count()));
-    if have < usize::from(need) {
-        return LivenessProgress::Blocked(format!("{have} replicas are correct, and it takes {need}"));
+    let (correct_count, needed_count) = (correct().count(), quorum_size(global.count()));
+    if correct_count < usize::from(needed_count) {
+        return LivenessProgress::Blocked(format!("{correct_count} replicas are correct, and it takes {needed_count}"));
     }
-    let is_well_led = |view| is_correct(global, global.options().leader(view, global.count()));
-    let rotation = u32::from(global.count()) * global.options().views_per_leader;
-    if !(1..=rotation).any(|first| (first..first + VIEWS_TO_COMMIT).all(is_well_led)) {
+    let has_correct_leader = |view| is_correct(global, global.options().leader(view, global.count()));
+    let views_per_rotation = u32::from(global.count()) * global.options().views_per_leader;
+    if !(1..=views_per_rotation).any(|first| (first..first + VIEWS_TO_COMMIT).all(has_correct_leader)) {
         return LivenessProgress::Blocked("no four views in a row have correct leaders".to_owned());
     }
     LivenessProgress::NotYet(format!("{id} has not executed x={command}"))

@@ -3,10 +3,10 @@
 use super::*;
 use crate::algorithms::words::timer_duration;
 
-type Told<'a> = StepView<'a, HotStuff>;
+type HotStuffStep<'a> = StepView<'a, HotStuff>;
 
 /// Sentence for a step; `None` where the generic sentence is enough.
-pub fn tell(step: &Told<'_>) -> Option<String> {
+pub fn tell(step: &HotStuffStep<'_>) -> Option<String> {
     let (me, after) = (step.me, step.after);
     if after.part == ReplicaRole::Gone {
         return Some(format!("{me} has forgotten its votes and its lock in the crash, so it keeps out."));
@@ -30,9 +30,13 @@ pub fn tell(step: &Told<'_>) -> Option<String> {
             format!("{me} is asked for x={x}, and tells all: any of them may lead.")
         }
         StepCause::Timer { .. } => {
-            let next =
+            let next_leader_text =
                 step.sent().next().map_or("it is its turn".to_owned(), |(leader, _)| format!("it asks {leader}"));
-            format!("{me} had no block to vote for in {}: {next} to lead view {}.", timer_duration(step), after.view)
+            format!(
+                "{me} had no block to vote for in {}: {next_leader_text} to lead view {}.",
+                timer_duration(step),
+                after.view
+            )
         }
         StepCause::Message { from, message } => match message {
             Message::Request { x } => format!("{me} hears of x={x}, and keeps it until a block with it is committed."),
@@ -45,9 +49,10 @@ pub fn tell(step: &Told<'_>) -> Option<String> {
                 format!("{from} asks for view {view}, but {me} is in view {} already.", after.view)
             }
             Message::NewView { view, .. } => {
-                let (have, need) = (after.new_view_senders(*view).len(), quorum(step.process_count));
+                let (sender_count, needed_count) =
+                    (after.new_view_senders(*view).len(), quorum_size(step.process_count));
                 format!(
-                    "{from} asks for view {view}, with its highest certificate: {me} has heard {have}, and needs {need}."
+                    "{from} asks for view {view}, with its highest certificate: {me} has heard {sender_count}, and needs {needed_count}."
                 )
             }
             Message::CatchUp { .. } => format!("{from}’s certificates prove no new commit to {me}."),
@@ -56,7 +61,7 @@ pub fn tell(step: &Told<'_>) -> Option<String> {
     })
 }
 
-fn tell_commit(step: &Told<'_>) -> String {
+fn tell_commit(step: &HotStuffStep<'_>) -> String {
     let HotStuff { committed, proof, .. } = step.after;
     if step.ran_line("propose") && !step.ran_line("certify") {
         let (me, block) = (step.me, step.after.voted.description());
@@ -74,22 +79,22 @@ fn tell_commit(step: &Told<'_>) -> String {
     }
 }
 
-fn tell_own_proposal(step: &Told<'_>) -> String {
-    let (me, after, need) = (step.me, step.after, quorum(step.process_count));
+fn tell_own_proposal(step: &HotStuffStep<'_>) -> String {
+    let (me, after, needed_count) = (step.me, step.after, quorum_size(step.process_count));
     let (block, parent) = (after.voted.description(), after.voted.parent().name());
     if step.ran_line("certify") && step.ran_line("lock") {
-        format!("{need} votes certify {parent}: {me} locks {}, and proposes {block}.", after.locked.name())
+        format!("{needed_count} votes certify {parent}: {me} locks {}, and proposes {block}.", after.locked.name())
     } else if step.ran_line("certify") {
-        format!("{need} votes certify {parent}: {me} proposes {block} on top of it.")
+        format!("{needed_count} votes certify {parent}: {me} proposes {block} on top of it.")
     } else if step.ran_line("new-view") {
         let view = after.voted.view();
-        format!("Of {need} certificates, the highest is for {parent}: {me} should build block {view} on it.")
+        format!("Of {needed_count} certificates, the highest is for {parent}: {me} should build block {view} on it.")
     } else {
         format!("{me} leads view {}, and a command waits: it proposes {block}.", after.voted.view())
     }
 }
 
-fn tell_proposal(step: &Told<'_>, before: &HotStuff, from: ProcessId, block: &Block) -> String {
+fn tell_proposal(step: &HotStuffStep<'_>, before: &HotStuff, from: ProcessId, block: &Block) -> String {
     let (me, view, parent, lock) = (step.me, block.view(), block.parent(), before.locked.name());
     if step.ignore_reason().is_some() {
         format!("{from} does not lead view {view}: {me} ignores its block.")
@@ -114,21 +119,21 @@ fn tell_proposal(step: &Told<'_>, before: &HotStuff, from: ProcessId, block: &Bl
     }
 }
 
-fn tell_vote(step: &Told<'_>, from: ProcessId, block: &Block) -> String {
-    let (me, after, name, need) = (step.me, step.after, block.name(), quorum(step.process_count));
+fn tell_vote(step: &HotStuffStep<'_>, from: ProcessId, block: &Block) -> String {
+    let (me, after, name, needed_count) = (step.me, step.after, block.name(), quorum_size(step.process_count));
     if step.ignore_reason().is_some() && after.highest.view() >= block.view() {
         format!("{me} has a certificate for {} already, and does not need {from}’s vote.", after.highest.name())
     } else if step.ignore_reason().is_some() {
         format!("{from}’s vote is not new, or meant for another leader: {me} does not count it.")
     } else if !step.ran_line("certify") {
         format!(
-            "{from} votes for {}: {me} has {} of the {need} votes for a certificate.",
+            "{from} votes for {}: {me} has {} of the {needed_count} votes for a certificate.",
             block.description(),
             after.voters(block).len()
         )
     } else if after.pending.is_empty() {
-        format!("{need} votes certify {name}. No command waits, so {me} proposes nothing yet.")
+        format!("{needed_count} votes certify {name}. No command waits, so {me} proposes nothing yet.")
     } else {
-        format!("{need} votes certify {name}, but too late: {me} is in view {} already.", after.view)
+        format!("{needed_count} votes certify {name}, but too late: {me} is in view {} already.", after.view)
     }
 }

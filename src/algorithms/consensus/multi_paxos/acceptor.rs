@@ -6,25 +6,25 @@ use crate::algorithms::consensus::paxos::Ballot;
 use crate::sim::prelude::*;
 
 impl MultiPaxos {
-    pub(super) fn wait_for_leader(&self, ctx: &mut Ctx<'_>) {
+    pub(super) fn restart_leader_timer(&self, ctx: &mut Ctx<'_>) {
         let wait = ctx.options().timeout + ctx.random_below(ctx.options().spread + 1);
         ctx.set_timer(Timer::LeaderDue, wait);
     }
 
     /// Everything that it has accepted, from this place on.
-    pub(super) fn accepted_from(&self, first: u32) -> Slots {
+    pub(super) fn accepted_from(&self, first_place: u32) -> Slots {
         let mut accepted = self.stable.log.clone();
-        accepted.retain(|place, _| *place >= first);
+        accepted.retain(|place, _| *place >= first_place);
         accepted
     }
 
     /// Stops leading, and follows `leader`, if one is known.
     pub(super) fn follow(&mut self, leader: Option<ProcessId>, ctx: &mut Ctx<'_>) {
-        if matches!(self.leading, Leading::Yes { .. }) {
+        if matches!(self.leadership, Leading::Yes { .. }) {
             ctx.cancel_timer(Timer::HeartbeatDue);
         }
-        self.leading = Leading::No;
-        self.wait_for_leader(ctx);
+        self.leadership = Leading::No;
+        self.restart_leader_timer(ctx);
         if leader.is_some() && self.leader != leader {
             self.leader = leader;
             self.submit(ctx);
@@ -42,7 +42,7 @@ impl MultiPaxos {
         higher.is_some()
     }
 
-    pub(super) fn upon_prepare(&mut self, from: ProcessId, ballot: Ballot, first: u32, ctx: &mut Ctx<'_>) {
+    pub(super) fn upon_prepare(&mut self, from: ProcessId, ballot: Ballot, first_place: u32, ctx: &mut Ctx<'_>) {
         if self.nack_if_stale(from, ballot, ctx) {
             return;
         }
@@ -50,7 +50,7 @@ impl MultiPaxos {
         self.stable.promised = Some(ballot);
         ctx.store(self.stable.clone());
         self.follow(None, ctx);
-        ctx.send(from, Message::Promise { ballot, accepted: self.accepted_from(first) });
+        ctx.send(from, Message::Promise { ballot, accepted: self.accepted_from(first_place) });
     }
 
     pub(super) fn upon_accept(
@@ -99,10 +99,10 @@ impl MultiPaxos {
     /// have been replaced.
     fn learn(&mut self, ballot: Ballot, committed: u32, ctx: &mut Ctx<'_>) {
         let is_of_ballot = |slot: &Slot| slot.ballot == ballot || ctx.options().commit_by_index;
-        let known =
+        let accepted_places =
             (self.committed + 1..=committed).take_while(|place| self.stable.log.get(place).is_some_and(is_of_ballot));
-        if let Some(until) = known.last() {
-            self.commit(until, ctx);
+        if let Some(last_place) = accepted_places.last() {
+            self.commit(last_place, ctx);
         }
     }
 }

@@ -10,7 +10,7 @@ impl Appearance for MultiPaxos {
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Deliver];
 
     fn role(&self) -> Role {
-        let (name, style) = match self.leading {
+        let (name, style) = match self.leadership {
             Leading::No => ("follower", RoleStyle::Plain),
             Leading::Preparing { .. } => ("preparing", RoleStyle::Candidate),
             Leading::Yes { .. } => ("leader", RoleStyle::Leader),
@@ -26,12 +26,12 @@ impl Appearance for MultiPaxos {
         self.stable.promised.map(|ballot| Badge { letter: 'B', number: ballot.round })
     }
 
-    fn holdings(&self, own: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
-        Some(Holdings::from_summary(&self.summary(own.process_count)))
+    fn holdings(&self, env: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
+        Some(Holdings::from_summary(&self.summary(env.process_count)))
     }
 
-    fn summary(&self, processes: u16) -> ProcessSummary {
-        let last = self.stable.log.keys().next_back().copied().unwrap_or(0);
+    fn summary(&self, process_count: u16) -> ProcessSummary {
+        let last_place = self.stable.log.keys().next_back().copied().unwrap_or(0);
         let cell = |place: u32| {
             let slot = self.stable.log.get(&place);
             let text = match slot.map(|slot| slot.command) {
@@ -42,8 +42,8 @@ impl Appearance for MultiPaxos {
             LogCell { text, tint: slot.map_or(0, |slot| slot.ballot.round), settled: place <= self.committed }
         };
         let mut summary =
-            ProcessSummary { cells: (1..=last).map(cell).collect(), first: 1, ..ProcessSummary::default() };
-        let progress = match &self.leading {
+            ProcessSummary { cells: (1..=last_place).map(cell).collect(), first: 1, ..ProcessSummary::default() };
+        let progress = match &self.leadership {
             Leading::Preparing { promises, .. } => Some(("promises", promises.keys().copied().collect::<Vec<_>>())),
             Leading::Yes { votes, .. } => {
                 votes.values().next().map(|voters| ("votes", voters.iter().copied().collect()))
@@ -51,8 +51,8 @@ impl Appearance for MultiPaxos {
             Leading::No => None,
         };
         if let Some((label, quorum)) = progress {
-            let (have, enough) = (quorum.len() as u16, processes / 2 + 1);
-            summary.pips.push(QuorumProgress { label: label.to_owned(), have, of: processes, enough });
+            let (have, enough) = (quorum.len() as u16, process_count / 2 + 1);
+            summary.pips.push(QuorumProgress { label: label.to_owned(), have, of: process_count, enough });
             summary.quorum = quorum;
         }
         summary.notes.extend(self.client.open.map(|request| ("client wants to", Value::text(request.text()))));
@@ -64,17 +64,19 @@ impl Appearance for MultiPaxos {
     }
 
     fn counts_for(&self, from: ProcessId, message: &Message) -> Option<u8> {
-        let counts = match (message, &self.leading) {
-            (Message::Promise { ballot, .. }, Leading::Preparing { ballot: own, promises }) => {
-                ballot == own && !promises.contains_key(&from)
+        let is_awaited = match (message, &self.leadership) {
+            (Message::Promise { ballot, .. }, Leading::Preparing { ballot: own_ballot, promises }) => {
+                ballot == own_ballot && !promises.contains_key(&from)
             }
-            (Message::Accepted { ballot, place }, Leading::Yes { ballot: own, votes }) => {
-                let first = votes.iter().next();
-                ballot == own && first.is_some_and(|(open, voters)| open == place && !voters.contains(&from))
+            (Message::Accepted { ballot, place }, Leading::Yes { ballot: own_ballot, votes }) => {
+                let first_unchosen = votes.iter().next();
+                ballot == own_ballot
+                    && first_unchosen
+                        .is_some_and(|(unchosen_place, voters)| unchosen_place == place && !voters.contains(&from))
             }
             _ => false,
         };
-        counts.then_some(0)
+        is_awaited.then_some(0)
     }
 }
 

@@ -13,20 +13,20 @@ impl MultiPaxos {
         self.stable.promised = Some(ballot);
         ctx.store(self.stable.clone());
         self.leader = None;
-        self.wait_for_leader(ctx);
-        let own = self.accepted_from(self.committed + 1);
+        self.restart_leader_timer(ctx);
+        let own_accepted = self.accepted_from(self.committed + 1);
         if ctx.options().skip_prepare {
-            return self.lead(ballot, &own, ctx);
+            return self.lead(ballot, &own_accepted, ctx);
         }
         ctx.send_all(ctx.others(), &Message::Prepare { ballot, from: self.committed + 1 });
         let mut promises = Map::new();
-        promises.insert(ctx.me(), own);
-        self.leading = Leading::Preparing { ballot, promises };
+        promises.insert(ctx.me(), own_accepted);
+        self.leadership = Leading::Preparing { ballot, promises };
     }
 
     pub(super) fn upon_promise(&mut self, from: ProcessId, ballot: Ballot, accepted: Slots, ctx: &mut Ctx<'_>) {
-        let promises = match &mut self.leading {
-            Leading::Preparing { ballot: own, promises } if *own == ballot => promises,
+        let promises = match &mut self.leadership {
+            Leading::Preparing { ballot: own_ballot, promises } if *own_ballot == ballot => promises,
             _ => return ctx.ignore("no promise is missing, or it is for an earlier ballot"),
         };
         ctx.step("promised");
@@ -49,11 +49,11 @@ impl MultiPaxos {
     fn lead(&mut self, ballot: Ballot, adopted: &Slots, ctx: &mut Ctx<'_>) {
         ctx.step("lead");
         self.leader = Some(ctx.me());
-        self.leading = Leading::Yes { ballot, votes: Map::new() };
+        self.leadership = Leading::Yes { ballot, votes: Map::new() };
         ctx.cancel_timer(Timer::LeaderDue);
         ctx.indicate(super::Indication::Leads(ballot));
-        let last = adopted.keys().next_back().copied().unwrap_or(self.committed);
-        for place in self.committed + 1..=last {
+        let last_place = adopted.keys().next_back().copied().unwrap_or(self.committed);
+        for place in self.committed + 1..=last_place {
             let slot = adopted.get(&place);
             if slot.is_none() && ctx.options().no_fill {
                 continue;
@@ -67,7 +67,7 @@ impl MultiPaxos {
 
     /// Upon a client's command: gives it the next place, unless it has one.
     pub(super) fn upon_command(&mut self, command: Command, ctx: &mut Ctx<'_>) {
-        if !matches!(self.leading, Leading::Yes { .. }) {
+        if !matches!(self.leadership, Leading::Yes { .. }) {
             return ctx.ignore("it does not lead");
         }
         let is_known = self.stable.log.values().any(|slot| slot.command == Some(command));
@@ -75,12 +75,12 @@ impl MultiPaxos {
             return ctx.ignore("that command has its place already");
         }
         ctx.step("propose");
-        let last = self.stable.log.keys().next_back().copied().unwrap_or(0);
-        self.propose(last.max(self.committed) + 1, Some(command), ctx);
+        let last_place = self.stable.log.keys().next_back().copied().unwrap_or(0);
+        self.propose(last_place.max(self.committed) + 1, Some(command), ctx);
     }
 
     fn propose(&mut self, place: u32, command: Option<Command>, ctx: &mut Ctx<'_>) {
-        let Leading::Yes { ballot, votes } = &mut self.leading else { return };
+        let Leading::Yes { ballot, votes } = &mut self.leadership else { return };
         let ballot = *ballot;
         votes.insert(place, Set::from([ctx.me()]));
         self.accept(ballot, place, command, ctx);
@@ -89,7 +89,7 @@ impl MultiPaxos {
 
     /// An ACCEPT or its answer may have been lost.
     pub(super) fn resend_accepts(&self, ctx: &mut Ctx<'_>) {
-        let Leading::Yes { ballot, votes } = &self.leading else { return };
+        let Leading::Yes { ballot, votes } = &self.leadership else { return };
         for (place, voters) in votes.iter() {
             let Some(slot) = self.stable.log.get(place) else { continue };
             ctx.step("ask-again");
@@ -100,29 +100,29 @@ impl MultiPaxos {
     }
 
     pub(super) fn upon_accepted(&mut self, from: ProcessId, ballot: Ballot, place: u32, ctx: &mut Ctx<'_>) {
-        let votes = match &mut self.leading {
-            Leading::Yes { ballot: own, votes } if *own == ballot => votes,
+        let votes = match &mut self.leadership {
+            Leading::Yes { ballot: own_ballot, votes } if *own_ballot == ballot => votes,
             _ => return ctx.ignore("it does not lead in that ballot any more"),
         };
         let Some(voters) = votes.get_mut(&place) else { return ctx.ignore("that place is chosen already") };
         ctx.step("vote");
         voters.insert(from);
-        let before = self.committed;
-        let mut until = before;
-        while votes.get(&(until + 1)).is_some_and(|voters| voters.len() >= usize::from(ctx.majority())) {
-            until += 1;
-            votes.remove(&until);
+        let old_committed = self.committed;
+        let mut new_committed = old_committed;
+        while votes.get(&(new_committed + 1)).is_some_and(|voters| voters.len() >= usize::from(ctx.majority())) {
+            new_committed += 1;
+            votes.remove(&new_committed);
         }
-        if until > before {
+        if new_committed > old_committed {
             ctx.step("chosen");
-            self.commit(until, ctx);
+            self.commit(new_committed, ctx);
             self.send_commit(ctx);
         }
     }
 
     /// Tells everybody what is chosen, and that there is a leader.
     pub(super) fn send_commit(&mut self, ctx: &mut Ctx<'_>) {
-        let Leading::Yes { ballot, .. } = self.leading else { return ctx.ignore("it does not lead") };
+        let Leading::Yes { ballot, .. } = self.leadership else { return ctx.ignore("it does not lead") };
         ctx.step("commit");
         ctx.send_all(ctx.others(), &Message::Commit { ballot, committed: self.committed });
         ctx.set_timer(Timer::HeartbeatDue, ctx.options().heartbeat);
@@ -130,7 +130,7 @@ impl MultiPaxos {
 
     /// Upon a process that lacks what is chosen: sends it in its own ballot.
     pub(super) fn upon_missing(&mut self, from: ProcessId, place: u32, ctx: &mut Ctx<'_>) {
-        let Leading::Yes { ballot, .. } = self.leading else { return ctx.ignore("it does not lead") };
+        let Leading::Yes { ballot, .. } = self.leadership else { return ctx.ignore("it does not lead") };
         ctx.step("repeat");
         let committed = self.committed;
         for (place, slot) in self.accepted_from(place).iter().filter(|(place, _)| **place <= committed) {

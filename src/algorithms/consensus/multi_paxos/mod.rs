@@ -38,7 +38,7 @@ pub type Slots = Map<u32, Slot>;
 pub struct MultiPaxos {
     stable: Stable,
     leader: Option<ProcessId>,
-    leading: Leading,
+    leadership: Leading,
     /// Everything up to this place is chosen, as far as it knows.
     committed: u32,
     /// The commands that it has executed, in order, each once.
@@ -104,7 +104,7 @@ impl Algorithm for MultiPaxos {
         if ctx.me() == A {
             process.prepare(ctx);
         } else {
-            process.wait_for_leader(ctx);
+            process.restart_leader_timer(ctx);
         }
         process
     }
@@ -113,14 +113,14 @@ impl Algorithm for MultiPaxos {
         ctx.step("recover");
         let client = Client { number: stable.client_number, open: None };
         let process = MultiPaxos { stable, client, ..MultiPaxos::default() };
-        process.wait_for_leader(ctx);
+        process.restart_leader_timer(ctx);
         process
     }
 
     fn on_message(&mut self, from: ProcessId, message: Message, ctx: &mut Ctx<'_>) {
         match message {
             Message::Request(command) => self.upon_command(command, ctx),
-            Message::Prepare { ballot, from: first } => self.upon_prepare(from, ballot, first, ctx),
+            Message::Prepare { ballot, from: first_place } => self.upon_prepare(from, ballot, first_place, ctx),
             Message::Promise { ballot, accepted } => self.upon_promise(from, ballot, accepted, ctx),
             Message::Accept { ballot, place, command, committed } => {
                 self.upon_accept(from, ballot, place, command, committed, ctx);
@@ -182,12 +182,16 @@ impl MultiPaxos {
     }
 
     /// Marks everything up to this place as chosen, and executes it.
-    fn commit(&mut self, until: u32, ctx: &mut Ctx<'_>) {
-        while self.committed < until {
+    fn commit(&mut self, last_place: u32, ctx: &mut Ctx<'_>) {
+        while self.committed < last_place {
             let Some(slot) = self.stable.log.get(&(self.committed + 1)).copied() else { return };
             self.committed += 1;
-            let leads = matches!(self.leading, Leading::Yes { .. });
-            ctx.indicate(Indication::Chosen { place: self.committed, command: slot.command, leads: Unhashed(leads) });
+            let is_leader = matches!(self.leadership, Leading::Yes { .. });
+            ctx.indicate(Indication::Chosen {
+                place: self.committed,
+                command: slot.command,
+                leads: Unhashed(is_leader),
+            });
             if let Some(command) = slot.command {
                 self.execute(command, ctx);
             }

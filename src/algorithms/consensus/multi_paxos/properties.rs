@@ -31,7 +31,7 @@ impl Ghost {
     }
 }
 
-const fn safety(
+const fn safety_property(
     name: &'static str,
     promise: &'static str,
     check: fn(&Global<'_>) -> Option<Violation>,
@@ -42,9 +42,9 @@ const fn safety(
 pub fn all() -> &'static [Property<MultiPaxos>] {
     const {
         &[
-            safety("agreement", "No two processes take different commands for chosen at the same place.", agreement).with_label("one command for each place"),
-            safety("executed once", "No process executes a command twice.", executed_once).with_label("no command is done twice"),
-            safety(
+            safety_property("agreement", "No two processes take different commands for chosen at the same place.", agreement).with_label("one command for each place"),
+            safety_property("executed once", "No process executes a command twice.", executed_once).with_label("no command is done twice"),
+            safety_property(
                 "atomicity",
                 "Clients see one variable: each operation has a place in one order, after all that ended before it began.",
                 |view| view.ghost().clients.violation(),
@@ -73,8 +73,8 @@ fn agreement(view: &Global<'_>) -> Option<Violation> {
 fn executed_once(view: &Global<'_>) -> Option<Violation> {
     let (id, process) = view.touched()?;
     let executed = &process.executed.0;
-    let (_, twice) = executed.iter().enumerate().find(|(index, command)| executed[..*index].contains(command))?;
-    let sentence = format!("{id} has executed {} twice", twice.short());
+    let (_, repeated) = executed.iter().enumerate().find(|(index, command)| executed[..*index].contains(command))?;
+    let sentence = format!("{id} has executed {} twice", repeated.short());
     Some(Violation { process: Some(id), variable: "executed", sentence })
 }
 

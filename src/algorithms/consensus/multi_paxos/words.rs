@@ -6,15 +6,15 @@ use crate::algorithms::words::{possessives, timer_duration};
 
 /// Sentence for a step; `None` where the generic sentence is enough.
 pub fn tell(step: &StepView<'_, MultiPaxos>) -> Option<String> {
-    let (me, after, count) = (step.me, step.after, step.process_count);
+    let (me, after, process_count) = (step.me, step.after, step.process_count);
     let before = step.before.unwrap_or(after);
     let from = step.sender().unwrap_or(me);
-    let last = after.stable.log.keys().next_back().copied().unwrap_or(0);
-    let promises = match &before.leading {
+    let last_place = after.stable.log.keys().next_back().copied().unwrap_or(0);
+    let promises = match &before.leadership {
         Leading::Preparing { promises, .. } => promises.len() + usize::from(!promises.contains_key(&from)),
         _ => 0,
     };
-    let has = format!("{me} has {promises} of {count} promises");
+    let promises_text = format!("{me} has {promises} of {process_count} promises");
     Some(match &step.cause {
         StepCause::Recovery => format!("{me} is back with its promises and its list, which were on its disk."),
         _ if step.ran_line("lead") && step.ran_line("fill") => {
@@ -28,19 +28,21 @@ pub fn tell(step: &StepView<'_, MultiPaxos>) -> Option<String> {
             format!("{me} wants to lead and asks nobody for a promise: {me} leads at once.")
         }
         _ if step.ran_line("lead") && step.ran_line("complete") => {
-            format!("{has} and leads: {me} first finishes what others have begun.")
+            format!("{promises_text} and leads: {me} first finishes what others have begun.")
         }
-        _ if step.ran_line("lead") => format!("{has}, a majority: {me} leads."),
-        _ if step.ran_line("promised") => match &after.leading {
-            Leading::Preparing { promises, .. } => format!("{has}: {}.", possessives(me, promises.keys())),
+        _ if step.ran_line("lead") => format!("{promises_text}, a majority: {me} leads."),
+        _ if step.ran_line("promised") => match &after.leadership {
+            Leading::Preparing { promises, .. } => format!("{promises_text}: {}.", possessives(me, promises.keys())),
             _ => return None,
         },
         StepCause::Request(request) if step.ran_line("ask") => {
-            let wants = format!("{me}’s client wants to {}", request.text());
+            let request_text = format!("{me}’s client wants to {}", request.text());
             match after.leader {
-                Some(leader) if leader == me => format!("{wants}: {me} leads and gives this command place {last}."),
-                Some(leader) => format!("{wants}: {me} sends the command to the leader, {leader}."),
-                None => format!("{wants}, but {me} knows no leader yet: the client waits."),
+                Some(leader) if leader == me => {
+                    format!("{request_text}: {me} leads and gives this command place {last_place}.")
+                }
+                Some(leader) => format!("{request_text}: {me} sends the command to the leader, {leader}."),
+                None => format!("{request_text}, but {me} knows no leader yet: the client waits."),
             }
         }
         StepCause::Start if step.ran_line("prepare") => {
@@ -83,14 +85,14 @@ pub fn tell(step: &StepView<'_, MultiPaxos>) -> Option<String> {
             }
         }
         _ if step.ran_line("propose") => {
-            format!("{from}’s command reaches the leader: {me} gives it place {last} and asks all to accept.")
+            format!("{from}’s command reaches the leader: {me} gives it place {last_place} and asks all to accept.")
         }
         _ if step.ran_line("ask-again") => format!("Some have not accepted everything yet: {me} asks them again."),
         _ if step.ran_line("commit") => {
             format!("The next sign is due: {me} tells all that {me} leads, and what is chosen.")
         }
         _ if step.ran_line("repeat") => format!("{from} has missed something: {me} sends what is chosen once more."),
-        _ if step.ran_line("overtaken") && matches!(before.leading, Leading::Yes { .. }) => {
+        _ if step.ran_line("overtaken") && matches!(before.leadership, Leading::Yes { .. }) => {
             format!("{from} has promised a later leader: {me} stops leading.")
         }
         _ if step.ran_line("overtaken") => format!("{from} has promised a later leader: {me} gives up."),
@@ -107,23 +109,29 @@ pub fn tell(step: &StepView<'_, MultiPaxos>) -> Option<String> {
 
 /// Sentence for a leader that hears that a process has accepted this place.
 fn tell_vote(step: &StepView<'_, MultiPaxos>, from: ProcessId, place: u32) -> Option<String> {
-    let (me, after, count) = (step.me, step.after, step.process_count);
-    let Leading::Yes { votes, .. } = &step.before?.leading else { return None };
+    let (me, after, process_count) = (step.me, step.after, step.process_count);
+    let Leading::Yes { votes, .. } = &step.before?.leadership else { return None };
     let voters = votes.get(&place)?;
-    let have = voters.len() + usize::from(!voters.contains(&from));
+    let vote_count = voters.len() + usize::from(!voters.contains(&from));
     Some(match after.stable.log.get(&place)?.command {
         _ if !step.ran_line("chosen") => {
-            format!("{from} has accepted place {place}: {me} knows of {have} of {count} who have.")
+            format!("{from} has accepted place {place}: {me} knows of {vote_count} of {process_count} who have.")
         }
         None => {
-            format!("{have} of {count} have accepted that place {place} stays empty: {me} goes on to the next.")
+            format!(
+                "{vote_count} of {process_count} have accepted that place {place} stays empty: {me} goes on to the next."
+            )
         }
         Some(command) if step.ran_line("execute") => {
             let command = command_text(&command);
-            format!("{have} of {count} have accepted place {place}, a majority: {me} carries out {command}.")
+            format!(
+                "{vote_count} of {process_count} have accepted place {place}, a majority: {me} carries out {command}."
+            )
         }
         Some(_) => {
-            format!("{have} of {count} have accepted place {place}, but {me} has carried out that command before.")
+            format!(
+                "{vote_count} of {process_count} have accepted place {place}, but {me} has carried out that command before."
+            )
         }
     })
 }

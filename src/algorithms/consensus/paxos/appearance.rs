@@ -28,7 +28,7 @@ impl Appearance for Paxos {
         self.stable.promised.map(|ballot| Badge { letter: 'B', number: ballot.round })
     }
 
-    fn holdings(&self, own: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
+    fn holdings(&self, env: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
         let ballot_label = |ballot: Ballot| match ballot {
             FAST_BALLOT => "fast".to_owned(),
             _ => format!("{}{}", ballot.round, ballot.proposer),
@@ -36,17 +36,17 @@ impl Appearance for Paxos {
         let Stable { promised, accepted, .. } = self.stable;
         let accepted_in = accepted.map(|vote| vote.ballot);
         let cells = accepted.map(|vote| HeldCell::new(ballot_label(vote.ballot), vote.value));
-        let (words, result) = match (self.chosen, promised) {
+        let (label, result) = match (self.chosen, promised) {
             (Some(value), _) => ("chosen:", value.to_string()),
             (None, Some(ballot)) if accepted_in < Some(ballot) => ("promised", ballot_label(ballot)),
             _ => ("", String::new()),
         };
         let settled = self.chosen.is_some();
-        let count = HeldCount::from_summary(&self.summary(own.process_count));
-        Some(Holdings { cells: cells.into_iter().collect(), label: words.to_owned(), result, settled, count })
+        let count = HeldCount::from_summary(&self.summary(env.process_count));
+        Some(Holdings { cells: cells.into_iter().collect(), label: label.to_owned(), result, settled, count })
     }
 
-    fn summary(&self, processes: u16) -> ProcessSummary {
+    fn summary(&self, process_count: u16) -> ProcessSummary {
         let mut summary = ProcessSummary::default();
         if let Some(attempt) = &self.attempt {
             let voters = self.votes.get(&attempt.ballot).into_iter().flat_map(Set::iter);
@@ -55,12 +55,12 @@ impl Appearance for Paxos {
                 Some(_) => ("votes", self.quorums.votes, voters.copied().collect()),
             };
             let have = quorum.len() as u16;
-            let pips = QuorumProgress { label: label.to_owned(), have, of: processes, enough };
-            (summary.pips, summary.quorum) = (vec![pips], quorum);
-        } else if let (Some((value, voters)), Some(enough)) = (self.leading_fast_value(), self.quorums.fast_votes) {
-            let pips =
-                QuorumProgress { label: format!("for {value}"), have: voters.len() as u16, of: processes, enough };
-            (summary.pips, summary.quorum) = (vec![pips], voters.iter().copied().collect());
+            let progress = QuorumProgress { label: label.to_owned(), have, of: process_count, enough };
+            (summary.pips, summary.quorum) = (vec![progress], quorum);
+        } else if let (Some((value, voters)), Some(enough)) = (self.most_voted_fast_value(), self.quorums.fast_votes) {
+            let progress =
+                QuorumProgress { label: format!("for {value}"), have: voters.len() as u16, of: process_count, enough };
+            (summary.pips, summary.quorum) = (vec![progress], voters.iter().copied().collect());
         }
         let Stable { promised, accepted, .. } = self.stable;
         summary.notes.extend(promised.map(|ballot| ("promised", ballot.to_value())));
@@ -76,27 +76,27 @@ impl Appearance for Paxos {
 
     fn counts_for(&self, from: ProcessId, message: &Message) -> Option<u8> {
         if let Message::Accepted(Vote { ballot: FAST_BALLOT, value }) = message {
-            let (leading, voters) = self.leading_fast_value()?;
-            return (leading == value && !voters.contains(&from)).then_some(0);
+            let (top_value, voters) = self.most_voted_fast_value()?;
+            return (top_value == value && !voters.contains(&from)).then_some(0);
         }
         let attempt = self.attempt.as_ref()?;
-        let counts = match (message, attempt.value) {
+        let is_awaited = match (message, attempt.value) {
             (Message::Promise { ballot, .. }, None) => {
                 *ballot == attempt.ballot && !attempt.promises.contains_key(&from)
             }
             (Message::Accepted(vote), Some(_)) => {
-                let known = self.votes.get(&vote.ballot).is_some_and(|by| by.contains(&from));
-                vote.ballot == attempt.ballot && !known
+                let has_voted = self.votes.get(&vote.ballot).is_some_and(|acceptors| acceptors.contains(&from));
+                vote.ballot == attempt.ballot && !has_voted
             }
             _ => false,
         };
-        counts.then_some(0)
+        is_awaited.then_some(0)
     }
 }
 
 impl Paxos {
     /// Value with the most votes that the process knows of, and its voters, while the fast ballot lasts. Of equals, its own.
-    fn leading_fast_value(&self) -> Option<(&u32, &Set<ProcessId>)> {
+    fn most_voted_fast_value(&self) -> Option<(&u32, &Set<ProcessId>)> {
         let tally = self.fast.tally.iter();
         tally
             .max_by_key(|(value, voters)| (voters.len(), self.fast.first == Some(**value)))
@@ -109,7 +109,7 @@ pub(super) fn fast_variables(fast: &FastState) -> Vec<(&'static str, Value)> {
     if *fast == FastState::default() {
         return Vec::new();
     }
-    let tally = fast.tally.iter().map(|(value, by)| Value::List(vec![value.to_value(), by.to_value()]));
+    let tally = fast.tally.iter().map(|(value, acceptors)| Value::List(vec![value.to_value(), acceptors.to_value()]));
     vec![("open", fast.is_open.to_value()), ("first", fast.first.to_value()), ("tally", Value::List(tally.collect()))]
 }
 
@@ -124,5 +124,7 @@ pub(super) fn attempt_variables(attempt: &Option<Attempt>) -> [(&'static str, Va
 }
 
 pub(super) fn votes_value(votes: &Map<Ballot, Set<ProcessId>>) -> Value {
-    Value::List(votes.iter().map(|(ballot, by)| Value::List(vec![ballot.to_value(), by.to_value()])).collect())
+    Value::List(
+        votes.iter().map(|(ballot, acceptors)| Value::List(vec![ballot.to_value(), acceptors.to_value()])).collect(),
+    )
 }

@@ -91,7 +91,7 @@ impl Paxos {
         ctx.step("fast-vote");
         let voters = self.fast.tally.get_or_insert_with(vote.value, Set::new);
         voters.insert(from);
-        if Quorums::for_processes(ctx).fast_votes.is_some_and(|enough| voters.len() >= usize::from(enough)) {
+        if Quorums::for_processes(ctx).fast_votes.is_some_and(|fast_quorum| voters.len() >= usize::from(fast_quorum)) {
             ctx.step("fast-chosen");
             self.learn(vote, ctx);
         } else if ctx.me() == COORDINATOR && self.knows_no_classic_ballot() && self.fast.tally.len() > 1 {

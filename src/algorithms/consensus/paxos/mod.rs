@@ -198,8 +198,8 @@ impl Algorithm for Paxos {
 
     /// Proposers are not interchangeable, because ballots are ordered by proposer too. Nor is the coordinator of Fast
     /// Paxos.
-    fn is_interchangeable(options: &Options, process: ProcessId, asked: bool) -> bool {
-        !(asked || options.is_fast() && process == COORDINATOR)
+    fn is_interchangeable(options: &Options, process: ProcessId, gets_requests: bool) -> bool {
+        !(gets_requests || options.is_fast() && process == COORDINATOR)
     }
 }
 
@@ -225,8 +225,8 @@ impl Paxos {
     }
 
     fn upon_promise(&mut self, from: ProcessId, ballot: Ballot, accepted: Option<Vote>, ctx: &mut Context<'_, Self>) {
-        let current = |attempt: &&mut Attempt| attempt.ballot == ballot && attempt.value.is_none();
-        let Some(attempt) = self.attempt.as_mut().filter(current) else {
+        let is_current = |attempt: &&mut Attempt| attempt.ballot == ballot && attempt.value.is_none();
+        let Some(attempt) = self.attempt.as_mut().filter(is_current) else {
             return ctx.ignore("no promise is missing, or it is for an earlier ballot");
         };
         ctx.step("count");
@@ -313,8 +313,8 @@ impl Paxos {
     }
 
     fn store(&self, ctx: &mut Context<'_, Self>) {
-        let forgetful = Stable { round: self.stable.round, ..Stable::default() };
-        ctx.store(if ctx.options().volatile_acceptor { forgetful } else { self.stable });
+        let round_only = Stable { round: self.stable.round, ..Stable::default() };
+        ctx.store(if ctx.options().volatile_acceptor { round_only } else { self.stable });
     }
 }
 

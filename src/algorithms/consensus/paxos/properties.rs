@@ -30,8 +30,8 @@ impl Ghost {
                 self.accepted.get_or_insert_with(ballot, || (value, Set::new())).1.insert(process);
             }
             Indication::Chosen { value, .. } => {
-                let (_, first) = *self.first_learned.get_or_insert((process, value));
-                if first != value {
+                let (_, first_value) = *self.first_learned.get_or_insert((process, value));
+                if first_value != value {
                     self.conflict.get_or_insert((process, value));
                 }
             }
@@ -39,7 +39,7 @@ impl Ghost {
     }
 }
 
-const fn safety(
+const fn safety_property(
     name: &'static str,
     promise: &'static str,
     check: fn(&GlobalState<'_, Paxos>) -> Option<Violation>,
@@ -50,16 +50,16 @@ const fn safety(
 pub fn all() -> &'static [Property<Paxos>] {
     const {
         &[
-            safety(
+            safety_property(
                 "agreement",
                 "No two processes learn different values, also counting those that crash afterwards.",
                 agreement,
             )
             .with_label("all learn of the same value")
             .with_evidence(agreement_evidence),
-            safety("validity", "Only a value that was proposed is learned.", validity)
+            safety_property("validity", "Only a value that was proposed is learned.", validity)
                 .with_label("only a wanted value is chosen"),
-            safety(
+            safety_property(
                 "one value is chosen",
                 "Once a quorum has accepted a value in some ballot, no quorum ever accepts another in any ballot.",
                 one_value_is_chosen,
@@ -98,14 +98,14 @@ fn validity(view: &Global<'_>) -> Option<Violation> {
 /// A value counts as chosen whether or not anybody has learned it.
 fn one_value_is_chosen(view: &Global<'_>) -> Option<Violation> {
     let (ghost, quorums) = (view.ghost(), Quorums::for_properties(view.options(), view.count()));
-    let fast = ghost.accepted_fast.iter().filter(|(_, by)| Some(by.len() as u16) >= quorums.fast_votes);
-    let classic = ghost.accepted.iter().filter(|(_, (_, by))| by.len() >= usize::from(quorums.votes));
+    let fast = ghost.accepted_fast.iter().filter(|(_, acceptors)| Some(acceptors.len() as u16) >= quorums.fast_votes);
+    let classic = ghost.accepted.iter().filter(|(_, (_, acceptors))| acceptors.len() >= usize::from(quorums.votes));
     let mut chosen =
         fast.map(|(value, _)| (FAST_BALLOT, *value)).chain(classic.map(|(ballot, (value, _))| (*ballot, *value)));
-    let (first, value) = chosen.next()?;
-    let (second, other) = chosen.find(|(_, other)| *other != value)?;
-    let [first, second] = [first, second].map(|ballot| ballot.to_value());
-    let sentence = format!("{value} was chosen in ballot {first}, and {other} in ballot {second}");
+    let (first_ballot, value) = chosen.next()?;
+    let (second_ballot, other_value) = chosen.find(|(_, other_value)| *other_value != value)?;
+    let [first_ballot, second_ballot] = [first_ballot, second_ballot].map(|ballot| ballot.to_value());
+    let sentence = format!("{value} was chosen in ballot {first_ballot}, and {other_value} in ballot {second_ballot}");
     Some(Violation { process: None, variable: "accepted", sentence })
 }
 
@@ -113,17 +113,19 @@ fn every_proposer_decides(view: &Global<'_>) -> LivenessProgress {
     let Some((id, proposer)) = view.live().find(|(_, process)| process.own.is_some()) else {
         return LivenessProgress::Reached;
     };
-    let (up, all) = (view.live().count(), view.count());
-    let quorums = Quorums::for_properties(view.options(), all);
+    let (live_count, process_count) = (view.live().count(), view.count());
+    let quorums = Quorums::for_properties(view.options(), process_count);
     let has_promises = proposer.attempt.as_ref().is_some_and(|attempt| attempt.value.is_some());
-    let (quorum, size) = match quorums {
-        _ if quorums.are_majorities(all) => ("a majority", quorums.votes),
+    let (quorum_name, size) = match quorums {
+        _ if quorums.are_majorities(process_count) => ("a majority", quorums.votes),
         Quorums { promises, votes, .. } if promises > votes && !has_promises => ("a quorum of promises", promises),
         Quorums { votes, .. } => ("a quorum of votes", votes),
     };
-    let has_fast_quorum = proposer.is_in_fast_ballot() && Some(up as u16) >= quorums.fast_votes;
-    if up < usize::from(size) && !has_fast_quorum {
-        return LivenessProgress::Blocked(format!("{up} of {all} processes are up, and {quorum} is {size}"));
+    let has_fast_quorum = proposer.is_in_fast_ballot() && Some(live_count as u16) >= quorums.fast_votes;
+    if live_count < usize::from(size) && !has_fast_quorum {
+        return LivenessProgress::Blocked(format!(
+            "{live_count} of {process_count} processes are up, and {quorum_name} is {size}"
+        ));
     }
     LivenessProgress::NotYet(format!("{id} has proposed and does not know what is chosen"))
 }

@@ -22,20 +22,21 @@ pub(super) struct Quorums {
 
 impl Quorums {
     /// Sizes that the parameters ask for. One that they leave open is the smallest that is safe.
-    fn configured(options: &Options, count: u16) -> Quorums {
-        let (promises, votes) = match (options.promise_quorum.min(count), options.vote_quorum.min(count)) {
-            (0, 0) => (majority(count), majority(count)),
-            (0, votes) => (count + 1 - votes, votes),
-            (promises, 0) => (promises, count + 1 - promises),
-            both => both,
-        };
-        Quorums { promises, votes, fast_votes: options.is_fast().then_some((2 * count - promises) / 2 + 1) }
+    fn configured(options: &Options, process_count: u16) -> Quorums {
+        let (promises, votes) =
+            match (options.promise_quorum.min(process_count), options.vote_quorum.min(process_count)) {
+                (0, 0) => (majority(process_count), majority(process_count)),
+                (0, votes) => (process_count + 1 - votes, votes),
+                (promises, 0) => (promises, process_count + 1 - promises),
+                both => both,
+            };
+        Quorums { promises, votes, fast_votes: options.is_fast().then_some((2 * process_count - promises) / 2 + 1) }
     }
 
     /// Sizes by which the properties call a value chosen. `half-quorum` only misleads the processes, and is not in them.
-    pub fn for_properties(options: &Options, count: u16) -> Quorums {
-        let Quorums { promises, votes, fast_votes } = Quorums::configured(options, count);
-        let capped = |size: u16, is_capped| if is_capped { size.min(majority(count)) } else { size };
+    pub fn for_properties(options: &Options, process_count: u16) -> Quorums {
+        let Quorums { promises, votes, fast_votes } = Quorums::configured(options, process_count);
+        let capped = |size: u16, is_capped| if is_capped { size.min(majority(process_count)) } else { size };
         Quorums {
             promises: capped(promises, options.majority_of_promises),
             votes: capped(votes, options.majority_of_votes),
@@ -45,24 +46,24 @@ impl Quorums {
 
     /// Sizes that the processes wait for.
     pub fn for_processes(ctx: &Context<'_, Paxos>) -> Quorums {
-        let (options, count) = (ctx.options(), ctx.count());
-        let (sizes, half) = (Quorums::for_properties(options, count), (count / 2).max(1));
+        let (options, process_count) = (ctx.options(), ctx.count());
+        let (sizes, half) = (Quorums::for_properties(options, process_count), (process_count / 2).max(1));
         if options.half_quorum { Quorums { promises: half, votes: half, ..sizes } } else { sizes }
     }
 
     /// Whether each quorum of phase 1 meets each of phase 2.
-    pub fn intersect(self, count: u16) -> bool {
-        self.promises + self.votes > count
+    pub fn intersect(self, process_count: u16) -> bool {
+        self.promises + self.votes > process_count
     }
 
     /// Whether both phases take a majority, as in classic Paxos.
-    pub fn are_majorities(self, count: u16) -> bool {
-        self.promises == majority(count) && self.votes == majority(count)
+    pub fn are_majorities(self, process_count: u16) -> bool {
+        self.promises == majority(process_count) && self.votes == majority(process_count)
     }
 }
 
-fn majority(count: u16) -> u16 {
-    count / 2 + 1
+fn majority(process_count: u16) -> u16 {
+    process_count / 2 + 1
 }
 
 fn configured_quorums(settings: &PlanSettings<'_>) -> Quorums {

@@ -5,10 +5,10 @@ use crate::algorithms::words::{join_with_and, possessives};
 
 /// Sentence for a step; `None` where the generic sentence is enough.
 pub fn tell(step: &StepView<'_, Paxos>) -> Option<String> {
-    let (me, after, count) = (step.me, step.after, step.process_count);
+    let (me, after, process_count) = (step.me, step.after, step.process_count);
     let before = step.before.unwrap_or(after);
     let from = step.sender().unwrap_or(me);
-    let is_flexible = after.quorums.intersect(count) && !after.quorums.are_majorities(count);
+    let is_flexible = after.quorums.intersect(process_count) && !after.quorums.are_majorities(process_count);
     if let Some(reason) = step.ignore_reason() {
         return tell_ignored(me, step.sender(), reason);
     }
@@ -20,24 +20,24 @@ pub fn tell(step: &StepView<'_, Paxos>) -> Option<String> {
         },
         _ if step.ran_line("chosen") => {
             let value = after.chosen?;
-            let Quorums { promises, votes: have, .. } = *after.quorums;
-            match 2 * have > count {
-                _ if is_flexible && have == 1 => {
+            let Quorums { promises, votes: reply_count, .. } = *after.quorums;
+            match 2 * reply_count > process_count {
+                _ if is_flexible && reply_count == 1 => {
                     format!("One vote is enough here, and {me} knows of one for {value}: {value} is chosen.")
                 }
-                _ if is_flexible && have == count => format!(
-                    "It takes all {count} votes, and {me} knows that all have accepted {value}: {value} is chosen."
+                _ if is_flexible && reply_count == process_count => format!(
+                    "It takes all {process_count} votes, and {me} knows that all have accepted {value}: {value} is chosen."
                 ),
                 _ if is_flexible => format!(
-                    "{me} knows that {have} of {count} accepted {value}, and no {promises} promises can miss that: {value} is chosen."
+                    "{me} knows that {reply_count} of {process_count} accepted {value}, and no {promises} promises can miss that: {value} is chosen."
                 ),
                 true => format!(
-                    "{have} of {count} have accepted {value}, a majority, and {me} knows it: {value} is chosen."
+                    "{reply_count} of {process_count} have accepted {value}, a majority, and {me} knows it: {value} is chosen."
                 ),
                 false => {
-                    let verb = if have == 1 { "has" } else { "have" };
+                    let verb = if reply_count == 1 { "has" } else { "have" };
                     format!(
-                        "{have} of {count} {verb} accepted {value}. Here that is enough: to {me}, {value} is chosen."
+                        "{reply_count} of {process_count} {verb} accepted {value}. Here that is enough: to {me}, {value} is chosen."
                     )
                 }
             }
@@ -55,23 +55,25 @@ pub fn tell(step: &StepView<'_, Paxos>) -> Option<String> {
         _ if step.ran_line("pick") => tell_pick(step, after.attempt.as_ref()?)?,
         _ if step.ran_line("count") => {
             let promises = &after.attempt.as_ref()?.promises;
-            let (have, Quorums { promises: enough, votes, .. }) = (promises.len(), *after.quorums);
+            let (reply_count, Quorums { promises: promise_quorum, votes, .. }) = (promises.len(), *after.quorums);
             // This reason holds only if the quorum of promises is the smallest that meets every quorum of votes.
-            if is_flexible && enough + votes == count + 1 {
+            if is_flexible && promise_quorum + votes == process_count + 1 {
                 return Some(format!(
-                    "{me} has {have} of {count} promises and needs {enough}, because any {votes} may have chosen a value."
+                    "{me} has {reply_count} of {process_count} promises and needs {promise_quorum}, because any {votes} may have chosen a value."
                 ));
             }
-            format!("{me} has {have} of {count} promises: {}.", possessives(me, promises.keys()))
+            format!("{me} has {reply_count} of {process_count} promises: {}.", possessives(me, promises.keys()))
         }
         StepCause::Message { message, .. } if step.ran_line("refuse") => {
-            let to = after.stable.promised?.proposer;
+            let promised_to = after.stable.promised?.proposer;
             match message {
-                _ if to == me => format!("{me} has a higher ballot of its own: {me} refuses {from}."),
+                _ if promised_to == me => format!("{me} has a higher ballot of its own: {me} refuses {from}."),
                 Message::Accept(_) => {
-                    format!("{me} has promised {to} to refuse lower ballots: {me} does not accept {from}’s value.")
+                    format!(
+                        "{me} has promised {promised_to} to refuse lower ballots: {me} does not accept {from}’s value."
+                    )
                 }
-                _ => format!("{me} has promised {to} to refuse lower ballots: {me} gives {from} no promise."),
+                _ => format!("{me} has promised {promised_to} to refuse lower ballots: {me} gives {from} no promise."),
             }
         }
         _ if step.ran_line("promise") => match (step.ran_line("overtaken"), after.stable.accepted) {
@@ -95,8 +97,8 @@ pub fn tell(step: &StepView<'_, Paxos>) -> Option<String> {
             }
         }
         StepCause::Message { message: Message::Accepted(Vote { ballot, value }), .. } => {
-            let have = after.votes.get(ballot)?.len();
-            format!("{from} has accepted {value}: {me} knows of {have} of {count} who have.")
+            let reply_count = after.votes.get(ballot)?.len();
+            format!("{from} has accepted {value}: {me} knows of {reply_count} of {process_count} who have.")
         }
         _ if step.ran_line("overtaken") && after.own.is_none() => {
             format!("{from} has promised a higher ballot: {me} gives up its own.")
@@ -110,31 +112,37 @@ pub fn tell(step: &StepView<'_, Paxos>) -> Option<String> {
 
 /// Sentence for a proposer that has enough promises and picks its value.
 fn tell_pick(step: &StepView<'_, Paxos>, attempt: &Attempt) -> Option<String> {
-    let (me, count) = (step.me, step.process_count);
-    let (value, have) = (attempt.value?, attempt.promises.len());
+    let (me, process_count) = (step.me, step.process_count);
+    let (value, promise_count) = (attempt.value?, attempt.promises.len());
     let votes: Set<Vote> = attempt.promises.values().flatten().copied().collect();
-    let named: Set<u32> = votes.iter().map(|vote| vote.value).collect();
-    let names = join_with_and(&named.iter().map(u32::to_string).collect::<Vec<_>>());
-    Some(match named.len() {
-        _ if 2 * have <= usize::from(count) && !step.after.quorums.intersect(count) => {
-            format!("{me} has {have} of {count} promises. Here that is enough: {me} asks all to accept {value}.")
+    let reported_values: Set<u32> = votes.iter().map(|vote| vote.value).collect();
+    let values_text = join_with_and(&reported_values.iter().map(u32::to_string).collect::<Vec<_>>());
+    Some(match reported_values.len() {
+        _ if 2 * promise_count <= usize::from(process_count) && !step.after.quorums.intersect(process_count) => {
+            format!(
+                "{me} has {promise_count} of {process_count} promises. Here that is enough: {me} asks all to accept {value}."
+            )
         }
-        0 => format!("{me} has {have} of {count} promises, and none names a value: {me} asks for its own {value}."),
-        _ if !named.contains(&value) => {
-            format!("The promises name {names}, but {me} asks all to accept its own {value}.")
+        0 => format!(
+            "{me} has {promise_count} of {process_count} promises, and none names a value: {me} asks for its own {value}."
+        ),
+        _ if !reported_values.contains(&value) => {
+            format!("The promises name {values_text}, but {me} asks all to accept its own {value}.")
         }
         1 => match step.after.own.filter(|own| *own != value) {
             Some(own) => format!(
-                "{me} has {have} of {count} promises, and they name {value}: {me} must ask for {value}, not for {own}."
+                "{me} has {promise_count} of {process_count} promises, and they name {value}: {me} must ask for {value}, not for {own}."
             ),
             None => {
-                format!("{me} has {have} of {count} promises, and they name {value}: {me} asks all to accept {value}.")
+                format!(
+                    "{me} has {promise_count} of {process_count} promises, and they name {value}: {me} asks all to accept {value}."
+                )
             }
         },
         _ if votes.last()?.value == value => {
-            format!("The promises name {names}: {me} must take {value}, which has the higher ballot.")
+            format!("The promises name {values_text}: {me} must take {value}, which has the higher ballot.")
         }
-        _ => format!("The promises name {names}, but {me} takes {value}, which has the lower ballot."),
+        _ => format!("The promises name {values_text}, but {me} takes {value}, which has the lower ballot."),
     })
 }
 

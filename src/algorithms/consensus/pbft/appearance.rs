@@ -34,11 +34,15 @@ impl Appearance for Pbft {
 
     fn holdings(&self, _: &LocalEnv, options: &Self::Options) -> Option<Holdings> {
         Some(match self {
-            Self::Replica(replica) => replica.held(options),
+            Self::Replica(replica) => replica.holdings(options),
             Self::Client(client) if client.is_busy() => {
-                let enough = (options.max_faulty() as u16 + 1, options.replicas);
-                let open_request = client.client.open.map_or(String::new(), |request| request.text());
-                Holdings::state(open_request).with_count(HeldCount::new("answers", client.replies.keys(), enough))
+                let quorum_and_total = (options.max_faulty() as u16 + 1, options.replicas);
+                let request_text = client.client.open.map_or(String::new(), |request| request.text());
+                Holdings::state(request_text).with_count(HeldCount::new(
+                    "answers",
+                    client.replies.keys(),
+                    quorum_and_total,
+                ))
             }
             Self::Client(_) => Holdings::default(),
             Self::Gone => Holdings::state("has forgotten everything"),
@@ -49,21 +53,22 @@ impl Appearance for Pbft {
         let mut summary = ProcessSummary::default();
         match self {
             Self::Replica(replica) => {
-                let done = replica.last_executed();
+                let last_executed = replica.last_executed();
                 let cell = |request: &SlotRequest, settled| LogCell {
                     text: messages::request_text(request),
                     tint: 0,
                     settled,
                 };
                 summary.cells.extend(replica.executed.iter().map(|request| cell(request, true)));
-                let open = replica.slots.iter().filter(|(number, _)| **number > done);
-                summary.cells.extend(open.map(|(_, slot)| cell(&slot.request, false)));
+                let unexecuted = replica.slots.iter().filter(|(number, _)| **number > last_executed);
+                summary.cells.extend(unexecuted.map(|(_, slot)| cell(&slot.request, false)));
                 summary.first = 1;
-                if let Some((number, slot)) = replica.slots.iter().find(|(number, _)| **number > done) {
+                if let Some((number, slot)) = replica.slots.iter().find(|(number, _)| **number > last_executed) {
                     let (label, votes) =
                         if slot.is_prepared { ("commits", &replica.commits) } else { ("prepares", &replica.prepares) };
-                    let by = votes.get(&(replica.view, *number)).into_iter().flat_map(Map::iter);
-                    summary.quorum = by.filter(|(_, request)| **request == slot.request).map(|(who, _)| *who).collect();
+                    let slot_votes = votes.get(&(replica.view, *number)).into_iter().flat_map(Map::iter);
+                    summary.quorum =
+                        slot_votes.filter(|(_, request)| **request == slot.request).map(|(who, _)| *who).collect();
                     summary.notes.push((label, Value::processes(&summary.quorum)));
                 }
             }
@@ -88,27 +93,31 @@ impl Appearance for Pbft {
 
 impl Replica {
     /// Phase of the first unexecuted request, with the replicas whose votes match it; else the last executed request.
-    fn held(&self, options: &Options) -> Holdings {
-        let done = self.last_executed();
+    fn holdings(&self, options: &Options) -> Holdings {
+        let last_executed = self.last_executed();
         if self.is_changing_view {
-            let by = self.view_changes.get(&self.view).into_iter().flat_map(Map::keys);
-            let enough = (options.quorum() as u16, options.replicas);
-            return Holdings::state(format!("wants view {}", self.view)).with_count(HeldCount::new("", by, enough));
+            let senders = self.view_changes.get(&self.view).into_iter().flat_map(Map::keys);
+            let quorum_and_total = (options.quorum() as u16, options.replicas);
+            return Holdings::state(format!("wants view {}", self.view)).with_count(HeldCount::new(
+                "",
+                senders,
+                quorum_and_total,
+            ));
         }
-        let Some((number, slot)) = self.slots.iter().find(|(number, _)| **number > done) else {
+        let Some((number, slot)) = self.slots.iter().find(|(number, _)| **number > last_executed) else {
             let last =
                 self.executed.last().map(|request| Holdings::result("committed", messages::request_text(request)));
             return last.map_or(Holdings::default(), |last| Holdings { settled: true, ..last });
         };
-        let (quorum, all) = (options.quorum() as u16, options.replicas);
+        let (quorum, replica_count) = (options.quorum() as u16, options.replicas);
         // The primary sends no PREPARE: its PRE-PREPARE counts as one.
-        let (phase, votes, enough) = match slot.is_prepared {
-            false => ("pre-prepared", &self.prepares, (quorum - 1, all - 1)),
-            true => ("prepared", &self.commits, (quorum, all)),
+        let (phase, votes, quorum_and_total) = match slot.is_prepared {
+            false => ("pre-prepared", &self.prepares, (quorum - 1, replica_count - 1)),
+            true => ("prepared", &self.commits, (quorum, replica_count)),
         };
         let votes = votes.get(&(self.view, *number)).into_iter().flat_map(Map::iter);
-        let same = votes.filter(|(_, request)| **request == slot.request).map(|(who, _)| who);
-        Holdings::state(phase).with_count(HeldCount::new("", same, enough))
+        let matching_voters = votes.filter(|(_, request)| **request == slot.request).map(|(who, _)| who);
+        Holdings::state(phase).with_count(HeldCount::new("", matching_voters, quorum_and_total))
     }
 }
 
@@ -116,7 +125,7 @@ impl Variables for Pbft {
     fn variables(&self) -> Vec<Variable> {
         match self {
             Self::Replica(replica) => {
-                let by_number = |keep: fn(&Slot) -> bool| {
+                let slots_value = |keep: fn(&Slot) -> bool| {
                     let slots = replica.slots.iter().filter(|(_, slot)| keep(slot));
                     messages::requests_value(&slots.map(|(number, slot)| (*number, slot.request)).collect())
                 };
@@ -124,8 +133,8 @@ impl Variables for Pbft {
                     replica.executed.iter().map(|request| Value::text(messages::request_text(request))).collect();
                 vec![
                     Variable::volatile("view", replica.view),
-                    Variable::volatile("numbers", by_number(|_| true)),
-                    Variable::volatile("prepared", by_number(|slot| slot.is_prepared)),
+                    Variable::volatile("numbers", slots_value(|_| true)),
+                    Variable::volatile("prepared", slots_value(|slot| slot.is_prepared)),
                     Variable::volatile("executed", Value::List(executed)),
                     Variable::volatile("stable checkpoint", replica.stable_checkpoint),
                 ]

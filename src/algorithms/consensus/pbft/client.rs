@@ -42,8 +42,8 @@ impl RequestingClient {
         }
         ctx.step("compare");
         self.replies.insert(from, answer);
-        let equal = self.replies.values().filter(|other| **other == answer).count();
-        if equal <= ctx.options().max_faulty() && !ctx.options().first_reply {
+        let matching_count = self.replies.values().filter(|other| **other == answer).count();
+        if matching_count <= ctx.options().max_faulty() && !ctx.options().first_reply {
             return;
         }
         ctx.step("believe");

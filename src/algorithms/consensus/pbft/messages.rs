@@ -48,7 +48,7 @@ pub enum Message {
     NewView {
         view: u32,
         /// The VIEW-CHANGEs on which it rests, each signed by its sender.
-        #[field(with = senders)]
+        #[field(with = senders_value)]
         changes: Map<ProcessId, ViewChange>,
         #[field(with = requests_value)]
         requests: Map<u32, SlotRequest>,
@@ -140,6 +140,6 @@ pub(super) fn requests_value(requests: &Map<u32, SlotRequest>) -> Value {
     )
 }
 
-fn senders(changes: &Map<ProcessId, ViewChange>) -> Value {
+fn senders_value(changes: &Map<ProcessId, ViewChange>) -> Value {
     Value::processes(changes.keys())
 }

@@ -208,8 +208,8 @@ impl Algorithm for Pbft {
         if replicas < 4 {
             return Some("assumes at least four replicas, to bear one that lies");
         }
-        let faulty = settings.faulty_processes().iter().filter(|process| process.0 < replicas).count();
-        (faulty > usize::from(replicas - 1) / 3)
+        let faulty_count = settings.faulty_processes().iter().filter(|process| process.0 < replicas).count();
+        (faulty_count > usize::from(replicas - 1) / 3)
             .then_some("assumes that at most f replicas of 3f + 1 fail; in the script there are more")
     }
 

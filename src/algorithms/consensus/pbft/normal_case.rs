@@ -4,7 +4,7 @@ use super::{Command, Ctx, Indication, Message, Replica, Slot, SlotRequest, Timer
 use crate::sim::prelude::*;
 
 /// L: how many sequence numbers after the stable checkpoint may be given out.
-const WINDOW: u32 = 40;
+const WINDOW_SIZE: u32 = 40;
 
 impl Replica {
     pub(super) fn on_message(&mut self, from: ProcessId, message: Message, ctx: &mut Ctx<'_>) {
@@ -27,7 +27,7 @@ impl Replica {
     }
 
     fn is_in_window(&self, number: u32) -> bool {
-        (self.stable_checkpoint + 1..=self.stable_checkpoint + WINDOW).contains(&number)
+        (self.stable_checkpoint + 1..=self.stable_checkpoint + WINDOW_SIZE).contains(&number)
     }
 
     fn upon_request(&mut self, from: ProcessId, command: Command, ctx: &mut Ctx<'_>) {
@@ -141,8 +141,8 @@ impl Replica {
             votes.get(&(view, number)).into_iter().flat_map(Map::values).filter(|other| **other == slot.request).count()
         };
         // The primary sends no PREPARE: its PRE-PREPARE counts as one.
-        let enough = if options.small_quorum { options.max_faulty() } else { options.quorum() - 1 };
-        if !slot.is_prepared && count_matching(&self.prepares) >= enough {
+        let votes_needed = if options.small_quorum { options.max_faulty() } else { options.quorum() - 1 };
+        if !slot.is_prepared && count_matching(&self.prepares) >= votes_needed {
             ctx.step("prepared");
             let request = slot.request;
             slot.is_prepared = true;
@@ -150,10 +150,13 @@ impl Replica {
             self.commits.get_or_insert_with((view, number), Map::new).insert(ctx.me(), request);
             ctx.send_all(options.all_replicas(), &Message::Commit { view, number, request });
         }
-        let enough = if options.execute_prepared { 0 } else { options.quorum() };
+        let votes_needed = if options.execute_prepared { 0 } else { options.quorum() };
         let Some(slot) = self.slots.get_mut(&number) else { return };
         let votes = self.commits.get(&(view, number)).into_iter().flat_map(Map::values);
-        if slot.is_prepared && !slot.is_committed && votes.filter(|other| **other == slot.request).count() >= enough {
+        if slot.is_prepared
+            && !slot.is_committed
+            && votes.filter(|other| **other == slot.request).count() >= votes_needed
+        {
             ctx.step("committed");
             slot.is_committed = true;
             self.execute_next(ctx);
@@ -184,9 +187,9 @@ impl Replica {
         }
         if number.is_multiple_of(ctx.options().checkpoint) {
             ctx.step("checkpoint");
-            let state = digest_of(&self.executed);
-            ctx.send_all(ctx.options().all_replicas(), &Message::Checkpoint { number, state });
-            self.note_checkpoint(ctx.me(), number, state, ctx);
+            let state_digest = digest_of(&self.executed);
+            ctx.send_all(ctx.options().all_replicas(), &Message::Checkpoint { number, state: state_digest });
+            self.note_checkpoint(ctx.me(), number, state_digest, ctx);
         }
     }
 
@@ -196,18 +199,18 @@ impl Replica {
         }
     }
 
-    fn upon_checkpoint(&mut self, from: ProcessId, number: u32, state: u64, ctx: &mut Ctx<'_>) {
+    fn upon_checkpoint(&mut self, from: ProcessId, number: u32, state_digest: u64, ctx: &mut Ctx<'_>) {
         if number <= self.stable_checkpoint {
             return ctx.ignore("it has a later checkpoint");
         }
         ctx.step("count-checkpoints");
-        self.note_checkpoint(from, number, state, ctx);
+        self.note_checkpoint(from, number, state_digest, ctx);
     }
 
-    fn note_checkpoint(&mut self, from: ProcessId, number: u32, state: u64, ctx: &mut Ctx<'_>) {
-        let known = self.checkpoints.get_or_insert_with(number, Map::new);
-        known.insert(from, state);
-        if known.values().filter(|other| **other == state).count() < ctx.options().quorum() {
+    fn note_checkpoint(&mut self, from: ProcessId, number: u32, state_digest: u64, ctx: &mut Ctx<'_>) {
+        let digests = self.checkpoints.get_or_insert_with(number, Map::new);
+        digests.insert(from, state_digest);
+        if digests.values().filter(|other| **other == state_digest).count() < ctx.options().quorum() {
             return;
         }
         ctx.step("stable");

@@ -59,9 +59,9 @@ fn correct_replicas<'a>(view: &'a Global<'_>) -> impl Iterator<Item = (ProcessId
 
 fn agreement(view: &Global<'_>) -> Option<Violation> {
     let (id, _) = view.touched()?;
-    let (_, moved) = correct_replicas(view).find(|(other, _)| *other == id)?;
-    let number = moved.executed.len();
-    let last = moved.executed.last()?;
+    let (_, touched_replica) = correct_replicas(view).find(|(other, _)| *other == id)?;
+    let number = touched_replica.executed.len();
+    let last = touched_replica.executed.last()?;
     let differs =
         |(_, other): &(ProcessId, &Replica)| other.executed.get(number - 1).is_some_and(|request| request != last);
     let (other, replica) = correct_replicas(view).find(differs)?;
@@ -78,25 +78,25 @@ fn true_answers(view: &Global<'_>) -> Option<Violation> {
     let believed = view.ghost().accepted_answers.get(&id)?;
     let answers =
         correct_replicas(view).filter_map(|(other, replica)| Some((other, replica.log.answer(believed.place)?)));
-    let (other, (_, right)) = answers.into_iter().find(|(_, answer)| *answer != (id, *believed))?;
-    let sentence = format!("{id} believes that it is {}, and {other} has {}", believed.value, right.value);
+    let (other, (_, correct_answer)) = answers.into_iter().find(|(_, answer)| *answer != (id, *believed))?;
+    let sentence = format!("{id} believes that it is {}, and {other} has {}", believed.value, correct_answer.value);
     Some(Violation { process: Some(id), variable: "operation", sentence })
 }
 
 fn every_request_executed(view: &Global<'_>) -> LivenessProgress {
-    let asks = |process: &Pbft| matches!(process, Pbft::Client(client) if client.is_busy());
-    let Some((id, _)) = view.live().find(|(_, process)| asks(process)) else { return LivenessProgress::Reached };
-    let (correct_count, enough) = (correct_replicas(view).count(), view.options().quorum());
-    if correct_count < enough {
-        return LivenessProgress::Blocked(format!("{correct_count} replicas are correct, and it takes {enough}"));
+    let is_waiting = |process: &Pbft| matches!(process, Pbft::Client(client) if client.is_busy());
+    let Some((id, _)) = view.live().find(|(_, process)| is_waiting(process)) else { return LivenessProgress::Reached };
+    let (correct_count, quorum_size) = (correct_replicas(view).count(), view.options().quorum());
+    if correct_count < quorum_size {
+        return LivenessProgress::Blocked(format!("{correct_count} replicas are correct, and it takes {quorum_size}"));
     }
     LivenessProgress::NotYet(format!("{id} waits for an answer"))
 }
 
 /// The replica that has just executed a request, and one that has another under the same number.
 fn agreement_evidence(view: &Global<'_>) -> Evidence {
-    let moved = view.touched().and_then(|(id, _)| correct_replicas(view).find(|(other, _)| *other == id));
-    let pair = moved.and_then(|(id, replica)| {
+    let touched_replica = view.touched().and_then(|(id, _)| correct_replicas(view).find(|(other, _)| *other == id));
+    let pair = touched_replica.and_then(|(id, replica)| {
         let index = replica.executed.len().checked_sub(1)?;
         let differs =
             |other: &Replica| other.executed.get(index).is_some_and(|request| *request != replica.executed[index]);

@@ -6,14 +6,14 @@ use crate::sim::prelude::*;
 /// What a new view begins with: for each number after the latest stable checkpoint, the request that was prepared in the latest view,
 /// and nothing where none was.
 pub fn requests_of_new_view(changes: &Map<ProcessId, ViewChange>) -> Map<u32, SlotRequest> {
-    let first = latest_checkpoint(changes) + 1;
+    let first_number = latest_checkpoint(changes) + 1;
     let prepared = || changes.values().flat_map(|change| change.prepared.iter());
-    let last = prepared().map(|(number, _)| *number).max().unwrap_or(0);
+    let last_number = prepared().map(|(number, _)| *number).max().unwrap_or(0);
     let request = |number: u32| {
-        let of_number = prepared().filter(|(other, _)| **other == number).map(|(_, certificate)| certificate);
-        of_number.max_by_key(|(view, _)| *view).and_then(|(_, request)| *request)
+        let certificates = prepared().filter(|(other, _)| **other == number).map(|(_, certificate)| certificate);
+        certificates.max_by_key(|(view, _)| *view).and_then(|(_, request)| *request)
     };
-    (first..=last).map(|number| (number, request(number))).collect()
+    (first_number..=last_number).map(|number| (number, request(number))).collect()
 }
 
 /// min-s: the latest checkpoint that one of them knows to be stable.
@@ -54,13 +54,13 @@ impl Replica {
         ctx.step("count-changes");
         self.view_changes.get_or_insert_with(view, Map::new).insert(from, change);
         // One of f + 1 replicas is correct, so there is a reason to go on.
-        let later = || self.view_changes.iter().filter(|(other_view, _)| **other_view > self.view);
-        let senders: Set<ProcessId> = later().flat_map(|(_, by)| by.keys().copied()).collect();
-        let next = later().map(|(other_view, _)| *other_view).min();
-        match next.filter(|_| senders.len() > ctx.options().max_faulty()) {
-            Some(next) => {
+        let later_changes = || self.view_changes.iter().filter(|(other_view, _)| **other_view > self.view);
+        let senders: Set<ProcessId> = later_changes().flat_map(|(_, by_sender)| by_sender.keys().copied()).collect();
+        let next_view = later_changes().map(|(other_view, _)| *other_view).min();
+        match next_view.filter(|_| senders.len() > ctx.options().max_faulty()) {
+            Some(next_view) => {
                 ctx.step("join-change");
-                self.start_view_change(next, ctx);
+                self.start_view_change(next_view, ctx);
             }
             None => self.try_begin_view(ctx),
         }
@@ -69,7 +69,8 @@ impl Replica {
     /// When enough want this view, its primary begins it, and the others wait for that.
     fn try_begin_view(&mut self, ctx: &mut Ctx<'_>) {
         let view = self.view;
-        let Some(changes) = self.view_changes.get(&view).filter(|by| by.len() >= ctx.options().quorum()).cloned()
+        let Some(changes) =
+            self.view_changes.get(&view).filter(|by_sender| by_sender.len() >= ctx.options().quorum()).cloned()
         else {
             return;
         };
@@ -99,8 +100,8 @@ impl Replica {
         if view < self.view || (view == self.view && !self.is_changing_view) || from != ctx.options().primary(view) {
             return ctx.ignore("it is in that view, or in a later one");
         }
-        let fits = changes.values().all(|change| change.view == view) && changes.len() >= ctx.options().quorum();
-        if !fits || requests != requests_of_new_view(changes) {
+        let has_quorum = changes.values().all(|change| change.view == view) && changes.len() >= ctx.options().quorum();
+        if !has_quorum || requests != requests_of_new_view(changes) {
             ctx.step("reject");
             return self.start_view_change(view + 1, ctx);
         }
@@ -141,7 +142,7 @@ impl Replica {
             .early_pre_prepares
             .iter()
             .filter(|((other_view, _), _)| *other_view == view)
-            .map(|(at, kept)| (at.1, *kept))
+            .map(|(key, early_request)| (key.1, *early_request))
             .collect();
         self.early_pre_prepares.retain(|(other_view, _), _| *other_view > view);
         for (number, request) in early {
@@ -158,9 +159,9 @@ impl Replica {
         }
     }
 
-    pub(super) fn upon_missing(&self, from: ProcessId, first: u32, ctx: &mut Ctx<'_>) {
+    pub(super) fn upon_missing(&self, from: ProcessId, first_number: u32, ctx: &mut Ctx<'_>) {
         ctx.step("tell");
-        for (request, number) in self.executed.iter().zip(1..).skip(first as usize - 1) {
+        for (request, number) in self.executed.iter().zip(1..).skip(first_number as usize - 1) {
             ctx.send(from, Message::Executed { number, request: *request });
         }
     }
@@ -175,10 +176,10 @@ impl Replica {
         loop {
             let next = self.last_executed() + 1;
             let Some(reports) = self.executed_reports.get(&next) else { break };
-            let agreed = |request: &&SlotRequest| {
+            let is_confirmed = |request: &&SlotRequest| {
                 reports.values().filter(|other| other == request).count() > ctx.options().max_faulty()
             };
-            let Some(request) = reports.values().find(agreed).copied() else { break };
+            let Some(request) = reports.values().find(is_confirmed).copied() else { break };
             self.executed_reports.remove(&next);
             self.execute(request, ctx);
         }

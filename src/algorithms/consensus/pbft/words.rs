@@ -29,13 +29,15 @@ fn tell_client(step: &StepView<'_, Pbft>, from: ProcessId, after: &RequestingCli
         }
         StepCause::Message { message: Message::Reply { answer, .. }, .. } => {
             let value = answer.value;
-            let equal = after.replies.values().filter(|other| *other == answer).count();
+            let matching_count = after.replies.values().filter(|other| *other == answer).count();
             match step.ran_line("believe") {
-                true if equal == 1 => {
+                true if matching_count == 1 => {
                     format!("{me} believes the first answer and compares it with no other: {value}.")
                 }
                 true => {
-                    format!("{me} has {equal} equal answers and expects fewer liars than that: {me} believes {value}.")
+                    format!(
+                        "{me} has {matching_count} equal answers and expects fewer liars than that: {me} believes {value}."
+                    )
                 }
                 false => format!("{from} answers {value}: {me} waits until more replicas say the same."),
             }
@@ -50,14 +52,14 @@ fn tell_replica(step: &StepView<'_, Pbft>, from: ProcessId, before: &Replica, af
         Some(command) => format!("{}’s request", command.client),
         None => "nothing".to_owned(),
     };
-    let last = after.executed.last().map(request);
-    let executed = after.executed.len() as u32;
+    let last_request = after.executed.last().map(request);
+    let last_executed = after.executed.len() as u32;
     Some(match &step.cause {
         StepCause::Timer { .. } => {
             format!("{me} could carry out nothing for {}: {me} wants another primary.", timer_duration(step))
         }
         _ if step.ran_line("catch-up") && step.ran_line("execute") => {
-            format!("Enough replicas say the same of number {executed}: {me} carries out {} too.", last?)
+            format!("Enough replicas say the same of number {last_executed}: {me} carries out {} too.", last_request?)
         }
         _ if step.ran_line("new-view") => {
             format!("Enough replicas want {me} as primary: {me} begins with the requests that enough had heard.")
@@ -70,8 +72,8 @@ fn tell_replica(step: &StepView<'_, Pbft>, from: ProcessId, before: &Replica, af
         }
         _ if step.ran_line("count-changes") => {
             let StepCause::Message { message: Message::ViewChange(change), .. } = &step.cause else { return None };
-            let have = after.view_changes.get(&change.view).map_or(1, Map::len);
-            format!("{from} wants a new primary: {me} knows this of {}.", replicas_text(have))
+            let sender_count = after.view_changes.get(&change.view).map_or(1, Map::len);
+            format!("{from} wants a new primary: {me} knows this of {}.", replicas_text(sender_count))
         }
         _ if step.ran_line("enter") => {
             format!("{from} shows that enough replicas want {from} as primary: {me} follows {from}.")
@@ -81,7 +83,7 @@ fn tell_replica(step: &StepView<'_, Pbft>, from: ProcessId, before: &Replica, af
             format!("{me} is the primary: {me} gives {client}’s request number {number} and tells the others.")
         }
         _ if step.ran_line("execute") => {
-            format!("Enough say the same of number {executed}: {me} carries out {} and answers.", last?)
+            format!("Enough say the same of number {last_executed}: {me} carries out {} and answers.", last_request?)
         }
         _ if step.ran_line("forward") => {
             format!("{me} is not the primary: {me} sends {from}’s request on and watches the time.")
@@ -147,8 +149,11 @@ fn tell_message(
             }
             Some(_) => {
                 // The primary sends no PREPARE: its PRE-PREPARE counts as one.
-                let have = count_matching(&after.prepares, (*view, *number), request) + 1;
-                format!("{from} has heard the same for number {number}: {me} knows this of {}.", replicas_text(have))
+                let sender_count = count_matching(&after.prepares, (*view, *number), request) + 1;
+                format!(
+                    "{from} has heard the same for number {number}: {me} knows this of {}.",
+                    replicas_text(sender_count)
+                )
             }
         },
         Message::Commit { view, number, request } => match before.slots.get(number) {
@@ -159,10 +164,10 @@ fn tell_message(
                 format!("{from} knows too that enough have heard it: {me} has carried out the request already.")
             }
             _ => {
-                let have = count_matching(&after.commits, (*view, *number), request);
+                let sender_count = count_matching(&after.commits, (*view, *number), request);
                 format!(
                     "{from} knows that enough have heard number {number}: {me} has this from {}.",
-                    replicas_text(have)
+                    replicas_text(sender_count)
                 )
             }
         },

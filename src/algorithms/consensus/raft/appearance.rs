@@ -23,20 +23,25 @@ impl Appearance for Raft {
         Some(Badge { letter: 'T', number: self.current_term })
     }
 
-    fn summary(&self, processes: u16) -> ProcessSummary {
-        let last = self.log.last_index();
-        let enough = processes / 2 + 1;
-        let pips = |label: String, have: usize| QuorumProgress { label, have: have as u16, of: processes, enough };
+    fn summary(&self, process_count: u16) -> ProcessSummary {
+        let last_index = self.log.last_index();
+        let majority = process_count / 2 + 1;
+        let progress_row = |label: String, have: usize| QuorumProgress {
+            label,
+            have: have as u16,
+            of: process_count,
+            enough: majority,
+        };
         // One row for each group that must agree.
-        let progress = |label: &str, who: &[ProcessId]| -> Vec<QuorumProgress> {
+        let progress = |label: &str, servers: &[ProcessId]| -> Vec<QuorumProgress> {
             if self.has_fixed_members() {
-                return vec![pips(label.to_owned(), who.len())];
+                return vec![progress_row(label.to_owned(), servers.len())];
             }
-            let of_group = |group: Group| {
-                let have = who.iter().filter(|server| group.contains(**server)).count() as u16;
+            let group_row = |group: Group| {
+                let have = servers.iter().filter(|server| group.contains(**server)).count() as u16;
                 QuorumProgress { label: label.to_owned(), have, of: group.size(), enough: group.majority() }
             };
-            self.members.groups().map(of_group).collect()
+            self.members.groups().map(group_row).collect()
         };
         let mut rows = Vec::new();
         let mut quorum: Vec<ProcessId> = Vec::new();
@@ -45,23 +50,23 @@ impl Appearance for Raft {
             quorum = self.votes.iter().copied().collect();
             rows.extend(progress(label, &quorum));
         }
-        if let (ServerRole::Leader, Some(entry)) = (self.role, self.log.get(last)) {
-            let matched = self.match_index.iter().zip(ProcessId::all(processes));
-            quorum = matched.filter(|(matched, _)| **matched >= last).map(|(_, server)| server).collect();
-            rows.extend(progress(&Command::of(entry).short_text(), &quorum));
+        if let (ServerRole::Leader, Some(entry)) = (self.role, self.log.get(last_index)) {
+            let matched = self.match_index.iter().zip(ProcessId::all(process_count));
+            quorum = matched.filter(|(matched, _)| **matched >= last_index).map(|(_, server)| server).collect();
+            rows.extend(progress(&Command::decode(entry).short_text(), &quorum));
         }
         let cell = |index: u32| {
             let entry = self.log.get(index)?;
-            let text = Command::of(entry).short_text();
+            let text = Command::decode(entry).short_text();
             Some(LogCell { text, tint: entry.term, settled: index <= self.commit_index })
         };
-        let first = last.saturating_sub(MAX_CELLS).max(*self.snapshot_index) + 1;
+        let first_index = last_index.saturating_sub(MAX_CELLS).max(*self.snapshot_index) + 1;
         let x = self.x_at(self.last_applied).map_or(Value::Nothing, Value::from);
         ProcessSummary {
             pips: rows,
-            cells: (first..=last).filter_map(cell).collect(),
-            first,
-            applied: (self.last_applied + 1).saturating_sub(first),
+            cells: (first_index..=last_index).filter_map(cell).collect(),
+            first: first_index,
+            applied: (self.last_applied + 1).saturating_sub(first_index),
             notes: vec![("x", x), ("votedFor", self.voted_for.into())],
             quorum,
             ..ProcessSummary::default()
@@ -74,9 +79,9 @@ impl Appearance for Raft {
 
     /// A vote for it, or an answer that the newest entry is stored.
     fn counts_for(&self, from: ProcessId, message: &Message) -> Option<u8> {
-        let last = self.log.last_index();
+        let last_index = self.log.last_index();
         // Votes have one row for each group, and so have copies. A member of both groups is shown in the first.
-        let (group, groups) = match self.has_fixed_members() {
+        let (group, group_count) = match self.has_fixed_members() {
             true => (0, 1),
             false => (
                 self.members.groups().position(|group| group.contains(from))? as u8,
@@ -85,8 +90,8 @@ impl Appearance for Raft {
         };
         match *message {
             Message::Vote { term, granted: true } if term == self.current_term => {
-                let counts = matches!(self.role, ServerRole::Candidate | ServerRole::Leader);
-                (counts && !self.votes.contains(&from)).then_some(group)
+                let collects_votes = matches!(self.role, ServerRole::Candidate | ServerRole::Leader);
+                (collects_votes && !self.votes.contains(&from)).then_some(group)
             }
             Message::PreVoted { next_term, granted: true, .. } if next_term == self.current_term + 1 => {
                 (self.role == ServerRole::PreCandidate && !self.votes.contains(&from)).then_some(group)
@@ -94,8 +99,8 @@ impl Appearance for Raft {
             Message::Appended { term, success: true, index, .. }
                 if term == self.current_term && self.role == ServerRole::Leader =>
             {
-                let known = self.match_index.get(from.index()).copied()?;
-                (last > 0 && known < last && index >= last).then_some(groups + group)
+                let match_index = self.match_index.get(from.index()).copied()?;
+                (last_index > 0 && match_index < last_index && index >= last_index).then_some(group_count + group)
             }
             _ => None,
         }
@@ -119,10 +124,10 @@ impl Variables for Raft {
             reads,
             lease: _, // a matter of moments
             heard_from: _,
-            snapshot_index: compacted,
+            snapshot_index,
             members,
             has_sessions: _,
-            forgotten_up_to: _,
+            sessions_lost_up_to: _,
             executed_twice: _,
             last_change: _,
         } = self;
@@ -130,7 +135,7 @@ impl Variables for Raft {
         let mut variables = vec![
             Variable::durable("currentTerm", *current_term),
             Variable::durable("votedFor", *voted_for),
-            Variable::durable("log", log_value(log, **compacted)),
+            Variable::durable("log", log_value(log, **snapshot_index)),
             Variable::volatile("commitIndex", *commit_index),
             Variable::volatile("lastApplied", *last_applied),
             Variable::volatile("leader", *leader),
@@ -139,8 +144,8 @@ impl Variables for Raft {
             Variable::volatile("matchIndex", numbers(match_index)),
             Variable::volatile("reads", numbers(reads.waiting())),
         ];
-        if **compacted > 0 {
-            variables.push(Variable::durable("snapshot", **compacted));
+        if **snapshot_index > 0 {
+            variables.push(Variable::durable("snapshot", **snapshot_index));
         }
         if !self.has_fixed_members() {
             let group = |group: Group| Value::processes(&group.servers().collect::<Vec<_>>());
@@ -152,25 +157,28 @@ impl Variables for Raft {
 
 impl Variables for Stable {
     fn variables(&self) -> Vec<Variable> {
-        let Stable { current_term, voted_for, log, snapshot_index: compacted } = self;
+        let Stable { current_term, voted_for, log, snapshot_index } = self;
         let mut variables = vec![
             Variable::durable("currentTerm", *current_term),
             Variable::durable("votedFor", *voted_for),
-            Variable::durable("log", log_value(log, **compacted)),
+            Variable::durable("log", log_value(log, **snapshot_index)),
         ];
-        if **compacted > 0 {
-            variables.push(Variable::durable("snapshot", **compacted));
+        if **snapshot_index > 0 {
+            variables.push(Variable::durable("snapshot", **snapshot_index));
         }
         variables
     }
 }
 
 /// The log for the inspector. A long one is cut to its newest entries, because this is rebuilt at every step.
-fn log_value(log: &Log, compacted: u32) -> Value {
+fn log_value(log: &Log, snapshot_index: u32) -> Value {
     const MAX_SHOWN: u32 = 100;
-    let hidden = log.last_index().saturating_sub(MAX_SHOWN).max(compacted);
-    let earlier = (hidden > compacted).then(|| Value::text(format!("{} earlier", hidden - compacted)));
-    Value::List(earlier.into_iter().chain(log.entries_from(hidden + 1).map(|entry| entry_value(&entry))).collect())
+    let hidden_count = log.last_index().saturating_sub(MAX_SHOWN).max(snapshot_index);
+    let earlier =
+        (hidden_count > snapshot_index).then(|| Value::text(format!("{} earlier", hidden_count - snapshot_index)));
+    Value::List(
+        earlier.into_iter().chain(log.entries_from(hidden_count + 1).map(|entry| entry_value(&entry))).collect(),
+    )
 }
 
 /// Number of the newest entries that the picture of a server shows.

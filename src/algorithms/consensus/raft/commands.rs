@@ -19,7 +19,7 @@ const REPEAT_FLAG: u32 = 1 << 30;
 const MEMBERS_FLAG: u32 = 1 << 31;
 
 impl Command {
-    pub fn of(entry: LogEntry) -> Command {
+    pub fn decode(entry: LogEntry) -> Command {
         let number = entry.command;
         if number & MEMBERS_FLAG != 0 {
             let group = |bits: u32| Group((bits & 0x7FFF) as u16);
@@ -40,12 +40,12 @@ impl Command {
     }
 
     pub fn text(self) -> String {
-        let named = |group: Group| group.servers().map(|server| server.to_string()).collect::<String>();
+        let server_names = |group: Group| group.servers().map(|server| server.to_string()).collect::<String>();
         match self {
             Command::Write(x) => format!("x={x}"),
             Command::Repeat(x) => format!("x={x} again"),
-            Command::Members { old: Group::NONE, new } => format!("servers {}", named(new)),
-            Command::Members { old, new } => format!("servers {} and {}", named(old), named(new)),
+            Command::Members { old: Group::NONE, new } => format!("servers {}", server_names(new)),
+            Command::Members { old, new } => format!("servers {} and {}", server_names(old), server_names(new)),
         }
     }
 
@@ -63,7 +63,7 @@ impl Command {
 impl Raft {
     /// Value of `x` after the entries up to `index`, if one of them writes it.
     pub(super) fn x_at(&self, index: u32) -> Option<u32> {
-        (1..=index).rev().find_map(|index| match Command::of(self.log.get(index)?) {
+        (1..=index).rev().find_map(|index| match Command::decode(self.log.get(index)?) {
             Command::Write(x) => Some(x),
             Command::Repeat(x) if !self.is_duplicate(x, index) => Some(x),
             Command::Repeat(_) | Command::Members { .. } => None,
@@ -73,18 +73,19 @@ impl Raft {
     /// Whether the client's write had taken effect before this entry. The table of clients would say so. Here the log does,
     /// because each client writes another value.
     pub(super) fn is_duplicate(&self, x: u32, index: u32) -> bool {
-        self.has_write_between(x, *self.forgotten_up_to, index)
+        self.has_write_between(x, *self.sessions_lost_up_to, index)
     }
 
     /// Whether an entry strictly between these two indices writes the value `x`.
     pub(super) fn has_write_between(&self, x: u32, after: u32, before: u32) -> bool {
-        let is_write = |entry: LogEntry| matches!(Command::of(entry), Command::Write(y) | Command::Repeat(y) if x == y);
+        let is_write =
+            |entry: LogEntry| matches!(Command::decode(entry), Command::Write(y) | Command::Repeat(y) if x == y);
         (after.saturating_add(1)..before).any(|index| self.log.get(index).is_some_and(is_write))
     }
 
     /// Notes for the properties if applying this entry makes a write take effect a second time.
     pub(super) fn note_repetition(&mut self, index: u32, entry: LogEntry) {
-        if let Command::Repeat(x) = Command::of(entry)
+        if let Command::Repeat(x) = Command::decode(entry)
             && !self.is_duplicate(x, index)
             && self.has_write_between(x, 0, index)
         {

@@ -21,47 +21,48 @@ pub struct Committed {
 impl Committed {
     /// Index up to which entries are committed by now, if this server has just completed a majority.
     pub(super) fn new_commit_index(&self, server: &Raft, view: &GlobalState<'_, Raft>) -> Option<u32> {
-        let (term, last) = (server.current_term, server.log.last_index());
+        let (term, last_index) = (server.current_term, server.log.last_index());
         // Where servers join and leave, only their leader knows who decides.
-        if !server.has_fixed_members() || last <= self.last_index || server.log.last_term() != term {
+        if !server.has_fixed_members() || last_index <= self.last_index || server.log.last_term() != term {
             return None;
         }
-        let end = |stored_in: u32, log: &Log| (stored_in == term && log.last_term() == term).then(|| log.last_index());
-        let ends = ProcessId::all(view.count()).filter_map(|id| match view.process(id) {
-            Some(raft) => end(raft.current_term, &raft.log),
+        let log_end =
+            |server_term: u32, log: &Log| (server_term == term && log.last_term() == term).then(|| log.last_index());
+        let log_ends = ProcessId::all(view.count()).filter_map(|id| match view.process(id) {
+            Some(raft) => log_end(raft.current_term, &raft.log),
             None => {
                 let stable = view.stable(id);
-                end(stable.current_term, &stable.log)
+                log_end(stable.current_term, &stable.log)
             }
         });
         // This is asked whenever anybody writes, and mostly too few have stored anything new.
         let majority = usize::from(view.majority());
-        let new = ends.filter(|end| *end > self.last_index);
-        if new.clone().count() < majority { None } else { quorum_index(majority, new) }
+        let new_ends = log_ends.filter(|log_end| *log_end > self.last_index);
+        if new_ends.clone().count() < majority { None } else { quorum_index(majority, new_ends) }
     }
 
     /// Notes that entries up to `end` are committed, as this server has them.
     pub(super) fn extend_to(&mut self, raft: &Raft, end: u32) {
-        let first = self.last_index + 1;
+        let first_index = self.last_index + 1;
         if raft.log.prefix_digest(self.last_index) == self.log.prefix_digest(self.last_index) {
             self.log = raft.log.clone();
         } else {
             // This server lacks what was committed before.
             self.log.truncate(self.last_index);
-            (first..=end).filter_map(|index| raft.log.get(index)).for_each(|entry| self.log.push(entry));
+            (first_index..=end).filter_map(|index| raft.log.get(index)).for_each(|entry| self.log.push(entry));
         }
         self.last_index = end;
         if self.term_starts.last().is_none_or(|&(committed_in, _)| committed_in < raft.current_term) {
-            Rc::make_mut(&mut self.term_starts).push((raft.current_term, first));
+            Rc::make_mut(&mut self.term_starts).push((raft.current_term, first_index));
         }
     }
 }
 
-/// Number of the first `entries` entries that were committed before `term`. `terms` holds each term with the first
+/// Number of the first `entry_count` entries that were committed before `term`. `term_starts` holds each term with the first
 /// index committed in it.
-pub(super) fn committed_before(term: u32, entries: u32, terms: &[(u32, u32)]) -> u32 {
-    let later = terms.iter().rev().take_while(|&&(committed_in, _)| committed_in >= term).last();
-    later.map_or(entries, |&(_, first)| first - 1)
+pub(super) fn committed_before(term: u32, entry_count: u32, term_starts: &[(u32, u32)]) -> u32 {
+    let later = term_starts.iter().rev().take_while(|&&(committed_in, _)| committed_in >= term).last();
+    later.map_or(entry_count, |&(_, first_index)| first_index - 1)
 }
 
 #[cfg(test)]
@@ -70,7 +71,7 @@ mod tests {
 
     /// What is noted grows with the terms, and not with the entries.
     #[test]
-    fn a_term_is_noted_once() {
+    fn term_starts_has_one_item_per_term() {
         let (mut committed, mut raft) = (Committed::default(), Raft { current_term: 1, ..Raft::default() });
         for command in 1..=50 {
             raft.current_term = 1 + command / 26;

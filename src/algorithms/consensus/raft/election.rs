@@ -6,19 +6,12 @@ use crate::sim::prelude::*;
 
 impl Raft {
     pub(super) fn new_follower(stable: Stable, ctx: &mut Context<'_, Self>) -> Raft {
-        let Stable { current_term, voted_for, log, snapshot_index: compacted } = stable;
-        let (commit_index, last_applied) = (*compacted, *compacted);
-        let mut raft = Raft {
-            current_term,
-            voted_for,
-            log,
-            snapshot_index: compacted,
-            commit_index,
-            last_applied,
-            ..Raft::default()
-        };
+        let Stable { current_term, voted_for, log, snapshot_index } = stable;
+        let (commit_index, last_applied) = (*snapshot_index, *snapshot_index);
+        let mut raft =
+            Raft { current_term, voted_for, log, snapshot_index, commit_index, last_applied, ..Raft::default() };
         // The properties must look at the restored log.
-        *raft.last_change = StateChange::Written;
+        *raft.last_change = StateChange::Stored;
         raft.restore_state(ctx);
         raft.set_election_deadline(ctx);
         raft
@@ -31,8 +24,8 @@ impl Raft {
             return self.set_election_deadline(ctx);
         }
         // A removed server may still be needed until its removal is committed.
-        let is_settled = self.members.index <= self.commit_index;
-        if !self.has_fixed_members() && !self.members.contains(ctx.me()) && is_settled {
+        let is_membership_committed = self.members.index <= self.commit_index;
+        if !self.has_fixed_members() && !self.members.contains(ctx.me()) && is_membership_committed {
             ctx.step("outside");
             return self.set_election_deadline(ctx);
         }
@@ -69,13 +62,13 @@ impl Raft {
     /// Asks these servers for their votes, or whether they would give them.
     fn request_votes(&self, servers: impl Iterator<Item = ProcessId>, ctx: &mut Context<'_, Self>) {
         let (last_log_index, last_log_term) = (self.log.last_index(), self.log.last_term());
-        let question = match self.role {
+        let request = match self.role {
             ServerRole::PreCandidate => {
                 Message::PreVote { next_term: self.current_term + 1, last_log_index, last_log_term }
             }
             _ => Message::RequestVote { term: self.current_term, last_log_index, last_log_term },
         };
-        ctx.send_all(servers, &question);
+        ctx.send_all(servers, &request);
         if ctx.options().retries {
             ctx.set_timer(Timer::RetryDue, ctx.options().heartbeat);
         }
@@ -101,8 +94,8 @@ impl Raft {
     }
 
     /// Whether a log with this last entry is at least as up to date as the own one: by term first, then by index.
-    fn is_up_to_date(&self, their_last: (u32, u32), ctx: &Context<'_, Self>) -> bool {
-        their_last >= (self.log.last_term(), self.log.last_index()) || ctx.options().no_log_check
+    fn is_up_to_date(&self, last_term_and_index: (u32, u32), ctx: &Context<'_, Self>) -> bool {
+        last_term_and_index >= (self.log.last_term(), self.log.last_index()) || ctx.options().no_log_check
     }
 
     /// Upon RequestVote.
@@ -110,11 +103,11 @@ impl Raft {
         &mut self,
         from: ProcessId,
         term: u32,
-        their_last: (u32, u32),
+        last_term_and_index: (u32, u32),
         ctx: &mut Context<'_, Self>,
     ) {
-        let free = self.voted_for.is_none_or(|candidate| candidate == from);
-        let granted = term == self.current_term && free && self.is_up_to_date(their_last, ctx);
+        let may_vote = self.voted_for.is_none_or(|candidate| candidate == from);
+        let granted = term == self.current_term && may_vote && self.is_up_to_date(last_term_and_index, ctx);
         if granted {
             ctx.step("vote");
             self.voted_for = Some(from);
@@ -132,10 +125,11 @@ impl Raft {
         &self,
         from: ProcessId,
         next_term: u32,
-        their_last: (u32, u32),
+        last_term_and_index: (u32, u32),
         ctx: &mut Context<'_, Self>,
     ) {
-        let granted = next_term > self.current_term && self.leader.is_none() && self.is_up_to_date(their_last, ctx);
+        let granted =
+            next_term > self.current_term && self.leader.is_none() && self.is_up_to_date(last_term_and_index, ctx);
         ctx.step(if granted { "would-vote" } else { "refuse" });
         ctx.send(from, Message::PreVoted { term: self.current_term, next_term, granted });
     }
@@ -190,14 +184,14 @@ impl Raft {
 
     fn become_leader(&mut self, ctx: &mut Context<'_, Self>) {
         ctx.step("lead");
-        let last = self.log.last_index();
+        let last_index = self.log.last_index();
         self.role = ServerRole::Leader;
         *self.last_change = StateChange::Progress.max(*self.last_change);
         self.leader = Some(ctx.me());
         self.refused.clear();
-        self.next_index = PerProcess(ctx.all().map(|_| last + 1).collect());
+        self.next_index = PerProcess(ctx.all().map(|_| last_index + 1).collect());
         self.match_index = PerProcess::zero(ctx.count());
-        self.match_index[ctx.me().index()] = last;
+        self.match_index[ctx.me().index()] = last_index;
         ctx.cancel_timer(Timer::ElectionDue);
         if ctx.options().retries {
             ctx.cancel_timer(Timer::RetryDue);
@@ -262,9 +256,9 @@ impl Raft {
 
     /// Writes everything durable. Every handler does so before it sends.
     pub(super) fn store(&mut self, ctx: &mut Context<'_, Self>) {
-        *self.last_change = StateChange::Written;
+        *self.last_change = StateChange::Stored;
         let voted_for = if ctx.options().volatile_vote { None } else { self.voted_for };
-        let (log, compacted) = (self.log.clone(), self.snapshot_index);
-        ctx.store(Stable { current_term: self.current_term, voted_for, log, snapshot_index: compacted });
+        let (log, snapshot_index) = (self.log.clone(), self.snapshot_index);
+        ctx.store(Stable { current_term: self.current_term, voted_for, log, snapshot_index });
     }
 }

@@ -48,13 +48,13 @@ impl Raft {
     }
 
     /// As leader, before a round of heartbeats.
-    pub(super) fn begin_round(&mut self, ctx: &Context<'_, Self>) {
+    pub(super) fn begin_heartbeat_round(&mut self, ctx: &Context<'_, Self>) {
         if !ctx.options().lease {
             return;
         }
         self.reads.round += 1;
         if !ctx.options().lease_in_rounds {
-            self.lease.round_starts.retain(|_, began| gives_lease(*began, ctx));
+            self.lease.round_starts.retain(|_, started_at| gives_lease(*started_at, ctx));
             self.lease.round_starts.insert(self.reads.round, ctx.now());
         }
     }
@@ -67,8 +67,9 @@ impl Raft {
         let latest = self.lease.answered_rounds.get_or_insert_with(from, || 0);
         *latest = round.max(*latest);
         let answered = &self.lease.answered_rounds;
-        let has = |server: ProcessId, round| answered.get(&server).is_some_and(|latest| *latest >= round);
-        let is_confirmed = |round: &u32| self.is_quorum(|server| server == ctx.me() || has(server, *round), ctx);
+        let has_answered = |server: ProcessId, round| answered.get(&server).is_some_and(|latest| *latest >= round);
+        let is_confirmed =
+            |round: &u32| self.is_quorum(|server| server == ctx.me() || has_answered(server, *round), ctx);
         let confirmed = answered.values().copied().filter(is_confirmed).max();
         self.lease.confirmed_round = confirmed.max(self.lease.confirmed_round);
     }
@@ -81,13 +82,18 @@ impl Raft {
             return rounds * ctx.options().heartbeat <= ctx.options().election_timeout;
         }
         // A read counts as a round too, but has no start time: that of the round before is a safe lower bound.
-        let began =
-            self.lease.round_starts.iter().filter(|(round, _)| **round <= confirmed).map(|(_, began)| *began).max();
-        began.is_some_and(|began| gives_lease(began, ctx))
+        let started_at = self
+            .lease
+            .round_starts
+            .iter()
+            .filter(|(round, _)| **round <= confirmed)
+            .map(|(_, started_at)| *started_at)
+            .max();
+        started_at.is_some_and(|started_at| gives_lease(started_at, ctx))
     }
 }
 
 /// Whether a round of heartbeats that began at this time of the own clock keeps others from leading.
-fn gives_lease(began: Time, ctx: &Context<'_, Raft>) -> bool {
-    ctx.now() < began.after(ctx.options().election_timeout)
+fn gives_lease(started_at: Time, ctx: &Context<'_, Raft>) -> bool {
+    ctx.now() < started_at.after(ctx.options().election_timeout)
 }

@@ -50,9 +50,9 @@ impl FromIterator<ProcessId> for Group {
 }
 
 /// Greatest index that at least `quorum` logs reach, given the last index of each.
-pub(super) fn quorum_index(quorum: usize, ends: impl Iterator<Item = u32> + Clone) -> Option<u32> {
-    let holders = |end: u32| ends.clone().filter(|other| *other >= end).count();
-    ends.clone().filter(|end| holders(*end) >= quorum).max()
+pub(super) fn quorum_index(quorum: usize, last_indices: impl Iterator<Item = u32> + Clone) -> Option<u32> {
+    let holder_count = |end: u32| last_indices.clone().filter(|other| *other >= end).count();
+    last_indices.clone().filter(|end| holder_count(*end) >= quorum).max()
 }
 
 impl Members {
@@ -68,14 +68,15 @@ impl Members {
     /// Greatest index that a majority of each group holds. `match_index` gives the index up to which a server has the
     /// log.
     pub fn majority_index(&self, match_index: impl Fn(ProcessId) -> u32) -> u32 {
-        let of_group =
+        let group_quorum_index =
             |group: Group| quorum_index(usize::from(group.majority()), group.servers().map(&match_index)).unwrap_or(0);
-        self.groups().map(of_group).min().unwrap_or(0)
+        self.groups().map(group_quorum_index).min().unwrap_or(0)
     }
 
     /// Outcome of a vote; `None` while it is open.
     pub fn outcome(&self, vote: impl Fn(ProcessId) -> Option<bool>) -> Option<bool> {
-        let count = |group: Group, said| group.servers().filter(|server| vote(*server) == Some(said)).count() as u16;
+        let count =
+            |group: Group, answer| group.servers().filter(|server| vote(*server) == Some(answer)).count() as u16;
         if self.groups().all(|group| count(group, true) >= group.majority()) {
             return Some(true);
         }
@@ -102,12 +103,12 @@ impl Raft {
         if ctx.options().members == 0 {
             return;
         }
-        let change = |index: u32| match Command::of(self.log.get(index)?) {
+        let members_at = |index: u32| match Command::decode(self.log.get(index)?) {
             Command::Members { old, new } => Some(Members { index, old, new }),
             _ => None,
         };
-        let first = Members { index: 0, old: Group::NONE, new: Group::first(ctx.options().members) };
-        self.members = Added((1..=self.log.last_index()).rev().find_map(change).unwrap_or(first));
+        let initial = Members { index: 0, old: Group::NONE, new: Group::first(ctx.options().members) };
+        self.members = Added((1..=self.log.last_index()).rev().find_map(members_at).unwrap_or(initial));
     }
 
     /// Upon the request to make the first `count` servers the members.

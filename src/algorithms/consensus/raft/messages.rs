@@ -162,7 +162,7 @@ impl sim::Message for Message {
 
 /// An entry as a person reads it.
 pub(super) fn entry_value(entry: &LogEntry) -> Value {
-    Value::text(format!("{} (T{})", Command::of(*entry).text(), entry.term))
+    Value::text(format!("{} (T{})", Command::decode(*entry).text(), entry.term))
 }
 
 /// Timers of a process.
@@ -219,7 +219,7 @@ pub enum Indication {
         /// The client that wrote it still waits here: its leader has not lost its office since.
         answers: Unhashed<bool>,
         /// A client's write that was repeated, and had taken effect before.
-        is_done: Unhashed<bool>,
+        is_duplicate: Unhashed<bool>,
     },
     /// A client asks for `x`.
     Asked {
@@ -262,19 +262,21 @@ impl sim::Indication for Indication {
         match self {
             Indication::Voted { term, candidate } => format!("votes for {candidate} in term {term}"),
             Indication::Elected { term } => format!("leads term {term}"),
-            Indication::Written { index, entry } => format!("takes {} as entry {index}", Command::of(*entry).text()),
-            Indication::Applied { index, entry, leading, is_done: Unhashed(true), .. } => {
+            Indication::Written { index, entry } => {
+                format!("takes {} as entry {index}", Command::decode(*entry).text())
+            }
+            Indication::Applied { index, entry, leading, is_duplicate: Unhashed(true), .. } => {
                 let verb = if *leading { "commits" } else { "applies" };
                 format!(
                     "{verb} entry {index}, {}, which changes nothing: it was done before",
-                    Command::of(*entry).text()
+                    Command::decode(*entry).text()
                 )
             }
             Indication::Applied { index, entry, leading: true, .. } => {
-                format!("commits entry {index} and applies it: {}", Command::of(*entry).text())
+                format!("commits entry {index} and applies it: {}", Command::decode(*entry).text())
             }
             Indication::Applied { index, entry, leading: false, .. } => {
-                format!("applies entry {index}: {}", Command::of(*entry).text())
+                format!("applies entry {index}: {}", Command::decode(*entry).text())
             }
             Indication::Asked { .. } => "begins to read x".to_owned(),
             Indication::Told { index: 0, .. } => "has read x=0, which nobody has written yet".to_owned(),
@@ -293,7 +295,7 @@ impl sim::Indication for Indication {
     fn operation(&self) -> Option<u64> {
         match self {
             Indication::Written { index, entry } | Indication::Applied { index, entry, .. } => {
-                matches!(Command::of(*entry), Command::Write(_)).then(|| digest_of(&(entry.term, *index)))
+                matches!(Command::decode(*entry), Command::Write(_)).then(|| digest_of(&(entry.term, *index)))
             }
             Indication::Asked { term, round } | Indication::Told { term, round, .. } => {
                 Some(digest_of(&(*term, *round, Request::Read)))

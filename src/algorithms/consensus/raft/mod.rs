@@ -72,7 +72,7 @@ pub struct Raft {
     /// Clients may repeat their writes.
     has_sessions: Added<bool>,
     /// Index up to which it has forgotten which client made which write.
-    forgotten_up_to: Added<u32>,
+    sessions_lost_up_to: Added<u32>,
     /// For the checks: a write that took effect twice.
     executed_twice: Added<Option<u32>>,
     /// For the checks: what the last handler has done.
@@ -87,7 +87,7 @@ enum StateChange {
     /// Applied an entry, or begun to lead.
     Progress,
     /// Written to stable storage, where the log is.
-    Written,
+    Stored,
 }
 
 /// Stable storage.
@@ -141,13 +141,13 @@ impl Algorithm for Raft {
             ctx.step("loyal");
             return;
         }
-        let newer = message.term() > self.current_term;
-        if newer {
+        let is_newer_term = message.term() > self.current_term;
+        if is_newer_term {
             self.upon_newer_term(message.term(), ctx);
         }
         match message {
             // An answer of a newer term says no more than that.
-            Message::Vote { .. } | Message::Appended { .. } | Message::PreVoted { .. } if newer => {}
+            Message::Vote { .. } | Message::Appended { .. } | Message::PreVoted { .. } if is_newer_term => {}
             Message::RequestVote { term, last_log_index, last_log_term } => {
                 self.upon_request_vote(from, term, (last_log_term, last_log_index), ctx);
             }
@@ -181,7 +181,7 @@ impl Algorithm for Raft {
                     self.upon_mismatch(from, index, ctx);
                 }
                 self.renew_lease(from, *round, ctx);
-                self.upon_round(from, *round, ctx);
+                self.confirm_read_round(from, *round, ctx);
             }
         }
     }

@@ -21,7 +21,7 @@ pub struct Ghost {
     second_vote: Option<(ProcessId, u32, ProcessId, ProcessId)>,
     /// What was applied at each index by the first process to do so, and who applied something else.
     applied: Log,
-    contradiction: Option<(ProcessId, u32, LogEntry, LogEntry)>,
+    apply_conflict: Option<(ProcessId, u32, LogEntry, LogEntry)>,
     /// In which term each entry was applied first: (term, the first index), in order.
     applied_terms: Rc<Vec<(u32, u32)>>,
     /// Prefix that each leader's log must keep: its term, length and digest.
@@ -35,7 +35,7 @@ pub struct Ghost {
 struct Reads {
     /// Of each read without an answer, by leader, term and round: how many entries had been applied somewhere when it was
     /// asked for.
-    open: Map<(ProcessId, u32, u32), u32>,
+    pending: Map<(ProcessId, u32, u32), u32>,
     /// First stale answer: the leader, the index that it read at, and the index that had been applied when it was
     /// asked.
     stale: Option<(ProcessId, u32, u32)>,
@@ -61,7 +61,7 @@ impl Leaders {
 impl Hash for Leaders {
     fn hash<H: Hasher>(&self, state: &mut H) {
         self.blocks.values().map(|block| block.len()).sum::<usize>().hash(state);
-        self.blocks.values().flat_map(|block| block.iter()).for_each(|led| led.hash(state));
+        self.blocks.values().flat_map(|block| block.iter()).for_each(|entry| entry.hash(state));
     }
 }
 
@@ -69,8 +69,10 @@ impl Ghost {
     pub(super) fn observe(&mut self, process: ProcessId, state: &Raft, indication: &Indication) {
         match *indication {
             Indication::Voted { term, candidate } => {
-                let before = Rc::make_mut(&mut self.votes).insert(process, (term, candidate));
-                if let Some((_, first)) = before.filter(|&(earlier, first)| earlier == term && first != candidate) {
+                let previous_vote = Rc::make_mut(&mut self.votes).insert(process, (term, candidate));
+                if let Some((_, first)) =
+                    previous_vote.filter(|&(earlier, first)| earlier == term && first != candidate)
+                {
                     self.second_vote.get_or_insert((process, term, first, candidate));
                 }
             }
@@ -90,17 +92,17 @@ impl Ghost {
                     }
                 }
                 Some(first) if first != entry => {
-                    self.contradiction.get_or_insert((process, index, first, entry));
+                    self.apply_conflict.get_or_insert((process, index, first, entry));
                 }
                 Some(_) => {}
             },
             Indication::Asked { term, round } => {
-                self.reads.open.insert((process, term, round), self.applied.last_index());
+                self.reads.pending.insert((process, term, round), self.applied.last_index());
             }
             Indication::Told { term, round, index, .. } => {
-                let floor = self.reads.open.remove(&(process, term, round)).unwrap_or(0);
-                if index < floor {
-                    self.reads.stale.get_or_insert((process, index, floor));
+                let min_index = self.reads.pending.remove(&(process, term, round)).unwrap_or(0);
+                if index < min_index {
+                    self.reads.stale.get_or_insert((process, index, min_index));
                 }
             }
         }
@@ -121,7 +123,7 @@ fn changed_server<'a>(view: &GlobalState<'a, Raft>) -> Option<(ProcessId, &'a Ra
 
 /// Server that has written to stable storage in this event. No other log can have changed.
 fn server_that_stored<'a>(view: &GlobalState<'a, Raft>) -> Option<(ProcessId, &'a Raft)> {
-    view.touched().filter(|(_, raft)| *raft.last_change == StateChange::Written)
+    view.touched().filter(|(_, raft)| *raft.last_change == StateChange::Stored)
 }
 
 /// Notes which entries a majority holds by now.
@@ -133,7 +135,7 @@ pub(super) fn watch(view: &GlobalState<'_, Raft>) -> Option<Ghost> {
     Some(ghost)
 }
 
-const fn safety(
+const fn safety_property(
     name: &'static str,
     promise: &'static str,
     check: fn(&GlobalState<'_, Raft>) -> Option<Violation>,
@@ -144,33 +146,41 @@ const fn safety(
 pub(super) fn all() -> &'static [Property<Raft>] {
     const {
         &[
-            safety("election safety", "At most one leader is elected in a term.", election_safety)
+            safety_property("election safety", "At most one leader is elected in a term.", election_safety)
                 .with_label("only one may lead a term")
                 .with_evidence(election_evidence),
-            safety("leader append-only", "A leader never overwrites or deletes entries of its log.", append_only)
-                .with_label("a leader only adds to its log"),
-            safety(
+            safety_property(
+                "leader append-only",
+                "A leader never overwrites or deletes entries of its log.",
+                append_only,
+            )
+            .with_label("a leader only adds to its log"),
+            safety_property(
                 "log matching",
                 "Two logs with the same term at an index are the same in all entries up to it.",
                 log_matching,
             )
             .with_label("same place and term: same log")
             .with_evidence(|view| Evidence::find_conflict(view, |a, b| a.log.mismatch(&b.log).is_some())),
-            safety(
+            safety_property(
                 "leader completeness",
                 "An entry committed in a term is in the log of every leader of a later term.",
                 leader_completeness,
             )
             .with_label("leaders have what is committed"),
-            safety(
+            safety_property(
                 "state machine safety",
                 "No two processes apply different entries at the same index.",
                 state_machine_safety,
             )
             .with_label("all carry out the same entries"),
-            safety("votes once a term", "A process votes for one candidate a term, crashes included.", votes_once)
-                .with_label("one vote in each term")
-                .with_evidence(double_vote_evidence),
+            safety_property(
+                "votes once a term",
+                "A process votes for one candidate a term, crashes included.",
+                votes_once,
+            )
+            .with_label("one vote in each term")
+            .with_evidence(double_vote_evidence),
             Property::eventually(
                 "a leader exists",
                 "Some process leads the newest term, and a majority follows it.",
@@ -184,14 +194,18 @@ pub(super) fn all() -> &'static [Property<Raft>] {
                 applied_everywhere,
             )
             .with_label("in the end all have every entry"),
-            safety(
+            safety_property(
                 "reads are current",
                 "A read returns nothing older than what was applied anywhere when the client asked.",
                 reads_are_current,
             )
             .with_label("no read gives an old value"),
-            safety("executed once", "A write takes effect once, however often its client sends it.", executed_once)
-                .with_label("each write is done only once"),
+            safety_property(
+                "executed once",
+                "A write takes effect once, however often its client sends it.",
+                executed_once,
+            )
+            .with_label("each write is done only once"),
         ]
     }
 }
@@ -214,9 +228,9 @@ fn append_only(view: &GlobalState<'_, Raft>) -> Option<Violation> {
     if leader.role != ServerRole::Leader {
         return None;
     }
-    let &(term, length, prefix) = view.ghost().leader_logs.get(&id)?;
-    let changed = leader.current_term == term && leader.log.prefix_digest(length) != prefix;
-    changed.then(|| violation(id, "log", format!("{id} changed its own log while it led term {term}")))
+    let &(term, length, digest) = view.ghost().leader_logs.get(&id)?;
+    let has_changed = leader.current_term == term && leader.log.prefix_digest(length) != digest;
+    has_changed.then(|| violation(id, "log", format!("{id} changed its own log while it led term {term}")))
 }
 
 fn log_matching(view: &GlobalState<'_, Raft>) -> Option<Violation> {
@@ -233,31 +247,31 @@ fn log_matching(view: &GlobalState<'_, Raft>) -> Option<Violation> {
 /// it.
 fn leader_completeness(view: &GlobalState<'_, Raft>) -> Option<Violation> {
     changed_server(view)?;
-    let Ghost { applied, applied_terms: applied_in, committed, .. } = view.ghost();
+    let Ghost { applied, applied_terms, committed, .. } = view.ghost();
     view.live().filter(|(_, raft)| raft.role == ServerRole::Leader).find_map(|(id, leader)| {
-        let lacks = |log: &Log, entries: u32, terms: &[(u32, u32)]| {
-            let index = committed_before(leader.current_term, entries, terms);
-            let whole = leader.log.prefix_digest(index) == log.prefix_digest(index);
-            (!whole).then(|| (1..=index).find(|&index| leader.log.get(index) != log.get(index)).unwrap_or(index))
+        let first_missing = |log: &Log, entry_count: u32, terms: &[(u32, u32)]| {
+            let index = committed_before(leader.current_term, entry_count, terms);
+            let has_all = leader.log.prefix_digest(index) == log.prefix_digest(index);
+            (!has_all).then(|| (1..=index).find(|&index| leader.log.get(index) != log.get(index)).unwrap_or(index))
         };
-        let lost = lacks(applied, applied.last_index(), applied_in)
-            .or_else(|| lacks(&committed.log, committed.last_index, &committed.term_starts))?;
+        let missing_index = first_missing(applied, applied.last_index(), applied_terms)
+            .or_else(|| first_missing(&committed.log, committed.last_index, &committed.term_starts))?;
         let term = leader.current_term;
-        let sentence = format!("{id} leads term {term} without entry {lost}, which was committed earlier");
+        let sentence = format!("{id} leads term {term} without entry {missing_index}, which was committed earlier");
         Some(violation(id, "log", sentence))
     })
 }
 
 fn state_machine_safety(view: &GlobalState<'_, Raft>) -> Option<Violation> {
-    let (id, index, first, second) = view.ghost().contradiction?;
-    let (before, now) = (Command::of(first).text(), Command::of(second).text());
+    let (id, index, first, second) = view.ghost().apply_conflict?;
+    let (before, now) = (Command::decode(first).text(), Command::decode(second).text());
     let sentence = format!("{id} applies {now} at index {index}, where {before} was applied before");
     Some(violation(id, "lastApplied", sentence))
 }
 
 fn reads_are_current(view: &GlobalState<'_, Raft>) -> Option<Violation> {
-    let (id, index, floor) = view.ghost().reads.stale?;
-    let sentence = format!("{id} answered a read as of entry {index}, when entry {floor} had been applied before");
+    let (id, index, min_index) = view.ghost().reads.stale?;
+    let sentence = format!("{id} answered a read as of entry {index}, when entry {min_index} had been applied before");
     Some(violation(id, "lastApplied", sentence))
 }
 
@@ -273,28 +287,30 @@ fn votes_once(view: &GlobalState<'_, Raft>) -> Option<Violation> {
 }
 
 /// Why nothing can be promised just now: too few processes are up.
-fn no_majority(view: &GlobalState<'_, Raft>) -> Option<LivenessProgress> {
+fn blocked_without_quorum(view: &GlobalState<'_, Raft>) -> Option<LivenessProgress> {
     let members = || view.live().map(|(_, raft)| *raft.members).max_by_key(|members| members.index);
     if view.options().members > 0
         && let Some(newest) = members()
     {
-        let up = |group: Group| view.live().filter(|(id, _)| group.contains(*id)).count();
-        let short = newest.groups().find(|group| up(*group) < usize::from(group.majority()))?;
-        let (all, majority) = (short.size(), short.majority());
-        return Some(LivenessProgress::Blocked(format!("of {all} servers that decide, fewer than {majority} are up")));
+        let live_count = |group: Group| view.live().filter(|(id, _)| group.contains(*id)).count();
+        let blocked_group = newest.groups().find(|group| live_count(*group) < usize::from(group.majority()))?;
+        let (group_size, majority) = (blocked_group.size(), blocked_group.majority());
+        return Some(LivenessProgress::Blocked(format!(
+            "of {group_size} servers that decide, fewer than {majority} are up"
+        )));
     }
     blocked_without_majority(view)
 }
 
 /// The leader of the newest term that any process knows of; should there be two, that of the longer log.
 fn newest_leader<'a>(view: &GlobalState<'a, Raft>) -> Option<(ProcessId, &'a Raft)> {
-    let newest = view.live().map(|(_, raft)| raft.current_term).max()?;
-    let leads = |(_, raft): &(_, &Raft)| raft.role == ServerRole::Leader && raft.current_term == newest;
+    let newest_term = view.live().map(|(_, raft)| raft.current_term).max()?;
+    let leads = |(_, raft): &(_, &Raft)| raft.role == ServerRole::Leader && raft.current_term == newest_term;
     view.live().filter(leads).max_by_key(|(_, raft)| raft.log.last_index())
 }
 
 fn leader_exists(view: &GlobalState<'_, Raft>) -> LivenessProgress {
-    if let Some(blocked) = no_majority(view) {
+    if let Some(blocked) = blocked_without_quorum(view) {
         return blocked;
     }
     let Some((id, leader)) = newest_leader(view) else {
@@ -315,23 +331,23 @@ fn leader_exists(view: &GlobalState<'_, Raft>) -> LivenessProgress {
 }
 
 fn applied_everywhere(view: &GlobalState<'_, Raft>) -> LivenessProgress {
-    if let Some(blocked) = no_majority(view) {
+    if let Some(blocked) = blocked_without_quorum(view) {
         return blocked;
     }
     let Some((id, leader)) = newest_leader(view) else {
         return LivenessProgress::NotYet("no process leads the newest term".to_owned());
     };
-    let last = leader.log.last_index();
-    match view.live().find(|(_, raft)| raft.last_applied < last) {
+    let last_index = leader.log.last_index();
+    match view.live().find(|(_, raft)| raft.last_applied < last_index) {
         None => LivenessProgress::Reached,
-        Some((behind, raft)) if behind == id && leader.log.last_term() < leader.current_term => {
+        Some((laggard, raft)) if laggard == id && leader.log.last_term() < leader.current_term => {
             let (index, term) = (raft.last_applied + 1, leader.current_term);
             LivenessProgress::NotYet(format!(
                 "entry {index} is of an earlier term and waits for a write in term {term}"
             ))
         }
-        Some((behind, raft)) => {
-            LivenessProgress::NotYet(format!("entry {} is not applied at {behind}", raft.last_applied + 1))
+        Some((laggard, raft)) => {
+            LivenessProgress::NotYet(format!("entry {} is not applied at {laggard}", raft.last_applied + 1))
         }
     }
 }
@@ -339,19 +355,25 @@ fn applied_everywhere(view: &GlobalState<'_, Raft>) -> LivenessProgress {
 /// The votes for both leaders of a term: a server that is in both counts has voted twice.
 fn election_evidence(view: &GlobalState<'_, Raft>) -> Evidence {
     let Some((term, first, second)) = view.ghost().rival_leaders else { return Evidence::default() };
-    let voted_for = |leader| view.process(leader).map_or(Vec::new(), |raft| raft.votes.iter().copied().collect());
-    let (of_first, of_second): (Vec<ProcessId>, Vec<ProcessId>) = (voted_for(first), voted_for(second));
-    let twice: Vec<ProcessId> = of_first.into_iter().filter(|voter| of_second.contains(voter)).collect();
-    let enough = (view.majority(), view.count());
+    let voters_of = |leader| view.process(leader).map_or(Vec::new(), |raft| raft.votes.iter().copied().collect());
+    let (first_voters, second_voters): (Vec<ProcessId>, Vec<ProcessId>) = (voters_of(first), voters_of(second));
+    let double_voters: Vec<ProcessId> =
+        first_voters.into_iter().filter(|voter| second_voters.contains(voter)).collect();
+    let quorum_and_total = (view.majority(), view.count());
     let heading = format!("who voted for each in term {term}");
     Evidence { heading, ..Evidence::between(Some((first, second))) }.with_values(view, |id, raft| {
-        let knows = raft.voted_for.filter(|_| twice.contains(&id));
+        let remembered_vote = raft.voted_for.filter(|_| double_voters.contains(&id));
         match id == first || id == second {
             true => {
-                let count = HeldCount { highlighted: twice.clone(), ..HeldCount::new("votes", &raft.votes, enough) };
+                let count = HeldCount {
+                    highlighted: double_voters.clone(),
+                    ..HeldCount::new("votes", &raft.votes, quorum_and_total)
+                };
                 Some(Holdings::default().with_count(count))
             }
-            false => knows.map(|candidate| Holdings::state(format!("knows only of its vote for {candidate}"))),
+            false => {
+                remembered_vote.map(|candidate| Holdings::state(format!("knows only of its vote for {candidate}")))
+            }
         }
     })
 }

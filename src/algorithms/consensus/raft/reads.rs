@@ -36,7 +36,7 @@ impl Raft {
     }
 
     /// Upon any answer to AppendEntries in its own term: whoever answers takes it for the leader.
-    pub(super) fn upon_round(&mut self, from: ProcessId, round: u32, ctx: &mut Context<'_, Self>) {
+    pub(super) fn confirm_read_round(&mut self, from: ProcessId, round: u32, ctx: &mut Context<'_, Self>) {
         if self.reads.waiting.is_empty() {
             return;
         }

@@ -31,7 +31,7 @@ impl Raft {
     /// Upon a write or the heartbeat: sends every other server the entries that it lacks, possibly none.
     pub(super) fn replicate(&mut self, ctx: &mut Context<'_, Self>) {
         ctx.step("replicate");
-        self.begin_round(ctx);
+        self.begin_heartbeat_round(ctx);
         for follower in ctx.others() {
             self.send_entries(follower, ctx);
         }
@@ -39,15 +39,15 @@ impl Raft {
     }
 
     fn send_entries(&self, follower: ProcessId, ctx: &mut Context<'_, Self>) {
-        let next = self.next_index[follower.index()];
-        if next <= *self.snapshot_index {
+        let next_index = self.next_index[follower.index()];
+        if next_index <= *self.snapshot_index {
             return self.send_snapshot(follower, ctx);
         }
         let message = Message::AppendEntries {
             term: self.current_term,
-            prev_log_index: next - 1,
-            prev_log_term: self.log.term_at(next - 1),
-            entries: self.log.entries_from(next).take(MAX_ENTRIES).collect(),
+            prev_log_index: next_index - 1,
+            prev_log_term: self.log.term_at(next_index - 1),
+            entries: self.log.entries_from(next_index).take(MAX_ENTRIES).collect(),
             leader_commit: self.commit_index,
             round: Added(self.reads.round),
         };
@@ -68,25 +68,25 @@ impl Raft {
         self.become_follower(Some(from), ctx);
         self.set_election_deadline(ctx);
         // Both are 0 at the start of the log; beyond my end the term is 0, which no entry has. What is in the snapshot is committed.
-        let fits = prev_log_index < *self.snapshot_index
+        let prev_matches = prev_log_index < *self.snapshot_index
             || self.log.term_at(prev_log_index) == prev_log_term
             || ctx.options().no_prev_check;
-        if !fits {
+        if !prev_matches {
             ctx.step("check");
             return self.send_appended(from, false, prev_log_index, round, ctx);
         }
         if !entries.is_empty() || ctx.options().blind_truncate {
             self.append(prev_log_index, entries, ctx);
         }
-        let matched = prev_log_index + entries.len() as u32;
-        if leader_commit.min(matched) > self.commit_index {
+        let match_index = prev_log_index + entries.len() as u32;
+        if leader_commit.min(match_index) > self.commit_index {
             ctx.step("learn");
-            self.commit_index = leader_commit.min(matched);
+            self.commit_index = leader_commit.min(match_index);
             self.apply(ctx);
             self.compact(ctx);
         }
         ctx.step("acknowledge");
-        self.send_appended(from, true, matched, round, ctx);
+        self.send_appended(from, true, match_index, round, ctx);
     }
 
     #[track_caller]
@@ -104,7 +104,7 @@ impl Raft {
     /// Takes over the leader's entries. What is there already stays: an old message must not erase newer entries.
     fn append(&mut self, prev_log_index: u32, entries: &[LogEntry], ctx: &mut Context<'_, Self>) {
         ctx.step("append");
-        let before = self.log.prefix_digest(self.log.last_index());
+        let old_digest = self.log.prefix_digest(self.log.last_index());
         if ctx.options().blind_truncate {
             self.log.truncate(prev_log_index);
         }
@@ -114,7 +114,7 @@ impl Raft {
                 self.log.push(entry);
             }
         }
-        if self.log.prefix_digest(self.log.last_index()) != before {
+        if self.log.prefix_digest(self.log.last_index()) != old_digest {
             self.reload_members(ctx);
             self.store(ctx);
         }
@@ -123,9 +123,9 @@ impl Raft {
     /// Upon a positive answer to AppendEntries: the follower's log is mine up to `index`.
     pub(super) fn upon_success(&mut self, from: ProcessId, index: u32, ctx: &mut Context<'_, Self>) {
         ctx.step("matched");
-        let matched = self.match_index[from.index()].max(index);
-        self.match_index[from.index()] = matched;
-        self.next_index[from.index()] = matched + 1;
+        let match_index = self.match_index[from.index()].max(index);
+        self.match_index[from.index()] = match_index;
+        self.next_index[from.index()] = match_index + 1;
         self.try_commit(ctx);
     }
 
@@ -133,8 +133,8 @@ impl Raft {
     pub(super) fn upon_mismatch(&mut self, from: ProcessId, index: u32, ctx: &mut Context<'_, Self>) {
         // Deviation: the answer says which index it is about, so that a late or doubled one is known as such.
         let confirmed = self.match_index[from.index()];
-        let late = index + 1 != self.next_index[from.index()] || index == 0;
-        if late || index <= confirmed && !ctx.options().retries {
+        let is_stale = index + 1 != self.next_index[from.index()] || index == 0;
+        if is_stale || index <= confirmed && !ctx.options().retries {
             return ctx.ignore("answers an older question");
         }
         ctx.step("back-off");
@@ -146,18 +146,18 @@ impl Raft {
 
     /// Commits up to the last entry that a majority holds, if it is of this term.
     fn try_commit(&mut self, ctx: &mut Context<'_, Self>) {
-        let held = self.held_by_majority(ctx);
-        let of_this_term = self.log.term_at(held) == self.current_term || ctx.options().fig8;
-        if held > self.commit_index && of_this_term {
+        let majority_index = self.majority_match_index(ctx);
+        let is_current_term = self.log.term_at(majority_index) == self.current_term || ctx.options().fig8;
+        if majority_index > self.commit_index && is_current_term {
             ctx.step("commit");
-            self.commit_index = held;
+            self.commit_index = majority_index;
             self.apply(ctx);
             self.compact(ctx);
             self.advance_membership(ctx);
         }
     }
 
-    fn held_by_majority(&self, ctx: &Context<'_, Self>) -> u32 {
+    fn majority_match_index(&self, ctx: &Context<'_, Self>) -> u32 {
         if !self.has_fixed_members() {
             return self.members.majority_index(|server| self.match_index.get(server.index()).copied().unwrap_or(0));
         }
@@ -172,12 +172,19 @@ impl Raft {
             let Some(entry) = self.log.get(index) else { return };
             self.last_applied = index;
             *self.last_change = StateChange::Progress.max(*self.last_change);
-            let leading = self.role == ServerRole::Leader;
-            let is_write = matches!(Command::of(entry), Command::Write(_));
-            let answers = Unhashed(leading && entry.term == self.current_term && is_write);
+            let is_leader = self.role == ServerRole::Leader;
+            let is_write = matches!(Command::decode(entry), Command::Write(_));
+            let answers_client = Unhashed(is_leader && entry.term == self.current_term && is_write);
             self.note_repetition(index, entry);
-            let is_done = Unhashed(matches!(Command::of(entry), Command::Repeat(x) if self.is_duplicate(x, index)));
-            ctx.indicate(Indication::Applied { index, entry, leading, answers, is_done });
+            let is_duplicate =
+                Unhashed(matches!(Command::decode(entry), Command::Repeat(x) if self.is_duplicate(x, index)));
+            ctx.indicate(Indication::Applied {
+                index,
+                entry,
+                leading: is_leader,
+                answers: answers_client,
+                is_duplicate,
+            });
         }
     }
 }

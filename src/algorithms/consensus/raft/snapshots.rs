@@ -27,13 +27,13 @@ impl Raft {
     /// Upon a commit: replaces the applied entries by a snapshot, once there are enough of them.
     pub(super) fn compact(&mut self, ctx: &mut Context<'_, Self>) {
         let options = *ctx.options();
-        let until = if options.trim_uncommitted { self.log.last_index() } else { self.last_applied };
-        if options.snapshot_after == 0 || until < *self.snapshot_index + options.snapshot_after {
+        let last_included = if options.trim_uncommitted { self.log.last_index() } else { self.last_applied };
+        if options.snapshot_after == 0 || last_included < *self.snapshot_index + options.snapshot_after {
             return;
         }
         ctx.step("snapshot");
         if options.trim_uncommitted {
-            self.commit_index = until;
+            self.commit_index = last_included;
             self.apply(ctx);
         }
         self.snapshot_index = Added(self.last_applied);
@@ -76,9 +76,9 @@ impl Raft {
     pub(super) fn restore_state(&mut self, ctx: &Context<'_, Self>) {
         self.has_sessions = Added(ctx.options().sessions);
         if ctx.options().sessions && ctx.options().no_sessions {
-            self.forgotten_up_to = Added(u32::MAX);
+            self.sessions_lost_up_to = Added(u32::MAX);
         } else if ctx.options().forget_clients {
-            self.forgotten_up_to = self.snapshot_index;
+            self.sessions_lost_up_to = self.snapshot_index;
         }
         self.reload_members(ctx);
     }

@@ -19,10 +19,10 @@ pub fn tell(step: &StepView<'_, Raft>) -> Option<String> {
 /// Sentence for a step that decides who leads: votes, leases and the check of the quorum.
 fn tell_election(step: &StepView<'_, Raft>) -> Option<String> {
     let (me, after, before) = (step.me, step.after, step.before.unwrap_or(step.after));
-    let (term, count, from) = (after.current_term, step.process_count, step.sender().unwrap_or(me));
+    let (term, process_count, from) = (after.current_term, step.process_count, step.sender().unwrap_or(me));
     let was_leader = before.role == ServerRole::Leader;
     let leader = before.leader.map_or("its leader".to_owned(), |leader| leader.to_string());
-    let (have, total) = count_members(after, count, |server| after.votes.contains(&server));
+    let (vote_count, member_count) = count_members(after, process_count, |server| after.votes.contains(&server));
     Some(match &step.cause {
         _ if step.ran_line("newer-term") && step.ran_line("vote") && was_leader => {
             format!("{from} asks for votes in the newer term {term}: {me} stops leading, and votes for {from}.")
@@ -32,7 +32,7 @@ fn tell_election(step: &StepView<'_, Raft>) -> Option<String> {
         }
         _ if step.ran_line("campaign") && step.ran_line("count") => {
             format!(
-                "{} of {count} would vote for {me}, a majority: {me} now asks for real votes.",
+                "{} of {process_count} would vote for {me}, a majority: {me} now asks for real votes.",
                 before.votes.len() + 1
             )
         }
@@ -60,13 +60,15 @@ fn tell_election(step: &StepView<'_, Raft>) -> Option<String> {
         }
         _ if step.ran_line("refuse") => tell_refusal(step, from),
         _ if step.ran_line("would-vote") => format!("{me} has no leader: {me} would vote for {from}."),
-        _ if step.ran_line("lead") => format!("{me} has {have} of {total} votes, a majority: {me} leads term {term}."),
+        _ if step.ran_line("lead") => {
+            format!("{me} has {vote_count} of {member_count} votes, a majority: {me} leads term {term}.")
+        }
         _ if step.ran_line("count") && before.votes.contains(&from) => {
             format!("{from}’s vote comes a second time: it counts only once.")
         }
         _ if step.ran_line("count") && was_leader => format!("{from}’s vote comes late: {me} leads already."),
         _ if step.ran_line("count") => {
-            format!("{me} has {have} of {total} votes: {}.", possessives(me, after.votes.iter()))
+            format!("{me} has {vote_count} of {member_count} votes: {}.", possessives(me, after.votes.iter()))
         }
         _ if step.ran_line("ask-again") => {
             let silent: Vec<ProcessId> = step.sent().map(|(to, _)| to).collect();
@@ -96,11 +98,11 @@ fn tell_election(step: &StepView<'_, Raft>) -> Option<String> {
 /// Sentence for a step that serves a client or replicates the log, or only learns of a newer term.
 fn tell_replication(step: &StepView<'_, Raft>) -> Option<String> {
     let (me, after, before) = (step.me, step.after, step.before.unwrap_or(step.after));
-    let (term, count, from) = (after.current_term, step.process_count, step.sender().unwrap_or(me));
+    let (term, process_count, from) = (after.current_term, step.process_count, step.sender().unwrap_or(me));
     Some(match &step.cause {
         _ if step.ran_line("commit") => {
             let value = entry_text(after, after.commit_index);
-            let (stored, total) = count_copies(after, after.commit_index, count);
+            let (copy_count, member_count) = count_copies(after, after.commit_index, process_count);
             match after.commit_index - before.commit_index {
                 _ if step.ran_line("leave") => {
                     format!("The change is committed, and {me} is not among those who decide: {me} stops leading.")
@@ -108,8 +110,12 @@ fn tell_replication(step: &StepView<'_, Raft>) -> Option<String> {
                 _ if before.members.groups().count() == 2 => {
                     format!("A majority of both groups has stored {value}: {me} commits {value}.")
                 }
-                0 | 1 => format!("{stored} of {total} servers have stored {value}, a majority: {me} commits {value}."),
-                _ => format!("{stored} of {total} servers have stored {value}: {me} commits {value} and all before."),
+                0 | 1 => format!(
+                    "{copy_count} of {member_count} servers have stored {value}, a majority: {me} commits {value}."
+                ),
+                _ => format!(
+                    "{copy_count} of {member_count} servers have stored {value}: {me} commits {value} and all before."
+                ),
             }
         }
         _ if step.ran_line("matched") => tell_matched(step, from),
@@ -129,10 +135,10 @@ fn tell_replication(step: &StepView<'_, Raft>) -> Option<String> {
             }
         }
         _ if step.ran_line("replicate") => {
-            let heartbeat = step
+            let is_heartbeat = step
                 .sent()
                 .all(|(_, message)| matches!(message, Message::AppendEntries { entries, .. } if entries.is_empty()));
-            match heartbeat {
+            match is_heartbeat {
                 true => format!("The next heartbeat is due: {me} tells all that {me} leads term {term}."),
                 false => format!("Some have not confirmed all entries: {me} sends these entries again."),
             }
@@ -165,9 +171,11 @@ fn tell_replication(step: &StepView<'_, Raft>) -> Option<String> {
 fn tell_refusal(step: &StepView<'_, Raft>, from: ProcessId) -> String {
     let (me, after) = (step.me, step.after);
     let term = after.current_term;
-    let (is_pre_vote, old) = match step.cause {
+    let (is_pre_vote, is_old_term) = match step.cause {
         StepCause::Message { message: Message::PreVote { next_term, .. }, .. } => (true, *next_term <= term),
-        StepCause::Message { message: Message::RequestVote { term: asked, .. }, .. } => (false, *asked < term),
+        StepCause::Message { message: Message::RequestVote { term: request_term, .. }, .. } => {
+            (false, *request_term < term)
+        }
         _ => (false, false),
     };
     // A pre-vote is about the next term, so the vote of this term is no reason to refuse it.
@@ -175,7 +183,7 @@ fn tell_refusal(step: &StepView<'_, Raft>, from: ProcessId) -> String {
         _ if is_pre_vote && after.leader.is_some() => {
             format!("{me} still has a leader: {me} would not vote for {from}.")
         }
-        _ if old => format!("{from} asks for votes in an old term: {me} is in term {term} and says no."),
+        _ if is_old_term => format!("{from} asks for votes in an old term: {me} is in term {term} and says no."),
         Some(other) if other == me => format!("{me} has voted for itself in term {term}: {me} says no to {from}."),
         Some(other) if other != from => format!("{me} has voted for {other} in term {term}: {me} says no to {from}."),
         _ => format!("{me}’s log is newer than {from}’s log: {me} does not vote for {from}."),
@@ -183,34 +191,37 @@ fn tell_refusal(step: &StepView<'_, Raft>, from: ProcessId) -> String {
 }
 
 fn tell_matched(step: &StepView<'_, Raft>, from: ProcessId) -> String {
-    let (me, after, count) = (step.me, step.after, step.process_count);
-    let known = |server: &Raft| server.match_index.get(from.index()).copied().unwrap_or(0);
-    let (old_match, new_match) = (step.before.map_or(0, known), known(after));
+    let (me, after, process_count) = (step.me, step.after, step.process_count);
+    let match_index_of = |server: &Raft| server.match_index.get(from.index()).copied().unwrap_or(0);
+    let (old_match, new_match) = (step.before.map_or(0, match_index_of), match_index_of(after));
     if new_match <= old_match {
         return format!("{from} has answered: {from} still follows {me}.");
     }
-    let (value, (stored, total)) = (entry_text(after, new_match), count_copies(after, new_match, count));
-    let is_old = after.log.get(new_match).is_some_and(|entry| entry.term < after.current_term);
+    let (value, (copy_count, member_count)) =
+        (entry_text(after, new_match), count_copies(after, new_match, process_count));
+    let is_old_term = after.log.get(new_match).is_some_and(|entry| entry.term < after.current_term);
     match new_match <= after.commit_index {
         true => format!("{from} has stored {value} too: {value} is committed already."),
-        false if is_old && 2 * stored > usize::from(total) => {
-            format!("{stored} of {total} servers have {value}, but from an old term: {me} must not commit it yet.")
+        false if is_old_term && 2 * copy_count > usize::from(member_count) => {
+            format!(
+                "{copy_count} of {member_count} servers have {value}, but from an old term: {me} must not commit it yet."
+            )
         }
-        false => format!("{from} has stored {value}: that makes {stored} of {total} servers."),
+        false => format!("{from} has stored {value}: that makes {copy_count} of {member_count} servers."),
     }
 }
 
 fn tell_appended(step: &StepView<'_, Raft>, from: ProcessId) -> String {
     let (me, after, before) = (step.me, step.after, step.before.unwrap_or(step.after));
-    let last = after.log.last_index();
+    let last_index = after.log.last_index();
     let replaced =
-        (1..=before.log.last_index().min(last)).find(|index| before.log.get(*index) != after.log.get(*index));
-    let value = entry_text(after, last);
-    match (replaced, last.saturating_sub(before.log.last_index())) {
+        (1..=before.log.last_index().min(last_index)).find(|index| before.log.get(*index) != after.log.get(*index));
+    let value = entry_text(after, last_index);
+    match (replaced, last_index.saturating_sub(before.log.last_index())) {
         (Some(index), _) => format!("{me}’s entry {index} is not that of leader {from}: {from}’s log replaces it."),
         (None, 0) => format!("{me} has these entries already, and says so again."),
         (None, 1) => format!("{me} stores {value} and tells {from}."),
-        (None, more) => format!("{me} stores {more} entries, up to {value}, and tells {from}."),
+        (None, added_count) => format!("{me} stores {added_count} entries, up to {value}, and tells {from}."),
     }
 }
 
@@ -240,7 +251,7 @@ fn tell_ignored(step: &StepView<'_, Raft>, reason: &str) -> Option<String> {
 
 /// Text for the entry at this index.
 fn entry_text(server: &Raft, index: u32) -> String {
-    match server.log.get(index).map(Command::of) {
+    match server.log.get(index).map(Command::decode) {
         Some(Command::Members { .. }) => "the change".to_owned(),
         Some(command) => command.short_text(),
         None => format!("entry {index}"),
@@ -248,13 +259,13 @@ fn entry_text(server: &Raft, index: u32) -> String {
 }
 
 /// Number of members in this set, and of all members. During a change of membership the new group counts.
-fn count_members(server: &Raft, processes: u16, is_in: impl Fn(ProcessId) -> bool) -> (usize, u16) {
-    let group = if server.has_fixed_members() { Group::first(processes) } else { server.members.new };
-    (group.servers().filter(|server| is_in(*server)).count(), group.size())
+fn count_members(server: &Raft, process_count: u16, is_counted: impl Fn(ProcessId) -> bool) -> (usize, u16) {
+    let group = if server.has_fixed_members() { Group::first(process_count) } else { server.members.new };
+    (group.servers().filter(|server| is_counted(*server)).count(), group.size())
 }
 
 /// Number of members known to have the entry at `index`, and of all members.
-fn count_copies(leader: &Raft, index: u32, processes: u16) -> (usize, u16) {
-    let has = |server: ProcessId| leader.match_index.get(server.index()).is_some_and(|matched| *matched >= index);
-    count_members(leader, processes, has)
+fn count_copies(leader: &Raft, index: u32, process_count: u16) -> (usize, u16) {
+    let has_entry = |server: ProcessId| leader.match_index.get(server.index()).is_some_and(|matched| *matched >= index);
+    count_members(leader, process_count, has_entry)
 }

@@ -23,19 +23,19 @@ impl Appearance for TwoGenerals {
     /// One cell for each message received: each adds one level of “knows that”.
     fn holdings(&self, _: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
         let cells = self.got.iter().map(|number| HeldCell::new("", number)).collect();
-        let words = self.decision.map_or("", |decision| match decision {
+        let label = self.decision.map_or("", |decision| match decision {
             Decision::Attack => "attacks",
             Decision::Hold => "does not attack",
         });
-        Some(Holdings { cells, label: words.to_owned(), settled: true, ..Holdings::default() })
+        Some(Holdings { cells, label: label.to_owned(), settled: true, ..Holdings::default() })
     }
 
     fn summary(&self, _: u16) -> ProcessSummary {
         let mut summary = ProcessSummary::default();
         if let Some(plan) = self.plan {
             let knowledge_depth = self.got.last().copied().unwrap_or(1);
-            let of = knowledge_depth as u16;
-            summary.pips.push(QuorumProgress { label: "deep".to_owned(), have: of, of, enough: 0 });
+            let depth = knowledge_depth as u16;
+            summary.pips.push(QuorumProgress { label: "deep".to_owned(), have: depth, of: depth, enough: 0 });
             summary.notes.push(("knows", Value::text(knowledge_text(knowledge_depth))));
             summary.notes.push(("attack at", plan.into()));
         }

@@ -130,16 +130,16 @@ impl Algorithm for TwoGenerals {
     }
 
     fn idle_variant(id: &str, settings: &PlanSettings<'_>) -> Option<&'static str> {
-        let one = id == "one-is-enough" && settings.number("length") == 1;
-        one.then_some("with one message, whoever knows of the plan has every message")
+        let is_idle = id == "one-is-enough" && settings.number("length") == 1;
+        is_idle.then_some("with one message, whoever knows of the plan has every message")
     }
 
     fn properties() -> &'static [Property<Self>] {
         properties::all()
     }
 
-    fn observe(proposed: &mut bool, _: ProcessId, _: &Self, indication: &Indication) {
-        *proposed |= matches!(indication, Indication::Proposed(_));
+    fn observe(was_proposed: &mut bool, _: ProcessId, _: &Self, indication: &Indication) {
+        *was_proposed |= matches!(indication, Indication::Proposed(_));
     }
 }
 

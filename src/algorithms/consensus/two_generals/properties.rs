@@ -49,10 +49,9 @@ fn validity(view: &Global<'_>) -> Option<Violation> {
 }
 
 fn non_triviality(view: &Global<'_>) -> Option<Violation> {
-    let everything_came =
-        view.live().count() == 2 && view.live().all(|(_, it)| it.first_missing(view.options()).is_none());
+    let all_arrived = view.live().count() == 2 && view.live().all(|(_, it)| it.first_missing(view.options()).is_none());
     let (id, _) = view.live().find(|(_, general)| general.decision == Some(Decision::Hold))?;
-    (*view.ghost() && everything_came).then(|| Violation {
+    (*view.ghost() && all_arrived).then(|| Violation {
         process: Some(id),
         variable: "decision",
         sentence: format!("{id} holds, although an attack was proposed and no message is missing"),

@@ -31,12 +31,12 @@ impl Appearance for ViewstampedReplication {
         (replica.status != Status::Recovering).then_some(Badge { letter: 'V', number: replica.view })
     }
 
-    fn holdings(&self, own: &LocalEnv, _: &Options) -> Option<Holdings> {
-        let summary = self.summary(own.process_count);
+    fn holdings(&self, env: &LocalEnv, _: &Options) -> Option<Holdings> {
+        let summary = self.summary(env.process_count);
         Some(match self {
             Self::Replica(Replica { status: Status::Normal, view, log, .. }) if summary.pips.is_empty() => {
-                let empty = if log.is_empty() { "none, " } else { "" };
-                Holdings { label: format!("{empty}in view {view}"), ..Holdings::from_summary(&summary) }
+                let prefix = if log.is_empty() { "none, " } else { "" };
+                Holdings { label: format!("{prefix}in view {view}"), ..Holdings::from_summary(&summary) }
             }
             _ => Holdings::from_summary(&summary),
         })
@@ -47,7 +47,7 @@ impl Appearance for ViewstampedReplication {
         let replica = match self {
             Self::Replica(replica) => replica,
             Self::Client { client, .. } => {
-                summary.notes.extend(client.open.map(|what| ("wants to", Value::text(what.text()))));
+                summary.notes.extend(client.open.map(|request| ("wants to", Value::text(request.text()))));
                 return summary;
             }
         };
@@ -93,7 +93,7 @@ impl Variables for ViewstampedReplication {
         match self {
             Self::Replica(replica) => replica.variables(),
             Self::Client { client, view } => vec![
-                Variable::volatile("operation", client.open.map(|what| what.text()).to_value()),
+                Variable::volatile("operation", client.open.map(|request| request.text()).to_value()),
                 Variable::durable("number", client.number),
                 Variable::volatile("view", *view),
             ],

@@ -160,15 +160,15 @@ impl Algorithm for ViewstampedReplication {
         }
     }
 
-    fn on_request(&mut self, what: Request, ctx: &mut Ctx<'_>) {
+    fn on_request(&mut self, request: Request, ctx: &mut Ctx<'_>) {
         let Self::Client { client, view } = self else { return ctx.ignore(NOT_A_CLIENT) };
         if client.open.is_some() {
             return ctx.ignore(BUSY);
         }
         ctx.step("ask");
-        client.begin(what);
-        ctx.store_and_indicate(Stable(client.number), [Indication::Begins(what)]);
-        let command = Command { client: ctx.me(), number: client.number, what };
+        client.begin(request);
+        ctx.store_and_indicate(Stable(client.number), [Indication::Begins(request)]);
+        let command = Command { client: ctx.me(), number: client.number, what: request };
         ctx.send(ctx.options().group.primary(*view), Message::Request(command));
         ctx.set_timer(Timer::RetryDue, ctx.options().retry);
     }
@@ -196,15 +196,15 @@ impl Algorithm for ViewstampedReplication {
 
 fn upon_reply(client: &mut Client, latest_view: &mut u32, message: &Message, ctx: &mut Ctx<'_>) {
     let &Message::Reply { view, answer } = message else { return ctx.ignore(WRONG_ROLE) };
-    let Some(what) = client.end(answer) else { return ctx.ignore("it does not wait for that answer") };
+    let Some(request) = client.end(answer) else { return ctx.ignore("it does not wait for that answer") };
     ctx.step("end");
     *latest_view = view.max(*latest_view);
     ctx.cancel_timer(Timer::RetryDue);
-    ctx.indicate(if what == Request::Read { Indication::Returns(answer) } else { Indication::Written(answer) });
+    ctx.indicate(if request == Request::Read { Indication::Returns(answer) } else { Indication::Written(answer) });
 }
 
 /// Sends to all replicas but the sender.
 fn send_to_replicas(message: &Message, ctx: &mut Ctx<'_>) {
-    let ReplicaGroup(replicas) = ctx.options().group;
-    ctx.send_all(ctx.others().filter(|process| process.0 < replicas), message);
+    let ReplicaGroup(replica_count) = ctx.options().group;
+    ctx.send_all(ctx.others().filter(|process| process.0 < replica_count), message);
 }

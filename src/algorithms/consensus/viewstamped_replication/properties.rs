@@ -6,7 +6,7 @@ use crate::algorithms::replication::{client::AtomicityMonitor, words::command_te
 /// What the observer remembers of clients and of executed operations, whoever has crashed since.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Ghost {
-    order: AtomicityMonitor,
+    atomicity: AtomicityMonitor,
     /// The command that was first executed at each op-number, and in which view.
     committed: Vec<(Command, u32)>,
     /// The first replica that executed another one, and the op-number.
@@ -18,9 +18,9 @@ pub struct Ghost {
 impl Ghost {
     pub(super) fn observe(&mut self, process: ProcessId, indication: &Indication) {
         match *indication {
-            Indication::Begins(_) => self.order.begin(process),
-            Indication::Returns(answer) => self.order.end(process, answer, false),
-            Indication::Written(answer) => self.order.end(process, answer, true),
+            Indication::Begins(_) => self.atomicity.begin(process),
+            Indication::Returns(answer) => self.atomicity.end(process, answer, false),
+            Indication::Written(answer) => self.atomicity.end(process, answer, true),
             Indication::Executes { view, op, command } => match self.committed.get(op as usize - 1) {
                 Some((first, _)) if *first == command => {}
                 Some(_) => _ = self.conflict.get_or_insert((process, op)),
@@ -48,7 +48,7 @@ pub fn all() -> &'static [Property<ViewstampedReplication>] {
             Property::<ViewstampedReplication>::always(
                 "atomicity",
                 "Clients see one variable: each operation has a place in one order, after all that ended before it began.",
-                |global| global.ghost().order.violation(),
+                |global| global.ghost().atomicity.violation(),
             ).with_label("as if there were only one copy"),
             Property::eventually("every operation ends", "Each client gets an answer, as long as a majority of the replicas is up and not recovering.", every_operation_ends)
                 .with_label("everybody gets an answer"),
@@ -93,18 +93,23 @@ fn at_most_once(global: &Global<'_>) -> Option<Violation> {
 }
 
 fn every_operation_ends(global: &Global<'_>) -> LivenessProgress {
-    let asks = |process: &_| matches!(process, ViewstampedReplication::Client { client, .. } if client.open.is_some());
-    progress(global, global.live().find(|(_, process)| asks(process)).map(|(id, _)| id), "waits for an answer")
+    let is_waiting =
+        |process: &_| matches!(process, ViewstampedReplication::Client { client, .. } if client.open.is_some());
+    liveness_progress(
+        global,
+        global.live().find(|(_, process)| is_waiting(process)).map(|(id, _)| id),
+        "waits for an answer",
+    )
 }
 
 fn replicas_catch_up(global: &Global<'_>) -> LivenessProgress {
-    let committed = global.ghost().committed.len() as u32;
+    let committed_count = global.ghost().committed.len() as u32;
     let behind =
-        live_replicas(global).find(|replica| replica.status == Status::Recovering || replica.commit < committed);
-    progress(global, behind.map(|replica| replica.me), "is behind")
+        live_replicas(global).find(|replica| replica.status == Status::Recovering || replica.commit < committed_count);
+    liveness_progress(global, behind.map(|replica| replica.me), "is behind")
 }
 
-fn progress(global: &Global<'_>, waiting: Option<ProcessId>, reason: &str) -> LivenessProgress {
+fn liveness_progress(global: &Global<'_>, waiting: Option<ProcessId>, reason: &str) -> LivenessProgress {
     let Some(id) = waiting else { return LivenessProgress::Reached };
     if live_replicas(global).filter(|replica| replica.status != Status::Recovering).count()
         < global.options().group.majority()

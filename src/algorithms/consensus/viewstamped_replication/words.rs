@@ -3,10 +3,10 @@
 use super::*;
 use crate::algorithms::{replication::words::command_text, words::timer_duration};
 
-type Told<'a> = StepView<'a, ViewstampedReplication>;
+type VrStep<'a> = StepView<'a, ViewstampedReplication>;
 
 /// Sentence for a step; `None` where the generic sentence is enough.
-pub fn tell(step: &Told<'_>) -> Option<String> {
+pub fn tell(step: &VrStep<'_>) -> Option<String> {
     let me = step.me;
     if matches!(step.cause, StepCause::Start) {
         return Some("All begin in view 0, whose primary is A. No replica has a disk.".to_owned());
@@ -20,7 +20,7 @@ pub fn tell(step: &Told<'_>) -> Option<String> {
             _ => format!("{me} is back and has forgotten everything, but here it takes part at once."),
         });
     };
-    let (view, waited) = (after.view, timer_duration(step));
+    let (view, timeout) = (after.view, timer_duration(step));
     Some(match step.cause {
         StepCause::Timer { timer, is_early: early, .. } => match timer {
             Timer::PrimarySilent if before.status == Status::ViewChange => {
@@ -29,7 +29,7 @@ pub fn tell(step: &Told<'_>) -> Option<String> {
             Timer::PrimarySilent if early => {
                 format!("{me} loses patience with {}: it calls for view {view}.", before.primary())
             }
-            Timer::PrimarySilent => format!("No word from the primary for {waited}: {me} calls for view {view}."),
+            Timer::PrimarySilent => format!("No word from the primary for {timeout}: {me} calls for view {view}."),
             Timer::HeartbeatDue if after.commit < after.log.len() => {
                 format!("Operation {} still lacks a majority: {me} sends it again.", after.log.len())
             }
@@ -46,11 +46,15 @@ pub fn tell(step: &Told<'_>) -> Option<String> {
     })
 }
 
-fn tell_client(step: &Told<'_>) -> Option<String> {
+fn tell_client(step: &VrStep<'_>) -> Option<String> {
     let me = step.me;
     Some(match (&step.cause, step.indications().next()) {
-        (StepCause::Request(what), _) => {
-            format!("{me} wants to {}: it asks {}, the primary as far as it knows.", what.text(), step.sent().next()?.0)
+        (StepCause::Request(request), _) => {
+            format!(
+                "{me} wants to {}: it asks {}, the primary as far as it knows.",
+                request.text(),
+                step.sent().next()?.0
+            )
         }
         (StepCause::Timer { .. }, _) => {
             format!("{me} has no answer, and the primary may have changed: it asks all replicas.")
@@ -68,7 +72,7 @@ fn tell_client(step: &Told<'_>) -> Option<String> {
 
 fn tell_ignored(after: &Replica, from: ProcessId, message: &Message, reason: &str) -> String {
     let (me, view) = (after.me, after.view);
-    let because = match (reason, message) {
+    let explanation = match (reason, message) {
         (RECOVERING, _) => format!("{me} does not know yet what it has forgotten"),
         (OLD_VIEW, _) => format!("{me} has gone on to view {view}"),
         (VIEW_STARTED, _) => format!("{me} works in view {view} already"),
@@ -80,18 +84,18 @@ fn tell_ignored(after: &Replica, from: ProcessId, message: &Message, reason: &st
         (_, Message::RecoveryResponse { .. }) => format!("That recovery of {me} is over"),
         _ => format!("{me}’s log has changed since it asked"),
     };
-    format!("{because}: {from}’s message changes nothing.")
+    format!("{explanation}: {from}’s message changes nothing.")
 }
 
 fn tell_message(
-    step: &Told<'_>,
+    step: &VrStep<'_>,
     before: &Replica,
     after: &Replica,
     from: ProcessId,
     message: &Message,
 ) -> Option<String> {
-    let (me, total, need, primary) = (after.me, after.group.0, after.group.majority(), after.primary());
-    let (view, heard) = (message.view().unwrap_or(after.view), after.heard.len());
+    let (me, replica_count, majority, primary) = (after.me, after.group.0, after.group.majority(), after.primary());
+    let (view, sender_count) = (message.view().unwrap_or(after.view), after.heard.len());
     Some(match message {
         _ if step.ran_line("hear") && !step.ran_line("recover") && !after.heard.contains(&from) => {
             match step.ran_line("leave view") {
@@ -128,12 +132,12 @@ fn tell_message(
         }
         Message::PrepareOk { .. } if step.ran_line("commit") => {
             format!(
-                "{need} of {total} have operation {}, a majority: {me} commits it, and answers the client.",
+                "{majority} of {replica_count} have operation {}, a majority: {me} commits it, and answers the client.",
                 after.commit
             )
         }
         Message::PrepareOk { op, .. } => {
-            format!("{from} has operation {op} too: {me} waits until {need} of {total} have it.")
+            format!("{from} has operation {op} too: {me} waits until {majority} of {replica_count} have it.")
         }
         Message::Commit { commit, .. } if after.commit > before.commit => {
             format!("{from} says that operation {commit} is committed: {me} executes it too.")
@@ -141,20 +145,24 @@ fn tell_message(
         Message::Commit { .. } => format!("{me} hears that {from} is up, and so stays in view {view}."),
         Message::StartViewChange { .. } => match (step.ran_line("send log"), primary == me) {
             (true, true) => {
-                format!("{heard} of {total} want view {view}, in which it is {me}’s turn: {me} waits for their logs.")
+                format!(
+                    "{sender_count} of {replica_count} want view {view}, in which it is {me}’s turn: {me} waits for their logs."
+                )
             }
             (true, false) => format!(
-                "{heard} of {total} want view {view}, a majority: {me} sends its log to {primary}, whose turn it is."
+                "{sender_count} of {replica_count} want view {view}, a majority: {me} sends its log to {primary}, whose turn it is."
             ),
-            (false, _) => format!("{from} wants view {view}, and so does {me}: it waits until {need} of {total} do."),
+            (false, _) => {
+                format!("{from} wants view {view}, and so does {me}: it waits until {majority} of {replica_count} do.")
+            }
         },
         Message::DoViewChange { state, .. } if step.ran_line("start view") => {
-            let own = before.state();
-            let states = before.states.iter().chain([(&from, state), (&me, &own)]);
+            let own_state = before.state();
+            let states = before.states.iter().chain([(&from, state), (&me, &own_state)]);
             let (owner, latest) = states.max_by_key(|(_, state)| (state.last_normal, state.log.len()))?;
             match latest.log == after.log {
                 true => format!(
-                    "{me} has {need} of {total} logs, and none is more recent than {owner}’s: with that it starts view {view}."
+                    "{me} has {majority} of {replica_count} logs, and none is more recent than {owner}’s: with that it starts view {view}."
                 ),
                 false => {
                     format!("{me} starts view {view} with the longest log, although {owner}’s is of a later view.")
@@ -162,7 +170,7 @@ fn tell_message(
             }
         }
         Message::DoViewChange { .. } => {
-            format!("{me} has {from}’s log: it needs {need} of {total} to miss nothing that is committed.")
+            format!("{me} has {from}’s log: it needs {majority} of {replica_count} to miss nothing that is committed.")
         }
         Message::StartView(_) => format!("{from} has started view {view}: {me} takes {from}’s log, and is its backup."),
         Message::GetState { after: skipped, .. } => {
@@ -177,8 +185,8 @@ fn tell_message(
             "The majority’s latest view is {}: {me} takes the log of its primary {primary}, and is a backup.",
             after.view
         ),
-        Message::RecoveryResponse { .. } if heard < need => {
-            format!("{from} may have missed a view change: {me} waits until {need} others have answered.")
+        Message::RecoveryResponse { .. } if sender_count < majority => {
+            format!("{from} may have missed a view change: {me} waits until {majority} others have answered.")
         }
         Message::RecoveryResponse { .. } => {
             format!(

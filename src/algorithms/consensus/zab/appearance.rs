@@ -30,11 +30,11 @@ impl Appearance for Zab {
         (self.stable.current_epoch > 0).then_some(Badge { letter: 'E', number: self.stable.current_epoch })
     }
 
-    fn holdings(&self, own: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
-        Some(Holdings::from_summary(&self.summary(own.process_count)))
+    fn holdings(&self, env: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
+        Some(Holdings::from_summary(&self.summary(env.process_count)))
     }
 
-    fn summary(&self, processes: u16) -> ProcessSummary {
+    fn summary(&self, process_count: u16) -> ProcessSummary {
         let cell = |(transaction, index): (&Transaction, u32)| LogCell {
             text: transaction.command.short(),
             tint: transaction.epoch,
@@ -45,23 +45,23 @@ impl Appearance for Zab {
         let progress = match &self.phase {
             // The count includes its own.
             Phase::Discovering { epoch: None, epochs, .. } => {
-                Some(("epochs", epochs.keys().copied().collect::<Vec<_>>(), processes / 2 + 1))
+                Some(("epochs", epochs.keys().copied().collect::<Vec<_>>(), process_count / 2 + 1))
             }
             Phase::Discovering { histories, .. } => {
-                Some(("histories", histories.keys().copied().collect(), processes / 2 + 1))
+                Some(("histories", histories.keys().copied().collect(), process_count / 2 + 1))
             }
             Phase::Leading { acked, .. } => {
-                let has_all = acked
+                let synced_followers = acked
                     .iter()
                     .filter(|(_, length)| **length == Some(self.history_len()))
                     .map(|(follower, _)| *follower);
-                Some(("followers in step", has_all.collect(), processes / 2))
+                Some(("followers in step", synced_followers.collect(), process_count / 2))
             }
             Phase::Looking | Phase::Following { .. } => None,
         };
         if let Some((label, quorum, enough)) = progress {
             let have = quorum.len() as u16;
-            summary.pips.push(QuorumProgress { label: label.to_owned(), have, of: processes, enough });
+            summary.pips.push(QuorumProgress { label: label.to_owned(), have, of: process_count, enough });
             summary.quorum = quorum;
         }
         summary.notes.extend(self.client.open.map(|request| ("client wants to", Value::text(request.text()))));

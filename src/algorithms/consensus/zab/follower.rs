@@ -13,7 +13,7 @@ impl Zab {
             }
         }
         self.phase = Phase::Looking;
-        self.wait_for_leader(ctx);
+        self.restart_leader_timer(ctx);
     }
 
     fn follow(&mut self, leader: ProcessId, ctx: &mut Ctx<'_>) {
@@ -48,8 +48,8 @@ impl Zab {
         ctx.step("agree");
         self.stable.accepted_epoch = (epoch, Some(from));
         self.store(ctx);
-        let Stable { current_epoch: current, history, .. } = self.stable.clone();
-        ctx.send(from, Message::AckEpoch { epoch, current, history });
+        let Stable { current_epoch, history, .. } = self.stable.clone();
+        ctx.send(from, Message::AckEpoch { epoch, current: current_epoch, history });
     }
 
     fn is_led_by(&self, process: ProcessId) -> bool {
@@ -74,7 +74,7 @@ impl Zab {
         }
         self.stable.history = history;
         self.store(ctx);
-        self.wait_for_leader(ctx);
+        self.restart_leader_timer(ctx);
         ctx.send(from, Message::AckLeader { epoch, length: self.history_len() });
     }
 
@@ -94,7 +94,7 @@ impl Zab {
         ctx.step("store");
         self.stable.history.push(transaction);
         self.store(ctx);
-        self.wait_for_leader(ctx);
+        self.restart_leader_timer(ctx);
         ctx.send(from, Message::Ack { epoch: transaction.epoch, length: index });
     }
 
@@ -102,7 +102,7 @@ impl Zab {
         if !self.is_synced_with(from) || epoch != self.stable.current_epoch {
             return ctx.ignore("it must take over the leader's history first");
         }
-        self.wait_for_leader(ctx);
+        self.restart_leader_timer(ctx);
         self.deliver(committed, ctx);
         self.submit_if_new(ctx);
     }
@@ -120,8 +120,8 @@ impl Zab {
             ctx.step("newer-epoch");
             return ctx.send(from, Message::FollowerEpoch { epoch: self.stable.accepted_epoch.0 });
         }
-        let is_of_epoch = epoch == self.stable.current_epoch;
-        if !self.is_synced_with(from) || !is_of_epoch || (length > self.history_len() && !ctx.options().skip_gap) {
+        let is_current_epoch = epoch == self.stable.current_epoch;
+        if !self.is_synced_with(from) || !is_current_epoch || (length > self.history_len() && !ctx.options().skip_gap) {
             ctx.step("rejoin");
             if epoch == self.stable.accepted_epoch.0 && self.stable.accepted_epoch.1 != Some(from) {
                 // Two wanted this epoch, and the other one has won a majority. So nobody else can.
@@ -131,7 +131,7 @@ impl Zab {
             return self.follow(from, ctx);
         }
         ctx.step("heard");
-        self.wait_for_leader(ctx);
+        self.restart_leader_timer(ctx);
         self.deliver(committed, ctx);
         if ctx.options().gives_up {
             ctx.send(from, Message::Ack { epoch, length: self.history_len() });

@@ -11,12 +11,12 @@ impl Zab {
         epochs.insert(ctx.me(), self.stable.accepted_epoch.0);
         self.phase = Phase::Discovering { epochs, epoch: None, histories: Map::new() };
         ctx.send_all(ctx.others(), &Message::Invite);
-        self.wait_for_leader(ctx);
+        self.restart_leader_timer(ctx);
     }
 
     /// Upon CEPOCH.
     pub(super) fn upon_follower_epoch(&mut self, from: ProcessId, their_epoch: u32, ctx: &mut Ctx<'_>) {
-        let current = self.stable.current_epoch;
+        let current_epoch = self.stable.current_epoch;
         match &mut self.phase {
             Phase::Discovering { epochs, epoch: None, histories } => {
                 ctx.step("count-epochs");
@@ -24,29 +24,29 @@ impl Zab {
                 if epochs.len() < usize::from(ctx.majority()) {
                     return;
                 }
-                let new = epochs.values().copied().max().unwrap_or(0) + 1;
+                let new_epoch = epochs.values().copied().max().unwrap_or(0) + 1;
                 let followers: Vec<ProcessId> = epochs.keys().copied().collect();
-                histories.insert(ctx.me(), (current, self.stable.history.clone()));
+                histories.insert(ctx.me(), (current_epoch, self.stable.history.clone()));
                 self.phase = Phase::Discovering {
                     epochs: std::mem::take(epochs),
-                    epoch: Some(new),
+                    epoch: Some(new_epoch),
                     histories: std::mem::take(histories),
                 };
-                self.stable.accepted_epoch = (new, Some(ctx.me()));
+                self.stable.accepted_epoch = (new_epoch, Some(ctx.me()));
                 self.store(ctx);
-                ctx.send_all(followers, &Message::NewEpoch { epoch: new });
+                ctx.send_all(followers, &Message::NewEpoch { epoch: new_epoch });
             }
             Phase::Discovering { epoch: Some(epoch), .. } => {
                 ctx.step("late-follower");
                 ctx.send(from, Message::NewEpoch { epoch: *epoch });
             }
-            Phase::Leading { .. } if their_epoch > current => {
+            Phase::Leading { .. } if their_epoch > current_epoch => {
                 ctx.step("step-down");
                 self.start_looking(ctx);
             }
             Phase::Leading { .. } => {
                 ctx.step("late-follower");
-                ctx.send(from, Message::NewEpoch { epoch: current });
+                ctx.send(from, Message::NewEpoch { epoch: current_epoch });
             }
             Phase::Looking | Phase::Following { .. } => ctx.ignore("it does not want to lead"),
         }
@@ -57,20 +57,20 @@ impl Zab {
         &mut self,
         from: ProcessId,
         their_epoch: u32,
-        current: u32,
+        current_epoch: u32,
         history: Vec<Transaction>,
         ctx: &mut Ctx<'_>,
     ) {
         match &mut self.phase {
             Phase::Discovering { epoch: Some(epoch), histories, .. } if *epoch == their_epoch => {
                 ctx.step("count-histories");
-                histories.insert(from, (current, history));
+                histories.insert(from, (current_epoch, history));
                 if histories.len() < usize::from(ctx.majority()) {
                     return;
                 }
                 let by_length = ctx.options().choose_by_length;
-                let recency = |(current, history): &(u32, Vec<Transaction>)| {
-                    (if by_length { 0 } else { *current }, history.len())
+                let recency = |(current_epoch, history): &(u32, Vec<Transaction>)| {
+                    (if by_length { 0 } else { *current_epoch }, history.len())
                 };
                 let newest = histories.values().max_by_key(|known| recency(known)).cloned().unwrap_or_default();
                 let followers: Vec<ProcessId> = histories.keys().copied().filter(|other| *other != ctx.me()).collect();
@@ -90,17 +90,17 @@ impl Zab {
         (self.stable.current_epoch, self.stable.history) = (epoch, history);
         self.store(ctx);
         let acked = followers.iter().map(|follower| (*follower, None)).collect();
-        self.phase = Phase::Leading { acked, established: false, heard: Added::default() };
+        self.phase = Phase::Leading { acked, established: false, heard_from: Added::default() };
         ctx.cancel_timer(Timer::LeaderDue);
         ctx.set_timer(Timer::HeartbeatDue, ctx.options().heartbeat);
         self.set_majority_timer(ctx);
         ctx.send_all(followers, &Message::NewLeader { epoch, history: self.stable.history.clone() });
     }
 
-    /// Upon ACK-LD, by which a follower `joins`, and ACK: what a majority has stored is committed.
-    pub(super) fn upon_ack(&mut self, from: ProcessId, epoch: u32, length: u32, joins: bool, ctx: &mut Ctx<'_>) {
-        let own = self.history_len();
-        let Phase::Leading { acked, established, heard } = &mut self.phase else {
+    /// Upon ACK-LD, by which a follower joins, and ACK: what a majority has stored is committed.
+    pub(super) fn upon_ack(&mut self, from: ProcessId, epoch: u32, length: u32, is_joining: bool, ctx: &mut Ctx<'_>) {
+        let own_length = self.history_len();
+        let Phase::Leading { acked, established, heard_from: heard } = &mut self.phase else {
             return ctx.ignore("it does not lead");
         };
         if epoch != self.stable.current_epoch {
@@ -111,30 +111,30 @@ impl Zab {
             heard.insert(from);
         }
         acked.insert(from, Some(length));
-        let mut lengths: Vec<u32> = acked.values().flatten().copied().chain([own]).collect();
+        let mut lengths: Vec<u32> = acked.values().flatten().copied().chain([own_length]).collect();
         lengths.sort_unstable_by(|one, other| other.cmp(one));
-        let stored = lengths.get(usize::from(ctx.majority()) - 1).copied();
+        let majority_length = lengths.get(usize::from(ctx.majority()) - 1).copied();
         // Before that, a majority must have the whole history, even if that is empty.
-        let has_majority = *established || stored.is_some_and(|stored| stored == own);
+        let has_majority = *established || majority_length.is_some_and(|majority_length| majority_length == own_length);
         if !has_majority {
             return;
         }
-        let begins = !std::mem::replace(established, true);
-        let committed = stored.unwrap_or(0).max(self.delivered);
-        if begins {
+        let is_newly_established = !std::mem::replace(established, true);
+        let committed = majority_length.unwrap_or(0).max(self.delivered);
+        if is_newly_established {
             ctx.step("establish");
             ctx.indicate(Indication::Leads(epoch));
         }
         let has_advanced = committed > self.delivered;
         self.deliver(committed, ctx);
-        if has_advanced || begins {
+        if has_advanced || is_newly_established {
             ctx.step("commit");
             let Phase::Leading { acked, .. } = &self.phase else { return };
             ctx.send_all(acked.keys().copied(), &Message::Commit { epoch, committed });
-        } else if joins {
+        } else if is_joining {
             ctx.send(from, Message::Commit { epoch, committed });
         }
-        if begins {
+        if is_newly_established {
             self.submit(ctx);
         }
     }
@@ -148,9 +148,9 @@ impl Zab {
 
     /// Leads no more if it has no majority: its followers may be needed elsewhere.
     pub(super) fn upon_majority_due(&mut self, ctx: &mut Ctx<'_>) {
-        let Phase::Leading { heard, .. } = &mut self.phase else { return ctx.ignore("it does not lead") };
-        let followers = std::mem::take(&mut heard.0).len();
-        if followers + 1 < usize::from(ctx.majority()) {
+        let Phase::Leading { heard_from: heard, .. } = &mut self.phase else { return ctx.ignore("it does not lead") };
+        let follower_count = std::mem::take(&mut heard.0).len();
+        if follower_count + 1 < usize::from(ctx.majority()) {
             ctx.step("give-up");
             return self.start_looking(ctx);
         }

@@ -78,7 +78,7 @@ pub enum Phase {
         /// A majority has the history, so that new changes may follow.
         established: bool,
         /// Followers that have answered since the leader last checked its majority.
-        heard: Added<Set<ProcessId>>,
+        heard_from: Added<Set<ProcessId>>,
     },
 }
 
@@ -94,11 +94,11 @@ pub struct Options {
     skip_gap: bool,
     epoch_first: bool,
     /// A leader that no majority answers any more gives up: not in documents of versions 1 and 2.
-    #[option(with = is_corrected)]
+    #[option(with = has_corrected_rules)]
     gives_up: bool,
 }
 
-fn is_corrected(settings: &PlanSettings<'_>) -> bool {
+fn has_corrected_rules(settings: &PlanSettings<'_>) -> bool {
     settings.rules_version() > 2
 }
 
@@ -129,7 +129,7 @@ impl Algorithm for Zab {
         if ctx.me() == A {
             process.invite(ctx);
         } else {
-            process.wait_for_leader(ctx);
+            process.restart_leader_timer(ctx);
         }
         process
     }
@@ -137,7 +137,7 @@ impl Algorithm for Zab {
     fn on_recover(stable: Stable, ctx: &mut Ctx<'_>) -> Self {
         ctx.step("recover");
         let process = Zab::new(stable);
-        process.wait_for_leader(ctx);
+        process.restart_leader_timer(ctx);
         process
     }
 
@@ -205,7 +205,7 @@ impl Zab {
         self.stable.history.len() as u32
     }
 
-    fn wait_for_leader(&self, ctx: &mut Ctx<'_>) {
+    fn restart_leader_timer(&self, ctx: &mut Ctx<'_>) {
         let wait = ctx.options().timeout + ctx.random_below(ctx.options().spread + 1);
         ctx.set_timer(Timer::LeaderDue, wait);
     }
@@ -222,13 +222,13 @@ impl Zab {
     }
 
     /// Delivers the history up to this index, and executes it.
-    fn deliver(&mut self, until: u32, ctx: &mut Ctx<'_>) {
-        while self.delivered < until.min(self.history_len()) {
+    fn deliver(&mut self, last_index: u32, ctx: &mut Ctx<'_>) {
+        while self.delivered < last_index.min(self.history_len()) {
             ctx.step("deliver");
             let transaction = self.stable.history[self.delivered as usize];
             self.delivered += 1;
-            let leads = Unhashed(matches!(self.phase, Phase::Leading { .. }));
-            ctx.indicate(Indication::Delivered { place: self.delivered, transaction, leads });
+            let is_leader = Unhashed(matches!(self.phase, Phase::Leading { .. }));
+            ctx.indicate(Indication::Delivered { place: self.delivered, transaction, leads: is_leader });
             if transaction.command.client != ctx.me() {
                 continue;
             }

@@ -21,9 +21,9 @@ impl Ghost {
             Indication::Begins(_) => self.clients.begin(process),
             Indication::Returns(answer) => self.clients.end(process, answer, false),
             Indication::Written(answer) => self.clients.end(process, answer, true),
-            Indication::Delivered { place, transaction, .. } => match self.delivered.get(place as usize - 1) {
+            Indication::Delivered { place: index, transaction, .. } => match self.delivered.get(index as usize - 1) {
                 None => self.delivered.push(transaction),
-                Some(first) if *first != transaction => _ = self.conflict.get_or_insert((process, place)),
+                Some(first) if *first != transaction => _ = self.conflict.get_or_insert((process, index)),
                 Some(_) => {}
             },
             Indication::Leads(_) => {}
@@ -31,7 +31,7 @@ impl Ghost {
     }
 }
 
-const fn safety(
+const fn safety_property(
     name: &'static str,
     promise: &'static str,
     check: fn(&Global<'_>) -> Option<Violation>,
@@ -42,13 +42,13 @@ const fn safety(
 pub fn all() -> &'static [Property<Zab>] {
     const {
         &[
-            safety("uniform total order", "All processes deliver the same changes in the same order.", total_order).with_label("the same order for all"),
-            safety(
+            safety_property("uniform total order", "All processes deliver the same changes in the same order.", total_order).with_label("the same order for all"),
+            safety_property(
                 "primary order",
                 "The changes of a leader are delivered in its order and without a gap, and those of later leaders after them.",
                 primary_order,
             ).with_label("each change follows the last one"),
-            safety(
+            safety_property(
                 "atomicity",
                 "Clients see one variable: each operation has a place in one order, after all that ended before it began.",
                 |view| view.ghost().clients.violation(),
@@ -69,8 +69,8 @@ const MAX_ATTEMPTS: u64 = 12;
 type Global<'a> = GlobalState<'a, Zab>;
 
 fn total_order(view: &Global<'_>) -> Option<Violation> {
-    let (id, place) = view.ghost().conflict?;
-    let sentence = format!("{id} delivers something else at place {place} than somebody before");
+    let (id, index) = view.ghost().conflict?;
+    let sentence = format!("{id} delivers something else at place {index} than somebody before");
     Some(Violation { process: Some(id), variable: "history", sentence })
 }
 
@@ -79,8 +79,9 @@ fn primary_order(view: &Global<'_>) -> Option<Violation> {
         true => next.counter == before.counter + 1,
         false => next.epoch > before.epoch && next.counter == 1,
     };
-    let wrong = view.ghost().delivered.windows(2).find(|pair| !follows(&pair[0], &pair[1]))?;
-    let (before, next) = (super::messages::transaction_text(&wrong[0]), super::messages::transaction_text(&wrong[1]));
+    let bad_pair = view.ghost().delivered.windows(2).find(|pair| !follows(&pair[0], &pair[1]))?;
+    let (before, next) =
+        (super::messages::transaction_text(&bad_pair[0]), super::messages::transaction_text(&bad_pair[1]));
     let sentence = format!("{next} is delivered right after {before}");
     Some(Violation { process: None, variable: "history", sentence })
 }

@@ -18,13 +18,13 @@ pub fn tell(step: &StepView<'_, Zab>) -> Option<String> {
             format!("{me} is back with its history, which was on its disk: {me} waits for a leader.")
         }
         StepCause::Request(request) if step.ran_line("ask") => {
-            let wants = format!("{me}’s client wants to {}", request.text());
+            let request_text = format!("{me}’s client wants to {}", request.text());
             match leader {
                 _ if step.ran_line("propose") => {
-                    format!("{wants}: {me} leads, stores this change and sends it to all.")
+                    format!("{request_text}: {me} leads, stores this change and sends it to all.")
                 }
-                Some(leader) => format!("{wants}: {me} sends this to the leader, {leader}."),
-                None => format!("{wants}, but {me} knows no leader yet: the client waits."),
+                Some(leader) => format!("{request_text}: {me} sends this to the leader, {leader}."),
+                None => format!("{request_text}, but {me} knows no leader yet: the client waits."),
             }
         }
         StepCause::Start if step.ran_line("invite") => {
@@ -34,8 +34,8 @@ pub fn tell(step: &StepView<'_, Zab>) -> Option<String> {
             format!("{me} waits no longer: {me} wants to lead and asks who will follow.")
         }
         StepCause::Timer { .. } if step.ran_line("invite") => {
-            let time = timer_duration(step);
-            format!("No word from a leader for {time}: {me} wants to lead and asks who will follow.")
+            let timeout = timer_duration(step);
+            format!("No word from a leader for {timeout}: {me} wants to lead and asks who will follow.")
         }
         StepCause::Timer { timer: Timer::HeartbeatDue, .. } if step.ran_line("ping") => {
             format!("The next sign is due: {me} tells all that {me} leads.")
@@ -62,7 +62,7 @@ pub fn tell(step: &StepView<'_, Zab>) -> Option<String> {
 
 /// Sentence for a message at a process that leads, or wants to.
 fn tell_leader(step: &StepView<'_, Zab>, from: ProcessId, before: &Zab, message: &Message) -> Option<String> {
-    let (me, after, count) = (step.me, step.after, step.process_count);
+    let (me, after, process_count) = (step.me, step.after, step.process_count);
     let epoch = after.stable.accepted_epoch.0.max(after.stable.current_epoch);
     // Number of processes that have stored the history up to this index, the leader included.
     let count_copies = |index: u32| match &after.phase {
@@ -71,14 +71,14 @@ fn tell_leader(step: &StepView<'_, Zab>, from: ProcessId, before: &Zab, message:
     };
     Some(match message {
         Message::AckLeader { .. } | Message::Ack { .. } if step.ran_line("establish") => {
-            let have = count_copies(before.history_len());
-            format!("{have} of {count} have the same history, a majority: {me} leads epoch {epoch}.")
+            let reply_count = count_copies(before.history_len());
+            format!("{reply_count} of {process_count} have the same history, a majority: {me} leads epoch {epoch}.")
         }
         Message::AckLeader { .. } | Message::Ack { .. } if step.ran_line("deliver") => {
             let index = after.delivered;
             let command = command_text(&after.stable.history.get(index as usize - 1)?.command);
             format!(
-                "{} of {count} have stored the change, a majority: {me} carries out {command}.",
+                "{} of {process_count} have stored the change, a majority: {me} carries out {command}.",
                 count_copies(index)
             )
         }
@@ -90,33 +90,38 @@ fn tell_leader(step: &StepView<'_, Zab>, from: ProcessId, before: &Zab, message:
         }
         Message::Ack { length, .. } if step.ran_line("ack") => match *length <= before.delivered {
             true => format!("{from} has stored the change too: {me} has carried it out already."),
-            false => format!("{from} has stored the change: that makes {} of {count}.", count_copies(*length)),
+            false => format!("{from} has stored the change: that makes {} of {process_count}.", count_copies(*length)),
         },
         Message::AckEpoch { current, history, .. } if step.ran_line("count-histories") => {
             let Phase::Discovering { histories, .. } = &before.phase else { return None };
-            let have = histories.len() + usize::from(!histories.contains_key(&from));
+            let reply_count = histories.len() + usize::from(!histories.contains_key(&from));
             let others = histories.values().map(|(current, history)| (*current, history.len()));
             let newest = others.chain([(*current, history.len())]).max()?;
             match step.ran_line("synchronise") {
                 true if after.history_len() as usize == newest.1 => {
                     format!(
-                        "{me} has {have} of {count} histories, a majority: {me} takes the newest and sends it to all."
+                        "{me} has {reply_count} of {process_count} histories, a majority: {me} takes the newest and sends it to all."
                     )
                 }
                 true => {
-                    format!("{me} has {have} of {count} histories: {me} takes the longest, even if another is newer.")
+                    format!(
+                        "{me} has {reply_count} of {process_count} histories: {me} takes the longest, even if another is newer."
+                    )
                 }
-                false => format!("{from} has sent its history: {me} has {have} of {count}."),
+                false => format!("{from} has sent its history: {me} has {reply_count} of {process_count}."),
             }
         }
         _ if step.ran_line("synchronise") => format!("{from} comes late: {me} sends {from} its history too."),
         _ if step.ran_line("count-epochs") => {
-            let Phase::Discovering { epochs, epoch: new, .. } = &after.phase else { return None };
-            match new {
-                Some(new) => {
-                    format!("{} of {count} follow {me}, a majority: {me} opens the new epoch {new}.", epochs.len())
+            let Phase::Discovering { epochs, epoch: new_epoch, .. } = &after.phase else { return None };
+            match new_epoch {
+                Some(new_epoch) => {
+                    format!(
+                        "{} of {process_count} follow {me}, a majority: {me} opens the new epoch {new_epoch}.",
+                        epochs.len()
+                    )
                 }
-                None => format!("{from} will follow {me}: that makes {} of {count}.", epochs.len()),
+                None => format!("{from} will follow {me}: that makes {} of {process_count}.", epochs.len()),
             }
         }
         _ if step.ran_line("late-follower") => format!("{from} comes late: {me} tells {from} too which epoch begins."),

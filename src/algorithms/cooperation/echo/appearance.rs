@@ -24,9 +24,9 @@ impl Appearance for Echo {
 
     /// The network, and in it the tree of the wave that the process which acted last shows.
     fn shape(view: &GlobalState<'_, Self>) -> Option<Shape> {
-        let acted = view.touched().and_then(|(_, state)| state.shown_wave());
-        let started = acted.or_else(|| view.live().find_map(|(_, state)| state.shown_wave()));
-        let root = started.map_or(ProcessId(0), |(initiator, _)| *initiator);
+        let touched_wave = view.touched().and_then(|(_, state)| state.shown_wave());
+        let chosen_wave = touched_wave.or_else(|| view.live().find_map(|(_, state)| state.shown_wave()));
+        let root = chosen_wave.map_or(ProcessId(0), |(initiator, _)| *initiator);
         let wave = |process| view.process(process).and_then(|state: &Self| state.waves.get(&root));
         let is_parent = |child, parent| wave(child).is_some_and(|wave: &Wave| wave.parent == Some(parent));
         let graph = view.options().graph.iter().zip(ProcessId::all(view.count()));

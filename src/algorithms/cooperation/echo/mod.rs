@@ -111,7 +111,7 @@ impl Algorithm for Echo {
         }
         ctx.step("start");
         ctx.indicate(Indication::Started);
-        self.tell_neighbours(ctx.me(), None, ctx);
+        self.spread_wave(ctx.me(), None, ctx);
         self.answer_if_complete(ctx.me(), ctx);
     }
 
@@ -133,7 +133,7 @@ impl Algorithm for Echo {
 }
 
 impl Echo {
-    fn tell_neighbours(&mut self, initiator: ProcessId, parent: Option<ProcessId>, ctx: &mut Ctx<'_>) {
+    fn spread_wave(&mut self, initiator: ProcessId, parent: Option<ProcessId>, ctx: &mut Ctx<'_>) {
         let neighbours = &ctx.options().graph[ctx.me().index()];
         let missing = neighbours.iter().copied().collect();
         self.waves.insert(initiator, Wave { parent, missing, total: 1, is_over: false });
@@ -149,7 +149,7 @@ impl Echo {
         if is_new {
             ctx.step("join");
             ctx.indicate(Indication::Joined { initiator, from });
-            self.tell_neighbours(initiator, Some(from), ctx);
+            self.spread_wave(initiator, Some(from), ctx);
         }
         let Some(wave) = self.waves.get_mut(&initiator) else { return };
         ctx.step("hear");
@@ -162,9 +162,9 @@ impl Echo {
 
     fn answer_if_complete(&mut self, initiator: ProcessId, ctx: &mut Ctx<'_>) {
         let Some(wave) = self.waves.get_mut(&initiator) else { return };
-        let neighbours = ctx.options().graph[ctx.me().index()].len();
-        let first = ctx.options().first_echo && wave.parent.is_none() && wave.missing.len() < neighbours;
-        if !wave.missing.is_empty() && !first {
+        let neighbour_count = ctx.options().graph[ctx.me().index()].len();
+        let decides_early = ctx.options().first_echo && wave.parent.is_none() && wave.missing.len() < neighbour_count;
+        if !wave.missing.is_empty() && !decides_early {
             return;
         }
         wave.is_over = true;

@@ -57,12 +57,12 @@ fn all_have_heard(view: &Global<'_>) -> Option<Violation> {
 /// Everybody to whom links lead from this process.
 fn reachable_from(graph: &[Vec<ProcessId>], from: ProcessId) -> Vec<ProcessId> {
     let mut found = vec![from];
-    let mut next = 0;
-    while let Some(&process) = found.get(next) {
+    let mut next_index = 0;
+    while let Some(&process) = found.get(next_index) {
         let unseen = graph[process.index()].iter().filter(|neighbour| !found.contains(neighbour));
         let unseen: Vec<ProcessId> = unseen.copied().collect();
         found.extend(unseen);
-        next += 1;
+        next_index += 1;
     }
     found
 }
@@ -71,11 +71,11 @@ fn parents_form_tree(view: &Global<'_>) -> Option<Violation> {
     let (id, process) = view.touched()?;
     let parent = |initiator: &ProcessId, process: ProcessId| view.process(process)?.waves.get(initiator)?.parent;
     let has_broken_tree = |(initiator, _): &(&ProcessId, &Wave)| {
-        let mut at = id;
+        let mut current = id;
         for _ in 0..view.count() {
-            match parent(initiator, at) {
-                Some(above) => at = above,
-                None => return at != **initiator && view.is_up(at),
+            match parent(initiator, current) {
+                Some(ancestor) => current = ancestor,
+                None => return current != **initiator && view.is_up(current),
             }
         }
         true

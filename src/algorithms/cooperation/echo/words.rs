@@ -6,12 +6,14 @@ use crate::algorithms::words::neighbour_names;
 /// Sentence for a step; `None` where the generic sentence is enough.
 pub fn tell(step: &StepView<'_, Echo>) -> Option<String> {
     let (me, after) = (step.me, step.after);
-    let told: Vec<ProcessId> = step.sent().map(|(to, _)| to).collect();
-    let others = neighbour_names(&told);
-    let each = if told.len() == 1 { others.clone() } else { "each".to_owned() };
+    let receivers: Vec<ProcessId> = step.sent().map(|(to, _)| to).collect();
+    let receiver_names = neighbour_names(&receivers);
+    let awaited_text = if receivers.len() == 1 { receiver_names.clone() } else { "each".to_owned() };
     let (from, i) = match &step.cause {
         StepCause::Request(Request::Start) if step.ignore_reason().is_none() => {
-            return Some(format!("{me} starts a wave: {me} tells {others}, and waits to hear from {each}."));
+            return Some(format!(
+                "{me} starts a wave: {me} tells {receiver_names}, and waits to hear from {awaited_text}."
+            ));
         }
         StepCause::Message { from, message: Message::Wave { initiator } | Message::Echo { initiator, .. } } => {
             (*from, *initiator)
@@ -22,7 +24,7 @@ pub fn tell(step: &StepView<'_, Echo>) -> Option<String> {
         return Some(format!("{me} has decided already: what comes from {from} changes nothing."));
     }
     let wave = after.waves.get(&i)?;
-    let (missing, total, several) = (neighbour_names(&wave.missing), wave.total, after.waves.len() > 1);
+    let (missing, total, has_several_waves) = (neighbour_names(&wave.missing), wave.total, after.waves.len() > 1);
     Some(match wave.parent {
         None if step.ran_line("decide") && !wave.missing.is_empty() => {
             format!("{from} has answered, and that is enough here: {me} decides without {missing}.")
@@ -34,24 +36,28 @@ pub fn tell(step: &StepView<'_, Echo>) -> Option<String> {
             format!("{me} hears of {i}’s wave, and has no other neighbour: {me} answers {parent} at once.")
         }
         Some(parent) if step.ran_line("echo") => match total {
-            _ if several => format!("In {i}’s wave {me} has heard from all its neighbours: {me} answers {parent}."),
+            _ if has_several_waves => {
+                format!("In {i}’s wave {me} has heard from all its neighbours: {me} answers {parent}.")
+            }
             1 => format!("{me} has heard from all its neighbours: {me} answers {parent}, which told {me} first."),
             _ => format!("{me} has heard from all its neighbours: {me} answers {parent}, for {total} processes."),
         },
         _ if step.ran_line("join") => match wave.missing.contains(&from) {
-            true if told.is_empty() => {
+            true if receivers.is_empty() => {
                 format!("{me} hears of {i}’s wave from {from}, and waits to hear from {from} once more.")
             }
             true => format!(
-                "{me} hears of {i}’s wave from {from}: {me} tells {others}, and wants to hear from {from} again."
+                "{me} hears of {i}’s wave from {from}: {me} tells {receiver_names}, and wants to hear from {from} again."
             ),
             false => {
                 format!(
-                    "{me} first hears of {i}’s wave from {from}: {me} tells {others}, and waits to hear from {each}."
+                    "{me} first hears of {i}’s wave from {from}: {me} tells {receiver_names}, and waits to hear from {awaited_text}."
                 )
             }
         },
-        _ if several => format!("In {i}’s wave {me} hears from {from}, and still has to hear from {missing}."),
+        _ if has_several_waves => {
+            format!("In {i}’s wave {me} hears from {from}, and still has to hear from {missing}.")
+        }
         _ => format!("{me} hears from {from}, and still has to hear from {missing}."),
     })
 }

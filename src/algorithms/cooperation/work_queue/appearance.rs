@@ -66,13 +66,13 @@ impl Appearance for WorkQueue {
     }
 
     fn chart_values(&self) -> Vec<u32> {
-        let open = match self {
+        let unfinished_count = match self {
             Self::Supervisor(supervisor) => {
                 supervisor.tasks.values().filter(|task| !matches!(task.state, TaskState::Done(..))).count()
             }
             Self::Storage(_) | Self::Worker(_) => 0,
         };
-        vec![open as u32]
+        vec![unfinished_count as u32]
     }
 }
 

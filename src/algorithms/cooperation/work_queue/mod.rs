@@ -209,8 +209,9 @@ impl Algorithm for WorkQueue {
 
     /// The first EXTEND comes after a third of the lease and two messages.
     fn unmet_assumption(settings: &PlanSettings<'_>) -> Option<&'static str> {
-        let extends = settings.number("local-output") == 1 && !settings.variant("no-lease");
-        let is_late = extends && settings.longest_delay().is_none_or(|delay| 3 * delay >= settings.micros("lease"));
+        let relies_on_extension = settings.number("local-output") == 1 && !settings.variant("no-lease");
+        let is_late =
+            relies_on_extension && settings.longest_delay().is_none_or(|delay| 3 * delay >= settings.micros("lease"));
         is_late.then_some(
             "assumes that no message is lost or takes a third of a lease, where outputs stay with the workers: they are \
              kept only while their leases are extended in time",
@@ -218,8 +219,8 @@ impl Algorithm for WorkQueue {
     }
 
     fn idle_variant(id: &str, settings: &PlanSettings<'_>) -> Option<&'static str> {
-        let unused = ["no-fencing", "no-idempotency-key"].contains(&id) && settings.number("local-output") == 1;
-        unused.then_some("outputs stay with the workers, so the storage is not used")
+        let is_idle = ["no-fencing", "no-idempotency-key"].contains(&id) && settings.number("local-output") == 1;
+        is_idle.then_some("outputs stay with the workers, so the storage is not used")
     }
 
     fn properties() -> &'static [Property<Self>] {

@@ -32,11 +32,11 @@ impl Ghost {
                 }
             }
             Indication::Stored(lease) => {
-                let newest = self.max_tokens.get_or_insert_with(lease.task, || lease.token);
-                if lease.token < *newest {
-                    self.stale_output.get_or_insert((lease, *newest));
+                let max_token = self.max_tokens.get_or_insert_with(lease.task, || lease.token);
+                if lease.token < *max_token {
+                    self.stale_output.get_or_insert((lease, *max_token));
                 }
-                *newest = lease.token.max(*newest);
+                *max_token = lease.token.max(*max_token);
             }
             Indication::Paid(task) => {
                 if !self.paid.insert(task) {
@@ -84,23 +84,24 @@ type Global<'a> = GlobalState<'a, WorkQueue>;
 /// At worst every other worker is down and is lent the task first, and then one worker does all tasks.
 fn completion_bound(view: &Global<'_>, delay: u64) -> u64 {
     let options = view.options();
-    let tasks = match view.process(SUPERVISOR) {
+    let task_count = match view.process(SUPERVISOR) {
         Some(WorkQueue::Supervisor(supervisor)) => supervisor.tasks.len() as u64,
         _ => 0,
     };
-    let leases = u64::from(view.count()) * (options.lease + 2 * delay);
-    leases + (tasks + 1) * (options.work + 6 * delay) + 2 * options.resend
+    let expiry_time = u64::from(view.count()) * (options.lease + 2 * delay);
+    expiry_time + (task_count + 1) * (options.work + 6 * delay) + 2 * options.resend
 }
 
 fn one_result(view: &Global<'_>) -> Option<Violation> {
-    let (task, before, after) = view.ghost().replaced_result?;
-    let sentence = format!("task {task} was done by {before}, and {SUPERVISOR} replaced that result by one of {after}");
+    let (task, old_worker, new_worker) = view.ghost().replaced_result?;
+    let sentence =
+        format!("task {task} was done by {old_worker}, and {SUPERVISOR} replaced that result by one of {new_worker}");
     Some(Violation { process: Some(SUPERVISOR), variable: "tasks", sentence })
 }
 
 fn no_stale_output(view: &Global<'_>) -> Option<Violation> {
-    let (Lease { task, token }, newest) = view.ghost().stale_output?;
-    let sentence = format!("the output of task {task} with token {newest} was replaced by one with token {token}");
+    let (Lease { task, token }, max_token) = view.ghost().stale_output?;
+    let sentence = format!("the output of task {task} with token {max_token} was replaced by one with token {token}");
     Some(Violation { process: Some(STORAGE), variable: "outputs", sentence })
 }
 
@@ -114,7 +115,7 @@ fn every_task_is_done(view: &Global<'_>) -> LivenessProgress {
     let Some(WorkQueue::Supervisor(supervisor)) = view.process(SUPERVISOR) else {
         return LivenessProgress::Blocked(format!("{SUPERVISOR}, which has the queue, is crashed"));
     };
-    let Some(task) = supervisor.open_task() else { return LivenessProgress::Reached };
+    let Some(task) = supervisor.first_unfinished_task() else { return LivenessProgress::Reached };
     if !view.live().any(|(_, process)| matches!(process, WorkQueue::Worker(_))) {
         return LivenessProgress::Blocked(format!("task {task} waits, and no worker is up"));
     }

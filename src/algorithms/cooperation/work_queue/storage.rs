@@ -20,25 +20,25 @@ pub struct Output {
 impl Storage {
     pub(super) fn upon_put(&mut self, from: ProcessId, lease: Lease, ctx: &mut Context<'_, WorkQueue>) {
         let Lease { task, token } = lease;
-        let held = self.outputs.get(&task).copied();
-        if held.is_some_and(|output| output.token > token) && !ctx.options().no_fencing {
+        let stored_output = self.outputs.get(&task).copied();
+        if stored_output.is_some_and(|output| output.token > token) && !ctx.options().no_fencing {
             ctx.step("refuse");
             return ctx.send(from, Message::Reply { lease, stored: false });
         }
-        let mut paid = None;
-        if held.is_none() || ctx.options().no_idempotency_key {
+        let mut payment = None;
+        if stored_output.is_none() || ctx.options().no_idempotency_key {
             ctx.step("pay");
-            paid = Some(Indication::Paid(task));
+            payment = Some(Indication::Paid(task));
         }
         if ctx.options().pays_before_storing
-            && let Some(paid) = paid.take()
+            && let Some(payment) = payment.take()
         {
-            ctx.indicate(paid); // A crash may come now, and then it pays again.
+            ctx.indicate(payment); // A crash may come now, and then it pays again.
         }
         ctx.step("store");
         self.outputs.insert(task, Output { token, by: from });
         let stable = Stable { outputs: self.outputs.clone(), ..Stable::default() };
-        ctx.store_and_indicate(stable, paid.into_iter().chain([Indication::Stored(lease)]));
+        ctx.store_and_indicate(stable, payment.into_iter().chain([Indication::Stored(lease)]));
         ctx.send(from, Message::Reply { lease, stored: true });
     }
 }

@@ -35,7 +35,7 @@ impl Supervisor {
         let task = self.tasks.len() as TaskId + 1;
         self.tasks.insert(task, Task { token: 0, state: TaskState::Ready });
         self.store(Some(Indication::Submitted(task)), ctx);
-        self.hand_out(ctx);
+        self.assign_tasks(ctx);
     }
 
     pub(super) fn upon_pull(&mut self, from: ProcessId, ctx: &mut Ctx<'_>) {
@@ -49,11 +49,11 @@ impl Supervisor {
         }
         ctx.step("pull");
         self.idle.push(from);
-        self.hand_out(ctx);
+        self.assign_tasks(ctx);
     }
 
     /// Hands out tasks while there are some, and workers for them.
-    fn hand_out(&mut self, ctx: &mut Ctx<'_>) {
+    fn assign_tasks(&mut self, ctx: &mut Ctx<'_>) {
         while !self.idle.is_empty() {
             let mut tasks = self.tasks.iter_mut();
             let Some((&id, task)) = tasks.find(|(_, task)| task.state == TaskState::Ready) else { return };
@@ -70,21 +70,21 @@ impl Supervisor {
 
     fn send_task(&self, lease: Lease, worker: ProcessId, ctx: &mut Ctx<'_>) {
         ctx.send(worker, Message::Task(lease));
-        begin_lease(lease.task, ctx);
+        restart_lease_timer(lease.task, ctx);
     }
 
     pub(super) fn upon_extend(&mut self, from: ProcessId, lease: Lease, ctx: &mut Ctx<'_>) {
         let Some(task) = self.tasks.get(&lease.task) else { return ctx.ignore("there is no such task") };
-        let counts = match task.state {
+        let is_current_lease = match task.state {
             TaskState::Leased(worker) => (worker, task.token) == (from, lease.token),
             TaskState::Done(worker, token) => ctx.options().local_output && (worker, token) == (from, lease.token),
             TaskState::Ready => false,
         };
-        if !counts {
+        if !is_current_lease {
             return ctx.ignore("that lease is over");
         }
         ctx.step("renew");
-        begin_lease(lease.task, ctx);
+        restart_lease_timer(lease.task, ctx);
     }
 
     pub(super) fn upon_lease_due(&mut self, id: TaskId, ctx: &mut Ctx<'_>) {
@@ -95,7 +95,7 @@ impl Supervisor {
         ctx.step("expire");
         task.state = TaskState::Ready;
         self.store(Some(Indication::Expired(id)), ctx);
-        self.hand_out(ctx);
+        self.assign_tasks(ctx);
     }
 
     /// The first result counts, whichever lease it comes from.
@@ -106,7 +106,7 @@ impl Supervisor {
             task.state = TaskState::Done(from, lease.token);
             self.store(Some(Indication::Done { lease, by: from }), ctx);
             if ctx.options().local_output {
-                begin_lease(lease.task, ctx);
+                restart_lease_timer(lease.task, ctx);
             } else {
                 ctx.cancel_timer(Timer::LeaseDue(lease.task));
             }
@@ -118,13 +118,13 @@ impl Supervisor {
     pub(super) fn upon_recovery(tasks: Map<TaskId, Task>, ctx: &mut Ctx<'_>) -> Self {
         ctx.step("recover");
         for (&id, task) in tasks.iter() {
-            let is_lent = match task.state {
+            let is_leased = match task.state {
                 TaskState::Ready => false,
                 TaskState::Leased(_) => true,
                 TaskState::Done(..) => ctx.options().local_output,
             };
-            if is_lent {
-                begin_lease(id, ctx);
+            if is_leased {
+                restart_lease_timer(id, ctx);
             }
         }
         Supervisor { tasks, idle: Vec::new() }
@@ -137,7 +137,7 @@ impl Supervisor {
     }
 
     /// The first task that is not done.
-    pub(super) fn open_task(&self) -> Option<TaskId> {
+    pub(super) fn first_unfinished_task(&self) -> Option<TaskId> {
         self.tasks.iter().find(|(_, task)| !matches!(task.state, TaskState::Done(..))).map(|(&id, _)| id)
     }
 
@@ -147,7 +147,7 @@ impl Supervisor {
 }
 
 /// The lease lasts from now on, also if it has begun before.
-fn begin_lease(task: TaskId, ctx: &mut Ctx<'_>) {
+fn restart_lease_timer(task: TaskId, ctx: &mut Ctx<'_>) {
     if !ctx.options().no_lease {
         ctx.set_timer(Timer::LeaseDue(task), ctx.options().lease);
     }

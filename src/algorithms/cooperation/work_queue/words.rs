@@ -17,15 +17,15 @@ pub fn tell(step: &StepView<'_, WorkQueue>) -> Option<String> {
 fn tell_supervisor(step: &StepView<'_, WorkQueue>, from: ProcessId) -> Option<String> {
     let me = step.me;
     // Task that is lent in this step, and to whom.
-    let lent = step.sent().find_map(|(to, message)| match message {
+    let leased = step.sent().find_map(|(to, message)| match message {
         Message::Task(lease) => Some((lease.task, to)),
         _ => None,
     });
-    let state = |task: &TaskId| match step.before {
+    let state_before = |task: &TaskId| match step.before {
         Some(WorkQueue::Supervisor(before)) => before.tasks.get(task).map(|task| task.state),
         _ => None,
     };
-    Some(match (&step.cause, lent) {
+    Some(match (&step.cause, leased) {
         (StepCause::Recovery, _) => format!("{me} is back with its list of tasks, which was on its disk."),
         (StepCause::Request(_), Some((task, to))) => {
             format!("Task {task} is new, and {to} is free: {me} lends task {task} to {to}.")
@@ -34,11 +34,11 @@ fn tell_supervisor(step: &StepView<'_, WorkQueue>, from: ProcessId) -> Option<St
             WorkQueue::Supervisor(after) => format!("Task {} is new: {me} puts it into the queue.", after.tasks.len()),
             _ => return None,
         },
-        (StepCause::Timer { timer: Timer::LeaseDue(task), .. }, lent) => {
-            let (TaskState::Leased(worker) | TaskState::Done(worker, _)) = state(task)? else { return None };
+        (StepCause::Timer { timer: Timer::LeaseDue(task), .. }, leased) => {
+            let (TaskState::Leased(worker) | TaskState::Done(worker, _)) = state_before(task)? else { return None };
             let silence = format!("No word from {worker} for {}", timer_duration(step));
-            match lent {
-                Some((lent, to)) if lent == *task => format!("{silence}: {me} lends task {task} to {to} instead."),
+            match leased {
+                Some((leased, to)) if leased == *task => format!("{silence}: {me} lends task {task} to {to} instead."),
                 _ => format!("{silence}: {me} puts task {task} back into the queue."),
             }
         }
@@ -50,8 +50,8 @@ fn tell_supervisor(step: &StepView<'_, WorkQueue>, from: ProcessId) -> Option<St
         (StepCause::Message { message: Message::Extend(Lease { task, .. }), .. }, _) => {
             format!("{from} still has task {task}: {me} gives {from} more time.")
         }
-        (StepCause::Message { message: Message::Done(Lease { task, token }), .. }, _) => match state(task) {
-            Some(TaskState::Done(by, known)) if (by, known) == (from, *token) => {
+        (StepCause::Message { message: Message::Done(Lease { task, token }), .. }, _) => match state_before(task) {
+            Some(TaskState::Done(by, known_token)) if (by, known_token) == (from, *token) => {
                 format!("{from} says once more that task {task} is done: {me} answers again.")
             }
             Some(TaskState::Done(..)) if step.ran_line("done") => {
@@ -81,10 +81,12 @@ fn tell_storage(step: &StepView<'_, WorkQueue>, from: ProcessId) -> Option<Strin
         Some(_) if step.ran_line("pay") => {
             format!("{me} does not look whether task {task} is paid: {me} pays a second time.")
         }
-        Some(known) if known > *token => {
+        Some(known_token) if known_token > *token => {
             format!("{from}’s result is the older one, but {me} stores it in place of the newer one.")
         }
-        Some(known) if known == *token => format!("{from} sends its result once more: {me} has stored it already."),
+        Some(known_token) if known_token == *token => {
+            format!("{from} sends its result once more: {me} has stored it already.")
+        }
         Some(_) => format!("Task {task} is paid already: {me} only stores {from}’s newer result."),
     })
 }

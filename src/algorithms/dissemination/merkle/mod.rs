@@ -32,7 +32,7 @@ pub struct Merkle {
     /// The hashes of all ranges, as they were computed last.
     hashes: Hashes,
     /// Number of comparisons with other replicas so far.
-    rounds: u32,
+    comparison_count: u32,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Message)]
@@ -114,7 +114,7 @@ impl Algorithm for Merkle {
         if ctx.options().period > 0 {
             ctx.set_timer(Timer::CompareDue, ctx.options().period);
         }
-        Merkle { store, hashes, rounds: 0 }
+        Merkle { store, hashes, comparison_count: 0 }
     }
 
     fn on_message(&mut self, from: ProcessId, message: Message, ctx: &mut Ctx<'_>) {
@@ -122,7 +122,7 @@ impl Algorithm for Merkle {
             Message::Nodes(nodes) => self.upon_nodes(from, &nodes, ctx),
             Message::Leaf { range, entries } => {
                 ctx.step("leaf");
-                let newer = self.newer_in(range, &entries, ctx.options());
+                let newer = self.newer_entries(range, &entries, ctx.options());
                 self.merge(&entries, ctx);
                 ctx.send(from, Message::Newer(newer));
             }
@@ -169,26 +169,27 @@ impl Merkle {
     /// Begins to compare itself with another replica, in turn with each.
     fn compare(&mut self, ctx: &mut Ctx<'_>) {
         ctx.step("compare");
-        let others = u32::from(ctx.count()) - 1;
-        let peer = ctx.others().nth((self.rounds % others) as usize);
-        self.rounds += 1;
+        let peer_count = u32::from(ctx.count()) - 1;
+        let peer = ctx.others().nth((self.comparison_count % peer_count) as usize);
+        self.comparison_count += 1;
         if let Some(peer) = peer {
             ctx.send(peer, Message::Nodes(vec![(tree::ROOT, self.hashes.at(tree::ROOT))]));
         }
     }
 
     fn upon_nodes(&mut self, from: ProcessId, nodes: &[(u32, u64)], ctx: &mut Ctx<'_>) {
-        let differ: Vec<u32> =
+        let differing_nodes: Vec<u32> =
             nodes.iter().filter(|(node, hash)| self.hashes.at(*node) != *hash).map(|(node, _)| *node).collect();
-        if differ.is_empty() {
+        if differing_nodes.is_empty() {
             ctx.step("equal");
             return ctx.send(from, Message::Same);
         }
-        let (leaves, inner): (Vec<u32>, Vec<u32>) = differ.into_iter().partition(|node| self.hashes.is_leaf(*node));
+        let (leaves, inner): (Vec<u32>, Vec<u32>) =
+            differing_nodes.into_iter().partition(|node| self.hashes.is_leaf(*node));
         if !inner.is_empty() {
             ctx.step("descend");
-            let below = inner.iter().flat_map(|node| [2 * node, 2 * node + 1]);
-            ctx.send(from, Message::Nodes(below.map(|node| (node, self.hashes.at(node))).collect()));
+            let children = inner.iter().flat_map(|node| [2 * node, 2 * node + 1]);
+            ctx.send(from, Message::Nodes(children.map(|node| (node, self.hashes.at(node))).collect()));
         }
         for leaf in leaves {
             ctx.step("differ");
@@ -198,25 +199,25 @@ impl Merkle {
     }
 
     /// Entries of a range that the other replica lacks, or has in an older version.
-    fn newer_in(&self, range: u32, theirs: &Store, options: &Options) -> Store {
+    fn newer_entries(&self, range: u32, theirs: &Store, options: &Options) -> Store {
         let mut mine = entries_in_range(&self.store, range, options);
         mine.retain(|key, version| theirs.get(key).is_none_or(|known| known < version));
         mine
     }
 
     fn merge(&mut self, entries: &Store, ctx: &mut Ctx<'_>) {
-        let mut repaired = 0;
+        let mut repaired_count = 0;
         for (key, version) in entries.iter() {
             let known = self.store.get(key);
             if known.is_none_or(|known| known < version || (known != version && ctx.options().no_versions)) {
                 self.store.insert(*key, *version);
-                repaired += 1;
+                repaired_count += 1;
             }
         }
-        if repaired > 0 {
+        if repaired_count > 0 {
             ctx.step("merge");
             self.hashes = Hashes::of(&self.store, ctx.options().depth);
-            ctx.store_and_indicate(self.store.clone(), [Indication::Repaired(repaired)]);
+            ctx.store_and_indicate(self.store.clone(), [Indication::Repaired(repaired_count)]);
         }
     }
 }

@@ -6,16 +6,16 @@ use crate::sim::prelude::*;
 /// The newest version that each replica has had of each key, and the first that was lost.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Ghost {
-    newest: Map<(ProcessId, u32), Version>,
-    lost: Option<(ProcessId, u32)>,
+    newest_versions: Map<(ProcessId, u32), Version>,
+    first_regression: Option<(ProcessId, u32)>,
 }
 
 impl Ghost {
     pub(super) fn observe(&mut self, process: ProcessId, store: &Store) {
         for (key, version) in store.iter() {
-            let newest = self.newest.get_or_insert_with((process, *key), || *version);
+            let newest = self.newest_versions.get_or_insert_with((process, *key), || *version);
             if *newest > *version {
-                self.lost.get_or_insert((process, *key));
+                self.first_regression.get_or_insert((process, *key));
             }
             *newest = (*newest).max(*version);
         }
@@ -40,7 +40,7 @@ pub fn all() -> &'static [Property<Merkle>] {
             Property::eventually(
                 "the copies agree",
                 "Once nobody writes any more, all replicas become the same.",
-                copies_agree,
+                replicas_agree,
             )
             .with_label("in the end all copies are equal")
             .within(convergence_bound),
@@ -58,21 +58,21 @@ fn convergence_bound(view: &Global<'_>, delay: u64) -> u64 {
 
 fn same_root(view: &Global<'_>) -> Option<Violation> {
     let (id, touched) = view.touched()?;
-    let hidden = |(_, other): &(ProcessId, &Merkle)| {
+    let hides_difference = |(_, other): &(ProcessId, &Merkle)| {
         other.hashes.at(tree::ROOT) == touched.hashes.at(tree::ROOT) && other.store != touched.store
     };
-    let (other, _) = view.live().find(hidden)?;
+    let (other, _) = view.live().find(hides_difference)?;
     let sentence = format!("{id} and {other} have the same root hash, and different entries");
     Some(Violation { process: Some(id), variable: "root", sentence })
 }
 
 fn nothing_lost(view: &Global<'_>) -> Option<Violation> {
-    let (id, key) = view.ghost().lost?;
+    let (id, key) = view.ghost().first_regression?;
     let sentence = format!("{id} had a newer version of key {key} before");
     Some(Violation { process: Some(id), variable: "store", sentence })
 }
 
-fn copies_agree(view: &Global<'_>) -> LivenessProgress {
+fn replicas_agree(view: &Global<'_>) -> LivenessProgress {
     let mut live = view.live();
     let Some((first, replica)) = live.next() else { return LivenessProgress::Reached };
     match live.find(|(_, other)| other.store != replica.store) {

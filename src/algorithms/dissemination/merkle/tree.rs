@@ -12,20 +12,22 @@ pub struct Hashes(Vec<u64>);
 
 impl Hashes {
     pub fn of(store: &Store, depth: u32) -> Hashes {
-        let ranges = 1 << depth;
-        let hash = |range: u32| {
+        let range_count = 1 << depth;
+        let range_hash = |range: u32| {
             let entries: Vec<_> = store.iter().filter(|(key, _)| range_of(**key, depth) == range).collect();
             digest_of(&entries)
         };
-        let leaves: Vec<u64> = (0..ranges).map(hash).collect();
-        let node = |number: u32| {
+        let leaves: Vec<u64> = (0..range_count).map(range_hash).collect();
+        let node_hash = |number: u32| {
             // The leaves below this node: their number, and the first of them.
             let level = number.ilog2();
-            let width = 1 << (depth - level);
-            let first = (number - (1 << level)) * width;
-            root(&leaves[first as usize..(first + width) as usize], &|left, right| digest_of(&(left, right)))
+            let leaf_count = 1 << (depth - level);
+            let first_leaf = (number - (1 << level)) * leaf_count;
+            root(&leaves[first_leaf as usize..(first_leaf + leaf_count) as usize], &|left, right| {
+                digest_of(&(left, right))
+            })
         };
-        Hashes((ROOT..2 * ranges).map(|number| node(number).unwrap_or(0)).collect())
+        Hashes((ROOT..2 * range_count).map(|number| node_hash(number).unwrap_or(0)).collect())
     }
 
     /// Hash of a node; 0 if there is none with this number.

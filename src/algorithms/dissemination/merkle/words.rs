@@ -6,7 +6,8 @@ use super::*;
 pub fn tell(step: &StepView<'_, Merkle>) -> Option<String> {
     let (me, after, before) = (step.me, step.after, step.before?);
     // Takes over an older entry: versions do not count here.
-    let takes_any = after.store.iter().any(|(key, version)| before.store.get(key).is_some_and(|known| known > version));
+    let took_older =
+        after.store.iter().any(|(key, version)| before.store.get(key).is_some_and(|known| known > version));
     Some(match &step.cause {
         StepCause::Request(Request::Write(key)) => match after.hashes == before.hashes {
             true => format!("{me} writes key {key}, but leaves all hashes as they were."),
@@ -19,9 +20,10 @@ pub fn tell(step: &StepView<'_, Merkle>) -> Option<String> {
         StepCause::Message { from, message: Message::Nodes(nodes) } => tell_comparison(step, *from, nodes),
         StepCause::Message { from, message: Message::Leaf { range, .. } } => {
             let keys = keys_text(first_leaf(&after.hashes) + range);
-            let sends = step.sent().any(|(_, message)| matches!(message, Message::Newer(newer) if !newer.is_empty()));
-            match (step.ran_line("merge"), sends) {
-                (true, _) if takes_any => {
+            let sends_newer =
+                step.sent().any(|(_, message)| matches!(message, Message::Newer(newer) if !newer.is_empty()));
+            match (step.ran_line("merge"), sends_newer) {
+                (true, _) if took_older => {
                     format!("{me} takes over what {from} has for {keys}, and does not ask which is newer.")
                 }
                 (true, true) => {
@@ -33,11 +35,12 @@ pub fn tell(step: &StepView<'_, Merkle>) -> Option<String> {
             }
         }
         StepCause::Message { from, message: Message::Newer(_) } => {
-            let changed = after.store.iter().filter(|(key, version)| before.store.get(*key) != Some(*version)).count();
-            let entries = if changed == 1 { "1 entry".to_owned() } else { format!("{changed} entries") };
-            match changed {
+            let changed_count =
+                after.store.iter().filter(|(key, version)| before.store.get(*key) != Some(*version)).count();
+            let entries = if changed_count == 1 { "1 entry".to_owned() } else { format!("{changed_count} entries") };
+            match changed_count {
                 0 => format!("{from} has nothing newer for {me}: {me} keeps its entries."),
-                _ if takes_any => format!("{me} takes over {entries} from {from}, and does not ask which is newer."),
+                _ if took_older => format!("{me} takes over {entries} from {from}, and does not ask which is newer."),
                 _ => format!("{from} sends back what is newer there: {me} takes over {entries}."),
             }
         }
@@ -51,8 +54,8 @@ pub fn tell(step: &StepView<'_, Merkle>) -> Option<String> {
 /// Sentence for a process that compares the hashes of another one with its own.
 fn tell_comparison(step: &StepView<'_, Merkle>, from: ProcessId, nodes: &[(u32, u64)]) -> String {
     let (me, hashes) = (step.me, &step.after.hashes);
-    let differ = nodes.iter().filter(|(node, hash)| hashes.at(*node) != *hash).map(|(node, _)| *node);
-    match (&differ.collect::<Vec<u32>>()[..], step.ran_line("differ")) {
+    let differing_nodes = nodes.iter().filter(|(node, hash)| hashes.at(*node) != *hash).map(|(node, _)| *node);
+    match (&differing_nodes.collect::<Vec<u32>>()[..], step.ran_line("differ")) {
         ([], _) if nodes.iter().any(|(node, _)| *node == tree::ROOT) => {
             format!("{me} has the same hash as {from}: {me} believes that all entries are the same.")
         }
@@ -79,10 +82,10 @@ fn first_leaf(hashes: &Hashes) -> u32 {
 
 /// The keys under a node of the tree: “keys 8 to 15”.
 fn keys_text(node: u32) -> String {
-    let width = KEYS >> node.ilog2();
-    let first = (node - (1 << node.ilog2())) * width;
-    match width {
-        0 | 1 => format!("key {first}"),
-        _ => format!("keys {first} to {}", first + width - 1),
+    let key_count = KEYS >> node.ilog2();
+    let first_key = (node - (1 << node.ilog2())) * key_count;
+    match key_count {
+        0 | 1 => format!("key {first_key}"),
+        _ => format!("keys {first_key} to {}", first_key + key_count - 1),
     }
 }

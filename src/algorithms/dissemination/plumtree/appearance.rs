@@ -18,16 +18,16 @@ impl Appearance for Plumtree {
     /// The network, rooted at the process that has broadcast most. A link is a branch as long as it is eager at one
     /// end.
     fn shape(view: &GlobalState<'_, Self>) -> Option<Shape> {
-        let sent = view.live().filter(|(_, state)| state.sent > 0).max_by_key(|(_, state)| state.sent);
+        let top_sender = view.live().filter(|(_, state)| state.sent > 0).max_by_key(|(_, state)| state.sent);
         let is_eager = |from, to| view.process(from).is_some_and(|state: &Self| state.eager.contains(&to));
         let graph = view.options().graph.iter().zip(ProcessId::all(view.count()));
         let links = graph.flat_map(|(neighbours, process)| neighbours.iter().map(move |other| (process, *other)));
         let link = |ends: (ProcessId, ProcessId)| {
-            let is_branch = is_eager(ends.0, ends.1) || is_eager(ends.1, ends.0);
-            TreeLink { ends, kind: if is_branch { TreeLinkKind::Branch } else { TreeLinkKind::Lazy } }
+            let is_in_tree = is_eager(ends.0, ends.1) || is_eager(ends.1, ends.0);
+            TreeLink { ends, kind: if is_in_tree { TreeLinkKind::Branch } else { TreeLinkKind::Lazy } }
         };
         Some(Shape::Tree(TreeShape {
-            roots: vec![sent.map_or(ProcessId(0), |(process, _)| process)],
+            roots: vec![top_sender.map_or(ProcessId(0), |(process, _)| process)],
             links: links.filter(|(a, b)| a < b).map(link).collect(),
             ..TreeShape::default()
         }))

@@ -112,8 +112,8 @@ impl Algorithm for Plumtree {
     }
 
     fn idle_variant(_: &str, settings: &PlanSettings<'_>) -> Option<&'static str> {
-        let ends: usize = settings.graph().iter().map(Vec::len).sum();
-        let is_tree = ends < 2 * usize::from(settings.processes());
+        let degree_sum: usize = settings.graph().iter().map(Vec::len).sum();
+        let is_tree = degree_sum < 2 * usize::from(settings.processes());
         is_tree.then_some("the network is a tree, so that no link is left out")
     }
 
@@ -158,19 +158,20 @@ impl Plumtree {
     fn deliver(&mut self, data: &Data<u32>, round: u32, from: Option<ProcessId>, ctx: &mut Ctx<'_>) {
         self.received.insert(data.key, (data.payload, round));
         ctx.indicate(Indication::Deliver(data.clone()));
-        let others = |neighbours: &Set<ProcessId>| -> Vec<ProcessId> {
+        let except_sender = |neighbours: &Set<ProcessId>| -> Vec<ProcessId> {
             neighbours.iter().copied().filter(|neighbour| Some(*neighbour) != from).collect()
         };
-        ctx.send_all(others(&self.eager), &Message::Gossip { data: data.clone(), round: round + 1 });
+        ctx.send_all(except_sender(&self.eager), &Message::Gossip { data: data.clone(), round: round + 1 });
         if !ctx.options().no_announcements {
-            ctx.send_all(others(&self.lazy), &Message::IHave { key: data.key, round: round + 1 });
+            ctx.send_all(except_sender(&self.lazy), &Message::IHave { key: data.key, round: round + 1 });
         }
     }
 
     /// Takes a lazy link into the tree in place of the one over which the message came, if that path is much shorter.
     fn shorten_path(&mut self, from: ProcessId, round: u32, announced: &[(ProcessId, u32)], ctx: &mut Ctx<'_>) {
         let threshold = ctx.options().threshold;
-        let shorter = announced.iter().find(|(_, other)| threshold > 0 && round >= other + threshold);
+        let shorter =
+            announced.iter().find(|(_, announced_round)| threshold > 0 && round >= announced_round + threshold);
         if let Some(&(neighbour, _)) = shorter {
             ctx.step("shorten");
             self.make_eager(neighbour);

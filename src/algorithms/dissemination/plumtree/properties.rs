@@ -33,9 +33,9 @@ fn everybody_delivers(view: &Global<'_>) -> LivenessProgress {
     let member = |id: ProcessId| view.process(id).filter(|member| !member.recovered);
     for (id, process) in view.live().filter(|(_, process)| !process.recovered) {
         for neighbour in &view.options().graph[id.index()] {
-            let lacks =
+            let first_missing =
                 |other: &Plumtree| process.received.keys().find(|key| !other.received.contains_key(key)).copied();
-            if let Some(key) = member(*neighbour).and_then(lacks) {
+            if let Some(key) = member(*neighbour).and_then(first_missing) {
                 return LivenessProgress::NotYet(format!(
                     "{neighbour} has not got {}, and its neighbour {id} has",
                     broadcast_name(key)

@@ -14,21 +14,21 @@ pub fn tell(step: &StepView<'_, Plumtree>) -> Option<String> {
         });
         sent.map(|(to, _)| to).collect()
     };
-    let (sent, announced) = (receivers(true), receivers(false));
-    let (eager, lazy) = (neighbour_names(&sent), neighbour_names(&announced));
-    let asked = step.sent().find(|(_, message)| matches!(message, Message::Graft { .. })).map(|(to, _)| to);
+    let (sent, ihave_receivers) = (receivers(true), receivers(false));
+    let (eager, lazy) = (neighbour_names(&sent), neighbour_names(&ihave_receivers));
+    let graft_receiver = step.sent().find(|(_, message)| matches!(message, Message::Graft { .. })).map(|(to, _)| to);
     Some(match &step.cause {
         StepCause::Start => "At first everybody sends whole messages to all its neighbours.".to_owned(),
         StepCause::Request(_) => {
             let m = broadcast_name((me, after.sent));
-            match announced.is_empty() {
+            match ihave_receivers.is_empty() {
                 true => format!("{me} has a new message, {m}: {me} sends {m} to its neighbours {eager}."),
                 false => format!("{me} sends its new {m} to {eager}, and tells {lazy} only that there is {m}."),
             }
         }
         StepCause::Message { from, message: Message::Gossip { data, .. } } => {
             let m = broadcast_name(data.key);
-            match (asked, sent.is_empty(), announced.is_empty()) {
+            match (graft_receiver, sent.is_empty(), ihave_receivers.is_empty()) {
                 _ if step.ran_line("prune") => {
                     format!("{me} has {m} already: {me} asks {from} to send no whole messages from now on.")
                 }
@@ -70,10 +70,10 @@ pub fn tell(step: &StepView<'_, Plumtree>) -> Option<String> {
             _ => format!("{from} wants whole messages from {me} again: {me} will send the next ones whole."),
         },
         StepCause::Timer { timer: Timer(key), .. } => {
-            let (m, time) = (broadcast_name(*key), timer_duration(step));
-            match asked {
+            let (m, timeout) = (broadcast_name(*key), timer_duration(step));
+            match graft_receiver {
                 Some(q) => {
-                    format!("{m} has not come within {time}: {me} asks {q} for {m}, and for all next messages too.")
+                    format!("{m} has not come within {timeout}: {me} asks {q} for {m}, and for all next messages too.")
                 }
                 None => format!("{m} has not come to {me}, and {me} knows nobody else to ask."),
             }

@@ -45,14 +45,14 @@ impl Appearance for RumorMongering {
 
 impl Variables for RumorMongering {
     fn variables(&self) -> Vec<Variable> {
-        let Self { known, quiet_rounds: quiet, is_timer_armed: beating, phase: _, fixed_partners: partners } = self;
+        let Self { known, quiet_rounds, is_timer_armed, round_offset: _, fixed_partners: partners } = self;
         let counts = known.iter().filter(|(_, state)| state.is_infective).map(|(_, state)| state.count.into());
         vec![
             Variable::durable("known", self.known_items().to_value()),
             Variable::volatile("infective", self.infective_items().collect::<Vec<Item>>().to_value()),
             Variable::volatile("cnt", Value::List(counts.collect())),
-            Variable::volatile("quiet rounds", *quiet),
-            Variable::volatile("round timer", *beating),
+            Variable::volatile("quiet rounds", *quiet_rounds),
+            Variable::volatile("round timer", *is_timer_armed),
             Variable::volatile("fixed partners", Value::processes(partners)),
         ]
     }

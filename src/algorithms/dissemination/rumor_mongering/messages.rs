@@ -30,7 +30,7 @@ pub enum Indication {
 
 impl RumorState {
     pub(super) fn item(&self, rumor: u32) -> Item {
-        Item { rumor, dead: self.dead }
+        Item { rumor, dead: self.is_deleted }
     }
 }
 

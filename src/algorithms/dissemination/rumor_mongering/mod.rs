@@ -35,7 +35,7 @@ pub struct RumorMongering {
     /// Whether the round timer is armed.
     is_timer_armed: bool,
     /// The moment within the period at which its rounds begin, in microseconds.
-    phase: u64,
+    round_offset: u64,
     /// The partners of every round, under the variant `fixed-peer`.
     fixed_partners: Vec<ProcessId>,
 }
@@ -44,7 +44,7 @@ pub struct RumorMongering {
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
 struct RumorState {
     /// Whether it was deleted, and this is its death certificate.
-    dead: bool,
+    is_deleted: bool,
     /// `st[r]`: infective (`true`) or removed.
     is_infective: bool,
     /// `cnt[r]`: how often in a row telling it was in vain.
@@ -135,14 +135,17 @@ impl Algorithm for RumorMongering {
     }
 
     fn on_recover(stable: Vec<Item>, ctx: &mut Ctx<'_>) -> Self {
-        let milliseconds = ctx.options().period / MILLISECOND;
-        let phase = if ctx.options().aligned_rounds { 0 } else { ctx.random_below(milliseconds) * MILLISECOND };
+        let period_ms = ctx.options().period / MILLISECOND;
+        let round_offset = if ctx.options().aligned_rounds { 0 } else { ctx.random_below(period_ms) * MILLISECOND };
         let removed = |item: Item| {
-            (item.rumor, RumorState { dead: item.dead, is_infective: false, count: 0, this_round: Added::default() })
+            (
+                item.rumor,
+                RumorState { is_deleted: item.dead, is_infective: false, count: 0, this_round: Added::default() },
+            )
         };
         let known = stable.into_iter().map(removed).collect();
         let mut process =
-            RumorMongering { known, quiet_rounds: 0, is_timer_armed: false, phase, fixed_partners: Vec::new() };
+            RumorMongering { known, quiet_rounds: 0, is_timer_armed: false, round_offset, fixed_partners: Vec::new() };
         process.arm_round_timer(ctx);
         process
     }
@@ -170,12 +173,13 @@ impl Algorithm for RumorMongering {
 
     fn refusal(&self, request: &Request) -> Option<&'static str> {
         match request {
-            Request::Learn(rumor) => {
-                self.known.get(rumor).map(|state| if state.dead { "it was deleted here" } else { "knows it already" })
-            }
+            Request::Learn(rumor) => self
+                .known
+                .get(rumor)
+                .map(|state| if state.is_deleted { "it was deleted here" } else { "knows it already" }),
             Request::Delete(rumor) => match self.known.get(rumor) {
                 None => Some("does not know it"),
-                Some(state) => state.dead.then_some("it was deleted here"),
+                Some(state) => state.is_deleted.then_some("it was deleted here"),
             },
         }
     }
@@ -224,11 +228,11 @@ impl RumorMongering {
         let options = ctx.options();
         self.end_round(ctx);
         let partners = self.choose_partners(ctx);
-        let hot: Vec<Item> = self.infective_items().collect();
-        if options.pushes && !hot.is_empty() {
+        let hot_items: Vec<Item> = self.infective_items().collect();
+        if options.pushes && !hot_items.is_empty() {
             ctx.step("push");
-            ctx.send_all(partners.iter().copied(), &Message::Push(hot.clone()));
-            for item in &hot {
+            ctx.send_all(partners.iter().copied(), &Message::Push(hot_items.clone()));
+            for item in &hot_items {
                 if options.too_early {
                     self.stop_spreading(item.rumor, ctx); // Variant: told once, whatever came of it.
                 } else if !options.feedback {
@@ -250,10 +254,10 @@ impl RumorMongering {
     fn end_round(&mut self, ctx: &mut Ctx<'_>) {
         let mut in_vain = Vec::new();
         for (&rumor, state) in self.known.iter_mut() {
-            let RoundFlags { needed, unneeded: vain, .. } = std::mem::take(&mut state.this_round.0);
+            let RoundFlags { needed, unneeded, .. } = std::mem::take(&mut state.this_round.0);
             match ctx.options().feedback {
                 true if needed => state.count = 0,
-                _ if state.is_infective && (needed || vain) => in_vain.push(rumor),
+                _ if state.is_infective && (needed || unneeded) => in_vain.push(rumor),
                 _ => {}
             }
         }
@@ -270,11 +274,11 @@ impl RumorMongering {
             return ctx.ignore("heard it before");
         }
         self.deliver_news(&news, ctx);
-        let (again, stale): (Vec<_>, Vec<_>) = known.into_iter().partition(|item| self.has_just_heard(*item));
-        if !again.is_empty() && feedback {
+        let (just_heard, stale): (Vec<_>, Vec<_>) = known.into_iter().partition(|item| self.has_just_heard(*item));
+        if !just_heard.is_empty() && feedback {
             ctx.step("again");
         }
-        let fresh = [news, again].concat();
+        let fresh = [news, just_heard].concat();
         if !fresh.is_empty() && feedback {
             ctx.send(from, Message::Fresh(fresh));
         }
@@ -287,18 +291,18 @@ impl RumorMongering {
     fn upon_fresh(&mut self, items: &[Item], ctx: &mut Ctx<'_>) {
         ctx.step("go on");
         if !ctx.options().version_1 {
-            let told = self.known.iter_mut().filter(|(rumor, state)| items.contains(&state.item(**rumor)));
-            told.for_each(|(_, state)| state.count = 0);
+            let pushed = self.known.iter_mut().filter(|(rumor, state)| items.contains(&state.item(**rumor)));
+            pushed.for_each(|(_, state)| state.count = 0);
         }
     }
 
     fn upon_stale(&mut self, items: &[Item], ctx: &mut Ctx<'_>) {
-        let still_told: Vec<Item> = self.infective_items().filter(|item| items.contains(item)).collect();
-        if still_told.is_empty() {
+        let still_infective: Vec<Item> = self.infective_items().filter(|item| items.contains(item)).collect();
+        if still_infective.is_empty() {
             return ctx.ignore("lost interest before");
         }
         ctx.step("tire");
-        for item in still_told {
+        for item in still_infective {
             self.lose_interest(item.rumor, ctx);
         }
     }
@@ -315,8 +319,8 @@ impl RumorMongering {
                 unknown.push(item);
             }
             if !version_1 {
-                let round = &mut state.this_round.0;
-                (round.needed, round.unneeded) = (round.needed || needed, round.unneeded || !needed);
+                let flags = &mut state.this_round.0;
+                (flags.needed, flags.unneeded) = (flags.needed || needed, flags.unneeded || !needed);
             }
         }
         ctx.send(from, Message::PullResponse(unknown));
@@ -347,8 +351,9 @@ impl RumorMongering {
 
     /// `known := known ∪ {r}; st[r] := I`
     fn become_infective(&mut self, item: Item, ctx: &mut Ctx<'_>) {
-        let round = Added(RoundFlags { heard: !ctx.options().version_1, ..RoundFlags::default() });
-        self.known.insert(item.rumor, RumorState { dead: item.dead, is_infective: true, count: 0, this_round: round });
+        let flags = Added(RoundFlags { heard: !ctx.options().version_1, ..RoundFlags::default() });
+        self.known
+            .insert(item.rumor, RumorState { is_deleted: item.dead, is_infective: true, count: 0, this_round: flags });
         ctx.store(self.known_items());
         self.quiet_rounds = 0;
         self.arm_round_timer(ctx);
@@ -378,10 +383,10 @@ impl RumorMongering {
 
     /// Whether there is anything to do in the next round.
     fn is_active(&self, options: &Options) -> bool {
-        let asked =
+        let was_requested =
             |state: &RumorState| state.is_infective && (state.this_round.0.needed || state.this_round.0.unneeded);
         options.pushes && self.infective_items().next().is_some()
-            || options.pulls && (self.quiet_rounds < options.max_quiet_rounds || self.known.values().any(asked))
+            || options.pulls && (self.quiet_rounds < options.max_quiet_rounds || self.known.values().any(was_requested))
     }
 
     /// Arms the timer for this process's next round, if there is anything to do then.
@@ -391,7 +396,7 @@ impl RumorMongering {
         }
         self.is_timer_armed = true;
         let period = ctx.options().period;
-        let since_round = (ctx.now().0 + period - self.phase) % period;
+        let since_round = (ctx.now().0 + period - self.round_offset) % period;
         ctx.set_timer(Timer::Round, period - since_round);
     }
 
@@ -409,15 +414,15 @@ impl RumorMongering {
             return self.fixed_partners.clone(); // Variant: those of the first round.
         }
         // A partial Fisher–Yates shuffle of all others, which records only the swapped indices.
-        let (me, others) = (ctx.me().0, ctx.count() - 1);
+        let (me, peer_count) = (ctx.me().0, ctx.count() - 1);
         let mut exchanged: Map<u16, u16> = Map::new();
         let mut chosen = Vec::new();
-        for index in 0..others.min(ctx.options().fan_out) {
-            let drawn = index + ctx.random_below(u64::from(others - index)) as u16;
-            let at = |index: u16| exchanged.get(&index).copied().unwrap_or(index);
-            let (here, there) = (at(index), at(drawn));
-            exchanged.insert(drawn, here);
-            chosen.push(ProcessId(if there < me { there } else { there + 1 }));
+        for index in 0..peer_count.min(ctx.options().fan_out) {
+            let drawn = index + ctx.random_below(u64::from(peer_count - index)) as u16;
+            let peer_at = |index: u16| exchanged.get(&index).copied().unwrap_or(index);
+            let (displaced, picked) = (peer_at(index), peer_at(drawn));
+            exchanged.insert(drawn, displaced);
+            chosen.push(ProcessId(if picked < me { picked } else { picked + 1 }));
         }
         if ctx.options().fixed_peer {
             self.fixed_partners.clone_from(&chosen);
@@ -426,12 +431,12 @@ impl RumorMongering {
     }
 
     fn is_news(&self, item: Item) -> bool {
-        self.known.get(&item.rumor).is_none_or(|state| item.dead && !state.dead)
+        self.known.get(&item.rumor).is_none_or(|state| item.dead && !state.is_deleted)
     }
 
     /// Whether the item was unknown when the round began.
     fn has_just_heard(&self, item: Item) -> bool {
-        self.known.get(&item.rumor).is_some_and(|state| state.this_round.0.heard && state.dead == item.dead)
+        self.known.get(&item.rumor).is_some_and(|state| state.this_round.0.heard && state.is_deleted == item.dead)
     }
 
     fn known_items(&self) -> Vec<Item> {
@@ -447,7 +452,7 @@ impl crate::sim::prelude::Options for Options {
     fn from_settings(settings: &PlanSettings<'_>) -> Self {
         let mode = settings.number("mode");
         let fan_out = settings.number("fan-out") as u16;
-        let chooses = fan_out < settings.processes() - 1 || settings.version_1();
+        let has_choice = fan_out < settings.processes() - 1 || settings.version_1();
         Options {
             pushes: mode != 1,
             pulls: mode != 0,
@@ -459,7 +464,7 @@ impl crate::sim::prelude::Options for Options {
             aligned_rounds: settings.number("phase") == 0,
             max_quiet_rounds: settings.number("rounds") as u32,
             version_1: settings.version_1(),
-            fixed_peer: settings.variant("fixed-peer") && chooses,
+            fixed_peer: settings.variant("fixed-peer") && has_choice,
             too_early: settings.variant("too-early"),
             resurrect: settings.variant("resurrect"),
         }

@@ -42,7 +42,7 @@ impl Ghost {
                 }
             }
             Indication::LoseInterest(rumor) => {
-                let count = state.known.get(&rumor).map_or(0, |spread| spread.count);
+                let count = state.known.get(&rumor).map_or(0, |rumor_state| rumor_state.count);
                 self.fewest_unnecessary_contacts =
                     Some(self.fewest_unnecessary_contacts.map_or(count, |least| least.min(count)));
             }
@@ -109,20 +109,22 @@ fn knowledge_only_grows(view: &Global<'_>) -> Option<Violation> {
 fn everyone_knows(view: &Global<'_>) -> LivenessProgress {
     let known: Set<Item> = view.live().flat_map(|(_, state)| state.known_items()).collect();
     let newest = known.iter().filter(|item| item.dead || !known.contains(&Item { dead: true, ..**item }));
-    let lacks = |item: &Item| view.live().filter(|(_, state)| state.is_news(*item)).count();
-    let Some((item, susceptible)) = newest.map(|item| (item, lacks(item))).max_by_key(|(_, lacking)| *lacking) else {
+    let count_susceptible = |item: &Item| view.live().filter(|(_, state)| state.is_news(*item)).count();
+    let Some((item, susceptible)) =
+        newest.map(|item| (item, count_susceptible(item))).max_by_key(|(_, lacking)| *lacking)
+    else {
         return LivenessProgress::Blocked("nobody who is up has learned a rumour yet".to_owned());
     };
     if susceptible == 0 {
         return LivenessProgress::Reached;
     }
-    let up = view.live().count();
+    let live_count = view.live().count();
     let verb = if susceptible == 1 { "has" } else { "have" };
-    let state = format!("{susceptible} of {up} processes {verb} not heard {item}");
+    let state = format!("{susceptible} of {live_count} processes {verb} not heard {item}");
     if view.live().any(|(_, process)| process.is_active(view.options())) {
         return LivenessProgress::NotYet(state);
     }
-    let percent = 100 * susceptible / up;
+    let percent = 100 * susceptible / live_count;
     if view.live().any(|(_, process)| !process.fixed_partners.is_empty()) {
         return LivenessProgress::NotYet(format!(
             "{state} ({percent} %) and never will: nobody who knows it has a new partner"
@@ -137,9 +139,9 @@ fn everyone_knows(view: &Global<'_>) -> LivenessProgress {
             "{state} ({percent} %): the others lost interest before it was old news"
         ));
     }
-    let stopped = if view.options().pushes { "spreads it" } else { "asks" };
+    let activity = if view.options().pushes { "spreads it" } else { "asks" };
     LivenessProgress::Blocked(format!(
-        "{state}, and nobody {stopped} any more: a residue of {percent} %, left by chance"
+        "{state}, and nobody {activity} any more: a residue of {percent} %, left by chance"
     ))
 }
 

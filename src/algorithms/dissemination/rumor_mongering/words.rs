@@ -41,7 +41,7 @@ fn dropped_items(step: &StepView<'_, RumorMongering>) -> Vec<Item> {
 /// Sentence for the start of a round: the process evaluates the last one, pushes and pulls.
 fn tell_round(step: &StepView<'_, RumorMongering>) -> Option<String> {
     let (me, before) = (step.me, step.before?);
-    let (told, asks) = (step.ran_line("push"), step.ran_line("pull"));
+    let (has_pushed, has_pulled) = (step.ran_line("push"), step.ran_line("pull"));
     let receivers: Set<ProcessId> = step.sent().map(|(to, _)| to).collect();
     let partner = match step.after.fixed_partners.is_empty() {
         true => format!("{}, chosen at random", names(&receivers)),
@@ -52,7 +52,7 @@ fn tell_round(step: &StepView<'_, RumorMongering>) -> Option<String> {
         _ => None,
     });
     let (dropped, to) = (dropped_items(step), names(&receivers));
-    let judged = |rumor: &u32| before.known.get(rumor).map(|spread| *spread.this_round);
+    let round_flags = |rumor: &u32| before.known.get(rumor).map(|state| *state.this_round);
     Some(match news {
         Some(news) if !dropped.is_empty() && !step.ran_line("remove") => {
             format!("{me} tells {to} of {news}, and stops at once, whatever comes of it.")
@@ -61,21 +61,21 @@ fn tell_round(step: &StepView<'_, RumorMongering>) -> Option<String> {
             format!("{me} tells {to} of {}, for the last time: {me} stops telling others.", items_text(&dropped))
         }
         _ if step.ran_line("remove") => {
-            let needed = dropped.iter().any(|item| judged(&item.rumor).is_some_and(|round| round.needed));
+            let needed = dropped.iter().any(|item| round_flags(&item.rumor).is_some_and(|round| round.needed));
             let dropped = items_text(&dropped);
             match needed {
                 true => format!("{me} has been asked for {dropped} often enough: {me} stops giving it out."),
                 false => format!("All who asked {me} knew of {dropped} already: {me} stops giving it out."),
             }
         }
-        Some(news) if told && asks => {
+        Some(news) if has_pushed && has_pulled => {
             format!("The next round begins: {me} tells {partner}, of {news}, and asks for news.")
         }
         Some(news) if step.ran_line("blind") => {
             format!("The next round begins: {me} tells {partner}, of {news}. Nobody answers here.")
         }
         Some(news) => format!("The next round begins: {me} tells {partner}, of {news}."),
-        None if asks => format!("The next round begins: {me} asks {partner}, for news."),
+        None if has_pulled => format!("The next round begins: {me} asks {partner}, for news."),
         None => format!("{me} has nothing to tell any more."),
     })
 }
@@ -87,31 +87,31 @@ fn tell_message(step: &StepView<'_, RumorMongering>, from: ProcessId, message: &
     | Message::Stale(items)
     | Message::PullRequest(items)
     | Message::PullResponse(items)) = message;
-    let told = items_text(items);
+    let item_names = items_text(items);
     match step.ignore_reason() {
         Some("heard it before") => {
-            return Some(format!("{me} knows of {told} already, but does not tell {from} so: nothing changes."));
+            return Some(format!("{me} knows of {item_names} already, but does not tell {from} so: nothing changes."));
         }
         Some("lost interest before") => {
             return Some(format!(
-                "{from} knew of {told} already, but {me} has stopped telling others: nothing changes."
+                "{from} knew of {item_names} already, but {me} has stopped telling others: nothing changes."
             ));
         }
         Some("nothing new") => return Some(format!("{from} has nothing new for {me}.")),
         _ => {}
     }
-    let answers = |items_of: fn(&Message) -> Option<&Vec<Item>>| {
+    let sent_items_text = |items_of: fn(&Message) -> Option<&Vec<Item>>| {
         let items = step.sent().find_map(|(_, message)| items_of(message));
         items.map_or(String::new(), |items| items_text(items))
     };
-    let new: Vec<Item> = items.iter().copied().filter(|item| before.is_news(*item)).collect();
-    let deleted_rumor = new.iter().find(|item| item.dead).map(|item| item.rumor);
+    let new_items: Vec<Item> = items.iter().copied().filter(|item| before.is_news(*item)).collect();
+    let deleted_rumor = new_items.iter().find(|item| item.dead).map(|item| item.rumor);
     Some(match message {
         Message::PullRequest(_) if step.ran_line("wake") => {
             format!("{from} asks {me} for news, but knows more than {me} itself: {me} goes on asking others.")
         }
         Message::PullRequest(_) => {
-            let news = answers(|message| match message {
+            let news = sent_items_text(|message| match message {
                 Message::PullResponse(items) => Some(items),
                 _ => None,
             });
@@ -121,20 +121,23 @@ fn tell_message(step: &StepView<'_, RumorMongering>, from: ProcessId, message: &
             }
         }
         Message::Fresh(_) if before.infective_items().any(|item| items.contains(&item)) => {
-            format!("{from} did not know of {told} yet: {me} goes on telling others.")
+            format!("{from} did not know of {item_names} yet: {me} goes on telling others.")
         }
         Message::Fresh(_) => {
-            format!("{from} did not know of {told} yet, but {me} has stopped telling others: nothing changes.")
+            format!("{from} did not know of {item_names} yet, but {me} has stopped telling others: nothing changes.")
         }
         Message::Stale(_) if step.ran_line("remove") => {
             format!("{from} knew of {} already: {me} stops telling others.", items_text(&dropped_items(step)))
         }
         Message::Stale(_) => {
-            format!("{from} knew of {told} already. {me} does not stop yet, and goes on telling others.")
+            format!("{from} knew of {item_names} already. {me} does not stop yet, and goes on telling others.")
         }
         Message::Push(_) | Message::PullResponse(_) => match deleted_rumor {
-            _ if new.iter().any(|item| !item.dead) => {
-                format!("{from} has news for {me}: {me} keeps {}, and from now on tells others too.", items_text(&new))
+            _ if new_items.iter().any(|item| !item.dead) => {
+                format!(
+                    "{from} has news for {me}: {me} keeps {}, and from now on tells others too.",
+                    items_text(&new_items)
+                )
             }
             Some(rumor) if before.known.contains_key(&rumor) => {
                 format!("{me} hears that r{rumor} is deleted: {me} deletes r{rumor} too, and spreads the news.")
@@ -143,9 +146,9 @@ fn tell_message(step: &StepView<'_, RumorMongering>, from: ProcessId, message: &
                 format!("{me} hears that r{rumor} is deleted: {me} will take no old copy, and spreads the news.")
             }
             None if step.ran_line("again") => {
-                format!("{me} has only just heard of {told}: {me} still tells {from} that it was news.")
+                format!("{me} has only just heard of {item_names}: {me} still tells {from} that it was news.")
             }
-            None => format!("{me} knew of {told} already: {me} tells {from} so."),
+            None => format!("{me} knew of {item_names} already: {me} tells {from} so."),
         },
     })
 }

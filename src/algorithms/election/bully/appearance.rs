@@ -9,7 +9,7 @@ impl Appearance for Bully {
 
     fn role(&self) -> Role {
         let (name, style) = match self.state {
-            State::Normal if self.leads() => ("leader", RoleStyle::Leader),
+            State::Normal if self.is_leader() => ("leader", RoleStyle::Leader),
             State::Normal => ("follower", RoleStyle::Plain),
             State::Candidate => ("candidate", RoleStyle::Candidate),
             State::Waiting => ("waiting", RoleStyle::Retired),

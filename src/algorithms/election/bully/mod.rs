@@ -27,7 +27,7 @@ pub struct Bully {
     leader: Option<ProcessId>,
     /// Whether the process has recovered from a crash. Only the properties read it.
     #[variable(skip)]
-    recovered: bool,
+    has_recovered: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Label)]
@@ -107,11 +107,11 @@ impl Algorithm for Bully {
     };
 
     fn on_start(ctx: &mut Context<'_, Self>) -> Self {
-        Bully { id: ctx.me(), state: State::Normal, leader: ctx.all().next_back(), recovered: false }
+        Bully { id: ctx.me(), state: State::Normal, leader: ctx.all().next_back(), has_recovered: false }
     }
 
     fn on_recover((): (), ctx: &mut Context<'_, Self>) -> Self {
-        let mut process = Bully { id: ctx.me(), state: State::Normal, leader: None, recovered: true };
+        let mut process = Bully { id: ctx.me(), state: State::Normal, leader: None, has_recovered: true };
         if !ctx.options().no_recovery_election {
             ctx.step("recover");
             process.start_election(ctx);
@@ -140,7 +140,7 @@ impl Algorithm for Bully {
 
     fn refusal(&self, Request::Start: &Request) -> Option<&'static str> {
         match self.state {
-            State::Normal if self.leads() => Some("it leads itself"),
+            State::Normal if self.is_leader() => Some("it leads itself"),
             State::Normal => None,
             State::Candidate | State::Waiting => Some("it takes part in an election already"),
         }
@@ -227,7 +227,7 @@ impl Bully {
         ctx.indicate(Indication::Follows(from));
     }
 
-    fn leads(&self) -> bool {
+    fn is_leader(&self) -> bool {
         self.leader == Some(self.id)
     }
 }

@@ -13,7 +13,7 @@ pub fn all() -> &'static [Property<Bully>] {
                 one_leader,
             )
             .with_label("only one may lead")
-            .with_evidence(|view| Evidence::find_conflict(view, |a, b| a.leads() && b.leads())),
+            .with_evidence(|view| Evidence::find_conflict(view, |a, b| a.is_leader() && b.is_leader())),
             Property::always(
                 "no higher process is passed over",
                 "Nobody leads while a higher process is up that has never crashed.",
@@ -36,10 +36,10 @@ type Global<'a> = GlobalState<'a, Bully>;
 
 /// Only the process that just moved can have come to lead.
 fn one_leader(view: &Global<'_>) -> Option<Violation> {
-    let (id, _) = view.touched().filter(|(_, process)| process.leads())?;
-    let (other, _) = view.live().find(|&(other, process)| other != id && process.leads())?;
+    let (id, _) = view.touched().filter(|(_, process)| process.is_leader())?;
+    let (other, _) = view.live().find(|&(other, process)| other != id && process.is_leader())?;
     let (lower, higher) = (id.min(other), id.max(other));
-    if view.process(higher)?.recovered {
+    if view.process(higher)?.has_recovered {
         return None;
     }
     let sentence = format!("{lower} and {higher} both take themselves for the leader");
@@ -47,8 +47,8 @@ fn one_leader(view: &Global<'_>) -> Option<Violation> {
 }
 
 fn nobody_passed_over(view: &Global<'_>) -> Option<Violation> {
-    let (id, _) = view.touched().filter(|(_, process)| process.leads())?;
-    let (higher, _) = view.live().find(|&(other, process)| other > id && !process.recovered)?;
+    let (id, _) = view.touched().filter(|(_, process)| process.is_leader())?;
+    let (higher, _) = view.live().find(|&(other, process)| other > id && !process.has_recovered)?;
     let sentence = format!("{id} leads, but {higher} is higher and up");
     Some(Violation { process: Some(id), variable: "leader", sentence })
 }
@@ -58,14 +58,14 @@ fn everybody_follows_the_highest(view: &Global<'_>) -> LivenessProgress {
     if let Some((id, _)) = view.live().find(|(_, process)| process.state != State::Normal) {
         return LivenessProgress::NotYet(format!("{id} takes part in an election that is not over"));
     }
-    let mut unnoticed = None;
+    let mut unnoticed_crash = None;
     for (id, process) in view.live().filter(|(_, process)| process.leader != Some(highest)) {
         match process.leader {
-            Some(leader) if !view.is_up(leader) => unnoticed = Some((id, leader)),
+            Some(leader) if !view.is_up(leader) => unnoticed_crash = Some((id, leader)),
             _ => return LivenessProgress::NotYet(format!("{id} does not follow {highest}, the highest that is up")),
         }
     }
-    unnoticed.map_or(LivenessProgress::Reached, |(id, leader)| {
+    unnoticed_crash.map_or(LivenessProgress::Reached, |(id, leader)| {
         LivenessProgress::Blocked(format!("{leader} is crashed, and {id} has not noticed"))
     })
 }
@@ -79,6 +79,6 @@ fn election_bound(view: &Global<'_>, delay: u64) -> u64 {
 /// The leader, and a higher process that is up.
 fn passed_over_evidence(view: &Global<'_>) -> Evidence {
     let leader = view.touched().map(|(id, _)| id);
-    let higher = view.live().find(|(other, process)| Some(*other) > leader && !process.recovered);
+    let higher = view.live().find(|(other, process)| Some(*other) > leader && !process.has_recovered);
     Evidence::between(leader.zip(higher.map(|(other, _)| other)))
 }

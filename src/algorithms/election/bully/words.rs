@@ -14,12 +14,12 @@ pub fn tell(step: &StepView<'_, Bully>) -> Option<String> {
     let is_highest = me.0 + 1 == step.process_count;
     let higher = names_or((me.0 + 1..step.process_count).map(ProcessId), &format!("all above {me}"));
     let lower = names_or((0..me.0).map(ProcessId), &format!("all below {me}"));
-    let (asks, wins, time) = (step.ran_line("start"), step.ran_line("win"), timer_duration(step));
+    let (starts_election, wins, waited) = (step.ran_line("start"), step.ran_line("win"), timer_duration(step));
     Some(match step.cause {
         _ if step.ran_line("take-over") && wins && !is_highest => {
             format!("{me} replies to {from}, asks {higher}, but does not wait for a reply: {me} leads.")
         }
-        _ if step.ran_line("take-over") && wins && before.leads() => {
+        _ if step.ran_line("take-over") && wins && before.is_leader() => {
             format!("{me} replies to {from}: {me} is up and leads, and tells {lower} so once more.")
         }
         _ if step.ran_line("take-over") && wins => {
@@ -28,22 +28,24 @@ pub fn tell(step: &StepView<'_, Bully>) -> Option<String> {
         _ if step.ran_line("take-over") => {
             format!("{me} is above {from}: {me} replies, and now asks {higher} itself.")
         }
-        _ if asks && wins && !is_highest => {
+        _ if starts_election && wins && !is_highest => {
             format!("{me} asks {higher} for a reply, but does not wait for one: {me} leads.")
         }
         StepCause::Recovery if wins => {
             format!("{me} is back, and nobody is above {me}: {me} leads, and tells {lower}.")
         }
-        StepCause::Recovery if asks => format!("{me} is back and knows of no leader: {me} asks {higher} for a reply."),
+        StepCause::Recovery if starts_election => {
+            format!("{me} is back and knows of no leader: {me} asks {higher} for a reply.")
+        }
         StepCause::Recovery => format!("{me} is back, knows of no leader, and asks nobody."),
-        _ if asks && wins => {
+        _ if starts_election && wins => {
             format!("{me} knows of no leader, and nobody is above {me}: {me} leads, and tells {lower}.")
         }
         _ if step.ran_line("notice") => match before.leader {
             Some(leader) => format!("{me} believes that its leader {leader} is down, and asks {higher} for a reply."),
             None => format!("{me} knows of no leader, and asks {higher} for a reply."),
         },
-        _ if step.ran_line("again") => format!("No new leader has come within {time}: {me} asks {higher} again."),
+        _ if step.ran_line("again") => format!("No new leader has come within {waited}: {me} asks {higher} again."),
         _ if step.ran_line("answer") && before.state == State::Normal => {
             format!("{me} replies to {from} that it is up, and does nothing more.")
         }
@@ -54,9 +56,9 @@ pub fn tell(step: &StepView<'_, Bully>) -> Option<String> {
             format!("{from} has replied and is above {me}: {me} does not lead, and waits for a new leader.")
         }
         _ if wins && me.0 > 0 => {
-            format!("Nobody above {me} has replied within {time}: {me} leads, and tells {lower}.")
+            format!("Nobody above {me} has replied within {waited}: {me} leads, and tells {lower}.")
         }
-        _ if wins => format!("Nobody above {me} has replied within {time}: {me} leads."),
+        _ if wins => format!("Nobody above {me} has replied within {waited}: {me} leads."),
         _ if step.ran_line("follow") => format!("{from} says that it leads: {me} follows {from}."),
         _ => return None,
     })
@@ -68,7 +70,7 @@ fn tell_ignored(step: &StepView<'_, Bully>, from: ProcessId, reason: &str) -> Op
         "another process has answered already" => {
             format!("{from} has replied too: {me} is waiting for a new leader already.")
         }
-        "its election is over" if step.after.leads() => {
+        "its election is over" if step.after.is_leader() => {
             format!("{from}’s reply comes too late: {me} leads already.")
         }
         "its election is over" => format!("{from}’s reply comes too late: {me} is not asking any more."),

@@ -118,7 +118,7 @@ impl ChangRoberts {
             return ctx.ignore("it takes part already");
         }
         ctx.step("start");
-        self.take_part(self.id, ctx);
+        self.send_election(self.id, ctx);
     }
 
     fn upon_election(&mut self, id: u32, ctx: &mut Context<'_, Self>) {
@@ -126,7 +126,7 @@ impl ChangRoberts {
         ctx.step("election");
         if id > self.id || no_swallow && id < self.id {
             ctx.step("forward");
-            self.take_part(id, ctx);
+            self.send_election(id, ctx);
         } else if id == self.id {
             ctx.step("win");
             self.leader = Some(id);
@@ -134,14 +134,14 @@ impl ChangRoberts {
             send_to_next(Message::Elected(id), ctx);
         } else if !self.participant || forget_participant {
             ctx.step("replace");
-            self.take_part(self.id, ctx);
+            self.send_election(self.id, ctx);
         } else {
             ctx.step("swallow");
             ctx.ignore("a smaller identifier than its own cannot win");
         }
     }
 
-    fn take_part(&mut self, id: u32, ctx: &mut Context<'_, Self>) {
+    fn send_election(&mut self, id: u32, ctx: &mut Context<'_, Self>) {
         self.participant = true;
         self.sent += 1;
         send_to_next(Message::Election(id), ctx);
@@ -169,16 +169,16 @@ fn send_to_next(message: Message, ctx: &mut Context<'_, ChangRoberts>) {
 fn ids(settings: &PlanSettings<'_>) -> Vec<u32> {
     let mut ids = arrange_ids(settings.number("placement"), settings.processes(), settings.seed());
     if settings.variant("duplicate-ids") {
-        let half = ids.len() / 2;
-        (half..ids.len()).for_each(|index| ids[index] = ids[index - half]);
+        let half_count = ids.len() / 2;
+        (half_count..ids.len()).for_each(|index| ids[index] = ids[index - half_count]);
     }
     ids
 }
 
 /// Identifiers of all processes, in the direction of the messages. `placement` is 0 for rising, 1 for falling, 2 for
 /// shuffled, 3 for the textbook's figure.
-fn arrange_ids(placement: i64, processes: u16, seed: u64) -> Vec<u32> {
-    let mut ids: Vec<u32> = (1..=u32::from(processes)).collect();
+fn arrange_ids(placement: i64, process_count: u16, seed: u64) -> Vec<u32> {
+    let mut ids: Vec<u32> = (1..=u32::from(process_count)).collect();
     match placement {
         1 => ids.reverse(),
         2 => {
@@ -189,7 +189,7 @@ fn arrange_ids(placement: i64, processes: u16, seed: u64) -> Vec<u32> {
             }
         }
         // On a larger ring the others come after those of the figure, and are greater.
-        3 => ids.iter_mut().zip(TEXTBOOK_IDS.into_iter().chain(29..)).for_each(|(id, figure)| *id = figure),
+        3 => ids.iter_mut().zip(TEXTBOOK_IDS.into_iter().chain(29..)).for_each(|(id, textbook_id)| *id = textbook_id),
         _ => {}
     }
     ids

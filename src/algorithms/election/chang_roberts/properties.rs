@@ -76,8 +76,8 @@ fn the_greatest_leads(view: &Global<'_>) -> Option<Violation> {
 /// all the same: no process sends more than it does when all start at once.
 fn few_messages(view: &Global<'_>) -> Option<Violation> {
     let (id, _) = view.touched()?;
-    let count = u32::from(view.count());
-    let max_messages = count * (count + 1) / 2;
+    let process_count = u32::from(view.count());
+    let max_messages = process_count * (process_count + 1) / 2;
     let sent: u32 = view.live().map(|(_, process)| process.sent).sum();
     (sent > max_messages).then(|| Violation {
         process: Some(id),
@@ -99,8 +99,8 @@ fn everyone_knows_the_leader(view: &Global<'_>) -> LivenessProgress {
         return LivenessProgress::Blocked(format!("{crashed} is crashed, so the ring is open there"));
     }
     let waiting = view.live().find(|(_, process)| process.participant || process.leader != greatest);
-    let who = waiting.map_or(ProcessId(0), |(id, _)| id);
-    LivenessProgress::NotYet(format!("{who} does not know yet who leads"))
+    let waiting_id = waiting.map_or(ProcessId(0), |(id, _)| id);
+    LivenessProgress::NotYet(format!("{waiting_id} does not know yet who leads"))
 }
 
 /// An identifier needs at most N−1 hops to wake the greatest process, whose own needs N, and so does the announcement.

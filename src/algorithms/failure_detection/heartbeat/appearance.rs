@@ -28,7 +28,8 @@ impl Appearance for Heartbeat {
 
 impl Variables for Heartbeat {
     fn variables(&self) -> Vec<Variable> {
-        let Self { seq, period, alive, timeout, last, suspected, mistakes, last_restored_at: _, recovered: _ } = self;
+        let Self { seq, period, alive, timeout, last, suspected, mistakes, last_restored_at: _, has_recovered: _ } =
+            self;
         let mut variables = vec![Variable::volatile("seq", *seq)];
         if timeout.is_empty() {
             variables.push(Variable::volatile("T", Value::Time(Time(*period))));

@@ -37,7 +37,7 @@ pub struct Heartbeat {
     /// When it last took back a suspicion, by its own clock.
     last_restored_at: Unhashed<Option<Time>>,
     /// Outside the model: the process is back after a crash.
-    recovered: bool,
+    has_recovered: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Message)]
@@ -120,7 +120,7 @@ impl Algorithm for Heartbeat {
             suspected: Map::new(),
             mistakes: 0,
             last_restored_at: Unhashed(None),
-            recovered: false,
+            has_recovered: false,
         };
         if push {
             for q in ctx.others() {
@@ -135,7 +135,7 @@ impl Algorithm for Heartbeat {
     /// Outside the assumptions: begins anew, with numbers above those from before the crash.
     fn on_recover((): (), ctx: &mut Ctx<'_>) -> Self {
         let seq = (ctx.now().0 / MILLISECOND) as u32;
-        Heartbeat { seq, recovered: true, ..Self::on_start(ctx) }
+        Heartbeat { seq, has_recovered: true, ..Self::on_start(ctx) }
     }
 
     fn on_message(&mut self, from: ProcessId, message: Message, ctx: &mut Ctx<'_>) {
@@ -196,7 +196,7 @@ impl Heartbeat {
             return ctx.set_timer(Timer::Period, ctx.options().period);
         }
         let alive = std::mem::take(&mut self.alive);
-        let mistakes = self.mistakes;
+        let mistakes_before = self.mistakes;
         for q in ctx.others() {
             match (alive.contains(&q), self.suspected.contains_key(&q)) {
                 (false, false) => {
@@ -210,7 +210,7 @@ impl Heartbeat {
                 (true, false) | (false, true) => {}
             }
         }
-        if self.mistakes > mistakes && !ctx.options().fixed_timeout {
+        if self.mistakes > mistakes_before && !ctx.options().fixed_timeout {
             self.period += ctx.options().step;
         }
         ctx.step("ping");
@@ -219,14 +219,14 @@ impl Heartbeat {
     }
 
     fn upon_ack(&mut self, from: ProcessId, seq: u32, ctx: &mut Ctx<'_>) {
-        let suspected = self.suspected.contains_key(&from);
-        if suspected && self.is_suspicion_final(ctx) {
+        let is_suspected = self.suspected.contains_key(&from);
+        if is_suspected && self.is_suspicion_final(ctx) {
             return ctx.ignore("no suspicion is taken back");
         }
         let is_new = self.last.get(&from).is_none_or(|&last| last < seq);
         if seq == self.seq || ctx.options().any_answer {
             ctx.step("alive");
-        } else if suspected && is_new {
+        } else if is_suspected && is_new {
             ctx.step("late");
         } else {
             return ctx.ignore("it answers the ping of an earlier period");
@@ -239,18 +239,18 @@ impl Heartbeat {
         if self.last.get(&from).is_some_and(|&last| seq <= last) {
             return ctx.ignore("a later heartbeat has been heard");
         }
-        let suspected = self.suspected.contains_key(&from);
-        if suspected && self.is_suspicion_final(ctx) {
+        let is_suspected = self.suspected.contains_key(&from);
+        if is_suspected && self.is_suspicion_final(ctx) {
             return ctx.ignore("no suspicion is taken back");
         }
         ctx.step("heard");
         self.last.insert(from, seq);
-        if suspected {
+        if is_suspected {
             ctx.step("mistaken");
             self.restore(from, ctx);
         }
         let timeout = self.timeout.get_or_insert_with(from, || ctx.options().timeout);
-        if suspected && !ctx.options().fixed_timeout {
+        if is_suspected && !ctx.options().fixed_timeout {
             *timeout += ctx.options().step;
         }
         ctx.set_timer(Timer::Deadline(from), *timeout);

@@ -39,8 +39,8 @@ type Global<'a> = GlobalState<'a, Heartbeat>;
 /// Only the process that has just moved can have begun to suspect somebody.
 fn strong_accuracy(view: &Global<'_>) -> Option<Violation> {
     let (id, process) = view.touched().filter(|_| !view.options().adaptive)?;
-    let crashed_once = |q: &ProcessId| view.process(*q).is_none_or(|other| other.recovered);
-    let suspect = process.suspected.keys().find(|q| !crashed_once(q))?;
+    let has_ever_crashed = |q: &ProcessId| view.process(*q).is_none_or(|other| other.has_recovered);
+    let suspect = process.suspected.keys().find(|q| !has_ever_crashed(q))?;
     let sentence = format!("{id} suspects {suspect}, which has not crashed");
     Some(Violation { process: Some(id), variable: "suspected", sentence })
 }
@@ -52,7 +52,9 @@ fn accuracy_exemption(view: &Global<'_>) -> Option<String> {
     }
     match (view.live().find_map(false_suspicion(view)), view.ghost().0) {
         (Some(suspicion), _) => Some(format!("◇P promises it only from some time on, and {suspicion}")),
-        (None, Some(last)) => Some(format!("◇P promises it only from some time on: here from {last} on, so far")),
+        (None, Some(last_restored_at)) => {
+            Some(format!("◇P promises it only from some time on: here from {last_restored_at} on, so far"))
+        }
         (None, None) => None,
     }
 }
@@ -103,8 +105,8 @@ fn accuracy_bound(view: &Global<'_>, delay: u64) -> u64 {
         let is_lasting_mistake = |(q, since): (&ProcessId, &u32)| {
             view.is_up(*q) && u64::from(process.seq - since) > 4 + 2 * delay / period.max(1)
         };
-        let mistakes = u64::from(process.mistakes) / u64::from(view.count() - 1);
-        mistakes <= max_mistakes && !process.suspected.iter().any(is_lasting_mistake)
+        let mistakes_per_peer = u64::from(process.mistakes) / u64::from(view.count() - 1);
+        mistakes_per_peer <= max_mistakes && !process.suspected.iter().any(is_lasting_mistake)
     };
     if view.live().all(|(_, process)| is_adapting(process)) {
         return MAX_DELAY;

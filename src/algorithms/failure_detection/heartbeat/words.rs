@@ -5,7 +5,7 @@ use crate::algorithms::words::{names, timer_duration};
 
 /// Sentence that describes a step; `None` where the generic description is enough.
 pub fn tell(step: &StepView<'_, Heartbeat>) -> Option<String> {
-    let (me, after, time) = (step.me, step.after, timer_duration(step));
+    let (me, after, waited) = (step.me, step.after, timer_duration(step));
     let before = step.before.unwrap_or(after);
     let from = step.sender().unwrap_or(me);
     if let Some(reason) = step.ignore_reason() {
@@ -21,7 +21,7 @@ pub fn tell(step: &StepView<'_, Heartbeat>) -> Option<String> {
             format!("After a reply, {me} trusts {restored} again. Without one, {me} now suspects {new_suspects}.")
         }
         _ if step.ran_line("suspect") => {
-            format!("No reply within {time}: {me} now suspects {new_suspects}, and asks all again.")
+            format!("No reply within {waited}: {me} now suspects {new_suspects}, and asks all again.")
         }
         _ if step.ran_line("restore") && after.period == before.period => {
             format!("After a reply, {me} trusts {restored} again, but does not wait longer than before.")
@@ -37,7 +37,7 @@ pub fn tell(step: &StepView<'_, Heartbeat>) -> Option<String> {
             true => format!("{me} has a reply from all others: {me} suspects nobody, and asks all again."),
             false => {
                 let suspected = names(after.suspected.keys());
-                format!("{time} are over: {me} still suspects {suspected}, and asks all again.")
+                format!("{waited} are over: {me} still suspects {suspected}, and asks all again.")
             }
         },
         StepCause::Message { message: Message::Ping(_), .. } => {
@@ -54,13 +54,13 @@ pub fn tell(step: &StepView<'_, Heartbeat>) -> Option<String> {
             format!("{from}’s reply comes late, but shows that {from} is up: {me} will soon trust {from} again.")
         }
         StepCause::Timer { .. } if step.ran_line("beat") => {
-            format!("{time} are over: {me} tells all others that it is up.")
+            format!("{waited} are over: {me} tells all others that it is up.")
         }
         _ if step.ran_line("heard") => {
             format!("{from} was up when it sent this: {me} now waits up to {timeout} for the next sign.")
         }
         StepCause::Timer { timer: Timer::Deadline(q), .. } => {
-            format!("Nothing has come from {q} for {time}: {me} suspects that {q} is down.")
+            format!("Nothing has come from {q} for {waited}: {me} suspects that {q} is down.")
         }
         _ => return None,
     })

@@ -105,9 +105,9 @@ impl Algorithm for PhiAccrual {
         let mut process =
             PhiAccrual { seq: 0, others: ctx.others().map(|other| (other, Watched::default())).collect() };
         for (other, watched) in process.others.iter() {
-            ctx.set_timer(Timer::Level(*other), watched.time_of_level(ctx.options()));
+            ctx.set_timer(Timer::Level(*other), watched.next_level_delay(ctx.options()));
         }
-        process.beat(ctx);
+        process.send_heartbeat(ctx);
         process
     }
 
@@ -122,7 +122,7 @@ impl Algorithm for PhiAccrual {
 
     fn on_timer(&mut self, timer: Timer, ctx: &mut Ctx<'_>) {
         match timer {
-            Timer::Beat => self.beat(ctx),
+            Timer::Beat => self.send_heartbeat(ctx),
             Timer::Level(process) => self.upon_level(process, ctx),
         }
     }
@@ -133,7 +133,7 @@ impl Algorithm for PhiAccrual {
 }
 
 impl PhiAccrual {
-    fn beat(&mut self, ctx: &mut Ctx<'_>) {
+    fn send_heartbeat(&mut self, ctx: &mut Ctx<'_>) {
         ctx.step("beat");
         self.seq += 1;
         ctx.send_all(ctx.others(), &Heartbeat { seq: self.seq });
@@ -144,12 +144,12 @@ impl PhiAccrual {
         let options = ctx.options();
         let Some(watched) = self.others.get_mut(&from) else { return };
         let was_suspected = watched.level == options.levels().len() as u32;
-        if let Some(last) = watched.last_arrival {
+        if let Some(last_arrival) = watched.last_arrival {
             if was_suspected && !options.include_outage {
                 ctx.step("outage");
             } else {
                 ctx.step("note");
-                watched.window.push(ctx.now().since(last), options.window);
+                watched.window.push(ctx.now().since(last_arrival), options.window);
             }
         }
         watched.last_arrival = Some(ctx.now());
@@ -158,13 +158,13 @@ impl PhiAccrual {
             ctx.indicate(Indication::Trusts(from));
         }
         ctx.step("wait");
-        ctx.set_timer(Timer::Level(from), watched.time_of_level(options));
+        ctx.set_timer(Timer::Level(from), watched.next_level_delay(options));
     }
 
     fn upon_level(&mut self, process: ProcessId, ctx: &mut Ctx<'_>) {
         let options = ctx.options();
         let Some(watched) = self.others.get_mut(&process) else { return };
-        let before = watched.time_of_level(options);
+        let elapsed = watched.next_level_delay(options);
         let Some(&phi) = options.levels().get(watched.level as usize) else {
             return ctx.ignore("it is suspected already");
         };
@@ -175,14 +175,14 @@ impl PhiAccrual {
         } else {
             ctx.step("doubt");
             ctx.indicate(Indication::Doubts { process, phi });
-            ctx.set_timer(Timer::Level(process), watched.time_of_level(options).saturating_sub(before));
+            ctx.set_timer(Timer::Level(process), watched.next_level_delay(options).saturating_sub(elapsed));
         }
     }
 }
 
 impl Watched {
     /// How long after the last heartbeat φ reaches the next level, in microseconds.
-    fn time_of_level(&self, options: &Options) -> u64 {
+    fn next_level_delay(&self, options: &Options) -> u64 {
         let levels = options.levels();
         let phi = levels[(self.level as usize).min(levels.len() - 1)];
         match self.window.mean() {

@@ -21,18 +21,18 @@ pub fn tell(step: &StepView<'_, PhiAccrual>) -> Option<String> {
                 _ => None,
             });
             // Where the mean alone counts, all levels are reached at once.
-            let at_mean = match watched.level {
+            let is_due_at_mean = match watched.level {
                 0 => watched.window.mean().is_some_and(|mean| waited <= mean),
                 _ => waited == 0,
             };
             match phi {
-                None if at_mean => {
+                None if is_due_at_mean => {
                     format!(
                         "{me} has waited longer than the mean, and here that is enough: {me} believes that {p} is down."
                     )
                 }
                 None => format!("No heartbeat from {p} for far longer than usual: {me} believes that {p} is down."),
-                Some(_) if at_mean => {
+                Some(_) if is_due_at_mean => {
                     format!("{me} has waited longer than the mean for {p}: {me} doubts that {p} is up.")
                 }
                 Some(1) => {
@@ -55,8 +55,8 @@ pub fn tell(step: &StepView<'_, PhiAccrual>) -> Option<String> {
                 Some(_) if step.indications().next().is_some() => {
                     format!("{from} is up after all: {me} trusts {from} again, but now counts long silence as usual.")
                 }
-                Some(last) => {
-                    let gap = Time(after.last_arrival?.since(last));
+                Some(last_arrival) => {
+                    let gap = Time(after.last_arrival?.since(last_arrival));
                     format!("{me} hears from {from} after {gap}, and learns how long {from} usually takes.")
                 }
             }

@@ -9,8 +9,8 @@ impl Appearance for Swim {
 
     fn role(&self) -> Role {
         match self.probe {
-            _ if self.removed => Role { name: "removed", style: RoleStyle::Retired },
-            Some(Probe { indirect: true, answered: false, .. }) => {
+            _ if self.is_removed => Role { name: "removed", style: RoleStyle::Retired },
+            Some(Probe { has_asked_helpers: true, answered: false, .. }) => {
                 Role { name: "asks helpers", style: RoleStyle::Candidate }
             }
             _ => Role { name: "member", style: RoleStyle::Plain },
@@ -22,8 +22,8 @@ impl Appearance for Swim {
     }
 
     /// Shows only members that are suspected, have failed, or have refuted a suspicion.
-    fn holdings(&self, own: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
-        Some(Holdings::from_summary(&self.summary(own.process_count)))
+    fn holdings(&self, env: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
+        Some(Holdings::from_summary(&self.summary(env.process_count)))
     }
 
     fn summary(&self, _: u16) -> ProcessSummary {

@@ -33,7 +33,7 @@ pub struct Swim {
     /// Updates to piggyback: the latest about each member, and how often it has been sent.
     gossip_buffer: Map<ProcessId, (Update, u32)>,
     /// Whether it has heard that the others have removed it.
-    removed: bool,
+    is_removed: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -47,7 +47,7 @@ struct Probe {
     target: ProcessId,
     answered: bool,
     /// Helpers have been asked.
-    indirect: bool,
+    has_asked_helpers: bool,
 }
 
 /// Stable storage.
@@ -108,7 +108,7 @@ impl Algorithm for Swim {
             probe: None,
             seq: 0,
             gossip_buffer: Map::new(),
-            removed: false,
+            is_removed: false,
         };
         member.upon_period(ctx);
         member
@@ -120,7 +120,7 @@ impl Algorithm for Swim {
     }
 
     fn on_message(&mut self, from: ProcessId, message: Message, ctx: &mut Ctx<'_>) {
-        if self.removed {
+        if self.is_removed {
             return ctx.ignore("it is no member any more");
         }
         match message {
@@ -180,7 +180,7 @@ impl Swim {
         if let Some(target) = self.next_target(ctx) {
             ctx.step("ping");
             self.seq += 1;
-            self.probe = Some(Probe { target, answered: false, indirect: false });
+            self.probe = Some(Probe { target, answered: false, has_asked_helpers: false });
             let updates = self.updates_for(target, ctx);
             ctx.send(target, Message::Ping { seq: self.seq, asker: None, updates });
             ctx.set_timer(Timer::AnswerDue, ctx.options().timeout);
@@ -214,7 +214,7 @@ impl Swim {
             return ctx.ignore("the ping has been answered");
         };
         ctx.step("indirect");
-        probe.indirect = true;
+        probe.has_asked_helpers = true;
         let target = probe.target;
         let others = self.remaining_members().filter(|member| *member != target).collect();
         for helper in shuffled(others, ctx).into_iter().take(usize::from(ctx.options().helpers)) {
@@ -297,10 +297,10 @@ impl Swim {
                 self.gossip_buffer.insert(ctx.me(), (update, 0));
                 ctx.indicate(Indication::Refute);
             }
-            Status::Failed if self.removed => {}
+            Status::Failed if self.is_removed => {}
             Status::Failed => {
                 ctx.step("leave");
-                self.removed = true;
+                self.is_removed = true;
                 self.probe = None;
                 ctx.cancel_timer(Timer::Period);
                 ctx.cancel_timer(Timer::AnswerDue);
@@ -318,15 +318,15 @@ impl Swim {
         let accusation =
             adverse_belief.map(|belief| Update { member: to, status: belief.status, incarnation: belief.incarnation });
         let mut candidates: Vec<(u32, ProcessId)> =
-            self.gossip_buffer.iter().map(|(member, (_, sent))| (*sent, *member)).collect();
-        candidates.retain(|(sent, member)| *sent < max_sends && *member != to);
+            self.gossip_buffer.iter().map(|(member, (_, send_count))| (*send_count, *member)).collect();
+        candidates.retain(|(send_count, member)| *send_count < max_sends && *member != to);
         candidates.sort_unstable();
         candidates.truncate(MAX_UPDATES);
         let mut updates: Vec<Update> = accusation.into_iter().collect();
         for (_, member) in candidates {
-            if let Some((update, sent)) = self.gossip_buffer.get_mut(&member) {
+            if let Some((update, send_count)) = self.gossip_buffer.get_mut(&member) {
                 updates.push(*update);
-                *sent += 1;
+                *send_count += 1;
             }
         }
         updates

@@ -69,13 +69,13 @@ fn own_incarnation(view: &Global<'_>) -> Option<Violation> {
 
 /// Members that still belong to the group: neither crashed nor removed.
 fn group_members<'a>(view: &'a Global<'_>) -> impl Iterator<Item = (ProcessId, &'a Swim)> + 'a {
-    view.live().filter(|(_, process)| !process.removed)
+    view.live().filter(|(_, process)| !process.is_removed)
 }
 
 fn strong_completeness(view: &Global<'_>) -> LivenessProgress {
     for (id, process) in group_members(view) {
-        let mut known = process.members.iter().filter(|(_, belief)| belief.status != Status::Failed);
-        if let Some((crashed, _)) = known.find(|(member, _)| !view.is_up(**member)) {
+        let mut not_removed = process.members.iter().filter(|(_, belief)| belief.status != Status::Failed);
+        if let Some((crashed, _)) = not_removed.find(|(member, _)| !view.is_up(**member)) {
             return LivenessProgress::NotYet(format!("{id} has not removed {crashed}, which is crashed"));
         }
     }

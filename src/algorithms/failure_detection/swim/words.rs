@@ -5,29 +5,29 @@ use crate::algorithms::words::{names, timer_duration};
 
 /// Sentence that describes a step; `None` where the generic description is enough.
 pub fn tell(step: &StepView<'_, Swim>) -> Option<String> {
-    let (me, after, time) = (step.me, step.after, timer_duration(step));
+    let (me, after, waited) = (step.me, step.after, timer_duration(step));
     if let Some(reason) = step.ignore_reason() {
         return (reason == "it is no member any more").then(|| format!("{me} has been removed: {me} answers nobody."));
     }
-    let next = after.probe.map(|probe| probe.target);
+    let target = after.probe.map(|probe| probe.target);
     Some(match &step.cause {
         StepCause::Start => "All members are up, and each pings one other to see whether it answers.".to_owned(),
-        StepCause::Recovery => format!("{me} is back: {me} pings {}.", next?),
-        StepCause::Timer { timer: Timer::Period, .. } => match (step.ran_line("suspect"), next) {
+        StepCause::Recovery => format!("{me} is back: {me} pings {}.", target?),
+        StepCause::Timer { timer: Timer::Period, .. } => match (step.ran_line("suspect"), target) {
             (true, _) => tell_unanswered(step)?,
-            (false, Some(next)) => format!("{me} begins a new round and pings {next}."),
+            (false, Some(target)) => format!("{me} begins a new round and pings {target}."),
             (false, None) => format!("{me} begins a new round, but nobody is left to ping."),
         },
         StepCause::Timer { timer: Timer::Suspicion(member), .. } if step.ran_line("adopt-failed") => {
             format!(
-                "{me} has suspected {member} for {time}, and hears nothing newer of {member}: {me} removes {member}."
+                "{me} has suspected {member} for {waited}, and hears nothing newer of {member}: {me} removes {member}."
             )
         }
         StepCause::Timer { timer: Timer::AnswerDue, .. } => {
-            let (helpers, silent) = (names(step.sent().map(|(to, _)| to)), next?);
+            let (helpers, silent) = (names(step.sent().map(|(to, _)| to)), target?);
             match helpers.is_empty() {
-                true => format!("{me} has no answer from {silent} after {time}, and there is nobody else to ask."),
-                false => format!("{me} has no answer from {silent} after {time}: {me} asks {helpers} to try."),
+                true => format!("{me} has no answer from {silent} after {waited}, and there is nobody else to ask."),
+                false => format!("{me} has no answer from {silent} after {waited}: {me} asks {helpers} to try."),
             }
         }
         StepCause::Message { from, message } => {
@@ -55,10 +55,10 @@ fn tell_unanswered(step: &StepView<'_, Swim>) -> Option<String> {
 
 /// Sentence for a change of membership that a message caused; of several, the gravest.
 fn tell_membership_change(step: &StepView<'_, Swim>, from: ProcessId) -> Option<String> {
-    let (me, after, was) = (step.me, step.after, step.before?);
+    let (me, after, state_before) = (step.me, step.after, step.before?);
     let inc = after.incarnation;
     if step.ran_line("refute") {
-        return Some(match inc == was.incarnation {
+        return Some(match inc == state_before.incarnation {
             true => {
                 format!("{me} hears that others suspect it: {me} says that it is alive, but with its old number {inc}.")
             }
@@ -71,7 +71,7 @@ fn tell_membership_change(step: &StepView<'_, Swim>, from: ProcessId) -> Option<
         return Some(format!("{me} hears that the others have removed it: {me} stops."));
     }
     let changed = after.members.iter().filter_map(|(member, belief)| {
-        let before = was.members.get(member)?;
+        let before = state_before.members.get(member)?;
         (before != belief).then_some((belief.status, before.status, member))
     });
     // A failure is told before a suspicion.

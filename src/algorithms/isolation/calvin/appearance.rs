@@ -26,15 +26,15 @@ impl Appearance for Calvin {
         if self.placement.is_spare() {
             return Some(Holdings::state("spare"));
         }
-        let mut held = Holdings::cells([HeldCell::new(
+        let mut holdings = Holdings::cells([HeldCell::new(
             "",
             format!("{}={}", account_name(self.placement.partition), self.balance),
         )]);
         let batched = self.batches.iter().flat_map(|batch| &batch.transactions);
         for transaction in self.lock_queue.iter().chain(batched).chain(&self.collected) {
-            held.cells.push(HeldCell::pending("", transaction));
+            holdings.cells.push(HeldCell::pending("", transaction));
         }
-        Some(held)
+        Some(holdings)
     }
 
     fn summary(&self, _: u16) -> ProcessSummary {

@@ -77,9 +77,9 @@ pub struct Batch {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 struct Placement {
     partition: Partition,
-    partitions: u16,
+    partition_count: u16,
     replica: u16,
-    replicas: u16,
+    replica_count: u16,
 }
 
 /// What nodes tell each other. Only input passes between replicas, never a result.
@@ -147,7 +147,12 @@ impl Algorithm for Calvin {
         let (me, partitions) = (ctx.me().0, ctx.options().partitions.min(ctx.count()));
         let replicas = ctx.count() / partitions;
         Calvin {
-            placement: Placement { partition: me % partitions, partitions, replica: me / partitions, replicas },
+            placement: Placement {
+                partition: me % partitions,
+                partition_count: partitions,
+                replica: me / partitions,
+                replica_count: replicas,
+            },
             balance: OPENING_BALANCE,
             collected: Vec::new(),
             log: InputLog::default(),
@@ -169,7 +174,7 @@ impl Algorithm for Calvin {
         if !placement.is_spare() {
             let master = ProcessId(placement.partition);
             ctx.send_all(
-                ctx.others().filter(|&other| other == master || placement.is_in_replica(other)),
+                ctx.others().filter(|&other| other == master || placement.shares_replica_with(other)),
                 &Message::Recover,
             );
         }
@@ -219,10 +224,10 @@ impl Calvin {
         if self.collected.is_empty() {
             ctx.set_timer(Timer::EpochEnds, ctx.options().epoch);
         }
-        let logged: usize = self.log.batches.iter().map(|batch| batch.transactions.len()).sum();
-        let number = (logged + self.collected.len() + 1) as u32;
-        let Placement { partition: home, partitions, .. } = self.placement;
-        self.collected.push(Transaction { home, number, next: (home + 1) % partitions, request });
+        let logged_count: usize = self.log.batches.iter().map(|batch| batch.transactions.len()).sum();
+        let number = (logged_count + self.collected.len() + 1) as u32;
+        let Placement { partition: home, partition_count: partitions, .. } = self.placement;
+        self.collected.push(Transaction { home, number, next_partition: (home + 1) % partitions, request });
     }
 
     /// The epoch for which a master collects.
@@ -255,13 +260,13 @@ impl Calvin {
     /// Sends each scheduler its part, also an empty one: silence could be a batch that is late.
     fn distribute(&mut self, batch: &Batch, ctx: &mut Context<'_, Self>) {
         let placement = self.placement;
-        for partition in (0..placement.partitions).filter(|&other| other != placement.partition) {
+        for partition in (0..placement.partition_count).filter(|&other| other != placement.partition) {
             self.send(placement.node_of(partition), Message::Batch { batch: batch.part_for(partition) }, ctx);
         }
         if placement.is_master() {
-            for replica in 1..placement.replicas {
-                let copy = Placement { replica, ..placement }.node_of(placement.partition);
-                self.send(copy, Message::Replicate { batch: batch.clone() }, ctx);
+            for replica in 1..placement.replica_count {
+                let replica_node = Placement { replica, ..placement }.node_of(placement.partition);
+                self.send(replica_node, Message::Replicate { batch: batch.clone() }, ctx);
             }
         }
         self.buffer_batch(batch.part_for(placement.partition), ctx);
@@ -284,7 +289,8 @@ impl Calvin {
 impl Calvin {
     fn upon_batch(&mut self, batch: Batch, ctx: &mut Context<'_, Self>) {
         let epoch = batch.epoch;
-        if epoch <= self.scheduled_epoch || self.batches.iter().any(|kept| kept.order() == batch.order()) {
+        if epoch <= self.scheduled_epoch || self.batches.iter().any(|buffered| buffered.sort_key() == batch.sort_key())
+        {
             return ctx.ignore(DUPLICATE);
         }
         ctx.step("batch");
@@ -299,7 +305,7 @@ impl Calvin {
             self.lock_queue.append(&mut batch.transactions);
         }
         if batch.epoch > self.scheduled_epoch {
-            self.batches.insert(self.batches.partition_point(|kept| kept.order() < batch.order()), batch);
+            self.batches.insert(self.batches.partition_point(|buffered| buffered.sort_key() < batch.sort_key()), batch);
         }
         self.schedule(ctx);
     }
@@ -310,7 +316,7 @@ impl Calvin {
     }
 
     fn schedule(&mut self, ctx: &mut Context<'_, Self>) {
-        while self.next_batches().len() == usize::from(self.placement.partitions) {
+        while self.next_batches().len() == usize::from(self.placement.partition_count) {
             self.schedule_epoch(ctx);
         }
         match ctx.options().skip_late_batch {
@@ -345,20 +351,24 @@ impl Calvin {
 
     /// Runs the transaction that has the lock, and those behind it, until one waits for a remote read.
     fn run_lock_queue(&mut self, ctx: &mut Context<'_, Self>) {
-        let here = self.placement.partition;
+        let own_partition = self.placement.partition;
         while let Some(&transaction) = self.lock_queue.first() {
-            let other = transaction.other_participant(here);
-            if let Some(active) = other.filter(|&other| transaction.writes(other) && !self.has_read) {
+            let other = transaction.other_participant(own_partition);
+            if let Some(remote_writer) = other.filter(|&other| transaction.writes(other) && !self.has_read) {
                 ctx.step("serve");
                 self.has_read = true;
-                self.send(self.placement.node_of(active), Message::Reads { transaction, balance: self.balance }, ctx);
+                self.send(
+                    self.placement.node_of(remote_writer),
+                    Message::Reads { transaction, balance: self.balance },
+                    ctx,
+                );
             }
-            if transaction.writes(here) {
-                let remote = self.remote_read(transaction);
-                if other.is_some() && remote.is_none() {
+            if transaction.writes(own_partition) {
+                let remote_balance = self.remote_read(transaction);
+                if other.is_some() && remote_balance.is_none() {
                     return;
                 }
-                self.execute(transaction, remote.unwrap_or(0), ctx);
+                self.execute(transaction, remote_balance.unwrap_or(0), ctx);
             }
             self.finished.push((self.lock_queue.remove(0), self.balance));
             self.has_read = false;
@@ -366,9 +376,10 @@ impl Calvin {
     }
 
     /// Runs the whole logic, and applies the local write only: the other participant applies its own.
-    fn execute(&mut self, transaction: Transaction, remote: u32, ctx: &mut Context<'_, Self>) {
+    fn execute(&mut self, transaction: Transaction, remote_balance: u32, ctx: &mut Context<'_, Self>) {
         ctx.step("execute");
-        let Some(mut balance) = transaction.balance_after(self.placement.partition, self.balance, remote) else {
+        let Some(mut balance) = transaction.balance_after(self.placement.partition, self.balance, remote_balance)
+        else {
             return ctx.indicate(Indication::Abort { transaction });
         };
         if ctx.options().random_fee {
@@ -381,7 +392,7 @@ impl Calvin {
 
 impl Batch {
     /// Position in the global order.
-    fn order(&self) -> (Epoch, Partition) {
+    fn sort_key(&self) -> (Epoch, Partition) {
         (self.epoch, self.sequencer)
     }
 
@@ -399,15 +410,15 @@ impl Placement {
 
     /// Whether the node is left over after the last complete replica.
     fn is_spare(self) -> bool {
-        self.replica == self.replicas
+        self.replica == self.replica_count
     }
 
-    fn is_in_replica(self, node: ProcessId) -> bool {
-        node.0 / self.partitions == self.replica
+    fn shares_replica_with(self, node: ProcessId) -> bool {
+        node.0 / self.partition_count == self.replica
     }
 
     /// The node of this replica that has the partition.
     fn node_of(self, partition: Partition) -> ProcessId {
-        ProcessId(self.replica * self.partitions + partition)
+        ProcessId(self.replica * self.partition_count + partition)
     }
 }

@@ -45,12 +45,12 @@ fn replicas_agree(view: &Global<'_>) -> Option<Violation> {
 
 /// The serial run of the masters' logs, as far as it concerns one partition: each transaction with the balance after it.
 fn serial_run(view: &Global<'_>, placement: Placement) -> Vec<(Transaction, u32)> {
-    let logs: Vec<InputLog> = ProcessId::all(placement.partitions).map(|master| view.stable(master)).collect();
+    let logs: Vec<InputLog> = ProcessId::all(placement.partition_count).map(|master| view.stable(master)).collect();
     let mut balances = vec![OPENING_BALANCE; logs.len()];
     let mut run = Vec::new();
     for epoch in 0..logs.iter().map(|log| log.batches.len()).max().unwrap_or(0) {
         for &transaction in logs.iter().filter_map(|log| log.batches.get(epoch)).flat_map(|batch| &batch.transactions) {
-            let (home, next) = (usize::from(transaction.home), usize::from(transaction.next));
+            let (home, next) = (usize::from(transaction.home), usize::from(transaction.next_partition));
             match transaction.request {
                 Request::Transfer(amount) if balances[home] < amount => {}
                 Request::Transfer(amount) => {
@@ -85,9 +85,11 @@ fn serializable(view: &Global<'_>) -> Option<Violation> {
 fn every_transaction_ends(view: &Global<'_>) -> LivenessProgress {
     let mut progress = LivenessProgress::Reached;
     for (id, node) in view.live().filter(|(_, node)| !node.placement.is_spare()) {
-        let logged = serial_run(view, node.placement).get(node.finished.len()).map(|&(transaction, _)| transaction);
-        let Some(unfinished) = logged.or(node.collected.first().copied()) else { continue };
-        let is_needed = |other: ProcessId| other.0 < node.placement.partitions || node.placement.is_in_replica(other);
+        let next_logged =
+            serial_run(view, node.placement).get(node.finished.len()).map(|&(transaction, _)| transaction);
+        let Some(unfinished) = next_logged.or(node.collected.first().copied()) else { continue };
+        let is_needed =
+            |other: ProcessId| other.0 < node.placement.partition_count || node.placement.shares_replica_with(other);
         match ProcessId::all(view.count()).find(|&other| is_needed(other) && !view.is_up(other)) {
             Some(down) => progress = LivenessProgress::Blocked(format!("{id} waits for {down}, which is crashed")),
             None => return LivenessProgress::NotYet(format!("{id} has not finished {unfinished}")),

@@ -23,31 +23,31 @@ pub struct Transaction {
     pub(super) home: Partition,
     pub(super) number: u32,
     /// Partition of the second account: the one after `home`.
-    pub(super) next: Partition,
+    pub(super) next_partition: Partition,
     pub(super) request: Request,
 }
 
 impl Transaction {
     pub(super) fn reads(self, partition: Partition) -> bool {
-        partition == self.home || (partition == self.next && !matches!(self.request, Request::Deposit(_)))
+        partition == self.home || (partition == self.next_partition && !matches!(self.request, Request::Deposit(_)))
     }
 
     pub(super) fn writes(self, partition: Partition) -> bool {
-        partition == self.home || (partition == self.next && matches!(self.request, Request::Transfer(_)))
+        partition == self.home || (partition == self.next_partition && matches!(self.request, Request::Transfer(_)))
     }
 
     /// The other participant, if there are two.
     pub(super) fn other_participant(self, partition: Partition) -> Option<Partition> {
-        Some(if partition == self.home { self.next } else { self.home }).filter(|&other| self.reads(other))
+        Some(if partition == self.home { self.next_partition } else { self.home }).filter(|&other| self.reads(other))
     }
 
     /// New balance at a partition that is written; none if the logic aborts.
-    pub(super) fn balance_after(self, partition: Partition, local: u32, remote: u32) -> Option<u32> {
+    pub(super) fn balance_after(self, partition: Partition, local_balance: u32, remote_balance: u32) -> Option<u32> {
         match self.request {
-            Request::Transfer(amount) if partition == self.home => local.checked_sub(amount),
-            Request::Transfer(amount) => (remote >= amount).then_some(local.saturating_add(amount)),
-            Request::Deposit(amount) => Some(local.saturating_add(amount)),
-            Request::CopyNext => Some(remote),
+            Request::Transfer(amount) if partition == self.home => local_balance.checked_sub(amount),
+            Request::Transfer(amount) => (remote_balance >= amount).then_some(local_balance.saturating_add(amount)),
+            Request::Deposit(amount) => Some(local_balance.saturating_add(amount)),
+            Request::CopyNext => Some(remote_balance),
         }
     }
 }

@@ -4,10 +4,10 @@ use super::transaction::account_name;
 use super::*;
 use crate::algorithms::words::{join_with_and, names};
 
-type Told<'a> = StepView<'a, Calvin>;
+type CalvinStep<'a> = StepView<'a, Calvin>;
 
 /// Sentence that describes a step; `None` where the generic description is enough.
-pub fn tell(step: &Told<'_>) -> Option<String> {
+pub fn tell(step: &CalvinStep<'_>) -> Option<String> {
     let (me, after) = (step.me, step.after);
     if step.ran_line("recover") && !after.placement.is_spare() {
         return Some(format!("{me} has only its input log: it starts over, and asks for all that it was sent."));
@@ -32,7 +32,8 @@ pub fn tell(step: &Told<'_>) -> Option<String> {
                 return Some(format!("{from} is back: {me} repeats what it had sent, so that {from} can replay."));
             }
             Message::Reads { transaction, balance } => {
-                let read = format!("{from} has read {}={balance}", account_name(from.0 % after.placement.partitions));
+                let read =
+                    format!("{from} has read {}={balance}", account_name(from.0 % after.placement.partition_count));
                 if before.lock_queue.first() != Some(transaction) {
                     return Some(format!(
                         "{read} for {transaction}: {me} keeps that until {transaction} has its lock."
@@ -60,7 +61,7 @@ pub fn tell(step: &Told<'_>) -> Option<String> {
 }
 
 fn tell_collected(me: ProcessId, transaction: Transaction) -> String {
-    let (home, next) = (account_name(transaction.home), account_name(transaction.next));
+    let (home, next) = (account_name(transaction.home), account_name(transaction.next_partition));
     let purpose = match transaction.request {
         Request::Transfer(amount) => format!("move {amount} from {home} to {next}"),
         Request::Deposit(amount) => format!("add {amount} to {home}"),
@@ -70,50 +71,53 @@ fn tell_collected(me: ProcessId, transaction: Transaction) -> String {
 }
 
 /// What the scheduler has done in the step, or what it waits for.
-fn tell_scheduler(step: &Told<'_>, before: &Calvin) -> String {
+fn tell_scheduler(step: &CalvinStep<'_>, before: &Calvin) -> String {
     let (me, after) = (step.me, step.after);
-    let here = after.placement.partition;
-    let (name, balance) = (account_name(here), after.balance);
+    let own_partition = after.placement.partition;
+    let (account, balance) = (account_name(own_partition), after.balance);
     let ran: Vec<Transaction> = after.finished.iter().skip(before.finished.len()).map(|&(ran, _)| ran).collect();
     let next = after.lock_queue.first().map_or(String::new(), |next| format!(". {next} is next"));
     match (&ran[..], &after.lock_queue[..]) {
-        (&[one], _) if !one.writes(here) => format!("{one} only reads {name}: {me} sends it, and is done"),
-        (&[one], _) => match one.balance_after(here, before.balance, after.remote_read(one).unwrap_or(0)) {
+        (&[one], _) if !one.writes(own_partition) => format!("{one} only reads {account}: {me} sends it, and is done"),
+        (&[one], _) => match one.balance_after(own_partition, before.balance, after.remote_read(one).unwrap_or(0)) {
             None => format!("{me} aborts {one}, as {} has too little{next}", account_name(one.home)),
             Some(expected) if expected > balance => {
                 format!("{me} runs {one}, and draws a fee of {}", expected - balance)
             }
             Some(_) if step.ran_line("reads") => {
-                format!("{me} knows both, and commits {one} without a vote: {name}={balance}{next}")
+                format!("{me} knows both, and commits {one} without a vote: {account}={balance}{next}")
             }
-            Some(_) => format!("{me} runs {one}: {name}={balance}{next}"),
+            Some(_) => format!("{me} runs {one}: {account}={balance}{next}"),
         },
-        ([_, ..], _) => format!("{me} runs {} in order: {name}={balance}", transactions_text(&ran)),
+        ([_, ..], _) => format!("{me} runs {} in order: {account}={balance}", transactions_text(&ran)),
         ([], [first, second, ..]) if before.lock_queue.is_empty() => {
-            format!("{first} comes before {second}, and locks {name}")
+            format!("{first} comes before {second}, and locks {account}")
         }
-        ([], [first]) if step.ran_line("serve") => format!("{first} locks {name}, and {me} sends {name}={balance}"),
-        ([], [first]) if before.lock_queue.is_empty() => format!("{first} locks {name}, and waits for a read"),
+        ([], [first]) if step.ran_line("serve") => {
+            format!("{first} locks {account}, and {me} sends {account}={balance}")
+        }
+        ([], [first]) if before.lock_queue.is_empty() => format!("{first} locks {account}, and waits for a read"),
         ([], [first, .., last]) if after.lock_queue.len() > before.lock_queue.len() => {
-            format!("{last} has to wait: {first} has locked {name}")
+            format!("{last} has to wait: {first} has locked {account}")
         }
-        _ if after.batches.is_empty() => format!("Nothing new concerns {name}"),
+        _ if after.batches.is_empty() => format!("Nothing new concerns {account}"),
         _ => {
             let is_missing =
                 |partition: &Partition| after.next_batches().iter().all(|batch| batch.sequencer != *partition);
-            let source =
-                |partition| if partition == here { ProcessId(here) } else { after.placement.node_of(partition) };
-            let missing = names((0..after.placement.partitions).filter(is_missing).map(source));
+            let source = |partition| {
+                if partition == own_partition { ProcessId(own_partition) } else { after.placement.node_of(partition) }
+            };
+            let missing = names((0..after.placement.partition_count).filter(is_missing).map(source));
             format!("For epoch {} it still waits for {missing}", after.scheduled_epoch + 1)
         }
     }
 }
 
 /// “A1 and B1”, or their number where they are many.
-pub fn transactions_text(all: &[Transaction]) -> String {
-    match all.len() {
+pub fn transactions_text(transactions: &[Transaction]) -> String {
+    match transactions.len() {
         0 => "nothing".to_owned(),
-        1..=3 => join_with_and(&all.iter().map(ToString::to_string).collect::<Vec<_>>()),
+        1..=3 => join_with_and(&transactions.iter().map(ToString::to_string).collect::<Vec<_>>()),
         count => format!("{count} transactions"),
     }
 }

@@ -23,8 +23,8 @@ impl Account {
 
     /// Balance that a transaction with this start timestamp sees.
     pub(super) fn value_at(&self, start: Timestamp) -> u32 {
-        let seen = self.write.iter().rev().find(|(commit, _)| **commit <= start);
-        seen.and_then(|(_, written)| self.data.get(written)).copied().unwrap_or(0)
+        let visible_write = self.write.iter().rev().find(|(commit, _)| **commit <= start);
+        visible_write.and_then(|(_, writer_start)| self.data.get(writer_start)).copied().unwrap_or(0)
     }
 
     /// Answers a read, unless an earlier transaction holds the lock: it may still commit with a timestamp before
@@ -39,8 +39,8 @@ impl Account {
     }
 
     pub(super) fn upon_prewrite(&mut self, from: ProcessId, start: Timestamp, value: u32, ctx: &mut Ctx<'_>) {
-        let is_newer = self.write.keys().next_back().is_some_and(|commit| *commit >= start);
-        if self.lock.is_some() || is_newer && !ctx.options().no_conflict_check {
+        let has_newer_write = self.write.keys().next_back().is_some_and(|commit| *commit >= start);
+        if self.lock.is_some() || has_newer_write && !ctx.options().no_conflict_check {
             ctx.step("conflict");
             return ctx.send(from, Message::Reply { start, done: false });
         }
@@ -67,7 +67,7 @@ impl Account {
 
     /// When this transaction committed here.
     fn commit_timestamp(&self, start: Timestamp) -> Option<Timestamp> {
-        self.write.iter().find(|(_, written)| **written == start).map(|(&commit, _)| commit)
+        self.write.iter().find(|(_, writer_start)| **writer_start == start).map(|(&commit, _)| commit)
     }
 
     pub(super) fn upon_resolve(&mut self, from: ProcessId, lock_start: Timestamp, ctx: &mut Ctx<'_>) {

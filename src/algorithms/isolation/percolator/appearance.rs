@@ -25,7 +25,7 @@ impl Appearance for Percolator {
     /// The committed balance, and as a dashed cell the uncommitted one.
     fn holdings(&self, _: &LocalEnv, _: &Options) -> Option<Holdings> {
         Some(match self {
-            Self::Oracle(last) => Holdings::result("last:", last),
+            Self::Oracle(last_issued) => Holdings::result("last:", last_issued),
             Self::Account(account) => {
                 let visible = HeldCell::new("", account.value_at(Timestamp::MAX));
                 let locked = account.lock.and_then(|start| account.data.get(&start));
@@ -42,7 +42,7 @@ impl Appearance for Percolator {
     fn summary(&self, _: u16) -> ProcessSummary {
         let mut summary = ProcessSummary::default();
         match self {
-            Self::Oracle(last) => summary.notes.push(("last", last.to_value())),
+            Self::Oracle(last_issued) => summary.notes.push(("last", last_issued.to_value())),
             Self::Account(account) => {
                 let cell = |(commit, start): (&Timestamp, &Timestamp)| LogCell {
                     text: account.data.get(start).map_or(String::new(), ToString::to_string),

@@ -54,7 +54,7 @@ impl Client {
         ctx.send(ORACLE, Message::When);
     }
 
-    fn end(&mut self, indication: Indication, ctx: &mut Ctx<'_>) {
+    fn end_transaction(&mut self, indication: Indication, ctx: &mut Ctx<'_>) {
         ctx.step("end");
         *self = Client::default();
         ctx.indicate(indication);
@@ -98,8 +98,8 @@ impl Client {
         };
         self.stop_waiting(ctx);
         match self.amount {
-            0 => self.end(Indication::Read(primary, secondary), ctx),
-            amount if amount > primary => self.end(Indication::Refused, ctx),
+            0 => self.end_transaction(Indication::Read(primary, secondary), ctx),
+            amount if amount > primary => self.end_transaction(Indication::Refused, ctx),
             amount => self.lock(PRIMARY, primary - amount, ctx),
         }
     }
@@ -154,7 +154,7 @@ impl Client {
     }
 
     pub(super) fn upon_reply(&mut self, start: Timestamp, done: bool, ctx: &mut Ctx<'_>) {
-        let [_, second] = commit_order(ctx);
+        let [_, second_row] = commit_order(ctx);
         match self.phase {
             _ if start != self.start => ctx.ignore(TRANSACTION_ENDED),
             Phase::Locking(PRIMARY) if done => {
@@ -172,11 +172,11 @@ impl Client {
                 self.start_over(ctx);
             }
             Phase::Committing(commit) if done => {
-                ctx.send(second, Message::Commit { start, commit });
-                self.end(Indication::Transferred(self.amount), ctx);
+                ctx.send(second_row, Message::Commit { start, commit });
+                self.end_transaction(Indication::Transferred(self.amount), ctx);
             }
             Phase::Committing(_) => {
-                ctx.send(second, Message::Undo { start });
+                ctx.send(second_row, Message::Undo { start });
                 self.start_over(ctx);
             }
             Phase::Idle | Phase::Starting | Phase::Reading | Phase::AwaitingCommitTs => ctx.ignore(TRANSACTION_ENDED),

@@ -6,7 +6,7 @@ use crate::sim::prelude::*;
 /// What the observer remembers of what clients were told.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Ghost {
-    transferred: u32,
+    total_transferred: u32,
     /// The first who read a wrong sum, and what it read.
     inconsistent_read: Option<(ProcessId, u32, u32)>,
 }
@@ -14,7 +14,7 @@ pub struct Ghost {
 impl Ghost {
     pub(super) fn observe(&mut self, process: ProcessId, indication: &Indication) {
         match *indication {
-            Indication::Transferred(amount) => self.transferred += amount,
+            Indication::Transferred(amount) => self.total_transferred += amount,
             Indication::Read(primary, secondary) if primary + secondary != total_balance() => {
                 self.inconsistent_read.get_or_insert((process, primary, secondary));
             }
@@ -62,14 +62,14 @@ fn all_or_nothing(view: &Global<'_>) -> Option<Violation> {
 }
 
 fn no_transfer_is_lost(view: &Global<'_>) -> Option<Violation> {
-    let transferred = view.ghost().transferred;
+    let transferred = view.ghost().total_transferred;
     if transferred == 0 {
         return None;
     }
     let Some(Percolator::Account(account)) = view.process(PRIMARY) else { return None };
-    let left = account.value_at(Timestamp::MAX);
-    let sentence = format!("{transferred} of {} were transferred, but {left} are left", OPENING_BALANCES[0]);
-    (transferred + left > OPENING_BALANCES[0]).then_some(Violation {
+    let remaining = account.value_at(Timestamp::MAX);
+    let sentence = format!("{transferred} of {} were transferred, but {remaining} are left", OPENING_BALANCES[0]);
+    (transferred + remaining > OPENING_BALANCES[0]).then_some(Violation {
         process: Some(PRIMARY),
         variable: "write",
         sentence,
@@ -77,8 +77,11 @@ fn no_transfer_is_lost(view: &Global<'_>) -> Option<Violation> {
 }
 
 fn every_transaction_ends(view: &Global<'_>) -> LivenessProgress {
-    let is_open = |process: &Percolator| matches!(process, Percolator::Client(client) if client.phase != Phase::Idle);
-    let Some((id, _)) = view.live().find(|(_, process)| is_open(process)) else { return LivenessProgress::Reached };
+    let is_in_transaction =
+        |process: &Percolator| matches!(process, Percolator::Client(client) if client.phase != Phase::Idle);
+    let Some((id, _)) = view.live().find(|(_, process)| is_in_transaction(process)) else {
+        return LivenessProgress::Reached;
+    };
     match [ORACLE, PRIMARY, SECONDARY].into_iter().find(|server| !view.is_up(*server)) {
         Some(server) => LivenessProgress::Blocked(format!("{id} cannot go on, because {server} is crashed")),
         None => LivenessProgress::NotYet(format!("{id} is at its transaction")),

@@ -13,41 +13,41 @@ pub fn tell(step: &StepView<'_, Percolator>) -> Option<String> {
             }
             _ => Some(format!("{} only gives timestamps: clients begin transactions.", step.me)),
         },
-        (Percolator::Account(is), Percolator::Account(was)) => tell_account(step, from, was, is),
-        (Percolator::Client(is), Percolator::Client(was)) => tell_client(step, from, was, is),
+        (Percolator::Account(after), Percolator::Account(before)) => tell_account(step, from, before, after),
+        (Percolator::Client(after), Percolator::Client(before)) => tell_client(step, from, before, after),
         _ => None,
     }
 }
 
-fn tell_account(step: &StepView<'_, Percolator>, from: ProcessId, was: &Account, is: &Account) -> Option<String> {
+fn tell_account(step: &StepView<'_, Percolator>, from: ProcessId, before: &Account, after: &Account) -> Option<String> {
     let me = step.me;
     let StepCause::Message { message, .. } = &step.cause else {
         return Some(format!("{me} has an account: only clients begin transactions."));
     };
-    let balance = is.value_at(Timestamp::MAX);
+    let balance = after.value_at(Timestamp::MAX);
     Some(match message {
         _ if step.ran_line("locked") => {
             format!("{me} is locked by somebody else, who may be about to change it: {from} must wait.")
         }
         Message::Get { start } => {
-            format!("{from} began at time {start}, and {me} says what was there then: {}.", was.value_at(*start))
+            format!("{from} began at time {start}, and {me} says what was there then: {}.", before.value_at(*start))
         }
         Message::Prewrite { value, .. } if step.ran_line("lock") => {
             format!("{me} is locked for {from}, and has the new amount {value}, which nobody sees yet.")
         }
-        Message::Prewrite { .. } if was.lock.is_some() => {
+        Message::Prewrite { .. } if before.lock.is_some() => {
             format!("{me} is locked by somebody else: {from} has to begin again.")
         }
         Message::Prewrite { .. } => format!("{me} has changed since {from} began: {from} has to begin again."),
         Message::Commit { .. } if step.ran_line("too late") => {
             format!("{from} comes too late: somebody has undone its transaction.")
         }
-        Message::Commit { .. } if was.lock == is.lock => format!("That change is visible at {me} already."),
+        Message::Commit { .. } if before.lock == after.lock => format!("That change is visible at {me} already."),
         Message::Commit { .. } if me == PRIMARY => {
             format!("{me} shows {balance} and is free again: by this the transfer counts.")
         }
         Message::Commit { .. } => format!("{me} shows {balance}, and is free again."),
-        Message::Resolve { .. } if was.lock != is.lock => {
+        Message::Resolve { .. } if before.lock != after.lock => {
             format!("That transfer does not count yet: {me} undoes it, and tells {from}.")
         }
         Message::Resolve { .. } => format!("{me} tells {from} what has become of that transfer."),
@@ -59,10 +59,10 @@ fn tell_account(step: &StepView<'_, Percolator>, from: ProcessId, was: &Account,
     })
 }
 
-fn tell_client(step: &StepView<'_, Percolator>, from: ProcessId, was: &Client, is: &Client) -> Option<String> {
+fn tell_client(step: &StepView<'_, Percolator>, from: ProcessId, before: &Client, after: &Client) -> Option<String> {
     let me = step.me;
-    let ended = step.indications().next();
-    Some(match (&step.cause, ended) {
+    let outcome = step.indications().next();
+    Some(match (&step.cause, outcome) {
         (StepCause::Request(_), _) if step.ignore_reason().is_some() => {
             format!("{me} is at a transaction, and does one at a time.")
         }
@@ -94,18 +94,18 @@ fn tell_client(step: &StepView<'_, Percolator>, from: ProcessId, was: &Client, i
                 format!("{from} shows that transfer too. It had counted before, so {me} did not wait for this.")
             }
             _ if step.ignore_reason().is_some() => format!("{from}’s answer comes late: {me} no longer waits for it."),
-            Message::Timestamp { ts } if was.phase == Phase::Starting => {
+            Message::Timestamp { ts } if before.phase == Phase::Starting => {
                 format!("{me} begins at time {ts}, and reads both accounts as they were then.")
             }
             Message::Timestamp { ts } => format!("{me} may commit at time {ts}, and asks to make the change visible."),
-            Message::Value { value, .. } if is.phase == Phase::Reading => {
+            Message::Value { value, .. } if after.phase == Phase::Reading => {
                 format!("{from} has {value}: {me} waits for the other one.")
             }
             Message::Value { value, .. } => {
                 format!("{from} has {value}, so {me} knows both: {me} locks {PRIMARY} first.")
             }
             Message::Locked { .. } => format!("Somebody has locked {from}: {me} gives it some time."),
-            Message::Reply { .. } if was.phase == Phase::Locking(PRIMARY) => {
+            Message::Reply { .. } if before.phase == Phase::Locking(PRIMARY) => {
                 format!("{me} has locked {from}, and now locks {SECONDARY}.")
             }
             Message::Reply { .. } => {

@@ -61,7 +61,11 @@ impl std::fmt::Display for Version {
 
 impl ToValue for Version {
     fn to_value(&self) -> Value {
-        let with = if self.siblings.is_empty() { "" } else { ", with " };
-        Value::text(format!("{self} (timestamp {}{with}{})", self.timestamp, words::item_names(&self.siblings)))
+        let siblings_prefix = if self.siblings.is_empty() { "" } else { ", with " };
+        Value::text(format!(
+            "{self} (timestamp {}{siblings_prefix}{})",
+            self.timestamp,
+            words::item_names(&self.siblings)
+        ))
     }
 }

@@ -222,7 +222,7 @@ impl Partition {
         ctx.step("prepare");
         let timestamp = version.timestamp;
         if self.version(timestamp).is_none() {
-            self.versions.insert(self.versions.partition_point(|kept| kept.timestamp < timestamp), version);
+            self.versions.insert(self.versions.partition_point(|stored| stored.timestamp < timestamp), version);
         }
         if ctx.options().commit_at_once {
             self.latest_commit = self.latest_commit.max(timestamp);
@@ -253,7 +253,12 @@ impl Partition {
 }
 
 impl Client {
-    fn put_all(&mut self, items: std::ops::Range<u16>, value: &dyn Fn(Item) -> u32, ctx: &mut Context<'_, RampFast>) {
+    fn put_all(
+        &mut self,
+        items: std::ops::Range<u16>,
+        value_of: &dyn Fn(Item) -> u32,
+        ctx: &mut Context<'_, RampFast>,
+    ) {
         ctx.step("put-all");
         self.timestamp = self.next_timestamp(ctx);
         self.write_set = items.map(ProcessId).collect();
@@ -261,16 +266,16 @@ impl Client {
         for &item in &self.write_set {
             let mut siblings = if ctx.options().no_metadata { Set::new() } else { self.write_set.clone() };
             siblings.remove(&item);
-            let version = Version { item, value: value(item), timestamp: self.timestamp, siblings };
+            let version = Version { item, value: value_of(item), timestamp: self.timestamp, siblings };
             ctx.send(item, Message::Prepare { version });
         }
     }
 
     /// A unique timestamp above all that the client knows: of two clients, one has the odd and one the even numbers.
     fn next_timestamp(&self, ctx: &Context<'_, RampFast>) -> Timestamp {
-        let (rank, clients) =
+        let (rank, client_count) =
             (u32::from(ctx.me().0 - partition_count(ctx)), u32::from(ctx.count() - partition_count(ctx)));
-        self.timestamp + 1 + (rank + clients - self.timestamp % clients) % clients
+        self.timestamp + 1 + (rank + client_count - self.timestamp % client_count) % client_count
     }
 
     fn upon_prepared(&mut self, from: Item, timestamp: Timestamp, ctx: &mut Context<'_, RampFast>) {
@@ -334,12 +339,12 @@ impl Client {
     fn repair(&mut self, ctx: &mut Context<'_, RampFast>) {
         let round = self.round + 1;
         for read in &self.read {
-            let required = self.newest_with_sibling(read.item).map_or(0, |sibling| sibling.timestamp);
-            if required > read.timestamp {
+            let required_timestamp = self.newest_with_sibling(read.item).map_or(0, |sibling| sibling.timestamp);
+            if required_timestamp > read.timestamp {
                 ctx.step("repair");
                 (self.phase, self.round) = (Phase::Repairing, round);
                 self.awaited.insert(read.item);
-                ctx.send(read.item, Message::Get { timestamp: Some(required), round });
+                ctx.send(read.item, Message::Get { timestamp: Some(required_timestamp), round });
             }
         }
     }

@@ -54,9 +54,9 @@ fn read_atomicity(view: &Global<'_>) -> Option<Violation> {
 
 /// Whether the writer still waits for PREPARED, or crashed while it sent PREPARE: then the observer never saw the write.
 fn is_being_prepared(view: &Global<'_>, timestamp: Timestamp) -> bool {
-    let prepares = |client: &Client| (client.phase, client.timestamp) == (Phase::Preparing, timestamp);
+    let is_preparing = |client: &Client| (client.phase, client.timestamp) == (Phase::Preparing, timestamp);
     !view.ghost().contains_key(&timestamp)
-        || view.live().any(|(_, process)| matches!(process, RampFast::Client(client) if prepares(client)))
+        || view.live().any(|(_, process)| matches!(process, RampFast::Client(client) if is_preparing(client)))
 }
 
 fn every_transaction_ends(view: &Global<'_>) -> LivenessProgress {

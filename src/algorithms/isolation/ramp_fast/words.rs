@@ -3,25 +3,25 @@
 use super::*;
 use crate::algorithms::words::{join_with_and, names};
 
-type Told<'a> = StepView<'a, RampFast>;
+type RampStep<'a> = StepView<'a, RampFast>;
 
 /// Sentence that describes a step; `None` where the generic description is enough.
-pub fn tell(step: &Told<'_>) -> Option<String> {
+pub fn tell(step: &RampStep<'_>) -> Option<String> {
     let me = step.me;
     match (step.ignore_reason(), step.before?, step.after) {
         (Some(IS_PARTITION), ..) => Some(format!("{me} is a partition: only clients run transactions.")),
         (Some(NOT_AWAITED), ..) => Some(format!("{me} does not wait for this answer: nothing changes.")),
         (Some(_), ..) => Some(format!("{me} has to finish its last transaction first.")),
-        (None, RampFast::Partition(was), RampFast::Partition(is)) => tell_partition(step, was, is),
-        (None, RampFast::Client(was), RampFast::Client(is)) => tell_client(step, was, is),
+        (None, RampFast::Partition(before), RampFast::Partition(after)) => tell_partition(step, before, after),
+        (None, RampFast::Client(before), RampFast::Client(after)) => tell_client(step, before, after),
         _ => None,
     }
 }
 
-fn tell_partition(step: &Told<'_>, was: &Partition, is: &Partition) -> Option<String> {
+fn tell_partition(step: &RampStep<'_>, before: &Partition, after: &Partition) -> Option<String> {
     let StepCause::Message { from, message } = step.cause else { return None };
-    let (me, visible) = (step.me, is.version(is.latest_commit)?);
-    let has_changed = is.latest_commit != was.latest_commit;
+    let (me, visible) = (step.me, after.version(after.latest_commit)?);
+    let has_changed = after.latest_commit != before.latest_commit;
     Some(match message {
         Message::Prepare { .. } if has_changed => {
             format!("{me} shows {visible} at once, whether or not the others have their part.")
@@ -35,26 +35,26 @@ fn tell_partition(step: &Told<'_>, was: &Partition, is: &Partition) -> Option<St
                 item_names(&version.siblings)
             )
         }
-        Message::Commit { .. } if is.versions.len() < was.versions.len() => {
+        Message::Commit { .. } if after.versions.len() < before.versions.len() => {
             format!("{me} shows {visible}, and throws all older versions away.")
         }
         Message::Commit { .. } if has_changed => {
             format!("{from}’s write is prepared everywhere, so {me} shows {visible} from now on.")
         }
-        Message::Commit { timestamp } if *timestamp < is.latest_commit => {
+        Message::Commit { timestamp } if *timestamp < after.latest_commit => {
             format!(
                 "{from}’s timestamp {timestamp} is lower than {}: {me} keeps showing what it has.",
-                is.latest_commit
+                after.latest_commit
             )
         }
         Message::Commit { .. } => format!("{me} has nothing to commit for {from}, and keeps showing {visible}."),
-        Message::Get { timestamp: None, .. } => match is.versions.last().filter(|newest| *newest != visible) {
+        Message::Get { timestamp: None, .. } => match after.versions.last().filter(|newest| *newest != visible) {
             Some(newest) => format!("{newest} is only prepared here, so {me} gives {from} the committed {visible}."),
             None => format!("{me} gives {from} its latest committed version, {visible}."),
         },
-        Message::Get { timestamp: Some(timestamp), .. } => match is.version(*timestamp) {
+        Message::Get { timestamp: Some(timestamp), .. } => match after.version(*timestamp) {
             None => format!("{me} does not have the version that {from} needs, and gives {visible} instead."),
-            Some(version) if *timestamp > is.latest_commit => {
+            Some(version) if *timestamp > after.latest_commit => {
                 format!("{from} asks by timestamp, so {me} gives {version}, although it is only prepared here.")
             }
             Some(version) => format!("{from} asks by timestamp, so {me} gives exactly that version, {version}."),
@@ -63,19 +63,21 @@ fn tell_partition(step: &Told<'_>, was: &Partition, is: &Partition) -> Option<St
     })
 }
 
-fn tell_client(step: &Told<'_>, was: &Client, is: &Client) -> Option<String> {
-    let (me, awaited, read, timestamp) = (step.me, names(&is.awaited), values_text(&is.read), is.timestamp);
-    Some(match (was.phase, is.phase) {
+fn tell_client(step: &RampStep<'_>, before: &Client, after: &Client) -> Option<String> {
+    let (me, awaited, read, timestamp) = (step.me, names(&after.awaited), values_text(&after.read), after.timestamp);
+    Some(match (before.phase, after.phase) {
         (Phase::Idle, Phase::Preparing) => {
             format!(
                 "{me} writes {} with timestamp {timestamp}, and first asks {awaited} to prepare.",
-                item_names(&is.write_set)
+                item_names(&after.write_set)
             )
         }
-        (Phase::Idle, _) if is.is_increment => {
-            format!("{me} wants to add 1 to {}, and reads them first.", item_names(&is.awaited))
+        (Phase::Idle, _) if after.is_increment => {
+            format!("{me} wants to add 1 to {}, and reads them first.", item_names(&after.awaited))
         }
-        (Phase::Idle, _) => format!("{me} reads {}: it asks {awaited} for what is committed.", item_names(&is.awaited)),
+        (Phase::Idle, _) => {
+            format!("{me} reads {}: it asks {awaited} for what is committed.", item_names(&after.awaited))
+        }
         (Phase::Preparing, Phase::Preparing) => {
             format!("{} has prepared. {me} may not commit without {awaited}.", step.sender()?)
         }
@@ -86,8 +88,8 @@ fn tell_client(step: &Told<'_>, was: &Client, is: &Client) -> Option<String> {
         (Phase::Committing, _) => format!("Every part is committed: {me}’s write is done."),
         (_, Phase::Preparing) => format!("{me} has read {read}, adds 1, and prepares that with timestamp {timestamp}."),
         (Phase::Reading, Phase::Repairing) => {
-            let missed = *is.awaited.first()?;
-            let sibling = is.newest_with_sibling(missed)?;
+            let missed = *after.awaited.first()?;
+            let sibling = after.newest_with_sibling(missed)?;
             format!(
                 "{sibling} was written with a newer {} than {me} got: {me} asks {missed} for timestamp {}.",
                 item_name(missed),

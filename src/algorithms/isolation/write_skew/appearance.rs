@@ -20,11 +20,11 @@ impl Appearance for WriteSkew {
         super::words::tell(step)
     }
 
-    fn holdings(&self, own: &LocalEnv, _: &Options) -> Option<Holdings> {
+    fn holdings(&self, env: &LocalEnv, _: &Options) -> Option<Holdings> {
         Some(match self {
             Self::Database(database) => {
-                let (on_call, doctors) = (database.on_call(), own.process_count - 1);
-                Holdings::default().with_count(HeldCount::new("on call", &on_call, (1, doctors)))
+                let (on_call, doctor_count) = (database.doctors_on_call(), env.process_count - 1);
+                Holdings::default().with_count(HeldCount::new("on call", &on_call, (1, doctor_count)))
             }
             Self::Doctor(doctor) => match doctor.transaction {
                 Transaction::None if doctor.on_call => Holdings::state("on call"),
@@ -57,7 +57,7 @@ impl Appearance for WriteSkew {
 
 impl Doctor {
     /// The commit after which the doctor has read the rota.
-    fn snapshot(&self) -> Option<Commit> {
+    fn snapshot(&self) -> Option<CommitNumber> {
         match self.transaction {
             Transaction::None | Transaction::Reading { .. } => None,
             Transaction::Thinking { snapshot, .. } | Transaction::Committing { snapshot, .. } => Some(snapshot),
@@ -80,7 +80,7 @@ impl Variables for WriteSkew {
     fn variables(&self) -> Vec<Variable> {
         match self {
             Self::Database(database) => vec![
-                Variable::volatile("on call", database.on_call().to_value()),
+                Variable::volatile("on call", database.doctors_on_call().to_value()),
                 Variable::volatile("commits", database.commits),
             ],
             Self::Doctor(doctor) => vec![

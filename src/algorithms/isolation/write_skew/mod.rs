@@ -19,7 +19,7 @@ use crate::sim::prelude::*;
 pub const DATABASE: ProcessId = ProcessId(0);
 
 /// Number of a commit, from 1.
-pub type Commit = u32;
+pub type CommitNumber = u32;
 
 /// State of a process.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -31,7 +31,7 @@ pub enum WriteSkew {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Database {
     /// Number of committed transactions.
-    commits: Commit,
+    commits: CommitNumber,
     /// One row for each doctor.
     rows: Map<ProcessId, Row>,
 }
@@ -40,7 +40,7 @@ pub struct Database {
 pub struct Row {
     on_call: bool,
     /// The commit that wrote it; 0 for none.
-    written_at: Commit,
+    written_at: CommitNumber,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -59,11 +59,11 @@ pub enum Transaction {
     /// The database is seen as it was after the commit `snapshot`.
     Thinking {
         on_call: bool,
-        snapshot: Commit,
+        snapshot: CommitNumber,
     },
     Committing {
         on_call: bool,
-        snapshot: Commit,
+        snapshot: CommitNumber,
     },
 }
 
@@ -74,14 +74,14 @@ pub enum Message {
     Read,
     #[message("ROWS", "ROWS", Answer)]
     Rows {
-        snapshot: Commit,
+        snapshot: CommitNumber,
         #[field(name = "on call")]
         on_call: Set<ProcessId>,
     },
     /// Writes the sender's own row.
     #[message("COMMIT", "COM", Payload)]
     Commit {
-        snapshot: Commit,
+        snapshot: CommitNumber,
         #[field(name = "on call")]
         on_call: bool,
     },
@@ -208,9 +208,14 @@ impl Doctor {
         ctx.send(DATABASE, Message::Read);
     }
 
-    fn upon_rows(&mut self, snapshot: Commit, others: &Set<ProcessId>, ctx: &mut Context<'_, WriteSkew>) {
+    fn upon_rows(
+        &mut self,
+        snapshot: CommitNumber,
+        doctors_on_call: &Set<ProcessId>,
+        ctx: &mut Context<'_, WriteSkew>,
+    ) {
         let Transaction::Reading { on_call } = self.transaction else { return ctx.ignore("it has not asked") };
-        if !on_call && others.iter().all(|doctor| *doctor == ctx.me()) {
+        if !on_call && doctors_on_call.iter().all(|doctor| *doctor == ctx.me()) {
             ctx.step("stay");
             self.transaction = Transaction::None;
             return ctx.indicate(Indication::Stay);
@@ -225,10 +230,10 @@ impl Doctor {
             return ctx.ignore("nothing is to be decided");
         };
         ctx.step("write");
-        self.commit(on_call, snapshot, ctx);
+        self.send_commit(on_call, snapshot, ctx);
     }
 
-    fn commit(&mut self, on_call: bool, snapshot: Commit, ctx: &mut Context<'_, WriteSkew>) {
+    fn send_commit(&mut self, on_call: bool, snapshot: CommitNumber, ctx: &mut Context<'_, WriteSkew>) {
         self.transaction = Transaction::Committing { on_call, snapshot };
         ctx.send(DATABASE, Message::Commit { snapshot, on_call });
     }
@@ -245,27 +250,33 @@ impl Doctor {
         ctx.step("again");
         ctx.indicate(Indication::Aborted);
         if ctx.options().keep_snapshot {
-            return self.commit(on_call, snapshot, ctx);
+            return self.send_commit(on_call, snapshot, ctx);
         }
         self.begin(on_call, ctx);
     }
 }
 
 impl Database {
-    fn on_call(&self) -> Set<ProcessId> {
+    fn doctors_on_call(&self) -> Set<ProcessId> {
         self.rows.iter().filter(|(_, row)| row.on_call).map(|(&doctor, _)| doctor).collect()
     }
 
     fn upon_read(&self, from: ProcessId, ctx: &mut Context<'_, WriteSkew>) {
         ctx.step("read");
-        ctx.send(from, Message::Rows { snapshot: self.commits, on_call: self.on_call() });
+        ctx.send(from, Message::Rows { snapshot: self.commits, on_call: self.doctors_on_call() });
     }
 
     /// Every transaction has read all rows, and writes its own.
-    fn upon_commit(&mut self, from: ProcessId, snapshot: Commit, on_call: bool, ctx: &mut Context<'_, WriteSkew>) {
-        let only_written = ctx.options().snapshot_isolation;
-        let compared = |doctor: ProcessId| doctor == from || !only_written;
-        if self.rows.iter().any(|(&doctor, row)| compared(doctor) && row.written_at > snapshot) {
+    fn upon_commit(
+        &mut self,
+        from: ProcessId,
+        snapshot: CommitNumber,
+        on_call: bool,
+        ctx: &mut Context<'_, WriteSkew>,
+    ) {
+        let checks_writes_only = ctx.options().snapshot_isolation;
+        let is_validated = |doctor: ProcessId| doctor == from || !checks_writes_only;
+        if self.rows.iter().any(|(&doctor, row)| is_validated(doctor) && row.written_at > snapshot) {
             ctx.step("abort");
             return ctx.send(from, Message::Reply { committed: false });
         }

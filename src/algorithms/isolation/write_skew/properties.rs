@@ -1,6 +1,6 @@
 //! What a serializable database promises the doctors.
 
-use super::{Commit, DATABASE, Transaction, WriteSkew};
+use super::{CommitNumber, DATABASE, Transaction, WriteSkew};
 use crate::sim::prelude::*;
 
 pub fn all() -> &'static [Property<WriteSkew>] {
@@ -34,13 +34,13 @@ fn decision_bound(view: &Global<'_>, delay: u64) -> u64 {
 fn somebody_is_on_call(view: &Global<'_>) -> Option<Violation> {
     let (id, WriteSkew::Database(database)) = view.touched()? else { return None };
     let sentence = "nobody is on call any more".to_owned();
-    database.on_call().is_empty().then_some(Violation { process: Some(id), variable: "on call", sentence })
+    database.doctors_on_call().is_empty().then_some(Violation { process: Some(id), variable: "on call", sentence })
 }
 
 /// The two who signed off last.
 fn last_two_sign_offs(view: &Global<'_>) -> Evidence {
     let Some(WriteSkew::Database(database)) = view.process(DATABASE) else { return Evidence::default() };
-    let mut written: Vec<(Commit, ProcessId)> =
+    let mut written: Vec<(CommitNumber, ProcessId)> =
         database.rows.iter().map(|(&doctor, row)| (row.written_at, doctor)).collect();
     written.sort_unstable();
     match written[..] {
@@ -50,9 +50,9 @@ fn last_two_sign_offs(view: &Global<'_>) -> Evidence {
 }
 
 fn every_request_is_decided(view: &Global<'_>) -> LivenessProgress {
-    let is_open =
+    let is_in_transaction =
         |process: &WriteSkew| matches!(process, WriteSkew::Doctor(doctor) if doctor.transaction != Transaction::None);
-    match view.live().find(|(_, process)| is_open(process)) {
+    match view.live().find(|(_, process)| is_in_transaction(process)) {
         None => LivenessProgress::Reached,
         Some((id, _)) if !view.is_up(DATABASE) => {
             LivenessProgress::Blocked(format!("{id} waits for {DATABASE}, the database, which is crashed"))

@@ -7,13 +7,13 @@ use crate::algorithms::words::names;
 pub fn tell(step: &StepView<'_, WriteSkew>) -> Option<String> {
     match (step.after, step.before?) {
         (_, _) if step.ignore_reason().is_some() => tell_ignored(step),
-        (WriteSkew::Database(is), WriteSkew::Database(was)) => tell_database(step, was, is),
-        (WriteSkew::Doctor(is), WriteSkew::Doctor(was)) => tell_doctor(step, was, is),
+        (WriteSkew::Database(after), WriteSkew::Database(before)) => tell_database(step, before, after),
+        (WriteSkew::Doctor(after), WriteSkew::Doctor(before)) => tell_doctor(step, before, after),
         _ => None,
     }
 }
 
-fn tell_doctor(step: &StepView<'_, WriteSkew>, was: &Doctor, is: &Doctor) -> Option<String> {
+fn tell_doctor(step: &StepView<'_, WriteSkew>, before: &Doctor, after: &Doctor) -> Option<String> {
     let me = step.me;
     let others: Vec<ProcessId> = match &step.cause {
         StepCause::Message { message: Message::Rows { on_call, .. }, .. } => {
@@ -22,17 +22,17 @@ fn tell_doctor(step: &StepView<'_, WriteSkew>, was: &Doctor, is: &Doctor) -> Opt
         _ => Vec::new(),
     };
     let verb = if others.len() == 1 { "is" } else { "are" };
-    Some(match is.transaction {
+    Some(match after.transaction {
         _ if step.ran_line("stay") => format!("Nobody else is on call: {me} has to stay."),
         _ if step.ran_line("again") && step.ran_line("begin") => {
             format!("Somebody was faster, and {me} is aborted: {me} reads the rota once more.")
         }
         _ if step.ran_line("again") => format!("{me} is aborted, and tries again without reading the rota anew."),
-        _ if step.ran_line("begin") && was.on_call => {
+        _ if step.ran_line("begin") && before.on_call => {
             format!("{me} wants to sign off, and asks the database, {DATABASE}, who is on call.")
         }
         _ if step.ran_line("begin") => format!("{me} wants to sign on, and reads the rota first."),
-        _ if step.ran_line("done") && is.on_call => format!("The rota is changed: {me} is on call again."),
+        _ if step.ran_line("done") && after.on_call => format!("The rota is changed: {me} is on call again."),
         _ if step.ran_line("done") => format!("The rota is changed: {me} goes off call."),
         Transaction::Thinking { on_call: false, .. } => {
             format!("{} {verb} on call too: {me} believes that it can go.", names(&others))
@@ -46,17 +46,17 @@ fn tell_doctor(step: &StepView<'_, WriteSkew>, was: &Doctor, is: &Doctor) -> Opt
     })
 }
 
-fn tell_database(step: &StepView<'_, WriteSkew>, was: &Database, is: &Database) -> Option<String> {
+fn tell_database(step: &StepView<'_, WriteSkew>, before: &Database, after: &Database) -> Option<String> {
     let (me, from) = (step.me, step.sender()?);
     let StepCause::Message { message, .. } = &step.cause else { return None };
     Some(match message {
-        Message::Read => match &was.on_call() {
+        Message::Read => match &before.doctors_on_call() {
             on_call if on_call.is_empty() => format!("{me} tells {from} that nobody is on call."),
             on_call if on_call.len() == 1 => format!("{me} tells {from} that only {} is on call.", names(on_call)),
             on_call => format!("{me} tells {from} that {} are on call.", names(on_call)),
         },
         Message::Commit { snapshot, .. } => {
-            let changed = was.rows.iter().filter(|(doctor, row)| **doctor != from && row.written_at > *snapshot);
+            let changed = before.rows.iter().filter(|(doctor, row)| **doctor != from && row.written_at > *snapshot);
             let changed: Vec<ProcessId> = changed.map(|(&doctor, _)| doctor).collect();
             let writers = names(&changed);
             match step.ran_line("abort") {
@@ -69,7 +69,7 @@ fn tell_database(step: &StepView<'_, WriteSkew>, was: &Database, is: &Database) 
                         "{writers} and {from} write different rows, and {me} compares nothing else: {from} commits."
                     )
                 }
-                false if is.on_call().contains(&from) => {
+                false if after.doctors_on_call().contains(&from) => {
                     format!("Nothing has changed since {from} read it: {from} is on call.")
                 }
                 false => format!("Nothing has changed since {from} read the rota: {from} may go."),

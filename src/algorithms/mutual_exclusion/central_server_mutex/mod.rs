@@ -129,8 +129,8 @@ impl Algorithm for CentralServerMutex {
     }
 
     /// Clients that never ask to enter are interchangeable: the only identifier that matters is the server's.
-    fn is_interchangeable(_: &Options, process: ProcessId, asked: bool) -> bool {
-        process != SERVER && !asked
+    fn is_interchangeable(_: &Options, process: ProcessId, gets_requests: bool) -> bool {
+        process != SERVER && !gets_requests
     }
 }
 

@@ -8,23 +8,23 @@ use crate::sim::prelude::*;
 /// granted, client passed over).
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Ghost {
-    arrived: Vec<ProcessId>,
+    arrival_order: Vec<ProcessId>,
     passed_over: Option<(ProcessId, ProcessId)>,
 }
 
 /// Compares the server's queue with the order in which requests arrived.
 pub(super) fn watch(view: &Global<'_>) -> Option<Ghost> {
     let (_, CentralServerMutex::Server(server)) = view.touched()? else { return None };
-    if server.queue == view.ghost().arrived {
+    if server.queue == view.ghost().arrival_order {
         return None;
     }
     let mut ghost = view.ghost().clone();
-    ghost.arrived.extend(server.queue.iter().filter(|process| !view.ghost().arrived.contains(process)));
-    let granted = ghost.arrived.iter().position(|process| !server.queue.contains(process));
-    if let Some(index) = granted.filter(|index| *index > 0) {
-        ghost.passed_over = ghost.passed_over.or(Some((ghost.arrived[index], ghost.arrived[0])));
+    ghost.arrival_order.extend(server.queue.iter().filter(|process| !view.ghost().arrival_order.contains(process)));
+    let granted_index = ghost.arrival_order.iter().position(|process| !server.queue.contains(process));
+    if let Some(index) = granted_index.filter(|index| *index > 0) {
+        ghost.passed_over = ghost.passed_over.or(Some((ghost.arrival_order[index], ghost.arrival_order[0])));
     }
-    ghost.arrived.retain(|process| server.queue.contains(process));
+    ghost.arrival_order.retain(|process| server.queue.contains(process));
     Some(ghost)
 }
 

@@ -8,7 +8,9 @@ pub fn tell(step: &StepView<'_, CentralServerMutex>) -> Option<String> {
     let me = step.me;
     let from = step.sender().unwrap_or(me);
     match (step.after, step.before) {
-        (CentralServerMutex::Server(is), Some(CentralServerMutex::Server(was))) => tell_server(step, from, was, is),
+        (CentralServerMutex::Server(after), Some(CentralServerMutex::Server(before))) => {
+            tell_server(step, from, before, after)
+        }
         (CentralServerMutex::Server(_), _) => matches!(step.cause, StepCause::Recovery)
             .then(|| format!("{me} is back, and has forgotten who is inside and who waits.")),
         _ => Some(match step.ignore_reason() {
@@ -24,9 +26,14 @@ pub fn tell(step: &StepView<'_, CentralServerMutex>) -> Option<String> {
     }
 }
 
-fn tell_server(step: &StepView<'_, CentralServerMutex>, from: ProcessId, was: &Server, is: &Server) -> Option<String> {
+fn tell_server(
+    step: &StepView<'_, CentralServerMutex>,
+    from: ProcessId,
+    before: &Server,
+    after: &Server,
+) -> Option<String> {
     let me = step.me;
-    Some(match (step.ignore_reason(), was.holder, is.holder) {
+    Some(match (step.ignore_reason(), before.holder, after.holder) {
         (Some(NEVER_ENTERS), ..) => format!("{me} is the server: {me} lets others in, and never enters."),
         (Some("somebody has the critical section"), Some(holder), _) => {
             format!("{me} has let {holder} in, and has no queue: {me} forgets {from}’s request.")
@@ -35,7 +42,7 @@ fn tell_server(step: &StepView<'_, CentralServerMutex>, from: ProcessId, was: &S
             format!("{from} has left, but {me} has no note that {from} was inside: nothing changes.")
         }
         (Some(_), ..) => return None,
-        (None, _, Some(next)) if step.ran_line("next") => match was.queue.first() {
+        (None, _, Some(next)) if step.ran_line("next") => match before.queue.first() {
             _ if next == from => {
                 format!("{from} has left, and has asked again: {me} lets {from} in once more.")
             }
@@ -49,7 +56,7 @@ fn tell_server(step: &StepView<'_, CentralServerMutex>, from: ProcessId, was: &S
         }
         _ if step.ran_line("grant") => format!("{me} knows of nobody inside: {me} lets {from} in."),
         (None, Some(holder), _) if step.ran_line("enqueue") => {
-            let rank = is.queue.len();
+            let rank = after.queue.len();
             format!("{holder} is inside, as far as {me} knows: {from} waits at place {rank} in the queue.")
         }
         _ if step.ran_line("release") => {

@@ -26,10 +26,10 @@ impl Appearance for LamportMutex {
         Some(Holdings::cells(self.queue.iter().map(|request| HeldCell::new(request.clock, request.process))))
     }
 
-    fn summary(&self, processes: u16) -> ProcessSummary {
+    fn summary(&self, process_count: u16) -> ProcessSummary {
         let mut summary = ProcessSummary::default();
         if self.state == State::Wanted {
-            let total = processes - 1;
+            let total = process_count - 1;
             let have = total.saturating_sub(self.awaiting.len() as u16);
             summary.pips.push(QuorumProgress { label: "later messages".to_owned(), have, of: total, enough: total });
         }
@@ -48,8 +48,8 @@ impl Appearance for LamportMutex {
     }
 
     fn counts_for(&self, from: ProcessId, message: &Message) -> Option<u8> {
-        let (Message::Request(theirs) | Message::Ack(theirs) | Message::Release(theirs)) = message;
-        let is_later = self.stamp.is_some_and(|mine| theirs.clock > mine.clock);
+        let (Message::Request(their_stamp) | Message::Ack(their_stamp) | Message::Release(their_stamp)) = message;
+        let is_later = self.stamp.is_some_and(|mine| their_stamp.clock > mine.clock);
         (self.state == State::Wanted && is_later && self.awaiting.contains(&from)).then_some(0)
     }
 }

@@ -86,10 +86,10 @@ impl Algorithm for LamportMutex {
     }
 
     fn on_message(&mut self, from: ProcessId, message: Message, ctx: &mut Context<'_, Self>) {
-        let (Message::Request(theirs) | Message::Ack(theirs) | Message::Release(theirs)) = message;
-        self.merge_clock(theirs, ctx);
+        let (Message::Request(their_stamp) | Message::Ack(their_stamp) | Message::Release(their_stamp)) = message;
+        self.merge_clock(their_stamp, ctx);
         match message {
-            Message::Request(theirs) => self.upon_request(theirs, ctx),
+            Message::Request(their_stamp) => self.upon_request(their_stamp, ctx),
             Message::Release(_) => self.upon_release(from, ctx),
             Message::Ack(_) => {} // It only says how late it is at its sender.
         }
@@ -122,8 +122,8 @@ impl Algorithm for LamportMutex {
     }
 
     /// Only processes that never ask to enter are interchangeable: identifiers break ties between stamps.
-    fn is_interchangeable(_: &Options, _: ProcessId, asked: bool) -> bool {
-        !asked
+    fn is_interchangeable(_: &Options, _: ProcessId, gets_requests: bool) -> bool {
+        !gets_requests
     }
 }
 
@@ -143,12 +143,12 @@ impl LamportMutex {
         self.try_enter(ctx);
     }
 
-    fn upon_request(&mut self, theirs: LamportTimestamp, ctx: &mut Context<'_, Self>) {
+    fn upon_request(&mut self, their_stamp: LamportTimestamp, ctx: &mut Context<'_, Self>) {
         ctx.step("request");
-        self.queue.insert(theirs);
+        self.queue.insert(their_stamp);
         if !ctx.options().no_ack {
             let stamp = LamportTimestamp { clock: self.clock, process: ctx.me() };
-            ctx.send(theirs.process, Message::Ack(stamp));
+            ctx.send(their_stamp.process, Message::Ack(stamp));
         }
     }
 
@@ -171,27 +171,27 @@ impl LamportMutex {
     }
 
     fn try_enter(&mut self, ctx: &mut Context<'_, Self>) {
-        let (State::Wanted, Some(mine)) = (self.state, self.stamp) else { return };
+        let (State::Wanted, Some(own_stamp)) = (self.state, self.stamp) else { return };
         let Options { own_queue_only, no_tiebreak, section, .. } = *ctx.options();
         let is_first = match no_tiebreak {
-            true => self.queue.iter().all(|request| request.clock >= mine.clock),
-            false => self.queue.first() == Some(&mine),
+            true => self.queue.iter().all(|request| request.clock >= own_stamp.clock),
+            false => self.queue.first() == Some(&own_stamp),
         };
         if is_first && (self.awaiting.is_empty() || own_queue_only) {
             ctx.step("enter");
             self.state = State::Held;
-            ctx.indicate(Indication::Enter(mine));
+            ctx.indicate(Indication::Enter(own_stamp));
             ctx.set_timer(Timer::SectionDue, section);
         }
     }
 
     /// Advances the Lamport clock upon any message, and stops awaiting a sender whose stamp is later than the own
     /// request.
-    fn merge_clock(&mut self, theirs: LamportTimestamp, ctx: &mut Context<'_, Self>) {
+    fn merge_clock(&mut self, their_stamp: LamportTimestamp, ctx: &mut Context<'_, Self>) {
         ctx.step("receive");
-        self.clock = self.clock.max(theirs.clock) + 1;
-        if self.stamp.is_some_and(|mine| theirs.clock > mine.clock) {
-            self.awaiting.remove(&theirs.process);
+        self.clock = self.clock.max(their_stamp.clock) + 1;
+        if self.stamp.is_some_and(|own_stamp| their_stamp.clock > own_stamp.clock) {
+            self.awaiting.remove(&their_stamp.process);
         }
     }
 

@@ -11,9 +11,9 @@ pub fn tell(step: &StepView<'_, LamportMutex>) -> Option<String> {
         return tell_refusal(me, reason);
     }
     let from = step.sender().unwrap_or(me);
-    let (others, enters) = (usize::from(step.process_count) - 1, step.ran_line("enter"));
+    let (other_count, enters) = (usize::from(step.process_count) - 1, step.ran_line("enter"));
     // Whose request is the first in the queue.
-    let first = after.queue.first().map_or(me, |request| request.process);
+    let queue_head = after.queue.first().map_or(me, |request| request.process);
     Some(match step.cause {
         _ if step.ran_line("want") && enters => {
             format!("{me} wants to enter, and is first in its own queue: {me} enters at once.")
@@ -21,8 +21,8 @@ pub fn tell(step: &StepView<'_, LamportMutex>) -> Option<String> {
         _ if enters && !after.awaiting.is_empty() => {
             format!("{me} is first in its own queue, and does not wait for replies: {me} enters.")
         }
-        _ if enters && first != me => {
-            format!("{me} has heard from all others, and {first}’s timestamp is not smaller: {me} enters.")
+        _ if enters && queue_head != me => {
+            format!("{me} has heard from all others, and {queue_head}’s timestamp is not smaller: {me} enters.")
         }
         _ if enters && step.ran_line("request") => {
             format!("With this request {me} has heard from all, and {me} is first in its queue: {me} enters.")
@@ -57,11 +57,11 @@ pub fn tell(step: &StepView<'_, LamportMutex>) -> Option<String> {
                 format!("{from} sent this before it knew of {me}’s request: {me} still waits for {from}.")
             }
             (true, false) if after.awaiting.is_empty() => {
-                format!("{me} has heard from all others, but {first}’s request is before {me}’s: {me} waits.")
+                format!("{me} has heard from all others, but {queue_head}’s request is before {me}’s: {me} waits.")
             }
             (true, false) => {
-                let have = others - after.awaiting.len();
-                format!("{from} has replied: {me} has heard from {have} of {others} others since it asked.")
+                let reply_count = other_count - after.awaiting.len();
+                format!("{from} has replied: {me} has heard from {reply_count} of {other_count} others since it asked.")
             }
             _ => format!("{me} is not waiting for a reply from {from}: only {me}’s clock goes on."),
         },

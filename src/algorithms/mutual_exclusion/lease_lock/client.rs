@@ -97,7 +97,7 @@ impl Client {
         }
     }
 
-    pub(super) fn upon_again_due(&mut self, ctx: &mut Ctx<'_>) {
+    pub(super) fn upon_retry_due(&mut self, ctx: &mut Ctx<'_>) {
         ctx.step("again");
         self.enter_state(self.state, ctx);
     }

@@ -181,7 +181,7 @@ impl Algorithm for LeaseLock {
         match (self, timer) {
             (Self::Service(service), Timer::LeaseDue) => service.upon_lease_due(ctx),
             (Self::Client(client), Timer::WorkDue) => client.upon_work_due(ctx),
-            (Self::Client(client), Timer::AgainDue) => client.upon_again_due(ctx),
+            (Self::Client(client), Timer::AgainDue) => client.upon_retry_due(ctx),
             _ => ctx.ignore("it is meant for another part"),
         }
     }

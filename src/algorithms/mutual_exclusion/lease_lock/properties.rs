@@ -64,16 +64,16 @@ fn update_bound(view: &Global<'_>, delay: u64) -> u64 {
 }
 
 fn no_update_is_lost(view: &Global<'_>) -> Option<Violation> {
-    let done = view.ghost().confirmed_updates;
-    if done == 0 {
+    let confirmed_count = view.ghost().confirmed_updates;
+    if confirmed_count == 0 {
         return None;
     }
     let value = match view.process(STORAGE) {
         Some(LeaseLock::Storage(storage)) => storage.value,
         _ => view.stable(STORAGE).storage.value,
     };
-    let sentence = format!("{done} updates were stored, but the file counts {value}");
-    (done > value).then_some(Violation { process: Some(STORAGE), variable: "file", sentence })
+    let sentence = format!("{confirmed_count} updates were stored, but the file counts {value}");
+    (confirmed_count > value).then_some(Violation { process: Some(STORAGE), variable: "file", sentence })
 }
 
 fn one_lease(view: &Global<'_>) -> Option<Violation> {

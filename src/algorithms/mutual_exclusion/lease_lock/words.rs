@@ -8,29 +8,29 @@ pub fn tell(step: &StepView<'_, LeaseLock>) -> Option<String> {
     let from = step.sender().unwrap_or(step.me);
     match (step.after, step.before) {
         _ if step.ignore_reason().is_some() => tell_ignored(step, from),
-        (LeaseLock::Service(is), was) => tell_service(step, from, was, is),
-        (LeaseLock::Storage(is), Some(LeaseLock::Storage(was))) => tell_storage(step, from, was, is),
+        (LeaseLock::Service(after), before) => tell_service(step, from, before, after),
+        (LeaseLock::Storage(after), Some(LeaseLock::Storage(before))) => tell_storage(step, from, before, after),
         (LeaseLock::Storage(_), _) => matches!(step.cause, StepCause::Recovery)
             .then(|| format!("{} is back with the file and the greatest token, which were on its disk.", step.me)),
-        (LeaseLock::Client(is), _) => tell_client(step, from, is),
+        (LeaseLock::Client(after), _) => tell_client(step, from, after),
     }
 }
 
 fn tell_service(
     step: &StepView<'_, LeaseLock>,
     from: ProcessId,
-    was: Option<&LeaseLock>,
-    is: &Service,
+    before: Option<&LeaseLock>,
+    after: &Service,
 ) -> Option<String> {
-    let (me, token) = (step.me, is.token);
+    let (me, token) = (step.me, after.token);
     if matches!(step.cause, StepCause::Recovery) {
-        return Some(match is.lease {
+        return Some(match after.lease {
             Lease::None => format!("{me} is back, and does not ask itself who may still have the lock."),
             _ => format!("{me} is back. Somebody may have the lock: {me} lends it to nobody for a while."),
         });
     }
-    let Some(LeaseLock::Service(was)) = was else { return None };
-    Some(match was.lease {
+    let Some(LeaseLock::Service(before)) = before else { return None };
+    Some(match before.lease {
         Lease::HeldBy(holder) if step.ran_line("lend") && holder == from => {
             format!("{from} has the lock already, and asks again: {me} lends it anew, with token {token}.")
         }
@@ -55,15 +55,15 @@ fn tell_service(
     })
 }
 
-fn tell_storage(step: &StepView<'_, LeaseLock>, from: ProcessId, was: &Storage, is: &Storage) -> Option<String> {
-    let (me, greatest) = (step.me, was.greatest_token);
+fn tell_storage(step: &StepView<'_, LeaseLock>, from: ProcessId, before: &Storage, after: &Storage) -> Option<String> {
+    let (me, greatest_token) = (step.me, before.greatest_token);
     let StepCause::Message { message: Message::Read { token } | Message::Write { token, .. }, .. } = &step.cause else {
         return None;
     };
-    let value = is.value;
-    Some(match *token < greatest {
+    let value = after.value;
+    Some(match *token < greatest_token {
         _ if step.ran_line("refuse") => {
-            format!("{from} comes with token {token}, but {me} has seen token {greatest}: {me} refuses.")
+            format!("{from} comes with token {token}, but {me} has seen token {greatest_token}: {me} refuses.")
         }
         _ if step.ran_line("repeat") => {
             format!("{me} has stored this with token {token} already, and only answers again.")
@@ -71,29 +71,29 @@ fn tell_storage(step: &StepView<'_, LeaseLock>, from: ProcessId, was: &Storage, 
         true if step.ran_line("write") => {
             format!("{from}’s token {token} is old, but {me} does not look: the file now says {value}.")
         }
-        false if step.ran_line("write") && *token == greatest => {
+        false if step.ran_line("write") && *token == greatest_token => {
             format!("Nobody has come with a newer token than {from}’s {token}: the file now says {value}.")
         }
         _ if step.ran_line("write") => format!("{from} writes with token {token}: the file now says {value}."),
-        _ if was.write_tokens.contains(token) => {
+        _ if before.write_tokens.contains(token) => {
             format!("Token {token} has written already: {me} only sends what the file says.")
         }
         true => format!("{from}’s token {token} is old, but {me} does not look: {me} sends what the file says."),
-        false if is.greatest_token == *token => {
+        false if after.greatest_token == *token => {
             format!("{from} has the newest token: {me} notes {token}, and sends what the file says: {value}.")
         }
         false => format!("{me} notes no token here, and sends {from} what the file says: {value}."),
     })
 }
 
-fn tell_client(step: &StepView<'_, LeaseLock>, from: ProcessId, is: &Client) -> Option<String> {
+fn tell_client(step: &StepView<'_, LeaseLock>, from: ProcessId, after: &Client) -> Option<String> {
     let me = step.me;
-    let again = match is.state {
+    let retry_sentence = match after.state {
         ClientState::Asking => format!("{me} still wants the lock, and asks {SERVICE} again."),
         _ => format!("No answer from {STORAGE} yet: {me} sends its message again."),
     };
-    Some(match is.state {
-        _ if step.ran_line("again") => again,
+    Some(match after.state {
+        _ if step.ran_line("again") => retry_sentence,
         _ if step.ran_line("ask") => format!("{me} wants to add 1 to the number in the file: {me} asks for the lock."),
         _ if step.ran_line("wait") => format!("Somebody else has the lock: {me} will ask again."),
         _ if step.ran_line("too late") => {

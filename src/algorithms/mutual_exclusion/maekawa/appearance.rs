@@ -52,7 +52,7 @@ impl Appearance for Maekawa {
     }
 
     fn counts_for(&self, from: ProcessId, message: &Message) -> Option<u8> {
-        let is_own = matches!(message, Message::Locked(request) if self.stamp == Some(*request));
-        (is_own && self.state == State::Wanted && !self.locked.contains(&from)).then_some(0)
+        let is_for_own_request = matches!(message, Message::Locked(request) if self.stamp == Some(*request));
+        (is_for_own_request && self.state == State::Wanted && !self.locked.contains(&from)).then_some(0)
     }
 }

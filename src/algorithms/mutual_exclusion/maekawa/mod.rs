@@ -108,12 +108,12 @@ impl Algorithm for Maekawa {
         &["thirteen processes have quorums of four, as in the paper, instead of a grid's of seven"];
 
     fn on_start(ctx: &mut Context<'_, Self>) -> Self {
-        let quorum = if ctx.options().thirteen_in_grid { quorums::grid_quorum } else { quorum_of };
+        let build_quorum = if ctx.options().thirteen_in_grid { quorums::grid_quorum } else { quorum_of };
         Maekawa {
             state: State::Released,
             clock: 0,
             stamp: None,
-            quorum: quorum(ctx.me(), ctx.count()),
+            quorum: build_quorum(ctx.me(), ctx.count()),
             locked: Set::new(),
             failed: Set::new(),
             inquired: Set::new(),
@@ -248,23 +248,25 @@ impl Maekawa {
 impl Maekawa {
     fn upon_request(&mut self, request: LamportTimestamp, ctx: &mut Context<'_, Self>) {
         self.clock = self.clock.max(request.clock);
-        let Some(current) = self.lock.filter(|_| !ctx.options().lock_for_all) else {
+        let Some(locked_for) = self.lock.filter(|_| !ctx.options().lock_for_all) else {
             return self.lock_for(request, ctx);
         };
-        let first = self.queue.first().copied();
+        let queue_head = self.queue.first().copied();
         self.queue.insert(request);
-        if request > current || first.is_some_and(|first| request > first) {
+        if request > locked_for || queue_head.is_some_and(|queue_head| request > queue_head) {
             ctx.step("fail");
             return self.send(request.process, Message::Failed(request), ctx);
         }
-        if let Some(displaced) = first.filter(|first| *first < current && !ctx.options().no_second_failed) {
+        if let Some(displaced) =
+            queue_head.filter(|queue_head| *queue_head < locked_for && !ctx.options().no_second_failed)
+        {
             ctx.step("displace");
             self.send(displaced.process, Message::Failed(displaced), ctx);
         }
         if !self.inquiring && !ctx.options().no_inquire {
             ctx.step("inquire");
             self.inquiring = true;
-            self.send(current.process, Message::Inquire(current), ctx);
+            self.send(locked_for.process, Message::Inquire(locked_for), ctx);
         }
     }
 

@@ -25,20 +25,20 @@ const QUORUMS_OF_13: [[u16; 4]; 13] = [
 
 /// Quorum of a process, itself included. Three processes ask one another round a ring; seven and thirteen have the lines
 /// of a plane. All others stand in a grid.
-pub fn quorum_of(process: ProcessId, processes: u16) -> Set<ProcessId> {
+pub fn quorum_of(process: ProcessId, process_count: u16) -> Set<ProcessId> {
     let me = process.0;
-    match processes {
+    match process_count {
         3 => [process, ProcessId((me + 1) % 3)].into(),
         7 => QUORUMS_OF_7[process.index()].map(ProcessId).into(),
         13 => QUORUMS_OF_13[process.index()].map(ProcessId).into(),
-        _ => grid_quorum(process, processes),
+        _ => grid_quorum(process, process_count),
     }
 }
 
 /// Row and column of a process in a grid, of which only the last row may be incomplete.
-pub(super) fn grid_quorum(process: ProcessId, processes: u16) -> Set<ProcessId> {
-    let width = (1..=processes).find(|width| width * width >= processes).unwrap_or(1);
+pub(super) fn grid_quorum(process: ProcessId, process_count: u16) -> Set<ProcessId> {
+    let width = (1..=process_count).find(|width| width * width >= process_count).unwrap_or(1);
     let shares_row_or_column =
         |other: &ProcessId| other.0 / width == process.0 / width || other.0 % width == process.0 % width;
-    ProcessId::all(processes).filter(shares_row_or_column).collect()
+    ProcessId::all(process_count).filter(shares_row_or_column).collect()
 }

@@ -8,62 +8,71 @@ use crate::algorithms::words::names;
 pub fn tell(step: &StepView<'_, Maekawa>) -> Option<String> {
     let (me, after, before) = (step.me, step.after, step.before?);
     let from = step.sender().unwrap_or(me);
-    let did = |labels: &[&str]| labels.iter().all(|label| step.ran_line(label));
-    let (have, need) = (after.locked.len(), after.quorum.len());
+    let ran_all = |labels: &[&str]| labels.iter().all(|label| step.ran_line(label));
+    let (vote_count, quorum_size) = (after.locked.len(), after.quorum.len());
     // Whose request has this process’s own vote.
-    let next = after.lock.map(|request| request.process);
-    let holder = before.lock.map(|request| request.process);
+    let new_holder = after.lock.map(|request| request.process);
+    let old_holder = before.lock.map(|request| request.process);
     let members: Vec<&ProcessId> = after.quorum.iter().filter(|member| **member != me).collect();
     let members = if members.len() > 4 { "its group".to_owned() } else { names(members) };
     Some(match &step.cause {
         StepCause::Message { message: Message::Request(request), .. } => tell_request(step, before, *request)?,
-        _ if did(&["failed", "yielded", "lock"]) => {
-            format!("{from}’s vote goes to another first, so {me} must wait, and gives its own vote to {}.", next?)
+        _ if ran_all(&["failed", "yielded", "lock"]) => {
+            format!(
+                "{from}’s vote goes to another first, so {me} must wait, and gives its own vote to {}.",
+                new_holder?
+            )
         }
-        _ if did(&["yielded", "locked", "enter"]) => {
-            format!("{from} gives {me}’s vote back: {me} votes for itself, has {need} of {need} votes, and enters.")
+        _ if ran_all(&["yielded", "locked", "enter"]) => {
+            format!(
+                "{from} gives {me}’s vote back: {me} votes for itself, has {quorum_size} of {quorum_size} votes, and enters."
+            )
         }
-        _ if did(&["release", "locked", "enter"]) => {
-            format!("{from} has left: {me} votes for itself, has {need} of {need} votes, and enters.")
+        _ if ran_all(&["release", "locked", "enter"]) => {
+            format!("{from} has left: {me} votes for itself, has {quorum_size} of {quorum_size} votes, and enters.")
         }
-        _ if did(&["want", "locked"]) => {
+        _ if ran_all(&["want", "locked"]) => {
             format!("{me} wants to enter: {me} votes for itself, and asks {members} to vote for {me} too.")
         }
-        _ if did(&["yielded", "locked"]) => {
-            format!("{from} gives {me}’s vote back: {me} votes for itself, and has {have} of {need} votes.")
+        _ if ran_all(&["yielded", "locked"]) => {
+            format!(
+                "{from} gives {me}’s vote back: {me} votes for itself, and has {vote_count} of {quorum_size} votes."
+            )
         }
-        _ if did(&["release", "locked"]) => {
-            format!("{from} has left: {me} votes for itself, and has {have} of {need} votes.")
+        _ if ran_all(&["release", "locked"]) => {
+            format!("{from} has left: {me} votes for itself, and has {vote_count} of {quorum_size} votes.")
         }
-        _ if did(&["leave", "release", "lock"]) => {
-            format!("{me} leaves, and gives all votes back. {me}’s own vote goes to {}.", next?)
+        _ if ran_all(&["leave", "release", "lock"]) => {
+            format!("{me} leaves, and gives all votes back. {me}’s own vote goes to {}.", new_holder?)
         }
-        _ if did(&["locked", "enter"]) => {
-            format!("{from} votes for {me}: {me} has {need} of {need} votes, and enters.")
+        _ if ran_all(&["locked", "enter"]) => {
+            format!("{from} votes for {me}: {me} has {quorum_size} of {quorum_size} votes, and enters.")
         }
-        _ if did(&["failed", "yield"]) => {
+        _ if ran_all(&["failed", "yield"]) => {
             let yielded_to = names(step.sent().map(|(to, _)| to));
             format!("{from}’s vote goes to another first: {me} must wait, and gives back the vote of {yielded_to}.")
         }
-        _ if did(&["inquired", "yield"]) => {
+        _ if ran_all(&["inquired", "yield"]) => {
             format!("{from} wants its vote back, and {me} cannot enter yet: {me} gives {from}’s vote back.")
         }
-        _ if did(&["yielded", "lock"]) => {
-            format!("{from} gives {me}’s vote back: {me} votes for {}, the first in its queue.", next?)
+        _ if ran_all(&["yielded", "lock"]) => {
+            format!("{from} gives {me}’s vote back: {me} votes for {}, the first in its queue.", new_holder?)
         }
-        _ if did(&["release", "lock"]) => {
-            format!("{from} has left, so {me} has its vote back: {me} votes for {}.", next?)
+        _ if ran_all(&["release", "lock"]) => {
+            format!("{from} has left, so {me} has its vote back: {me} votes for {}.", new_holder?)
         }
-        _ if did(&["leave"]) => format!("{me} leaves, and gives all votes back: {members} can vote for others now."),
-        _ if did(&["want"]) => {
-            format!("{me} wants to enter, and asks {members}. {me} has given its own vote to {}.", holder?)
+        _ if ran_all(&["leave"]) => {
+            format!("{me} leaves, and gives all votes back: {members} can vote for others now.")
         }
-        _ if did(&["locked"]) => format!("{from} votes for {me}: {me} has {have} of {need} votes."),
-        _ if did(&["failed"]) => format!("{from}’s vote goes to another request first: {me} must wait."),
-        _ if did(&["inquired"]) => {
+        _ if ran_all(&["want"]) => {
+            format!("{me} wants to enter, and asks {members}. {me} has given its own vote to {}.", old_holder?)
+        }
+        _ if ran_all(&["locked"]) => format!("{from} votes for {me}: {me} has {vote_count} of {quorum_size} votes."),
+        _ if ran_all(&["failed"]) => format!("{from}’s vote goes to another request first: {me} must wait."),
+        _ if ran_all(&["inquired"]) => {
             format!("{from} wants its vote back, but {me} may still get all votes: {me} keeps the vote.")
         }
-        _ if did(&["release"]) => {
+        _ if ran_all(&["release"]) => {
             format!("{from} has left, and {me}’s queue is empty: {me} can vote for the next who asks.")
         }
         _ => match step.ignore_reason()? {
@@ -79,9 +88,9 @@ pub fn tell(step: &StepView<'_, Maekawa>) -> Option<String> {
 /// Sentence for a REQUEST: whether the process gives its vote.
 fn tell_request(step: &StepView<'_, Maekawa>, before: &Maekawa, request: LamportTimestamp) -> Option<String> {
     let (me, from) = (step.me, request.process);
-    let Some(held) = before.lock else { return Some(format!("{me}’s vote is free: {me} votes for {from}.")) };
-    let holder = held.process;
-    let first = step.after.queue.first().map_or(holder, |first| first.process);
+    let Some(locked_for) = before.lock else { return Some(format!("{me}’s vote is free: {me} votes for {from}.")) };
+    let holder = locked_for.process;
+    let queue_head = step.after.queue.first().map_or(holder, |queue_head| queue_head.process);
     Some(match (step.ran_line("fail"), step.ran_line("inquire")) {
         _ if step.ran_line("yielded") => {
             format!("{from}’s request is older, and {me} must wait anyway: {me} gives its own vote to {from}.")
@@ -89,11 +98,11 @@ fn tell_request(step: &StepView<'_, Maekawa>, before: &Maekawa, request: Lamport
         _ if step.after.lock == Some(request) => {
             format!("{me} has voted for {holder} already, and votes for {from} too.")
         }
-        (true, _) if held < request => match holder == me {
+        (true, _) if locked_for < request => match holder == me {
             true => format!("{me} has voted for itself, and its own request is older: {from} must wait."),
             false => format!("{me} has voted for {holder}, whose request is older: {from} must wait."),
         },
-        (true, _) => format!("{me}’s vote is given, and {first} is the next in its queue: {from} must wait."),
+        (true, _) => format!("{me}’s vote is given, and {queue_head} is the next in its queue: {from} must wait."),
         (_, true) if holder != me => {
             format!("{from}’s request is older than {holder}’s: {me} asks {holder} to give the vote back.")
         }

@@ -34,9 +34,9 @@ impl Appearance for Raymond {
 
     /// The tree with the pointers as arrows. The edge that the token is crossing has none.
     fn shape(view: &GlobalState<'_, Self>) -> Option<Shape> {
-        let points = |from, to| view.process(from).is_some_and(|process| process.holder == to);
+        let points_to = |from, to| view.process(from).is_some_and(|process| process.holder == to);
         let edges = ProcessId::all(view.count()).zip(&view.options().parents).skip(1);
-        let links = edges.map(|(child, &parent)| match (points(child, parent), points(parent, child)) {
+        let links = edges.map(|(child, &parent)| match (points_to(child, parent), points_to(parent, child)) {
             (true, false) => TreeLink { ends: (child, parent), kind: TreeLinkKind::Parent },
             (false, true) => TreeLink { ends: (parent, child), kind: TreeLinkKind::Parent },
             _ => TreeLink { ends: (child, parent), kind: TreeLinkKind::Branch },

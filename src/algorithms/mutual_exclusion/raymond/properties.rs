@@ -32,8 +32,8 @@ pub fn all() -> &'static [Property<Raymond>] {
 
 /// Time in which everybody enters once, if each request and the token cross the whole tree.
 fn entry_bound(view: &Global<'_>, delay: u64) -> u64 {
-    let processes = u64::from(view.count());
-    processes * (view.options().section + 2 * processes * delay)
+    let process_count = u64::from(view.count());
+    process_count * (view.options().section + 2 * process_count * delay)
 }
 
 fn both_inside(view: &Global<'_>) -> Evidence {
@@ -46,10 +46,10 @@ fn mutual_exclusion(view: &Global<'_>) -> Option<Violation> {
 
 /// Pointers in a tree end at a process that points to itself, or at two that point to each other, of whom the lower counts.
 fn pointers_lead_to_the_token(view: &Global<'_>) -> Option<Violation> {
-    let mut ends = view.live().filter(|(id, process)| {
+    let mut sinks = view.live().filter(|(id, process)| {
         *id <= process.holder && view.process(process.holder).is_some_and(|next| next.holder == *id)
     });
-    let ((first, _), (second, _)) = (ends.next()?, ends.next()?);
+    let ((first, _), (second, _)) = (sinks.next()?, sinks.next()?);
     let sentence = format!("some pointers lead to {first}, and others to {second}");
     Some(Violation { process: Some(second), variable: "holder", sentence })
 }

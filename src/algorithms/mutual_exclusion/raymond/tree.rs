@@ -9,8 +9,8 @@ pub fn parents(settings: &PlanSettings<'_>) -> Vec<ProcessId> {
     // The number of children is limited only in a complete graph, where that leaves no process unreached.
     let is_complete = graph.iter().all(|neighbours| neighbours.len() + 1 == graph.len());
     let max_children = if is_complete { settings.number("children") as usize } else { graph.len() };
-    let (mut parents, mut reached, mut next) = (vec![ROOT; graph.len()], vec![ROOT], 0);
-    while let Some(&parent) = reached.get(next) {
+    let (mut parents, mut reached, mut next_index) = (vec![ROOT; graph.len()], vec![ROOT], 0);
+    while let Some(&parent) = reached.get(next_index) {
         let limit = reached.len() + max_children;
         for child in &graph[parent.index()] {
             if reached.len() < limit && !reached.contains(child) {
@@ -18,7 +18,7 @@ pub fn parents(settings: &PlanSettings<'_>) -> Vec<ProcessId> {
                 reached.push(*child);
             }
         }
-        next += 1;
+        next_index += 1;
     }
     parents
 }

@@ -49,11 +49,11 @@ fn tell_token_passed(step: &StepView<'_, Raymond>, next: ProcessId) -> String {
         StepCause::Message { .. } => format!("{next} is first in the queue"),
         _ => format!("{me} leaves, and {next} is next"),
     };
-    let then = match step.after.queue.first() {
+    let final_clause = match step.after.queue.first() {
         _ if step.after.has_token() => "but still points to itself".to_owned(),
         Some(waiting) if step.ran_line("ask") => format!("and asks for it back for {waiting}"),
         Some(waiting) => format!("but does not say that {waiting} waits"),
         None => format!("and now points to {next}"),
     };
-    format!("{cause}: {me} sends {next} the token, {then}.")
+    format!("{cause}: {me} sends {next} the token, {final_clause}.")
 }

@@ -21,18 +21,18 @@ impl Appearance for RicartAgrawala {
         super::words::tell(step)
     }
 
-    fn holdings(&self, own: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
+    fn holdings(&self, env: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
         let (State::Wanted | State::Held) = self.state else { return Some(Holdings::default()) };
-        let others = ProcessId::all(own.process_count).filter(|other| *other != own.me);
+        let others = ProcessId::all(env.process_count).filter(|other| *other != env.me);
         let agreed: Vec<ProcessId> = others.filter(|other| !self.awaiting.contains(other)).collect();
-        let total = own.process_count - 1;
+        let total = env.process_count - 1;
         Some(Holdings::default().with_count(HeldCount::new("agree", &agreed, (total, total))))
     }
 
-    fn summary(&self, processes: u16) -> ProcessSummary {
+    fn summary(&self, process_count: u16) -> ProcessSummary {
         let mut summary = ProcessSummary::default();
         if let (State::Wanted | State::Held, Some(stamp)) = (self.state, self.stamp) {
-            let total = processes - 1;
+            let total = process_count - 1;
             let have = total.saturating_sub(self.awaiting.len() as u16);
             summary.pips.push(QuorumProgress { label: "permissions".to_owned(), have, of: total, enough: total });
             summary.notes.push(("stamp", stamp.to_value()));

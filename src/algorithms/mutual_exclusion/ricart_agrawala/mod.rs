@@ -129,8 +129,8 @@ impl Algorithm for RicartAgrawala {
 
     /// Only processes that never ask to enter are interchangeable, as identifiers break ties between stamps; and only
     /// if all clocks start equal.
-    fn is_interchangeable(options: &Options, _: ProcessId, asked: bool) -> bool {
-        !asked && options.clock_step == 0
+    fn is_interchangeable(options: &Options, _: ProcessId, gets_requests: bool) -> bool {
+        !gets_requests && options.clock_step == 0
     }
 }
 
@@ -148,12 +148,12 @@ impl RicartAgrawala {
         ctx.send_all(ctx.others(), &Message::Request(stamp));
     }
 
-    fn upon_request(&mut self, from: ProcessId, theirs: LamportTimestamp, ctx: &mut Context<'_, Self>) {
+    fn upon_request(&mut self, from: ProcessId, their_stamp: LamportTimestamp, ctx: &mut Context<'_, Self>) {
         ctx.step("request");
         if !ctx.options().no_clock_merge {
-            self.clock = self.clock.max(theirs.clock) + 1;
+            self.clock = self.clock.max(their_stamp.clock) + 1;
         }
-        if self.must_wait(theirs, ctx.options()) {
+        if self.must_defer(their_stamp, ctx.options()) {
             ctx.step("defer");
             self.deferred.insert(from);
         } else {
@@ -163,11 +163,11 @@ impl RicartAgrawala {
     }
 
     /// Whether the request with this stamp must wait, because this process is inside or has asked earlier.
-    fn must_wait(&self, theirs: LamportTimestamp, options: &Options) -> bool {
+    fn must_defer(&self, their_stamp: LamportTimestamp, options: &Options) -> bool {
         match (self.state, self.stamp) {
             (State::Held, _) => !options.reply_while_held,
-            (State::Wanted, Some(mine)) if options.no_tiebreak => mine.clock < theirs.clock,
-            (State::Wanted, Some(mine)) => mine < theirs,
+            (State::Wanted, Some(mine)) if options.no_tiebreak => mine.clock < their_stamp.clock,
+            (State::Wanted, Some(mine)) => mine < their_stamp,
             (State::Wanted, None) | (State::Released, _) => false,
         }
     }

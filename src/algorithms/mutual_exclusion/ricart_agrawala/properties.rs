@@ -40,8 +40,8 @@ fn entries_in_stamp_order(view: &Global<'_>) -> Option<Violation> {
 
 fn every_request_enters(view: &Global<'_>) -> LivenessProgress {
     let waiting = || view.live().filter(|(_, process)| process.state == State::Wanted);
-    let missing = |process: &RicartAgrawala| process.awaiting.iter().copied().find(|&other| !view.is_up(other));
-    if let Some((id, crashed)) = waiting().find_map(|(id, process)| Some((id, missing(process)?))) {
+    let crashed_awaited = |process: &RicartAgrawala| process.awaiting.iter().copied().find(|&other| !view.is_up(other));
+    if let Some((id, crashed)) = waiting().find_map(|(id, process)| Some((id, crashed_awaited(process)?))) {
         return LivenessProgress::Blocked(format!("{id} waits for the permission of {crashed}, which is crashed"));
     }
     match waiting().next() {

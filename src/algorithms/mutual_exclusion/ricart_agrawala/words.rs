@@ -16,7 +16,7 @@ pub fn tell(step: &StepView<'_, RicartAgrawala>) -> Option<String> {
         Some(reason) => return tell_refusal(me, reason),
         None => {}
     }
-    let others = step.process_count - 1;
+    let other_count = step.process_count - 1;
     Some(match step.cause {
         StepCause::Message { message: Message::Request(theirs), .. } => tell_request(step, before, *theirs),
         _ if step.ran_line("enter") => format!("{from} agrees, and {me} has the replies of all others: {me} enters."),
@@ -25,8 +25,8 @@ pub fn tell(step: &StepView<'_, RicartAgrawala>) -> Option<String> {
             format!("{me} wants to enter: {me} asks {asked}, with timestamp {}.", after.clock)
         }
         _ if step.ran_line("reply") => {
-            let have = usize::from(others) - after.awaiting.len();
-            format!("{from} agrees: {me} now has {have} of {others} replies.")
+            let reply_count = usize::from(other_count) - after.awaiting.len();
+            format!("{from} agrees: {me} now has {reply_count} of {other_count} replies.")
         }
         _ if step.ran_line("leave") && before.deferred.is_empty() => {
             format!("{me} leaves. As far as {me} knows, nobody is waiting for its reply.")
@@ -39,27 +39,29 @@ pub fn tell(step: &StepView<'_, RicartAgrawala>) -> Option<String> {
 /// Why a process agrees to a request, or lets it wait.
 fn tell_request(step: &StepView<'_, RicartAgrawala>, before: &RicartAgrawala, theirs: LamportTimestamp) -> String {
     let (me, from, grants) = (step.me, theirs.process, step.ran_line("grant"));
-    let LamportTimestamp { clock: time, .. } = theirs;
+    let LamportTimestamp { clock: their_clock, .. } = theirs;
     match (before.state, before.stamp) {
         (State::Held, _) if grants => format!("{me} is inside, and agrees to {from} anyway."),
         (State::Held, _) => format!("{me} is inside: {from} must wait for {me}’s reply until {me} leaves."),
-        (State::Wanted, Some(mine)) => match (mine.clock == time, grants) {
+        (State::Wanted, Some(mine)) => match (mine.clock == their_clock, grants) {
             (true, true) if me < from => {
-                format!("Both timestamps are {time}, and {me} compares nothing else: {me} agrees to {from}.")
+                format!("Both timestamps are {their_clock}, and {me} compares nothing else: {me} agrees to {from}.")
             }
             (true, true) => format!(
-                "Both timestamps are {time}, and {from} comes before {me} in the alphabet: {me} agrees to {from}."
+                "Both timestamps are {their_clock}, and {from} comes before {me} in the alphabet: {me} agrees to {from}."
             ),
             (true, false) => {
-                format!("Both timestamps are {time}, and {me} comes before {from} in the alphabet: {from} must wait.")
+                format!(
+                    "Both timestamps are {their_clock}, and {me} comes before {from} in the alphabet: {from} must wait."
+                )
             }
             (false, true) => {
-                format!("{from}’s timestamp {time} is before {me}’s {}: {me} agrees to {from}.", mine.clock)
+                format!("{from}’s timestamp {their_clock} is before {me}’s {}: {me} agrees to {from}.", mine.clock)
             }
             (false, false) => {
                 let mine = mine.clock;
                 format!(
-                    "{me}’s timestamp {mine} is before {from}’s {time}: {from} must wait until {me} has been inside."
+                    "{me}’s timestamp {mine} is before {from}’s {their_clock}: {from} must wait until {me} has been inside."
                 )
             }
         },

@@ -34,9 +34,9 @@ impl Appearance for SuzukiKasami {
 
     fn summary(&self, _: u16) -> ProcessSummary {
         let mut summary = ProcessSummary::default();
-        summary.notes.push(("RN", self.requests.to_value()));
+        summary.notes.push(("RN", self.request_numbers.to_value()));
         if let Some(token) = &self.token {
-            summary.notes.push(("LN", token.served.to_value()));
+            summary.notes.push(("LN", token.last_served.to_value()));
             let cell = |process: &ProcessId| LogCell { text: process.to_string(), tint: 0, settled: true };
             summary.cells = token.queue.iter().map(cell).collect();
         }
@@ -53,8 +53,8 @@ impl Variables for SuzukiKasami {
         let token = self.token.as_ref();
         vec![
             Variable::volatile("state", self.role().name),
-            Variable::volatile("RN", self.requests.to_value()),
-            Variable::volatile("LN", token.map(|token| &token.served).to_value()),
+            Variable::volatile("RN", self.request_numbers.to_value()),
+            Variable::volatile("LN", token.map(|token| &token.last_served).to_value()),
             Variable::volatile("Q", token.map(|token| &token.queue).to_value()),
         ]
     }

@@ -25,7 +25,7 @@ use crate::sim::prelude::*;
 pub struct SuzukiKasami {
     state: State,
     /// RN: the greatest number of a request heard from each process.
-    requests: PerProcess,
+    request_numbers: PerProcess,
     token: Option<Token>,
 }
 
@@ -33,7 +33,7 @@ pub struct SuzukiKasami {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Token {
     /// LN: the number of each process's last request that was served.
-    served: PerProcess,
+    last_served: PerProcess,
     /// Q: the processes that get the token next, in order.
     queue: Vec<ProcessId>,
 }
@@ -92,8 +92,8 @@ impl Algorithm for SuzukiKasami {
 
     fn on_start(ctx: &mut Context<'_, Self>) -> Self {
         let zeros = PerProcess::zero(ctx.count());
-        let token = (ctx.me() == FIRST_HOLDER).then(|| Token { served: zeros.clone(), queue: Vec::new() });
-        SuzukiKasami { state: State::Released, requests: zeros, token }
+        let token = (ctx.me() == FIRST_HOLDER).then(|| Token { last_served: zeros.clone(), queue: Vec::new() });
+        SuzukiKasami { state: State::Released, request_numbers: zeros, token }
     }
 
     /// Outside the assumptions: the process begins anew, and never with a token.
@@ -140,8 +140,8 @@ impl Algorithm for SuzukiKasami {
 
     /// Only processes that never ask to enter, and do not start with the token, are interchangeable: waiting ones are
     /// queued by identifier.
-    fn is_interchangeable(_: &Options, process: ProcessId, asked: bool) -> bool {
-        process != FIRST_HOLDER && !asked
+    fn is_interchangeable(_: &Options, process: ProcessId, gets_requests: bool) -> bool {
+        process != FIRST_HOLDER && !gets_requests
     }
 }
 
@@ -157,17 +157,17 @@ impl SuzukiKasami {
         }
         ctx.step("want");
         self.state = State::Wanted;
-        let number = &mut self.requests[ctx.me().index()];
+        let number = &mut self.request_numbers[ctx.me().index()];
         *number += 1;
         ctx.send_all(ctx.others(), &Message::Request(*number));
     }
 
     fn upon_request(&mut self, from: ProcessId, number: u32, ctx: &mut Context<'_, Self>) {
         ctx.step("request");
-        let known = &mut self.requests[from.index()];
+        let known = &mut self.request_numbers[from.index()];
         *known = if ctx.options().latest_arrived { number } else { number.max(*known) };
-        let idle = self.state == State::Released && self.token.is_some();
-        if idle && (self.has_unserved_request(from) || ctx.options().no_outdated_check) {
+        let is_idle_holder = self.state == State::Released && self.token.is_some();
+        if is_idle_holder && (self.has_unserved_request(from) || ctx.options().no_outdated_check) {
             ctx.step("pass");
             self.send_token(from, ctx);
         }
@@ -176,7 +176,7 @@ impl SuzukiKasami {
     /// Whether the latest known request of this process is not served yet. Only the token can tell.
     fn has_unserved_request(&self, process: ProcessId) -> bool {
         let index = process.index();
-        self.token.as_ref().is_some_and(|token| self.requests[index] == token.served[index] + 1)
+        self.token.as_ref().is_some_and(|token| self.request_numbers[index] == token.last_served[index] + 1)
     }
 
     fn send_token(&mut self, to: ProcessId, ctx: &mut Context<'_, Self>) {
@@ -214,7 +214,7 @@ impl SuzukiKasami {
         let Some(token) = &mut self.token else { return };
         token.queue.retain(|&process| process != ctx.me()); // It is there only if the token was doubled.
         if !ctx.options().not_noted {
-            token.served[ctx.me().index()] = self.requests[ctx.me().index()];
+            token.last_served[ctx.me().index()] = self.request_numbers[ctx.me().index()];
         }
         let newly_waiting = waiting.into_iter().filter(|process| !token.queue.contains(process));
         let newly_waiting: Vec<ProcessId> = newly_waiting.collect();
@@ -232,6 +232,6 @@ impl SuzukiKasami {
 
 impl Token {
     fn fields(&self) -> [(&'static str, Value); 2] {
-        [("LN", self.served.to_value()), ("Q", self.queue.to_value())]
+        [("LN", self.last_served.to_value()), ("Q", self.queue.to_value())]
     }
 }

@@ -48,18 +48,19 @@ pub fn tell(step: &StepView<'_, SuzukiKasami>) -> Option<String> {
 /// What a process does about a request for the token.
 fn tell_request(step: &StepView<'_, SuzukiKasami>, before: &SuzukiKasami, from: ProcessId, number: u32) -> String {
     let (me, after) = (step.me, step.after);
-    let (known, index) = (before.requests[from.index()], from.index());
+    let (known_number, index) = (before.request_numbers[from.index()], from.index());
     // Whether the request is the next one of its process, by the numbers in the token.
-    let is_new = before.token.as_ref().is_some_and(|token| after.requests[index] == token.served[index] + 1);
+    let is_new =
+        before.token.as_ref().is_some_and(|token| after.request_numbers[index] == token.last_served[index] + 1);
     match (&before.token, before.state) {
         _ if step.ran_line("pass") => match is_new {
             true => format!("{me} has the token, and does not need it: {me} sends it to {from}."),
             false => format!("This is an old request of {from}, and {me} sends the token anyway."),
         },
-        _ if number < known && after.requests[index] == number => {
+        _ if number < known_number && after.request_numbers[index] == number => {
             format!("This is an old request of {from}, but {me} believes it, because it came last.")
         }
-        _ if number < known => format!("This is an old request of {from}: {me} knows of a newer one."),
+        _ if number < known_number => format!("This is an old request of {from}: {me} knows of a newer one."),
         (None, _) => format!("{me} does not have the token, and only notes that {from} wants it."),
         (Some(_), State::Held) if is_new => {
             format!("{me} is inside: {from} must wait for the token until {me} leaves.")

@@ -147,7 +147,7 @@ impl TokenRingMutex {
             self.enter(ctx);
         } else if !ctx.options().keep_while_idle {
             ctx.step("pass");
-            self.pass_on(ctx);
+            self.pass_token(ctx);
         }
     }
 
@@ -157,7 +157,7 @@ impl TokenRingMutex {
         ctx.indicate(Indication::Enter);
         ctx.set_timer(Timer::SectionDue, ctx.options().section);
         if ctx.options().pass_while_inside {
-            self.pass_on(ctx);
+            self.pass_token(ctx);
         }
     }
 
@@ -170,11 +170,11 @@ impl TokenRingMutex {
         ctx.cancel_timer(Timer::SectionDue);
         ctx.indicate(Indication::Leave);
         if self.token {
-            self.pass_on(ctx);
+            self.pass_token(ctx);
         }
     }
 
-    fn pass_on(&mut self, ctx: &mut Context<'_, Self>) {
+    fn pass_token(&mut self, ctx: &mut Context<'_, Self>) {
         self.token = false;
         let next = ProcessId((ctx.me().0 + 1) % ctx.count());
         ctx.send(next, Message::Token);

@@ -25,11 +25,11 @@ pub fn tell(step: &StepView<'_, TokenRingMutex>) -> Option<String> {
         }
         StepCause::Request(Request::Enter) => format!("{me} wants to enter, and waits for the token."),
         StepCause::Timer { timer: Timer::TokenDue, .. } => {
-            let makes = format!("No token has come for {}: {me} makes a new one", timer_duration(step));
+            let opening = format!("No token has come for {}: {me} makes a new one", timer_duration(step));
             match (step.ran_line("enter"), has_token) {
-                (true, _) => format!("{makes}, and enters."),
-                (false, true) => format!("{makes}, and keeps it."),
-                (false, false) => format!("{makes}, and passes it on to {next}."),
+                (true, _) => format!("{opening}, and enters."),
+                (false, true) => format!("{opening}, and keeps it."),
+                (false, false) => format!("{opening}, and passes it on to {next}."),
             }
         }
         StepCause::Message { .. } => match (step.ran_line("enter"), has_token) {

@@ -41,7 +41,7 @@ impl Appearance for Chord {
             nodes: ProcessId::all(view.count()).filter(is_on_ring).map(node).collect(),
             keys: keys
                 .iter()
-                .map(|&place| RingKey { position: place, owner: known_owner(place), is_sought: true })
+                .map(|&sought_key| RingKey { position: sought_key, owner: known_owner(sought_key), is_sought: true })
                 .collect(),
             fingers: fingers.iter().copied().filter(|node| Some(*node) != me).collect(),
             one_way: false,

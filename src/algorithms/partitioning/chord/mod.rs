@@ -82,14 +82,14 @@ impl Algorithm for Chord {
 
     fn on_start(ctx: &mut Ctx<'_>) -> Self {
         let Options { ring, members, .. } = *ctx.options();
-        let count = members.min(ctx.count());
-        if ctx.me().0 >= count {
+        let member_count = members.min(ctx.count());
+        if ctx.me().0 >= member_count {
             return Chord::default();
         }
         ctx.set_timer(Timer::StabiliseDue, ctx.options().period);
         ctx.set_timer(Timer::PredecessorSilent, 3 * ctx.options().period);
-        let clockwise = ring.clockwise_from(ctx.me(), ProcessId::all(count));
-        let owner = |place| ring.owner(place, ProcessId::all(count));
+        let clockwise = ring.clockwise_from(ctx.me(), ProcessId::all(member_count));
+        let owner = |place| ring.owner(place, ProcessId::all(member_count));
         Chord {
             is_member: true,
             predecessor: clockwise.last().copied(),
@@ -276,14 +276,14 @@ impl Chord {
         } else {
             self.predecessor = Some(from);
             ctx.set_timer(Timer::PredecessorSilent, 3 * ctx.options().period);
-            self.take_successors(owner, &successors, ctx);
+            self.set_successors(owner, &successors, ctx);
         }
         ctx.indicate(Indication::Joined);
         self.stabilise(ctx);
     }
 
     /// Sets the successor list to `first`, followed by its successors `rest`.
-    fn take_successors(&mut self, first: ProcessId, rest: &[ProcessId], ctx: &Ctx<'_>) {
+    fn set_successors(&mut self, first: ProcessId, rest: &[ProcessId], ctx: &Ctx<'_>) {
         let mut list: Vec<ProcessId> = vec![first];
         list.extend(rest.iter().copied().filter(|node| *node != first));
         list.retain(|node| *node != ctx.me());
@@ -323,7 +323,7 @@ impl Chord {
             return ctx.ignore("it has not asked for that, or no longer");
         }
         ctx.step("adopt");
-        self.take_successors(from, &successors, ctx);
+        self.set_successors(from, &successors, ctx);
         let ring = ctx.options().ring;
         let nearer = predecessor.filter(|node| *node != ctx.me() && ring.is_before(ctx.me(), *node, ring.place(from)));
         match nearer {

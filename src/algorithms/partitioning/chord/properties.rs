@@ -114,22 +114,22 @@ fn wrong_successor(view: &Global<'_>) -> Option<(ProcessId, ProcessId)> {
 
 fn one_ring(view: &Global<'_>) -> Option<Violation> {
     // A walk of as many steps as there are nodes ends on a ring.
-    let walk = |from: ProcessId| (0..view.count()).fold(from, |at, _| live_successor(view, at));
+    let walk_to_cycle = |from: ProcessId| (0..view.count()).fold(from, |at, _| live_successor(view, at));
     let (first, _) = members(view).next()?;
-    let start = walk(first);
-    let mut ring = vec![start];
-    while let Some(&last) = ring.last()
+    let start = walk_to_cycle(first);
+    let mut cycle = vec![start];
+    while let Some(&last) = cycle.last()
         && live_successor(view, last) != start
     {
-        ring.push(live_successor(view, last));
+        cycle.push(live_successor(view, last));
     }
     let violation = |id: ProcessId, sentence: String| Violation { process: Some(id), variable: "successors", sentence };
-    if let Some((id, _)) = members(view).find(|(id, _)| !ring.contains(&walk(*id))) {
+    if let Some((id, _)) = members(view).find(|(id, _)| !cycle.contains(&walk_to_cycle(*id))) {
         let sentence = format!("{id} and {first} are on two rings, which know nothing of each other");
         return Some(violation(id, sentence));
     }
     let id_ring = view.options().ring;
-    let length: u32 = ring.iter().map(|node| id_ring.distance(*node, live_successor(view, *node))).sum();
+    let length: u32 = cycle.iter().map(|node| id_ring.distance(*node, live_successor(view, *node))).sum();
     (length != id_ring.size())
         .then(|| violation(start, format!("the successors of {start} lead around the ring more than once")))
 }

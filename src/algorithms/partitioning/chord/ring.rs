@@ -42,7 +42,7 @@ impl Ring {
     /// Whether two of the first `nodes` nodes have the same place.
     pub fn has_collision(self, nodes: u16) -> bool {
         let nodes = &self.places[..usize::from(nodes).min(MAX_NODES)];
-        nodes.iter().enumerate().any(|(at, place)| nodes[..at].contains(place))
+        nodes.iter().enumerate().any(|(index, place)| nodes[..index].contains(place))
     }
 
     pub fn bits(self) -> u32 {

@@ -56,7 +56,7 @@ fn tell_message(
     message: &Message,
     to: Option<ProcessId>,
 ) -> Option<String> {
-    let (me, after, was) = (step.me, step.after, step.before?);
+    let (me, after, state_before) = (step.me, step.after, step.before?);
     let next = after.successors.first().copied();
     Some(match message {
         Message::Find { key, asker, purpose } => match (purpose, to?) {
@@ -93,7 +93,7 @@ fn tell_message(
             }
         },
         Message::Neighbours => match after.predecessor {
-            Some(before) => format!("{from} asks who stands before {me}: {me} answers that {before} does."),
+            Some(predecessor) => format!("{from} asks who stands before {me}: {me} answers that {predecessor} does."),
             None => format!("{from} asks who stands before {me}: {me} knows nobody there."),
         },
         Message::Known { .. } if step.ran_line("nearer") => {
@@ -104,13 +104,13 @@ fn tell_message(
             let next = next?;
             format!("{from} names {next}, which is nearer: {next} is {me}’s next node now, and {me} forgets {from}.")
         }
-        Message::Known { .. } if was.successors.first() != Some(&from) => {
+        Message::Known { .. } if state_before.successors.first() != Some(&from) => {
             format!("{from} has answered: {from} is {me}’s next node now, and {me} tells {from} so.")
         }
         Message::Known { .. } => {
             format!("Nobody stands between {me} and {from}: {me} tells {from} that {me} is the one before it.")
         }
-        Message::Notify if was.predecessor == Some(from) => {
+        Message::Notify if state_before.predecessor == Some(from) => {
             format!("{from} tells {me} again that {from} stands before {me}: nothing changes.")
         }
         Message::Notify => format!("{from} tells {me} that {from} stands before {me}: {me} notes that."),
@@ -118,12 +118,12 @@ fn tell_message(
 }
 
 fn tell_timer(step: &StepView<'_, Chord>, timer: Timer, to: Option<ProcessId>) -> Option<String> {
-    let (me, after, was, time) = (step.me, step.after, step.before?, timer_duration(step));
+    let (me, after, state_before, waited) = (step.me, step.after, step.before?, timer_duration(step));
     let next = after.successors.first();
     Some(match timer {
         Timer::StabiliseDue if step.ran_line("stabilise") => {
             let next = next?;
-            format!("{time} are over: {me} asks its next node, {next}, who stands before {next}.")
+            format!("{waited} are over: {me} asks its next node, {next}, who stands before {next}.")
         }
         Timer::StabiliseDue => match after.asked_node {
             Some(asked) => {
@@ -132,8 +132,8 @@ fn tell_timer(step: &StepView<'_, Chord>, timer: Timer, to: Option<ProcessId>) -
             None => format!("{me} knows no other node any more: {me} can ask nobody."),
         },
         Timer::AnswerDue if step.ran_line("drop") => {
-            let silent = was.asked_node?;
-            let silence = format!("{silent} does not answer {me} within {time}");
+            let silent = state_before.asked_node?;
+            let silence = format!("{silent} does not answer {me} within {waited}");
             match next {
                 Some(next) => format!("{silence}: {next} is {me}’s next node now."),
                 None => format!("{silence}, and {me} knows no other node after it."),
@@ -141,8 +141,8 @@ fn tell_timer(step: &StepView<'_, Chord>, timer: Timer, to: Option<ProcessId>) -
         }
         Timer::AnswerDue => format!("The nearer node does not answer {me}: {} stays {me}’s next node.", next?),
         Timer::PredecessorSilent => {
-            let before = was.predecessor?;
-            format!("{me} has heard nothing from {before} for {time}: {me} forgets who stands before it.")
+            let predecessor = state_before.predecessor?;
+            format!("{me} has heard nothing from {predecessor} for {waited}: {me} forgets who stands before it.")
         }
         Timer::RetryDue if step.ran_line("join") => {
             format!("{me} has no answer and is not on the ring yet: {me} asks {} instead.", to?)

@@ -24,7 +24,7 @@ impl Appearance for ConsistentHashing {
         let ring = KeyRing { places: RING_SIZE, tokens, keys: self.keys.iter().copied().collect() };
         let mut notes = vec![("keys", self.keys.to_value())];
         let own_tokens = self.own_tokens_value();
-        if matches!(&own_tokens, Value::List(places) if places.len() <= 3) {
+        if matches!(&own_tokens, Value::List(positions) if positions.len() <= 3) {
             notes.push(("tokens", own_tokens)); // There is no room for many, and the ring shows them.
         }
         ProcessSummary { ring: Some(ring), notes, ..ProcessSummary::default() }
@@ -39,7 +39,7 @@ impl Appearance for ConsistentHashing {
             label: token.place.to_string(),
         };
         let keys = view.live().flat_map(|(owner, state)| state.keys.iter().map(move |key| (*key, owner)));
-        let key = |(place, owner)| RingKey { position: place, owner: Some(owner), is_sought: false };
+        let key = |(position, owner)| RingKey { position, owner: Some(owner), is_sought: false };
         Some(Shape::Ring(RingShape {
             position_count: RING_SIZE,
             nodes: ring.tokens().map(node).collect(),

@@ -188,13 +188,13 @@ impl ConsistentHashing {
     fn upon_keys(&mut self, keys: Set<u32>, ctx: &mut Ctx<'_>) {
         let options = ctx.options();
         let is_own = |key: &u32| options.keep_all || self.owner(*key, options) == ctx.me();
-        let (own, others): (Vec<u32>, Vec<u32>) = keys.iter().copied().partition(is_own);
-        if !own.is_empty() {
-            self.store(own.into_iter().collect(), ctx);
+        let (own_keys, foreign_keys): (Vec<u32>, Vec<u32>) = keys.iter().copied().partition(is_own);
+        if !own_keys.is_empty() {
+            self.store(own_keys.into_iter().collect(), ctx);
         }
-        if !others.is_empty() {
+        if !foreign_keys.is_empty() {
             ctx.step("forward");
-            self.send_to_owners(others, ctx);
+            self.send_to_owners(foreign_keys, ctx);
         }
     }
 
@@ -235,14 +235,14 @@ impl ConsistentHashing {
     /// Gives away the keys that belong to somebody else since the ring has changed.
     fn hand_over(&mut self, newcomer: Option<ProcessId>, ctx: &mut Ctx<'_>) {
         let options = ctx.options();
-        let (own, others): (Vec<u32>, Vec<u32>) =
+        let (own_keys, foreign_keys): (Vec<u32>, Vec<u32>) =
             self.keys.iter().copied().partition(|key| self.owner(*key, options) == ctx.me());
-        if others.is_empty() {
+        if foreign_keys.is_empty() {
             return;
         }
         ctx.step("hand-over");
-        self.keys = own.into_iter().collect();
-        for (to, keys) in &self.send_to_owners(others, ctx) {
+        self.keys = own_keys.into_iter().collect();
+        for (to, keys) in &self.send_to_owners(foreign_keys, ctx) {
             ctx.indicate(Indication::HandOver { keys: Keys(keys.clone()), to: *to, newcomer });
         }
     }
@@ -265,18 +265,18 @@ impl ConsistentHashing {
     }
 
     fn next_other_node(&self, position: u32) -> Option<ProcessId> {
-        let mut others = self.ring.clone();
-        others.leave(self.me);
-        others.owner(position)
+        let mut ring_without_me = self.ring.clone();
+        ring_without_me.leave(self.me);
+        ring_without_me.owner(position)
     }
 }
 
 impl Options {
     /// Positions of a node's tokens: hashes of its name and the token's number, unless the plan sets the first.
     fn token_positions(&self, node: ProcessId) -> impl Iterator<Item = u32> + use<> {
-        let (seed, given) = (self.seed, self.first.get(node.index()).copied().flatten());
+        let (seed, first_position) = (self.seed, self.first.get(node.index()).copied().flatten());
         let hash = move |token| process_random_below(seed, node, token, u64::from(RING_SIZE)) as u32;
-        (0..self.tokens).map(move |token| given.filter(|_| token == 0).unwrap_or_else(|| hash(token)))
+        (0..self.tokens).map(move |token| first_position.filter(|_| token == 0).unwrap_or_else(|| hash(token)))
     }
 
     fn owner(&self, ring: &Ring, key: u32) -> Option<ProcessId> {

@@ -13,10 +13,10 @@ pub fn tell(step: &StepView<'_, ConsistentHashing>) -> Option<String> {
             _ => None,
         })
         .collect();
-    let count: usize = transfers.iter().map(|(_, keys)| keys.len()).sum();
+    let sent_key_count: usize = transfers.iter().map(|(_, keys)| keys.len()).sum();
     let nodes = after.ring.nodes();
     // Whether keys are assigned modulo the number of nodes instead of by the ring.
-    let by_remainder = transfers.iter().any(|(to, keys)| keys.iter().any(|key| after.ring.owner(*key) != Some(*to)));
+    let uses_modulo = transfers.iter().any(|(to, keys)| keys.iter().any(|key| after.ring.owner(*key) != Some(*to)));
     Some(match &step.cause {
         _ if step.ignore_reason().is_some() => return None,
         StepCause::Request(Request::Put(key)) => tell_put(step, *key),
@@ -26,13 +26,13 @@ pub fn tell(step: &StepView<'_, ConsistentHashing>) -> Option<String> {
             let told: Vec<ProcessId> = step.sent().map(|(to, _)| to).collect();
             match (&told[..], &positions[..]) {
                 ([told], _) if step.process_count > 2 => format!("{me} joins the ring and tells only {told}."),
-                (_, [place]) => format!("{me} joins the ring at place {place} and tells all others."),
+                (_, [position]) => format!("{me} joins the ring at place {position} and tells all others."),
                 (_, positions) => format!("{me} joins the ring at {} places and tells all others.", positions.len()),
             }
         }
         StepCause::Request(Request::Leave) => match &transfers[..] {
             [] => format!("{me} leaves the ring, and has no keys to give away."),
-            _ if by_remainder => format!("{me} leaves, so the remainders change: {me} gives away all its keys."),
+            _ if uses_modulo => format!("{me} leaves, so the remainders change: {me} gives away all its keys."),
             [(to, keys)] if keys.len() <= 4 => {
                 format!("{me} leaves, and {to} comes next: {me} gives {to} its {}.", keys_text(keys))
             }
@@ -40,16 +40,18 @@ pub fn tell(step: &StepView<'_, ConsistentHashing>) -> Option<String> {
         },
         StepCause::Message { from, message: Message::Join } => match &transfers[..] {
             [] => format!("{from} has joined, but none of {me}’s keys belongs to {from}: {me} keeps what it has."),
-            _ if by_remainder => {
+            _ if uses_modulo => {
                 let nodes = nodes.len();
-                format!("There are {nodes} nodes now, so the remainders change: {me} gives away {count} of its keys.")
+                format!(
+                    "There are {nodes} nodes now, so the remainders change: {me} gives away {sent_key_count} of its keys."
+                )
             }
-            [(_, keys)] if count <= 4 => {
-                let (keys, them) = (keys_text(keys), if count == 1 { "the key" } else { "them" });
+            [(_, keys)] if sent_key_count <= 4 => {
+                let (keys, them) = (keys_text(keys), if sent_key_count == 1 { "the key" } else { "them" });
                 format!("{from} now comes next after {keys}, and no longer {me}: {me} sends {them} to {from}.")
             }
             _ => format!(
-                "{from} now comes next after {count} of {me}’s keys, no longer {me}: {me} sends them to {from}."
+                "{from} now comes next after {sent_key_count} of {me}’s keys, no longer {me}: {me} sends them to {from}."
             ),
         },
         StepCause::Message { from, message: Message::Leave } => {
@@ -57,9 +59,9 @@ pub fn tell(step: &StepView<'_, ConsistentHashing>) -> Option<String> {
         }
         StepCause::Message { from, message: Message::Put(key) } => {
             let owner = after.ring.owner(*key)?;
-            let by_number = nodes.iter().nth(*key as usize % nodes.len().max(1)).copied();
+            let modulo_owner = nodes.iter().nth(*key as usize % nodes.len().max(1)).copied();
             match step.ran_line("store") {
-                true if owner != me && by_number != Some(me) => {
+                true if owner != me && modulo_owner != Some(me) => {
                     format!("Key {key} belongs to {owner} by now, but {me} stores whatever comes.")
                 }
                 true => format!("{from} sends {me} key {key}, which belongs to {me}: {me} stores the key."),
@@ -70,17 +72,19 @@ pub fn tell(step: &StepView<'_, ConsistentHashing>) -> Option<String> {
             }
         }
         StepCause::Message { from, message: Message::Transfer(keys) } => match (step.ran_line("store"), keys.len()) {
-            (true, 1..=4) if count == 0 => {
+            (true, 1..=4) if sent_key_count == 0 => {
                 format!("{from} hands over what now belongs to {me}: {me} stores {}.", keys_text(keys))
             }
             (true, _) => {
-                format!("{from} hands over what now belongs to {me}: {me} stores {} keys.", keys.len() - count)
+                format!("{from} hands over what now belongs to {me}: {me} stores {} keys.", keys.len() - sent_key_count)
             }
             (false, 1) => {
                 let (key, owner) = (keys_text(keys), transfers.first()?.0);
                 format!("{from} sends {key}, which belongs to {owner} by now: {me} sends the key on.")
             }
-            (false, all) => format!("{all} keys reach {me}, but belong to other nodes by now: {me} sends them on."),
+            (false, key_count) => {
+                format!("{key_count} keys reach {me}, but belong to other nodes by now: {me} sends them on.")
+            }
         },
         _ => return None,
     })
@@ -96,18 +100,20 @@ fn keys_text(keys: &Set<u32>) -> String {
 fn tell_put(step: &StepView<'_, ConsistentHashing>, key: u32) -> String {
     let (me, ring) = (step.me, &step.after.ring);
     let owner = step.sent().next().map_or(me, |(to, _)| to);
-    let nodes = ring.nodes().len().max(1);
-    let remainder = key as usize % nodes;
+    let node_count = ring.nodes().len().max(1);
+    let remainder = key as usize % node_count;
     match (ring.owner(key) == Some(owner), owner == me) {
         (true, true) => format!("{me} comes next on the ring after {key}: {me} stores key {key} itself."),
         (true, false) => format!("{owner} comes next on the ring after {key}: {me} sends key {key} to {owner}."),
         (false, true) => {
             format!(
-                "{key} divided by {nodes} leaves {remainder}, and that is {me}’s own number: {me} stores key {key}."
+                "{key} divided by {node_count} leaves {remainder}, and that is {me}’s own number: {me} stores key {key}."
             )
         }
         (false, false) => {
-            format!("{key} divided by {nodes} leaves {remainder}: that is {owner}’s number, and {owner} gets the key.")
+            format!(
+                "{key} divided by {node_count} leaves {remainder}: that is {owner}’s number, and {owner} gets the key."
+            )
         }
     }
 }

@@ -27,16 +27,16 @@ impl Appearance for Abd {
         (number > 0).then_some(Badge { letter: 'V', number })
     }
 
-    fn holdings(&self, own: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
+    fn holdings(&self, env: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
         let TaggedValue { tag, value } = &self.stable.pair;
         let name = if tag.number == 0 { String::new() } else { format!("{}{}", tag.number, tag.writer) };
         Some(
             Holdings::cells([HeldCell::new(name, value)])
-                .with_count(HeldCount::from_summary(&self.summary(own.process_count))),
+                .with_count(HeldCount::from_summary(&self.summary(env.process_count))),
         )
     }
 
-    fn summary(&self, processes: u16) -> ProcessSummary {
+    fn summary(&self, process_count: u16) -> ProcessSummary {
         let mut summary = ProcessSummary::default();
         if let Some(Operation { phase, quorum_size: enough, .. }) = &self.operation {
             let (label, quorum): (_, Vec<ProcessId>) = match phase {
@@ -44,7 +44,7 @@ impl Appearance for Abd {
                 Phase::Spread { acks, .. } => ("acknowledged", acks.iter().copied().collect()),
             };
             let have = quorum.len() as u16;
-            summary.pips.push(QuorumProgress { label: label.to_owned(), have, of: processes, enough: *enough });
+            summary.pips.push(QuorumProgress { label: label.to_owned(), have, of: process_count, enough: *enough });
             summary.quorum = quorum;
         }
         summary.notes = vec![("val", self.stable.pair.value.to_value()), ("ts", self.stable.pair.tag.to_value())];
@@ -56,14 +56,14 @@ impl Appearance for Abd {
     }
 
     fn counts_for(&self, from: ProcessId, message: &Message) -> Option<u8> {
-        let counts = match (message, &self.operation.as_ref()?.phase) {
+        let is_new_answer = match (message, &self.operation.as_ref()?.phase) {
             (Message::Value { rid, .. }, Phase::Ask { replies }) => {
                 *rid == self.stable.rid && !replies.contains_key(&from)
             }
             (Message::Ack { rid }, Phase::Spread { acks, .. }) => *rid == self.stable.rid && !acks.contains(&from),
             _ => false,
         };
-        counts.then_some(0)
+        is_new_answer.then_some(0)
     }
 }
 

@@ -45,7 +45,7 @@ pub struct Abd {
     operation: Option<Operation>,
     /// There is one writer, and it is another process.
     #[variable(skip)]
-    reads_only: bool,
+    is_read_only: bool,
 }
 
 /// Stable storage.
@@ -120,8 +120,8 @@ impl Algorithm for Abd {
     };
 
     fn on_start(ctx: &mut Context<'_, Self>) -> Self {
-        let reads_only = ctx.options().single_writer && ctx.me() != WRITER;
-        Abd { stable: Stable::default(), operation: None, reads_only }
+        let is_read_only = ctx.options().single_writer && ctx.me() != WRITER;
+        Abd { stable: Stable::default(), operation: None, is_read_only }
     }
 
     fn on_recover(stable: Stable, ctx: &mut Context<'_, Self>) -> Self {
@@ -174,7 +174,7 @@ impl Algorithm for Abd {
     fn refusal(&self, request: &Request) -> Option<&'static str> {
         match request {
             _ if self.operation.is_some() => Some("its last operation has not ended"),
-            Request::Write(_) if self.reads_only => Some("only A writes"),
+            Request::Write(_) if self.is_read_only => Some("only A writes"),
             Request::Read | Request::Write(_) => None,
         }
     }
@@ -199,8 +199,8 @@ impl Algorithm for Abd {
 
     /// Only processes that never write are interchangeable: identifiers break ties between tags, and the initial tag
     /// names the first process.
-    fn is_interchangeable(options: &Options, process: ProcessId, asked: bool) -> bool {
-        process != WRITER && (options.single_writer || !asked)
+    fn is_interchangeable(options: &Options, process: ProcessId, gets_requests: bool) -> bool {
+        process != WRITER && (options.single_writer || !gets_requests)
     }
 }
 
@@ -263,9 +263,9 @@ impl Abd {
     }
 
     fn upon_value(&mut self, from: ProcessId, rid: u32, pair: TaggedValue, ctx: &mut Context<'_, Self>) {
-        let current = self.is_current(rid, ctx.options());
+        let is_current = self.is_current(rid, ctx.options());
         let Some(Operation { request, phase: Phase::Ask { replies }, quorum_size }) =
-            self.operation.as_mut().filter(|_| current)
+            self.operation.as_mut().filter(|_| is_current)
         else {
             return ctx.ignore(self.late_reason(rid));
         };
@@ -276,7 +276,7 @@ impl Abd {
         }
         let latest = replies.values().max().copied().unwrap_or_default();
         match *request {
-            Request::Read if ctx.options().no_write_back => self.end(Indication::Returns(latest), ctx),
+            Request::Read if ctx.options().no_write_back => self.end_operation(Indication::Returns(latest), ctx),
             Request::Read => {
                 ctx.step("read-back");
                 self.spread(Request::Read, latest, ctx);
@@ -290,9 +290,9 @@ impl Abd {
     }
 
     fn upon_ack(&mut self, from: ProcessId, rid: u32, ctx: &mut Context<'_, Self>) {
-        let current = self.is_current(rid, ctx.options());
+        let is_current = self.is_current(rid, ctx.options());
         let Some(Operation { request, phase: Phase::Spread { pair, acks }, quorum_size }) =
-            self.operation.as_mut().filter(|_| current)
+            self.operation.as_mut().filter(|_| is_current)
         else {
             return ctx.ignore(self.late_reason(rid));
         };
@@ -305,10 +305,10 @@ impl Abd {
             Request::Read => Indication::Returns(*pair),
             Request::Write(_) => Indication::Written(*pair),
         };
-        self.end(answer, ctx);
+        self.end_operation(answer, ctx);
     }
 
-    fn end(&mut self, answer: Indication, ctx: &mut Context<'_, Self>) {
+    fn end_operation(&mut self, answer: Indication, ctx: &mut Context<'_, Self>) {
         ctx.step("end");
         self.operation = None;
         ctx.cancel_timer(Timer::ResendDue);
@@ -343,15 +343,15 @@ impl TaggedValue {
 }
 
 fn read_quorum(settings: &PlanSettings<'_>) -> u16 {
-    quorum("read-quorum", settings)
+    quorum_parameter("read-quorum", settings)
 }
 
 fn write_quorum(settings: &PlanSettings<'_>) -> u16 {
-    quorum("write-quorum", settings)
+    quorum_parameter("write-quorum", settings)
 }
 
 /// A majority where the plan gives no number.
-fn quorum(name: &str, settings: &PlanSettings<'_>) -> u16 {
+fn quorum_parameter(name: &str, settings: &PlanSettings<'_>) -> u16 {
     match u16::try_from(settings.number(name)) {
         Ok(number @ 1..) => number.min(settings.processes()),
         _ => settings.processes() / 2 + 1,

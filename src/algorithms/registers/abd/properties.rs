@@ -8,7 +8,7 @@ use crate::sim::prelude::*;
 pub struct Ghost {
     now: u32,
     /// Since when each process's operation lasts, and the greatest tag of all that had ended by then.
-    open_operations: Map<ProcessId, (u32, Tag)>,
+    pending_operations: Map<ProcessId, (u32, Tag)>,
     /// Beginning and end of each write that has ended.
     writes: Map<Tag, (u32, u32)>,
     /// The greatest tag of an operation that has ended.
@@ -24,30 +24,30 @@ impl Ghost {
         self.now += 1;
         match *indication {
             Indication::Begins(Request::Read | Request::Write(_)) => {
-                self.open_operations.insert(process, (self.now, self.greatest_tag));
+                self.pending_operations.insert(process, (self.now, self.greatest_tag));
             }
             Indication::Returns(pair) => {
-                let (begun, floor) = self.end(process, pair.tag);
-                if pair.tag < floor {
-                    self.inversion.get_or_insert((process, pair.tag, floor));
+                let (start_time, prior_tag) = self.end_operation(process, pair.tag);
+                if pair.tag < prior_tag {
+                    self.inversion.get_or_insert((process, pair.tag, prior_tag));
                 }
-                if let Some(later) = self.overwriting_tag(pair.tag, begun) {
+                if let Some(later) = self.overwriting_tag(pair.tag, start_time) {
                     self.stale_read.get_or_insert((process, pair, later));
                 }
             }
             Indication::Written(TaggedValue { tag, .. }) => {
-                let (begun, floor) = self.end(process, tag);
-                if tag <= floor {
-                    self.inversion.get_or_insert((process, tag, floor));
+                let (start_time, prior_tag) = self.end_operation(process, tag);
+                if tag <= prior_tag {
+                    self.inversion.get_or_insert((process, tag, prior_tag));
                 }
-                self.writes.insert(tag, (begun, self.now));
+                self.writes.insert(tag, (start_time, self.now));
             }
         }
     }
 
-    fn end(&mut self, process: ProcessId, tag: Tag) -> (u32, Tag) {
+    fn end_operation(&mut self, process: ProcessId, tag: Tag) -> (u32, Tag) {
         self.greatest_tag = self.greatest_tag.max(tag);
-        self.open_operations.remove(&process).unwrap_or_default()
+        self.pending_operations.remove(&process).unwrap_or_default()
     }
 
     /// Tag of a write that began after the write of `tag` had ended, and ended before `read_start`.
@@ -57,8 +57,9 @@ impl Ghost {
             None if tag == Tag::default() => 0, // The value at the start.
             None => return None,                // Its write has not ended.
         };
-        let later = |(_, (begun, until)): &(&Tag, &(u32, u32))| *begun > ended && *until < read_start;
-        self.writes.iter().find(later).map(|(tag, _)| *tag)
+        let overwrites =
+            |(_, (start_time, end_time)): &(&Tag, &(u32, u32))| *start_time > ended && *end_time < read_start;
+        self.writes.iter().find(overwrites).map(|(tag, _)| *tag)
     }
 }
 
@@ -96,9 +97,9 @@ fn regularity(view: &Global<'_>) -> Option<Violation> {
 }
 
 fn atomicity(view: &Global<'_>) -> Option<Violation> {
-    let (process, tag, floor) = view.ghost().inversion?;
-    let [tag, floor] = [tag, floor].map(|tag| tag.to_value());
-    let sentence = format!("{process}'s operation has tag {tag}, and one that ended before it began has {floor}");
+    let (process, tag, prior_tag) = view.ghost().inversion?;
+    let [tag, prior_tag] = [tag, prior_tag].map(|tag| tag.to_value());
+    let sentence = format!("{process}'s operation has tag {tag}, and one that ended before it began has {prior_tag}");
     Some(Violation { process: Some(process), variable: "ts", sentence })
 }
 

@@ -5,7 +5,7 @@ use crate::algorithms::words::names;
 
 /// Sentence that describes a step; `None` where the generic description is enough.
 pub fn tell(step: &StepView<'_, Abd>) -> Option<String> {
-    let (me, after, count) = (step.me, step.after, step.process_count);
+    let (me, after, process_count) = (step.me, step.after, step.process_count);
     let from = step.sender().unwrap_or(me);
     match step.ignore_reason() {
         Some("it answers an earlier question") => {
@@ -17,12 +17,12 @@ pub fn tell(step: &StepView<'_, Abd>) -> Option<String> {
         Some(_) => return None,
         None => {}
     }
-    let ended = step.indications().find_map(|indication| match indication {
+    let final_value = step.indications().find_map(|indication| match indication {
         Indication::Returns(pair) | Indication::Written(pair) => Some(pair.value),
         Indication::Begins(_) => None,
     });
     // What is read or written, as soon as the process knows it.
-    let value = ended.or(match after.operation.as_ref().map(|operation| &operation.phase) {
+    let value = final_value.or(match after.operation.as_ref().map(|operation| &operation.phase) {
         Some(Phase::Spread { pair, .. }) => Some(pair.value),
         _ => None,
     });
@@ -59,40 +59,46 @@ pub fn tell(step: &StepView<'_, Abd>) -> Option<String> {
             true => format!("{from} sends {}, which is newer: {me} stores it and confirms.", pair.value),
             false => format!("{from} sends nothing newer than {me} has: {me} only confirms."),
         },
-        StepCause::Message { .. } => tell_answer(step, from, value, count)?,
+        StepCause::Message { .. } => tell_answer(step, from, value, process_count)?,
         StepCause::Start => return None,
     })
 }
 
 /// A copy has answered the process that reads or writes.
-fn tell_answer(step: &StepView<'_, Abd>, from: ProcessId, value: Option<u32>, count: u16) -> Option<String> {
+fn tell_answer(step: &StepView<'_, Abd>, from: ProcessId, value: Option<u32>, process_count: u16) -> Option<String> {
     let me = step.me;
     let Operation { request, phase, quorum_size } = step.before?.operation.as_ref()?;
-    let have = match phase {
+    let answer_count = match phase {
         Phase::Ask { replies } => replies.len() + usize::from(!replies.contains_key(&from)),
         Phase::Spread { acks, .. } => acks.len() + usize::from(!acks.contains(&from)),
     };
     Some(match (phase, value) {
         (Phase::Ask { .. }, Some(value)) if step.ran_line("next-tag") => {
-            format!("{have} of {count} have answered: {me} marks {value} as newer than all these and sends it.")
+            format!(
+                "{answer_count} of {process_count} have answered: {me} marks {value} as newer than all these and sends it."
+            )
         }
         (Phase::Ask { .. }, Some(value)) if step.ran_line("read-back") => {
-            format!("{have} of {count} have answered. The newest value is {value}: {me} first sends it to all.")
+            format!(
+                "{answer_count} of {process_count} have answered. The newest value is {value}: {me} first sends it to all."
+            )
         }
         (Phase::Ask { .. }, Some(value)) => {
-            format!("{have} of {count} have answered: {me} reads the newest value, {value}, and tells nobody.")
+            format!(
+                "{answer_count} of {process_count} have answered: {me} reads the newest value, {value}, and tells nobody."
+            )
         }
         (Phase::Ask { .. }, None) => {
-            format!("{from} has answered: {me} has {have} of the {quorum_size} answers that {me} needs.")
+            format!("{from} has answered: {me} has {answer_count} of the {quorum_size} answers that {me} needs.")
         }
         (Phase::Spread { .. }, Some(value)) if step.ran_line("end") => match request {
             Request::Write(_) => {
-                format!("{have} of {count} have confirmed, enough: {me}’s write of {value} is done.")
+                format!("{answer_count} of {process_count} have confirmed, enough: {me}’s write of {value} is done.")
             }
-            Request::Read => format!("{have} of {count} have confirmed, enough: {me} reads {value}."),
+            Request::Read => format!("{answer_count} of {process_count} have confirmed, enough: {me} reads {value}."),
         },
         (Phase::Spread { .. }, _) => {
-            format!("{from} has confirmed: {me} has {have} of the {quorum_size} answers that {me} needs.")
+            format!("{from} has confirmed: {me} has {answer_count} of the {quorum_size} answers that {me} needs.")
         }
     })
 }

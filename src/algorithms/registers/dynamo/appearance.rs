@@ -12,7 +12,7 @@ impl Appearance for Dynamo {
     fn role(&self) -> Role {
         let (name, style) = if !self.operations.is_empty() {
             ("coordinator", RoleStyle::Coordinator)
-        } else if self.open_request.is_some() {
+        } else if self.pending_request.is_some() {
             ("client waits", RoleStyle::Candidate)
         } else if !self.stable.hints.is_empty() {
             ("stand-in", RoleStyle::Informed)
@@ -28,8 +28,8 @@ impl Appearance for Dynamo {
         super::words::tell(step)
     }
 
-    fn holdings(&self, own: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
-        Some(Holdings::from_summary(&self.summary(own.process_count)))
+    fn holdings(&self, env: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
+        Some(Holdings::from_summary(&self.summary(env.process_count)))
     }
 
     fn summary(&self, _: u16) -> ProcessSummary {
@@ -47,7 +47,7 @@ impl Appearance for Dynamo {
         }
         if let Some((_, operation)) = self.operations.iter().next_back() {
             let label = if operation.task == Task::Get { "read from" } else { "written to" };
-            let (have, of, enough) = (operation.answers.len() as u16, operation.replicas, operation.quorum_size);
+            let (have, of, enough) = (operation.answers.len() as u16, operation.replica_count, operation.quorum_size);
             summary.pips.push(QuorumProgress { label: label.to_owned(), have, of, enough });
             summary.quorum = operation.answers.keys().copied().collect();
         }
@@ -61,8 +61,8 @@ impl Appearance for Dynamo {
 
     fn counts_for(&self, from: ProcessId, message: &Message) -> Option<u8> {
         let (Message::Versions { operation, .. } | Message::Ack { operation }) = message else { return None };
-        let (latest, shown) = self.operations.iter().next_back()?;
-        (latest == operation && !shown.answers.contains_key(&from)).then_some(0)
+        let (latest_number, latest_operation) = self.operations.iter().next_back()?;
+        (latest_number == operation && !latest_operation.answers.contains_key(&from)).then_some(0)
     }
 
     fn chart_values(&self) -> Vec<u32> {
@@ -75,16 +75,16 @@ fn cell_text(version: &Version) -> String {
     if version.is_tombstone() { "×".to_owned() } else { version.value.to_string() }
 }
 
-pub(super) fn open_request_value(open_request: &Option<OpenRequest>) -> Value {
-    match open_request {
+pub(super) fn pending_request_value(pending_request: &Option<PendingRequest>) -> Value {
+    match pending_request {
         None => Value::Nothing,
-        Some(OpenRequest { request: Request::Delete, coordinator, .. }) => {
+        Some(PendingRequest { request: Request::Delete, coordinator, .. }) => {
             Value::text(format!("deletes through {coordinator}"))
         }
-        Some(OpenRequest { request: Request::Read, coordinator, .. }) => {
+        Some(PendingRequest { request: Request::Read, coordinator, .. }) => {
             Value::text(format!("reads through {coordinator}"))
         }
-        Some(OpenRequest { request: Request::Write(value), coordinator, .. }) => {
+        Some(PendingRequest { request: Request::Write(value), coordinator, .. }) => {
             Value::text(format!("writes {value} through {coordinator}"))
         }
     }

@@ -34,8 +34,8 @@ pub struct Dynamo {
     /// What its client had seen when its last read ended.
     #[variable(with = versions::clock_value)]
     context: VectorClock,
-    #[variable(name = "client", with = appearance::open_request_value)]
-    open_request: Option<OpenRequest>,
+    #[variable(name = "client", with = appearance::pending_request_value)]
+    pending_request: Option<PendingRequest>,
     /// What it coordinates, by number.
     #[variable(each = appearance::operation_variables)]
     operations: Map<u32, Operation>,
@@ -67,7 +67,7 @@ pub struct Hint {
 
 /// Open request of the node's own client.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-struct OpenRequest {
+struct PendingRequest {
     request: Request,
     number: u32,
     coordinator: ProcessId,
@@ -78,15 +78,15 @@ struct OpenRequest {
 struct Operation {
     client: ProcessId,
     /// The number of the client's request.
-    request: u32,
+    request_number: u32,
     task: Task,
     /// Number of answers that a reply needs, and number of replicas.
     quorum_size: u16,
-    replicas: u16,
+    replica_count: u16,
     /// Nodes that have answered; for a READ, with their versions.
     answers: Map<ProcessId, Siblings>,
     /// Enough have answered, and the client has its reply.
-    replied: bool,
+    has_replied: bool,
     /// Stand-ins have been asked in place of silent replicas.
     asked_stand_ins: bool,
 }
@@ -100,7 +100,7 @@ enum Task {
 #[derive(Clone, Copy, Debug, Options)]
 pub struct Options {
     /// N: the number of replicas, which are the first nodes.
-    #[option(with = replicas)]
+    #[option(with = replica_count)]
     replicas: u16,
     #[option(with = read_quorum)]
     read_quorum: u16,
@@ -148,7 +148,7 @@ impl Algorithm for Dynamo {
         Dynamo {
             stable: Stable::default(),
             context: VectorClock::new(ctx.count()),
-            open_request: None,
+            pending_request: None,
             operations: Map::new(),
             is_replica: ctx.me().0 < ctx.options().replicas,
         }
@@ -208,18 +208,18 @@ impl Algorithm for Dynamo {
         let number = self.next_number(ctx);
         ctx.indicate(Indication::Begins { request, number: operation_id(ctx.me(), number) });
         let coordinator = if self.is_replica { ctx.me() } else { FIRST_REPLICA };
-        self.ask_coordinator(OpenRequest { request, number, coordinator }, ctx);
+        self.ask_coordinator(PendingRequest { request, number, coordinator }, ctx);
     }
 
     fn refusal(&self, request: &Request) -> Option<&'static str> {
-        if self.open_request.is_some() {
+        if self.pending_request.is_some() {
             return Some("its last operation has not ended");
         }
         (*request == Request::Delete && self.context.total() == 0).then_some("it must read first what it deletes")
     }
 
     fn unmet_assumption(settings: &PlanSettings<'_>) -> Option<&'static str> {
-        if read_quorum(settings) + write_quorum(settings) <= replicas(settings) {
+        if read_quorum(settings) + write_quorum(settings) <= replica_count(settings) {
             return Some("assumes for fresh reads that R + W > N: any R replicas and any W have one in common");
         }
         if settings.number("grace") > 0 {
@@ -227,15 +227,15 @@ impl Algorithm for Dynamo {
                 "assumes that a delete reaches every replica within the grace period; nothing here ensures it",
             );
         }
-        let sloppy = settings.number("sloppy") == 1 && settings.processes() > replicas(settings);
+        let sloppy = settings.number("sloppy") == 1 && settings.processes() > replica_count(settings);
         sloppy.then_some("assumes for fresh reads that only replicas are counted, and no stand-ins")
     }
 
     fn idle_variant(id: &str, settings: &PlanSettings<'_>) -> Option<&'static str> {
         match id {
             "forget-hint" if settings.number("sloppy") == 0 => Some("nobody stands in for a replica"),
-            "forget-hint" if settings.processes() <= replicas(settings) => Some("all nodes are replicas"),
-            "new-version-alone" if replicas(settings) == 1 => Some("there is one replica"),
+            "forget-hint" if settings.processes() <= replica_count(settings) => Some("all nodes are replicas"),
+            "new-version-alone" if replica_count(settings) == 1 => Some("there is one replica"),
             _ => None,
         }
     }
@@ -255,9 +255,9 @@ const FIRST_REPLICA: ProcessId = ProcessId(0);
 /// The client's side.
 impl Dynamo {
     /// A replica coordinates what its own client asks for. Any other node asks a replica to.
-    fn ask_coordinator(&mut self, open_request: OpenRequest, ctx: &mut Ctx<'_>) {
-        let OpenRequest { request, number, coordinator } = open_request;
-        self.open_request = Some(open_request);
+    fn ask_coordinator(&mut self, pending: PendingRequest, ctx: &mut Ctx<'_>) {
+        let PendingRequest { request, number, coordinator } = pending;
+        self.pending_request = Some(pending);
         match request.value() {
             None if coordinator == ctx.me() => return self.upon_get(coordinator, number, ctx),
             Some(value) if coordinator == ctx.me() => {
@@ -277,21 +277,21 @@ impl Dynamo {
     }
 
     fn upon_reply_due(&mut self, ctx: &mut Ctx<'_>) {
-        let Some(open_request) = self.open_request.take() else { return ctx.ignore("nobody waits") };
-        let next = ProcessId(open_request.coordinator.0 + 1);
+        let Some(pending) = self.pending_request.take() else { return ctx.ignore("nobody waits") };
+        let next = ProcessId(pending.coordinator.0 + 1);
         if next.0 < ctx.options().replicas {
             ctx.step("next-replica");
-            return self.ask_coordinator(OpenRequest { coordinator: next, ..open_request }, ctx);
+            return self.ask_coordinator(PendingRequest { coordinator: next, ..pending }, ctx);
         }
         ctx.step("give-up");
         ctx.indicate(Indication::Fails);
     }
 
     fn upon_reply(&mut self, request: u32, versions: Siblings, ctx: &mut Ctx<'_>) {
-        let Some(open_request) = self.take_open_request(request, ctx) else { return };
+        let Some(pending) = self.take_pending_request(request, ctx) else { return };
         ctx.step("reply");
         let number = operation_id(ctx.me(), request);
-        match open_request.request {
+        match pending.request {
             Request::Read => {
                 self.context = versions.context(ctx.count());
                 ctx.indicate(Indication::Returns { versions, number });
@@ -305,22 +305,22 @@ impl Dynamo {
     }
 
     fn upon_failure(&mut self, request: u32, ctx: &mut Ctx<'_>) {
-        if self.take_open_request(request, ctx).is_some() {
+        if self.take_pending_request(request, ctx).is_some() {
             ctx.step("give-up");
             ctx.indicate(Indication::Fails);
         }
     }
 
     /// The request that has come to its end, if the client still waits for it.
-    fn take_open_request(&mut self, request: u32, ctx: &mut Ctx<'_>) -> Option<OpenRequest> {
-        if self.open_request.as_ref().is_none_or(|open_request| open_request.number != request) {
+    fn take_pending_request(&mut self, request: u32, ctx: &mut Ctx<'_>) -> Option<PendingRequest> {
+        if self.pending_request.as_ref().is_none_or(|pending| pending.number != request) {
             ctx.ignore("the client does not wait for this any more");
             return None;
         }
         if !self.is_replica {
             ctx.cancel_timer(Timer::ReplyDue);
         }
-        self.open_request.take()
+        self.pending_request.take()
     }
 }
 
@@ -350,8 +350,17 @@ impl Dynamo {
         ctx.set_timer(Timer::AnswersDue(number), ctx.options().timeout);
         let &Options { replicas, read_quorum, write_quorum, .. } = ctx.options();
         let quorum_size = if task == Task::Get { read_quorum } else { write_quorum };
-        let (answers, replied, asked_stand_ins) = (Map::new(), false, false);
-        let operation = Operation { client, request, task, quorum_size, replicas, answers, replied, asked_stand_ins };
+        let (answers, has_replied, asked_stand_ins) = (Map::new(), false, false);
+        let operation = Operation {
+            client,
+            request_number: request,
+            task,
+            quorum_size,
+            replica_count: replicas,
+            answers,
+            has_replied,
+            asked_stand_ins,
+        };
         self.operations.insert(number, operation);
         self.upon_answer(ctx.me(), number, self.stable.store.clone(), ctx);
     }
@@ -380,18 +389,18 @@ impl Dynamo {
         };
         ctx.step(if operation.task == Task::Get { "versions" } else { "ack" });
         operation.answers.insert(from, versions);
-        if !operation.replied && operation.answers.len() >= usize::from(operation.quorum_size) {
-            operation.replied = true;
+        if !operation.has_replied && operation.answers.len() >= usize::from(operation.quorum_size) {
+            operation.has_replied = true;
             self.reply(&operation, ctx);
         }
         if operation.answers.len() >= usize::from(ctx.options().replicas) {
-            return self.finish(number, &operation, ctx);
+            return self.finish_operation(number, &operation, ctx);
         }
         self.operations.insert(number, operation);
     }
 
     fn reply(&mut self, operation: &Operation, ctx: &mut Ctx<'_>) {
-        let (client, request) = (operation.client, operation.request);
+        let (client, request) = (operation.client, operation.request_number);
         let versions = match &operation.task {
             Task::Get => operation.merged_versions(ctx.options()),
             Task::Put(version) => Siblings::only(version.clone()),
@@ -409,7 +418,7 @@ impl Dynamo {
         };
         let replicas = ctx.options().replicas;
         if !ctx.options().sloppy || operation.asked_stand_ins || replicas == ctx.count() {
-            return self.finish(number, &operation, ctx);
+            return self.finish_operation(number, &operation, ctx);
         }
         ctx.step("stand-in");
         operation.asked_stand_ins = true;
@@ -422,24 +431,24 @@ impl Dynamo {
     }
 
     /// All have answered, or the time is up.
-    fn finish(&mut self, number: u32, operation: &Operation, ctx: &mut Ctx<'_>) {
+    fn finish_operation(&mut self, number: u32, operation: &Operation, ctx: &mut Ctx<'_>) {
         ctx.cancel_timer(Timer::AnswersDue(number));
-        if !operation.replied {
+        if !operation.has_replied {
             ctx.step("fail");
             match operation.client == ctx.me() {
-                true => self.upon_failure(operation.request, ctx),
-                false => ctx.send(operation.client, Message::Failure { request: operation.request }),
+                true => self.upon_failure(operation.request_number, ctx),
+                false => ctx.send(operation.client, Message::Failure { request: operation.request_number }),
             }
         }
         if operation.task == Task::Get {
-            self.repair(number, operation, ctx);
-        } else if operation.replied && operation.answers.len() < usize::from(operation.replicas) {
+            self.read_repair(number, operation, ctx);
+        } else if operation.has_replied && operation.answers.len() < usize::from(operation.replica_count) {
             ctx.step("leave");
         }
     }
 
     /// Read repair: whoever answered with less than all of them together gets the rest.
-    fn repair(&mut self, number: u32, operation: &Operation, ctx: &mut Ctx<'_>) {
+    fn read_repair(&mut self, number: u32, operation: &Operation, ctx: &mut Ctx<'_>) {
         let versions = operation.merged_versions(ctx.options());
         let answers = operation.answers.iter().filter(|(node, _)| node.0 < ctx.options().replicas);
         let stale: Set<ProcessId> = answers.filter(|(_, known)| **known != versions).map(|(node, _)| *node).collect();
@@ -543,16 +552,16 @@ fn operation_id(client: ProcessId, request: u32) -> u64 {
     u64::from(client.0) << 32 | u64::from(request)
 }
 
-fn replicas(settings: &PlanSettings<'_>) -> u16 {
+fn replica_count(settings: &PlanSettings<'_>) -> u16 {
     clamped_parameter(settings.processes(), "replicas", settings)
 }
 
 fn read_quorum(settings: &PlanSettings<'_>) -> u16 {
-    clamped_parameter(replicas(settings), "read-quorum", settings)
+    clamped_parameter(replica_count(settings), "read-quorum", settings)
 }
 
 fn write_quorum(settings: &PlanSettings<'_>) -> u16 {
-    clamped_parameter(replicas(settings), "write-quorum", settings)
+    clamped_parameter(replica_count(settings), "write-quorum", settings)
 }
 
 fn clamped_parameter(max: u16, name: &str, settings: &PlanSettings<'_>) -> u16 {

@@ -51,13 +51,13 @@ impl Ghost {
     }
 
     fn record_read(&mut self, client: ProcessId, versions: &Siblings) {
-        let before = self.ended_before_read.remove(&client).unwrap_or_default();
-        let deletes = || before.iter().filter(|dot| self.written.get(dot) == Some(&TOMBSTONE));
+        let ended_writes = self.ended_before_read.remove(&client).unwrap_or_default();
+        let deletes = || ended_writes.iter().filter(|dot| self.written.get(dot) == Some(&TOMBSTONE));
         let is_deleted = |version: &&Version| deletes().any(|delete| self.covers(*delete, version.dot));
         let resurrected = versions.without_tombstones().iter().find(is_deleted).map(|version| (client, version.value));
         *self.resurrected = self.resurrected.or(resurrected);
         let is_read = |dot: Dot| versions.iter().any(|version| self.covers(version.dot, dot));
-        let missed = before.into_iter().find(|dot| !is_read(*dot) && !self.is_collected(*dot));
+        let missed = ended_writes.into_iter().find(|dot| !is_read(*dot) && !self.is_collected(*dot));
         self.stale_read = self.stale_read.or(missed.map(|dot| (client, dot)));
         let seen = self.seen.get_or_insert_with(client, Set::new);
         for version in versions.iter() {
@@ -122,7 +122,7 @@ fn no_write_is_lost(view: &Global<'_>) -> Option<Violation> {
     let mut kept: Vec<Dot> = Vec::new();
     for process in ProcessId::all(view.count()) {
         match view.process(process) {
-            Some(up) => kept.extend(up.stable.dots()),
+            Some(node) => kept.extend(node.stable.dots()),
             None => kept.extend(view.stable(process).dots()),
         }
     }
@@ -147,7 +147,7 @@ fn deleted_stays_deleted(view: &Global<'_>) -> Option<Violation> {
 }
 
 fn every_operation_ends(view: &Global<'_>) -> LivenessProgress {
-    match view.live().find(|(_, process)| process.open_request.is_some()) {
+    match view.live().find(|(_, process)| process.pending_request.is_some()) {
         None => LivenessProgress::Reached,
         Some((id, _)) => LivenessProgress::NotYet(format!("{id}'s client still waits")),
     }
@@ -156,11 +156,11 @@ fn every_operation_ends(view: &Global<'_>) -> LivenessProgress {
 fn replicas_converge(view: &Global<'_>) -> LivenessProgress {
     let stores: Vec<Siblings> =
         ProcessId::all(view.options().replicas).map(|replica| view.stable(replica).store).collect();
-    let mut all = Siblings::default();
-    stores.iter().for_each(|store| all.merge(store, view.options().compare_clocks));
+    let mut merged = Siblings::default();
+    stores.iter().for_each(|store| merged.merge(store, view.options().compare_clocks));
     // Replicas drop a tombstone one after the other: who has dropped it has missed nothing.
     let is_expected = |version: &&Version| !version.is_tombstone() || !view.ghost().is_collected(version.dot);
-    let differs = |store: &Siblings| !store.iter().filter(is_expected).eq(all.iter().filter(is_expected));
+    let differs = |store: &Siblings| !store.iter().filter(is_expected).eq(merged.iter().filter(is_expected));
     let Some((replica, store)) = ProcessId::all(view.count()).zip(&stores).find(|(_, store)| differs(store)) else {
         return LivenessProgress::Reached;
     };
@@ -170,7 +170,7 @@ fn replicas_converge(view: &Global<'_>) -> LivenessProgress {
     if !view.is_up(replica) {
         return LivenessProgress::Blocked(format!("{replica} is crashed, and has missed something"));
     }
-    let missing = all.iter().filter(|version| store.iter().all(|known| known.dot != version.dot));
+    let missing = merged.iter().filter(|version| store.iter().all(|known| known.dot != version.dot));
     let missing = missing.filter(|version| !view.ghost().is_collected(version.dot));
     let mut stand_ins = missing.filter_map(|version| view.ghost().hints.get(&(replica, version.dot)));
     match stand_ins.next() {

@@ -9,9 +9,9 @@ use super::{Ctx, Dynamo, Indication, Siblings, Timer};
 impl Dynamo {
     /// Merges versions into the replica's copy. A tombstone that is new here begins the grace period anew.
     pub(super) fn merge_into_store(&mut self, versions: &Siblings, ctx: &mut Ctx<'_>) {
-        let before = self.stable.store.tombstones();
+        let old_tombstones = self.stable.store.tombstones();
         self.stable.store.merge(versions, ctx.options().compare_clocks);
-        if self.stable.store.tombstones().iter().all(|dot| before.contains(dot)) {
+        if self.stable.store.tombstones().iter().all(|dot| old_tombstones.contains(dot)) {
             return;
         }
         if ctx.options().no_tombstone {

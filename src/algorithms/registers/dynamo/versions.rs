@@ -64,18 +64,18 @@ impl Siblings {
         let mut all = self.0.clone();
         all.extend(others.iter().filter(|version| self.iter().all(|own| own.dot != version.dot)).cloned());
         all.sort_by_key(|version| version.dot);
-        let replaced = |version: &Version| {
+        let is_replaced = |version: &Version| {
             all.iter().any(|other| match by_clock {
                 true => version.clock() < other.clock(),
                 false => version.is_replaced_by(other),
             })
         };
-        self.0 = all.iter().filter(|version| !replaced(version)).cloned().collect();
+        self.0 = all.iter().filter(|version| !is_replaced(version)).cloned().collect();
     }
 
     /// What a client that has read these versions has seen: their clocks, joined.
-    pub fn context(&self, processes: u16) -> VectorClock {
-        let mut context = VectorClock::new(processes);
+    pub fn context(&self, process_count: u16) -> VectorClock {
+        let mut context = VectorClock::new(process_count);
         self.iter().for_each(|version| context.merge(&version.clock()));
         context
     }

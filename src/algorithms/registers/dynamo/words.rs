@@ -52,8 +52,8 @@ pub(super) fn value_text(value: u32) -> String {
 
 /// Sentence for a step in which a tombstone is made, stored, read or dropped; none for other steps.
 fn tell_delete(step: &StepView<'_, Dynamo>) -> Option<String> {
-    let (me, had, has) = (step.me, &step.before?.stable.store, &step.after.stable.store);
-    let (old, left) = (had.values(), has.without_tombstones());
+    let (me, store_before, store_after) = (step.me, &step.before?.stable.store, &step.after.stable.store);
+    let (old_values, remaining) = (store_before.values(), store_after.without_tombstones());
     let stores = step.ran_line("put") || step.ran_line("store");
     Some(match &step.cause {
         StepCause::Timer { timer: Timer::GraceOver, .. } if step.ran_line("collect") => {
@@ -62,23 +62,25 @@ fn tell_delete(step: &StepView<'_, Dynamo>) -> Option<String> {
         StepCause::Timer { timer: Timer::GraceOver, .. } => {
             format!("The grace period is over, but a write has replaced {me}’s tombstone already.")
         }
-        _ if stores && (step.ran_line("tombstone") || step.ran_line("collect")) => match left.is_empty() {
-            false => format!("A delete removes only what its client had read: {me} still keeps {}.", left.values()),
-            true if had.without_tombstones().is_empty() => {
+        _ if stores && (step.ran_line("tombstone") || step.ran_line("collect")) => match remaining.is_empty() {
+            false => {
+                format!("A delete removes only what its client had read: {me} still keeps {}.", remaining.values())
+            }
+            true if store_before.without_tombstones().is_empty() => {
                 format!("{me} takes the delete, but has no value to remove.")
             }
             true if step.ran_line("collect") => {
-                format!("{me} deletes {old}, and keeps nothing that tells of the delete.")
+                format!("{me} deletes {old_values}, and keeps nothing that tells of the delete.")
             }
             true if step.ran_line("put")
                 && !step.sent().any(|(_, message)| matches!(message, Message::Write { .. })) =>
             {
-                format!("{me} stores a tombstone (×) for {old}, and one copy is enough here.")
+                format!("{me} stores a tombstone (×) for {old_values}, and one copy is enough here.")
             }
             true if step.ran_line("put") => {
-                format!("To delete {old}, {me} stores a tombstone (×) and sends it to the other copies.")
+                format!("To delete {old_values}, {me} stores a tombstone (×) and sends it to the other copies.")
             }
-            true => format!("The tombstone is newer than {old}: {me} keeps it instead, and confirms."),
+            true => format!("The tombstone is newer than {old_values}: {me} keeps it instead, and confirms."),
         },
         _ => {
             return step.indications().find_map(|indication| match indication {
@@ -139,8 +141,8 @@ fn tell_put(step: &StepView<'_, Dynamo>) -> Option<String> {
 
 fn tell_message(step: &StepView<'_, Dynamo>, from: ProcessId, message: &Message) -> Option<String> {
     let (me, before) = (step.me, step.before?);
-    let (had, has) = (&before.stable.store, &step.after.stable.store);
-    let request = before.open_request.as_ref().map(|asking| asking.request);
+    let (store_before, store_after) = (&before.stable.store, &step.after.stable.store);
+    let request = before.pending_request.as_ref().map(|pending| pending.request);
     Some(match message {
         Message::Read { .. } => format!("{me} tells {from} which versions {me} has."),
         Message::Handoff { .. } => {
@@ -150,10 +152,14 @@ fn tell_message(step: &StepView<'_, Dynamo>, from: ProcessId, message: &Message)
             let value = versions.contents_text();
             format!("{replica} does not answer: {me} keeps {value} for {replica} until {replica} is back.")
         }
-        Message::Write { .. } if had == has => format!("{me} has what {from} sends already, and confirms it."),
-        Message::Write { .. } if has.iter().len() > 1 => match has.tombstones().is_empty() {
-            true => format!("{} were written without knowledge of each other: {me} keeps them all.", has.values()),
-            false => format!("{me} keeps {}: none of these replaces another.", has.contents_text()),
+        Message::Write { .. } if store_before == store_after => {
+            format!("{me} has what {from} sends already, and confirms it.")
+        }
+        Message::Write { .. } if store_after.iter().len() > 1 => match store_after.tombstones().is_empty() {
+            true => {
+                format!("{} were written without knowledge of each other: {me} keeps them all.", store_after.values())
+            }
+            false => format!("{me} keeps {}: none of these replaces another.", store_after.contents_text()),
         },
         Message::Write { .. } => format!("{from} sends a new version: {me} stores it and confirms."),
         Message::Ack { .. } if step.ran_line("delete-hint") => {
@@ -178,49 +184,56 @@ fn tell_message(step: &StepView<'_, Dynamo>, from: ProcessId, message: &Message)
 
 /// A copy has answered the node that coordinates the operation.
 fn tell_answer(step: &StepView<'_, Dynamo>, from: ProcessId, operation: &Operation) -> Option<String> {
-    let (me, client, need) = (step.me, operation.client, operation.quorum_size);
-    let have = operation.answers.len() + usize::from(!operation.answers.contains_key(&from));
-    let (reads, enough) = (operation.task == Task::Get, have >= usize::from(need));
+    let (me, client, quorum_size) = (step.me, operation.client, operation.quorum_size);
+    let answer_count = operation.answers.len() + usize::from(!operation.answers.contains_key(&from));
+    let (is_read, has_quorum) = (operation.task == Task::Get, answer_count >= usize::from(quorum_size));
     let repaired = step.indications().find_map(|indication| match indication {
         Indication::Repairs { replicas } => Some(names(replicas)),
         _ => None,
     });
-    let deletes = matches!(&operation.task, Task::Put(version) if version.is_tombstone());
-    Some(match (reads, repaired) {
-        _ if deletes && operation.replied => format!("{from} confirms too: the delete is done already."),
-        _ if deletes && enough => {
-            format!("{have} copies have confirmed, enough: {me} tells {client} that the delete is done.")
+    let is_delete = matches!(&operation.task, Task::Put(version) if version.is_tombstone());
+    Some(match (is_read, repaired) {
+        _ if is_delete && operation.has_replied => format!("{from} confirms too: the delete is done already."),
+        _ if is_delete && has_quorum => {
+            format!("{answer_count} copies have confirmed, enough: {me} tells {client} that the delete is done.")
         }
         (false, _) if step.ran_line("reply") => {
-            format!("{have} copies have the new version, enough: {me}’s write of {} is done.", result_text(step)?)
+            format!(
+                "{answer_count} copies have the new version, enough: {me}’s write of {} is done.",
+                result_text(step)?
+            )
         }
         (true, _) if step.ran_line("reply") => match result_text(step)? {
             values if values.contains(" and ") => {
-                format!("{have} copies have answered, and no version replaces another: {me} reads {values}.")
+                format!("{answer_count} copies have answered, and no version replaces another: {me} reads {values}.")
             }
-            values => format!("{have} copies have answered, enough: {me} reads {values}."),
+            values => format!("{answer_count} copies have answered, enough: {me} reads {values}."),
         },
         (_, Some(stale)) => format!("Something is missing at {stale}: {me} brings all copies up to date."),
-        (false, _) if operation.replied => {
+        (false, _) if operation.has_replied => {
             format!("{from} has stored the version too: the write is done already.")
         }
-        (true, _) if operation.replied => format!("{from} answers as well and has missed nothing."),
-        (false, _) if enough => {
-            format!("{have} copies have the new version, enough: {me} tells {client} that the write is done.")
+        (true, _) if operation.has_replied => format!("{from} answers as well and has missed nothing."),
+        (false, _) if has_quorum => {
+            format!("{answer_count} copies have the new version, enough: {me} tells {client} that the write is done.")
         }
-        (true, _) if enough => {
-            format!("{have} copies have answered, enough: {me} tells {client} the newest versions.")
+        (true, _) if has_quorum => {
+            format!("{answer_count} copies have answered, enough: {me} tells {client} the newest versions.")
         }
         (false, _) => {
-            format!("{from} has stored the version: that makes {have} of the {need} copies that are needed.")
+            format!(
+                "{from} has stored the version: that makes {answer_count} of the {quorum_size} copies that are needed."
+            )
         }
-        (true, _) => format!("{from} has answered: that makes {have} of the {need} copies that are needed."),
+        (true, _) => {
+            format!("{from} has answered: that makes {answer_count} of the {quorum_size} copies that are needed.")
+        }
     })
 }
 
 /// Nobody has answered in time, or a stand-in tries to hand something over.
 fn tell_timer(step: &StepView<'_, Dynamo>, timer: Timer) -> Option<String> {
-    let (me, was, time) = (step.me, step.before?, timer_duration(step));
+    let (me, state_before, waited) = (step.me, step.before?, timer_duration(step));
     let to: Vec<ProcessId> = step.sent().map(|(to, _)| to).collect();
     let Timer::AnswersDue(number) = timer else {
         return Some(match timer {
@@ -228,30 +241,30 @@ fn tell_timer(step: &StepView<'_, Dynamo>, timer: Timer) -> Option<String> {
                 format!("{me} still keeps a version for {}: {me} tries to hand it over.", names(to))
             }
             _ if step.ran_line("next-replica") => {
-                let before = was.open_request.as_ref()?.coordinator;
-                format!("No answer from {before} for {time}: {me} asks {} instead.", names(to))
+                let old_coordinator = state_before.pending_request.as_ref()?.coordinator;
+                format!("No answer from {old_coordinator} for {waited}: {me} asks {} instead.", names(to))
             }
             _ => format!("{me} has asked all copies, one after the other, without an answer: {me} gives up."),
         });
     };
-    let operation = was.operations.get(&number)?;
-    let silent = ProcessId::all(operation.replicas).filter(|replica| !operation.answers.contains_key(replica));
+    let operation = state_before.operations.get(&number)?;
+    let silent = ProcessId::all(operation.replica_count).filter(|replica| !operation.answers.contains_key(replica));
     Some(match operation.client {
         _ if step.ran_line("stand-in") => {
             let silent = names(silent.take(to.len()));
             let to = names(to);
             match operation.task {
                 Task::Get => {
-                    format!("No answer from {silent} for {time}: {me} asks {to} for what is kept for {silent}.")
+                    format!("No answer from {silent} for {waited}: {me} asks {to} for what is kept for {silent}.")
                 }
                 Task::Put(_) => {
-                    format!("No answer from {silent} for {time}: {me} asks {to} to keep the version for {silent}.")
+                    format!("No answer from {silent} for {waited}: {me} asks {to} to keep the version for {silent}.")
                 }
             }
         }
         client if step.ran_line("fail") => match client == me {
-            true => format!("Too few copies have answered after {time}: {me} gives up. What is stored stays."),
-            false => format!("Too few copies have answered after {time}: {me} tells {client} so."),
+            true => format!("Too few copies have answered after {waited}: {me} gives up. What is stored stays."),
+            false => format!("Too few copies have answered after {waited}: {me} tells {client} so."),
         },
         _ if step.ran_line("leave") && matches!(&operation.task, Task::Put(version) if version.is_tombstone()) => {
             format!("No answer from {}, but enough have: {me} does not send the delete again.", names(silent))

@@ -20,12 +20,12 @@ impl Appearance for CrdtCounters {
     }
 
     /// The replica's value, with the entries of a counter as columns. Those that the last merge raised are tinted.
-    fn holdings(&self, own: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
+    fn holdings(&self, env: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
         let value = self.state.crdt.value().to_value();
         Some(Holdings {
             label: "reads".to_owned(),
             result: value.to_string(),
-            ..Holdings::from_summary(&self.summary(own.process_count))
+            ..Holdings::from_summary(&self.summary(env.process_count))
         })
     }
 

@@ -236,7 +236,7 @@ impl CrdtCounters {
 
     /// Merges a received state into the own: their least upper bound.
     fn upon_state(&mut self, theirs: State, ctx: &mut Ctx<'_>) {
-        let (before, options) = (self.state.crdt.value(), ctx.options());
+        let (value_before, options) = (self.state.crdt.value(), ctx.options());
         let has_new_updates =
             |replica: &ProcessId| theirs.update_counts[replica.index()] > self.state.update_counts[replica.index()];
         self.new_updates_from = ctx.all().filter(has_new_updates).collect();
@@ -252,8 +252,8 @@ impl CrdtCounters {
                 options.merge(m, their_m);
             }
             (Crdt::LwwRegister { x, t }, Crdt::LwwRegister { x: their_x, t: their_t }) => {
-                let later = if options.no_tie_break { their_t.clock > t.clock } else { their_t > t };
-                if !later {
+                let is_later = if options.no_tie_break { their_t.clock > t.clock } else { their_t > t };
+                if !is_later {
                     return ctx.ignore("no later assignment has arrived");
                 }
                 ctx.step("later");
@@ -261,7 +261,7 @@ impl CrdtCounters {
             }
             _ => return ctx.ignore("it is the state of another type"),
         }
-        let value = self.state.crdt.value().filter(|value| before != Some(*value));
+        let value = self.state.crdt.value().filter(|value| value_before != Some(*value));
         ctx.store_and_indicate(self.state.clone(), value.map(|value| Indication::Merge { value }));
     }
 }

@@ -12,14 +12,14 @@ pub struct Ghost(Map<(ProcessId, u32), Update>);
 struct Update {
     operation: Indication,
     /// Number of each replica's updates that this one knew, itself included.
-    past: PerProcess,
+    causal_past: PerProcess,
 }
 
 impl Ghost {
     pub(super) fn observe(&mut self, process: ProcessId, replica: &CrdtCounters, indication: &Indication) {
         if !matches!(indication, Indication::Merge { .. }) {
             let past = replica.updates().clone();
-            self.0.insert((process, past[process.index()]), Update { operation: *indication, past });
+            self.0.insert((process, past[process.index()]), Update { operation: *indication, causal_past: past });
         }
     }
 
@@ -59,12 +59,12 @@ fn every_update_counts_once(view: &Global<'_>) -> Option<Violation> {
     if matches!(crdt, Crdt::LwwRegister { .. }) {
         return None;
     }
-    let count = |(_, _, update): (ProcessId, u32, &Update)| match update.operation {
+    let delta = |(_, _, update): (ProcessId, u32, &Update)| match update.operation {
         Indication::Increment { .. } => 1,
         Indication::Decrement { .. } => -1,
         Indication::Assign { .. } | Indication::Merge { .. } => 0,
     };
-    let (value, expected) = (crdt.value()?, view.ghost().updates_up_to(replica.updates()).map(count).sum::<i64>());
+    let (value, expected) = (crdt.value()?, view.ghost().updates_up_to(replica.updates()).map(delta).sum::<i64>());
     let sentence = || format!("{id} reads {value}, and the updates that have reached it make {expected}");
     (value != expected).then(|| Violation { process: Some(id), variable: "value", sentence: sentence() })
 }
@@ -76,7 +76,7 @@ fn replaced_for_good(view: &Global<'_>) -> Option<Violation> {
     let (writer, number, _) =
         assignments().filter(|(_, _, update)| update.operation == Indication::Assign { value: *x, t: *t }).last()?;
     let replaces_it = |(process, nth, update): &(ProcessId, u32, &Update)| {
-        (*process, *nth) != (writer, number) && update.past[writer.index()] >= number
+        (*process, *nth) != (writer, number) && update.causal_past[writer.index()] >= number
     };
     let (process, _, update) = assignments().find(replaces_it)?;
     let Indication::Assign { value, .. } = update.operation else { return None };

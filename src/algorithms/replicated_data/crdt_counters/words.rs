@@ -8,7 +8,7 @@ pub fn tell(step: &StepView<'_, CrdtCounters>) -> Option<String> {
     let (me, after) = (step.me, &step.after.state.crdt);
     let before = &step.before.unwrap_or(step.after).state.crdt;
     let value_text = step.after.reads();
-    let own = |cells: &PerProcess| cells.get(me.index()).copied();
+    let own_entry = |cells: &PerProcess| cells.get(me.index()).copied();
     if let Some(reason) = step.ignore_reason() {
         return tell_ignored(step, reason);
     }
@@ -21,13 +21,13 @@ pub fn tell(step: &StepView<'_, CrdtCounters>) -> Option<String> {
         }
         (StepCause::Request(Request::Increment), Crdt::GCounter { p }, Crdt::GCounter { p: new_p })
         | (StepCause::Request(Request::Increment), Crdt::PnCounter { p, .. }, Crdt::PnCounter { p: new_p, .. }) => {
-            match own(p) == own(new_p) {
+            match own_entry(p) == own_entry(new_p) {
                 true => format!("{me} counts one up in the first cell, as all do here: {me} reads {value_text}."),
                 false => format!("{me} counts one up in its own cell and asks nobody: {me} reads {value_text}."),
             }
         }
         (StepCause::Request(Request::Decrement), Crdt::PnCounter { p, m }, Crdt::PnCounter { p: new_p, m: new_m }) => {
-            match (own(p) == own(new_p), own(m) == own(new_m)) {
+            match (own_entry(p) == own_entry(new_p), own_entry(m) == own_entry(new_m)) {
                 _ if (p, m) == (new_p, new_m) => {
                     format!("{me}’s cell is 0 and cannot go down: {me} still reads {value_text}.")
                 }
@@ -75,32 +75,33 @@ pub fn tell(step: &StepView<'_, CrdtCounters>) -> Option<String> {
 /// What a counter has learnt from another one.
 fn tell_merge(step: &StepView<'_, CrdtCounters>, from: ProcessId, theirs: &Crdt) -> Option<String> {
     let (me, after) = (step.me, &step.after.state);
-    let was = &step.before?.state;
+    let state_before = &step.before?.state;
     let value_text = step.after.reads();
     let cells = |object: &Crdt| match object {
         Crdt::GCounter { p } => p.to_vec(),
         Crdt::PnCounter { p, m } => [p.to_vec(), m.to_vec()].concat(),
         Crdt::LwwRegister { .. } => Vec::new(),
     };
-    let (before, theirs, now) = (cells(&was.crdt), cells(theirs), cells(&after.crdt));
-    let added = before.iter().zip(&theirs).zip(&now).any(|((before, theirs), now)| now > before.max(theirs));
+    let (before, theirs, merged) = (cells(&state_before.crdt), cells(theirs), cells(&after.crdt));
+    let was_summed =
+        before.iter().zip(&theirs).zip(&merged).any(|((before, theirs), merged)| merged > before.max(theirs));
     // All count in the first cell if somebody has counted and has nothing in a cell of its own.
-    let count = usize::from(step.process_count);
-    let is_empty = |replica: usize| now.iter().skip(replica).step_by(count).all(|cell| *cell == 0);
-    let one_cell =
-        (1..count).any(|replica| after.update_counts.get(replica).is_some_and(|own| *own > 0) && is_empty(replica));
-    Some(match after.crdt.value().cmp(&was.crdt.value()) {
-        _ if added => format!("{me} adds {from}’s counts to its own, old ones too: {me} reads {value_text}."),
+    let process_count = usize::from(step.process_count);
+    let is_empty = |replica: usize| merged.iter().skip(replica).step_by(process_count).all(|cell| *cell == 0);
+    let shares_one_entry = (1..process_count)
+        .any(|replica| after.update_counts.get(replica).is_some_and(|own| *own > 0) && is_empty(replica));
+    Some(match after.crdt.value().cmp(&state_before.crdt.value()) {
+        _ if was_summed => format!("{me} adds {from}’s counts to its own, old ones too: {me} reads {value_text}."),
         std::cmp::Ordering::Less => {
             format!("{from} knows of more downs than {me}: {me} takes them over and reads {value_text}.")
         }
-        std::cmp::Ordering::Greater if one_cell => {
+        std::cmp::Ordering::Greater if shares_one_entry => {
             format!("{from}’s count is higher than {me}’s: {me} takes over this count and reads {value_text}.")
         }
         std::cmp::Ordering::Greater => {
             format!("{me} hears from {from} and keeps the higher count of each replica: {me} reads {value_text}.")
         }
-        std::cmp::Ordering::Equal if before != now => {
+        std::cmp::Ordering::Equal if before != merged => {
             format!("{me} learns new counts from {from}, as many up as down: {me} still reads {value_text}.")
         }
         std::cmp::Ordering::Equal => format!("{from} has no higher count than {me}: {me} still reads {value_text}."),

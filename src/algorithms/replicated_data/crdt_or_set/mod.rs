@@ -207,11 +207,11 @@ impl CrdtOrSet {
 
     fn upon_state(&mut self, theirs: &State, ctx: &mut Ctx<'_>) {
         ctx.step("merge");
-        let before = self.state.crdt.elements();
+        let elements_before = self.state.crdt.elements();
         self.state.crdt.merge(&theirs.crdt, ctx.options());
         merge_entries(&mut self.state.update_counts, &theirs.update_counts);
         let elements = self.state.crdt.elements();
-        self.store((elements != before).then_some(Indication::Merge { elements }), ctx);
+        self.store((elements != elements_before).then_some(Indication::Merge { elements }), ctx);
     }
 
     fn store(&self, indication: Option<Indication>, ctx: &mut Ctx<'_>) {
@@ -238,7 +238,7 @@ impl OrSet {
     }
 
     fn elements(&self) -> Elements {
-        Elements(self.present.iter().fold(0, |all, pair| all | 1 << pair.element))
+        Elements(self.present.iter().fold(0, |bits, pair| bits | 1 << pair.element))
     }
 }
 

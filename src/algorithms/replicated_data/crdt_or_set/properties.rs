@@ -12,14 +12,14 @@ pub struct Ghost(Map<(ProcessId, u32), Update>);
 struct Update {
     operation: Indication,
     /// Number of each replica's updates that this one knew, itself included.
-    past: PerProcess,
+    causal_past: PerProcess,
 }
 
 impl Ghost {
     pub(super) fn observe(&mut self, process: ProcessId, replica: &CrdtOrSet, indication: &Indication) {
         if !matches!(indication, Indication::Merge { .. }) {
             let past = replica.updates().clone();
-            self.0.insert((process, past[process.index()]), Update { operation: *indication, past });
+            self.0.insert((process, past[process.index()]), Update { operation: *indication, causal_past: past });
         }
     }
 }
@@ -46,9 +46,9 @@ fn add_wins(view: &GlobalState<'_, CrdtOrSet>) -> Option<Violation> {
     for element in 1..=9 {
         let removes = || known().filter(|(_, update)| update.operation == Indication::Remove { element });
         let mut adds = known().filter(|(_, update)| update.operation == Indication::Add { element });
-        let unseen =
-            adds.find(|((adder, number), _)| removes().all(|(_, remove)| remove.past[adder.index()] < *number));
-        let sentence = match (unseen, replica.object().lookup(element)) {
+        let surviving_add =
+            adds.find(|((adder, number), _)| removes().all(|(_, remove)| remove.causal_past[adder.index()] < *number));
+        let sentence = match (surviving_add, replica.object().lookup(element)) {
             (Some(((adder, _), _)), false) => {
                 format!("{id} lacks {element}, which {adder} added and nobody removed since")
             }

@@ -14,9 +14,9 @@ pub fn tell(step: &StepView<'_, CrdtOrSet>) -> Option<String> {
         }
         StepCause::Request(Request::Add(element)) => {
             let tag = (me, step.after.n);
-            let is_old = before.present.iter().chain(before.removed.iter()).any(|pair| pair.tag == tag);
+            let is_reused_tag = before.present.iter().chain(before.removed.iter()).any(|pair| pair.tag == tag);
             let tag = tag_name(tag);
-            match is_old {
+            match is_reused_tag {
                 true => format!("{me} has forgotten its tags: {me} adds {element} with the old tag {tag} once more."),
                 false => format!("Every add gets a tag of its own: {me} adds {element} with the tag {tag}."),
             }
@@ -55,38 +55,40 @@ fn tag_name((replica, number): (ProcessId, u32)) -> String {
 /// What changes when a replica takes over the set of another one.
 fn tell_merge(step: &StepView<'_, CrdtOrSet>, from: ProcessId, before: &OrSet, theirs: &OrSet) -> String {
     let (me, after) = (step.me, &step.after.state.crdt);
-    let without = |one: &OrSet, other: &OrSet| -> Vec<Tagged> {
+    let difference = |one: &OrSet, other: &OrSet| -> Vec<Tagged> {
         one.present.iter().filter(|pair| !other.lookup(pair.element)).copied().collect()
     };
     let elements = |pairs: &[Tagged]| {
         let elements: Set<u32> = pairs.iter().map(|pair| pair.element).collect();
         join_with_and(&elements.iter().map(u32::to_string).collect::<Vec<_>>())
     };
-    let (lost, gained) = (without(before, after), without(after, before));
-    let (gone, new) = (elements(&lost), elements(&gained));
-    let left_out = theirs.present.iter().find(|pair| before.removed.contains(*pair) && !after.present.contains(*pair));
-    let crossed_out = before.present.iter().find(|pair| !after.present.contains(*pair));
+    let (lost, gained) = (difference(before, after), difference(after, before));
+    let (lost_text, gained_text) = (elements(&lost), elements(&gained));
+    let stale_add = theirs.present.iter().find(|pair| before.removed.contains(*pair) && !after.present.contains(*pair));
+    let newly_removed = before.present.iter().find(|pair| !after.present.contains(*pair));
     match (&lost[..], &gained[..]) {
         ([pair, ..], _) if !after.removed.contains(pair) => {
-            format!("{gone} was removed once, and here that counts for ever: {me} loses {gone}.")
+            format!("{lost_text} was removed once, and here that counts for ever: {me} loses {lost_text}.")
         }
         ([_, ..], [_, ..]) => {
             format!("{me} takes over what {from} has added and removed: {me} has {} now.", step.after.reads())
         }
         ([pair], []) => {
             let tag = tag_name(pair.tag);
-            format!("{from} has crossed out {tag}, the tag of {gone}: {me} removes {gone} too.")
+            format!("{from} has crossed out {tag}, the tag of {lost_text}: {me} removes {lost_text} too.")
         }
-        ([_, ..], []) => format!("{from} has crossed out all tags of {gone}: {me} removes that too."),
+        ([_, ..], []) => format!("{from} has crossed out all tags of {lost_text}: {me} removes that too."),
         ([], [pair, ..]) if after.removed.contains(pair) => {
-            format!("{from} still has {new}, and nobody looks at removed tags here: {new} is back at {me}.")
+            format!(
+                "{from} still has {gained_text}, and nobody looks at removed tags here: {gained_text} is back at {me}."
+            )
         }
         ([], [pair]) => {
             let tag = tag_name(pair.tag);
-            format!("{from} has {new} with the tag {tag}, which is new to {me}: {me} takes over {new}.")
+            format!("{from} has {gained_text} with the tag {tag}, which is new to {me}: {me} takes over {gained_text}.")
         }
-        ([], [_, ..]) => format!("{from} has {new}, with tags that are new to {me}: {me} takes them over."),
-        ([], []) => match (left_out, crossed_out) {
+        ([], [_, ..]) => format!("{from} has {gained_text}, with tags that are new to {me}: {me} takes them over."),
+        ([], []) => match (stale_add, newly_removed) {
             (Some(Tagged { element, tag }), _) => {
                 let tag = tag_name(*tag);
                 format!("{from} still has {element} as {tag}. {me} knows that {tag} is crossed out, and leaves it out.")

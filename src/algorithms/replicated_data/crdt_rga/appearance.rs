@@ -42,8 +42,8 @@ impl Appearance for CrdtRga {
     }
 
     fn chart_values(&self) -> Vec<u32> {
-        let letters = self.visible().count();
-        vec![letters as u32, (self.list.len() - letters) as u32]
+        let letter_count = self.visible_elements().count();
+        vec![letter_count as u32, (self.list.len() - letter_count) as u32]
     }
 
     fn holds(&self, edit: &Edit) -> bool {
@@ -70,7 +70,7 @@ impl Variables for CrdtRga {
 impl CrdtRga {
     /// The visible text, for a sentence.
     pub(super) fn quoted_text(&self) -> String {
-        let text: String = self.visible().map(|element| char::from(element.letter.0)).collect();
+        let text: String = self.visible_elements().map(|element| char::from(element.letter.0)).collect();
         if text.is_empty() { "no text".to_owned() } else { format!("“{text}”") }
     }
 }

@@ -114,7 +114,7 @@ impl Algorithm for CrdtRga {
         if let Some(reason) = self.refusal(&request) {
             return ctx.ignore(reason);
         }
-        let length = self.visible().count() as u32;
+        let length = self.visible_elements().count() as u32;
         match request {
             Request::Insert(position) => self.upon_insert(position.clamp(1, length + 1), ctx),
             Request::Delete(position) => self.upon_delete(position.clamp(1, length), ctx),
@@ -198,10 +198,10 @@ impl CrdtRga {
             self.clock = self.clock.max(new.id.clock);
         }
         let mut index = anchor.and_then(|id| self.index_of(id)).map_or(0, |index| index + 1);
-        let greater = self.list[index..].iter().take_while(|element| element.id > new.id).count();
-        if greater > 0 && !ctx.options().no_skip {
+        let greater_count = self.list[index..].iter().take_while(|element| element.id > new.id).count();
+        if greater_count > 0 && !ctx.options().no_skip {
             ctx.step("skip");
-            index += greater;
+            index += greater_count;
         }
         self.list.insert(index, new);
     }
@@ -218,12 +218,12 @@ impl CrdtRga {
         self.list.iter().position(|element| element.id == id)
     }
 
-    fn visible(&self) -> impl Iterator<Item = &Element> {
+    fn visible_elements(&self) -> impl Iterator<Item = &Element> {
         self.list.iter().filter(|element| !element.deleted)
     }
 
     /// Letter at a position of the visible text, counted from 1.
     fn visible_at(&self, position: u32) -> Option<&Element> {
-        self.visible().nth(position.checked_sub(1)? as usize)
+        self.visible_elements().nth(position.checked_sub(1)? as usize)
     }
 }

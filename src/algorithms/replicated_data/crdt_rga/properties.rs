@@ -68,7 +68,8 @@ fn agreement(view: &Global<'_>) -> LivenessProgress {
     let Some((first, ours)) = view.live().next() else {
         return LivenessProgress::Blocked("every replica is crashed".to_owned());
     };
-    let Some((other, theirs)) = view.live().find(|(_, theirs)| !theirs.visible().eq(ours.visible())) else {
+    let Some((other, theirs)) = view.live().find(|(_, theirs)| !theirs.visible_elements().eq(ours.visible_elements()))
+    else {
         return LivenessProgress::Reached;
     };
     let difference = format!("{first} has {} and {other} has {}", ours.quoted_text(), theirs.quoted_text());

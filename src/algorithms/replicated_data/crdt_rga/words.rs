@@ -42,25 +42,31 @@ fn tell_remote_edit(step: &StepView<'_, CrdtRga>, before: &CrdtRga, from: Proces
             );
         }
     };
-    let (place, new) = (anchor_text(before, anchor), stamp_text(id));
+    let (position_text, new_stamp) = (anchor_text(before, anchor), stamp_text(id));
     if step.ran_line("wait") {
-        return format!("{letter} belongs {place}, which {me} does not have: {letter} must wait.");
+        return format!("{letter} belongs {position_text}, which {me} does not have: {letter} must wait.");
     }
     if after.waiting.len() < before.waiting.len() {
-        return format!("{letter} was missing: {me} puts it {place}, and applies what has waited for it.");
+        return format!("{letter} was missing: {me} puts it {position_text}, and applies what has waited for it.");
     }
     let index = anchor.and_then(|id| before.index_of(id)).map_or(0, |index| index + 1);
     let Some(next) = before.list.get(index) else {
-        return format!("{letter} from {from} belongs {place}, and nothing else is there: {me} adds it.");
+        return format!("{letter} from {from} belongs {position_text}, and nothing else is there: {me} adds it.");
     };
-    let other = if next.deleted { "the tombstone".to_owned() } else { next.letter.to_string() };
-    let old = stamp_text(next.id);
+    let next_name = if next.deleted { "the tombstone".to_owned() } else { next.letter.to_string() };
+    let next_stamp = stamp_text(next.id);
     match (next.id > id, step.ran_line("skip")) {
-        (true, true) => format!("{letter} belongs {place}, but {old} is greater than {new}: {other} stays ahead."),
+        (true, true) => format!(
+            "{letter} belongs {position_text}, but {next_stamp} is greater than {new_stamp}: {next_name} stays ahead."
+        ),
         (true, false) => {
-            format!("{me} compares no timestamps: {letter} goes before {other}, although {old} is greater than {new}.")
+            format!(
+                "{me} compares no timestamps: {letter} goes before {next_name}, although {next_stamp} is greater than {new_stamp}."
+            )
         }
-        (false, _) => format!("{letter} belongs {place}, and {new} is greater than {old}: it goes before {other}."),
+        (false, _) => format!(
+            "{letter} belongs {position_text}, and {new_stamp} is greater than {next_stamp}: it goes before {next_name}."
+        ),
     }
 }
 

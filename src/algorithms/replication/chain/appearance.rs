@@ -30,8 +30,8 @@ impl Appearance for Chain {
         super::words::tell(step)
     }
 
-    fn holdings(&self, own: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
-        Some(Holdings::from_summary(&self.summary(own.process_count)))
+    fn holdings(&self, env: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
+        Some(Holdings::from_summary(&self.summary(env.process_count)))
     }
 
     fn summary(&self, _: u16) -> ProcessSummary {
@@ -44,7 +44,7 @@ impl Appearance for Chain {
             }
             Self::Master(master) => summary.notes.push(("chain", Value::text(master.chain_text()))),
             Self::Client { client, .. } => {
-                summary.notes.extend(client.open.map(|what| ("wants to", Value::text(what.text()))));
+                summary.notes.extend(client.open.map(|request| ("wants to", Value::text(request.text()))));
             }
             Self::Gone => {}
         }
@@ -77,7 +77,7 @@ impl Variables for Chain {
             ],
             Self::Master(master) => vec![Variable::volatile("chain", Value::text(master.chain_text()))],
             Self::Client { client, head, tail } => vec![
-                Variable::volatile("operation", client.open.map(|what| what.text()).to_value()),
+                Variable::volatile("operation", client.open.map(|request| request.text()).to_value()),
                 Variable::volatile("number", client.number),
                 Variable::volatile("head", head.server.to_value()),
                 Variable::volatile("tail", tail.server.to_value()),

@@ -56,9 +56,9 @@ impl Master {
 
     pub(super) fn upon_last(&mut self, from: ProcessId, seq: u32, ctx: &mut Ctx<'_>) {
         let index = self.chain.iter().position(|server| *server == from);
-        let before = index.and_then(|index| self.chain.get(index.checked_sub(1)?)).copied();
-        let Some(before) = before else { return ctx.ignore("nobody comes before that server any more") };
+        let predecessor = index.and_then(|index| self.chain.get(index.checked_sub(1)?)).copied();
+        let Some(predecessor) = predecessor else { return ctx.ignore("nobody comes before that server any more") };
         ctx.step("mend");
-        ctx.send(before, Message::Successor { server: Some(from), seq, change: self.change_count });
+        ctx.send(predecessor, Message::Successor { server: Some(from), seq, change: self.change_count });
     }
 }

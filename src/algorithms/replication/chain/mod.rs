@@ -147,19 +147,31 @@ impl Algorithm for Chain {
             (Self::Server(server), Message::Request(command)) => server.upon_request(command, ctx),
             (Self::Server(server), Message::Update { seq, command }) => server.upon_update(seq, command, ctx),
             (Self::Server(server), Message::Ack { seq }) => server.upon_ack(seq, ctx),
-            (Self::Server(server), Message::Predecessor { server: before, change }) => {
-                server.upon_predecessor(before, change, ctx);
+            (Self::Server(server), Message::Predecessor { server: predecessor, change }) => {
+                server.upon_predecessor(predecessor, change, ctx);
             }
-            (Self::Server(server), Message::Successor { server: after, seq, change }) => {
-                server.upon_successor(after, seq, change, ctx);
+            (Self::Server(server), Message::Successor { server: successor, seq, change }) => {
+                server.upon_successor(successor, seq, change, ctx);
             }
             (Self::Master(master), Message::Ping) => master.upon_ping(from, ctx),
             (Self::Master(master), Message::Last { seq }) => master.upon_last(from, seq, ctx),
             (Self::Client { client, head, .. }, Message::Head { change }) => {
-                upon_new_end(client, head, End { server: from, since: change }, |what| *what != Request::Read, ctx);
+                upon_new_end(
+                    client,
+                    head,
+                    End { server: from, since: change },
+                    |request| *request != Request::Read,
+                    ctx,
+                );
             }
             (Self::Client { client, tail, .. }, Message::Tail { change }) => {
-                upon_new_end(client, tail, End { server: from, since: change }, |what| *what == Request::Read, ctx);
+                upon_new_end(
+                    client,
+                    tail,
+                    End { server: from, since: change },
+                    |request| *request == Request::Read,
+                    ctx,
+                );
             }
             (Self::Client { client, .. }, Message::Reply(answer)) => upon_reply(client, answer, ctx),
             (Self::Gone, _) => ctx.ignore(GONE),
@@ -169,7 +181,7 @@ impl Algorithm for Chain {
 
     fn on_timer(&mut self, timer: Timer, ctx: &mut Context<'_, Self>) {
         match (self, timer) {
-            (Self::Server(_), Timer::PingDue) => server::ping(ctx),
+            (Self::Server(_), Timer::PingDue) => server::send_ping(ctx),
             (Self::Master(master), Timer::Silent(server)) => master.upon_silence(server, ctx),
             _ => ctx.ignore("it is meant for another part"),
         }
@@ -245,10 +257,10 @@ fn upon_new_end(
         return ctx.ignore("it knows a later one");
     }
     ctx.step("ask-again");
-    let was = std::mem::replace(end, new);
+    let old_end = std::mem::replace(end, new);
     if let Some(command) = client.command(ctx.me())
         && goes_to_end(&command.what)
-        && was.server != new.server
+        && old_end.server != new.server
     {
         ctx.send(new.server, Message::Request(command));
     }

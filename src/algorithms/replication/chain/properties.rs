@@ -64,10 +64,12 @@ fn update_propagation(view: &Global<'_>) -> Option<Violation> {
     let (_, Chain::Server(_)) = view.touched()? else { return None };
     let chain = live_chain(view);
     let pairs = chain.iter().zip(chain.iter().skip(1));
-    let mut diverged = pairs.filter(|((_, before), (_, after))| !after.history.is_prefix_of(&before.history));
-    let ((before, _), (after, _)) = diverged.next()?;
-    let sentence = format!("the updates of {after} are not a beginning of those of {before}, which comes before it");
-    Some(Violation { process: Some(*after), variable: "Hist", sentence })
+    let mut diverged =
+        pairs.filter(|((_, predecessor), (_, successor))| !successor.history.is_prefix_of(&predecessor.history));
+    let ((predecessor, _), (successor, _)) = diverged.next()?;
+    let sentence =
+        format!("the updates of {successor} are not a beginning of those of {predecessor}, which comes before it");
+    Some(Violation { process: Some(*successor), variable: "Hist", sentence })
 }
 
 fn every_operation_ends(view: &Global<'_>) -> LivenessProgress {

@@ -19,7 +19,7 @@ pub struct Server {
 
 type Ctx<'a> = Context<'a, Chain>;
 
-pub(super) fn ping(ctx: &mut Ctx<'_>) {
+pub(super) fn send_ping(ctx: &mut Ctx<'_>) {
     ctx.step("ping");
     ctx.send(ctx.options().parts.watcher(), Message::Ping);
     ctx.set_timer(Timer::PingDue, ctx.options().period);
@@ -48,8 +48,8 @@ impl Server {
             }
             Request::Read => {
                 ctx.step("query");
-                let place = self.history.len();
-                let answer = Answer { number: command.number, value: self.history.value(place), place };
+                let seq = self.history.len();
+                let answer = Answer { number: command.number, value: self.history.value(seq), place: seq };
                 ctx.send(command.client, Message::Reply(answer));
             }
         }

@@ -8,44 +8,55 @@ pub fn tell(step: &StepView<'_, Chain>) -> Option<String> {
     let from = step.sender().unwrap_or(step.me);
     match (step.after, step.before) {
         _ if step.ignore_reason().is_some() => tell_ignored(step),
-        (Chain::Server(is), Some(Chain::Server(was))) => tell_server(step, from, was, is),
-        (Chain::Master(is), Some(Chain::Master(was))) => tell_master(step, from, was, is),
-        (Chain::Client { tail, .. }, Some(Chain::Client { client: was, .. })) => tell_client(step, from, was, *tail),
+        (Chain::Server(state_after), Some(Chain::Server(state_before))) => {
+            tell_server(step, from, state_before, state_after)
+        }
+        (Chain::Master(state_after), Some(Chain::Master(state_before))) => {
+            tell_master(step, from, state_before, state_after)
+        }
+        (Chain::Client { tail, .. }, Some(Chain::Client { client: state_before, .. })) => {
+            tell_client(step, from, state_before, *tail)
+        }
         _ => None,
     }
 }
 
-fn tell_server(step: &StepView<'_, Chain>, from: ProcessId, was: &Server, is: &Server) -> Option<String> {
+fn tell_server(
+    step: &StepView<'_, Chain>,
+    from: ProcessId,
+    state_before: &Server,
+    state_after: &Server,
+) -> Option<String> {
     let me = step.me;
     let clients: Set<ProcessId> =
         step.sent().filter(|(_, message)| matches!(message, Message::Reply(_))).map(|(to, _)| to).collect();
-    let answers = step.ran_line("answer");
+    let has_replied = step.ran_line("answer");
     Some(match step.cause {
-        _ if step.ran_line("head") && answers => {
+        _ if step.ran_line("head") && has_replied => {
             format!("{me} is the only server left: {me} stores {from}’s write and answers.")
         }
         _ if step.ran_line("head") => {
-            format!("{from}’s write enters at the head: {me} stores it and passes it on to {}.", is.successor?)
+            format!("{from}’s write enters at the head: {me} stores it and passes it on to {}.", state_after.successor?)
         }
-        _ if step.ran_line("update") && answers => {
+        _ if step.ran_line("update") && has_replied => {
             format!("{me} is the tail, so now all servers have this write: {me} answers {}.", names(&clients))
         }
         _ if step.ran_line("update") => {
-            format!("{from} passes on a write: {me} stores it and passes it on to {}.", is.successor?)
+            format!("{from} passes on a write: {me} stores it and passes it on to {}.", state_after.successor?)
         }
-        _ if step.ran_line("new-tail") => match was.successor {
-            Some(gone) if answers => {
+        _ if step.ran_line("new-tail") => match state_before.successor {
+            Some(gone) if has_replied => {
                 format!("{from} makes {me} the tail: {me} answers what {gone} may not have answered.")
             }
             _ => format!("{from} makes {me} the tail: {me} tells the clients to read here."),
         },
-        _ if step.ran_line("ack") => match is.predecessor {
+        _ if step.ran_line("ack") => match state_after.predecessor {
             Some(predecessor) => {
                 format!("{from} says that the write has reached the tail: {me} tells {predecessor} so.")
             }
             None => format!("{from} says that the write has reached the tail: {me} need not send it again."),
         },
-        _ if step.ran_line("query") && is.successor.is_none() => {
+        _ if step.ran_line("query") && state_after.successor.is_none() => {
             format!("{me} is the tail, as far as {me} knows: {me} answers {from} from its own log.")
         }
         _ if step.ran_line("query") => format!("{me} asks nobody and answers {from} from its own log."),
@@ -54,14 +65,14 @@ fn tell_server(step: &StepView<'_, Chain>, from: ProcessId, was: &Server, is: &S
             format!("{from} makes {me} the head: {me} tells the clients to send their writes here.")
         }
         _ if step.ran_line("new-predecessor") => {
-            format!("{} now comes before {me}: {me} tells {from} how many writes {me} has.", is.predecessor?)
+            format!("{} now comes before {me}: {me} tells {from} how many writes {me} has.", state_after.predecessor?)
         }
         StepCause::Message { message: Message::Successor { server: Some(successor), seq, .. }, .. } => {
             match step.sent().next() {
                 Some(_) => format!(
                     "{successor} now comes after {me}: {me} sends {successor} the writes that are missing there."
                 ),
-                None if *seq < is.history.len() => {
+                None if *seq < state_after.history.len() => {
                     format!("{successor} now comes after {me}, but {me} does not send what {successor} lacks.")
                 }
                 None => format!("{successor} now comes after {me} and has all writes already."),
@@ -71,14 +82,19 @@ fn tell_server(step: &StepView<'_, Chain>, from: ProcessId, was: &Server, is: &S
     })
 }
 
-fn tell_master(step: &StepView<'_, Chain>, from: ProcessId, was: &Master, is: &Master) -> Option<String> {
+fn tell_master(
+    step: &StepView<'_, Chain>,
+    from: ProcessId,
+    state_before: &Master,
+    state_after: &Master,
+) -> Option<String> {
     let me = step.me;
     Some(match step.cause {
         StepCause::Timer { timer: Timer::Silent(gone), .. } => {
-            let index = was.chain.iter().position(|server| *server == gone)?;
-            let before = index.checked_sub(1).and_then(|before| is.chain.get(before));
+            let index = state_before.chain.iter().position(|server| *server == gone)?;
+            let before = index.checked_sub(1).and_then(|before| state_after.chain.get(before));
             let silence = format!("No sign of {gone} for {}", timer_duration(step));
-            match (before, is.chain.get(index)) {
+            match (before, state_after.chain.get(index)) {
                 (None, Some(after)) => format!("{silence}: {me} makes {after} the head."),
                 (Some(before), None) => format!("{silence}: {me} makes {before} the tail."),
                 (Some(before), Some(after)) => {
@@ -96,7 +112,7 @@ fn tell_master(step: &StepView<'_, Chain>, from: ProcessId, was: &Master, is: &M
     })
 }
 
-fn tell_client(step: &StepView<'_, Chain>, from: ProcessId, was: &Client, tail: End) -> Option<String> {
+fn tell_client(step: &StepView<'_, Chain>, from: ProcessId, state_before: &Client, tail: End) -> Option<String> {
     let me = step.me;
     let to = step.sent().next().map(|(to, _)| to);
     Some(match step.cause {
@@ -111,7 +127,7 @@ fn tell_client(step: &StepView<'_, Chain>, from: ProcessId, was: &Client, tail: 
             Some(_) => format!("{from} has a new place in the chain: {me} asks {from} again."),
             None => format!("{from} has a new place in the chain: {me} will ask {from} from now on."),
         },
-        StepCause::Message { message: Message::Reply(answer), .. } => match was.open? {
+        StepCause::Message { message: Message::Reply(answer), .. } => match state_before.open? {
             Request::Write(value) => format!("{from} has answered: {me} knows that {value} is written."),
             Request::Read => format!("{from} has answered: {me} reads {}.", answer.value),
         },

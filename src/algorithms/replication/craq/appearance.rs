@@ -49,7 +49,7 @@ impl Appearance for Craq {
                 summary.cells = server.versions.iter().map(cell).collect();
             }
             Self::Client(client) => {
-                summary.notes.extend(client.open.map(|what| ("wants to", Value::text(what.text()))));
+                summary.notes.extend(client.open.map(|request| ("wants to", Value::text(request.text()))));
             }
         }
         summary
@@ -67,7 +67,7 @@ impl Variables for Craq {
                 ]
             }
             Self::Client(client) => vec![
-                Variable::volatile("operation", client.open.map(|what| what.text()).to_value()),
+                Variable::volatile("operation", client.open.map(|request| request.text()).to_value()),
                 Variable::volatile("number", client.number),
             ],
         }

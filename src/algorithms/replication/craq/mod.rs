@@ -69,7 +69,7 @@ impl_service_indication!(Indication {});
 
 #[derive(Clone, Copy, Debug, Options)]
 pub struct Options {
-    #[option(with = servers)]
+    #[option(with = server_count)]
     servers: u16,
     /// Variant: a server answers with the newest version that it has.
     answer_dirty: bool,
@@ -80,9 +80,9 @@ pub struct Options {
 }
 
 /// There are at least two servers, however many clients the plan wants.
-fn servers(settings: &PlanSettings<'_>) -> u16 {
-    let clients = u16::try_from(settings.number("clients")).unwrap_or(1);
-    settings.processes().saturating_sub(clients).max(2)
+fn server_count(settings: &PlanSettings<'_>) -> u16 {
+    let client_count = u16::try_from(settings.number("clients")).unwrap_or(1);
+    settings.processes().saturating_sub(client_count).max(2)
 }
 
 impl Options {
@@ -168,7 +168,7 @@ impl Algorithm for Craq {
 }
 
 fn upon_reply(client: &mut Client, answer: Answer, ctx: &mut Context<'_, Craq>) {
-    let Some(what) = client.end(answer) else { return ctx.ignore("it has that answer already") };
+    let Some(request) = client.end(answer) else { return ctx.ignore("it has that answer already") };
     ctx.step("end");
-    ctx.indicate(if what == Request::Read { Indication::Returns(answer) } else { Indication::Written(answer) });
+    ctx.indicate(if request == Request::Read { Indication::Returns(answer) } else { Indication::Written(answer) });
 }

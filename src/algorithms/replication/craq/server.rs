@@ -39,7 +39,7 @@ impl Server {
                 ctx.step("head");
                 self.process(self.newest() + 1, command, ctx);
             }
-            Request::Read => self.read(command, ctx),
+            Request::Read => self.serve_read(command, ctx),
         }
     }
 
@@ -71,16 +71,16 @@ impl Server {
     fn make_clean(&mut self, version: u32, ctx: &mut Ctx<'_>) {
         self.clean = version;
         self.versions.retain(|known| known.number >= version);
-        if let Some(before) = ctx.me().0.checked_sub(1) {
-            ctx.send(ProcessId(before), Message::Ack { version });
+        if let Some(predecessor) = ctx.me().0.checked_sub(1) {
+            ctx.send(ProcessId(predecessor), Message::Ack { version });
         }
     }
 
-    fn read(&self, command: Command, ctx: &mut Ctx<'_>) {
+    fn serve_read(&self, command: Command, ctx: &mut Ctx<'_>) {
         let Options { answer_dirty, answer_last_clean, .. } = *ctx.options();
         if self.newest() == self.clean || answer_dirty || answer_last_clean {
             ctx.step("answer");
-            return self.answer(if answer_dirty { self.newest() } else { self.clean }, command, ctx);
+            return self.reply_with_version(if answer_dirty { self.newest() } else { self.clean }, command, ctx);
         }
         ctx.step("ask tail");
         ctx.send(ctx.options().tail(), Message::Which(command));
@@ -94,10 +94,15 @@ impl Server {
     /// Answers with the version that the tail names, or with a newer clean one whose ACK has come first.
     pub(super) fn upon_version(&self, version: u32, command: Command, ctx: &mut Ctx<'_>) {
         ctx.step("answer");
-        self.answer(version.max(self.clean), command, ctx);
+        self.reply_with_version(version.max(self.clean), command, ctx);
     }
 
-    fn answer(&self, number: u32, Command { client, number: command_number, .. }: Command, ctx: &mut Ctx<'_>) {
+    fn reply_with_version(
+        &self,
+        number: u32,
+        Command { client, number: command_number, .. }: Command,
+        ctx: &mut Ctx<'_>,
+    ) {
         match self.versions.iter().find(|version| version.number == number) {
             Some(version) => {
                 ctx.send(

@@ -6,13 +6,13 @@ use super::*;
 pub fn tell(step: &StepView<'_, Craq>) -> Option<String> {
     let from = step.sender().unwrap_or(step.me);
     match (step.after, step.before?) {
-        (Craq::Server(is), Craq::Server(was)) => tell_server(step, from, was, is),
-        (Craq::Client(_), Craq::Client(was)) => tell_client(step, from, was),
+        (Craq::Server(after), Craq::Server(before)) => tell_server(step, from, before, after),
+        (Craq::Client(_), Craq::Client(before)) => tell_client(step, from, before),
         _ => None,
     }
 }
 
-fn tell_server(step: &StepView<'_, Craq>, from: ProcessId, was: &Server, is: &Server) -> Option<String> {
+fn tell_server(step: &StepView<'_, Craq>, from: ProcessId, before: &Server, after: &Server) -> Option<String> {
     let me = step.me;
     let StepCause::Message { message, .. } = &step.cause else {
         return step.ignore_reason().map(|_| format!("{me} is a server: only clients read and write."));
@@ -21,7 +21,7 @@ fn tell_server(step: &StepView<'_, Craq>, from: ProcessId, was: &Server, is: &Se
         Message::Reply(answer) => Some((to, answer.value)),
         _ => None,
     });
-    let dirty = was.newest() != was.clean;
+    let was_dirty = before.newest() != before.clean;
     Some(match (message, reply) {
         _ if step.ignore_reason().is_some() => {
             format!("{from} names a version that {me} has thrown away: {me} has no answer for its client.")
@@ -36,7 +36,7 @@ fn tell_server(step: &StepView<'_, Craq>, from: ProcessId, was: &Server, is: &Se
         (Message::Request(_), None) => {
             format!("{me}’s newest value is dirty: {me} asks the tail which one counts, before it answers {from}.")
         }
-        (Message::Request(_), Some((_, value))) if dirty => {
+        (Message::Request(_), Some((_, value))) if was_dirty => {
             format!("{me}’s newest value is dirty, but {me} asks nobody and answers {from}: {value}.")
         }
         (Message::Request(_), Some((_, value))) => {
@@ -46,7 +46,7 @@ fn tell_server(step: &StepView<'_, Craq>, from: ProcessId, was: &Server, is: &Se
         (Message::Version { .. }, Some((client, value))) => {
             format!("Now {me} knows which value counts, and answers {client}: {value}.")
         }
-        (Message::Ack { .. }, _) if is.newest() == is.clean => {
+        (Message::Ack { .. }, _) if after.newest() == after.clean => {
             format!("The tail has the write: it is clean at {me} too, and anybody may read it here.")
         }
         (Message::Ack { .. }, _) => format!("The tail has this write, but {me} has a newer one, which is still dirty."),
@@ -54,7 +54,7 @@ fn tell_server(step: &StepView<'_, Craq>, from: ProcessId, was: &Server, is: &Se
     })
 }
 
-fn tell_client(step: &StepView<'_, Craq>, from: ProcessId, was: &Client) -> Option<String> {
+fn tell_client(step: &StepView<'_, Craq>, from: ProcessId, before: &Client) -> Option<String> {
     let me = step.me;
     let to = step.sent().next().map(|(to, _)| to);
     Some(match &step.cause {
@@ -63,7 +63,7 @@ fn tell_client(step: &StepView<'_, Craq>, from: ProcessId, was: &Client) -> Opti
             format!("{me} wants to write {value}: {me} asks {}, the head of the chain.", to?)
         }
         StepCause::Request(Request::Read) => format!("{me} wants to read: {me} asks {}, the nearest server.", to?),
-        StepCause::Message { message: Message::Reply(answer), .. } => match was.open? {
+        StepCause::Message { message: Message::Reply(answer), .. } => match before.open? {
             Request::Write(value) => format!("{from} has answered: {me} knows that {value} is written."),
             Request::Read => format!("{from} has answered: {me} reads {}.", answer.value),
         },

@@ -34,9 +34,9 @@ impl Appearance for PrimaryBackup {
         view.map(|view| Badge { letter: 'V', number: view.number })
     }
 
-    fn holdings(&self, own: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
+    fn holdings(&self, env: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
         let Self::ViewService(service) = self else {
-            return Some(Holdings::from_summary(&self.summary(own.process_count)));
+            return Some(Holdings::from_summary(&self.summary(env.process_count)));
         };
         Some(service.view.as_ref().map_or(Holdings::default(), |view| Holdings::result("primary:", view.primary)))
     }
@@ -45,14 +45,19 @@ impl Appearance for PrimaryBackup {
         let mut summary = ProcessSummary::default();
         match self {
             Self::Server(server) => {
-                let settled = if server.is_primary { server.replicated_len().unwrap_or(0) } else { 0 };
-                summary.cells = server.log.cells(settled);
+                let settled_count = if server.is_primary { server.replicated_len().unwrap_or(0) } else { 0 };
+                summary.cells = server.log.cells(settled_count);
                 summary.first = 1;
                 if let Some(view) = server.view.as_ref().filter(|view| server.is_primary && !view.backups.is_empty()) {
                     let has_all = |backup: &&ProcessId| server.acked.get(*backup) == Some(&server.log.len());
                     summary.quorum = view.backups.iter().filter(has_all).copied().collect();
-                    let (have, of) = (summary.quorum.len() as u16, view.backups.len() as u16);
-                    summary.pips.push(QuorumProgress { label: "acknowledged".to_owned(), have, of, enough: of });
+                    let (acked_count, backup_count) = (summary.quorum.len() as u16, view.backups.len() as u16);
+                    summary.pips.push(QuorumProgress {
+                        label: "acknowledged".to_owned(),
+                        have: acked_count,
+                        of: backup_count,
+                        enough: backup_count,
+                    });
                 }
             }
             Self::ViewService(service) => {
@@ -63,7 +68,7 @@ impl Appearance for PrimaryBackup {
                 }
             }
             Self::Client { client, .. } => {
-                summary.notes.extend(client.open.map(|what| ("wants to", Value::text(what.text()))));
+                summary.notes.extend(client.open.map(|request| ("wants to", Value::text(request.text()))));
             }
         }
         summary
@@ -123,7 +128,7 @@ impl Variables for PrimaryBackup {
                 Variable::volatile("up", Value::processes(&service.up)),
             ],
             Self::Client { client, view } => vec![
-                Variable::volatile("operation", client.open.map(|what| what.text()).to_value()),
+                Variable::volatile("operation", client.open.map(|request| request.text()).to_value()),
                 Variable::durable("number", client.number),
                 Variable::volatile("primary", view.as_ref().map(|view| view.primary).to_value()),
             ],

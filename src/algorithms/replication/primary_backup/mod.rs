@@ -192,7 +192,7 @@ impl Algorithm for PrimaryBackup {
                 client.begin(request);
                 ctx.store(Stable { command_number: client.number, ..Stable::default() });
                 ctx.indicate(Indication::Begins(request));
-                send_open_command(client, view.as_ref(), ctx);
+                send_pending_command(client, view.as_ref(), ctx);
             }
             Self::Client { .. } => ctx.ignore(BUSY),
             Self::Server(_) | Self::ViewService(_) => ctx.ignore(ONLY_CLIENTS),
@@ -224,7 +224,7 @@ const ONLY_CLIENTS: &str = "only clients read and write";
 
 /// Sends the command that has not been answered to the primary, or to all servers where the client knows no view. Only
 /// the primary takes it.
-fn send_open_command(client: &Client, view: Option<&View>, ctx: &mut Context<'_, PrimaryBackup>) {
+fn send_pending_command(client: &Client, view: Option<&View>, ctx: &mut Context<'_, PrimaryBackup>) {
     let Some(command) = client.command(ctx.me()) else { return };
     match view {
         Some(view) => ctx.send(view.primary, Message::Request(command)),
@@ -238,7 +238,7 @@ fn upon_new_primary(client: &Client, view: &mut Option<View>, new: View, ctx: &m
     }
     ctx.step("ask-again");
     *view = Some(new);
-    send_open_command(client, view.as_ref(), ctx);
+    send_pending_command(client, view.as_ref(), ctx);
 }
 
 fn upon_reply(client: &mut Client, answer: Answer, ctx: &mut Context<'_, PrimaryBackup>) {

@@ -67,17 +67,17 @@ fn servers<'a>(view: &'a Global<'_>) -> impl Iterator<Item = (ProcessId, &'a Ser
 }
 
 fn backups_follow(view: &Global<'_>) -> Option<Violation> {
-    let (_, PrimaryBackup::Server(moved)) = view.touched()? else { return None };
-    let number = moved.view_number();
-    let (_, primary) = servers(view).find(|(_, server)| server.view_number() == number && server.is_primary)?;
+    let (_, PrimaryBackup::Server(touched_server)) = view.touched()? else { return None };
+    let view_number = touched_server.view_number();
+    let (_, primary) = servers(view).find(|(_, server)| server.view_number() == view_number && server.is_primary)?;
     let has_diverged = |(_, server): &(ProcessId, &Server)| {
-        server.view_number() == number
-            && server.synced_view == number
+        server.view_number() == view_number
+            && server.synced_view == view_number
             && !server.is_primary
             && !server.log.is_prefix_of(&primary.log)
     };
     let (id, _) = servers(view).find(has_diverged)?;
-    let sentence = format!("{id} has something in view {number} that its primary does not have");
+    let sentence = format!("{id} has something in view {view_number} that its primary does not have");
     Some(Violation { process: Some(id), variable: "log", sentence })
 }
 

@@ -50,13 +50,13 @@ impl Server {
         if view.number <= self.latest_view {
             return ctx.ignore("it knows that view");
         }
-        let leads = view.primary == ctx.me();
-        if leads && view.number > 1 && self.synced_view == 0 && !ctx.options().promote_unsynced {
+        let is_primary = view.primary == ctx.me();
+        if is_primary && view.number > 1 && self.synced_view == 0 && !ctx.options().promote_unsynced {
             return ctx.ignore("it has lost its state, so it cannot lead");
         }
         ctx.step("view");
-        self.adopt_view(view.clone(), leads, ctx);
-        if leads {
+        self.adopt_view(view.clone(), is_primary, ctx);
+        if is_primary {
             ctx.step("lead");
             ctx.indicate(Indication::Primary(view.number));
             ctx.send_all(ctx.options().parts.clients(), &Message::View(view));
@@ -66,13 +66,13 @@ impl Server {
     }
 
     /// Enters a view. A server that becomes a backup forgets the clients that wait for it.
-    fn adopt_view(&mut self, view: View, leads: bool, ctx: &mut Ctx<'_>) {
+    fn adopt_view(&mut self, view: View, is_primary: bool, ctx: &mut Ctx<'_>) {
         self.latest_view = view.number;
         ctx.store(Stable { latest_view: self.latest_view, ..Stable::default() });
         self.view = Some(view);
-        self.is_primary = leads;
+        self.is_primary = is_primary;
         self.acked.clear();
-        if !leads {
+        if !is_primary {
             self.unanswered.clear();
         }
     }
@@ -90,20 +90,20 @@ impl Server {
         }
         if ctx.options().local_reads && command.what == Request::Read {
             ctx.step("reply");
-            let place = self.log.len();
-            let answer = super::Answer { number: command.number, value: self.log.value(place), place };
+            let seq = self.log.len();
+            let answer = super::Answer { number: command.number, value: self.log.value(seq), place: seq };
             return ctx.send(command.client, Message::Reply(answer));
         }
         ctx.step("request");
-        let known = self.log.find(&command);
-        if known.is_none() {
+        let logged_seq = self.log.find(&command);
+        if logged_seq.is_none() {
             self.log.0.push(command);
         }
-        self.unanswered.insert(known.unwrap_or(self.log.len()));
+        self.unanswered.insert(logged_seq.unwrap_or(self.log.len()));
         if ctx.options().asynchronous {
             self.reply_up_to(self.log.len(), ctx);
         }
-        if known.is_none() {
+        if logged_seq.is_none() {
             self.update_backups(ctx);
         }
         self.commit_replicated(ctx);
@@ -160,7 +160,7 @@ impl Server {
     /// Length of the log that all backups have; `None` while one of them has not answered in this view.
     pub(super) fn replicated_len(&self) -> Option<u32> {
         let mut acked = self.view.as_ref()?.backups.iter().map(|backup| self.acked.get(backup).copied());
-        acked.try_fold(self.log.len(), |least, acked| Some(least.min(acked?)))
+        acked.try_fold(self.log.len(), |min_acked, acked| Some(min_acked.min(acked?)))
     }
 
     pub(super) fn view_number(&self) -> u32 {

@@ -55,10 +55,10 @@ impl ViewService {
         self.change_view(ctx);
     }
 
-    pub(super) fn upon_ping(&mut self, from: ProcessId, number: u32, ctx: &mut Ctx<'_>) {
+    pub(super) fn upon_ping(&mut self, from: ProcessId, view_number: u32, ctx: &mut Ctx<'_>) {
         ctx.step("heard");
         self.note_alive(from, ctx);
-        let acknowledges = |view: &&View| (view.primary, view.number) == (from, number);
+        let acknowledges = |view: &&View| (view.primary, view.number) == (from, view_number);
         if let Some(view) = self.view.as_ref().filter(acknowledges).filter(|_| !self.acknowledged) {
             ctx.step("acknowledged");
             self.acknowledged = true;
@@ -77,12 +77,12 @@ impl ViewService {
     /// Makes a new view if another one fits those that are up, and if there is a primary for it.
     fn change_view(&mut self, ctx: &mut Ctx<'_>) {
         let Some(primary) = self.next_primary(ctx.options().promote_unsynced) else { return };
-        let kept = |server: &ProcessId| {
+        let belongs_in_view = |server: &ProcessId| {
             let is_backup = self.view.as_ref().is_some_and(|view| view.backups.contains(server));
             self.up.contains(server) || ctx.options().only_primary_watched && is_backup
         };
         let backups: Vec<ProcessId> =
-            ctx.options().parts.servers().filter(|server| *server != primary && kept(server)).collect();
+            ctx.options().parts.servers().filter(|server| *server != primary && belongs_in_view(server)).collect();
         let number = self.view.as_ref().map_or(0, |view| view.number);
         if !self.member_restarted
             && self.view.as_ref().is_some_and(|view| (view.primary, &view.backups) == (primary, &backups))
@@ -108,8 +108,8 @@ impl ViewService {
     fn next_primary(&self, promote_unsynced: bool) -> Option<ProcessId> {
         let Some(view) = &self.view else { return self.up.first().copied() };
         let can_lead = |server: &ProcessId| self.up.contains(server) && self.complete.contains(server);
-        let is_up = |server: &ProcessId| self.up.contains(server) && promote_unsynced;
-        view.servers().find(can_lead).or_else(|| view.servers().find(is_up))
+        let can_lead_unsynced = |server: &ProcessId| self.up.contains(server) && promote_unsynced;
+        view.servers().find(can_lead).or_else(|| view.servers().find(can_lead_unsynced))
     }
 
     fn store(&self, ctx: &mut Ctx<'_>) {

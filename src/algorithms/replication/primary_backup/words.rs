@@ -8,21 +8,21 @@ pub fn tell(step: &StepView<'_, PrimaryBackup>) -> Option<String> {
     let from = step.sender().unwrap_or(step.me);
     match (step.after, step.before) {
         _ if step.ignore_reason().is_some() => tell_ignored(step, from),
-        (PrimaryBackup::Server(is), Some(PrimaryBackup::Server(was))) => tell_server(step, from, was, is),
-        (PrimaryBackup::Server(is), _) => tell_server(step, from, is, is),
-        (PrimaryBackup::ViewService(is), Some(PrimaryBackup::ViewService(was))) => {
-            tell_view_service(step, from, was, is)
+        (PrimaryBackup::Server(after), Some(PrimaryBackup::Server(before))) => tell_server(step, from, before, after),
+        (PrimaryBackup::Server(after), _) => tell_server(step, from, after, after),
+        (PrimaryBackup::ViewService(after), Some(PrimaryBackup::ViewService(before))) => {
+            tell_view_service(step, from, before, after)
         }
-        (PrimaryBackup::Client { client: is, view }, Some(PrimaryBackup::Client { client: was, .. })) => {
-            tell_client(step, from, (was, is), view.as_ref())
+        (PrimaryBackup::Client { client: after, view }, Some(PrimaryBackup::Client { client: before, .. })) => {
+            tell_client(step, from, (before, after), view.as_ref())
         }
         _ => None,
     }
 }
 
-fn tell_server(step: &StepView<'_, PrimaryBackup>, from: ProcessId, was: &Server, is: &Server) -> Option<String> {
+fn tell_server(step: &StepView<'_, PrimaryBackup>, from: ProcessId, before: &Server, after: &Server) -> Option<String> {
     let me = step.me;
-    let backups = is.view.iter().flat_map(|view| &view.backups);
+    let backups = after.view.iter().flat_map(|view| &view.backups);
     let clients: Set<ProcessId> =
         step.sent().filter(|(_, message)| matches!(message, Message::Reply(_))).map(|(to, _)| to).collect();
     let clients = names(&clients);
@@ -40,7 +40,7 @@ fn tell_server(step: &StepView<'_, PrimaryBackup>, from: ProcessId, was: &Server
             format!("All backups have {me}’s whole log: {me} tells {} so.", watcher?)
         }
         _ if step.ran_line("request") => match backups.count() {
-            _ if is.log.len() == was.log.len() => {
+            _ if after.log.len() == before.log.len() => {
                 format!("{from}’s request is in {me}’s log already: {me} does not carry it out twice.")
             }
             0 => format!("{me} has no backup to wait for: {me} answers {from} at once."),
@@ -52,8 +52,9 @@ fn tell_server(step: &StepView<'_, PrimaryBackup>, from: ProcessId, was: &Server
         }
         _ if step.ran_line("reply") => format!("All backups have {clients}’s request now: {me} answers {clients}."),
         _ if step.ran_line("ack") => {
-            let lacks = |backup: &&ProcessId| is.acked.get(*backup).is_none_or(|length| *length < is.log.len());
-            let missing: Vec<&ProcessId> = backups.filter(lacks).collect();
+            let is_lagging =
+                |backup: &&ProcessId| after.acked.get(*backup).is_none_or(|length| *length < after.log.len());
+            let missing: Vec<&ProcessId> = backups.filter(is_lagging).collect();
             match missing.is_empty() {
                 true => format!("{from} has {me}’s log: now all backups have the same log."),
                 false if missing.contains(&&from) => {
@@ -62,20 +63,20 @@ fn tell_server(step: &StepView<'_, PrimaryBackup>, from: ProcessId, was: &Server
                 false => format!("{from} has {me}’s log: {me} still waits for {}.", names(missing)),
             }
         }
-        StepCause::Message { message: Message::Update { view, .. }, .. } => match view.number < was.latest_view {
+        StepCause::Message { message: Message::Update { view, .. }, .. } => match view.number < before.latest_view {
             true => format!("{from} is no longer the primary, but {me} takes over its log anyway."),
             false => format!("{from} is the primary: {me} takes over its log and says so."),
         },
         _ if step.ran_line("ping") => format!("{me} is up and tells {} so.", watcher?),
         _ if step.ran_line("join") => format!("{me} is up, but has no data: {me} tells {} so.", watcher?),
-        _ if step.ran_line("lead") && was.is_primary => {
+        _ if step.ran_line("lead") && before.is_primary => {
             format!("{from} has changed the group: {me} stays the primary and sends its log to all backups.")
         }
         _ if step.ran_line("lead") => {
             format!("{from} makes {me} the primary: {me} tells the clients and sends its log to the backups.")
         }
         _ if step.ran_line("view") => {
-            format!("{from} says that {} is the primary: {me} is a backup.", is.view.as_ref()?.primary)
+            format!("{from} says that {} is the primary: {me} is a backup.", after.view.as_ref()?.primary)
         }
         _ => return None,
     })
@@ -84,33 +85,33 @@ fn tell_server(step: &StepView<'_, PrimaryBackup>, from: ProcessId, was: &Server
 fn tell_view_service(
     step: &StepView<'_, PrimaryBackup>,
     from: ProcessId,
-    was: &ViewService,
-    is: &ViewService,
+    before: &ViewService,
+    after: &ViewService,
 ) -> Option<String> {
-    let (me, time) = (step.me, timer_duration(step));
-    let view = is.view.as_ref();
+    let (me, waited) = (step.me, timer_duration(step));
+    let view = after.view.as_ref();
     let primary = view.map(|view| view.primary);
-    let changes = step.ran_line("change-view");
+    let changes_view = step.ran_line("change-view");
     if let StepCause::Timer { timer: Timer::Silent(silent), .. } = step.cause {
-        let silence = format!("No sign of {silent} for {time}");
-        let can_lead = |server| is.up.contains(&server) && is.complete.contains(&server);
+        let silence = format!("No sign of {silent} for {waited}");
+        let can_lead = |server| after.up.contains(&server) && after.complete.contains(&server);
         return match view?.servers().any(|server| server == silent) {
-            false if changes && primary != was.view.as_ref().map(|view| view.primary) => {
+            false if changes_view && primary != before.view.as_ref().map(|view| view.primary) => {
                 Some(format!("{silence}: {me} makes {} the primary.", primary?))
             }
-            false if changes => Some(format!("{silence}: {me} tells {} to go on without {silent}.", primary?)),
-            true if !changes && !view?.servers().any(can_lead) => {
+            false if changes_view => Some(format!("{silence}: {me} tells {} to go on without {silent}.", primary?)),
+            true if !changes_view && !view?.servers().any(can_lead) => {
                 Some(format!("{silence}, but nobody else has all data: no one may lead."))
             }
-            true if !changes => Some(format!("{silence}, but {me} does not watch backups here.")),
+            true if !changes_view => Some(format!("{silence}, but {me} does not watch backups here.")),
             _ => None,
         };
     }
     Some(match view {
-        Some(_) if changes && was.view.is_none() => {
+        Some(_) if changes_view && before.view.is_none() => {
             format!("{from} is the first server that says that it is up: {me} makes {from} the primary.")
         }
-        Some(View { primary, backups, .. }) if changes => match backups.contains(&from) {
+        Some(View { primary, backups, .. }) if changes_view => match backups.contains(&from) {
             true => format!("{from} is up: {me} makes {from} a backup of {primary}."),
             false => format!("{from} is up: {me} makes a new group, with {primary} as the primary."),
         },
@@ -127,7 +128,7 @@ fn tell_view_service(
 fn tell_client(
     step: &StepView<'_, PrimaryBackup>,
     from: ProcessId,
-    (was, is): (&Client, &Client),
+    (before, after): (&Client, &Client),
     view: Option<&View>,
 ) -> Option<String> {
     let me = step.me;
@@ -135,16 +136,16 @@ fn tell_client(
         (StepCause::Request(_), None) => {
             format!("{me} does not know who the primary is: {me} asks all servers.")
         }
-        (StepCause::Request(what), Some(View { primary, .. })) => {
-            format!("{me} wants to {}: {me} asks {primary}, the primary.", what.text())
+        (StepCause::Request(request), Some(View { primary, .. })) => {
+            format!("{me} wants to {}: {me} asks {primary}, the primary.", request.text())
         }
-        _ if step.ran_line("ask-again") && is.open.is_some() => {
+        _ if step.ran_line("ask-again") && after.open.is_some() => {
             format!("{from} says that {from} is the primary: {me} asks {from} again.")
         }
         _ if step.ran_line("ask-again") => {
             format!("{from} says that {from} is the primary: {me} will ask {from} from now on.")
         }
-        (StepCause::Message { message: Message::Reply(answer), .. }, _) => match was.open? {
+        (StepCause::Message { message: Message::Reply(answer), .. }, _) => match before.open? {
             Request::Write(value) => format!("{from} has answered: {me} knows that {value} is written."),
             Request::Read => format!("{from} has answered: {me} reads {}.", answer.value),
         },

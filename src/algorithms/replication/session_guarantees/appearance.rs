@@ -10,7 +10,7 @@ impl Appearance for SessionGuarantees {
     fn role(&self) -> Role {
         let (name, style) = match self {
             Self::Server(_) => ("server", RoleStyle::Coordinator),
-            Self::Client(client) if client.open_operation.is_some() => ("asking", RoleStyle::Candidate),
+            Self::Client(client) if client.pending_operation.is_some() => ("asking", RoleStyle::Candidate),
             Self::Client(_) => ("client", RoleStyle::Plain),
         };
         Role { name, style }
@@ -78,7 +78,7 @@ impl Variables for SessionGuarantees {
                 Variable::volatile("server", client.server.to_value()),
                 Variable::volatile("read", client.read.to_value()),
                 Variable::volatile("written", client.written.to_value()),
-                Variable::volatile("operation", client.open_operation.map(|operation| operation.label()).to_value()),
+                Variable::volatile("operation", client.pending_operation.map(|operation| operation.label()).to_value()),
             ],
         }
     }

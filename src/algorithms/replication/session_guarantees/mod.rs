@@ -51,7 +51,7 @@ pub struct Client {
     /// The session's read vector and write vector.
     read: Writes,
     written: Writes,
-    open_operation: Option<Operation>,
+    pending_operation: Option<Operation>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Label)]
@@ -112,7 +112,7 @@ pub enum Indication {
 
 #[derive(Clone, Copy, Debug, Options)]
 pub struct Options {
-    #[option(with = servers)]
+    #[option(with = server_count)]
     servers: u16,
     /// After how long a server tells the others what it has, in microseconds.
     #[option(ms)]
@@ -127,7 +127,7 @@ pub struct Options {
     no_monotonic_writes: bool,
 }
 
-fn servers(settings: &PlanSettings<'_>) -> u16 {
+fn server_count(settings: &PlanSettings<'_>) -> u16 {
     settings.number("servers") as u16
 }
 
@@ -148,13 +148,18 @@ impl Algorithm for SessionGuarantees {
 
     fn on_start(ctx: &mut Context<'_, Self>) -> Self {
         let (me, Options { servers, sync, .. }) = (ctx.me(), *ctx.options());
-        let none = Writes::new(servers);
+        let no_writes = Writes::new(servers);
         if me.0 < servers {
             ctx.set_timer(Timer::SyncDue, sync);
-            return SessionGuarantees::Server(Server { has: none, waiting: Vec::new() });
+            return SessionGuarantees::Server(Server { has: no_writes, waiting: Vec::new() });
         }
         let server = ProcessId((me.0 - servers) % servers);
-        SessionGuarantees::Client(Client { server, read: none.clone(), written: none, open_operation: None })
+        SessionGuarantees::Client(Client {
+            server,
+            read: no_writes.clone(),
+            written: no_writes,
+            pending_operation: None,
+        })
     }
 
     fn on_message(&mut self, from: ProcessId, message: Message, ctx: &mut Context<'_, Self>) {
@@ -187,15 +192,15 @@ impl Algorithm for SessionGuarantees {
 
     fn refusal(&self, _: &Request) -> Option<&'static str> {
         match self {
-            Self::Client(client) => client.open_operation.is_some().then_some("its last operation has not ended"),
+            Self::Client(client) => client.pending_operation.is_some().then_some("its last operation has not ended"),
             Self::Server(_) => Some(ONLY_CLIENTS),
         }
     }
 
     fn idle_variant(id: &str, settings: &PlanSettings<'_>) -> Option<&'static str> {
-        let is_alone = settings.processes() == servers(settings) + 1;
+        let has_one_client = settings.processes() == server_count(settings) + 1;
         let is_about_others = ["no-monotonic-reads", "no-writes-follow-reads"].contains(&id);
-        (is_alone && is_about_others).then_some("the only client reads nothing but its own writes")
+        (has_one_client && is_about_others).then_some("the only client reads nothing but its own writes")
     }
 
     fn properties() -> &'static [Property<Self>] {
@@ -214,12 +219,12 @@ impl Client {
         match request {
             Request::Read => {
                 ctx.step("read");
-                self.open_operation = Some(Operation::Read);
+                self.pending_operation = Some(Operation::Read);
                 ctx.send(self.server, Message::Read { needs: self.needs(Operation::Read, ctx.options()) });
             }
             Request::Write => {
                 ctx.step("write");
-                self.open_operation = Some(Operation::Write);
+                self.pending_operation = Some(Operation::Write);
                 ctx.send(self.server, Message::Write { needs: self.needs(Operation::Write, ctx.options()) });
             }
             Request::Move => {
@@ -245,17 +250,17 @@ impl Client {
         needs
     }
 
-    fn upon_value(&mut self, has: &Writes, ctx: &mut Context<'_, SessionGuarantees>) {
+    fn upon_value(&mut self, server_writes: &Writes, ctx: &mut Context<'_, SessionGuarantees>) {
         ctx.step("value");
-        self.read.merge(has);
-        self.open_operation = None;
+        self.read.merge(server_writes);
+        self.pending_operation = None;
         ctx.indicate(Indication::Read);
     }
 
     fn upon_done(&mut self, from: ProcessId, number: u32, ctx: &mut Context<'_, SessionGuarantees>) {
         ctx.step("done");
         self.written.merge(&writes_up_to(from, number, ctx.options().servers));
-        self.open_operation = None;
+        self.pending_operation = None;
         ctx.indicate(Indication::Written);
     }
 }
@@ -266,8 +271,8 @@ fn covers(has: &Writes, needs: &Writes) -> bool {
 }
 
 /// The write with this number at this server, and those before it there.
-fn writes_up_to(server: ProcessId, number: u32, servers: u16) -> Writes {
-    VectorClock(ProcessId::all(servers).map(|other| if other == server { number } else { 0 }).collect())
+fn writes_up_to(server: ProcessId, number: u32, server_count: u16) -> Writes {
+    VectorClock(ProcessId::all(server_count).map(|other| if other == server { number } else { 0 }).collect())
 }
 
 impl Server {
@@ -298,9 +303,9 @@ impl Server {
         ctx.send(client, message);
     }
 
-    fn upon_sync(&mut self, has: &Writes, ctx: &mut Context<'_, SessionGuarantees>) {
+    fn upon_sync(&mut self, their_writes: &Writes, ctx: &mut Context<'_, SessionGuarantees>) {
         ctx.step("merge");
-        self.has.merge(has);
+        self.has.merge(their_writes);
         for WaitingOperation { client, operation, needs } in std::mem::take(&mut self.waiting) {
             self.upon_operation(client, operation, needs, ctx);
         }

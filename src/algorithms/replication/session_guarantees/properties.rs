@@ -23,20 +23,20 @@ enum Guarantee {
 impl Ghost {
     pub(super) fn observe(&mut self, server: ProcessId, indication: &Indication) {
         let Indication::Served { client, operation, has } = indication else { return };
-        let (of_written, of_read) = match operation {
+        let (own_writes_guarantee, own_reads_guarantee) = match operation {
             Operation::Read => (Guarantee::ReadYourWrites, Guarantee::MonotonicReads),
             Operation::Write => (Guarantee::MonotonicWrites, Guarantee::WritesFollowReads),
         };
-        for (session, guarantee) in [(&self.written, of_written), (&self.read, of_read)] {
+        for (session, guarantee) in [(&self.written, own_writes_guarantee), (&self.read, own_reads_guarantee)] {
             if session.get(client).is_some_and(|known| !super::covers(has, known)) {
                 self.violations.get_or_insert_with(guarantee, || (*client, server));
             }
         }
-        let none = || Writes::new(has.0.len() as u16);
+        let no_writes = || Writes::new(has.0.len() as u16);
         match operation {
-            Operation::Read => self.read.get_or_insert_with(*client, none).merge(has),
+            Operation::Read => self.read.get_or_insert_with(*client, no_writes).merge(has),
             Operation::Write => {
-                let written = self.written.get_or_insert_with(*client, none);
+                let written = self.written.get_or_insert_with(*client, no_writes);
                 written.merge(&super::writes_up_to(server, has.of(server), has.0.len() as u16));
             }
         }
@@ -93,7 +93,7 @@ fn violation_of(view: &Global<'_>, guarantee: Guarantee) -> Option<Violation> {
 }
 
 fn every_operation_ends(view: &Global<'_>) -> LivenessProgress {
-    let is_waiting = |process: &SessionGuarantees| matches!(process, SessionGuarantees::Client(client) if client.open_operation.is_some());
+    let is_waiting = |process: &SessionGuarantees| matches!(process, SessionGuarantees::Client(client) if client.pending_operation.is_some());
     let Some((id, _)) = view.live().find(|(_, process)| is_waiting(process)) else { return LivenessProgress::Reached };
     match ProcessId::all(view.options().servers).find(|server| !view.is_up(*server)) {
         Some(server) => LivenessProgress::Blocked(format!("{id} waits for an answer, and {server} is crashed")),

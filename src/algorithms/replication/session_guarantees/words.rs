@@ -7,18 +7,23 @@ use crate::algorithms::words::names;
 pub fn tell(step: &StepView<'_, SessionGuarantees>) -> Option<String> {
     let from = step.sender().unwrap_or(step.me);
     match (step.after, step.before?) {
-        (SessionGuarantees::Server(is), SessionGuarantees::Server(was)) => tell_server(step, from, was, is),
-        (SessionGuarantees::Client(is), SessionGuarantees::Client(was)) => tell_client(step, from, was, is),
+        (SessionGuarantees::Server(after), SessionGuarantees::Server(before)) => tell_server(step, from, before, after),
+        (SessionGuarantees::Client(after), SessionGuarantees::Client(before)) => tell_client(step, from, before, after),
         _ => None,
     }
 }
 
-fn tell_server(step: &StepView<'_, SessionGuarantees>, from: ProcessId, was: &Server, is: &Server) -> Option<String> {
+fn tell_server(
+    step: &StepView<'_, SessionGuarantees>,
+    from: ProcessId,
+    before: &Server,
+    after: &Server,
+) -> Option<String> {
     let me = step.me;
     let served: Vec<ProcessId> = step.sent().map(|(to, _)| to).collect();
     Some(match &step.cause {
         StepCause::Timer { .. } => format!("It is time to compare: {me} tells the other servers which writes it has."),
-        StepCause::Message { message: Message::Sync { has }, .. } if covers(&was.has, has) => {
+        StepCause::Message { message: Message::Sync { has }, .. } if covers(&before.has, has) => {
             format!("{me} has all that {from} has already.")
         }
         StepCause::Message { message: Message::Sync { .. }, .. } if !served.is_empty() => {
@@ -32,7 +37,7 @@ fn tell_server(step: &StepView<'_, SessionGuarantees>, from: ProcessId, was: &Se
             format!("{from} knows of writes that {me} does not have yet: {from}’s write must wait for them.")
         }
         StepCause::Message { message: Message::Read { .. }, .. } => {
-            let count = is.has.total();
+            let count = after.has.total();
             let writes = if count == 1 { "1 write".to_owned() } else { format!("{count} writes") };
             format!("{me} has all that {from} asks for, and sends what it has: {writes}.")
         }
@@ -44,9 +49,14 @@ fn tell_server(step: &StepView<'_, SessionGuarantees>, from: ProcessId, was: &Se
     })
 }
 
-fn tell_client(step: &StepView<'_, SessionGuarantees>, from: ProcessId, was: &Client, is: &Client) -> Option<String> {
-    let (me, server) = (step.me, is.server);
-    let found = |has: &Writes| match covers(has, &was.known_writes()) {
+fn tell_client(
+    step: &StepView<'_, SessionGuarantees>,
+    from: ProcessId,
+    before: &Client,
+    after: &Client,
+) -> Option<String> {
+    let (me, server) = (step.me, after.server);
+    let tell_read = |has: &Writes| match covers(has, &before.known_writes()) {
         true => format!("{me} has read at {from}, and finds all that it knew of."),
         false => format!("{me} does not find all that it knew of at {from}."),
     };
@@ -61,9 +71,9 @@ fn tell_client(step: &StepView<'_, SessionGuarantees>, from: ProcessId, was: &Cl
             format!("{me} wants to write at {server}, and says which writes it knows of.")
         }
         StepCause::Request(Request::Move) => {
-            format!("{me} goes from {} to {server}, and takes along what it knows.", was.server)
+            format!("{me} goes from {} to {server}, and takes along what it knows.", before.server)
         }
-        StepCause::Message { message: Message::Value { has }, .. } => found(has),
+        StepCause::Message { message: Message::Value { has }, .. } => tell_read(has),
         StepCause::Message { message: Message::Done { .. }, .. } => {
             format!("{from} has {me}’s write, and {me} remembers that.")
         }

@@ -25,21 +25,26 @@ impl Appearance for ChandyLamport {
         self.latest_snapshot().map(|(number, _)| Badge { letter: 'S', number })
     }
 
-    fn holdings(&self, own: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
+    fn holdings(&self, env: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
         let part = self
             .latest_snapshot()
             .map(|(_, part)| HeldCell { settled: part.open.is_empty(), ..HeldCell::new("snapshot", part.recorded) });
         let cells = [HeldCell::new("now", self.balance)].into_iter().chain(part);
-        Some(Holdings::cells(cells).with_count(HeldCount::from_summary(&self.summary(own.process_count))))
+        Some(Holdings::cells(cells).with_count(HeldCount::from_summary(&self.summary(env.process_count))))
     }
 
     fn summary(&self, _: u16) -> ProcessSummary {
         let mut summary = ProcessSummary::default();
         summary.notes.push(("balance", self.balance.into()));
         if let Some((number, part)) = self.latest_snapshot() {
-            let of = self.incoming.len() as u16;
-            let have = of.saturating_sub(part.open.len() as u16);
-            summary.pips.push(QuorumProgress { label: "markers".to_owned(), have, of, enough: of });
+            let channel_count = self.incoming.len() as u16;
+            let marker_count = channel_count.saturating_sub(part.open.len() as u16);
+            summary.pips.push(QuorumProgress {
+                label: "markers".to_owned(),
+                have: marker_count,
+                of: channel_count,
+                enough: channel_count,
+            });
             summary.recorded = true;
             summary.notes.push(("recorded", part.recorded.into()));
             let cell = |text| LogCell { text, tint: number, settled: part.open.is_empty() };

@@ -55,7 +55,7 @@ pub struct Options {
     /// What a process has at first.
     money: u32,
     /// Number of processes that have money at first, from A on.
-    #[option(with = holders)]
+    #[option(with = holder_count)]
     holders: u16,
     /// How many times each process pays by itself.
     payments: u32,
@@ -85,15 +85,15 @@ impl Algorithm for ChandyLamport {
 
     fn on_start(ctx: &mut Context<'_, Self>) -> Self {
         let Options { money, holders, payments, ring, .. } = *ctx.options();
-        let (me, count) = (ctx.me().0, ctx.count());
-        let process_ahead = |steps: u16| ProcessId((me + steps) % count);
-        let furthest = if ring { 1 } else { count - 1 };
+        let (me, process_count) = (ctx.me().0, ctx.count());
+        let process_ahead = |steps: u16| ProcessId((me + steps) % process_count);
+        let channel_count = if ring { 1 } else { process_count - 1 };
         let mut process = ChandyLamport {
             balance: if me < holders { money } else { 0 },
             paid: 0,
             planned: payments,
-            incoming: (1..=furthest).map(|steps| process_ahead(count - steps)).collect(),
-            outgoing: (1..=furthest).map(process_ahead).collect(),
+            incoming: (1..=channel_count).map(|steps| process_ahead(process_count - steps)).collect(),
+            outgoing: (1..=channel_count).map(process_ahead).collect(),
             snapshots: Map::new(),
         };
         process.schedule_payment(ctx);
@@ -202,8 +202,8 @@ impl ChandyLamport {
 
     fn upon_payment(&mut self, from: ProcessId, number: u32, amount: u32, ctx: &mut Context<'_, Self>) {
         ctx.step("receive");
-        let open = |part: &Snapshot| part.open.contains(&from) && !ctx.options().no_channel_recording;
-        let recording = self.snapshots.iter_mut().map(|(_, part)| part).filter(|part| open(part));
+        let is_recording = |part: &Snapshot| part.open.contains(&from) && !ctx.options().no_channel_recording;
+        let recording = self.snapshots.iter_mut().map(|(_, part)| part).filter(|part| is_recording(part));
         let in_transit =
             recording.map(|part| part.channels.get_or_insert_with(from, Vec::new).push(amount)).count() > 0;
         if in_transit {
@@ -236,7 +236,7 @@ impl ChandyLamport {
 }
 
 /// Number of processes that have money at first.
-fn holders(settings: &PlanSettings<'_>) -> u16 {
+fn holder_count(settings: &PlanSettings<'_>) -> u16 {
     match settings.number("holders") {
         0 => settings.processes(),
         holders => settings.processes().min(holders as u16),

@@ -14,7 +14,7 @@ pub struct Ghost {
     completed_parts: Map<u32, (u16, u64)>,
     last_completed: Option<u32>,
     /// The first payment that was received before the cut and paid after it: snapshot, payer, receiver.
-    orphan: Option<(u32, ProcessId, ProcessId)>,
+    orphan_payment: Option<(u32, ProcessId, ProcessId)>,
     /// The first channel that was recorded wrongly: snapshot, sender, receiver.
     wrong_channel: Option<(u32, ProcessId, ProcessId)>,
 }
@@ -34,12 +34,12 @@ impl Ghost {
 
     /// Compares a payment with every cut that its payer or its receiver has made.
     fn record_receipt(&mut self, to: ProcessId, from: ProcessId, number: u32, amount: u32) {
-        let last = self.paid_at_cut.keys().next_back().map_or(0, |&(snapshot, _)| snapshot);
-        for snapshot in 1..=last {
+        let last_snapshot = self.paid_at_cut.keys().next_back().map_or(0, |&(snapshot, _)| snapshot);
+        for snapshot in 1..=last_snapshot {
             let paid_after = self.paid_at_cut.get(&(snapshot, from)).is_some_and(|&paid| number > paid);
             let received_after = self.paid_at_cut.contains_key(&(snapshot, to));
             match (paid_after, received_after) {
-                (true, false) => self.orphan = self.orphan.or(Some((snapshot, from, to))),
+                (true, false) => self.orphan_payment = self.orphan_payment.or(Some((snapshot, from, to))),
                 (false, true) => {
                     let channel = (snapshot, to, from);
                     self.in_transit.get_or_insert_with(channel, Vec::new).push(amount);
@@ -50,8 +50,8 @@ impl Ghost {
     }
 
     fn record_completion(&mut self, to: ProcessId, snapshot: u32, recorded: u32, channels: &Map<ProcessId, Vec<u32>>) {
-        let (parts, money) = self.completed_parts.get_or_insert_with(snapshot, || (0, 0));
-        *parts += 1;
+        let (part_count, money) = self.completed_parts.get_or_insert_with(snapshot, || (0, 0));
+        *part_count += 1;
         *money += channels.values().flatten().fold(u64::from(recorded), |sum, &amount| sum + u64::from(amount));
         self.last_completed = Some(snapshot);
         let incoming_channels = (snapshot, to, ProcessId(0))..=(snapshot, to, ProcessId(u16::MAX));
@@ -96,7 +96,7 @@ pub fn all() -> &'static [Property<ChandyLamport>] {
 type Global<'a> = GlobalState<'a, ChandyLamport>;
 
 fn consistent_cut(view: &Global<'_>) -> Option<Violation> {
-    let (snapshot, from, to) = view.ghost().orphan?;
+    let (snapshot, from, to) = view.ghost().orphan_payment?;
     let sentence = format!(
         "{to} received a payment before it recorded for snapshot {snapshot}, and {from} made that payment after it had"
     );
@@ -114,12 +114,12 @@ fn channel_states(view: &Global<'_>) -> Option<Violation> {
 
 fn money_is_conserved(view: &Global<'_>) -> Option<Violation> {
     let snapshot = view.ghost().last_completed?;
-    let &(parts, money) = view.ghost().completed_parts.get(&snapshot)?;
-    let whole = u64::from(view.options().money) * u64::from(view.options().holders);
-    (parts == view.count() && money != whole).then(|| Violation {
+    let &(part_count, money) = view.ghost().completed_parts.get(&snapshot)?;
+    let total_money = u64::from(view.options().money) * u64::from(view.options().holders);
+    (part_count == view.count() && money != total_money).then(|| Violation {
         process: None,
         variable: "recorded",
-        sentence: format!("there is {money} in snapshot {snapshot}, and {whole} in the whole system"),
+        sentence: format!("there is {money} in snapshot {snapshot}, and {total_money} in the whole system"),
     })
 }
 
@@ -127,19 +127,19 @@ fn every_snapshot_completes(view: &Global<'_>) -> LivenessProgress {
     let latest =
         view.live().filter_map(|(_, process)| process.latest_snapshot()).map(|(number, _)| number).fold(0, u32::max);
     let part = |process: &ChandyLamport, number| process.snapshots.get(&number).cloned();
-    let lacks = |process: &ChandyLamport| {
+    let incomplete_reason = |process: &ChandyLamport| {
         (1..=latest).find_map(|number| match part(process, number) {
             Some(Snapshot { open, .. }) if open.is_empty() => None,
             Some(Snapshot { open, .. }) => Some(format!("waits for the markers of {}", Value::processes(&open))),
             None => Some(format!("has not heard of snapshot {number}")),
         })
     };
-    let Some((id, why)) = view.live().find_map(|(id, process)| Some((id, lacks(process)?))) else {
+    let Some((id, reason)) = view.live().find_map(|(id, process)| Some((id, incomplete_reason(process)?))) else {
         return LivenessProgress::Reached;
     };
     match ProcessId::all(view.count()).find(|&process| !view.is_up(process)) {
-        Some(crashed) => LivenessProgress::Blocked(format!("{id} {why}, and {crashed} is crashed")),
-        None => LivenessProgress::NotYet(format!("{id} {why}")),
+        Some(crashed) => LivenessProgress::Blocked(format!("{id} {reason}, and {crashed} is crashed")),
+        None => LivenessProgress::NotYet(format!("{id} {reason}")),
     }
 }
 

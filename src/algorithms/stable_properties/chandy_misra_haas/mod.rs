@@ -222,8 +222,8 @@ impl ChandyMisraHaas {
             return ctx.ignore("the sender does not wait for it any more");
         }
         let newest = self.seen.get(&initiator).copied();
-        let known = newest.is_some_and(|newest| newest >= number || flag_only);
-        if known && !pass_on_again {
+        let is_duplicate = newest.is_some_and(|newest| newest >= number || flag_only);
+        if is_duplicate && !pass_on_again {
             return ctx.ignore("it has passed that probe on already");
         }
         if newest == Some(number) {

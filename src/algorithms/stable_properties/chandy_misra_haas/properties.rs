@@ -48,19 +48,19 @@ type Global<'a> = GlobalState<'a, ChandyMisraHaas>;
 
 /// Whether the process waits for itself, through others. A wait lasts from the arrival of the request until the grant is sent.
 fn is_deadlocked(view: &Global<'_>, id: ProcessId) -> bool {
-    let waits = |from: ProcessId| {
+    let waited_for_by = |from: ProcessId| {
         let process = view.process(from);
         let all = process.into_iter().flat_map(|process| process.waits_for.iter().copied());
         all.filter(move |&to| view.process(to).is_some_and(|other| other.owes.contains(&from)))
     };
-    let mut found: Vec<ProcessId> = waits(id).collect();
-    let mut next = 0;
-    while let Some(&process) = found.get(next) {
-        let newly_found: Vec<ProcessId> = waits(process).filter(|other| !found.contains(other)).collect();
-        found.extend(newly_found);
-        next += 1;
+    let mut reachable: Vec<ProcessId> = waited_for_by(id).collect();
+    let mut next_index = 0;
+    while let Some(&process) = reachable.get(next_index) {
+        let newly_found: Vec<ProcessId> = waited_for_by(process).filter(|other| !reachable.contains(other)).collect();
+        reachable.extend(newly_found);
+        next_index += 1;
     }
-    found.contains(&id)
+    reachable.contains(&id)
 }
 
 fn no_false_alarm(view: &Global<'_>) -> Option<Violation> {

@@ -10,7 +10,7 @@ pub enum Request {
     Probe,
 }
 
-const fn offer(name: &'static str) -> RequestKind {
+const fn request_kind(name: &'static str) -> RequestKind {
     RequestKind { name, argument: None }
 }
 
@@ -18,17 +18,17 @@ const fn offer(name: &'static str) -> RequestKind {
 /// request by its index, so the order must not change.
 impl sim::Request for Request {
     const OFFERS: &'static [RequestKind] = &[
-        offer("wait for A"),
-        offer("wait for B"),
-        offer("wait for C"),
-        offer("wait for D"),
-        offer("wait for E"),
-        offer("wait for F"),
-        offer("send a probe"),
-        offer("wait for G"),
-        offer("wait for H"),
-        offer("wait for I"),
-        offer("wait for J"),
+        request_kind("wait for A"),
+        request_kind("wait for B"),
+        request_kind("wait for C"),
+        request_kind("wait for D"),
+        request_kind("wait for E"),
+        request_kind("wait for F"),
+        request_kind("send a probe"),
+        request_kind("wait for G"),
+        request_kind("wait for H"),
+        request_kind("wait for I"),
+        request_kind("wait for J"),
     ];
 
     fn from_offer(offer: u8, _: u32) -> Option<Self> {

@@ -6,17 +6,17 @@ use crate::algorithms::words::{names, timer_duration};
 /// Sentence that describes a step; `None` where the generic description is enough.
 pub fn tell(step: &StepView<'_, ChandyMisraHaas>) -> Option<String> {
     let (me, after) = (step.me, step.after);
-    let waits = names(&after.waits_for);
+    let awaited = names(&after.waits_for);
     Some(match &step.cause {
-        StepCause::Request(Request::Need(whom)) if step.ran_line("wait") => {
-            format!("{me} needs something that {whom} has: {me} asks {whom}, and waits.")
+        StepCause::Request(Request::Need(holder)) if step.ran_line("wait") => {
+            format!("{me} needs something that {holder} has: {me} asks {holder}, and waits.")
         }
         StepCause::Request(Request::Probe) if step.ran_line("probe") => {
-            format!("{me} wants to know whether it is in a circle: {me} sends {waits} a probe.")
+            format!("{me} wants to know whether it is in a circle: {me} sends {awaited} a probe.")
         }
         StepCause::Timer { .. } if step.ran_line("probe") => {
-            let time = timer_duration(step);
-            format!("{me} has waited for {time}: {me} sends {waits} a probe, to see whether it comes back.")
+            let waited = timer_duration(step);
+            format!("{me} has waited for {waited}: {me} sends {awaited} a probe, to see whether it comes back.")
         }
         StepCause::Timer { timer: Timer::GrantDue, .. } => {
             let owes = &step.before?.owes;
@@ -31,11 +31,11 @@ pub fn tell(step: &StepView<'_, ChandyMisraHaas>) -> Option<String> {
             true => {
                 format!("{from} asks {me} for what {me} still needs: {from} must wait until {me} has done its work.")
             }
-            false => format!("{from} asks {me}, but {me} itself waits for {waits}: {from} gets nothing for now."),
+            false => format!("{from} asks {me}, but {me} itself waits for {awaited}: {from} gets nothing for now."),
         },
         StepCause::Message { from, message: Message::Grant } => match after.waits_for.is_empty() {
             true => format!("{from} gives {me} what {me} has waited for: {me} can go on."),
-            false => format!("{from} gives {me} what it has, but {me} still waits for {waits}."),
+            false => format!("{from} gives {me} what it has, but {me} still waits for {awaited}."),
         },
         StepCause::Message { from, message: Message::Probe { initiator: i, number } } => {
             let seen = step.before?.seen.get(i).copied();
@@ -54,9 +54,9 @@ pub fn tell(step: &StepView<'_, ChandyMisraHaas>) -> Option<String> {
                     format!("{me}’s probe has come back, so the circle is closed: {me} knows that it is in a deadlock.")
                 }
                 None if seen == Some(*number) => {
-                    format!("{i}’s probe reaches {me} again, and nobody stops it here: {me} passes it on to {waits}.")
+                    format!("{i}’s probe reaches {me} again, and nobody stops it here: {me} passes it on to {awaited}.")
                 }
-                None => format!("{me} waits too, for {waits}: {me} passes {i}’s probe on to {waits}."),
+                None => format!("{me} waits too, for {awaited}: {me} passes {i}’s probe on to {awaited}."),
             }
         }
         _ => return None,

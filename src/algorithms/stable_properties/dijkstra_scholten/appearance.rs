@@ -29,11 +29,11 @@ impl Appearance for DijkstraScholten {
         let link = |(child, state): (ProcessId, &Self)| {
             Some(TreeLink { ends: (child, state.parent?), kind: TreeLinkKind::Parent })
         };
-        let waits = engaged().filter(|(_, state)| state.deficit > 0);
+        let with_deficit = engaged().filter(|(_, state)| state.deficit > 0);
         Some(Shape::Tree(TreeShape {
             roots: engaged().filter(|(_, state)| state.parent.is_none()).map(|(root, _)| root).collect(),
             links: engaged().filter_map(link).collect(),
-            labels: waits.map(|(process, state)| (process, format!("waits for {}", state.deficit))).collect(),
+            labels: with_deficit.map(|(process, state)| (process, format!("waits for {}", state.deficit))).collect(),
             unlinked_label: "not in the tree",
         }))
     }

@@ -32,9 +32,9 @@ pub struct DijkstraScholten {
     announced: bool,
     /// For observers: how many messages of the computation it has sent and received.
     #[variable(skip)]
-    sent: Unhashed<u32>,
+    sent_count: Unhashed<u32>,
     #[variable(skip)]
-    received: Unhashed<u32>,
+    received_count: Unhashed<u32>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Message)]
@@ -118,7 +118,7 @@ impl Algorithm for DijkstraScholten {
     }
 
     fn on_request(&mut self, request: Request, ctx: &mut Ctx<'_>) {
-        let Request::Begin(tasks) = request;
+        let Request::Begin(task_count) = request;
         if ctx.me() != ROOT {
             return ctx.ignore("only A begins a computation");
         }
@@ -128,7 +128,7 @@ impl Algorithm for DijkstraScholten {
         ctx.step("begin");
         ctx.indicate(Indication::Begun);
         (self.engaged, self.announced) = (true, false);
-        self.enqueue_task(tasks, ctx);
+        self.enqueue_task(task_count, ctx);
     }
 
     fn properties() -> &'static [Property<Self>] {
@@ -145,7 +145,7 @@ impl DijkstraScholten {
     }
 
     fn upon_task(&mut self, from: ProcessId, size: u32, ctx: &mut Ctx<'_>) {
-        self.received.0 += 1;
+        self.received_count.0 += 1;
         if self.engaged || ctx.options().signal_at_once {
             ctx.step("signal");
             ctx.send(from, Message::Signal);
@@ -164,13 +164,13 @@ impl DijkstraScholten {
             return ctx.ignore("it has no task");
         }
         ctx.step("work");
-        let rest = self.tasks.remove(0) - 1;
-        let parts = ctx.options().spread.min(rest).min(u32::from(ctx.count()) - 1);
-        for part in 0..parts {
+        let remaining_size = self.tasks.remove(0) - 1;
+        let part_count = ctx.options().spread.min(remaining_size).min(u32::from(ctx.count()) - 1);
+        for part in 0..part_count {
             let to = ProcessId((ctx.me().0 + 1 + part as u16) % ctx.count());
             self.deficit += 1;
-            self.sent.0 += 1;
-            ctx.send(to, Message::Task(rest / parts + u32::from(part < rest % parts)));
+            self.sent_count.0 += 1;
+            ctx.send(to, Message::Task(remaining_size / part_count + u32::from(part < remaining_size % part_count)));
         }
         if !self.tasks.is_empty() {
             ctx.set_timer(Timer::WorkDue, ctx.options().work);

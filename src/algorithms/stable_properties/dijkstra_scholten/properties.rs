@@ -32,9 +32,9 @@ fn no_false_termination(view: &Global<'_>) -> Option<Violation> {
         let sentence = format!("{ROOT} has announced the end, and {id} works");
         return Some(Violation { process: Some(id), variable: "tasks", sentence });
     }
-    let (sent, received) = view
-        .live()
-        .fold((0, 0), |(sent, received), (_, process)| (sent + process.sent.0, received + process.received.0));
+    let (sent, received) = view.live().fold((0, 0), |(sent, received), (_, process)| {
+        (sent + process.sent_count.0, received + process.received_count.0)
+    });
     let all_up = view.live().count() == usize::from(view.count());
     (all_up && sent > received).then(|| {
         let sentence = format!("{ROOT} has announced the end, and a TASK is on its way");

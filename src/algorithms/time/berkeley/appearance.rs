@@ -22,22 +22,22 @@ impl Appearance for Berkeley {
         super::words::tell(step)
     }
 
-    fn holdings(&self, own: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
-        let polls = self.is_master && self.polled_at.is_some();
-        let all = (own.process_count, own.process_count);
-        let read = polls.then(|| HeldCount::new("clocks read", self.estimates.keys(), all));
-        Some(Holdings::result("", own.clock).with_count(read))
+    fn holdings(&self, env: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
+        let is_polling = self.is_master && self.polled_at.is_some();
+        let needed_and_total = (env.process_count, env.process_count);
+        let clocks_read = is_polling.then(|| HeldCount::new("clocks read", self.estimates.keys(), needed_and_total));
+        Some(Holdings::result("", env.clock).with_count(clocks_read))
     }
 
-    fn summary(&self, processes: u16) -> ProcessSummary {
+    fn summary(&self, process_count: u16) -> ProcessSummary {
         let mut summary = ProcessSummary::default();
         if self.is_master && self.polled_at.is_some() {
             let have = self.estimates.len() as u16;
             summary.pips.push(QuorumProgress {
                 label: "clocks read".to_owned(),
                 have,
-                of: processes,
-                enough: processes,
+                of: process_count,
+                enough: process_count,
             });
         } else if self.is_master && !self.agreeing.is_empty() {
             summary.notes.push(("mean of", Value::processes(&self.agreeing)));

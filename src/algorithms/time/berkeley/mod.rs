@@ -219,8 +219,8 @@ impl Berkeley {
         ctx.step("estimate");
         let Options { min_delay, no_rtt, .. } = *ctx.options();
         let one_way_delay = ctx.now().since(polled_at) / 2;
-        let now_there = if no_rtt { clock } else { clock.after(one_way_delay) };
-        let ahead = now_there.0.cast_signed() - ctx.now().0.cast_signed();
+        let remote_now = if no_rtt { clock } else { clock.after(one_way_delay) };
+        let ahead = remote_now.0.cast_signed() - ctx.now().0.cast_signed();
         self.estimates.insert(from, Estimate { ahead, err: one_way_delay.saturating_sub(min_delay) });
         if self.estimates.len() == usize::from(ctx.count()) {
             self.finish_round(ctx);
@@ -234,7 +234,7 @@ impl Berkeley {
         ctx.cancel_timer(Timer::AnswersLate);
         let Options { tolerance, mean_of_all, send_absolute, .. } = *ctx.options();
         let tolerance = if mean_of_all { u64::MAX } else { tolerance };
-        self.agreeing = largest_agreeing(&self.estimates, tolerance);
+        self.agreeing = largest_agreeing_set(&self.estimates, tolerance);
         let sum: i64 = self.agreeing.iter().filter_map(|process| Some(self.estimates.get(process)?.ahead)).sum();
         let mean = sum / self.agreeing.len() as i64;
         for (&process, estimate) in &self.estimates {
@@ -248,19 +248,19 @@ impl Berkeley {
         self.adjust(mean, ctx);
     }
 
-    fn upon_adjust(&mut self, round: u32, by: i64, ctx: &mut Context<'_, Self>) {
+    fn upon_adjust(&mut self, round: u32, delta_micros: i64, ctx: &mut Context<'_, Self>) {
         if round != self.round {
             return ctx.ignore("it belongs to an earlier round");
         }
         ctx.step("obey");
-        self.adjust(by, ctx);
+        self.adjust(delta_micros, ctx);
     }
 
-    fn adjust(&mut self, by: i64, ctx: &mut Context<'_, Self>) {
-        let clock_after = Time(ctx.now().0.saturating_add_signed(by));
-        self.last_adjustment = Some(Adjustment { round: self.round, by, clock_after });
-        ctx.adjust_clock(by);
-        ctx.indicate(Indication::Adjusted(by));
+    fn adjust(&mut self, delta_micros: i64, ctx: &mut Context<'_, Self>) {
+        let clock_after = Time(ctx.now().0.saturating_add_signed(delta_micros));
+        self.last_adjustment = Some(Adjustment { round: self.round, by: delta_micros, clock_after });
+        ctx.adjust_clock(delta_micros);
+        ctx.indicate(Indication::Adjusted(delta_micros));
     }
 
     pub fn adjusted(&self) -> Option<Adjustment> {
@@ -274,7 +274,7 @@ impl Berkeley {
 
 /// The largest set of clocks of which no two differ by more than `tolerance`; of several the one that is furthest
 /// behind. Such a set is all clocks from some clock on, up to `tolerance` ahead of it.
-fn largest_agreeing(estimates: &Map<ProcessId, Estimate>, tolerance: u64) -> Set<ProcessId> {
+fn largest_agreeing_set(estimates: &Map<ProcessId, Estimate>, tolerance: u64) -> Set<ProcessId> {
     let mut largest = Set::new();
     let mut best_lowest = i64::MAX;
     for lowest in estimates.values().map(|estimate| estimate.ahead) {

@@ -1,6 +1,6 @@
 //! What the Berkeley algorithm promises.
 
-use super::{Berkeley, Estimate, MASTER, Options, largest_agreeing, signed_duration};
+use super::{Berkeley, Estimate, MASTER, Options, largest_agreeing_set, signed_duration};
 use crate::sim::prelude::*;
 
 /// Half of a round trip and the mean are cut off to whole microseconds, and so are the readings of two clocks.
@@ -34,31 +34,31 @@ type Global<'a> = GlobalState<'a, Berkeley>;
 /// The master, if its round is over and all clocks that it estimated have been adjusted.
 fn master_after_round<'a>(view: &Global<'a>) -> Option<&'a Berkeley> {
     let master = view.process(MASTER)?;
-    let done = |process: &ProcessId| {
+    let is_adjusted = |process: &ProcessId| {
         let adjusted = view.process(*process).and_then(|client| client.last_adjustment);
         adjusted.is_some_and(|adjusted| adjusted.round == master.round)
     };
-    let over = master.polled_at.is_none() && master.round > 0;
-    (over && master.estimates.keys().all(done)).then_some(master)
+    let is_round_over = master.polled_at.is_none() && master.round > 0;
+    (is_round_over && master.estimates.keys().all(is_adjusted)).then_some(master)
 }
 
 /// Judged in the step in which the last of them was adjusted, before the clocks have drifted apart again.
 fn precision(view: &Global<'_>) -> Option<Violation> {
     let (id, touched) = view.touched()?;
-    let just_now = touched.last_adjustment.is_some_and(|adjusted| adjusted.clock_after == view.clock(id));
-    let master = master_after_round(view).filter(|_| just_now)?;
-    let ahead = |process: ProcessId| view.clock(process).0.cast_signed() - view.now().0.cast_signed();
+    let was_just_adjusted = touched.last_adjustment.is_some_and(|adjusted| adjusted.clock_after == view.clock(id));
+    let master = master_after_round(view).filter(|_| was_just_adjusted)?;
+    let clock_offset = |process: ProcessId| view.clock(process).0.cast_signed() - view.now().0.cast_signed();
     // A round trip takes at most the master's patience, and so does an ADJUST; two clocks drift apart by 2ρ.
     let Options { drift, patience, .. } = view.options();
     let slack = ROUNDING_MICROS + 2 * drift * 2 * patience / 1_000_000;
     for (one, first) in &master.estimates {
         for (other, second) in &master.estimates {
-            let apart = ahead(*one).abs_diff(ahead(*other));
+            let skew = clock_offset(*one).abs_diff(clock_offset(*other));
             let Estimate { err, .. } = second;
-            if apart > first.err + err + slack {
+            if skew > first.err + err + slack {
                 let sentence = format!(
                     "{one} and {other} differ by {} after the round, and were read to ± {} and ± {} µs",
-                    signed_duration(apart.cast_signed()),
+                    signed_duration(skew.cast_signed()),
                     first.err,
                     err
                 );
@@ -72,11 +72,12 @@ fn precision(view: &Global<'_>) -> Option<Violation> {
 fn outliers_do_not_count(view: &Global<'_>) -> Option<Violation> {
     let master = master_after_round(view)?;
     let tolerance = view.options().tolerance;
-    let agreeing = largest_agreeing(&master.estimates, tolerance);
-    let changed = |process: &ProcessId| view.process(*process).and_then(|process| Some(process.last_adjustment?.by));
+    let agreeing = largest_agreeing_set(&master.estimates, tolerance);
+    let adjustment_of =
+        |process: &ProcessId| view.process(*process).and_then(|process| Some(process.last_adjustment?.by));
     let (process, by) = agreeing
         .iter()
-        .filter_map(|process| Some((*process, changed(process)?)))
+        .filter_map(|process| Some((*process, adjustment_of(process)?)))
         .find(|(_, by)| by.unsigned_abs() > tolerance + ROUNDING_MICROS)?;
     let sentence = format!("{process} agrees with most, and was changed by {}", signed_duration(by));
     Some(Violation { process: Some(process), variable: "adjusted", sentence })

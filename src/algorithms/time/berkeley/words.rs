@@ -6,7 +6,7 @@ use crate::algorithms::words::{names, names_or, timer_duration};
 
 /// Sentence that describes a step; `None` where the generic description is enough.
 pub fn tell(step: &StepView<'_, Berkeley>) -> Option<String> {
-    let (me, after, time) = (step.me, step.after, timer_duration(step));
+    let (me, after, waited) = (step.me, step.after, timer_duration(step));
     let from = step.sender().unwrap_or(me);
     let others = names_or(ProcessId::all(step.process_count).filter(|other| *other != me), "all others");
     let missing = names(ProcessId::all(step.process_count).filter(|other| !after.estimates.contains_key(other)));
@@ -22,10 +22,10 @@ pub fn tell(step: &StepView<'_, Berkeley>) -> Option<String> {
         },
         StepCause::Request(_) => format!("{me} wants all clocks to agree, and asks {others} what their clocks say."),
         StepCause::Timer { timer: Timer::RoundDue, .. } => {
-            format!("{time} are over: {me} asks {others} what their clocks say.")
+            format!("{waited} are over: {me} asks {others} what their clocks say.")
         }
         StepCause::Timer { timer: Timer::AnswersLate, .. } => {
-            format!("{time} are over without a reply from {missing}: {me} works out a mean without {missing}.")
+            format!("{waited} are over without a reply from {missing}: {me} works out a mean without {missing}.")
         }
         StepCause::Message { message: Message::Poll { .. }, .. } => {
             let clock = step.sent().find_map(|(_, message)| match message {
@@ -38,7 +38,7 @@ pub fn tell(step: &StepView<'_, Berkeley>) -> Option<String> {
             let (mean, agreeing) = (after.last_adjustment?.by, names(&after.agreeing));
             match after.agreeing.len() {
                 1 => format!("All have replied, but no two clocks agree: {me} corrects all clocks to {agreeing}’s."),
-                some if some < usize::from(step.process_count) => {
+                agreeing_count if agreeing_count < usize::from(step.process_count) => {
                     format!("All have replied, and {agreeing} agree best: {me} corrects all clocks to their mean.")
                 }
                 _ if mean == 0 => {

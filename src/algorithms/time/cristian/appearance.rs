@@ -22,8 +22,8 @@ impl Appearance for Cristian {
         super::words::tell(step)
     }
 
-    fn holdings(&self, own: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
-        Some(Holdings::result("", own.clock))
+    fn holdings(&self, env: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
+        Some(Holdings::result("", env.clock))
     }
 
     fn summary(&self, _: u16) -> ProcessSummary {

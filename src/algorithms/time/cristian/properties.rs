@@ -16,7 +16,7 @@ pub fn all() -> &'static [Property<Cristian>] {
                 within_error,
             )
             .with_label("never more wrong than believed"),
-            Property::always("time never goes back", "No client sets its clock back.", never_back)
+            Property::always("time never goes back", "No client sets its clock back.", clock_never_set_back)
                 .with_label("no clock is set back"),
             Property::eventually(
                 "every client reads the time",
@@ -35,16 +35,17 @@ fn within_error(view: &Global<'_>) -> Option<Violation> {
     let (id, process) = view.touched()?;
     let reading =
         process.reading.filter(|reading| view.clock(id).0 == reading.t1.0.saturating_add_signed(reading.stepped))?;
-    let server = view.clock(SERVER);
-    let error = server.0.abs_diff(reading.target.0);
+    let server_clock = view.clock(SERVER);
+    let error = server_clock.0.abs_diff(reading.target.0);
     if error <= reading.err + ROUNDING_MICROS {
         return None;
     }
-    let sentence = format!("{id} reads {} ± {} µs, and the server's clock shows {server}", reading.target, reading.err);
+    let sentence =
+        format!("{id} reads {} ± {} µs, and the server's clock shows {server_clock}", reading.target, reading.err);
     Some(Violation { process: Some(id), variable: "target", sentence })
 }
 
-fn never_back(view: &Global<'_>) -> Option<Violation> {
+fn clock_never_set_back(view: &Global<'_>) -> Option<Violation> {
     let (id, process) = view.touched()?;
     let reading = process.reading.filter(|reading| reading.stepped < 0)?;
     let sentence = format!("{id} set its clock back by {} µs", reading.stepped.unsigned_abs());

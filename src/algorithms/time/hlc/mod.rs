@@ -97,9 +97,9 @@ impl Algorithm for HybridClock {
             return ctx.ignore("its time is further ahead than clocks can differ");
         }
         ctx.step("receive");
-        let Stamp { l: before, c } = self.stamp;
-        let l = before.max(theirs.l).max(ctx.now());
-        let c = match (l == before, l == theirs.l) {
+        let Stamp { l: old_l, c } = self.stamp;
+        let l = old_l.max(theirs.l).max(ctx.now());
+        let c = match (l == old_l, l == theirs.l) {
             (true, true) => c.max(theirs.c) + 1,
             (true, false) => c + 1,
             (false, true) => theirs.c + 1,
@@ -141,9 +141,9 @@ impl Algorithm for HybridClock {
 impl HybridClock {
     /// A local event, or the sending of a message.
     fn advance(&mut self, event: ClockEvent, ctx: &mut Context<'_, Self>) {
-        let Stamp { l: before, c } = self.stamp;
-        let l = before.max(ctx.now());
-        let c = if l == before { c + 1 } else { self.counter_for_new_time(ctx) };
+        let Stamp { l: old_l, c } = self.stamp;
+        let l = old_l.max(ctx.now());
+        let c = if l == old_l { c + 1 } else { self.counter_for_new_time(ctx) };
         self.stamp_event(Stamp { l, c }, event, ctx);
     }
 

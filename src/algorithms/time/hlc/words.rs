@@ -9,7 +9,7 @@ pub fn tell(step: &StepView<'_, HybridClock>) -> Option<String> {
     if let StepCause::Recovery = step.cause {
         return Some(format!("{me} is back, and goes on from {stamp}: that was on its disk."));
     }
-    let Stamp { l: before, c: count } = step.before?.stamp;
+    let Stamp { l: old_l, c: old_c } = step.before?.stamp;
     Some(match step.cause {
         StepCause::Message { from, message } if step.ran_line("reject") => {
             let theirs = message.stamp.l;
@@ -18,17 +18,19 @@ pub fn tell(step: &StepView<'_, HybridClock>) -> Option<String> {
         _ if step.ignore_reason().is_some() => format!("{me} has no link to that process: nothing is sent."),
         StepCause::Message { from, message } => {
             let (theirs, pt) = (message.stamp.l, after.pt?);
-            let says = format!("{from}’s message says {theirs}");
+            let opening = format!("{from}’s message says {theirs}");
             match theirs {
-                _ if l < theirs.max(before) => {
-                    format!("{says}, but {me} looks only at its own clock, and writes {pt}.")
+                _ if l < theirs.max(old_l) => {
+                    format!("{opening}, but {me} looks only at its own clock, and writes {pt}.")
                 }
-                _ if l == theirs && l > before => {
-                    format!("{says}, the latest time that {me} knows: {me} takes it, with the count {c}.")
+                _ if l == theirs && l > old_l => {
+                    format!("{opening}, the latest time that {me} knows: {me} takes it, with the count {c}.")
                 }
-                _ if l == theirs => format!("{says}, and so does {me}: {me} keeps that, and raises the count to {c}."),
-                _ if l == before => {
-                    format!("{says}, but {me} has seen {l} already: {me} keeps this, with the count {c}.")
+                _ if l == theirs => {
+                    format!("{opening}, and so does {me}: {me} keeps that, and raises the count to {c}.")
+                }
+                _ if l == old_l => {
+                    format!("{opening}, but {me} has seen {l} already: {me} keeps this, with the count {c}.")
                 }
                 _ => format!(
                     "{me}’s own clock says {pt}, later than {from}’s {theirs}: {me} takes {l}, with the count {c}."
@@ -37,26 +39,26 @@ pub fn tell(step: &StepView<'_, HybridClock>) -> Option<String> {
         }
         StepCause::Request(request) => {
             let pt = after.pt?;
-            let sends = match request {
+            let send_clause = match request {
                 Request::Send(to) => Some(format!("sends {stamp} to {to}")),
                 Request::Local => None,
             };
-            let keeps = |or: String| sends.clone().unwrap_or(or);
+            let keeps = |fallback: String| send_clause.clone().unwrap_or(fallback);
             match l {
                 // Its own clock alone counts here.
-                _ if l < before || (l == before && c <= count) => match request {
+                _ if l < old_l || (l == old_l && c <= old_c) => match request {
                     Request::Send(to) => {
                         format!("{me}’s own clock says {pt}: {me} sends that alone to {to} as the timestamp.")
                     }
                     Request::Local => format!("{me}’s own clock says {pt}: {me} takes that alone as the timestamp."),
                 },
-                _ if l > before && c > count => {
+                _ if l > old_l && c > old_c => {
                     let raises = keeps(format!("has {stamp} now"));
                     format!("{me}’s clock says {pt}, a new time, but {me} still raises the count, and {raises}.")
                 }
-                _ if l > before => match sends {
-                    Some(sends) => {
-                        format!("{me}’s own clock says {pt}, the latest time that {me} knows: {me} {sends}.")
+                _ if l > old_l => match send_clause {
+                    Some(send_clause) => {
+                        format!("{me}’s own clock says {pt}, the latest time that {me} knows: {me} {send_clause}.")
                     }
                     None => {
                         format!("{me}’s own clock says {pt}, the latest time that {me} knows: this event is {stamp}.")

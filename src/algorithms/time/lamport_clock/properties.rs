@@ -52,7 +52,10 @@ fn only_advances(view: &Global<'_>) -> Option<Violation> {
 
 fn unique_stamps(view: &Global<'_>) -> Option<Violation> {
     let latest = view.ghost().latest()?;
-    let same = view.ghost().earlier_own_events().find(|earlier| earlier.stamp == latest.stamp)?;
+    let duplicate = view.ghost().earlier_own_events().find(|earlier| earlier.stamp == latest.stamp)?;
     let stamp = stamp_value(*latest.stamp, latest.process);
-    violation(view, format!("the events {} and {} of {} both have {stamp}", same.number, latest.number, latest.process))
+    violation(
+        view,
+        format!("the events {} and {} of {} both have {stamp}", duplicate.number, latest.number, latest.process),
+    )
 }

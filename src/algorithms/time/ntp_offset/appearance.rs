@@ -26,16 +26,21 @@ impl Appearance for NtpOffset {
         Some(Holdings::cells(cells))
     }
 
-    fn summary(&self, processes: u16) -> ProcessSummary {
+    fn summary(&self, process_count: u16) -> ProcessSummary {
         let mut summary = ProcessSummary::default();
-        let of = processes - 1;
+        let server_count = process_count - 1;
         if let Some(offset) = self.offset {
             summary.notes.push(("θ", signed_duration(offset.middle())));
             summary.notes.push(("±", Value::Time(Time(offset.radius()))));
         }
         if self.is_client {
-            let have = self.servers.values().filter(|server| !server.samples.is_empty()).count() as u16;
-            summary.pips.push(QuorumProgress { label: "servers heard".to_owned(), have, of, enough: of / 2 + 1 });
+            let heard_count = self.servers.values().filter(|server| !server.samples.is_empty()).count() as u16;
+            summary.pips.push(QuorumProgress {
+                label: "servers heard".to_owned(),
+                have: heard_count,
+                of: server_count,
+                enough: server_count / 2 + 1,
+            });
         }
         summary
     }

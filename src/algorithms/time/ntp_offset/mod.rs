@@ -138,7 +138,7 @@ impl Algorithm for NtpOffset {
                 ctx.step("question");
                 self.waiting.push((from, t1, ctx.now()));
                 match ctx.options().turnaround {
-                    0 => self.answer(ctx),
+                    0 => self.send_replies(ctx),
                     micros => ctx.set_timer(Timer::AnswerReady, micros),
                 }
             }
@@ -152,7 +152,7 @@ impl Algorithm for NtpOffset {
                 self.poll(ctx);
                 self.schedule_poll(ctx);
             }
-            Timer::AnswerReady => self.answer(ctx),
+            Timer::AnswerReady => self.send_replies(ctx),
         }
     }
 
@@ -202,7 +202,7 @@ impl NtpOffset {
         ctx.send_all(ctx.others(), &Message::Ntp { t1 });
     }
 
-    fn answer(&mut self, ctx: &mut Context<'_, Self>) {
+    fn send_replies(&mut self, ctx: &mut Context<'_, Self>) {
         ctx.step("answer");
         for (client, t1, t2) in std::mem::take(&mut self.waiting) {
             ctx.send(client, Message::NtpReply { t1, t2, t3: ctx.now() });
@@ -224,11 +224,11 @@ impl NtpOffset {
         }
         server.samples.push(sample);
         ctx.indicate(Indication::Sampled(from, sample));
-        self.select(ctx);
+        self.select_offset(ctx);
     }
 
     /// Takes the best sample of each server, and finds the interval on which most agree.
-    fn select(&mut self, ctx: &mut Context<'_, Self>) {
+    fn select_offset(&mut self, ctx: &mut Context<'_, Self>) {
         let options = ctx.options();
         let intervals: Vec<Interval> =
             self.servers.values().filter_map(|server| server.offset_interval(ctx.now(), options)).collect();
@@ -254,8 +254,8 @@ impl Server {
         let sum: i64 = self.samples.iter().map(|sample| sample.offset).sum();
         let mean = sum.div_euclid(self.samples.len() as i64);
         let middle = if options.average { mean } else { best.offset };
-        let drifted = options.drift * now.since(best.t1) / 1_000_000;
-        Some(Interval::around(middle, best.delay.div_ceil(2) + drifted))
+        let max_drift = options.drift * now.since(best.t1) / 1_000_000;
+        Some(Interval::around(middle, best.delay.div_ceil(2) + max_drift))
     }
 }
 

@@ -21,7 +21,7 @@ pub fn all() -> &'static [Property<NtpOffset>] {
                 "most servers are believed",
                 "While more than half of the servers tell the truth, the true time is within the interval that the client \
              has chosen.",
-                most_are_believed,
+                majority_is_believed,
             ).with_label("most servers are believed"),
             Property::eventually(
                 "the time is found",
@@ -45,31 +45,31 @@ fn within_half_the_delay(view: &Global<'_>) -> Option<Violation> {
         let Some(sample) = client.last_sample(*server).filter(|sample| sample.t4 == view.clock(CLIENT)) else {
             continue;
         };
-        let truth = lead_micros(view.clock(*server), view.clock(CLIENT));
-        let drifted = view.options().drift * sample.t4.since(sample.t1) / 1_000_000;
-        if truth.abs_diff(sample.offset) > sample.delay.div_ceil(2) + drifted + ROUNDING_MICROS {
+        let true_offset = lead_micros(view.clock(*server), view.clock(CLIENT));
+        let max_drift = view.options().drift * sample.t4.since(sample.t1) / 1_000_000;
+        if true_offset.abs_diff(sample.offset) > sample.delay.div_ceil(2) + max_drift + ROUNDING_MICROS {
             let sentence =
-                format!("{server} is ahead by {truth} µs, and θ is {} with δ {}", sample.offset, sample.delay);
+                format!("{server} is ahead by {true_offset} µs, and θ is {} with δ {}", sample.offset, sample.delay);
             return Some(Violation { process: Some(CLIENT), variable: "samples (θ, δ)", sentence });
         }
     }
     None
 }
 
-fn most_are_believed(view: &Global<'_>) -> Option<Violation> {
+fn majority_is_believed(view: &Global<'_>) -> Option<Violation> {
     let client = touched_client(view)?;
     let offset = client.offset?;
-    let heard = || client.servers.iter().filter(|(_, server)| !server.samples.is_empty()).map(|(id, _)| *id);
-    let honest = |server: &ProcessId| view.clock(*server).0.abs_diff(view.now().0) <= MAX_HONEST_ERROR_MICROS;
-    let truth = lead_micros(view.now(), view.clock(CLIENT));
+    let sampled_servers = || client.servers.iter().filter(|(_, server)| !server.samples.is_empty()).map(|(id, _)| *id);
+    let is_honest = |server: &ProcessId| view.clock(*server).0.abs_diff(view.now().0) <= MAX_HONEST_ERROR_MICROS;
+    let true_offset = lead_micros(view.now(), view.clock(CLIENT));
     let slack = MAX_HONEST_ERROR_MICROS + ROUNDING_MICROS;
-    let holds =
-        truth >= offset.low.saturating_sub_unsigned(slack) && truth <= offset.high.saturating_add_unsigned(slack);
-    if holds || 2 * heard().filter(honest).count() <= heard().count() {
+    let is_in_interval = true_offset >= offset.low.saturating_sub_unsigned(slack)
+        && true_offset <= offset.high.saturating_add_unsigned(slack);
+    if is_in_interval || 2 * sampled_servers().filter(is_honest).count() <= sampled_servers().count() {
         return None;
     }
     let sentence = format!(
-        "the client's clock is behind by {truth} µs, and it believes by {} ± {}",
+        "the client's clock is behind by {true_offset} µs, and it believes by {} ± {}",
         offset.middle(),
         offset.radius()
     );
@@ -77,11 +77,11 @@ fn most_are_believed(view: &Global<'_>) -> Option<Violation> {
 }
 
 fn time_is_found(view: &Global<'_>) -> LivenessProgress {
-    let up = view.live().filter(|(id, _)| *id != CLIENT).count();
+    let live_server_count = view.live().filter(|(id, _)| *id != CLIENT).count();
     match view.process(CLIENT) {
         None => LivenessProgress::Blocked("the client is crashed".to_owned()),
         Some(client) if client.offset.is_some() => LivenessProgress::Reached,
-        Some(_) if up == 0 => LivenessProgress::Blocked("every server is crashed".to_owned()),
+        Some(_) if live_server_count == 0 => LivenessProgress::Blocked("every server is crashed".to_owned()),
         Some(client) if client.servers.values().all(|server| !server.samples.is_empty()) => {
             LivenessProgress::Blocked("no offset lies in the intervals of more than half of the servers".to_owned())
         }

@@ -37,8 +37,8 @@ impl Interval {
 /// The place where the *most* intervals meet need not: a wrong one may meet with some of the right ones, to one side of
 /// the truth.
 pub fn majority_interval(all: &[Interval]) -> Option<Interval> {
-    let enough = all.len() / 2 + 1;
-    let has_majority = |offset: &i64| all.iter().filter(|interval| interval.contains(*offset)).count() >= enough;
+    let majority = all.len() / 2 + 1;
+    let has_majority = |offset: &i64| all.iter().filter(|interval| interval.contains(*offset)).count() >= majority;
     let low = all.iter().map(|interval| interval.low).filter(has_majority).min()?;
     let high = all.iter().map(|interval| interval.high).filter(has_majority).max()?;
     Some(Interval { low, high })
@@ -54,7 +54,7 @@ mod tests {
 
     /// The examples that are usually given for Marzullo's algorithm.
     #[test]
-    fn most_agree_where_their_intervals_meet() {
+    fn the_result_spans_the_offsets_in_a_majority_of_intervals() {
         assert_eq!(majority_interval(&intervals(&[(8, 12), (11, 13), (10, 12)])), Some(Interval { low: 10, high: 12 }));
         assert_eq!(majority_interval(&intervals(&[(8, 12), (11, 13), (14, 15)])), Some(Interval { low: 11, high: 12 }));
         assert_eq!(majority_interval(&intervals(&[(0, 1), (5, 6)])), None);
@@ -64,7 +64,7 @@ mod tests {
 
     /// The truth, 0, lies in three of four; all four meet only from 5 to 6.
     #[test]
-    fn where_the_most_meet_need_not_be_the_truth() {
+    fn the_result_contains_the_true_offset_when_the_deepest_overlap_does_not() {
         let all = intervals(&[(-9, 6), (-1, 7), (-4, 8), (5, 20)]);
         assert!(majority_interval(&all).is_some_and(|interval| interval.contains(0)));
     }

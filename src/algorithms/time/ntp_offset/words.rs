@@ -7,7 +7,7 @@ use crate::algorithms::words::names_or;
 /// Sentence that describes a step; `None` where the generic description is enough.
 pub fn tell(step: &StepView<'_, NtpOffset>) -> Option<String> {
     let me = step.me;
-    let replied = step.sent().find_map(|(_, message)| match message {
+    let reply_times = step.sent().find_map(|(_, message)| match message {
         Message::NtpReply { t2, t3, .. } => Some((*t2, *t3)),
         Message::Ntp { .. } => None,
     });
@@ -17,7 +17,7 @@ pub fn tell(step: &StepView<'_, NtpOffset>) -> Option<String> {
         }
         StepCause::Message { from, message: Message::Ntp { .. } } => {
             let arrival = step.after.waiting.last().map(|(_, _, arrival)| *arrival);
-            match replied {
+            match reply_times {
                 Some((t2, _)) => {
                     format!("{from}’s question comes at {t2} by {me}’s clock: {me} replies at once, and says so.")
                 }
@@ -27,7 +27,7 @@ pub fn tell(step: &StepView<'_, NtpOffset>) -> Option<String> {
             }
         }
         StepCause::Timer { timer: Timer::AnswerReady, .. } => {
-            let (t2, t3) = replied?;
+            let (t2, t3) = reply_times?;
             format!("{me} is ready, and replies with both times: question at {t2}, reply at {t3}.")
         }
         StepCause::Message { .. } if step.ran_line("discard") => {
@@ -36,11 +36,11 @@ pub fn tell(step: &StepView<'_, NtpOffset>) -> Option<String> {
         StepCause::Message { from, .. } => tell_sample(step, *from)?,
         _ if step.ran_line("poll") => {
             let servers = names_or(step.sent().map(|(to, _)| to), "all others");
-            let own = step.sent().find_map(|(_, message)| match message {
+            let sent_at = step.sent().find_map(|(_, message)| match message {
                 Message::Ntp { t1 } => Some(*t1),
                 Message::NtpReply { .. } => None,
             });
-            format!("{me} asks {servers} for the time, and notes its own: {}.", own?)
+            format!("{me} asks {servers} for the time, and notes its own: {}.", sent_at?)
         }
         _ => return None,
     })
@@ -51,24 +51,24 @@ fn tell_sample(step: &StepView<'_, NtpOffset>, from: ProcessId) -> Option<String
     let (me, after) = (step.me, step.after);
     let samples = &after.servers.get(&from)?.samples;
     let Sample { offset, delay, .. } = *samples.last()?;
-    let best = samples.iter().map(|sample| sample.delay).min()?;
-    let (seems, half) = (format!("{from} seems {}", offset_text(offset, me)), Time(delay.div_ceil(2)));
-    let is_alone = after.servers.iter().all(|(server, known)| *server == from || known.samples.is_empty());
+    let min_delay = samples.iter().map(|sample| sample.delay).min()?;
+    let (estimate_text, half_delay) = (format!("{from} seems {}", offset_text(offset, me)), Time(delay.div_ceil(2)));
+    let is_only_responder = after.servers.iter().all(|(server, known)| *server == from || known.samples.is_empty());
     Some(match after.offset {
-        None => format!("{seems}, and no majority of the servers agrees: {me} cannot tell the time."),
-        Some(_) if best < delay => {
+        None => format!("{estimate_text}, and no majority of the servers agrees: {me} cannot tell the time."),
+        Some(_) if min_delay < delay => {
             format!(
                 "This reply took {}, an earlier one of {from} only {}: that one says more.",
                 Time(delay),
-                Time(best)
+                Time(min_delay)
             )
         }
-        Some(_) if is_alone => {
-            format!("{seems}, ± {half}: {me} believes {from}, as no other has replied.")
+        Some(_) if is_only_responder => {
+            format!("{estimate_text}, ± {half_delay}: {me} believes {from}, as no other has replied.")
         }
         Some(agreed) if agreed.contains(offset) => {
-            format!("{seems}, ± {half}: that fits what {me} takes for the time.")
+            format!("{estimate_text}, ± {half_delay}: that fits what {me} takes for the time.")
         }
-        Some(_) => format!("{seems}, but that does not fit what {me} takes for the time."),
+        Some(_) => format!("{estimate_text}, but that does not fit what {me} takes for the time."),
     })
 }

@@ -20,9 +20,9 @@ impl Appearance for VectorClocks {
     }
 
     /// One column for each entry. Those that the last message raised are tinted.
-    fn summary(&self, processes: u16) -> ProcessSummary {
-        let count = |(process, &number)| VectorEntry { number, news: self.raised_entries.contains(&process) };
-        let vector = ProcessId::all(processes).zip(self.vector.0.0.iter()).map(count).collect();
+    fn summary(&self, process_count: u16) -> ProcessSummary {
+        let entry = |(process, &number)| VectorEntry { number, news: self.raised_entries.contains(&process) };
+        let vector = ProcessId::all(process_count).zip(self.vector.0.0.iter()).map(entry).collect();
         ProcessSummary { vector, ..ProcessSummary::default() }
     }
 

@@ -49,8 +49,8 @@ fn exactly_happened_before(view: &Global<'_>) -> Option<Violation> {
         );
         return violation(latest.process, sentence);
     }
-    let backwards = || history.last_of_others().find(|other| latest.stamp.happened_before(other.stamp));
-    let StampedEvent { process, number, stamp } = history.first_concurrent().find(is_smaller).or_else(backwards)?;
+    let find_greater = || history.last_of_others().find(|other| latest.stamp.happened_before(other.stamp));
+    let StampedEvent { process, number, stamp } = history.first_concurrent().find(is_smaller).or_else(find_greater)?;
     let sentence = format!(
         "event {number} of {process} and event {} of {} are concurrent, but {stamp} and {} are ordered",
         latest.number, latest.process, latest.stamp
@@ -60,19 +60,19 @@ fn exactly_happened_before(view: &Global<'_>) -> Option<Violation> {
 
 fn own_entry_counts(view: &Global<'_>) -> Option<Violation> {
     let StampedEvent { process, number, stamp } = view.ghost().latest()?;
-    let own = *stamp.0.0.get(process.index())?;
-    if own == number {
+    let own_entry = *stamp.0.0.get(process.index())?;
+    if own_entry == number {
         return None;
     }
-    violation(process, format!("event {number} of {process} has {own} in its own entry"))
+    violation(process, format!("event {number} of {process} has {own_entry} in its own entry"))
 }
 
 fn nobody_knows_more(view: &Global<'_>) -> Option<Violation> {
-    for (owner, own) in view.live() {
+    for (owner, owner_state) in view.live() {
         let index = owner.index();
-        let knows_more = |other: &VectorClocks| other.vector.0.0[index] > own.vector.0.0[index];
+        let knows_more = |other: &VectorClocks| other.vector.0.0[index] > owner_state.vector.0.0[index];
         if let Some((other_id, other)) = view.live().find(|(_, other)| knows_more(other)) {
-            let (theirs, mine) = (other.vector.0.0[index], own.vector.0.0[index]);
+            let (theirs, mine) = (other.vector.0.0[index], owner_state.vector.0.0[index]);
             let sentence = format!("{other_id} counts {theirs} events of {owner}, and {owner} itself counts {mine}");
             return violation(other_id, sentence);
         }
