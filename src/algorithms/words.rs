@@ -7,7 +7,7 @@ use crate::sim::prelude::*;
 /// Greatest number of processes that are named one by one.
 const MAX_NAMED: usize = 6;
 
-/// “A, B and C”; where they are many, “7 processes”.
+/// Lists processes as “A, B and C”; more than `MAX_NAMED` as “7 processes”.
 pub fn names(processes: impl IntoIterator<Item: Borrow<ProcessId>>) -> String {
     let all: Vec<ProcessId> = processes.into_iter().map(|process| *process.borrow()).collect();
     names_or(&all, &format!("{} processes", all.len()))
@@ -28,7 +28,7 @@ pub fn possessives(me: ProcessId, from: impl IntoIterator<Item: Borrow<ProcessId
     join_with_and(&phrases)
 }
 
-/// “x, y and z”
+/// Joins texts as “x, y and z”.
 pub fn join_with_and(parts: &[String]) -> String {
     match parts {
         [first @ .., last] if !first.is_empty() => format!("{} and {last}", first.join(", ")),
@@ -36,7 +36,7 @@ pub fn join_with_and(parts: &[String]) -> String {
     }
 }
 
-/// “All 3 have”: everybody but one process.
+/// Start of a sentence about all processes but one: “All 3 have”.
 pub fn all_others_have(process_count: u16) -> String {
     match process_count {
         2 => "The other one has".to_owned(),

@@ -63,7 +63,7 @@ fn validate_plan<A: Appearance>(plan: &Plan) -> Result<(), PlanError> {
     plan.validate(&A::CARD)
 }
 
-/// Entry for runs that somebody recorded. It is no algorithm, so no list has it.
+/// Entry for recorded runs. They have no algorithm, so the entry is not listed.
 const RECORDED: CatalogEntry = CatalogEntry {
     card: &recorded::CARD,
     behaviour: recorded::algorithm,
@@ -71,8 +71,8 @@ const RECORDED: CatalogEntry = CatalogEntry {
     validate_plan: |plan| plan.validate(&recorded::CARD),
 };
 
-/// Entry for algorithms that people write as a text, which the plan carries. Each has a card of its own: that of its
-/// algorithm.
+/// Entry for programs, whose text the plan carries. Its card is a placeholder: the algorithm built from a program has
+/// its own.
 const PROGRAM: CatalogEntry = CatalogEntry {
     card: &program_run::CARD,
     behaviour: program_run::algorithm_of,
@@ -92,7 +92,7 @@ thread_local! {
     static LOADED_UNLISTED: Cell<&'static [CatalogEntry]> = const { Cell::new(if cfg!(feature = "parts") { &[] } else { UNLISTED }) };
 }
 
-/// Algorithms that are loaded: [`ALL`], except in a page whose tools have not arrived yet.
+/// Algorithms that are loaded: [`ALL`], except in a page whose second download has not arrived yet.
 pub fn loaded() -> &'static [CatalogEntry] {
     LOADED.get()
 }
@@ -104,10 +104,11 @@ pub fn load_all() {
     LOADED_UNLISTED.set(UNLISTED);
 }
 
-/// Algorithms of the program that uses this library.
+/// Algorithms registered by the application that uses this library.
 static CUSTOM_ENTRIES: OnceLock<Vec<CatalogEntry>> = OnceLock::new();
 
-/// Lets files, links and the command find algorithms that are in no list here. Only the first call of a program has an effect.
+/// Registers algorithms outside the atlas, so that files, links and the command find them. Only the first call has an
+/// effect.
 pub fn register_custom(entries: impl IntoIterator<Item = CatalogEntry>) {
     CUSTOM_ENTRIES.get_or_init(|| entries.into_iter().collect());
 }

@@ -62,7 +62,7 @@ impl CausalOrder {
         CausalOrder { uncounted: lanes.clone(), lanes, nodes: Vec::new() }
     }
 
-    /// Adds the next event. `origin_of` tells the sender of the message with this serial, and the event that sent it.
+    /// Adds the next event. `origin_of` gives the sender of the message with a serial, and the event that sent it.
     pub fn push(&mut self, row: &EventRow, origin_of: impl Fn(u32) -> Option<(ProcessId, u32)>) {
         let event = self.len();
         let process = process_of(row).filter(|process| process.index() < self.lanes.len()).unwrap_or(NO_PROCESS);
@@ -72,7 +72,7 @@ impl CausalOrder {
             has_message.then(|| origin_of(row.message)).flatten().filter(|(_, send_event)| *send_event < event)
         {
             (node.sender, node.send_event) = (sender, send_event);
-            // A copy was sent when its original was, and by whoever did send it.
+            // A copy has the send event of its original, and the sender is always the true one.
             match self.nodes.get(send_event as usize) {
                 Some(copied) if copied.process == NO_PROCESS && copied.send_event != NO_EVENT => {
                     (node.sender, node.send_event) = (copied.sender, copied.send_event);

@@ -100,8 +100,8 @@ impl CutLattice {
         Some(range.start + self.cuts[range.clone()].binary_search(cut).ok()?)
     }
 
-    /// Cut to which an arrow key leads, where levels are drawn from left to right: the first above or below this one,
-    /// or its neighbour in its level.
+    /// Cut that a key selects, with levels drawn from left to right: the first successor or predecessor for right and
+    /// left, the neighbour in the same level for up and down.
     pub fn neighbour(&self, index: usize, key: &str) -> Option<usize> {
         let level = self.level(self.levels.partition_point(|first| *first <= index).checked_sub(1)?);
         match key {
@@ -152,7 +152,7 @@ impl CutLattice {
     /// Checks that every run passes through a global state in which the predicate holds, so that every observer must
     /// have seen it (*definitely*). The error is a run that avoids them all, as the indices of its cuts.
     pub fn definitely(&self, mut holds: impl FnMut(usize) -> bool) -> Result<(), Vec<usize>> {
-        // For each cut that can be reached without the predicate: from which it was reached.
+        // For each cut that can be reached without the predicate ever holding: its predecessor on such a path.
         let mut predecessor_of: Vec<Option<usize>> = vec![None; self.len()];
         if self.is_empty() || holds(0) {
             return Ok(());

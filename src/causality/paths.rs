@@ -120,7 +120,7 @@ impl CausalOrder {
                 for (process, newest) in ProcessId::all(self.processes()).zip(&mut newest) {
                     *newest = u32::from(self.is_counted(ProcessEvent { event, process }));
                 }
-                // Whoever sends in its start does so in its first event.
+                // A process that sends in its start has Lamport time 1 there.
                 times[0] = newest.iter().copied().max().unwrap_or(0);
             }
             let Some(point) = self.point(event) else { continue };

@@ -59,8 +59,8 @@ impl TimestampScan {
     }
 
     /// Timestamps of this event, or of the process's last one if clocks do not count this one; `None` for an event
-    /// without a process. `physical` gives the reading of a process's clock at this event, in microseconds; `message_info`
-    /// gives the data of the message with this serial.
+    /// without a process. `physical` gives the reading of a process's clock at this event, in microseconds;
+    /// `message_info` gives the data of the message with a serial.
     pub fn next(
         &mut self,
         row: &EventRow,

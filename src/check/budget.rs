@@ -23,9 +23,8 @@ pub enum BudgetItem {
     Timers,
     /// Requests of the layer above.
     Requests,
-    /// Partitions of the processes into two groups. Healing is free. They matter also where any message may be late:
-    /// messages that are cut off are lost, which makes way for those behind them on links that keep order, and can go
-    /// on for ever.
+    /// Partitions of the processes into two groups; healing costs nothing. They matter even where any message may be
+    /// late: they lose messages, which unblocks later ones on FIFO links, and they can last for ever.
     Partitions,
     /// Messages of a byzantine process that are replaced by one of the algorithm's forgeries.
     Forgeries,
@@ -34,7 +33,7 @@ pub enum BudgetItem {
     Early,
 }
 
-/// Names of the budget's items, by their numbers.
+/// Names of the budget's items, in the order of [`BudgetItem`].
 pub const BUDGET_NAMES: [&str; 9] =
     ["crashes", "recoveries", "drops", "duplicates", "timers", "requests", "partitions", "forgeries", "early"];
 

@@ -1,10 +1,9 @@
-//! Canonical fingerprint of a state: one number for all states that renamings turn into one another.
+//! Canonical fingerprint: one number for all states that differ only by a renaming of interchangeable processes.
 //!
-//! The states that renamings turn into one another share one fingerprint. For that every process first gets a
-//! **colour** that no renaming changes: a digest of its own part of the state with itself called "I" and all of its
-//! kind called "another". The processes are then called by their colours, and the whole is hashed; where several have
-//! one colour they are called in all possible orders, and the least number counts. `ProcessId`, `Set`, `Map` and `PerProcess`
-//! tell the hasher what they are, so the same code hashes under other names.
+//! Every process first gets a **colour** that no renaming changes: a digest of its own part of the state, in which it
+//! is named `MYSELF` and the others of its kind `ANOTHER`. The processes are then named by their colours, and the whole
+//! state is hashed. Where several share a colour, all their permutations are tried and the least hash is taken.
+//! `ProcessId`, `Set`, `Map` and `PerProcess` identify themselves to the hasher, so that it can apply the renaming.
 //!
 //! Schedules remain real runs: a path is rebuilt by replay, and a renamed state has a correspondingly renamed step.
 

@@ -1,16 +1,16 @@
-//! Liveness: runs that go on for ever without keeping a promise.
+//! Liveness: search for fair cycles in which a property is never met.
 //!
 //! *Eventually* is violated where nothing can happen any more, where its declared bound has passed, or where a run can
 //! repeat itself for ever. A state in which only the budget is used up is none of these.
 //!
-//! A repetition counts only if nobody is put off for ever (**weak fairness**): a choice that is open in every state of
-//! it must be made in it. So a message that stays in flight arrives some day, and a timer that stays armed expires.
+//! A cycle counts only under **weak fairness**: a choice that is enabled in every state of the cycle must be made in
+//! it. So a message that stays in flight eventually arrives, and a timer that stays armed expires.
 
 use std::collections::VecDeque;
 
 use crate::model::Set;
 
-/// Label of choices that may be put off for ever, such as faults and requests.
+/// Edge label of choices that fairness does not require, such as faults and requests.
 pub(super) const OPTIONAL_CHOICE: u64 = 0;
 
 /// Graph of transitions between states, in the order in which states were expanded.
@@ -19,15 +19,15 @@ pub(super) struct TransitionGraph {
     edges: Vec<Edge>,
     /// Index in `edges` of the first edge of each state.
     first_edge: Vec<u32>,
-    /// Liveness properties that are not reached in each state, a bit for each.
+    /// For each state, a bit mask of the liveness properties that are unmet in it.
     unmet_properties: Vec<u32>,
 }
 
 #[derive(Clone, Copy)]
 struct Edge {
     to: u32,
-    /// Label of the choice: the same number in every state in which it is open; [`OPTIONAL_CHOICE`] for a choice that may be
-    /// put off for ever.
+    /// Label of the choice: the same number in every state in which it is enabled; [`OPTIONAL_CHOICE`] if fairness does
+    /// not require the choice.
     label: u64,
 }
 
@@ -48,7 +48,7 @@ impl TransitionGraph {
         self.edges.len() * size_of::<Edge>() + (self.first_edge.len() + self.unmet_properties.len()) * 4
     }
 
-    /// States of a fair cycle in which this property is open all the time; the last is the first again.
+    /// States of a fair cycle throughout which this property is unmet; the last is the first again.
     pub fn fair_cycle(&self, property: usize) -> Option<Vec<u32>> {
         if property >= 32 {
             return None;
@@ -136,7 +136,7 @@ impl TransitionGraph {
         Some(())
     }
 
-    /// Strongly connected component of every state in which the property is open ([`UNASSIGNED`] for the others), by
+    /// Strongly connected component of every state in which the property is unmet ([`UNASSIGNED`] for the others), by
     /// Tarjan's algorithm ("Depth-first search and linear graph algorithms", 1972), without recursion.
     fn components(&self, property: usize) -> Vec<u32> {
         let state_count = self.unmet_properties.len();
@@ -187,13 +187,14 @@ impl TransitionGraph {
     }
 }
 
+/// Placeholder for a state that has no component, or no parent, yet.
 const UNASSIGNED: u32 = u32::MAX;
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    /// Graph of states in which property 0 is open, except in those that are named.
+    /// Graph of edges `(from, to, label)` in which property 0 is met only in the states `met_in`.
     fn graph(edges: &[(u32, u32, u64)], state_count: u32, met_in: &[u32]) -> TransitionGraph {
         let mut graph = TransitionGraph::default();
         (0..state_count).for_each(|state| graph.add_state(state, u32::from(!met_in.contains(&state))));
@@ -212,13 +213,13 @@ mod tests {
 
     #[test]
     fn an_unfair_cycle_is_no_counterexample() {
-        // 7 is open all the way round and would lead out.
+        // Choice 7 is enabled throughout the cycle and would leave it.
         let unfair = [(0, 1, 1), (0, 2, 7), (1, 0, 3), (1, 2, 7)];
         assert_eq!(graph(&unfair, 3, &[2]).fair_cycle(0), None);
-        // In one state of the round it is not open.
+        // Choice 7 is disabled in one state of the cycle.
         let fair = [(0, 1, 1), (0, 2, 7), (1, 0, 3)];
         assert!(graph(&fair, 3, &[2]).fair_cycle(0).is_some());
-        // It is taken on the way round.
+        // Choice 7 is taken within the cycle.
         let taken = [(0, 1, 1), (0, 2, 7), (1, 0, 7), (1, 2, 8)];
         assert_eq!(graph(&taken, 3, &[2]).fair_cycle(0).map(|cycle| cycle.len()), Some(3));
     }
@@ -226,7 +227,7 @@ mod tests {
     #[test]
     fn a_cycle_may_be_a_self_loop_or_revisit_a_state() {
         assert_eq!(graph(&[(0, 0, 1)], 1, &[]).fair_cycle(0), Some(vec![0, 0]));
-        // 1 and 2 are open in the middle state, and each must be made.
+        // Choices 1 and 2 are enabled in state 0, and each must be made.
         let cycle = graph(&[(0, 1, 1), (0, 2, 2), (1, 0, 3), (2, 0, 3)], 3, &[]).fair_cycle(0).unwrap();
         assert!([1, 2].iter().all(|state| cycle.contains(state)), "{cycle:?}");
     }
@@ -238,8 +239,8 @@ mod tests {
         assert_eq!(graph(&edges, 3, &[2]).fair_cycle(0), Some(vec![0, 1, 0]));
     }
 
-    /// Choice 9 is open in the first state only. The cycle must pass a state in which it is not open, though that is
-    /// not the shortest cycle.
+    /// Choice 9 is enabled in the first state only. The cycle must visit a state in which it is disabled, though that
+    /// is not the shortest cycle.
     #[test]
     fn a_cycle_visits_a_state_where_the_untaken_choice_is_disabled() {
         let edges = [(0, 0, 1), (0, 1, OPTIONAL_CHOICE), (0, 3, 9), (1, 0, 4)];
@@ -250,7 +251,7 @@ mod tests {
     #[test]
     fn cycles_are_found_per_property_despite_dead_ends() {
         let mut graph = TransitionGraph::default();
-        // Property 1 is open in the last two states, property 0 everywhere but there; the second state leads nowhere.
+        // Property 0 is unmet in states 0 and 1, property 1 in states 2 and 3; state 1 has no successor.
         [1, 1, 2, 2].iter().enumerate().for_each(|(state, unmet_mask)| graph.add_state(state as u32, *unmet_mask));
         [(0, 1, 1), (0, 2, 2), (2, 3, 3), (3, 2, 4)]
             .iter()
@@ -263,12 +264,12 @@ mod tests {
     #[test]
     fn a_long_cycle_is_found_and_avoids_states_that_meet_the_property() {
         assert_eq!(graph(&[(0, 1, 1), (1, 2, 2), (2, 0, 3)], 3, &[]).fair_cycle(0), Some(vec![0, 1, 2, 0]));
-        // All that goes round may be put off for ever, but need not be.
+        // A cycle may consist of optional choices only.
         assert_eq!(
             graph(&[(0, 1, OPTIONAL_CHOICE), (1, 0, OPTIONAL_CHOICE)], 2, &[]).fair_cycle(0),
             Some(vec![0, 1, 0])
         );
-        // The short cut from 1 by 3 leads through a kept promise.
+        // The shorter cycle passes state 3, in which the property is met.
         let edges = [(0, 1, 1), (1, 2, 2), (1, 3, 3), (2, 4, 4), (3, 0, 5), (4, 0, 6)];
         assert_eq!(graph(&edges, 5, &[3]).fair_cycle(0), Some(vec![0, 1, 2, 4, 0]));
     }

@@ -179,8 +179,8 @@ impl<S: TransitionSystem> Search<S> {
         }
     }
 
-    /// Descends into a state, unless it was reached before at no greater depth. The search stores the depth in the
-    /// place of the parent.
+    /// Descends into a state, unless it was reached before at no greater depth. Returns whether it did. In iterative
+    /// deepening the parent field of `visited` holds the depth.
     fn descend(&mut self, state: S::State, depth: u32) -> bool {
         match self.visited.insert(self.system.fingerprint(&state), depth) {
             Ok(state_id) => self.check_state(state_id, &state),

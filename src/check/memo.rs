@@ -1,8 +1,8 @@
 //! Memoized handlers: the fingerprint of a successor, without building its world.
 //!
-//! A search runs the same handler in the same state of its process again and again, while the others are in all their states.
-//! What the handler does is kept. Observers and properties, which see all processes, are still asked, once for each
-//! combination of their states. This assumes what the search assumes anyway: equal fingerprints mean equal behaviour.
+//! A search runs the same handler in the same local state many times, once for each state of the other processes, so
+//! the handler's result is cached. Observers and properties see all processes and are still evaluated, once for each
+//! combination of local states. Like the search itself, this assumes that equal fingerprints mean equal behaviour.
 
 use std::rc::Rc;
 
@@ -54,12 +54,13 @@ impl<T: Clone> Cache<T> {
 #[derive(Default)]
 pub struct Memo {
     steps: Cache<Rc<HandlerResult>>,
-    /// Fingerprint of the surroundings after a step; `None` where it violates a property.
+    /// Fingerprint, after a step, of what belongs to no process or message, such as observers; `None` if the step
+    /// violates a property.
     surroundings: Cache<Option<u64>>,
 }
 
 impl WorldSystem {
-    /// Key of a handler in the state of its process; `None` where time, chance or a cut link have a say in what it does.
+    /// Cache key of a handler call in its local state; `None` if time, randomness or a cut link may affect the result.
     fn memo_key(&self, state: &SearchState, choice: SearchChoice) -> Option<u64> {
         let (query, world) = (&self.query, &state.world);
         let is_cacheable = query.pace == SchedulingMode::Free && !query.repeats && query.symmetry.is_none();
@@ -80,12 +81,12 @@ impl WorldSystem {
         Some(key.value())
     }
 
-    /// What this choice did when it was last made in the same state of its process.
+    /// Cached result of this choice in the same local state of its process.
     pub(super) fn memoized_result(&self, state: &SearchState, choice: SearchChoice) -> Option<Rc<HandlerResult>> {
         self.memo.steps.get(self.memo_key(state, choice)?)
     }
 
-    /// Keeps the step that has just led from `state` to `next`, if it was that of a handler which ran to its end.
+    /// Caches the step that has just led from `state` to `next`, if it ran a handler to completion.
     pub(super) fn memoize(&mut self, state: &SearchState, choice: SearchChoice, next: &SearchState) {
         let Some(key) = self.memo_key(state, choice).filter(|key| self.memo.steps.get(*key).is_none()) else { return };
         let (row, process) = (&self.last_step.row, self.last_step.row.process);
@@ -136,7 +137,8 @@ impl WorldSystem {
         ))
     }
 
-    /// Fingerprint of the messages in flight after a choice that sends these. Only those on the links concerned get other names.
+    /// Fingerprint of the messages in flight after a choice that sends `sent`. Only messages on the affected links are
+    /// renamed.
     fn messages_fingerprint_after(&self, state: &SearchState, choice: SearchChoice, sent: &[NamedMessage]) -> u64 {
         let delivered =
             state.messages.iter().find(|named| choice == SearchChoice::Run(HandlerTrigger::Deliver(named.name)));

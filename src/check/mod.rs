@@ -5,8 +5,8 @@
 //! [`WorldSystem`] is the system of the simulator's worlds. Its choices become the same actions that a person has, so
 //! whatever is found can be played.
 //!
-//! What is left of a [`Budget`] is part of a state. "No violation" names what was searched and is called a proof of
-//! nothing more.
+//! The remaining [`Budget`] is part of a state. A result of "no violation" states what was searched and proves nothing
+//! beyond that.
 
 mod budget;
 mod initial_faults;

@@ -1,4 +1,4 @@
-//! Open choices of a state: handlers that can run and faults that the budget allows.
+//! Enabled choices of a state: handlers that can run, and faults that its remaining budget allows.
 
 use super::budget::BudgetItem;
 use super::choice::{HandlerTrigger, ReplayStep, SearchChoice};
@@ -11,7 +11,7 @@ use crate::model::ProcessId;
 use crate::sim::{Action, Pending, PendingEvent};
 
 impl WorldSystem {
-    /// Steps of a replay that make a choice in this state; `None` if it is not open.
+    /// Steps of a replay that make a choice in this state; `None` if it is not enabled.
     pub fn moves(&self, state: &SearchState, choice: SearchChoice) -> Option<Vec<ReplayStep>> {
         let message = |name: u64| state.messages.iter().find(|named| named.name == name).map(|named| named.id);
         let fault = match choice {
@@ -82,7 +82,7 @@ impl WorldSystem {
             for process in ProcessId::all(world.plan().processes) {
                 let host = world.host(process).filter(|host| host.state.is_some() && !host.paused);
                 let first_index = choices.len();
-                // In an order that does not depend on which was armed first.
+                // Sorted by timer, so that the order of arming does not matter.
                 for armed in host.iter().flat_map(|host| &host.timers) {
                     let sorts_before = |known: &SearchChoice| matches!(known, SearchChoice::Run(HandlerTrigger::Fire { timer, .. }) if *timer < armed.timer);
                     let index = first_index + choices[first_index..].partition_point(sorts_before);
@@ -116,7 +116,7 @@ impl WorldSystem {
         if state.world.has_obstacles() || self.is_fifo && state.world.uses_randomness() {
             return state.world.refusal(&Action::Deliver { message: named.id }).is_none();
         }
-        // Only an earlier message of its link can be in the way.
+        // Only an earlier message on the same link can block this one.
         let oldest = || state.messages.iter().find(|oldest| oldest.shares_link(named));
         !self.is_fifo || oldest().is_some_and(|oldest| oldest.serial == named.serial)
     }

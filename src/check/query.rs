@@ -41,7 +41,7 @@ pub struct SearchQuery {
     /// Whether to leave out events that change nothing: a delivery that is ignored leaves its message in flight.
     pub elide: bool,
     pub budget: Budget,
-    /// Requests that the search may make: process, offer and number.
+    /// Requests that the search may make: the process, the index of the kind of request, and the argument.
     pub requests: Vec<(ProcessId, u8, u32)>,
     /// Goals, each with the index of its property in the algorithm's list.
     pub goals: Vec<(u8, SearchGoal)>,
@@ -74,7 +74,7 @@ impl SearchQuery {
         let request_count =
             script.iter().filter(|entry| matches!(entry.act, Action::Request { .. })).count().min(3) as u8;
         let budget = match mode {
-            // The script goes on by itself.
+            // The script's own faults and requests happen without a budget.
             SchedulingMode::Clock => Budget::default()
                 .set(BudgetItem::Early, 1)
                 .set(BudgetItem::Requests, if request_count == 0 { 2 } else { 0 }),

@@ -9,7 +9,7 @@ use crate::sim::{Action, LivenessProgress, PropertyKind, PropertyStatus, Step, W
 /// Schedule that leads to a violation, or to a witness.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Schedule {
-    /// Steps by choice. Most choices are one step; a crash in the middle of a handler is two.
+    /// Replay steps of each choice. Most choices are one step; a crash in the middle of a handler is two.
     pub choices: Vec<Vec<ReplayStep>>,
     /// Index of the choice at which a cycle begins that repeats for ever, if there is one.
     pub round: Option<usize>,
@@ -48,8 +48,8 @@ impl Schedule {
         (world, applied)
     }
 
-    /// Reorders the steps so that consequences stand close behind their causes. It applies only where time stands
-    /// still: elsewhere the order is given by time.
+    /// Reorders the steps so that each follows soon after its causes. It applies only to free scheduling: by the clock,
+    /// time fixes the order.
     pub fn in_causal_order(self, world: &World, mode: SchedulingMode, property: u8, goal: SearchGoal) -> Schedule {
         if mode == SchedulingMode::Clock || self.round.is_some() {
             return self;
@@ -57,7 +57,7 @@ impl Schedule {
         let Some(dependencies) = self.dependencies(world) else { return self };
         let count = self.choices.len();
         let (mut order, mut taken): (Vec<usize>, Vec<bool>) = (Vec::with_capacity(count), vec![false; count]);
-        // The last step shows what was looked for, so it stays the last.
+        // The last step reaches the goal, so it stays last.
         while order.len() + 1 < count {
             let is_ready = |step: &usize| !taken[*step] && dependencies[*step].iter().all(|&earlier| taken[earlier]);
             let latest_cause = |step: usize| {
@@ -80,7 +80,7 @@ impl Schedule {
         order.extend(count.checked_sub(1));
         let choices = order.iter().map(|&step| self.choices[step].clone()).collect();
         let reordered = Schedule { choices, round: None };
-        // A property may look at more than causes.
+        // A property may depend on the order of concurrent steps.
         if reordered.shows(world, property, goal) { reordered } else { self }
     }
 

@@ -70,9 +70,9 @@ pub struct FoundPath<C> {
 
 /// Where a property was found violated, or witnessed.
 enum FoundAt<C> {
-    /// State with this number.
+    /// State with this id.
     State(u32),
-    /// State after this choice in the state with this number. The search does not explore it.
+    /// Successor of the state with this id by this choice. The search does not explore it.
     After(u32, C),
     Path(FoundPath<C>),
 }
@@ -96,7 +96,7 @@ pub(super) struct StackFrame<S: TransitionSystem> {
     pub has_fair_step: bool,
 }
 
-/// Search of a transition system, in steps.
+/// Incremental search of a transition system.
 pub struct Search<S: TransitionSystem> {
     pub system: S,
     order: SearchOrder,
@@ -117,10 +117,11 @@ pub struct Search<S: TransitionSystem> {
     pub(super) depth: u32,
     /// Whether there are states beyond the limit of depth.
     pub(super) has_deeper_states: bool,
-    /// Whether a liveness property is not reached in some state.
+    /// Whether a liveness property is unmet in some state.
     pub(super) has_unmet_liveness: bool,
     limit_reached: Option<StopReason>,
     is_over: bool,
+    /// For each property, where its violation or witness was found.
     found_at: Vec<Option<FoundAt<S::Choice>>>,
     pub(super) choice_buffer: Vec<S::Choice>,
 }
@@ -241,7 +242,7 @@ impl<S: TransitionSystem> Search<S> {
         })
     }
 
-    /// Judges the properties in a new state, also if it will not be expanded.
+    /// Evaluates the properties in a new state, even if it will not be expanded.
     pub(super) fn check_state(&mut self, state_id: u32, state: &S::State) {
         let mut unmet_mask = 0;
         for property in 0..self.found_at.len() {
@@ -257,7 +258,7 @@ impl<S: TransitionSystem> Search<S> {
         }
     }
 
-    /// Judges the properties in a state that the search does not explore.
+    /// Evaluates the properties in a state that the search does not explore.
     pub(super) fn check_unexplored(&mut self, state_id: u32, choice: S::Choice, state: &S::State) {
         for property in 0..self.found_at.len() {
             if self.found_at[property].is_none() && self.system.judge(property, state) == PropertyInState::Found {
@@ -271,7 +272,7 @@ impl<S: TransitionSystem> Search<S> {
         }
     }
 
-    /// Judges the liveness properties in a state in which nothing can happen any more.
+    /// Records the unmet liveness properties as violated, if nothing can happen in this state any more.
     pub(super) fn check_terminal(&mut self, state_id: u32, state: &S::State) {
         if self.system.ends(state) {
             for property in 0..self.found_at.len() {
@@ -282,7 +283,7 @@ impl<S: TransitionSystem> Search<S> {
         }
     }
 
-    /// Notes the first state in which a property was found. Later ones are not nearer.
+    /// Records the first state that violates or witnesses a property; later ones are ignored.
     fn record_found(&mut self, property: usize, state_id: u32) {
         if self.found_at[property].is_none() {
             self.depth = self.depth.max(self.path.len() as u32 + 1);
@@ -304,7 +305,7 @@ impl<S: TransitionSystem> Search<S> {
         }
     }
 
-    /// Choices that lead through these states one after another. The first is reached on its shortest path.
+    /// Shortest path to the first state of a cycle, followed by the cycle.
     fn lasso_path(&mut self, cycle: &[u32]) -> Option<FoundPath<S::Choice>> {
         let (start, mut path) = self.path_to(*cycle.first()?)?;
         let stem_length = path.len();

@@ -25,9 +25,8 @@ fn delivers_or_drops(choice: SearchChoice, named: &NamedMessage) -> bool {
 }
 
 impl WorldSystem {
-    /// Translates a replay into choices of this search, as far as there are such. Where every message may be late,
-    /// pauses and cuts are not needed; but where links keep order, losses are, because they make way for later
-    /// messages.
+    /// Translates a replay into choices of this search, skipping steps without a counterpart. Pauses and cut links are
+    /// not needed where any message may be late; losses are needed on FIFO links, because they unblock later messages.
     pub(super) fn choices_of_replay(&mut self, start: &World, steps: &[ReplayStep]) -> Vec<ChoiceOnLink> {
         let (mut world, mut state, mut path) = (start.clone(), self.start(), Vec::new());
         for next in steps {
@@ -48,7 +47,7 @@ impl WorldSystem {
         path
     }
 
-    /// Choices in this state that do the same as the last step in another world.
+    /// Choices in `state` that do what `last_step` did in the world `before`.
     fn matching_choices(&self, before: &World, state: &SearchState) -> Vec<SearchChoice> {
         let (row, mut choices) = (&self.last_step.row, Vec::new());
         let Some(process) = row.at_process() else { return choices };
@@ -94,8 +93,8 @@ impl WorldSystem {
         choices
     }
 
-    /// Choices among these that can be made one after the other, up to where the goal is reached. Where links keep
-    /// order, a message may have another content than before.
+    /// Replays a path until the goal is reached, skipping disabled choices. Returns the choices made; `None` if the
+    /// goal is not reached. On a FIFO link a choice applies to the oldest message, whatever its content.
     fn replay_to_goal(&mut self, path: &[ChoiceOnLink]) -> Option<Vec<ChoiceOnLink>> {
         let (mut state, mut played) = (self.start(), Vec::new());
         for &ChoiceOnLink { choice, link } in path {
@@ -127,7 +126,7 @@ impl WorldSystem {
         if choices.contains(&choice) { self.after(state, choice) } else { None }
     }
 
-    /// Removes all choices that are not needed: first long stretches, then shorter ones, at last single choices.
+    /// Removes all choices that are not needed: first long chunks, then shorter ones, finally single choices.
     pub(super) fn minimise_path(&mut self, path: &[ChoiceOnLink]) -> Option<Vec<ChoiceOnLink>> {
         let mut path = self.replay_to_goal(path)?;
         let mut chunk_length = path.len().div_ceil(2);

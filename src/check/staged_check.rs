@@ -1,4 +1,4 @@
-//! Search in rounds, which answers a request for each of its properties.
+//! Model check in rounds of growing budgets, with one result for each requested property.
 //!
 //! By default a search first follows the plan alone. A counterexample from that round is replayed without the clock and
 //! shortened until none of its steps can be left out (`shorten.rs`). Then the search looks for one with fewer steps:
@@ -6,9 +6,9 @@
 //! plan alone shows nothing, all orders are searched, without faults and then with them. Where any order or random
 //! order is asked for, the plan is not followed first.
 //!
-//! Each exhausted round is a proof within its budget, which is named with the answer. Without one the answer says that
-//! another counterexample may be shorter. Each answer also names its last round, what of the algorithm its budget
-//! leaves no room for, and the limit that ended it. At last, faults that a counterexample does not need are left out
+//! Each exhausted round is a proof within its budget, which the result names. Without such a round the result says that
+//! another counterexample may be shorter. Each result also names its last round, the behaviour that the round's budget
+//! excludes, and the limit that ended it. Finally, faults that a counterexample does not need are left out
 //! (`schedule.rs`).
 
 use thiserror::Error;
@@ -24,21 +24,21 @@ use super::world_system::WorldSystem;
 use crate::model::interned;
 use crate::sim::{Action, PropertyKind, World};
 
-/// Request for a check. Most of it may be left open.
+/// Request for a check. Options that are `None` are chosen automatically.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct CheckRequest {
     /// Goals, each with the index of its property in the algorithm's list.
     pub goals: Vec<(u8, SearchGoal)>,
     /// Scheduling mode; `None` chooses the one that each property needs.
     pub pace: Option<SchedulingMode>,
-    /// Budget; `None` makes the usual rounds.
+    /// Budget of a single round; `None` for the default sequence of rounds.
     pub budget: Option<Budget>,
     /// Whether a message that has arrived can arrive again.
     pub repeats: bool,
     /// Whether states that differ only by renaming interchangeable processes count as one, where that is possible.
     pub symmetry: bool,
     pub order: SearchOrder,
-    /// Limits. The limit of states is for each property, whatever the others take.
+    /// Limits of the search. The limit of states applies to each property separately.
     pub limits: SearchLimits,
 }
 
@@ -63,10 +63,12 @@ pub struct StagedCheck {
     is_settled: Vec<bool>,
     /// Coverage of the last round that searched for each goal.
     coverage: Vec<Option<SearchCoverage>>,
+    /// For each goal, why its liveness property may wait for ever without being violated.
     wait_reasons: Vec<Option<String>>,
     /// Number of states that may still be searched for each goal.
     states_left: Vec<u32>,
     earlier_stop: Option<StopReason>,
+    /// Number of states of the rounds before the current one.
     earlier_states: u64,
     earlier_transitions: u64,
     earlier_max_depth: u32,
@@ -86,7 +88,7 @@ struct Round {
 enum RoundPurpose {
     /// Follows the plan alone.
     FollowPlan,
-    /// Looks for a shorter counterexample that needs no more than the known one.
+    /// Looks for a shorter counterexample within the budget that the known one uses.
     Shorten,
     Search,
 }
@@ -125,7 +127,7 @@ pub struct SearchCoverage {
 }
 
 impl SearchCoverage {
-    /// Parts of the algorithm that the budget left no room for, in words.
+    /// Descriptions of the behaviour that the budget excluded.
     pub fn coverage_gaps(&self) -> Vec<&'static str> {
         let gaps = [(self.has_unfired_timer, "no timer fires"), (self.has_unmade_request, "nothing is requested")];
         gaps.into_iter().filter_map(|(applies, gaps)| applies.then_some(gaps)).collect()
@@ -282,7 +284,7 @@ impl StagedCheck {
                 continue;
             }
             let used = budget_used(&path, SchedulingMode::Free);
-            // The shortening round allows no more faults than the usual round.
+            // The shortening round allows no more faults than the final round.
             let shortening = BUDGET_FAULTS.iter().fold(used, |shortening, &kind| {
                 shortening.set(kind, shortening.of(kind).min(final_round.query.budget.of(kind)))
             });
@@ -402,7 +404,7 @@ impl StagedCheck {
             if self.is_settled[goal] {
                 continue;
             }
-            // Of runs that never end, the first that is found need not be the one with the fewest steps.
+            // The first cycle that is found need not be the shortest.
             let may_be_cyclic =
                 query.pace == SchedulingMode::Free && is_liveness_goal(&self.world, self.request.goals[goal]);
             let shortest_within = (finds_shortest && !may_be_cyclic).then_some(query.budget);
@@ -475,7 +477,7 @@ fn plan_rounds(world: &World, request: &CheckRequest) -> Vec<Round> {
         match request.budget {
             Some(budget) => queries.push((SearchQuery { budget, ..full_query }, RoundPurpose::Search)),
             None => {
-                // The plan is not followed where somebody asks for another way to search.
+                // No round follows the plan if free scheduling or random order is requested.
                 let follows_plan =
                     request.pace != Some(SchedulingMode::Free) && !matches!(request.order, SearchOrder::Random { .. });
                 let plan_query =
@@ -502,7 +504,7 @@ fn plan_rounds(world: &World, request: &CheckRequest) -> Vec<Round> {
     for round in &mut rounds {
         round.query.goals = round.goals.iter().map(|&goal| request.goals[goal]).collect();
     }
-    // What only follows the plan costs nothing and comes first; the others keep their order.
+    // Cheapest first: rounds that follow the plan, then those without faults, then those with faults.
     let (rounds_on_plan, mut others): (Vec<_>, Vec<_>) =
         rounds.into_iter().partition(|round| round.purpose == RoundPurpose::FollowPlan);
     let allows_faults = |round: &Round| BUDGET_FAULTS.iter().any(|kind| round.query.budget.allows(*kind));
@@ -517,7 +519,7 @@ fn seeks_cycles(world: &World, round: &Round, request: &CheckRequest) -> bool {
     request.limits.cycles && round.query.pace == SchedulingMode::Free && has_liveness_goal
 }
 
-/// Begins a round. `max_depth` is the length of a known counterexample: nothing longer is searched.
+/// Begins a round. `max_depth` restricts it to paths shorter than a known counterexample.
 fn begin_round(
     world: &World,
     round: &mut Round,

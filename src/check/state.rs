@@ -18,7 +18,7 @@ pub struct SearchState {
     pub(super) surroundings_digest: u64,
 }
 
-/// Message in flight, with its name in the search. Messages stand in the order of sending.
+/// Message in flight, with a name derived from its content. A state lists its messages in the order of sending.
 #[derive(Clone, Copy)]
 pub(super) struct NamedMessage {
     pub fingerprint: u64,
@@ -34,8 +34,8 @@ impl NamedMessage {
     }
 }
 
-/// State that waits to be expanded. Successors share the state before them and are computed when their turn comes,
-/// because a world is large.
+/// State that waits to be expanded. A world is large, so a successor is stored as its parent and a choice, and computed
+/// on expansion.
 pub enum StoredState {
     Whole(Rc<SearchState>),
     After(Rc<SearchState>, SearchChoice),

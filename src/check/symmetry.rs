@@ -18,7 +18,7 @@ const MAX_PERMUTATIONS: u64 = 720;
 /// Interchangeable processes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Symmetry {
-    /// First process of the same kind, for each process. A process that is alone in its kind keeps its name.
+    /// For each process, the first one that is interchangeable with it; the process itself if there is no earlier one.
     representatives: Vec<u16>,
 }
 
@@ -84,12 +84,12 @@ impl Symmetry {
             .map(|process| ProcessId(process as u16))
     }
 
-    /// Names of those processes.
+    /// Names of the interchangeable processes.
     pub fn names(&self) -> Vec<String> {
         self.alike().map(|process| process.to_string()).collect()
     }
 
-    /// First process of the same kind, for each process.
+    /// For each process, the first one of its kind, that is, of those that are interchangeable with it.
     pub fn kinds(&self) -> &[u16] {
         &self.representatives
     }

@@ -7,10 +7,10 @@ use std::hash::Hash;
 /// are others.
 pub trait TransitionSystem {
     type State: Clone;
-    /// Choice that is open in a state. It means the same thing in every state in which it is open.
+    /// Choice that is enabled in a state. It means the same in every state in which it is enabled.
     type Choice: Copy + Eq + Hash + Debug;
-    /// Stored form of a state that waits to be expanded: the state itself, or the way to compute it from the one
-    /// before.
+    /// Stored form of a state that waits to be expanded: the state itself, or what is needed to compute it from its
+    /// parent.
     type Kept;
 
     /// Initial states.
@@ -20,14 +20,14 @@ pub trait TransitionSystem {
     /// a probability of one in 2^64.
     fn fingerprint(&self, state: &Self::State) -> u64;
 
-    /// Adds all choices that are open in this state, in an order that never changes.
+    /// Adds all choices that are enabled in this state, in an order that never changes.
     fn choices(&mut self, state: &Self::State, choices: &mut Vec<Self::Choice>);
 
     /// State after a choice; `None` if the choice changes nothing and is no transition.
     fn after(&mut self, state: &Self::State, choice: Self::Choice) -> Option<Self::State>;
 
-    /// What is known of the state after a choice without computing it, if that is one that the search explores. `None` is
-    /// always right.
+    /// Fingerprint and stored form of a successor that the search explores, if they are known without computing it.
+    /// Returning `None` is always correct.
     fn predict(&mut self, state: &Self::State, choice: Self::Choice) -> Option<Prediction<Self::Kept>> {
         let _ = (state, choice);
         None
@@ -45,22 +45,21 @@ pub trait TransitionSystem {
     /// Status of a property in a state.
     fn judge(&self, property: usize, state: &Self::State) -> PropertyInState;
 
-    /// Whether the choice must be made some day if it stays open (weak fairness). That is not so for faults and
-    /// requests.
+    /// Whether the choice must eventually be made if it stays enabled (weak fairness). False for faults and requests.
     fn must(&self, choice: Self::Choice) -> bool {
         let _ = choice;
         true
     }
 
-    /// Whether a state in which no required choice is open is the end of every run, rather than one in which only the
-    /// budget is used up.
+    /// Whether a state in which no required choice is enabled really ends the run, rather than having only used up its
+    /// budget.
     fn ends(&self, state: &Self::State) -> bool {
         let _ = state;
         true
     }
 
-    /// Whether two open choices commute: each stays open after the other, and both orders lead to the same state, which
-    /// the search explores. `false` is always right.
+    /// Whether two enabled choices commute: each stays enabled after the other, and both orders lead to the same state,
+    /// which the search explores. Returning `false` is always correct.
     fn commute(&mut self, state: &Self::State, one: Self::Choice, other: Self::Choice) -> bool {
         let _ = (state, one, other);
         false
@@ -79,10 +78,10 @@ pub trait TransitionSystem {
     }
 }
 
-/// Successor that has not been computed. Every property has in it the status that it had before.
+/// Successor that has not been computed. Every property has the same status in it as in its parent.
 pub struct Prediction<Kept> {
     pub fingerprint: u64,
-    /// The state as it waits to be expanded.
+    /// Stored form of the successor.
     pub stored: Kept,
 }
 

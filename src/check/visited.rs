@@ -6,7 +6,8 @@ const CHUNK_LEN: usize = 1 << 16;
 /// Set of visited states, numbered in the order of finding. It takes at most 28 bytes a state: 12 for fingerprint and
 /// parent, and a table entry of 8 in a table that is half to three quarters full.
 pub struct VisitedStates {
-    /// Hash table. An entry has the lower half of the fingerprint above the state's number plus one; 0 is free.
+    /// Hash table. An entry's upper 32 bits are the fingerprint's lower half, its lower 32 bits the state's id plus
+    /// one; 0 is a free slot.
     table: Vec<u64>,
     fingerprints: Vec<Box<[u64]>>,
     parents: Vec<Box<[u32]>>,
@@ -23,8 +24,8 @@ impl Default for VisitedStates {
 }
 
 impl VisitedStates {
-    /// Adds a state that was reached from `parent`. Returns its number, or as an error that of the state with the same
-    /// fingerprint.
+    /// Adds a state that was reached from `parent`. Returns its new id, or as an error the id of the known state with
+    /// the same fingerprint.
     pub fn insert(&mut self, fingerprint: u64, parent: u32) -> Result<u32, u32> {
         let free_slot = match self.find(fingerprint) {
             Ok(state_id) => return Err(state_id),
@@ -62,7 +63,7 @@ impl VisitedStates {
         self.parents[state_id as usize / CHUNK_LEN][state_id as usize % CHUNK_LEN] = parent;
     }
 
-    /// Numbers of the states on the path to this one, an initial state first.
+    /// Ids of the states on the path to this one, an initial state first.
     pub fn path_to(&self, mut state_id: u32) -> Vec<u32> {
         let mut path = vec![state_id];
         while self.parent(state_id) != NO_PARENT {
@@ -78,7 +79,7 @@ impl VisitedStates {
         self.table.len() * 8 + self.fingerprints.len() * CHUNK_LEN * 12
     }
 
-    /// Number of the state with this fingerprint, or as an error the free slot where it belongs.
+    /// Id of the state with this fingerprint, or as an error the free slot where it belongs.
     fn find(&self, fingerprint: u64) -> Result<u32, usize> {
         let mut slot = self.home_slot(fingerprint);
         loop {
@@ -105,7 +106,7 @@ impl VisitedStates {
         (((fingerprint >> 32) * self.table.len() as u64) >> 32) as usize
     }
 
-    /// Makes the table half as long again. A table that doubles would be half empty for long.
+    /// Grows the table by a factor of 1.5; doubling would waste more memory.
     fn grow(&mut self) {
         let new_len = self.table.len() / 2 * 3;
         self.table = Vec::new();

@@ -1,7 +1,7 @@
 //! Transition system of the simulator's worlds.
 //!
-//! The parts of a state's fingerprint are computed again only where a step has changed them, which shared pointers
-//! tell.
+//! A part of a state's fingerprint is recomputed only if a step has changed it, which is detected by comparing `Rc`
+//! pointers.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -27,9 +27,9 @@ pub struct WorldSystem {
     pub(super) last_step: Step,
     /// Whether a timer was set and the budget allows none to fire.
     pub(super) has_unfired_timer: Cell<bool>,
-    /// Reason, for each goal, why the property may wait for ever as the assumptions allow, where that was seen.
+    /// For each goal, why its property may wait for ever without being violated, if such a state was seen.
     pub(super) wait_reasons: RefCell<Vec<Option<String>>>,
-    /// Cache for the current state: whether each choice leaves the observers alone.
+    /// A state, and the cached results of `is_unobserved` for its choices.
     unobserved_cache: (Option<Rc<SearchState>>, Vec<(SearchChoice, bool)>),
     pub(super) memo: Memo,
 }
@@ -81,7 +81,7 @@ impl WorldSystem {
         }
     }
 
-    /// Whether this choice leaves the observers alone.
+    /// Whether this choice neither changes the state of an observer nor indicates anything.
     fn is_unobserved(&mut self, state: &Rc<SearchState>, choice: SearchChoice) -> bool {
         if !self.unobserved_cache.0.as_ref().is_some_and(|cached| Rc::ptr_eq(cached, state)) {
             self.unobserved_cache = (Some(state.clone()), Vec::new());
@@ -98,7 +98,7 @@ impl WorldSystem {
         unobserved
     }
 
-    /// Messages in flight after the last step. Those whose fate it decided are left out.
+    /// Messages in flight after the last step, without those that it delivered or lost.
     fn messages_after(&self, from: &SearchState, world: &World) -> Vec<NamedMessage> {
         let Step { fates, forged, .. } = &self.last_step;
         let mut messages: Vec<NamedMessage> = Vec::with_capacity(from.messages.len() + 4);
@@ -123,8 +123,7 @@ impl WorldSystem {
         messages
     }
 
-    /// Names the messages by their content. Equal messages are one choice, except at different places of a link that
-    /// keeps order.
+    /// Names the messages by their content. Equal messages are one choice, except at different indices on a FIFO link.
     fn with_names(&self, mut messages: Vec<NamedMessage>) -> Vec<NamedMessage> {
         for index in 0..messages.len() {
             let named = messages[index];
@@ -134,12 +133,12 @@ impl WorldSystem {
         messages
     }
 
-    /// Name of a message. `count_ahead` counts those before it on its link.
+    /// Name of a message. `count_ahead` counts the messages before it on its link.
     pub(super) fn message_name(&self, named: &NamedMessage, count_ahead: impl FnOnce() -> usize) -> u64 {
         if self.is_fifo { digest_of(&(named.fingerprint, count_ahead() as u64)) } else { named.fingerprint }
     }
 
-    /// Fingerprint of the messages in flight. Equal ones count once each, or once in all where they can arrive again.
+    /// Fingerprint of the messages in flight: of their multiset, or of their set where messages can arrive again.
     fn messages_fingerprint(&self, messages: &[NamedMessage]) -> u64 {
         let is_repeated = |index: usize| {
             self.query.repeats && messages[..index].iter().any(|other| other.name == messages[index].name)
@@ -271,9 +270,9 @@ impl TransitionSystem for WorldSystem {
         Some(next)
     }
 
-    /// Whether two choices commute. Choices at different processes do, unless both tell the observers something or both
-    /// take the last of a budget. Where messages stay in flight the answer is always `false`, because searches without
-    /// sleep sets find more states there.
+    /// Whether two choices commute. Choices at different processes do, unless both affect the observers, or both are
+    /// timers and the budget allows only one. Always `false` where messages can arrive again, because sleep sets would
+    /// miss states there.
     fn commute(&mut self, state: &Rc<SearchState>, one: SearchChoice, other: SearchChoice) -> bool {
         let (Some(one_process), Some(other_process)) = (handling_process(state, one), handling_process(state, other))
         else {
@@ -357,8 +356,7 @@ impl TransitionSystem for WorldSystem {
         }
     }
 
-    /// Rough size of a stored state, in bytes. It shares the state before it with its siblings, of which there are
-    /// about four.
+    /// Rough size of a stored state, in bytes. About four siblings share one parent state.
     fn kept_bytes(&self) -> usize {
         size_of::<StoredState>() + 512 + 24 * usize::from(self.initial_state.world.plan().processes)
     }

@@ -1,8 +1,8 @@
 //! Physical clocks: the time that a process reads.
 //!
 //! A clock runs at a constant rate from where it was last set. Timers count its ticks, so drift stretches them, and a
-//! jump does not move them. No clock shows a time before zero: where one starts behind, true time starts at as many
-//! whole seconds as that takes ([`epoch`]).
+//! jump does not move them. No clock shows a time before zero: if a clock has a negative offset, true time starts
+//! enough whole seconds after zero to make up for it ([`epoch`]).
 
 use serde::{Deserialize, Serialize};
 use thiserror::Error;
@@ -21,7 +21,7 @@ pub const MAX_OFFSET: i64 = 3_600 * SECOND as i64;
 /// Fixed-point scale: rates are in millionths, readings in millionths of a microsecond.
 const MILLION: i128 = 1_000_000;
 
-/// Error of a process's clock at the start of a run.
+/// Offset and drift of a process's clock at the start of a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ClockSetting {
@@ -203,7 +203,7 @@ mod tests {
             true_time = true_time.after(7);
             clock.set_slew(true_time, if nth % 2 == 0 { 333 } else { -333 });
         }
-        // As many spans fast as slow, but for one.
+        // Fast and slow spans cancel out, except for one.
         assert!(clock.offset(true_time).abs() <= 1, "{}", clock.offset(true_time));
     }
 

@@ -425,7 +425,7 @@ pub enum Request {
     Text(String),
 }
 
-/// Reads the words after “orrery”.
+/// Parses the arguments after “orrery”.
 pub fn parse(args: impl Iterator<Item = OsString>) -> Result<Request, CommandError> {
     let args: Result<Vec<String>, OsString> = args.map(OsString::into_string).collect();
     let args = args.map_err(|word| CommandError::NotText(word.to_string_lossy().into_owned()))?;
@@ -444,7 +444,7 @@ pub fn parse(args: impl Iterator<Item = OsString>) -> Result<Request, CommandErr
     }
 }
 
-/// A word behind a subject that is complete: only files can have others beside them.
+/// A surplus positional argument after an algorithm or a link. Only a file may be followed by more files.
 fn second_subject(plan: &PlanArguments) -> Option<&str> {
     let is_algorithm_or_link = catalog::find(&plan.subject).is_some() || is_link(&plan.subject);
     plan.files.first().filter(|_| is_algorithm_or_link).map(String::as_str)

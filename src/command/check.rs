@@ -36,7 +36,7 @@ struct Report {
     /// Assumptions of the algorithm that the run does not meet, in sentences.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     unmet_assumptions: Vec<String>,
-    /// States of the last round that differ only by renaming these processes count once.
+    /// Symmetric processes: in the last round of the search, states that differ only by renaming them count once.
     #[serde(skip_serializing_if = "Option::is_none")]
     alike: Option<Vec<String>>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -57,13 +57,13 @@ struct PropertyReport {
     since: Option<u32>,
     #[serde(skip_serializing_if = "Option::is_none")]
     shortest: Option<bool>,
-    /// The budget within which no schedule has fewer steps, or none shows it at all.
+    /// The budget within which no counterexample is shorter or, if none was found, none exists.
     #[serde(skip_serializing_if = "Option::is_none")]
     within: Option<String>,
-    /// None of its steps can be left out.
+    /// Whether no step of the counterexample can be left out.
     #[serde(skip_serializing_if = "Option::is_none")]
     minimal: Option<bool>,
-    /// From which step on it goes round for ever.
+    /// The step at which the counterexample's infinite cycle begins.
     #[serde(skip_serializing_if = "Option::is_none")]
     round: Option<usize>,
     /// Reason why a liveness property may never be reached without being violated, as the assumptions allow.
@@ -77,13 +77,13 @@ struct PropertyReport {
     searched: Option<CoverageReport>,
 }
 
-/// Extent of a round.
+/// What one round of the search covered.
 #[derive(Serialize)]
 struct CoverageReport {
     budget: String,
     states: u32,
     depth: u32,
-    /// Was that all there is within the budget?
+    /// Whether every state within the budget was visited.
     whole: bool,
     /// Limit that ended the round.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -112,7 +112,7 @@ impl CoverageReport {
     }
 }
 
-/// Move: an act, or the word `clock` where the clock goes on.
+/// Step of a counterexample as JSON: an action, or the string `clock` where the clock takes the next event.
 #[derive(Serialize)]
 #[serde(untagged)]
 enum ScheduleStep {
@@ -120,7 +120,7 @@ enum ScheduleStep {
     Clock(&'static str),
 }
 
-/// States that are expanded between two looks at the time.
+/// Number of states that are expanded between two checks of the time limit.
 const STATES_PER_SLICE: u32 = 2_000;
 /// Limits of a search, unless options set others.
 const DEFAULT_MAX_STATES: u32 = 20_000_000;
@@ -240,7 +240,7 @@ pub fn check(options: &CheckArguments, out: &mut impl Write) -> Result<ExitOutco
     Ok(if violated { ExitOutcome::Violation } else { ExitOutcome::Success })
 }
 
-/// Start of the search: after this event, or before everything but the script's faults of the system itself.
+/// Event and world at which the search starts: after `start_event`, or else after the script's initial faults.
 fn start_state(recording: &mut Recording, start_event: Option<u32>) -> Result<(u32, World), CommandError> {
     let Some(start_event) = start_event else {
         recording.record_to(1);
@@ -280,7 +280,7 @@ fn search_goals(
     Ok(indices.into_iter().map(|index| (index as u8, goal)).collect())
 }
 
-/// The document with what was found as a fork.
+/// The document with the counterexample added as a fork.
 fn with_counterexample(
     document: &Document,
     branch: u32,
@@ -510,7 +510,7 @@ fn write_counterexample(
         }
         writeln!(out, "{step_number:>10}   {}", sentence::event(&recording, event))?;
     }
-    // What it is that contradicts the property.
+    // Describe each violation that the counterexample causes.
     let property_infos = recording.algorithm().properties();
     let world = recording.world_at(last_event.min(recording.last()));
     for (info, status) in property_infos.iter().zip(world.property_statuses()) {

@@ -1,4 +1,4 @@
-//! From the words on the command line to an exit status.
+//! From the command line's arguments to an exit status.
 
 use std::ffi::OsString;
 use std::io::{self, BufWriter, Write};
@@ -15,8 +15,8 @@ const EXIT_VIOLATED: u8 = 1;
 const EXIT_BAD_INPUT: u8 = 2;
 const EXIT_UNDECIDED: u8 = 3;
 
-/// Does what the command line says. `custom_algorithms`: algorithms of the program itself, which are treated like those that come with Orrery, and
-/// found first.
+/// Does what the command line says. `custom_algorithms` are treated like those that come with Orrery, and are found
+/// first.
 pub fn main(custom_algorithms: impl IntoIterator<Item = CatalogEntry>) -> ExitCode {
     catalog::register_custom(custom_algorithms);
     run_words(std::env::args_os().skip(1), &mut BufWriter::new(io::stdout().lock()))
@@ -33,7 +33,7 @@ pub fn run_words(args: impl IntoIterator<Item = OsString>, out: &mut impl Write)
         Ok(ExitOutcome::Success) => ExitCode::SUCCESS,
         Ok(ExitOutcome::Violation) => ExitCode::from(EXIT_VIOLATED),
         Ok(ExitOutcome::Undecided) => ExitCode::from(EXIT_UNDECIDED),
-        // Whoever reads our output has read enough.
+        // The reader closed the pipe, as `head` does.
         Err(CommandError::Write(error)) if error.kind() == io::ErrorKind::BrokenPipe => ExitCode::SUCCESS,
         Err(CommandError::Program(lines)) => {
             lines.iter().for_each(|line| print_stderr(line));

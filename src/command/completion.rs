@@ -8,7 +8,7 @@ use super::arguments::clap_command;
 use super::error::CommandError;
 use super::values::algorithm_ids;
 
-/// Prints the script. What a run can be made of, an algorithm or a file, is completed with both.
+/// Prints the completion script, patched so that a command's subject completes to both algorithms and files.
 pub fn completion(shell: Shell, out: &mut impl Write) -> Result<(), CommandError> {
     let mut script = Vec::new();
     generate(shell, &mut clap_command(), "orrery", &mut script);

@@ -69,12 +69,12 @@ pub enum CommandError {
     /// A setting with a name that the algorithm does not have.
     #[error("{error}; it has {known}")]
     UnknownSetting { error: PlanError, known: String },
-    /// Entry of a fault script.
+    /// An invalid entry of a fault script.
     #[error("--script: {0}")]
     Script(String),
     #[error("{path}: {error}")]
     File { path: String, error: DocumentError },
-    /// Mistakes of a program, in lines.
+    /// Errors in a program, as lines to print.
     #[error("{}", .0.join("; "))]
     Program(Vec<String>),
     #[error("{0}")]

@@ -15,14 +15,14 @@ pub struct RecordFile {
     pub text: String,
 }
 
-/// Most files that a folder may have.
+/// Greatest number of log files that a folder may have.
 const MAX_FOLDER_FILES: usize = 1_000;
-/// Endings of files in which programs keep what they log.
+/// Extensions of log files.
 const LOG_EXTENSIONS: [&str; 10] = ["jsonl", "ndjson", "json", "log", "txt", "out", "err", "edn", "fressian", "trace"];
 /// Folder of a test in which Maelstrom keeps its journal.
 const MAELSTROM_JOURNAL: &str = "net-journal";
 
-/// Reads the files that these paths stand for, which may not be larger together than one may be.
+/// Reads these files, and the logs in these folders. Together they may have at most `MAX_RECORD_BYTES`.
 pub fn read<'a>(paths: impl Iterator<Item = &'a str>) -> Result<Vec<RecordFile>, CommandError> {
     let (mut files, mut bytes_left) = (Vec::new(), MAX_RECORD_BYTES);
     for path in paths {
@@ -48,7 +48,7 @@ pub fn read<'a>(paths: impl Iterator<Item = &'a str>) -> Result<Vec<RecordFile>,
     Ok(files)
 }
 
-/// Paths of the logs in a folder, by their names.
+/// Paths of the logs in a folder, sorted by name.
 fn logs_in_folder(path: &str, folder: &Path) -> Result<Vec<String>, CommandError> {
     let read_error = |error| CommandError::Read { path: path.to_owned(), error };
     let journal = folder.join(MAELSTROM_JOURNAL);

@@ -127,7 +127,7 @@ pub fn history(options: &HistoryArguments, out: &mut impl Write) -> Result<ExitO
     })
 }
 
-/// Draws bars, with the points of an order in real time, or the refused answer.
+/// Draws the operations as bars, with their linearization points or with the refused answer.
 fn draw(
     history: &History,
     verdict: &HistoryVerdict,

@@ -11,7 +11,8 @@ use super::source;
 use crate::scene::words::telling;
 use crate::sweep::{Lateness, TooLateCurve, sample_point};
 
-/// Point as JSON. These names are public: add, never rename.
+/// One point of the curve as JSON: of `runs` runs that continue from event `n`, `violated` violate the property. These
+/// names are public: add, never rename.
 #[derive(Serialize)]
 struct Point<'a> {
     n: u32,

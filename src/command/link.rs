@@ -34,7 +34,7 @@ pub fn link(options: &LinkArguments, out: &mut impl Write) -> Result<(), Command
     }
     let text = if from_link { document.to_json_with(&exercise) } else { document.to_link_with(&exercise) };
     let text = text.map_err(|error| source::document_error(subject, error))?;
-    // What an address has behind `#` is another run.
+    // Drop the fragment of the page's address: it would name another run.
     let page = options.page.as_deref().filter(|_| !from_link).unwrap_or_default();
     let page = page.split('#').next().unwrap_or_default();
     writeln!(out, "{page}{}", text.trim_end())?;

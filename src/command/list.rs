@@ -22,7 +22,7 @@ struct AlgorithmListing {
     messages: Vec<String>,
     requests: Vec<Request>,
     scenarios: Vec<&'static str>,
-    /// Where the same algorithm is as a program.
+    /// File of the equivalent program, if there is one.
     #[serde(skip_serializing_if = "Option::is_none")]
     program: Option<&'static str>,
 }
@@ -46,7 +46,7 @@ struct Parameter {
 struct Variant {
     id: &'static str,
     breaks: &'static str,
-    /// Reason why the variant changes nothing with the settings above.
+    /// Reason why the variant changes nothing with the default settings.
     #[serde(skip_serializing_if = "Option::is_none")]
     idle: Option<&'static str>,
 }

@@ -26,7 +26,7 @@ pub fn grade_submissions(file: &str, json: bool, out: &mut impl Write) -> Result
         }
     }
     if !json {
-        // The output would spell a carriage return out, as it does every control character.
+        // `EscapingWriter` would escape the carriage returns of the CSV.
         return Ok(out.write_all(reports_csv(&reports).replace("\r\n", "\n").as_bytes())?);
     }
     for report in reports {

@@ -9,7 +9,7 @@ pub enum ExitOutcome {
     /// Done, and nothing wrong was found.
     Success,
     Violation,
-    /// The work that was allowed did not suffice to tell.
+    /// The limit of steps or time was reached before a verdict.
     Undecided,
 }
 

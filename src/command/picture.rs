@@ -1,4 +1,4 @@
-//! Pictures as files: SVG, PNG or PDF, as the name of the file ends.
+//! Pictures as files: SVG, PNG or PDF, by the file's extension.
 
 use std::fs;
 use std::io::Write;
@@ -14,22 +14,22 @@ use crate::scene::draw::theme::Tone;
 use super::error::CommandError;
 use super::outcome::print_stderr;
 
-/// Pixels of a PNG to one of the picture, if nobody says otherwise.
+/// Default number of PNG pixels per pixel of the picture.
 pub const DEFAULT_PIXEL_RATIO: u32 = 2;
 
-/// Endings of pictures that are not written here.
+/// Extensions of image formats that cannot be written.
 const UNSUPPORTED_EXTENSIONS: [&str; 10] = ["jpg", "jpeg", "gif", "webp", "avif", "bmp", "tif", "tiff", "eps", "emf"];
 
 /// Picture that is ready to be written.
 pub struct FinishedPicture<'a> {
     pub list: &'a DisplayList,
     pub colours: &'a Colours,
-    /// Nothing: transparent.
+    /// `None`: transparent.
     pub background: Option<Tone>,
     pub title: &'a str,
-    /// Read out instead of the picture.
+    /// Text alternative for screen readers.
     pub description: &'a str,
-    /// Pixels of a PNG to one of the picture.
+    /// PNG pixels per pixel of the picture.
     pub pixel_ratio: u32,
 }
 
@@ -40,7 +40,7 @@ enum Format {
     Pdf,
 }
 
-/// Format of a file by its name. What has no ending that says otherwise is SVG.
+/// Format of a file by its extension; SVG if that is missing or unknown.
 fn format_of_path(path: &str) -> Result<Format, CommandError> {
     let extension = path.rsplit_once('.').map_or(String::new(), |(_, extension)| extension.to_lowercase());
     match extension.as_str() {

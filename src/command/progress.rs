@@ -32,14 +32,14 @@ impl Progress {
         self.started_at.elapsed()
     }
 
-    /// Says at once, on a terminal, what is worth knowing before the end.
+    /// Prints an intermediate result at once, if standard error is a terminal.
     pub fn announce(&mut self, news: &str) {
         if self.is_terminal {
             let _ignored = writeln!(stderr(), "\r{news}\x1b[K");
         }
     }
 
-    /// Says how far it is if a line is due.
+    /// Prints the progress if a report is due.
     pub fn report_if_due(&mut self, progress_text: impl FnOnce() -> String) {
         let elapsed = self.elapsed();
         if elapsed < self.next_due {

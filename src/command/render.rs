@@ -82,7 +82,7 @@ fn open_session(options: &RenderArguments) -> Result<(Session, String), CommandE
     session.view.looks.turned = Some(options.time != TimeDirection::Right);
     session.run.title = document.title.clone();
     if options.view == PictureView::Watch {
-        // The story of a scenario has words of its own for its start and its end.
+        // A shipped scenario has its own texts for the start and the end.
         let shipped = document.origin.as_deref().and_then(|id| entry.scenario(id));
         session.run.shipped = shipped.filter(|shipped| shipped.plan == document.plan);
     }
@@ -119,7 +119,7 @@ fn calm_picture(mut session: Session, options: &RenderArguments) -> Result<(Disp
     Ok((session.calm_figure(&export_options), export_options))
 }
 
-/// The size of the picture and what is in it. The diagram of the session then shows the stretch that was asked for.
+/// Computes the size of the picture, and lays out the session's diagram for the requested range of events.
 fn lay_out_views(
     mut session: Session,
     views: ExportViews,

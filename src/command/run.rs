@@ -43,7 +43,7 @@ struct Event {
     detail: Option<String>,
 }
 
-/// The last line.
+/// The last line of the JSON output.
 #[derive(Serialize)]
 struct SummaryLine<'a> {
     summary: &'a Summary,
@@ -68,8 +68,7 @@ struct Summary {
     digest: String,
 }
 
-/// Messages are counted when they are sent; the copies that a link makes are not. Each is delivered, lost, or still
-/// on its way, and so is each copy.
+/// Counts of messages. `sent` excludes the duplicates that a link makes; `delivered` and `lost` include them.
 #[derive(Default, Serialize)]
 struct MessageCounts {
     sent: u32,
@@ -81,7 +80,7 @@ struct MessageCounts {
 /// An entry of the script that did not happen.
 #[derive(Serialize)]
 struct UnappliedEntry {
-    /// From 1.
+    /// Number of the entry in the script, from 1.
     entry: usize,
     act: String,
     why: String,
@@ -293,7 +292,7 @@ fn write_summary(summary: &Summary, walker: &RunWalker, out: &mut impl Write) ->
         let violation = summary.violations.iter().find(|violation| violation.property == info.name);
         write_not_promised(violation.map_or(&[], |violation| &violation.not_promised), out)?;
     }
-    // In the order in which the algorithm declares them, which no map keeps.
+    // Read from the world, because the summary's map loses the order in which the variables are declared.
     for process in ProcessId::all(world.plan().processes).filter(|_| summary.states.is_some()) {
         let variables = world.variables(process).into_iter();
         let items: Vec<String> = variables.map(|variable| format!("{} = {}", variable.name, variable.value)).collect();

@@ -31,7 +31,8 @@ pub fn add_entries(script_arguments: &[String], entry: &CatalogEntry, plan: &mut
     Ok(())
 }
 
-/// Entries with a time are carried out in their order, so a new one stands before what is due later.
+/// Inserts a timed entry before the first one that is due later, because timed entries run in list order. Other entries
+/// are appended.
 fn insert_by_time(script: &mut Vec<ScriptEntry>, entry: ScriptEntry) {
     let at = |entry: &ScriptEntry| match entry.when {
         When::At(at) => Some(at),
@@ -42,7 +43,7 @@ fn insert_by_time(script: &mut Vec<ScriptEntry>, entry: ScriptEntry) {
     script.insert(index, entry);
 }
 
-/// Names requests of a script whose number means nothing, because they take none.
+/// Warns of each request in the script that is given an argument although it takes none.
 pub fn warn_unused_arguments(entry: &CatalogEntry, plan: &Plan) {
     if !plan.script.iter().any(|scripted| matches!(scripted.act, Action::Request { argument: 1.., .. })) {
         return;

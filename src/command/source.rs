@@ -20,7 +20,7 @@ use super::progress::Progress;
 use super::script;
 use super::subject::is_link;
 
-/// The run that the options describe, and how many events it has when nobody says otherwise. `network` is the name of a preset.
+/// The run that the options describe, and its default number of events. `network` is the name of a preset.
 pub fn load_document(
     options: &PlanArguments,
     seed: Option<u64>,
@@ -56,7 +56,7 @@ pub fn load_document(
             let document = opened.document;
             let entry = document.entry().map_err(|error| document_error(&options.subject, error))?;
             let shipped = document.origin.as_deref().and_then(|id| entry.scenario(id));
-            // A record has an end of its own.
+            // The default limit is raised to cover all events of a recorded run.
             let steps = document.plan.recorded.as_ref().map_or(DEFAULT_EVENT_LIMIT, |recorded| recorded.0.steps() + 1);
             let default_events = shipped.map_or(steps.clamp(DEFAULT_EVENT_LIMIT, MAX_EVENTS), |shipped| shipped.events);
             (document, default_events)
@@ -75,7 +75,7 @@ pub fn load_document(
     Ok((document, default_events))
 }
 
-/// Lays the options over a document, whose plan then fits its algorithm.
+/// Applies the options to a document's plan, and validates the plan against its algorithm.
 pub fn apply_options(
     options: &PlanArguments,
     seed: Option<u64>,
@@ -148,7 +148,7 @@ fn network_preset(id: &str) -> Result<Network, CommandError> {
     Network::preset(id).ok_or_else(|| CommandError::UnknownNetwork { id: id.to_owned(), known: known() })
 }
 
-/// Lays the options over the plan.
+/// Overrides the plan's settings with the options that were given.
 fn apply_to_plan(options: &PlanArguments, plan: &mut Plan) {
     if let Some(kind) = options.links {
         plan.stack.kind = kind;
@@ -162,7 +162,8 @@ fn apply_to_plan(options: &PlanArguments, plan: &mut Plan) {
     plan.parameters.extend(options.settings.iter().cloned());
 }
 
-/// The run that a subject stands for with what goes along with it, and whether it was a link. `more_files`: other files of the same run.
+/// Opens a file or a link. Returns the document with its exercise, and whether it came from a link. `more_files`: other
+/// files of the same run.
 pub fn open_file_or_link(
     subject: &str,
     more_files: &[String],
@@ -178,7 +179,7 @@ pub fn open_file_or_link(
             return open_program(file).map(|document| (document, false));
         }
         let native = open_native_input(&inputs[0]);
-        // JSON that does not even name Orrery may be a record that nobody knows.
+        // JSON without the key "orrery" may be a log, so it falls through to the readers of logs.
         if let Some(native) = native.filter(|native| native.is_ok() || from_link || file.text.contains("\"orrery\"")) {
             return native.map(|native| (native, from_link)).map_err(|error| document_error(subject, error));
         }
@@ -190,10 +191,10 @@ pub fn open_file_or_link(
     opened.map(|opened| ((opened, Exercise::default()), from_link)).map_err(|error| document_error(subject, error))
 }
 
-/// Ending of files with programs.
+/// Extension of program files.
 const PROGRAM_EXTENSION: &str = ".orr";
 
-/// The run that a program begins with.
+/// Opens a program file as a document with the program's initial run.
 fn open_program(file: &RecordFile) -> Result<(OpenedDocument, Exercise), CommandError> {
     let text = strip_bom(&file.text);
     let to_error = |errors: Vec<ProgramError>| {
@@ -204,10 +205,10 @@ fn open_program(file: &RecordFile) -> Result<(OpenedDocument, Exercise), Command
     Ok((OpenedDocument { document, warnings: Vec::new() }, Exercise::default()))
 }
 
-/// Longest part of a program's line that is printed with a mistake, in characters.
+/// Longest part of a program's line that is printed with an error, in characters.
 const MAX_QUOTED_CHARS: usize = 200;
 
-/// A mistake in a sentence, then its line with marks under the word.
+/// An error as lines to print: its sentence, the source line, and carets under its location.
 fn error_lines(path: &str, text: &str, error: &ProgramError) -> Vec<String> {
     let SourceLocation { line, column, length } = error.location;
     let sentence = format!("orrery: {path}: {error}");
@@ -222,7 +223,7 @@ fn error_lines(path: &str, text: &str, error: &ProgramError) -> Vec<String> {
     vec![sentence, format!("    {source_line}"), format!("    {}{carets}", " ".repeat(offset))]
 }
 
-/// Says what a record does not tell, or what of it was left out.
+/// Prints the first remark on gaps or skipped parts of a recorded run, and how many more there are.
 fn print_remarks(subject: &str, count: usize, first_remark: &str) {
     let more = match count {
         1 => String::new(),

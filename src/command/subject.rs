@@ -1,4 +1,4 @@
-//! Subject of a command: the word that names an algorithm, a file or a link.
+//! Subject of a command: the argument that names an algorithm, a file or a link.
 
 use crate::catalog;
 use crate::program::nearest_name;

@@ -46,7 +46,7 @@ struct EventAndTime {
     at_us: u64,
 }
 
-/// The last line.
+/// The last line of the JSON output.
 #[derive(Serialize)]
 struct SummaryLine {
     summary: Summary,
@@ -166,7 +166,7 @@ fn run_in_parallel(
         for outcome in &receiver {
             reorder_buffer.insert(outcome.seed, outcome);
             while let Some(outcome) = reorder_buffer.remove(&expected_seed) {
-                // Returning drops the receiver, and the others stop at their next seed.
+                // Dropping the receiver makes the workers stop at their next send.
                 if let Err(error) = on_outcome(outcome) {
                     drop(receiver);
                     return Err(error);
@@ -205,7 +205,7 @@ fn run_report(outcome: &RunOutcome, properties: &[PropertyInfo<&str>]) -> RunRep
     }
 }
 
-/// Counts by their words, without those that are zero.
+/// Counts by the name of their status, without those that are zero.
 fn counts_by_status(counts: &[u32; 5]) -> Map<&'static str, u32> {
     let distribution = FinalStatus::ALL.into_iter().zip(*counts).filter(|(_, count)| *count > 0);
     distribution.map(|(status, count)| (status.word(), count)).collect()
@@ -240,7 +240,7 @@ fn distribution_report(distribution: Distribution) -> DistributionReport {
     DistributionReport { runs: values, min, quartiles, max, histogram: Histogram { first, width, bins } }
 }
 
-/// The longest bar of a histogram, in letters.
+/// The longest bar of a histogram, in characters.
 const MAX_BAR_CHARS: u32 = 40;
 
 fn write_summary(

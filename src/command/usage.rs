@@ -37,7 +37,7 @@ const EXAMPLES: [(&str, &str); 26] = [
     ("--svg", "history.svg"),
 ];
 
-/// The sentence for what Clap has refused of these words. The first one after “orrery” is the command, if there is one.
+/// Converts Clap's error for `args` into a one-sentence error. `args[1]`, if present, is the command.
 pub fn explain(error: &clap::Error, args: &[String]) -> CommandError {
     let command_name = args.get(1).cloned().unwrap_or_default();
     let text = |kind| match error.get(kind) {
@@ -45,7 +45,7 @@ pub fn explain(error: &clap::Error, args: &[String]) -> CommandError {
         Some(ContextValue::Strings(all)) => all.first().map_or("", String::as_str),
         _ => "",
     };
-    // Clap names an option with its value, `--seed <S>`, and what has no name of its own in angle brackets.
+    // Clap writes an option as `--seed <S>`, and a positional argument as `<name>`.
     let invalid_arg = text(ContextKind::InvalidArg);
     let option = if invalid_arg.starts_with('<') {
         command_name.as_str()
@@ -109,7 +109,7 @@ pub fn explain(error: &clap::Error, args: &[String]) -> CommandError {
     }
 }
 
-/// Example of a value for the algorithm that the words name.
+/// Example of a value for the algorithm that the arguments name.
 fn algorithm_example(option: &str, args: &[String]) -> Option<&'static str> {
     let entry = args.iter().find_map(|word| catalog::find(word))?;
     match option {

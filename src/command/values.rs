@@ -18,7 +18,7 @@ use crate::sweep::MAX_SEEDS;
 use clap::builder::{PossibleValue, PossibleValuesParser, StringValueParser, TypedValueParser};
 use thiserror::Error;
 
-/// Value of `--at` and `--from`, in words.
+/// What `--at` and `--from` expect, for error messages.
 pub const EXPECTED_EVENT: &str = "the number of an event";
 
 /// What a picture of a run shows.
@@ -26,7 +26,7 @@ pub const EXPECTED_EVENT: &str = "the number of an event";
 pub enum PictureView {
     /// The calm view with its sentence.
     Watch,
-    /// Pictures of all tools.
+    /// Pictures of the view “All tools”: the diagram, the arena, or both.
     Tools(ExportViews),
 }
 
@@ -77,7 +77,8 @@ fn malformed(given: &str, wanted: &'static str) -> ValueError {
     ValueError::Malformed { given: given.to_owned(), wanted }
 }
 
-/// Text for which a shell offers these names; whether others are right too depends on the rest of the command line.
+/// Parser that accepts any text, and offers these names for shell completion. Which values are valid depends on the
+/// rest of the command line.
 #[derive(Clone, Copy)]
 pub struct WithCompletions(pub fn() -> Vec<&'static str>);
 
@@ -135,7 +136,7 @@ pub fn parse_sharpness(given: &str) -> Result<u32, ValueError> {
     given.parse().ok().filter(|sharpness| (1..=3).contains(sharpness)).ok_or_else(|| malformed(given, "1, 2 or 3"))
 }
 
-/// The value that goes by one of these names.
+/// Parser that accepts one of these names and returns its value.
 pub fn one_of<T, const N: usize>(known: [(&'static str, T); N]) -> impl TypedValueParser<Value = T>
 where
     T: Clone + Send + Sync + 'static,
@@ -146,7 +147,7 @@ where
     })
 }
 
-/// All but the one that a person makes by moving processes.
+/// Layouts of the arena by their names, except the one that a person makes by moving processes.
 pub fn layouts() -> [(&'static str, ArenaLayout); 6] {
     use ArenaLayout::{Automatic, Columns, Grid, Line, Ring, Tree};
     [Automatic, Ring, Columns, Grid, Tree, Line].map(|layout| (layout.name(), layout))
@@ -221,7 +222,7 @@ pub fn parse_time(given: &str) -> Result<Time, ValueError> {
     read_time(given).ok_or_else(|| malformed(given, "a time such as 5s, 300ms or 250us"))
 }
 
-/// Time by the clock on the wall: `60`, `90s` or `10min`.
+/// Parses a wall-clock duration into seconds: `60`, `90s` or `10min`.
 pub fn parse_seconds(given: &str) -> Result<u64, ValueError> {
     let seconds = given.parse().ok().or_else(|| read_time(given).map(|time| time.0.div_ceil(SECOND)));
     seconds.ok_or_else(|| malformed(given, "a whole number of seconds, or a time such as 10min"))

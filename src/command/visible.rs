@@ -4,7 +4,8 @@ use std::io::{self, Write};
 
 use crate::model::{escape_controls, is_control_or_bidi};
 
-/// Passes text on. Control characters other than line ends and tabs are written as in JSON, `\u001b`, where they mean the same.
+/// Writer that escapes control characters other than line ends and tabs. It uses JSON's notation, `\u001b`, so JSON
+/// output keeps its meaning.
 pub struct EscapingWriter<W>(pub W);
 
 impl<W: Write> Write for EscapingWriter<W> {

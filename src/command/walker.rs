@@ -6,8 +6,8 @@ use crate::scene::words::sentence;
 use crate::sim::{Cause, Effect, EventRow, NO_MESSAGE, Step, World};
 use crate::trace::Recording;
 
-/// Goes through a run that is recorded on the way, and replays each event in a world of its own: a recording keeps
-/// neither labels nor indications.
+/// Steps through a run, extending its recording as needed. Each event is replayed in the walker's own world, because a
+/// recording keeps neither labels nor indications.
 pub struct RunWalker {
     recording: Recording,
     world: World,
@@ -16,18 +16,18 @@ pub struct RunWalker {
     event: u32,
 }
 
-/// An event at which a [`RunWalker`] stands.
+/// The current event of a [`RunWalker`].
 pub struct WalkedEvent<'a> {
     pub event: u32,
     pub row: &'a EventRow,
     pub step: &'a Step,
     pub recording: &'a Recording,
-    /// The logical clocks of the process, when it is the event of one.
+    /// Logical timestamps of the event; `None` if it happens at no process.
     pub stamps: Option<&'a EventTimestamps>,
 }
 
 impl RunWalker {
-    /// Stands at event 0.
+    /// A walker at event 0.
     pub fn new(recording: Recording) -> RunWalker {
         let mut step = Step::default();
         let world = World::new(recording.algorithm().clone(), recording.plan().clone(), &mut step);
@@ -35,7 +35,7 @@ impl RunWalker {
         RunWalker { recording, world, step, scan, event: 0 }
     }
 
-    /// The event at which the walk stands.
+    /// The current event. Call it once for each event: it advances the scan of timestamps.
     pub fn current_event(&mut self) -> WalkedEvent<'_> {
         let RunWalker { recording, step, scan, event, .. } = self;
         let stamps = scan.next(
@@ -46,7 +46,7 @@ impl RunWalker {
         WalkedEvent { event: *event, row: &step.row, step, recording, stamps }
     }
 
-    /// One event further, unless nothing can happen or it would be later than `until`.
+    /// Advances by one event. Returns `false` if there is none, or if it is later than `until`.
     pub fn advance(&mut self, until: Time) -> bool {
         let next = self.event + 1;
         if !self.recording.record_to(next + 1) || self.recording.row(next).is_none_or(|row| row.at > until) {
@@ -74,7 +74,7 @@ impl RunWalker {
 }
 
 impl WalkedEvent<'_> {
-    /// The kind of the message it is about, and its two ends.
+    /// Kind, sender and receiver of the event's message, if it has one.
     pub fn message(&self) -> Option<(&str, ProcessId, ProcessId)> {
         if self.row.message == NO_MESSAGE {
             return None;
@@ -119,7 +119,7 @@ impl WalkedEvent<'_> {
         if let Some(ignored) = self.step.effects.ignored {
             detail.push_str(&format!(" The reason: {}.", ignored.reason));
         }
-        // What a record says of an event is in the sentence.
+        // For a recorded run the sentence contains the indications already.
         if let Some(process) = self.row.at_process().filter(|_| self.recording.algorithm().recorded().is_none()) {
             for (_, sentence) in self.indications() {
                 detail.push_str(&format!(" {process} {sentence}."));

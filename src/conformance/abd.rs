@@ -14,7 +14,7 @@ use super::register::{
 
 pub const MAX_SERVERS: usize = 6;
 
-/// Most messages that the network can hold; `fits_network` tells whether that is enough.
+/// Maximum number of messages in the network; `fits_network` tells whether that is enough.
 const NETWORK_CAPACITY: usize = 48;
 
 pub type AbdRegister = Register<Abd, MAX_SERVERS, NETWORK_CAPACITY>;
@@ -28,13 +28,13 @@ const QUERY_REPLY: u8 = FIRST_INTERNAL_KIND + 1;
 const RECORD: u8 = FIRST_INTERNAL_KIND + 2;
 const RECORDED: u8 = FIRST_INTERNAL_KIND + 3;
 
-/// Whether the network has room for all messages. Either phase of an operation has one for each other server, and each
-/// client one of its own.
+/// Whether the network can hold all messages. Each phase of an operation has one for each other server, and each client
+/// one of its own.
 pub fn fits_network(client_count: u32, server_count: u32) -> bool {
     client_count * (4 * (server_count - 1) + 1) <= NETWORK_CAPACITY as u32
 }
 
-/// A value with the number of its write and the server that wrote it: numbers compare as the triples do.
+/// Triple of sequence number, writing server and value, packed so that the integers compare as the triples do.
 type StampedValue = u16;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, PartialOrd, Ord)]

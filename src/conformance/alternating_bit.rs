@@ -13,19 +13,19 @@ pub struct AlternatingBit;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct State {
-    /// Bit of the value under way, or of the last one.
+    /// Bit of the value that is being sent, or of the last one.
     sender_bit: u8,
     acknowledged_bit: u8,
     received_bit: u8,
     sent_value: u8,
     received_value: u8,
-    /// Bit and value.
+    /// Link to the receiver; each message is a bit and a value.
     messages: Link,
-    /// Bits.
+    /// Link to the sender; each acknowledgement is a bit.
     acks: Link,
 }
 
-/// Messages of two bits each, the first in the lowest.
+/// FIFO queue of two-bit messages, the oldest in the lowest bits.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 struct Link {
     len: u8,
@@ -133,7 +133,7 @@ impl Model for AlternatingBit {
         state.messages.len <= MAX_LINK_LEN && state.acks.len <= MAX_LINK_LEN
     }
 
-    /// Once the receiver has the bit of the value under way, it has the value.
+    /// Once the receiver has the bit of the unacknowledged value, it has the value.
     fn holds(&self, state: &State) -> bool {
         let is_unacknowledged = state.sender_bit != state.acknowledged_bit;
         !is_unacknowledged || state.received_bit != state.sender_bit || state.received_value == state.sent_value

@@ -16,14 +16,14 @@ pub struct ChangRoberts {
     pub process_count: u8,
 }
 
-/// A bit for each process.
+/// Global state. The sets of processes are bit masks.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct State {
     initiators: u8,
     started: u8,
     lost: u8,
     won: u8,
-    /// By process: a bit for each identifier on its way to it.
+    /// By process: a bit for each identifier in flight to it.
     inboxes: [u8; MAX_PROCESSES as usize],
 }
 

@@ -27,6 +27,7 @@ struct Node {
     phase: NodePhase,
     /// Number of the parent plus one; 0 is none.
     parent: u8,
+    /// A bit for each child.
     children: u8,
     received_count: u8,
     /// By kind: a bit for each sender.

@@ -1,7 +1,7 @@
 //! Mutual exclusion by clocks, over links that keep order.
 //!
-//! A request's stamp is the clock as it stands; sending does not move it, only the receipt of a request does. States in which a
-//! clock is above the bound are not counted.
+//! A request is stamped with the current clock. Only the receipt of a request advances a clock; sending does not.
+//! States in which a clock is above the bound are not counted.
 //!
 //! Source: L. Lamport, "Time, Clocks, and the Ordering of Events in a Distributed System", Communications of the ACM 21(7), 1978.
 
@@ -27,7 +27,7 @@ pub struct State {
     acknowledged_by: [u8; MAX_PROCESSES as usize],
     /// A bit for each process in the critical section.
     in_critical_section: u8,
-    /// By receiver, by sender: the messages, five bits each, the first in the lowest.
+    /// By receiver, by sender: the messages, five bits each, the oldest in the lowest bits.
     links: [[u32; MAX_PROCESSES as usize]; MAX_PROCESSES as usize],
 }
 

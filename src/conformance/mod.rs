@@ -26,7 +26,7 @@ pub use words::{MODELS, ModelListing, ModelRequestError};
 use crate::check::{Search, SearchLimits, SearchOrder, SearchProgress, StopReason};
 use register::RegisterOptions;
 
-/// Does something with a model, whichever it is.
+/// Operation that is generic over the type of the model.
 pub trait ModelVisitor {
     type Output;
 

@@ -18,7 +18,7 @@ pub trait Model {
 
     fn choices(&self, state: &Self::State, choices: &mut Vec<Self::Choice>);
 
-    /// `None` where the choice is no transition.
+    /// State after a choice; `None` if the choice is no transition.
     fn after(&self, state: &Self::State, choice: Self::Choice) -> Option<Self::State>;
 
     /// Whether the search explores this state, as in [`TransitionSystem::counts`].
@@ -27,6 +27,7 @@ pub trait Model {
         true
     }
 
+    /// Whether the model's invariant holds in this state.
     fn holds(&self, state: &Self::State) -> bool;
 
     /// Whether two choices commute, as in [`TransitionSystem::commute`].

@@ -28,7 +28,7 @@ const DECIDED: u8 = FIRST_INTERNAL_KIND + 4;
 /// State of a server. Pairs are packed into integers that compare as the pairs do; 0 is none.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub struct Server {
-    /// The round, and two bits for the server.
+    /// Highest ballot seen: the round, with the proposing server in the lowest two bits.
     ballot: u8,
     /// Proposed value, which is a client's.
     proposal: u8,
@@ -36,7 +36,7 @@ pub struct Server {
     promises: [u16; SERVER_COUNT as usize],
     /// A bit for each server that has accepted the proposal.
     accepted_by: u8,
-    /// The ballot, and four bits for the value.
+    /// Last accepted proposal: the ballot, with the value in the lowest four bits.
     accepted: u16,
     has_decided: bool,
 }

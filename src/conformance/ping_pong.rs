@@ -1,4 +1,4 @@
-//! Two processes that count in turns, over a network that doubles what it carries, and loses it.
+//! Two processes that count in turns, over a network that duplicates and loses messages.
 //!
 //! What was sent can arrive again at any time, until it is lost. Which message arrived last is part of the state. A message
 //! that changes nothing does not arrive. States in which somebody has counted too far are not counted.
@@ -17,7 +17,7 @@ pub struct PingPong {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct State {
     counts: [u8; 2],
-    /// By receiver: a bit for each number on its way.
+    /// By receiver: a bit for each number in flight.
     inboxes: [u32; 2],
     last_delivered: Option<(u8, u8)>,
 }

@@ -1,8 +1,8 @@
 //! Clients of a register, and a network for them and its servers.
 //!
-//! Processes are numbered, servers first. A client writes a value of its own at the server of its number (modulo
-//! theirs), reads at the next one as soon as it has an answer, and stops when that is answered too. What it did and saw is part of
-//! the state, with the number of operations that every other client had completed when it began to read.
+//! Processes are numbered, servers first. Client i writes its own value at server i (modulo the number of servers),
+//! then reads at the next server, and then stops. Its progress and the value that it read are part of the state, as is
+//! the number of operations that every other client had completed when it began to read.
 
 use std::fmt::Debug;
 use std::hash::{Hash, Hasher};
@@ -23,7 +23,7 @@ pub trait RegisterService {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub struct Envelope(u32);
 
-/// The kinds that clients know; a service's own begin at [`FIRST_INTERNAL_KIND`].
+/// Write request: the first of four message kinds that clients use. A service's own begin at [`FIRST_INTERNAL_KIND`].
 pub const PUT: u8 = 0;
 pub const GET: u8 = 1;
 pub const PUT_OK: u8 = 2;
@@ -71,13 +71,13 @@ impl Outbox {
         self.len += 1;
     }
 
-    /// To every server but this.
+    /// Sends a message to every server but `me`.
     pub fn send_to_others(&mut self, me: u8, server_count: u8, kind: u8, content: u32) {
         (0..server_count).filter(|to| *to != me).for_each(|to| self.send(Envelope::new(me, to, kind, content)));
     }
 }
 
-/// The messages on their way, in ascending order.
+/// Messages in flight, in ascending order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 struct Envelopes<const CAPACITY: usize> {
     len: u8,
@@ -123,7 +123,7 @@ pub struct State<T, const SERVERS: usize, const CAPACITY: usize> {
     servers: [T; SERVERS],
     clients: [Client; MAX_CLIENTS],
     in_flight: Envelopes<CAPACITY>,
-    /// Whether no order explains what the clients saw. Worked out only where that changes.
+    /// Whether the clients' history is not linearizable. Recomputed only when a read completes.
     is_not_linearizable: bool,
 }
 
@@ -209,7 +209,7 @@ impl<S: RegisterService, const SERVERS: usize, const CAPACITY: usize> Model for 
 
     fn choices(&self, state: &Self::State, choices: &mut Vec<Envelope>) {
         let in_flight = state.in_flight.as_slice();
-        // Copies stand side by side, and are one choice.
+        // Equal messages are adjacent, and are one choice.
         choices.extend(
             (0..)
                 .zip(in_flight)

@@ -13,7 +13,7 @@ pub struct SingleCopy {
 }
 
 impl RegisterService for SingleCopy {
-    /// The value.
+    /// The server's copy of the value.
     type Server = u8;
 
     fn upon_message(&self, me: u8, value: &mut u8, envelope: Envelope, out: &mut Outbox) {

@@ -7,12 +7,12 @@ use thiserror::Error;
 use super::{abd, chang_roberts, echo, lamport_mutex, ping_pong, register, single_copy, two_phase_commit};
 use crate::check::{SearchLimits, SearchOrder};
 
-/// A model that is on offer.
+/// Description of an available model.
 pub struct ModelListing {
     pub id: &'static str,
     /// Sizes of the model: the name of each, its range, and its default.
     pub sizes: &'static [(&'static str, RangeInclusive<u32>, Option<u32>)],
-    /// The first value of an option is the usual one.
+    /// Options, each with its allowed values; the first is the default.
     pub options: &'static [(&'static str, &'static [&'static str])],
 }
 
@@ -78,10 +78,10 @@ fn option_names(model: &str) -> String {
     model_options.chain(SEARCH_OPTIONS.iter().copied()).collect::<Vec<_>>().join(", ")
 }
 
-/// A model as it was asked for.
+/// Parsed request for a model.
 pub struct ModelRequest<'a> {
     pub model: &'static str,
-    /// 1 where there is none.
+    /// Sizes in the order of the model's listing; 1 for a size that the model does not have.
     pub sizes: [u32; 2],
     options: Vec<(&'a str, &'a str)>,
 }

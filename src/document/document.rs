@@ -1,4 +1,4 @@
-//! Document of a run, and the rules that it must keep before anything of it is run.
+//! Document of a run, and its validation.
 
 use std::sync::Arc;
 
@@ -82,7 +82,7 @@ pub struct DocumentView {
     /// Processes whose lanes the diagram shows, from the first on; empty for all by number.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub lanes: Vec<u16>,
-    /// Clock whose timestamps stand at the events.
+    /// Name of the logical clock whose timestamps are shown at the events.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub stamps: Option<String>,
     /// Whether stretches of events that concern one process alone are folded.
@@ -96,7 +96,7 @@ pub struct DocumentView {
     pub moved: Vec<MovedProcess>,
 }
 
-/// Process that was moved in the arena.
+/// Process that was moved in the arena, with its x and y offset in thousandths of the arena's size.
 pub type MovedProcess = (u16, i16, i16);
 
 pub(super) fn is_false(on: &bool) -> bool {
@@ -159,8 +159,8 @@ impl Document {
         }
     }
 
-    /// Adds a branch, which leaves `parent` after event `from_event`. Each of its actions has the number of events since
-    /// then. The document opens on it, `view_offset` events after the fork.
+    /// Adds a branch that leaves `parent` after `from_event`. Each action is paired with its offset in events from
+    /// there. The document opens on the new branch, `view_offset` events after the fork.
     pub fn with_fork(
         mut self,
         name: String,
@@ -203,7 +203,7 @@ impl Document {
             let (name, starred) = (branch.name.clone(), branch.starred);
             DocumentBranch { name, parent, from_event, starred, decisions: own, script }
         };
-        // Other executions are in the record, and no forks of this one.
+        // Branches that show other executions of a log are not stored, because replay rebuilds them from the plan.
         let main_recording = &branches.get(0).recording;
         let is_fork =
             |branch: &&crate::trace::Branch| main_recording.plan().recorded == branch.recording.plan().recorded;

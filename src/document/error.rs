@@ -118,7 +118,7 @@ pub enum Warning {
 }
 
 impl Warning {
-    /// Whether it tells what a record holds, rather than what could not be opened.
+    /// Whether the warning is about the content of a recorded run, rather than about opening or replaying.
     pub fn is_about_record(&self) -> bool {
         matches!(self, Warning::Remarks { .. } | Warning::Executions { .. })
     }
@@ -138,7 +138,7 @@ fn more_mistakes_suffix(more: usize) -> String {
     }
 }
 
-/// Beginning of a name from outside, for a message.
+/// Shortens untrusted text for use in an error message.
 pub(super) fn excerpt(text: &str) -> String {
     truncate(text, 60)
 }

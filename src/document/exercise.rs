@@ -1,8 +1,8 @@
 //! Exercise: what a user adds to a run for others, namely questions, notes beside its steps, and how much of the page
 //! is shown.
 //!
-//! It stands beside the document, in the same link and file. Texts are shown as they are and never interpreted. What a
-//! question asks of the run is bounded, because marking an answer costs time.
+//! An exercise is stored in the same link or file as its document. Texts are shown as they are and never interpreted.
+//! The complexity of a question is limited, because grading an answer costs time.
 
 use serde::{Deserialize, Serialize};
 

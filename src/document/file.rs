@@ -18,11 +18,12 @@ pub const MAX_FILE_BYTES: usize = 8 << 20;
 /// Header of a file: all that is read when the version is not supported.
 #[derive(Deserialize)]
 struct Header {
+    /// Version of the file format.
     orrery: u64,
     recorded: Option<IgnoredAny>,
 }
 
-/// Where a file may hold a record of a run: as a whole, or in its plan.
+/// Detects whether a file holds a recorded run, at its top level or in its plan, without parsing that run.
 #[derive(Deserialize)]
 struct RecordProbe {
     recorded: Option<IgnoredAny>,
@@ -150,7 +151,7 @@ fn parse_file(text: &str) -> Result<(Document, Exercise), DocumentError> {
 /// Whether a text is meant as a file of Orrery: an object that says so in its first lines.
 pub(super) fn is_orrery_file(text: &str) -> bool {
     let prefix: String = text.chars().take(400).filter(|letter| !letter.is_whitespace()).collect();
-    // A record in the file may begin with such a field, too.
+    // Only the first `orrery` field counts: the JSON lines of an embedded recorded run have one too.
     let orrery_value = prefix.split_once("\"orrery\":").map(|(_, value)| value);
     prefix.starts_with('{') && orrery_value.is_some_and(|value| !value.starts_with("\"events\""))
 }

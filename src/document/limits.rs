@@ -26,11 +26,11 @@ pub const MAX_TITLE: usize = 200;
 /// Greatest zoom, in millionths of a pixel from one event to the next.
 pub const MAX_ZOOM: u32 = 1_000_000_000;
 
-/// Greatest length of a name, in characters: branches, parameters, variants, words of the view.
+/// Greatest length of a name, in characters: branches, parameters, variants, ids in the view.
 pub const MAX_NAME: usize = 80;
 
 /// Greatest time to run a document again. It applies where the caller measures time.
 pub const MAX_REPLAY_TIME: Duration = Duration::from_secs(60);
 
-/// Greatest memory of its recordings, in bytes.
+/// Greatest memory of the recordings of a replayed document, in bytes.
 pub const MAX_REPLAY_BYTES: usize = 1 << 30;

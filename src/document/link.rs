@@ -30,7 +30,7 @@ use crate::trace::Decision;
 
 /// Greatest length of a link in characters, checked before anything is decoded.
 pub const MAX_LINK: usize = 64 << 10;
-/// Greatest size of its body in bytes, after inflating.
+/// Greatest size of a link's body in bytes, after inflating.
 pub const MAX_INFLATED: usize = 1 << 20;
 
 const DEFLATED_FLAG: u8 = 1;
@@ -253,7 +253,7 @@ pub(super) fn read(encoded: &str) -> Result<(OpenedDocument, Exercise), Document
     } else {
         body
     };
-    // As text, like files: two kinds of input would double the reading code in the download.
+    // Parsed as `&str`, like files: parsing bytes would instantiate the deserialiser twice and enlarge the download.
     let text = std::str::from_utf8(text).map_err(|_| damaged("it holds no text"))?;
     let body: LinkBody = serde_json::from_str(text).map_err(|error| json_error("link", &error))?;
     document_from_body(body, version)

@@ -3,8 +3,8 @@
 //! A document holds no states: whoever opens it runs it again, so links survive changes of the code. [`open`] reads a
 //! share link, its fragment, or the text of a file. docs/files.md describes the formats and their limits.
 //!
-//! **Invariant:** what comes from outside is bounded before it is decoded, checked before it is run, and refused with a
-//! sentence that names the place.
+//! **Invariant:** untrusted input is checked for size before it is decoded and validated before it is run. Errors name
+//! their location.
 //!
 //! **Invariant:** every version is read for ever, and its run stays as it was. Where an algorithm has been corrected
 //! since, its `CORRECTIONS` say what, and `Plan::rules` names the version whose rule the run keeps. Where a shipped
@@ -95,7 +95,7 @@ pub fn open_named_records(sources: &[Source<'_>], names: &FieldNames) -> Result<
     open_executions(recorded::read_named(sources, names)?)
 }
 
-/// Reads a record from files that remember their forms. Without `names`, those of the fields are guessed.
+/// Opens a recorded run from inputs that cache their format. Without `names`, the JSON field names are guessed.
 pub(crate) fn open_inputs(
     inputs: &[RecordInput<'_>],
     names: Option<&FieldNames>,
@@ -103,7 +103,7 @@ pub(crate) fn open_inputs(
     open_executions(recorded::read_inputs(inputs, names)?)
 }
 
-/// Document of the first execution, with the others beside it.
+/// Makes a document of the first execution, with the remaining ones in its `others`.
 fn open_executions(runs: Vec<RecordedRun>) -> Result<OpenedDocument, DocumentError> {
     let execution_count = runs.len();
     let mut warnings = Vec::new();

@@ -81,8 +81,8 @@ impl DocumentReplay {
         Ok(DocumentReplay { events_needed: document.events_needed(), branches, next_prefix: None, document })
     }
 
-    /// Records at most `max_events` further events. Returns whether the replay is finished. `elapsed` is how long it has
-    /// taken so far; beyond [`MAX_REPLAY_TIME`], or [`MAX_REPLAY_BYTES`] of recordings, the document is refused.
+    /// Records at most `max_events` further events, and returns whether the replay is finished. Fails if `elapsed`
+    /// exceeds [`MAX_REPLAY_TIME`], or the recordings exceed [`MAX_REPLAY_BYTES`].
     pub fn advance(&mut self, max_events: u32, elapsed: Duration) -> Result<bool, DocumentError> {
         let (done, total) = self.progress();
         if elapsed > MAX_REPLAY_TIME {
@@ -142,7 +142,7 @@ impl DocumentReplay {
         }
     }
 
-    /// Number of recorded events, and number of all events if no run ends before.
+    /// Number of events replayed so far, and the expected total.
     pub fn progress(&self) -> (u64, u64) {
         let events_after_fork =
             |(end, branch): (u32, &DocumentBranch)| u64::from(end.saturating_sub(branch.from_event));

@@ -1,7 +1,7 @@
 //! Shorthand in files that people write by hand: `"network": "textbook"`, `"script": ["300ms crash A", "1s write x=7 at
 //! E"]`.
 //!
-//! The page can read it once the second part of its program is loaded. Files that Orrery writes have no shorthand.
+//! The page can read shorthand once its second WebAssembly file is loaded. Files that Orrery writes have no shorthand.
 
 use std::cell::Cell;
 

@@ -1,7 +1,8 @@
 //! The field's concepts: what each means, what else it is called, and the scenarios that show it.
 //!
-//! They stand in a text file, an entry a block of four lines: name; other names, divided by semicolons; meaning; scenarios, the
-//! clearest first. In the browser the page fetches it, because the first download has no room for it.
+//! Concepts are read from a text file. Each entry has four lines: name; other names, separated by semicolons;
+//! definition; scenarios, the clearest first. In the browser the page fetches the file, to keep the first download
+//! small.
 
 /// Concept.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -26,7 +27,7 @@ impl Concept {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Glossary {
     concepts: &'static str,
-    /// A scenario a line, as `algorithm/scenario`, then a title that it had before.
+    /// One line for each renamed scenario: `algorithm/scenario`, a space, and its former title.
     former_titles: &'static str,
 }
 
@@ -54,7 +55,7 @@ impl Glossary {
         })
     }
 
-    /// The title that a scenario had before, as far as it has words that the present one lacks; else nothing.
+    /// Former title of a scenario; empty if none is listed.
     pub(super) fn former_title(&self, algorithm: &str, scenario: &str) -> &'static str {
         let title = |line: &'static str| {
             let (key, title) = line.split_once(' ')?;

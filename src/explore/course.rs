@@ -8,7 +8,7 @@ pub struct Chapter {
     pub title: &'static str,
     /// Ids of its algorithms, in the order in which to study them.
     pub algorithms: &'static [&'static str],
-    /// Ids of algorithms that stand in another chapter and have to do with this one too.
+    /// Ids of related algorithms that belong to other chapters.
     pub also: &'static [&'static str],
 }
 

@@ -1,4 +1,5 @@
-//! Finding a way in: the chapters of the course, the field's concepts, and one search over all that there is.
+//! Browsing and searching the content: the chapters of the course, the field's concepts, and one search over
+//! everything.
 
 mod concepts;
 mod course;

@@ -27,7 +27,7 @@ pub enum SearchTarget {
     Concept(Concept),
     /// The name of a property that some scenario does not keep.
     Property(&'static str),
-    /// The number that the caller gave it.
+    /// Command, by its [`CommandNames::number`].
     Command(u16),
 }
 
@@ -37,11 +37,11 @@ pub struct SearchHit {
     pub thing: SearchTarget,
     /// Its name or title.
     pub title: &'static str,
-    /// Sentence that tells nothing about how a run ends; empty for a command and for a property.
+    /// One-sentence description that does not give away how a run ends; empty for commands and properties.
     pub about: &'static str,
 }
 
-/// The most letters of a query that count.
+/// Greatest length of a query in characters; the rest is ignored.
 const MAX_QUERY_CHARS: usize = 80;
 
 /// Everything that can be found, prepared for searching.
@@ -80,8 +80,8 @@ impl Finder {
     }
 }
 
-/// Points for a word: in the name or title, in other and former names, in the name of the group, in the sentence about
-/// it.
+/// Weights of a matching word, by where it occurs: name or title, other or former name, context (chapter, algorithm or
+/// concept), description.
 const NAME_WEIGHT: u32 = 4;
 const OTHER_NAME_WEIGHT: u32 = 3;
 const CONTEXT_WEIGHT: u32 = 2;
@@ -90,10 +90,10 @@ const DESCRIPTION_WEIGHT: u32 = 1;
 /// Points for a name that the query has in full. They are multiplied by its weight and by the number of typed words.
 const FULL_NAME_BONUS: u32 = 10;
 
-/// Names of the process that leads, in algorithms that call it otherwise. Readers ask for the leader.
+/// Words in scenario titles that a search for "leader" should also find.
 const LEADER_SYNONYMS: [&str; 2] = ["primary", "master"];
 
-/// Something that can be found, with all the phrases that lead to it and what a word in them is worth.
+/// Searchable item, with its phrases as a weight and a list of words each.
 struct SearchEntry {
     hit: SearchHit,
     phrases: Vec<(u32, Vec<String>)>,
@@ -122,7 +122,8 @@ impl SearchEntry {
     }
 }
 
-/// Entries with numbers in place of words, so that a typed word is compared only once with each written one.
+/// Entries whose words are indices into one vocabulary, so that a query word is compared only once with each distinct
+/// word.
 struct SearchIndex {
     words: Vec<String>,
     entries: Vec<IndexedEntry>,
@@ -149,15 +150,15 @@ impl SearchIndex {
         SearchIndex { words, entries: indexed }
     }
 
-    /// The points of each written word for a typed one.
+    /// Match score of every indexed word against one query word.
     fn word_scores(&self, query_word: &str, allow_typos: bool) -> Vec<u32> {
         self.words.iter().map(|indexed_word| match_score(query_word, indexed_word, allow_typos)).collect()
     }
 }
 
 impl IndexedEntry {
-    /// Number of words of the query that it has, and the points for them. For each word of the query, `query_scores` has the
-    /// points of every word in the index.
+    /// Returns the number of query words that this entry matches, its total score and its hit. `query_scores` has, for
+    /// each query word, the score of every indexed word.
     fn rank(&self, query_scores: &[Vec<u32>]) -> (usize, u32, SearchHit) {
         let (mut matched, mut points) = (0, 0);
         for scores in query_scores {
@@ -201,7 +202,7 @@ fn shipped_entries(glossary: Glossary) -> impl Iterator<Item = SearchEntry> {
         let mut new_entry = SearchEntry::new(SearchTarget::Algorithm(card.id), card.name, card.purpose);
         let other_names = catalog::OTHER_NAMES.iter().find(|(id, _)| *id == card.id).map_or("", |(_, names)| names);
         new_entry.add_phrases(OTHER_NAME_WEIGHT, other_names);
-        // Without what stands in brackets or after a comma.
+        // Also index the name up to its first comma or parenthesis.
         new_entry.add_phrases(NAME_WEIGHT, card.name.split([',', '(']).next().unwrap_or_default());
         let chapters: Vec<&str> = chapters()
             .filter(|chapter| chapter.algorithms.iter().chain(chapter.also).any(|id| *id == card.id))

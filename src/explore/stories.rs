@@ -12,7 +12,7 @@ thread_local! {
     static LOADED_STORIES: Cell<&'static str> = const { Cell::new(if cfg!(feature = "parts") { "" } else { STORIES }) };
 }
 
-/// Makes the stories available. The part of the program that calls this function carries them.
+/// Makes the stories available. Their text is linked into the WebAssembly file that calls this function.
 pub fn load_stories() {
     LOADED_STORIES.set(STORIES);
 }
@@ -26,7 +26,7 @@ pub struct Story {
     pub situation: &'static str,
     /// What a reader wants to know.
     pub question: &'static str,
-    /// What has come of it.
+    /// How the run ends.
     pub ending: &'static str,
 }
 
@@ -35,7 +35,7 @@ pub struct Story {
 pub struct Idea {
     /// What it is for.
     pub purpose: &'static str,
-    /// Who waits for what.
+    /// Central rule of the algorithm: who waits for what.
     pub rule: &'static str,
     /// Heading over what each process waits for or holds.
     pub heading: &'static str,

@@ -1,4 +1,4 @@
-//! The field's concepts inside a text, so that each can explain itself where it stands.
+//! Finds the names of glossary concepts in a text, so that the page can show their definitions there.
 
 use super::concepts::{Concept, Glossary};
 
@@ -42,7 +42,7 @@ impl Glossary {
     }
 }
 
-/// Where a name stands as whole words, with the ending of a plural.
+/// Byte ranges at which a name occurs as whole words, including a plural `s`.
 fn occurrences(text: &str, name: &str) -> Vec<(usize, usize)> {
     let is_word_char = |letter: Option<char>| letter.is_some_and(|letter| letter.is_alphanumeric() || letter == '-');
     let whole_word_range = |(from, _): (usize, &str)| {

@@ -1,4 +1,4 @@
-//! Comparing words as people type them: other endings, British and American spelling, a letter wrong.
+//! Fuzzy matching of search words: inflections, British and American spelling, and typos.
 
 /// Text with one space before, between and after its words, in lower case and one spelling.
 fn normalise(text: &str) -> String {
@@ -16,7 +16,8 @@ fn normalise(text: &str) -> String {
     SPELLINGS.iter().fold(normalised, |normalised, (from, to)| normalised.replace(from, to))
 }
 
-/// Ways of writing the same: at once, colour, synchronise, cancelled, centre, and numbers.
+/// Replacements that unify spellings, as in colour/color, synchronize/synchronise, cancelled/canceled, centre/center
+/// and 2/two.
 const SPELLINGS: [(&str, &str); 14] = [
     (" at the same time ", " at once "),
     ("our", "or"),
@@ -34,21 +35,21 @@ const SPELLINGS: [(&str, &str); 14] = [
     (" for ever ", " forever "),
 ];
 
-/// Words that say nothing about what is meant.
+/// Words that the search ignores, separated by spaces.
 const STOP_WORDS: &str = " a an and are at be by can do does exist exists for happens how i if in is it its of on or the there to what when who why with ";
 
 fn is_stop_word(word: &str) -> bool {
     STOP_WORDS.split(' ').any(|stop_word| stop_word == word)
 }
 
-/// The words of a text in one spelling, without fillers unless there is nothing else.
+/// The normalised words of a text, without stop words unless it has no others.
 pub fn search_words(text: &str) -> Vec<String> {
     let normalised = normalise(text);
     let stop_words_only = normalised.split_whitespace().all(is_stop_word);
     normalised.split_whitespace().filter(|word| stop_words_only || !is_stop_word(word)).map(str::to_owned).collect()
 }
 
-/// Points for a typed word and a written one, both from `search_words`: 20 for the same word, 0 for another one.
+/// Score of a typed word against an indexed one, both from `search_words`: from 20 for the same word to 0 for no match.
 ///
 /// With `allow_typos`, letters may be missing, extra, wrong or swapped: none in words of up to three letters, one up to
 /// seven, two in longer ones. To match the beginning of a longer word with a typo, five letters must be typed.
@@ -87,10 +88,10 @@ pub fn match_score(typed: &str, indexed: &str, allow_typos: bool) -> u32 {
     }
 }
 
-/// Endings that leave a word in its family, among them those of plurals, tenses, and of who does it.
+/// Suffixes that are ignored in a comparison, such as those of plurals, tenses and agent nouns.
 const ENDINGS: &str = " e s es ed d er ers or ors ing ion ions ation y ies ied t cy al ity le ility ous ";
 
-/// Whether this is an ending that does not matter, also after a doubled letter: stop, stopped.
+/// Whether `suffix` is empty or in `ENDINGS`, possibly after a repetition of the stem's last letter: stop, stopped.
 fn is_ignored_suffix(suffix: &[u8], last_stem_byte: u8) -> bool {
     let is_listed = |suffix: &[u8]| suffix.is_empty() || ENDINGS.split(' ').any(|ending| ending.as_bytes() == suffix);
     is_listed(suffix) || suffix.split_first().is_some_and(|(first, rest)| *first == last_stem_byte && is_listed(rest))
@@ -99,8 +100,7 @@ fn is_ignored_suffix(suffix: &[u8], last_stem_byte: u8) -> bool {
 /// The longest word that is compared letter by letter; what follows does not count.
 const MAX_WORD_BYTES: usize = 23;
 
-/// Edit distance, with transpositions, from the typed word to the written one, and to the closest prefix of the written
-/// one.
+/// Edit distances, with transpositions, from the typed word to the indexed word and to its closest prefix.
 fn edit_distances(typed: &[u8], indexed: &[u8]) -> (u8, u8) {
     let typed = &typed[..typed.len().min(MAX_WORD_BYTES)];
     let indexed = &indexed[..indexed.len().min(MAX_WORD_BYTES)];

@@ -24,8 +24,8 @@ pub enum Fault {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         kind: Option<u16>,
     },
-    /// Arms a crash right after the `count`-th of these effects of the process's handlers from now on; with a count of
-    /// 0 in its next handler, before any effect.
+    /// Arms a crash right after the process's `count`-th effect from now on that matches the filter `of`. With a count
+    /// of 0, the process crashes in its next handler, before any effect.
     CrashAfterEffects {
         process: ProcessId,
         count: u32,
@@ -90,7 +90,7 @@ pub enum Fault {
         message: MessageId,
         sender: ProcessId,
     },
-    /// Cuts the link: messages on it and messages sent over it are lost.
+    /// Cuts the link, with `both` in both directions: messages on it and messages sent over it are lost.
     Cut {
         from: ProcessId,
         to: ProcessId,
@@ -127,8 +127,8 @@ pub enum Fault {
     Duplicate {
         message: MessageId,
     },
-    /// Cuts every link between two processes of different groups; one way: only from an earlier group to a later one.
-    /// A process that no group names keeps all its links, so that it can be a bridge.
+    /// Cuts every link between two processes of different groups; with `one_way`, only from an earlier group to a later
+    /// one. A process that no group names keeps all its links, so that it can be a bridge.
     Partition {
         groups: Vec<Vec<ProcessId>>,
         #[serde(default, skip_serializing_if = "is_default")]
@@ -247,7 +247,7 @@ impl Fault {
             (Fault::Cut { from: a, to: b, .. }, Fault::Heal { from, to, .. }) => {
                 (a, b) == (from, to) || (a, b) == (to, from)
             }
-            // A single link that does not lose what is on it is cut as a partition of two.
+            // Cutting a single link with a policy other than `Lose` is expressed as a partition of two processes.
             (Fault::Partition { groups, .. }, Fault::Heal { from, to, .. }) => match groups.as_slice() {
                 [a, b] => (a, b) == (&vec![*from], &vec![*to]) || (a, b) == (&vec![*to], &vec![*from]),
                 _ => false,
@@ -304,7 +304,7 @@ pub struct EventPattern {
     /// Kind of message, by its index on the card.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub kind: Option<u16>,
-    /// Occurrence that counts, from 1.
+    /// Number of the matching event that triggers the entry, from 1.
     #[serde(default = "one", skip_serializing_if = "is_one")]
     pub count: u32,
     /// Delay after the occurrence, in microseconds; 0 is right after it, before anything else.

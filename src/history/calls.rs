@@ -43,7 +43,8 @@ impl EntryType {
 pub struct Callers(Set<String>);
 
 impl Callers {
-    /// Notes whether an entry shows its process to be a client. All entries come before [`Callers::client`] is called.
+    /// Records the process as a client if this entry shows it to be one. Call it for all entries before
+    /// [`Callers::client`].
     pub fn note_entry(&mut self, process: &Form, kind: &Form) {
         let is_info = kind.text().and_then(EntryType::from_name).is_none_or(|kind| kind == EntryType::Info);
         if let (false, Some(name)) = (is_info, process.text()) {
@@ -139,7 +140,7 @@ impl HistoryEntry {
     }
 }
 
-/// Entries as maps. `requires_key`: each names its key.
+/// Reads a history whose entries are maps. With `requires_key`, each must have a `key` field.
 pub fn read_maps(maps: &[Form], requires_key: bool) -> Result<History, HistoryError> {
     let (mut entries, mut skipped, mut callers) = (Vec::with_capacity(maps.len()), 0, Callers::default());
     for map in maps {
@@ -170,7 +171,7 @@ pub fn read_maps(maps: &[Form], requires_key: bool) -> Result<History, HistoryEr
     build_history(entries, skipped)
 }
 
-/// The history of these entries.
+/// Builds a history from entries. `skipped` is the number of the file's entries that were left out.
 pub fn build_history(entries: Vec<HistoryEntry>, skipped: u32) -> Result<History, HistoryError> {
     let (mut entries, is_sorted_by_time) = sort_entries(entries)?;
     if entries.iter().all(|entry| entry.key.is_none()) && entries.iter().any(is_keyed) {
@@ -188,7 +189,7 @@ pub fn build_history(entries: Vec<HistoryEntry>, skipped: u32) -> Result<History
     Ok(history)
 }
 
-/// The entries in the order in which they happened, and whether their times had to say which that is.
+/// Sorts the entries into the order in which they happened. Also returns whether they were sorted by their times.
 ///
 /// Jepsen's order is that of `:index` and of the lines; its times are taken a moment before, and may be a little out of order.
 /// Where the lines have one client's operations after the other's, their times tell the order. Log viewers write the newest first.
@@ -233,7 +234,7 @@ fn calls_and_answers_alternate<'a>(entries: impl Iterator<Item = &'a HistoryEntr
     true
 }
 
-/// Whether times go back from line to line. Single ones may not: they are taken a moment before the line is written.
+/// Whether times mostly decrease from line to line. A few may not: a time is taken shortly before its line is written.
 fn has_newest_first(entries: &[HistoryEntry]) -> bool {
     let times: Option<Vec<i128>> = entries.iter().map(|entry| entry.time).collect();
     times.is_some_and(|times| {
@@ -249,10 +250,10 @@ fn sorted_indices(keys: &[i128]) -> (Vec<u32>, bool) {
     (order, unique)
 }
 
-/// Whether an operation that was answered before another was called, by the lines, was called only after that one's answer,
-/// by the times.
+/// Whether the lines put one operation entirely before another, while the times put it entirely after.
 fn lines_contradict_times(entries: &[HistoryEntry]) -> bool {
-    // The latest call among the operations that have been answered, and that moment for each open one.
+    // The latest call time among the answered operations. Each pending operation keeps its own call time, and the value
+    // that `latest_call` had then.
     let mut latest_call = i128::MIN;
     let mut pending: Map<&str, (i128, i128)> = Map::new();
     for entry in entries {

@@ -53,7 +53,7 @@ impl ConsistencyModel {
 /// Limits of a check.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct HistoryLimits {
-    /// Attempts to let an operation happen.
+    /// Maximum number of search steps, each an attempt to apply one operation.
     pub steps: u64,
     /// Configurations remembered at once, 16 to 64 bytes each. Beyond that a search forgets, and takes more steps.
     pub memory: usize,
@@ -84,6 +84,7 @@ pub struct Inconsistency {
     pub prefix: u32,
     /// Whether no shorter prefix is refused. False if the limits did not suffice to tell.
     pub shortest: bool,
+    /// Explanation in one sentence.
     pub why: String,
 }
 
@@ -92,7 +93,7 @@ pub enum HistoryVerdict {
     /// With an order that shows it: one, or one for each client.
     Allowed(Vec<ClientView>),
     Refused(Inconsistency),
-    /// The work that was allowed did not suffice.
+    /// The limits were reached before a verdict.
     Undecided,
 }
 
@@ -156,7 +157,7 @@ pub fn broken_guarantees(
     Ok((broken, undecided))
 }
 
-/// The steps of a first search of one of several objects, and how many times as many the next one may take.
+/// Step limit of the first search of one of several objects. Each later round multiplies it by `ROUND_GROWTH`.
 const FIRST_ROUND_STEPS: u64 = 20_000;
 const ROUND_GROWTH: u64 = 8;
 /// Number of operations that can be scanned for the cost of one step of a search.
@@ -199,7 +200,7 @@ impl Checker<'_> {
         let (mut orders, mut refusal, mut round_steps) = (Vec::new(), None::<Inconsistency>, FIRST_ROUND_STEPS);
         let mut undecided: Vec<&Vec<HistoryEvent>> = events_by_object.iter().collect();
         loop {
-            // The last one may take all that is left.
+            // The last undecided object may use all remaining steps.
             round_steps = if undecided.len() > 1 { round_steps } else { self.budget.max_steps };
             let mut still_undecided = Vec::new();
             for events in undecided {
@@ -246,8 +247,8 @@ impl Checker<'_> {
         })
     }
 
-    /// An order in real time that explains the first answers, if there is one and it is soon found. It keeps to each client's order
-    /// and puts every update before the answers that come from it, so it is an order for every weaker model.
+    /// Linearization that explains the first `known_answers` answers, if one is found within an eighth of the remaining
+    /// steps. It is a valid order for every weaker model too.
     fn try_linearization(&mut self, known_answers: u32) -> Option<Vec<u32>> {
         let previous_limit = self.budget.limit_to_fraction(8);
         let mut orders = Vec::new();
@@ -263,8 +264,8 @@ impl Checker<'_> {
     }
 
     /// Finds the shortest refused prefix of an object's events by bisection. The search has explained the first
-    /// `explained_answers` answers, so that is a lower bound. It need not be exact: operations that are answered later were held
-    /// to their answers, but are open in a prefix.
+    /// `explained_answers` answers, so that is a lower bound. It need not be exact: operations that are answered later
+    /// were held to their answers, but are pending in a prefix.
     fn shortest_refusal(&mut self, events: &[HistoryEvent], explained_answers: u32) -> Inconsistency {
         let answer_indices: Vec<usize> = (0..events.len()).filter(|index| events[*index].1).collect();
         let (mut low, mut high) = (explained_answers as usize, answer_indices.len() - 1);
@@ -385,7 +386,7 @@ impl Checker<'_> {
             AttemptResult::Allowed(_) => {}
             other => return other,
         }
-        // Every combination of ways in which the answers can have come about.
+        // Try every possible reads-from relation.
         let mut ambiguous: Vec<(usize, ReadsFromChoices, usize)> = Vec::new();
         for (operation, source) in sources.iter_mut().enumerate() {
             if self.indexed.answer_rank[operation].is_none_or(|rank| rank >= known_answers) {
@@ -538,7 +539,7 @@ fn real_time_order(
 ) -> (Vec<SearchItem>, PartialOrder) {
     let mut item_of_operation = vec![None; indexed.operations.len()];
     let mut items = Vec::new();
-    // First those whose answer comes first: an order is found sooner.
+    // Items are listed in the order of their answers, pending ones last: the search then finds an order sooner.
     for answered in [true, false] {
         for (operation, _) in events.iter().filter(|(_, is_answer)| *is_answer == answered) {
             let item_index = &mut item_of_operation[*operation as usize];

@@ -5,8 +5,8 @@ use std::fmt;
 use super::number::is_canonical_decimal;
 use crate::model::escape_controls;
 
-/// A value as it stands in a file. A number with a fraction, or beyond 64 bits, is a text in the shortest form: `1.5`. So is a
-/// map, as JSON.
+/// Value from a history file. A number with a fraction or beyond 64 bits becomes a text in its shortest form, such as
+/// `1.5`; a map becomes a text in JSON.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Datum {
     Nil,

@@ -1,5 +1,5 @@
-//! Errors of histories that cannot be read or checked, one sentence each. Lines count from 1; a history that was put
-//! together has line 0.
+//! Errors of histories that cannot be read or checked, one sentence each. Lines count from 1; a history that does not
+//! come from a file has line 0.
 
 use super::words::counted;
 use thiserror::Error;

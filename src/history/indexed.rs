@@ -14,10 +14,10 @@ const MAX_STATE_WORDS: usize = 64 << 20;
 /// Greatest length of the description of a state, in characters.
 const MAX_DESCRIPTION_CHARS: usize = 48;
 
-/// Event: the operation, and whether it is its answer.
+/// Event: the index of an operation, and whether this is its answer rather than its call.
 pub type HistoryEvent = (u32, bool);
 
-/// Operation of a client on an object. A history has `None` in its place if it did nothing and tells nothing.
+/// Operation of a client on an object.
 #[derive(Clone)]
 pub struct ClientOperation {
     pub action: ObjectOperation,
@@ -28,17 +28,18 @@ pub struct ClientOperation {
 /// History in the form that a check needs. Numbers of operations are indices into [`History::operations`].
 pub struct IndexedHistory {
     pub spec: SequentialSpec,
+    /// Operations by index; `None` for one that failed.
     pub operations: Vec<Option<ClientOperation>>,
     pub object_count: u32,
     pub values: Vec<Datum>,
     pub initial_state: Vec<u32>,
-    /// In the order in which they happened.
+    /// Calls and answers, in the order in which they happened.
     pub events: Vec<HistoryEvent>,
     /// Operations in the order of their answers.
     pub answer_order: Vec<u32>,
     /// For each operation its index in `answer_order`; `None` if it has no answer.
     pub answer_rank: Vec<Option<u32>>,
-    /// For each value the updates that put it somewhere, in the order of their calls.
+    /// For each value, the updates that write it, in the order of their calls.
     pub writers: Vec<Vec<u32>>,
 }
 
@@ -125,7 +126,7 @@ impl IndexedHistory {
         events_by_object
     }
 
-    /// A state in words.
+    /// Short text for the state of an object.
     pub fn describe_state(&self, state: &[u32], clients: &[String]) -> String {
         let value = |value: &ValueId| self.values[*value as usize].to_string();
         let list = || format!("[{}]", state.iter().map(value).collect::<Vec<_>>().join(" "));
@@ -153,7 +154,7 @@ impl IndexedHistory {
     }
 }
 
-/// Values by number.
+/// Interned values, by id.
 #[derive(Default)]
 struct ValueTable {
     by_id: Vec<Datum>,
@@ -284,7 +285,7 @@ fn object_operation(
         (_, OperationKind::Write) => ObjectOperation::Write(values.intern(argument)),
         (_, OperationKind::Cas) => match argument {
             Datum::List(pair) if pair.len() == 2 => {
-                // One that took effect without failing may still answer that it found another value.
+                // A cas that completed without failing may still answer that it found another value.
                 let succeeded =
                     matches!(outcome, OperationOutcome::Ok(_)).then(|| answer != Some(&Datum::Truth(false)));
                 ObjectOperation::Cas { from: values.intern(&pair[0]), to: values.intern(&pair[1]), succeeded }
@@ -358,7 +359,7 @@ fn object_operation(
     Ok((!has_failed).then_some(action))
 }
 
-/// States by number.
+/// Interned states of objects, by id.
 pub struct StateTable {
     offsets: Vec<u32>,
     /// All states, concatenated as 32-bit words. State n begins at `offsets[n]`.
@@ -385,7 +386,7 @@ impl StateTable {
         self.words.len() > MAX_STATE_WORDS
     }
 
-    /// The state after an operation, if its answer fits.
+    /// Id of the state after an operation; `None` if its answer does not fit.
     pub fn apply(
         &mut self,
         invocation: &ClientOperation,
@@ -405,7 +406,7 @@ impl StateTable {
         }
     }
 
-    /// The number of the state in `scratch`.
+    /// Interns the state in `scratch`, and returns its id.
     fn intern_scratch(&mut self) -> u32 {
         let StateTable { offsets, words, index, scratch } = self;
         let equals_scratch =

@@ -37,7 +37,7 @@ pub fn read_intervals(operations: &[Form]) -> Result<History, HistoryError> {
     for moment in indices_by_key(moments) {
         let answer = moment >= operation_count;
         let operation = &operations[(moment % operation_count) as usize];
-        // Times with a fraction only say in which order all happened.
+        // Times with a fraction are used for ordering only, and not kept.
         let time = time_field(operation, if answer { "return" } else { "call" })?;
         let time = time.filter(|_| all_integers).and_then(|time| i64::try_from(time / BILLION).ok());
         let line = operation.line;

@@ -9,13 +9,13 @@ use super::spec::SequentialSpec;
 /// Error in an order of operations.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum OrderError {
-    /// The answer of this operation is not what the object gives here. With the object's state in words.
+    /// The answer of this operation does not fit the object's state, which `state` describes.
     Answer { operation: u32, state: String },
-    /// Operation that stands after `after`, although it had been answered before `after` was called.
+    /// Operation that is ordered after `after`, although it had been answered before `after` was called.
     TooLate { operation: u32, after: u32 },
     /// Answered operation that is missing.
     Missing { operation: u32 },
-    /// Number that stands for no operation, or for one that is in the order already.
+    /// Index that names no operation, or one that is in the order already.
     Twice { operation: u32 },
 }
 

@@ -32,7 +32,7 @@ fn time_before(columns: &str, line: &str) -> Option<i128> {
     prefix.split(|letter: char| !letter.is_ascii_digit() && !"-: T.,+Z".contains(letter)).find_map(parse_timestamp)
 }
 
-/// Reads lines, each with its time if that stands beside it.
+/// Reads a history from log lines, each with its time if the log stores that separately.
 pub fn read_log<'a>(lines: impl Iterator<Item = (Option<i128>, &'a str)>) -> Result<History, HistoryError> {
     let (mut operation_lines, mut callers, mut skipped) = (Vec::new(), Callers::default(), 0);
     for (line, (time, text)) in (1..).zip(lines) {

@@ -1,7 +1,7 @@
 //! Operations of clients: each with its call and its answer.
 //!
-//! What failed did not happen. An update that answers nothing may repeat in its answer what it was called with; any
-//! other answer is refused and never judged.
+//! A failed operation had no effect. The answer of an update without a result may repeat its argument; any other answer
+//! is an error in the history.
 
 use std::fmt;
 
@@ -79,7 +79,7 @@ pub struct History {
 pub struct HistoryBuilder {
     history: History,
     client_indices: Map<String, u32>,
-    /// Open operation of each client, and whether it has been given up with an unknown outcome.
+    /// For each client, the index of its pending operation, and whether it has been given up with an unknown outcome.
     pending_by_client: Vec<Option<(u32, bool)>>,
 }
 
@@ -137,7 +137,7 @@ impl HistoryBuilder {
         Ok(())
     }
 
-    /// The operation that this client has open.
+    /// Pending operation of this client; an error if it has none.
     pub fn pending(&self, client: &str, line: u32) -> Result<&Operation, HistoryError> {
         let pending = self.client_indices.get(client).and_then(|index| self.pending_by_client[*index as usize]);
         let unmatched = || HistoryError::Unmatched { line, client: client.to_owned() };
@@ -145,7 +145,8 @@ impl HistoryBuilder {
         pending.map(|(index, _)| &self.history.operations[index as usize]).ok_or_else(unmatched)
     }
 
-    /// The client's open operation ends. One that ends as [`OperationOutcome::Open`] stays open, and its client calls no more.
+    /// Ends the client's pending operation. With [`OperationOutcome::Open`] it stays unanswered, and its client may not
+    /// call again.
     pub fn answer(
         &mut self,
         client: &str,

@@ -50,7 +50,7 @@ impl PartialOrder {
 /// The items that can come next, while items are taken and put back in the reverse order.
 pub struct ReadySet {
     order: PartialOrder,
-    /// Ascending.
+    /// Items whose predecessors have all been taken, ascending.
     ready: Vec<u32>,
     /// Number of barriers that are passed now.
     barriers_passed: u32,

@@ -1,5 +1,5 @@
-//! Parser of EDN and JSON, with the line of each form. It also takes what Python prints: nothing that one of them
-//! writes means something else in another.
+//! Parser of EDN and JSON, with the line of each form. It also accepts what Python prints; the three notations do not
+//! conflict.
 
 use super::datum::Datum;
 use super::error::HistoryError;
@@ -8,7 +8,7 @@ use super::points::indices_by_key;
 use super::write::write_datum;
 use crate::model::digest_of;
 
-/// Greatest depth of nested forms. A history needs four, an exception as data some more.
+/// Greatest depth of nested forms. A history needs four, a serialised exception a few more.
 const MAX_DEPTH: u32 = 32;
 
 /// Parsed value of EDN or JSON, with its line.
@@ -143,7 +143,7 @@ impl<'a> FormReader<'a> {
         }
     }
 
-    /// Next form, behind a tag or metadata.
+    /// Skips blanks and reads the next form, as after a tag or metadata.
     fn read_after_blanks(&mut self, depth: u32) -> Result<Form, HistoryError> {
         if depth > MAX_DEPTH {
             return self.syntax_error("forms are nested too deeply");
@@ -230,7 +230,7 @@ impl<'a> FormReader<'a> {
         &rest[..length]
     }
 
-    /// `#<…>`, with whatever is between.
+    /// Reads a Clojure object, `#<…>`, as text.
     fn read_object(&mut self) -> Result<String, HistoryError> {
         let (start, mut depth) = (self.offset, 0);
         while let Some(byte) = self.peek_byte() {

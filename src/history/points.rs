@@ -10,8 +10,8 @@ use super::operation::{History, OperationOutcome};
 pub struct LinearizationPoints(Vec<Option<f32>>);
 
 impl LinearizationPoints {
-    /// Points in this order, each as early as its call and the points before it allow. Points between two events stand at equal
-    /// distances. There are none if the order is not in real time.
+    /// Points in this order, each as early as its call and the points before it allow. Points between two events are
+    /// evenly spaced. `None` if the order violates real time.
     pub fn new(history: &History, order: &[u32]) -> Option<LinearizationPoints> {
         let mut points = vec![None; history.operations.len()];
         let mut group_start = 0;
@@ -37,7 +37,7 @@ impl LinearizationPoints {
     pub fn by_answer(history: &History) -> LinearizationPoints {
         let mut answered = vec![None; history.events as usize];
         for (index, operation) in (0..).zip(&history.operations) {
-            // What failed did not happen.
+            // A failed operation has no effect, and so no point.
             if let Some(answer) = operation.answer.filter(|_| operation.outcome != OperationOutcome::Fail) {
                 answered[answer as usize] = Some(index);
             }
@@ -78,7 +78,7 @@ impl LinearizationPoints {
         };
         let midpoint = (neighbour_position + limit) / 2.0;
         if midpoint == neighbour_position || midpoint == limit {
-            // They stand too close to have anything between them.
+            // No float lies between the two positions: swap the operations and space all points anew.
             let next = if moves_later { index + 1 } else { index - 1 };
             order.swap(index, next);
             let respaced = LinearizationPoints::new(history, &order);
@@ -88,7 +88,8 @@ impl LinearizationPoints {
         true
     }
 
-    /// An operation that was never answered takes effect, in the middle of what is left of the history, or not at all.
+    /// Toggles whether an unanswered operation takes effect. A new point lies halfway between its call and the end of
+    /// the history.
     pub fn toggle(&mut self, history: &History, operation: u32) {
         let Some(interval) = history.operations.get(operation as usize).filter(|interval| interval.answer.is_none())
         else {
@@ -100,7 +101,7 @@ impl LinearizationPoints {
         };
     }
 
-    /// The order in which they stand, for [`super::check_order`].
+    /// Operations in the order of their points, for [`super::check_order`].
     pub fn order(&self) -> Vec<u32> {
         // Positions are never negative, so their bits compare as the floats do.
         let keyed = (0..).zip(&self.0).filter_map(|(index, at)| Some((i128::from((*at)?.to_bits()), index)));

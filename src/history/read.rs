@@ -92,7 +92,7 @@ pub(crate) fn strip_ansi(text: &str) -> Cow<'_, str> {
     plain.into()
 }
 
-/// Value, as in EDN; a word stands for itself.
+/// Parses a value in EDN; a bare word is a text.
 pub fn parse_value(text: &str) -> Result<Datum, HistoryError> {
     let mut reader = FormReader::new(strip_bom(text), 1);
     let value = reader.next_form()?.map_or(Datum::Text(String::new()), |form| form.to_datum());
@@ -106,7 +106,7 @@ fn trailing_text_error(trailing: &Form) -> HistoryError {
     HistoryError::Syntax { line: trailing.line, what: "the text goes on after its end" }
 }
 
-/// Maps in a list, one after the other, or as the `operations` of a map that says more of them.
+/// Reads a history from maps: in a list, one after the other, or as the `operations` field of an enclosing map.
 fn read_forms(text: &str, requires_key: bool) -> Result<History, HistoryError> {
     let forms = FormReader::new(text, 1).read_all()?;
     let root = forms.first().ok_or(HistoryError::Empty { skipped: 0 })?;
@@ -131,12 +131,12 @@ fn read_forms(text: &str, requires_key: bool) -> Result<History, HistoryError> {
     read_operations(None, &operations, requires_key)
 }
 
-/// A log may be kept as JSON, with what would be its line as the message.
+/// Message of an entry of a JSON log, which holds the log line; `None` for other entries.
 fn log_message(entry: &Form) -> Option<&str> {
     entry.get("message").filter(|_| entry.get("process").is_none())?.text()
 }
 
-/// The time that a log has beside a message.
+/// Timestamp of an entry of a JSON log.
 fn log_time(entry: &Form) -> Option<i128> {
     ["time", "timestamp", "@timestamp", "ts", "date"].iter().find_map(|name| parse_time(&entry.get(name)?.kind))
 }

@@ -13,7 +13,7 @@ use super::spec::{EMPTY_TEXT, NIL, ObjectOperation, ValueId, decode_counter};
 const MAX_CHOICES: usize = 256;
 const MAX_TRIES: u32 = 20_000;
 
-/// For one operation: each way in which its answer can have come about, as the updates it comes from.
+/// Possible origins of one answer, each a list of the updates that it reads from.
 pub type ReadsFromChoices = Vec<Vec<u32>>;
 
 /// Possible origins of an operation's answer; `None` if there are too many.

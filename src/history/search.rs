@@ -10,11 +10,11 @@ use super::order::{PartialOrder, ReadySet};
 use super::tables::ConfigurationSet;
 use crate::model::digest_of;
 
-/// An operation's part in a search.
+/// Operation in a search, with what the order must satisfy for it.
 #[derive(Clone, Copy, Debug)]
 pub struct SearchItem {
     pub operation: u32,
-    /// Whether it must happen.
+    /// Whether the operation must be in the order.
     pub is_required: bool,
     /// Whether its answer must fit.
     pub checks_answer: bool,
@@ -31,7 +31,7 @@ pub struct SearchBudget<'a> {
     /// Asked now and then whether to go on.
     should_continue: &'a mut dyn FnMut() -> bool,
     is_cancelled: bool,
-    /// Limit of the present part of the check, in steps from its beginning.
+    /// Value of `steps_taken` at which the current part of the check ends.
     step_limit: u64,
     pub is_exhausted: bool,
 }
@@ -53,7 +53,7 @@ impl<'a> SearchBudget<'a> {
         }
     }
 
-    /// Counts a step. Whether there may be another one.
+    /// Counts one step. Returns whether the search may continue.
     pub fn charge_step(&mut self) -> bool {
         self.charge(1)
     }
@@ -72,8 +72,7 @@ impl<'a> SearchBudget<'a> {
         self.set_limit(self.steps_taken + self.step_limit.saturating_sub(self.steps_taken) / divisor)
     }
 
-    /// Limits the next part of the check to this number of steps, counted from the beginning of all. Returns the limit
-    /// before.
+    /// Ends the next part of the check when `steps_taken` reaches `until`. Returns the previous limit.
     pub fn set_limit(&mut self, until: u64) -> u64 {
         let previous_limit = std::mem::replace(&mut self.step_limit, until.min(self.max_steps));
         self.is_exhausted = self.is_cancelled || self.steps_taken >= self.step_limit;
@@ -86,8 +85,8 @@ impl<'a> SearchBudget<'a> {
 pub enum OrderSearchResult {
     /// Operations in an order that explains them.
     Order(Vec<u32>),
-    /// No order does. `barriers_passed` is the greatest number of barriers of the partial order that any attempt has
-    /// passed.
+    /// No order explains the answers. `barriers_passed` is the greatest number of barriers of the partial order that
+    /// any attempt has passed.
     NoOrder {
         barriers_passed: u32,
     },
@@ -100,11 +99,11 @@ pub struct AnswerProbe {
     pub operation: u32,
     /// Whether its answer fitted anywhere.
     pub has_fitted: bool,
-    /// The states in which it did not, up to a few.
+    /// States in which the answer did not fit, at most `MAX_PROBED_STATES`.
     pub rejecting_states: Vec<u32>,
 }
 
-/// Most states that an [`AnswerProbe`] remembers.
+/// Maximum number of states that an [`AnswerProbe`] remembers.
 pub const MAX_PROBED_STATES: usize = 5;
 
 /// The key of a configuration: a sum over what has happened and over the state of each object. So it is kept up to date
@@ -141,7 +140,8 @@ fn key_after(key: ConfigurationKey, item: u32, object: u32, before: u32, after: 
     key.with(item_hash(item)).without(state_hash(object, before)).with(state_hash(object, after))
 }
 
-/// Open operations that do the same and that nothing waits for: it is enough to let them happen in the order of their calls.
+/// For each pending operation without a successor, an earlier equivalent one. It is enough to try such operations in
+/// the order of their calls.
 struct EquivalentCalls(Vec<Option<u32>>);
 
 /// Number of earlier items among which an equivalent call is looked for.
@@ -243,7 +243,7 @@ pub fn search_order(
                         probe.rejecting_states.push(state);
                     }
                 }
-                // What may be left out and changes nothing here is left for later.
+                // An optional operation that changes nothing here is postponed.
                 let is_no_op = next == Some(state) && !item.is_required && !ready.has_successor(item_index);
                 if let Some(next) = next.filter(|_| !is_no_op)
                     && visited.insert(key_after(key, item_index, invocation.object, state, next).0)

@@ -1,4 +1,4 @@
-//! Session guarantees, and PRAM and causal consistency as sums of them.
+//! Session guarantees, and PRAM and causal consistency as combinations of them.
 //!
 //! A client's view is an order of its own operations and all updates of others, in which its own answers fit; those of others
 //! are not looked at, their updates do what the model makes of them there (Perrin, Mostéfaoui, Jard: "Causal
@@ -10,8 +10,8 @@
 //! * *monotonic writes*: updates of any client come in the order in which it made them;
 //! * *writes follow reads*: an update comes after those that its client's earlier answers came from ([`super::reads_from`]).
 //!
-//! Without any of them there is still that nobody sees their own future. The first three together are PRAM
-//! (Lipton, Sandberg 1988), all four are causal memory (Ahamad and others 1995): Brzeziński, Sobaniec, Wawrzyniak 2003 and 2004.
+//! Even without any guarantee, no client reads its own later updates. The first three together are PRAM (Lipton,
+//! Sandberg 1988), all four are causal memory (Ahamad and others 1995): Brzeziński, Sobaniec, Wawrzyniak 2003 and 2004.
 
 use std::ops::BitOr;
 
@@ -31,7 +31,7 @@ impl SessionGuarantees {
     pub const PRAM: SessionGuarantees = SessionGuarantees(7);
     pub const CAUSAL: SessionGuarantees = SessionGuarantees(15);
 
-    /// The four, with their names.
+    /// The four single guarantees, each with its id and its name in a sentence.
     pub const EACH: [(SessionGuarantees, &'static str, &'static str); 4] = [
         (SessionGuarantees::READ_YOUR_WRITES, "read-your-writes", "read your writes"),
         (SessionGuarantees::MONOTONIC_READS, "monotonic-reads", "monotonic reads"),
@@ -43,7 +43,7 @@ impl SessionGuarantees {
         self.0 & subset.0 == subset.0
     }
 
-    /// The names of those in the set.
+    /// Ids of the guarantees in the set.
     pub fn names(self) -> Vec<&'static str> {
         SessionGuarantees::EACH
             .into_iter()

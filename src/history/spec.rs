@@ -1,4 +1,4 @@
-//! Sequential specifications: register, queue, mutex and others, and what each makes of an operation.
+//! Sequential specifications: register, queue, mutex and others, and the effect of each operation on them.
 
 use super::datum::Datum;
 
@@ -120,7 +120,7 @@ impl SequentialSpec {
         SequentialSpec::ALL.into_iter().find(|model| model.name() == name)
     }
 
-    /// Whether such an object may hold something at first.
+    /// Whether such an object can be given an initial value.
     pub fn has_initial(self) -> bool {
         matches!(
             self,
@@ -145,12 +145,12 @@ impl SequentialSpec {
     }
 }
 
-/// The number of a value. Equal values have one number.
+/// Id of an interned value. Equal values have the same id.
 pub type ValueId = u32;
 pub const NIL: ValueId = 0;
 pub const EMPTY_TEXT: ValueId = 1;
 
-/// An operation as its object understands it. What was answered is `None` where that is not known.
+/// Operation in the terms of a sequential specification, with its answer; the answer is `None` where it is unknown.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ObjectOperation {
     Read(Option<ValueId>),
@@ -163,14 +163,14 @@ pub enum ObjectOperation {
     Get(Option<ValueId>),
     Put(ValueId),
     Append(ValueId),
-    /// To the end of a queue, to the top of a stack.
+    /// Enqueue or push.
     Insert(ValueId),
     TakeFirst(Option<ValueId>),
     TakeLast(Option<ValueId>),
     Add(ValueId, Option<bool>),
     Remove(ValueId, Option<bool>),
     Contains(ValueId, Option<bool>),
-    /// In ascending order.
+    /// Read of a whole set; the elements are in ascending order.
     ReadSet(Option<Vec<ValueId>>),
     AddToCounter(i64),
     ReadCounter(Option<i64>),
@@ -217,7 +217,7 @@ impl ObjectOperation {
         }
     }
 
-    /// Whether it matters who does it.
+    /// Whether the effect depends on which client calls the operation.
     pub fn depends_on_client(&self) -> bool {
         matches!(self, ObjectOperation::Acquire | ObjectOperation::Release)
     }
@@ -245,7 +245,7 @@ impl ObjectOperation {
         }
     }
 
-    /// The value that it puts where others can find it.
+    /// Value that the operation writes for others to read.
     pub fn written_value(&self) -> Option<ValueId> {
         match self {
             ObjectOperation::Write(value) | ObjectOperation::Cas { to: value, .. } | ObjectOperation::Insert(value) => {

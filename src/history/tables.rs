@@ -1,5 +1,5 @@
-//! Hash tables for the search: visited configurations, and numbers for equal states. They are written out so that
-//! native and browser builds agree.
+//! Hash tables for the search: visited configurations, and ids for equal states. They are hand-written so that native
+//! and browser builds agree.
 
 /// A set of 128-bit keys of configurations.
 ///
@@ -48,7 +48,7 @@ impl ConfigurationSet {
     }
 }
 
-/// Hash index that gives equal values the same number. The caller stores the values.
+/// Hash index that gives equal values the same id. The caller stores the values.
 #[derive(Default)]
 pub struct Interner {
     buckets: Vec<Option<(u64, u32)>>,
@@ -56,7 +56,7 @@ pub struct Interner {
 }
 
 impl Interner {
-    /// Number of the value with this digest for which `equals` is true. If there is none, `next_id` is registered and
+    /// Id of the value with this digest for which `equals` is true. If there is none, `next_id` is registered and
     /// returned.
     pub fn intern(&mut self, digest: u64, next_id: u32, equals: impl Fn(u32) -> bool) -> u32 {
         if self.len * 2 >= self.buckets.len() {

@@ -33,7 +33,7 @@ impl History {
         *text += "{\"process\": ";
         write_string(&self.clients[*client as usize], text);
         *text += &format!(", \"function\": \"{}\"", function.name());
-        // A write says what it writes, also if that is nil.
+        // A write always has its argument, even if that is nil.
         let argument = Some(argument).filter(|content| **content != Datum::Nil || *function == OperationKind::Write);
         let (outcome_name, result) = match outcome {
             OperationOutcome::Ok(result) => ("ok", result.as_ref()),
@@ -55,7 +55,7 @@ impl History {
 }
 
 impl Datum {
-    /// The text that [`super::value`] reads back.
+    /// The text that [`super::parse_value`] reads back.
     pub fn to_json(&self) -> String {
         let mut text = String::new();
         write_datum(self, &mut text);
@@ -89,7 +89,7 @@ fn write_string(content: &str, text: &mut String) {
             '"' | '\\' => text.extend(['\\', letter]),
             '\n' => *text += "\\n",
             '\0'..' ' => {
-                // A string takes everything that is written to it.
+                // Writing to a `String` cannot fail.
                 let _always_fits = write!(text, "\\u{:04x}", letter as u32);
             }
             _ => text.push(letter),

@@ -6,7 +6,7 @@ type Point = (f32, f32);
 
 /// Part of a figure.
 pub enum Shape {
-    /// Outline as SVG writes it, and the move that a press on it makes.
+    /// SVG path data, and the move that a click on it makes.
     Path {
         class: &'static str,
         outline: String,
@@ -25,11 +25,12 @@ pub(super) enum TokenShape {
     Square,
 }
 
-/// Operation that takes the focus and can be dragged.
+/// Focusable, draggable control for one operation of a history.
 pub struct DragHandle {
     pub label: String,
     pub is_selected: bool,
-    /// Outlines, each with the move that leaves it where it is: a drag adds to its number.
+    /// Draggable outlines, each with the move for its current position. A drag adds its distance to the move's
+    /// `number`.
     pub grips: Vec<(String, Move)>,
 }
 
@@ -39,13 +40,13 @@ pub struct Figure {
     pub is_narrow: bool,
     pub width: f32,
     pub height: f32,
-    /// Length of a drag that adds one to a move.
+    /// Drag distance, in figure units, that adds 1 to the `number` of a move.
     pub drag_step: f32,
     pub shapes: Vec<Shape>,
     pub handles: Vec<DragHandle>,
 }
 
-/// Outline of a box round a point, with rounded corners.
+/// SVG path data of a rounded rectangle that is centred on a point.
 pub(super) fn rounded_rect((x, y): Point, (width, height): Point, radius: f32) -> String {
     let r = radius.min(width / 2.0);
     let (inner_width, inner_height) = (width - 2.0 * r, height - 2.0 * r);
@@ -82,7 +83,7 @@ impl Figure {
         self.draw_path(class, format!("M{} {}L{} {}", from.0, from.1, to.0, to.1));
     }
 
-    /// Arrow that stops `gap` short of its goal.
+    /// Draws an arrow that ends `gap` units before `to`.
     pub(super) fn draw_arrow(&mut self, class: &'static str, from: Point, to: Point, gap: f32) {
         let (dx, dy) = (to.0 - from.0, to.1 - from.1);
         let length = (dx * dx + dy * dy).sqrt().max(1.0);
@@ -93,7 +94,7 @@ impl Figure {
         }
     }
 
-    /// Disc or square with a sign in it.
+    /// Draws a disc or a square with a short text in it.
     pub(super) fn draw_token(&mut self, class: &'static str, position: Point, shape: TokenShape, text: &str) {
         self.draw_path(class, rounded_rect(position, (26.0, 26.0), if shape == TokenShape::Disc { 13.0 } else { 3.0 }));
         self.draw_text("l-sign", position, text);

@@ -1,7 +1,7 @@
 //! Laboratories: a page for each of three questions that no single algorithm answers.
 //!
-//! A [`Lab`] is a list of moves; its address holds them, and to undo one is to replay the others. It shows itself as a [`Screen`],
-//! which is plain data. Words and styles are in `shipped/` and are fetched on demand.
+//! A [`Lab`] is a list of moves. Its link holds them, and undo replays all but the last. It renders to a [`Screen`],
+//! which is plain data. Texts and styles are in `shipped/` and are fetched on demand.
 
 pub mod certain;
 mod figure;

@@ -34,11 +34,11 @@ pub enum MoveKind {
     Import = b'b',
     /// Chooses the n-th consistency model.
     SetModel = b'm',
-    /// Shows the order of the n-th client, or the run in which Ann does not write.
+    /// Shows the order that the n-th client sees. In the partition laboratory, toggles whether the client Ann writes.
     SetView = b'o',
     /// Chooses which servers ask the other before they answer: none (0), B (1), A (2), both (3).
     SetPolicy = b'w',
-    /// Heals the cut, or cuts again.
+    /// Heals the partition, or brings it back.
     TogglePartition = b'h',
     /// Sets the delay between the servers, in milliseconds.
     SetLatency = b'd',
@@ -103,12 +103,12 @@ pub struct Move {
 }
 
 impl Move {
-    /// Moves as an address has them.
+    /// Parses the moves of a link, such as `a0w1`.
     pub fn parse_all(text: &str) -> Option<Vec<Move>> {
         let mut moves: Vec<Move> = Vec::new();
         for byte in text.bytes() {
             if byte.is_ascii_digit() {
-                // Nine digits fit the numbers of every platform.
+                // At most nine digits, which fit into a 32-bit `usize`.
                 let last = moves.last_mut().filter(|last| last.number < 100_000_000)?;
                 last.number = last.number * 10 + usize::from(byte - b'0');
             } else {

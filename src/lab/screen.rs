@@ -8,7 +8,7 @@ use super::{Badges, Figure, Move, MoveKind};
 #[derive(Default)]
 pub struct Screen {
     pub badges: Badges,
-    /// Small line over the sentence.
+    /// Small line above the headline.
     pub context_line: String,
     pub headline: String,
     /// What the figure shows, for a screen reader after each move.
@@ -91,7 +91,7 @@ impl From<Option<Move>> for ButtonAction {
 /// Button of a screen.
 pub struct Button {
     pub text: String,
-    /// Name in the search, where the text means nothing without its neighbours.
+    /// Name in the command search, for a button whose text is unclear out of context.
     search_name: Option<String>,
     /// Smaller lines, each with its class.
     pub notes: Vec<(&'static str, String)>,

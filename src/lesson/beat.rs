@@ -42,7 +42,7 @@ impl Lesson {
         order
     }
 
-    /// Sentences with which it ends: what is to be remembered, else its goals.
+    /// Closing sentences of the lesson: `remember`, or `learns` if that is empty.
     pub fn summary(&self) -> &[String] {
         if self.remember.is_empty() { &self.learns } else { &self.remember }
     }

@@ -11,7 +11,7 @@ use crate::trace::Recording;
 pub struct Blanks {
     pub situation: String,
     pub ask: String,
-    /// The run stops after this event. What the blanks stand for may come later.
+    /// The run stops after this event. The blanks may ask about later events.
     pub stop: Event,
     pub blanks: Vec<Blank>,
     pub hint: String,
@@ -50,7 +50,7 @@ impl Blanks {
         self.blanks.iter().map(|blank| blank.is.evaluate(&mut run, stop)).collect()
     }
 
-    /// Label of a blank. That of a timestamp begins with the letter that stands at its event.
+    /// Label of a blank. For a timestamp it begins with the letter that is drawn at its event.
     pub fn label(&self, index: usize) -> String {
         match self.blanks.get(index) {
             Some(blank) if blank.is.stamped_event().is_some() => format!("{}: {}", blank_letter(index), blank.label),
@@ -58,8 +58,8 @@ impl Blanks {
         }
     }
 
-    /// Notes beside events: a letter at each whose timestamp is asked for, and once all are right, the timestamps of
-    /// all.
+    /// Notes beside events: a letter at each event whose timestamp is asked for. If `is_solved`, every event shows its
+    /// timestamp.
     pub fn notes(&self, run: &Recording, is_solved: bool) -> Vec<(u32, String)> {
         let Some(first_source) =
             self.blanks.iter().map(|blank| &blank.is).find(|source| source.stamped_event().is_some())
@@ -126,7 +126,7 @@ impl BlankSource {
     }
 }
 
-/// People write a vector with brackets, commas or neither: the same words and numbers in the same order are the same.
+/// Whether two answers have the same words and numbers in the same order, ignoring case, brackets and commas.
 fn is_same_answer(expected: &str, given: &str) -> bool {
     let given = answer_words(given);
     !given.is_empty() && answer_words(expected) == given

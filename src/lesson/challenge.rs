@@ -19,7 +19,7 @@ const MAX_CHALLENGES: usize = 200;
 
 /// Beginning of the fragment that names a challenge.
 const LINK_PREFIX: &str = "#challenge=";
-/// Part of a link, behind the id, that switches off the rule which makes the challenge impossible.
+/// Link segment after the id, present if the rule that makes the challenge impossible is switched off.
 const RULE_OFF_SEGMENT: &str = "without";
 
 /// A challenge.
@@ -47,7 +47,7 @@ pub struct Impossibility {
     pub without: String,
 }
 
-/// What somebody did in a challenge. Whether it is a solution, the run decides.
+/// A person's decisions in a challenge. [`Challenge::is_met_by`] checks whether they solve it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Attempt {
     /// Id of the challenge.
@@ -68,7 +68,7 @@ impl Challenge {
         setup
     }
 
-    /// Makes the run anew, does in it what was done, and says whether that meets the challenge.
+    /// Whether an attempt solves the challenge, checked by replaying it in a fresh run.
     pub fn is_met_by(&self, attempt: &Attempt) -> bool {
         let started = self.setup(attempt.is_rule_off).begin().ok();
         started.and_then(|started| self.task.is_solved_by(started, &attempt.decisions)).unwrap_or(false)
@@ -81,8 +81,8 @@ impl Attempt {
         fragment.starts_with(LINK_PREFIX)
     }
 
-    /// The fragment that opens the challenge with what was done in it: `#challenge=lost-write/without/…`. `None`: it is too much
-    /// for one.
+    /// Link fragment that opens this attempt, such as `#challenge=lost-write/without/…`; `None` if it would be too
+    /// long.
     pub fn to_link(&self) -> Option<String> {
         let mut link = format!("{LINK_PREFIX}{}", self.challenge);
         if self.is_rule_off {
@@ -94,7 +94,7 @@ impl Attempt {
         pack_link(&format!("{link}/"), &self.decisions)
     }
 
-    /// Reads such a fragment.
+    /// Parses a fragment made by [`Attempt::to_link`].
     pub fn from_link(fragment: &str) -> Result<Attempt, PackedError> {
         let path = fragment.strip_prefix(LINK_PREFIX).ok_or(PackedError::Damaged)?;
         let (challenge, rest) = path.split_once('/').unwrap_or((path, ""));
@@ -116,7 +116,7 @@ pub fn leak_goal_texts(challenges: &[Challenge]) -> Vec<&'static str> {
     challenges.iter().map(|challenge| &*challenge.task.ask.clone().leak()).collect()
 }
 
-/// The goals of those that are built in.
+/// Goal sentences of the built-in challenges.
 pub fn shipped_goals() -> &'static [&'static str] {
     static GOALS: OnceLock<Vec<&'static str>> = OnceLock::new();
     GOALS.get_or_init(|| leak_goal_texts(&shipped_challenges()))
@@ -138,7 +138,7 @@ pub fn read_challenges(text: &str) -> Result<Vec<Challenge>, LessonError> {
     Ok(challenges)
 }
 
-/// Those that are built in: all of them natively, none in the browser, where the page fetches their file.
+/// The built-in challenges: all in native builds, none in the browser, where the page fetches their file.
 pub fn shipped_challenges() -> Vec<Challenge> {
     #[cfg(target_arch = "wasm32")]
     return Vec::new();

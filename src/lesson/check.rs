@@ -1,4 +1,4 @@
-//! Checks of lessons and challenges: they are whole and within their limits.
+//! Validation of lessons and challenges: required parts are present, and sizes are within their limits.
 
 use super::beat::{Beat, Exercise, Lesson};
 use super::challenge::Challenge;

@@ -1,4 +1,4 @@
-//! Sums over a cut, such as money: in each process, and on the way.
+//! Sums of a quantity, such as money, over a cut: in each process, and in messages in flight.
 
 use serde::{Deserialize, Serialize};
 
@@ -11,9 +11,9 @@ use crate::trace::{NEVER, Recording};
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Tally {
-    /// Of a process, by the name that the inspector shows.
+    /// Name of the process variable, as the inspector shows it.
     pub variable: String,
-    /// Of a message.
+    /// Name of the message field.
     pub field: String,
     /// Name of what is counted: “coins”.
     pub of: String,
@@ -22,8 +22,9 @@ pub struct Tally {
 /// Sum over one cut.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct CutTotals {
+    /// Amount that each process holds.
     pub processes: Vec<i64>,
-    /// Sent inside the cut, and not received there.
+    /// Amount in flight: sent inside the cut, and not received inside it.
     pub on_the_way: i64,
 }
 

@@ -28,7 +28,7 @@ pub enum LessonError {
 /// Error in one part of a lesson, or in one challenge.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum InvalidLesson {
-    /// Texts and lists have the rules of those in questions.
+    /// A text or a list is invalid. They are checked like those of questions.
     #[error(transparent)]
     Part(#[from] InvalidQuestion),
     #[error("give either “ask” alone, or “run” with one of “predict”, “do” and “fill”")]

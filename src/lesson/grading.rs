@@ -11,7 +11,7 @@ use crate::trace::{Decision, Recording};
 /// Greatest number of acts in the solution of a task.
 pub(super) const MAX_DECISIONS: usize = 64;
 
-/// Work in one step. Links and the browser's storage hold it; whether it is right, the run decides.
+/// A learner's answer or actions in one step, as links and the browser's storage hold them. The grade is never stored.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Work {
@@ -33,7 +33,7 @@ pub enum Grade {
 }
 
 impl Beat {
-    /// The question that it asks, if it asks one and the questions of that algorithm are here.
+    /// Run and question of this step; `None` if it asks no question, or the questions of its algorithm are not loaded.
     pub fn question<'a>(&'a self, questions: &'a Questions) -> Option<(Setup, &'a Question)> {
         match self.exercise()? {
             Exercise::Ask(reference) => {

@@ -51,7 +51,7 @@ pub struct LectureStep {
     /// What to ask before a run plays.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub ask: String,
-    /// Time for it, with the talking.
+    /// Planned duration of the step, including discussion.
     #[serde(default, skip_serializing_if = "is_zero")]
     pub minutes: u16,
     /// What to say: only the speaker sees it.
@@ -65,12 +65,12 @@ pub struct LectureStep {
 pub enum LectureItem {
     /// Question that ships: `algorithm/scenario/number`, the number from 1.
     Question(String),
-    /// The change that turns the outcome of such a question.
+    /// Turn of the shipped question with this path: the change of its run that gives another answer.
     Change(String),
     Run(RunExcerpt),
     /// Part of a lesson: `lesson/number`.
     Lesson(String),
-    /// Any run, drawing or question of one's own, as its link holds it, with its title.
+    /// The speaker's own run, drawing or question: a title and a share link.
     Own {
         title: String,
         link: String,
@@ -150,7 +150,7 @@ impl Lecture {
         text.contains(LINK_PREFIX)
     }
 
-    /// The fragment of its link. `None`: it is too long for one.
+    /// Link fragment that holds the lecture; `None` if it would be too long.
     pub fn to_link(&self) -> Option<String> {
         pack_link(LINK_PREFIX, self)
     }

@@ -1,4 +1,4 @@
-//! All lessons that are here, by id.
+//! The loaded lessons, by id.
 
 use super::beat::Lesson;
 use super::error::LessonError;
@@ -20,7 +20,7 @@ pub const LESSON_IDS: [&str; 12] = [
     "byzantine",
 ];
 
-/// Titles of these lessons, in the same order. They are known before the files are here, so that a search finds them.
+/// Titles in the order of [`LESSON_IDS`], so that the search finds lessons before their files are fetched.
 pub const LESSON_TITLES: [&str; 12] = [
     "Clocks and happened-before",
     "Calls without an answer",
@@ -44,7 +44,7 @@ const MAX_FILE_BYTES: usize = 100_000;
 pub struct Lessons(Map<String, Lesson>);
 
 impl Lessons {
-    /// Those that are built in: all of them natively, none in the browser, where the page fetches them and hands them to
+    /// The built-in lessons: all in native builds, none in the browser, where the page fetches them and passes them to
     /// [`Lessons::add`].
     pub fn shipped() -> Lessons {
         let mut lessons = Lessons::default();

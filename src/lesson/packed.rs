@@ -1,4 +1,4 @@
-//! Packed link: a value as deflated JSON in base64url, behind a prefix that says what it is.
+//! Packed link: a prefix that names the kind of value, then the value as deflated JSON in base64url.
 
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -22,7 +22,7 @@ pub enum PackedError {
     Damaged,
 }
 
-/// The fragment of the link. `None`: there is too much for one.
+/// Encodes a value as a link fragment after `prefix`; `None` if it exceeds the size limits.
 pub fn pack_link(prefix: &str, value: &impl Serialize) -> Option<String> {
     let text = serde_json::to_vec(value).ok()?;
     let link = format!("{prefix}{}", URL_SAFE_NO_PAD.encode(compress_to_vec(&text, BEST_COMPRESSION)));
@@ -35,7 +35,7 @@ pub fn unpack_link<T: DeserializeOwned>(prefix: &str, text: &str) -> Result<T, P
     unpack_body(body)
 }
 
-/// Reads what stands behind the prefix.
+/// Decodes the part of a link after its prefix.
 pub fn unpack_body<T: DeserializeOwned>(body: &str) -> Result<T, PackedError> {
     if body.len() > MAX_LINK_CHARS {
         return Err(PackedError::Long);

@@ -24,10 +24,10 @@ pub struct SubmissionReport {
 /// Part of a lesson, with what was answered.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct GradedBeat {
-    /// What has happened before it is asked: it tells apart what is asked in the same words.
+    /// Situation of the step, which distinguishes steps that have the same prompt.
     pub situation: String,
     pub ask: String,
-    /// In words; empty if nothing was done.
+    /// The learner's answer as text; empty if the step was not done.
     pub answer: String,
     pub mark: Grade,
 }
@@ -128,7 +128,7 @@ pub fn reports_csv(reports: &[SubmissionReport]) -> String {
     std::iter::once(line(header.collect())).chain(reports.iter().map(|report| line(row(report)))).collect()
 }
 
-/// A cell as text. A spreadsheet would run what begins like a formula, so that gets an apostrophe.
+/// Quotes a CSV cell. A leading apostrophe keeps spreadsheets from evaluating a cell that begins like a formula.
 fn csv_cell(cell: &str) -> String {
     let guard = if cell.starts_with(['=', '+', '-', '@', '\t', '\r']) { "'" } else { "" };
     format!("\"{guard}{}\"", cell.replace('"', "\"\""))

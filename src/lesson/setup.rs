@@ -9,7 +9,7 @@ use crate::model::Map;
 use crate::sim::{Plan, ScriptEntry};
 use crate::trace::Recording;
 
-/// Run of a step: a scenario that ships, or without one a run that has no script.
+/// Settings for the run of a step: a shipped scenario or the algorithm's default plan, with overrides.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Setup {
@@ -41,7 +41,7 @@ pub struct StartedRun {
 }
 
 impl Setup {
-    /// Makes the run. What is not possible is refused in one sentence without a full stop.
+    /// Creates the run at its start. The error is one sentence without a full stop.
     pub fn begin(&self) -> Result<StartedRun, String> {
         let entry =
             catalog::find(&self.algorithm).ok_or_else(|| format!("there is no algorithm “{}”", self.algorithm))?;

@@ -1,7 +1,7 @@
 //! A lesson that is handed in: a link with what was done in each beat. Whoever opens it grades it anew, by replaying
 //! the runs.
 //!
-//! `#learn=` and base64url of deflated JSON. It says nothing of what was right, so nobody has to believe it.
+//! The link is `#learn=` and base64url of deflated JSON. It holds no grades, so grades cannot be forged.
 
 use serde::{Deserialize, Serialize};
 
@@ -20,17 +20,17 @@ pub const MAX_LEARNER_NAME_CHARS: usize = 60;
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct LessonWork {
-    /// Its id.
+    /// Id of the lesson.
     pub lesson: String,
-    /// Beat by beat.
+    /// Work for each beat, by index; `None` where the beat was not done.
     pub work: Vec<Option<Work>>,
 }
 
-/// Lesson that is handed in, with the name of who does it.
+/// Work on a lesson that is handed in, with the learner's name.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Submission {
     pub work: LessonWork,
-    /// Empty if nobody asked for one.
+    /// Name of the learner; empty if none was given.
     pub name: String,
 }
 
@@ -45,7 +45,7 @@ struct SubmissionBody {
 }
 
 impl Submission {
-    /// The fragment of the link. `None`: what was done is too much for one.
+    /// Link fragment of the submission; `None` if it would be too long.
     pub fn to_link(&self) -> Option<String> {
         let LessonWork { lesson, work } = self.work.clone();
         pack_link(LINK_PREFIX, &SubmissionBody { lesson, work, name: self.name.clone() })
@@ -64,7 +64,7 @@ impl LessonWork {
         text.contains(LINK_PREFIX)
     }
 
-    /// The fragment of the link. `None`: what was done is too much for one.
+    /// Link fragment that holds the work; `None` if it would be too long.
     pub fn to_link(&self) -> Option<String> {
         pack_link(LINK_PREFIX, self)
     }

@@ -22,6 +22,7 @@ pub struct Task {
     pub ask: String,
     /// The person begins right after this event. Conditions count from it.
     pub start: Event,
+    /// Goal that completes the task.
     pub until: Goal,
     /// Number of events after the start within which acts must lead to the goal.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -29,7 +30,7 @@ pub struct Task {
     /// Kinds of acts that count. A cut needs none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub allow: Vec<ActionKind>,
-    /// Greatest number of faults; repairs, delays and requests are none.
+    /// Greatest number of faults. Repairs, delays and requests do not count.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub faults: Option<u16>,
     /// Greatest number of acts, of whatever kind.
@@ -82,6 +83,7 @@ pub enum ActionKind {
 /// Status of a task.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum TaskStatus {
+    /// The goal is not reached yet.
     Open,
     /// The goal is reached, as these events show.
     Done(ConditionEvidence),

@@ -21,10 +21,10 @@ pub enum DelayDistribution {
     /// Exponential distribution with mean `mean`, on top of `min`: mostly quick, now and then slow.
     Exponential { min: u64, mean: u64 },
     /// Log-normal distribution around `median`, on top of `min`. `sigma`, in hundredths, is the standard deviation of
-    /// its logarithm: 50 is close together, 200 spreads over decades. Measured delays of networks look like this.
+    /// its logarithm: 50 is narrow, 200 spans orders of magnitude. Measured delays of networks look like this.
     LogNormal { min: u64, median: u64, sigma: u16 },
     /// Pareto distribution: at least `min`, and longer than x with probability (min / x)^alpha, but never longer than
-    /// `max`. `alpha` is in hundredths. Below 200 the spread grows with every observation: a heavy tail.
+    /// `max`. `alpha` is in hundredths. Below 200 the tail is heavy: without `max`, the variance would be infinite.
     Pareto { min: u64, alpha: u16, max: u64 },
 }
 

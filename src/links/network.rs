@@ -21,11 +21,11 @@ pub struct Network {
     /// Rate of damage: messages in a thousand, 0 to 1000. They arrive, and the receiver's checksum discards them.
     #[serde(default, skip_serializing_if = "is_default")]
     pub corrupt: u16,
-    /// Bandwidth at the sender's end of the link, in messages a second; 0 is unlimited. What is sent sooner queues
-    /// there. It counts messages, because algorithms do not say how long theirs are.
+    /// Bandwidth at the sender's end of the link, in messages a second; 0 is unlimited. Messages that are sent faster
+    /// queue there. The unit is messages, because algorithms do not give message sizes.
     #[serde(default, skip_serializing_if = "is_default")]
     pub bandwidth: u32,
-    /// Whether a message always names its true sender, also if that is byzantine.
+    /// Whether a message always names its true sender, even a byzantine one.
     #[serde(default = "yes", skip_serializing_if = "is_true")]
     pub authenticated: bool,
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -158,8 +158,8 @@ impl Network {
         Network { delay, loss: 0, duplicate: 0, fifo: true, corrupt: 0, bandwidth: 0, authenticated: true, flap: None }
     }
 
-    /// Whether the network has a rare feature: damage, bandwidth or a schedule. If not, those need not be looked up for
-    /// each message.
+    /// Whether the network has a rarely used feature: corruption, a bandwidth limit or flapping. If not, those need not
+    /// be looked up for each message.
     pub fn has_rare_features(&self) -> bool {
         self.corrupt > 0 || self.bandwidth > 0 || self.flap.is_some()
     }

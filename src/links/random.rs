@@ -14,10 +14,12 @@ pub enum RandomPurpose {
     Delay = 1,
     Loss = 2,
     Duplicate = 3,
+    /// A process's own random number.
     Draw = 4,
     Corrupt = 5,
     OmitSend = 16,
     OmitReceive = 17,
+    /// Choice of what a byzantine process sends.
     Lie = 18,
 }
 

@@ -5,10 +5,9 @@ use serde::{Deserialize, Serialize};
 use super::delay::MAX_DELAY;
 use crate::model::{Synchrony, Time};
 
-/// Timing model of a run. Its promise is kept by force: a message that the distribution of delays would bring later
-/// arrives at the last moment that the model allows. The model binds the links alone: slow receivers, messages that are
-/// held or delayed by hand, and links that are cut are outside it. It says nothing of loss either: a message that is
-/// lost does not arrive at all.
+/// Timing model of a run. Its bound is enforced: a message whose sampled delay is too long arrives at the last moment
+/// that the model allows. The model applies to link delays only, not to slow receivers, messages that are held or
+/// delayed by hand, or cut links. It does not prevent loss.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case", deny_unknown_fields)]
 pub enum TimingModel {

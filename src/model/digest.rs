@@ -18,7 +18,7 @@ impl Digest {
     }
 
     pub fn mix(&mut self, word: u64) {
-        // Multiply, then fold the well-mixed high half into the low one, which the next word meets.
+        // Multiply, then fold the well-mixed high half into the low half, so that it affects the next word.
         let product = (self.0 ^ word).wrapping_mul(MULTIPLIER);
         self.0 = product.rotate_left(29) ^ (product >> 32);
     }
@@ -137,13 +137,13 @@ impl<'a> StateHasher<'a> {
         }
     }
 
-    /// Name of a process under the names of this hasher.
+    /// Number that stands for a process under this hasher's renaming.
     pub fn name(&self, process: u16) -> u64 {
         renamed_process(self.renaming, process)
     }
 }
 
-/// Name of a process under the renaming `renaming`; its number if there is none.
+/// Number that stands for a process under `renaming`; its own number if there is no renaming.
 pub fn renamed_process(renaming: Option<&[u64]>, process: u16) -> u64 {
     renaming.and_then(|renaming| renaming.get(usize::from(process))).map_or(u64::from(process), |name| *name)
 }
@@ -225,7 +225,8 @@ pub(crate) fn splitmix64(mut z: u64) -> u64 {
 mod tests {
     use super::*;
 
-    /// Golden numbers: the browser test compares whole runs, this one names the culprit when they differ.
+    /// Golden values. If the browser test finds that whole runs differ, this test shows whether the digest is the
+    /// cause.
     #[test]
     fn digests_never_change() {
         assert_eq!(digest_of(&(1u8, 2u32, "three", vec![4u64, 5])), digest_of(&(1u8, 2u32, "three", vec![4u64, 5])));

@@ -10,8 +10,8 @@ use std::rc::Rc;
 
 use super::digest_of;
 
-/// Number of entries in a chunk. Appending to a shared log copies its newest chunk, and the list of all others when
-/// that is full.
+/// Number of entries in a chunk. Appending to a shared log copies its newest chunk and, when that chunk fills up, the
+/// list of full chunks.
 const CHUNK_LEN: usize = 64;
 
 /// Entry of a log. The first has index 1, as in the papers.
@@ -114,7 +114,7 @@ impl Log {
     }
 }
 
-/// Chunk that no other log shares, with room to grow. `Rc::make_mut` would copy it twice: once to own it and once to
+/// Unshares a chunk, reserving its full capacity. `Rc::make_mut` would copy the chunk twice: once to own it and once to
 /// append.
 fn make_unique(chunk: &mut Rc<Chunk>) -> &mut Chunk {
     if Rc::get_mut(chunk).is_none() {

@@ -116,7 +116,7 @@ pub enum IndicationKind {
     Learn,
     /// Decided against: aborted, refused.
     Abort,
-    /// Decided, chosen or committed here, first of all.
+    /// Decided, chosen or committed at this process, before any other learns of it.
     Decide,
     /// Entered the critical section.
     Enter,

@@ -5,8 +5,8 @@ use std::ops::{Deref, DerefMut};
 
 use super::digest::PER_PROCESS_MARKER;
 
-/// Vector with one number for each process, in their order. It has a type of its own because its elements change places
-/// when the processes are renamed ([`StateHasher`](super::StateHasher)).
+/// Vector with one number for each process, by process index. It has a type of its own because its elements are
+/// permuted when the processes are renamed ([`StateHasher`](super::StateHasher)).
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct PerProcess(pub Vec<u32>);
 

@@ -8,7 +8,7 @@ use std::hash::{Hash, Hasher};
 use super::ProcessId;
 use super::digest::{BEGIN_UNORDERED, END_ELEMENT, END_UNORDERED, TOGGLE_COMPACT};
 
-/// Set of pairs of a process and a number, in ascending order. For thousands of them.
+/// Set of (process, number) pairs, in ascending order. Suited to thousands of pairs.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct RangeSet {
     /// Process, first and last number of each range. Between two ranges of a process at least one number is missing.

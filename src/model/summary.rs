@@ -90,7 +90,7 @@ pub struct ProcessSummary {
     /// Vector clock, with a column for each process.
     pub vector: Vec<VectorEntry>,
     pub ring: Option<KeyRing>,
-    /// Processes that the last row of dots counts.
+    /// Processes counted towards the last quorum in `pips`.
     pub quorum: Vec<ProcessId>,
     /// Whether the process has recorded its part of a snapshot.
     pub recorded: bool,

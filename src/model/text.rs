@@ -92,7 +92,7 @@ pub fn escape_controls(text: &str) -> String {
             '\r' => out.push_str("\\r"),
             '\t' => out.push_str("\\t"),
             character if is_control_or_bidi(character) => {
-                // A string takes everything that is written to it.
+                // Writing to a `String` cannot fail.
                 let _infallible = write!(out, "\\u{:04x}", character as u32);
             }
             character => out.push(character),
@@ -128,7 +128,7 @@ mod tests {
 
     #[test]
     fn invalid_encoding_is_refused_with_its_line() {
-        // Windows-1252, half a letter of UTF-16, UTF-32.
+        // Windows-1252, a truncated UTF-16 code unit, UTF-32.
         assert_eq!(decode_text(b"a\nb\n\xe9t\xe9".to_vec()), Err(NotText { line: 3 }));
         assert_eq!(decode_text(vec![0xff, 0xfe, b'a', 0, b'\n', 0, b'b']), Err(NotText { line: 2 }));
         assert_eq!(decode_text(vec![0xff, 0xfe, 0, 0, b'a', 0, 0, 0]), Err(NotText { line: 1 }));

@@ -1,4 +1,4 @@
-//! Dates with times, as logs have them.
+//! Parser for the timestamps of log files.
 
 /// Nanoseconds since 1970 of a time as in RFC 3339: `2026-12-23T22:44:03.5Z`, with a blank instead of the T, with a comma before
 /// the fraction, without seconds, or without an offset.

@@ -23,7 +23,7 @@ use web_sys::{CanvasPattern, CanvasRenderingContext2d, DomMatrix, HtmlCanvasElem
 const BATCH_SEGMENTS: usize = 128;
 /// Number of segments that a disc counts as in a batch.
 const SEGMENTS_PER_DISC: usize = 4;
-/// Tiles of hatches are drawn this much larger than the screen needs, because they are turned afterwards.
+/// Factor by which hatch tiles are drawn larger than the screen needs, because they are rotated afterwards.
 const TILE_OVERSAMPLING: f64 = 4.0;
 
 /// Error of a canvas that cannot be painted on.
@@ -41,13 +41,14 @@ impl From<JsValue> for CanvasError {
     }
 }
 
-/// Canvas and what has been prepared for it.
+/// Painter of one canvas, with its caches.
 pub struct CanvasPainter {
     canvas: HtmlCanvasElement,
     context: CanvasRenderingContext2d,
     is_opaque: bool,
     pixel_ratio: f64,
     colours: Rc<Colours>,
+    /// Parsed paths of each glyph's layers, by kind and hollowness.
     glyph_paths: Map<(GlyphKind, bool), Vec<Path2d>>,
     hatch_patterns: Map<(Hatch, Tone), CanvasPattern>,
     style: ContextStyle,
@@ -57,7 +58,7 @@ pub struct CanvasPainter {
     groups: Vec<(Point, f64)>,
 }
 
-/// Style that the context is set to, as far as we know; nothing after a restore.
+/// Cached style of the context; a field is `None` where it is unknown, as after a restore.
 #[derive(Default)]
 struct ContextStyle {
     fill: Option<Fill>,
@@ -90,7 +91,7 @@ impl CanvasPainter {
         })
     }
 
-    /// Forgets what the browser may have lost with the canvas's memory.
+    /// Drops the cached paths and patterns, which the browser may have lost with the canvas's context.
     pub fn clear_caches(&mut self) {
         self.hatch_patterns.clear();
         self.glyph_paths.clear();
@@ -241,7 +242,7 @@ impl CanvasPainter {
                 self.trace_rect(area);
                 self.context.clip();
             }
-            // Each item is faded for itself. Where items of one group overlap SVG is a little paler.
+            // Opacity is applied to each item separately, so overlapping items are a little darker than in SVG.
             ItemGroup::Opacity(opacity) => {
                 alpha *= f64::from(*opacity);
                 self.context.set_global_alpha(alpha);
@@ -323,7 +324,7 @@ impl CanvasPainter {
         self.context.rect(f64::from(rect.x), f64::from(rect.y), w, h);
     }
 
-    /// A path of its own, drawn at once.
+    /// Draws a path at once, outside any batch.
     fn draw_path(&mut self, path: &Path, fill: Option<Fill>, stroke: Option<&Stroke>) -> Result<(), CanvasError> {
         self.flush()?;
         self.context.begin_path();
@@ -493,7 +494,7 @@ impl CanvasPainter {
         Ok(())
     }
 
-    /// A repeating tile, in device pixels, turned and scaled back to the picture's.
+    /// Pattern of a hatch: a tile drawn in device pixels, then rotated and scaled to the picture's coordinates.
     fn hatch_pattern(&self, hatch: Hatch, tone: Tone) -> Result<CanvasPattern, CanvasError> {
         let document = self.canvas.owner_document().ok_or(CanvasError::NoContext)?;
         let tile: HtmlCanvasElement =

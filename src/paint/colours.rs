@@ -7,7 +7,7 @@ use crate::scene::draw::theme::{Theme, Tone};
 pub struct Colours {
     /// Line widths and dashes are multiplied by this.
     pub stroke: f32,
-    /// By [`Tone::index`].
+    /// CSS colours, by [`Tone::index`].
     by_tone: Vec<String>,
 }
 
@@ -20,7 +20,7 @@ impl Colours {
         Colours::new(theme.stroke(), |tone| theme.colour(tone).to_owned())
     }
 
-    /// High-contrast colours: no pale line, no second ink, hues as dark as text.
+    /// High-contrast colours: no pale lines, no secondary text colour, hues as dark as text.
     pub fn stronger(theme: Theme) -> Colours {
         Colours::new(theme.stroke(), |tone| theme.colour(tone.high_contrast()).to_owned())
     }
@@ -48,7 +48,7 @@ impl Colours {
     }
 }
 
-/// The parts of a colour as themes write it: `#1A2B3C`.
+/// Red, green and blue of a colour written as `#1A2B3C`.
 pub(super) fn parse_rgb(colour: &str) -> [u8; 3] {
     [1, 3, 5].map(|offset| {
         colour.get(offset..offset + 2).and_then(|digits| u8::from_str_radix(digits, 16).ok()).unwrap_or(0)

@@ -30,7 +30,7 @@ pub struct LineStyle {
     pub has_round_caps: bool,
 }
 
-/// What outlines are painted on. Coordinates are pixels of the picture, from its upper left corner.
+/// Target on which paths are painted. Coordinates are pixels of the picture, from its upper left corner.
 pub trait Surface {
     fn fill(&mut self, path: &Path, ink: Ink);
     fn stroke(&mut self, path: &Path, line: LineStyle, ink: Ink);
@@ -56,11 +56,11 @@ pub fn paint(list: &DisplayList, colours: &Colours, background: Option<Tone>, su
     }
 }
 
-/// What the groups around an item do to it.
+/// Accumulated offset and opacity of the groups around an item.
 #[derive(Clone, Copy)]
 struct GroupState {
     origin: Point,
-    /// Each item is faded for itself, as on the screen.
+    /// Applied to each item separately, as on the canvas.
     opacity: f32,
     has_clip: bool,
 }
@@ -160,7 +160,7 @@ impl<S: Surface> Painter<'_, S> {
         );
     }
 
-    /// Lines or dots within an outline. They continue from one shape of a group to the next.
+    /// Fills a path with lines or dots. The pattern is aligned across all shapes of a group.
     fn draw_hatch(&mut self, path: &Path, hatch: Hatch, tone: Tone) {
         let (origin, ink, pitch) = (self.current_group().origin, self.ink(tone), hatch.pitch());
         let angle = if hatch.is_turned() { TAU / 8.0 } else { 0.0 };

@@ -1,8 +1,8 @@
 //! Outlines of letters for the native painters: a PNG and a PDF hold the shapes of the fonts, not their names.
 //!
-//! The fonts are those of `static/fonts`, with the weights that pictures use and without the rules for joining letters. Their letters
-//! are as wide as [`FontTable`] says. They hold the Greek and Cyrillic letters of the same families too, each fitted to the width that
-//! the layout allows a letter which it does not know.
+//! The fonts are those of `static/fonts`, with the weights that pictures use and without ligatures. Their letters are
+//! as wide as [`FontTable`] says. They include the Greek and Cyrillic letters of the same families, each scaled to the
+//! width that the layout assumes for unknown letters.
 
 use std::sync::OnceLock;
 

@@ -34,7 +34,7 @@ pub fn font_family(mono: bool) -> &'static str {
     }
 }
 
-/// Width of the rim of a text with a halo, px on both sides together.
+/// Stroke width of the halo around a text, px; half of it lies outside the letters.
 pub const HALO_WIDTH: f32 = 4.0;
 
 /// A number for SVG: two decimals, no trailing zeros, never "-0".
@@ -44,7 +44,7 @@ pub fn svg_number(value: f32) -> String {
     if !hundredths.is_finite() || hundredths == 0.0 {
         return "0".into();
     }
-    // By hand: nothing else formats a fraction, and the standard library's way of doing it is large.
+    // Formatted by hand: the standard library's float formatting would enlarge the page.
     let sign = if hundredths < 0.0 { "-" } else { "" };
     let (whole, decimals) = (hundredths.abs() as u64 / 100, hundredths.abs() as u64 % 100);
     match decimals {

@@ -16,11 +16,11 @@ use crate::scene::draw::path::{Path, PathSegment, Point, pt};
 use crate::scene::draw::text::{Font, FontTable, TextMeasure};
 use crate::scene::draw::theme::Tone;
 
-/// Points to a pixel of the picture: 72 and 96 to an inch.
+/// PDF points per pixel of the picture: an inch has 72 points and 96 pixels.
 const POINTS_PER_PX: f32 = 0.75;
 /// Side of the square in which letters are drawn.
 const EM: f32 = 1000.0;
-/// Letters that one font of the file can have: a letter is a byte there, and 0 is none.
+/// Maximum number of letters in one PDF font: each is encoded as a byte other than 0.
 const LETTERS_PER_FONT: usize = 255;
 const COMPRESSION_LEVEL: u8 = 9;
 
@@ -38,7 +38,7 @@ struct Page {
     content: Content,
     /// Letters in use, by their font, in the order in which they were first written.
     fonts: Vec<(Font, Vec<char>)>,
-    /// Opacities in use, in thousandths, by their number in the file.
+    /// Opacities in use, in thousandths, each with the index of its graphics state in the file.
     opacities: Map<u16, usize>,
 }
 
@@ -70,7 +70,7 @@ impl Page {
         Page { content: Content::new(), fonts: Vec::new(), opacities: Map::new() }
     }
 
-    /// Paints with an ink, and forgets it afterwards.
+    /// Calls `draw` with this colour and opacity, then restores the graphics state.
     fn with_ink(&mut self, ink: Ink, draw: impl FnOnce(&mut Content)) {
         let [red, green, blue] = ink.colour.map(|part| f32::from(part) / 255.0);
         self.content.save_state();

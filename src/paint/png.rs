@@ -9,7 +9,7 @@ use crate::scene::draw::display_list::DisplayList;
 use crate::scene::draw::path::{Path, PathSegment};
 use crate::scene::draw::theme::Tone;
 
-/// Most pixels of a file: 400 MB of memory.
+/// Maximum number of pixels in a file: 400 MB of memory.
 const MAX_PIXELS: f32 = 1e8;
 
 /// Level of compression at which a picture is written quickly and is little larger than at the best.
@@ -38,7 +38,7 @@ pub fn png(list: &DisplayList, colours: &Colours, background: Option<Tone>, pixe
 struct PixelSurface {
     pixels: Pixmap,
     scale: Transform,
-    /// What may be painted, innermost last.
+    /// Clip masks, innermost last.
     clips: Vec<Mask>,
 }
 

@@ -1,6 +1,6 @@
 //! A display list as an SVG document that stands alone: colours and hatches are in it, fonts are named.
 //!
-//! Its parts have names that no other picture has, so that several can stand in one page.
+//! Its element ids are unique to the picture, so that several pictures can be embedded in one page.
 
 use super::colours::Colours;
 use super::{HALO_WIDTH, font_family, path_data, svg_number};
@@ -17,13 +17,13 @@ use std::fmt::Write;
 #[derive(Clone, Copy, Debug, Default)]
 pub struct SvgOptions<'a> {
     pub title: &'a str,
-    /// Read out instead of the picture.
+    /// Description for screen readers.
     pub description: &'a str,
-    /// Nothing: transparent, for a slide or a paper.
+    /// Background colour; `None` is transparent, for a slide or a paper.
     pub background: Option<Tone>,
-    /// Added to the document as it is: a place for `@font-face`.
+    /// CSS that is added to the document, such as `@font-face` rules.
     pub style: &'a str,
-    /// Every hit becomes a transparent shape whose tooltip is its sentence.
+    /// Whether every hit area becomes a transparent shape with its label as a tooltip.
     pub tooltips: bool,
 }
 
@@ -100,6 +100,7 @@ struct Painter<'a> {
     /// Glyphs in use: each is defined once, by kind, background and hollowness.
     glyphs: Set<(GlyphKind, Tone, bool)>,
     hatches: Set<(Hatch, Tone)>,
+    /// Id of each clip path, by the text of its `rect` tag.
     clip_ids: Map<String, usize>,
 }
 
@@ -215,7 +216,7 @@ impl Painter<'_> {
             let _ = write!(transform, " scale({scale})");
         }
         let (id, colour) = (glyph_id(kind, background, hollow), self.colours.get(tone));
-        // Inkscape before 1.3 follows no other reference.
+        // `xlink:href`, because Inkscape before 1.3 does not follow a plain `href`.
         let _ = writeln!(self.body, "<use xlink:href=\"#{id}\" transform=\"{transform}\" color=\"{colour}\"/>");
     }
 

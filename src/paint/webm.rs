@@ -4,7 +4,7 @@
 pub struct Frame {
     /// Milliseconds since the beginning.
     pub at: u32,
-    /// Whether it can be shown without the frames before it.
+    /// Whether this is a keyframe, which can be decoded without the frames before it.
     pub key: bool,
     pub data: Vec<u8>,
 }
@@ -58,7 +58,7 @@ pub fn webm((width, height): (u32, u32), duration_ms: u32, frames: &[Frame]) -> 
     [element(&[0x1A, 0x45, 0xDF, 0xA3], &ebml_header.concat()), element(&[0x18, 0x53, 0x80, 0x67], &segment)].concat()
 }
 
-/// An element with its length in eight bytes.
+/// EBML element: its id, its length in eight bytes, and its content.
 fn element(id: &[u8], content: &[u8]) -> Vec<u8> {
     let length = (content.len() as u64 | 1 << 56).to_be_bytes();
     [id, length.as_slice(), content].concat()
@@ -72,7 +72,7 @@ fn uint_element(id: &[u8], number: u32) -> Vec<u8> {
 mod tests {
     use super::*;
 
-    /// The elements of this content: id and content each.
+    /// Splits bytes into EBML elements, each an id and its content.
     fn read_elements(mut bytes: &[u8]) -> Vec<(u32, &[u8])> {
         let mut elements = Vec::new();
         while let Some(first) = bytes.first() {

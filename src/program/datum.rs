@@ -1,7 +1,7 @@
 //! Values of a running program.
 //!
-//! A value never changes once it is in a variable or a message: what changes a collection makes a new one, and shares what stays.
-//! Each collection knows how much it holds, so that none grows beyond the limits, however often it holds the same part.
+//! A value never changes once it is in a variable or a message: a mutation copies a shared collection first. Each
+//! collection caches its size, so that it stays within the limits even if it holds the same shared value many times.
 
 use std::cmp::Ordering;
 use std::rc::Rc;
@@ -17,7 +17,8 @@ pub enum Datum {
     Bool(bool),
     Number(i64),
     Process(ProcessId),
-    /// Symbolic constant such as `idle`, by its index in [`Program::symbol_names`](super::Program::symbol_names).
+    /// Symbolic constant such as `idle`, which the language calls a word, by its index in
+    /// [`Program::symbol_names`](super::Program::symbol_names).
     Symbol(u16),
     List(Rc<Measured<Vec<Datum>>>),
     Set(Rc<Measured<Set<Datum>>>),
@@ -30,7 +31,7 @@ pub struct Measured<T> {
     pub items: T,
     /// Number of plain values in it, and one for itself. A part that is shared counts as often as it is seen.
     size: u32,
-    /// Number of collections inside one another.
+    /// Nesting depth: 1 for a collection of plain values.
     depth: u8,
 }
 
@@ -137,7 +138,7 @@ impl Datum {
         self.size_and_depth().0
     }
 
-    /// Elements of a list or a set, keys of a map; `None` for what is no collection.
+    /// Elements of a list or a set, keys of a map; `None` for other values.
     pub fn elements(&self) -> Option<Vec<Datum>> {
         match self {
             Datum::List(list) => Some(list.items.clone()),
@@ -157,7 +158,7 @@ impl Datum {
         u32::try_from(len).ok()
     }
 
-    /// Whether an element or a key is in it; `None` for what is no collection.
+    /// Whether the collection has this element or key; `None` for other values.
     pub fn contains(&self, element: &Datum) -> Option<bool> {
         match self {
             Datum::List(list) => Some(list.items.contains(element)),
@@ -183,7 +184,7 @@ impl Datum {
         }
     }
 
-    /// Whether two values can be equal at all. What is compared with `None` can; a set and a number cannot.
+    /// Whether two values may be tested for equality: they are of the same type, or one is `None`.
     pub fn is_comparable(&self, other: &Datum) -> bool {
         let kind = |datum: &Datum| match datum {
             Datum::Map(_) => std::mem::discriminant(&Datum::empty()),
@@ -229,7 +230,7 @@ impl Datum {
         }
     }
 
-    /// The value as the inspector and the pictures know it.
+    /// Converts the value to the form that the inspector and the pictures show.
     pub fn to_value(&self, symbol_names: &[String]) -> Value {
         match self {
             Datum::Nothing => Value::Nothing,

@@ -1,4 +1,4 @@
-//! Telling a program from the other texts that people open.
+//! Detection of whether an opened text is a program.
 
 /// Whether a text is meant as a program: its first line that is neither blank nor a comment begins a top-level section.
 pub fn is_program(text: &str) -> bool {

@@ -11,6 +11,7 @@ use crate::model::ProcessId;
 
 /// How a block ends.
 pub enum Flow {
+    /// Execution continues with the next statement.
     Next,
     Break,
     Continue,
@@ -226,7 +227,7 @@ impl<'p> Interpreter<'p, '_> {
         result.or_else(|problem| fail(location, problem))
     }
 
-    /// Variable that has a value already.
+    /// Value of a variable, for mutation; `None` if it is unset.
     fn variable_mut(&mut self, storage: Storage) -> Option<&mut Datum> {
         match storage {
             Storage::Local(slot) => self.locals.get_mut(self.frame_base + usize::from(slot))?.as_mut(),
@@ -314,7 +315,7 @@ impl<'p> Interpreter<'p, '_> {
         }
     }
 
-    /// Processes that get a message: all that are named, but for the sender.
+    /// Evaluates the receivers of a `send`, leaving out the sender itself.
     fn eval_receivers(&mut self, to: &'p Expr) -> EvalResult<Vec<ProcessId>> {
         let value = self.eval(to)?;
         let addressees = match &value {

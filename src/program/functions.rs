@@ -92,7 +92,7 @@ impl<'p> Interpreter<'p, '_> {
         }
     }
 
-    /// Number of elements that are true, and of all.
+    /// Counts the true elements of a collection. Returns that count and the number of all elements.
     fn count_true(&mut self, expr: &'p Expr) -> EvalResult<(i64, i64)> {
         let (mut true_count, mut total) = (0, 0);
         for item in self.eval_elements(expr)? {

@@ -60,9 +60,10 @@ pub enum ProgramEffect {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LineTrace {
     pub line: u16,
-    /// What the variable was afterwards, whether the condition was true, to whom a message went; empty for other lines.
+    /// Result as text: the new value of a variable, the truth of a condition, or the receivers of a message; else
+    /// empty.
     pub value: String,
-    /// How often the event went through the line. The value is that of the last time.
+    /// Number of times that the event executed the line. `value` is from the last time.
     pub run_count: u32,
 }
 
@@ -87,7 +88,7 @@ pub struct Interpreter<'p, 's> {
     pub(super) locals: Vec<Option<Datum>>,
     /// Index in `locals` at which the innermost frame begins.
     pub(super) frame_base: usize,
-    /// Whether a durable variable has changed since the last write.
+    /// Whether a durable variable has changed since the last write to stable storage.
     pub(super) has_unsaved_changes: bool,
 }
 
@@ -190,7 +191,7 @@ impl<'p, 's> Interpreter<'p, 's> {
         result
     }
 
-    /// Runs the rules until no condition is true, and writes what changed.
+    /// Runs the `when` rules until no condition is true, then saves the durable variables.
     fn run_rules_and_save(&mut self) -> EvalResult<()> {
         let rules = &self.program.rules;
         for round in 0.. {
@@ -217,7 +218,7 @@ impl<'p, 's> Interpreter<'p, 's> {
         let durable =
             self.program.variables.iter().zip(self.variables.iter()).filter(|(declaration, _)| declaration.is_durable);
         let record = durable.map(|(_, value)| value.clone()).collect();
-        // A write is no line of its own: it belongs to the one that was run last.
+        // No source line asks for this write, so an error is reported at the last of the executed lines.
         let location = SourceLocation { line: self.executed_lines.last().copied().unwrap_or(1), column: 1, length: 0 };
         self.push_effect(location, ProgramEffect::Store(record))
     }
@@ -235,7 +236,7 @@ impl<'p, 's> Interpreter<'p, 's> {
         self.with_frame(property.local_count, &[], |this| this.eval_bool(&property.condition))
     }
 
-    /// Lets the observer look at all processes after an event.
+    /// Runs the `after every event` block, which may read all processes.
     pub fn run_observer(&mut self) -> EvalResult<()> {
         let Some(observer) = &self.program.observer else { return Ok(()) };
         self.run_body(observer, &[]).map(|_| ())

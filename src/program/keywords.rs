@@ -1,21 +1,21 @@
-//! Words and signs that mean the same in every program.
+//! Tables of the language's keywords, operators and built-in names.
 
 use super::suggestion::nearest_name;
 use crate::model::{FailureModel, LinkGuarantee, RoleStyle, Synchrony};
 
-/// How processes of a role look: the styles of [`RoleStyle`].
+/// Style in which a process of some role is drawn.
 pub type RoleAppearance = RoleStyle;
 
-/// Word with its meaning.
+/// Entry of a keyword table: the source text and its meaning.
 pub type KeywordEntry<T> = (&'static str, T);
 
-/// Meaning of a word, or the known word that is nearest to it.
+/// Meaning of a word in a table. The error holds the most similar known word, if there is one.
 pub fn look_up<T: Copy>(word: &str, table: &[KeywordEntry<T>]) -> Result<T, Option<String>> {
     let found = table.iter().find(|(name, _)| *name == word).map(|(_, meaning)| *meaning);
     found.ok_or_else(|| nearest_name(word, table.iter().map(|(name, _)| *name)))
 }
 
-/// All words of a list, for a sentence.
+/// All words of a table, separated by commas, for an error message.
 pub fn join_names<T>(table: &[KeywordEntry<T>]) -> String {
     table.iter().map(|(name, _)| *name).collect::<Vec<_>>().join(", ")
 }
@@ -200,7 +200,7 @@ pub const ROLE_STYLES: &[KeywordEntry<RoleAppearance>] = &[
     ("retired", RoleAppearance::Retired),
 ];
 
-/// Object whose operations clients ask for.
+/// Type of the shared object on which clients call operations, from `clients see …`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ClientObjectKind {
     Register,

@@ -16,10 +16,10 @@ pub enum Token<'a> {
     Punct(&'static str),
 }
 
-/// Line of a program: a line of the text, or several where a bracket is open.
+/// Logical line: one source line, or several that an open bracket joins.
 #[derive(Clone, Debug)]
 pub struct TokenLine<'a> {
-    /// Number of blanks before it.
+    /// Indentation, in spaces.
     pub indent: u16,
     pub tokens: Vec<(Token<'a>, SourceLocation)>,
 }
@@ -30,7 +30,7 @@ const PUNCTUATION: [&str; 29] = [
     ">", "+", "-", "*", "%", "|", "&", ".",
 ];
 
-/// Signs that are written differently elsewhere, or pasted from a paper, with those to write instead.
+/// Operators of other languages and of mathematics, each with its replacement in this language.
 const FOREIGN_PUNCTUATION: [(&str, &str); 21] = [
     ("++", "+= 1"),
     ("--", "-= 1"),

@@ -4,7 +4,7 @@
 
 /// Longest text in bytes.
 pub const MAX_SOURCE_BYTES: usize = 64 * 1024;
-/// Most lines of a text.
+/// Maximum number of source lines.
 pub const MAX_LINES: usize = 2_000;
 /// Longest line in characters.
 pub const MAX_LINE_CHARS: usize = 1_000;
@@ -12,11 +12,11 @@ pub const MAX_LINE_CHARS: usize = 1_000;
 pub const MAX_EXPR_DEPTH: u16 = 30;
 /// Subscripts, field accesses and method calls after one atom: `x[0][1]` has two.
 pub const MAX_POSTFIX_CHAIN: u16 = 10;
-/// Blocks inside one another.
+/// Nesting depth of blocks.
 pub const MAX_BLOCK_DEPTH: u16 = 20;
 /// Declarations of one kind: variables, messages, requests, properties.
 pub const MAX_DECLARATIONS: usize = 100;
-/// Mistakes that are reported at once.
+/// Errors that are reported at once.
 pub const MAX_ERRORS: usize = 20;
 
 /// Evaluation steps of one event: one for each expression, each statement, and every eight elements that are processed.
@@ -29,7 +29,7 @@ pub const MAX_EVAL_DEPTH: u16 = 250;
 pub const MAX_EFFECTS: usize = 1_000;
 /// Rounds of the `when` rules after one event.
 pub const MAX_RULE_ROUNDS: u32 = 100;
-/// Numbers, words and processes in one value.
+/// Plain values and collections in one value.
 pub const MAX_VALUE_SIZE: u32 = 5_000;
-/// Collections inside one another.
+/// Nesting depth of collections.
 pub const MAX_VALUE_DEPTH: u8 = 16;

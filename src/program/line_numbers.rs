@@ -5,7 +5,7 @@ use std::ops::RangeInclusive;
 use super::syntax::{Handler, Program, Statement, StatementKind};
 
 impl Program {
-    /// Lines that an event can go through: those of handlers, rules and functions, ascending.
+    /// Numbers of the executable lines: those of handlers, rules and functions, ascending.
     pub fn lines_of_handlers(&self) -> Vec<u16> {
         let startup = [&self.on_start, &self.on_recover].into_iter().flatten();
         let requests = self.requests.iter().map(|request| &request.handler);

@@ -40,7 +40,7 @@ impl<'p> Interpreter<'p, '_> {
         with_location(location, found)
     }
 
-    /// Calls a method that changes a variable, or what stands inside one.
+    /// Calls a method that mutates a variable, or a collection nested in one.
     pub fn call_mutating_method(
         &mut self,
         target: &'p AssignTarget,
@@ -56,7 +56,7 @@ impl<'p> Interpreter<'p, '_> {
     }
 }
 
-/// Changes a collection. Returns what was taken out of it.
+/// Applies a mutating method. Returns the element that `pop` removes; `Nothing` for other methods.
 fn apply_method(
     object: &mut Datum,
     method: MutatingMethod,

@@ -1,4 +1,4 @@
-//! Mistakes in a program: where each is, and a sentence that says what to write.
+//! Errors in a program: the location of each, and a message that says how to correct it.
 
 use thiserror::Error;
 
@@ -10,7 +10,7 @@ pub struct SourceLocation {
     pub length: u16,
 }
 
-/// Mistake in a program.
+/// Error or warning in a program, with its source location.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Error)]
 #[error("line {}, column {}: {problem}", location.line, location.column)]
 pub struct ProgramError {
@@ -18,19 +18,19 @@ pub struct ProgramError {
     pub problem: ErrorKind,
 }
 
-/// Fails with a mistake, while a program is read or while it runs.
+/// Returns an error at this location, during parsing or at run time.
 pub fn fail<T>(location: SourceLocation, problem: ErrorKind) -> Result<T, Box<ProgramError>> {
     Err(Box::new(ProgramError { location, problem }))
 }
 
-/// Sorts mistakes by location, and keeps one for each location.
+/// Sorts errors by location, and keeps one for each location.
 pub fn sort_and_dedup(errors: &mut Vec<ProgramError>) {
     errors.sort_by_key(|error| error.location);
     errors.dedup_by_key(|error| error.location);
 }
 
 impl ProgramError {
-    /// Replacement for the text at the mistake's location, if one is known.
+    /// Replacement for the text at the error's location, if one is known.
     pub fn correction(&self) -> Option<&str> {
         match &self.problem {
             ErrorKind::UnknownName { near, .. } | ErrorKind::NeverRead { near, .. } => near.as_deref(),
@@ -42,15 +42,18 @@ impl ProgramError {
     }
 }
 
-/// “; did you mean …?”, if there is something near.
+/// “; did you mean …?”, if there is a suggestion; else empty.
 fn did_you_mean(suggestion: Option<&String>) -> String {
     suggestion.map_or_else(String::new, |suggestion| format!("; did you mean “{suggestion}”?"))
 }
 
-/// Kind of a mistake. Its sentence says what to write.
+/// Kind of a [`ProgramError`]. Its message says how to correct it.
+///
+/// In the variants, `of` names the kind of thing concerned, `near` is a similar known name, `most` a limit, `sign` an
+/// operator or bracket, and `known` lists the valid alternatives.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Error)]
 pub enum ErrorKind {
-    // The text.
+    // Lexical errors.
     #[error("this program is in version {given} of the language, which is newer than this Orrery")]
     UnsupportedVersion { given: u8 },
     #[error("the text has more than {most} {of}; make it shorter")]
@@ -78,7 +81,7 @@ pub enum ErrorKind {
     #[error("this line is indented less than its block, and more than the block around it")]
     UnevenIndent,
 
-    // The form of a line.
+    // Syntax errors.
     #[error("{wanted} is missing here")]
     Missing { wanted: String },
     #[error("{wanted} is missing before “{found}”")]
@@ -130,7 +133,7 @@ pub enum ErrorKind {
     #[error("a comprehension has at most two “for”")]
     TooManyLoops,
 
-    // Names.
+    // Errors of name resolution.
     #[error("“{name}” stands twice; the other one is in line {line}")]
     DuplicateName { name: String, line: u16 },
     #[error("there is no {of} “{name}”{}", did_you_mean(near.as_ref()))]
@@ -170,7 +173,7 @@ pub enum ErrorKind {
     #[error("no line sends {name}")]
     NeverSent { name: String },
 
-    // While it runs.
+    // Run-time errors.
     #[error("this takes too long; is there a loop that never ends?")]
     OutOfFuel,
     #[error("functions call one another too deeply")]

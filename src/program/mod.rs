@@ -51,10 +51,10 @@ pub use syntax::{
 
 use serde::{Deserialize, Serialize};
 
-/// Id of every algorithm that follows a program.
+/// Id that all algorithms defined by a program share.
 pub const ALGORITHM_ID: &str = "program";
 
-/// Version of the language. A later version knows more forms; what an earlier one knows means the same in it.
+/// Version of the language. Later versions only add syntax; existing programs keep their meaning.
 pub const LANGUAGE_VERSION: u8 = 1;
 
 /// Text of a program with the version of the language that it was written in, as a document keeps it.
@@ -71,7 +71,7 @@ impl ProgramText {
         ProgramText { language: LANGUAGE_VERSION, text: text.into() }
     }
 
-    /// Parses the program and resolves its names. The error lists the mistakes in source order, twenty at most.
+    /// Parses the program and resolves its names. Returns at most twenty errors, in source order.
     pub fn parse(&self) -> Result<Program, Vec<ProgramError>> {
         if !(1..=LANGUAGE_VERSION).contains(&self.language) {
             let problem = ErrorKind::UnsupportedVersion { given: self.language };
@@ -81,8 +81,8 @@ impl ProgramText {
     }
 }
 
-/// Parses a program in the current version of the language and resolves its names. The error lists the mistakes in
-/// source order, twenty at most.
+/// Parses a program in the current version of the language and resolves its names. Returns at most twenty errors, in
+/// source order.
 pub fn parse_program(text: &str) -> Result<Program, Vec<ProgramError>> {
     let mut program = parse_sections::parse(text)?;
     resolve::resolve_names(&mut program)?;

@@ -28,7 +28,7 @@ pub fn is_keyword(name: &str) -> bool {
     KEYWORDS.contains(&name)
 }
 
-/// What stands between two brackets.
+/// Contents of a pair of brackets.
 enum BracketContents {
     Items(Vec<Expr>),
     /// Collection that is made with `for`.

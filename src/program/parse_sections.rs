@@ -21,7 +21,7 @@ pub fn parse(text: &str) -> Result<Program, Vec<ProgramError>> {
     let mut errors = Vec::new();
     let lines = lexer::tokenise(text, &mut errors);
     if errors.iter().any(|error| matches!(error.problem, ErrorKind::TooLong { .. })) {
-        // Stop here: the lexer has dropped lines, which would cause spurious mistakes in others.
+        // Stop here: the lexer has dropped lines, which would cause spurious errors in others.
         sort_and_dedup(&mut errors);
         errors.truncate(MAX_ERRORS);
         return Err(errors);
@@ -48,7 +48,7 @@ struct SectionParser<'l, 'a> {
     program: Program,
 }
 
-/// Whose variables a block declares.
+/// Section that declares variables.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum VariableSection {
     State,

@@ -27,14 +27,14 @@ impl<'l, 'a> BlockParser<'l, 'a> {
     }
 
     pub fn report(&mut self, location: SourceLocation, problem: ErrorKind) {
-        // One mistake often makes the rest of its line wrong.
+        // One error a line: the first often causes others in the rest of the line.
         if self.errors.len() < MAX_ERRORS && self.errors.iter().all(|reported| reported.location.line != location.line)
         {
             self.errors.push(ProgramError { location, problem });
         }
     }
 
-    /// Returns the parsed value. On a mistake, reports it and skips the following lines that are indented more than
+    /// Returns the parsed value. On an error, reports it and skips the following lines that are indented more than
     /// `indent`.
     pub fn ok_or_recover<T>(&mut self, parsed: ParseResult<T>, indent: u16) -> Option<T> {
         parsed

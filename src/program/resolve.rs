@@ -232,7 +232,8 @@ impl Resolver<'_> {
     }
 }
 
-/// Kinds of the messages that a program sends, by destination.
+/// Kinds of the messages that a program sends, by destination. `to_anyone` has all of them, `to_all` the broadcast
+/// ones.
 #[derive(Default)]
 struct SentMessageKinds {
     to_anyone: Vec<u16>,

@@ -110,7 +110,7 @@ impl Scope<'_> {
         self.loop_depth -= 1;
     }
 
-    /// Notes that this line has an effect, and reports a mistake where none is allowed.
+    /// Records that the current code has an effect; fails in a region that allows none.
     fn check_effect_allowed(&mut self, what: &str) -> ParseResult<()> {
         self.needs.effects = true;
         match self.region {
@@ -175,7 +175,7 @@ impl Scope<'_> {
         }
     }
 
-    /// Reports a mistake where a variable is set to a word that it can never be.
+    /// Fails if a variable is set to a symbol that its declaration does not list.
     fn check_assigned_symbol(&self, target: &AssignTarget, value: &Expr) -> ParseResult<()> {
         match (target.storage, &value.kind) {
             (Storage::Process(variable), ExprKind::Constant(Datum::Symbol(symbol))) if target.path.is_empty() => {
@@ -200,7 +200,7 @@ impl Scope<'_> {
         exprs.into_iter().for_each(|expr| self.resolve_expr(expr));
     }
 
-    /// Resolves the names in an expression, and records any mistake.
+    /// Resolves the names in an expression, and records any error.
     pub fn resolve_expr(&mut self, expr: &mut Expr) {
         let result = self.try_resolve_expr(expr);
         self.report_if_err(result);
@@ -300,7 +300,7 @@ impl Scope<'_> {
         Ok(function)
     }
 
-    /// Reports a mistake where a variable is compared with a word that it can never be.
+    /// Fails if a variable is compared with a symbol that its declaration does not list.
     fn check_comparison(&self, first: &Expr, rest: &[(Comparison, Expr)]) -> ParseResult<()> {
         let [(Comparison::Equal | Comparison::Unequal, second)] = rest else { return Ok(()) };
         let (variable, symbol) = match (&first.kind, &second.kind) {

@@ -12,7 +12,7 @@ use crate::program::Datum;
 #[derive(Debug, Default)]
 pub struct Declarations {
     pub variables: Vec<Name>,
-    /// Words that each variable can be.
+    /// Symbols that each variable may hold, as indices into `symbol_names`; empty if it may hold anything.
     pub allowed_symbols: Vec<Vec<u16>>,
     pub observer_variables: Vec<Name>,
     pub parameters: Vec<Name>,
@@ -21,7 +21,7 @@ pub struct Declarations {
     pub messages: Vec<(Name, u16)>,
     pub functions: Vec<(Name, u16)>,
     pub timers: Vec<Name>,
-    /// Whether there is an object that clients see.
+    /// Whether the program has a `clients see …` line.
     pub has_clients: bool,
 }
 
@@ -49,7 +49,7 @@ impl Declarations {
         }
     }
 
-    /// Meaning of a name that belongs to no handler.
+    /// Resolves a name that is not local: a variable, a parameter, a symbol or a built-in name.
     pub fn resolve_global(&self, name: &str) -> Option<ExprKind> {
         let index_in = |names: &[Name]| index_of(names.iter().map(|known| known.name.as_str()), name);
         if let Some(variable) = index_in(&self.variables) {
@@ -81,7 +81,7 @@ impl Declarations {
         })
     }
 
-    /// All names that a value can begin with.
+    /// All global names that an expression may use.
     fn names(&self) -> impl Iterator<Item = &str> {
         let declared = self.variables.iter().chain(&self.observer_variables).chain(&self.parameters);
         let declared = declared.map(|name| name.name.as_str()).chain(self.symbol_names.iter().map(String::as_str));
@@ -100,7 +100,7 @@ pub enum CodeRegion {
     /// Handler of an event, or lines after `when`.
     Handler,
     Function,
-    /// Condition after `when`: it looks at its process, and does nothing.
+    /// Condition after `when`: reads its own process and has no effects.
     Condition,
     /// Initial value of a variable.
     Initialiser,
@@ -120,7 +120,7 @@ impl CodeRegion {
 /// What a region of code needs of its environment. A function inherits the needs of those that it calls.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct RegionNeeds {
-    /// It reads variables of its process, or its name.
+    /// The code uses variables of its process, `me` or `others`.
     pub own_process: bool,
     /// It reads variables of other processes.
     pub all_processes: bool,
@@ -150,6 +150,7 @@ pub struct Scope<'d> {
     pub calls: Vec<(u16, SourceLocation)>,
     /// Variables of processes that are read.
     pub variables_read: Vec<u16>,
+    /// Whether a random number is used for anything but the delay of a timer.
     pub random_reaches_state: bool,
     /// Current location, at which a forbidden effect is reported.
     pub location: SourceLocation,
@@ -157,7 +158,7 @@ pub struct Scope<'d> {
     pub loop_depth: u16,
     /// Whether the current expression is the delay of a timer.
     pub in_timer_delay: bool,
-    /// Names of what is indicated.
+    /// Names of the indications found so far.
     pub indications: Vec<String>,
 }
 
@@ -181,7 +182,7 @@ impl<'d> Scope<'d> {
         }
     }
 
-    /// Records the mistake, if the result is one.
+    /// Records the error, if the result is one.
     pub fn report_if_err(&mut self, result: ParseResult<()>) {
         if let Err(error) = result {
             self.errors.push(*error);
@@ -192,7 +193,7 @@ impl<'d> Scope<'d> {
         self.errors.push(ProgramError { location, problem });
     }
 
-    /// Makes a name known from here on.
+    /// Declares a local and assigns its slot.
     pub fn declare(&mut self, local: &mut Local) {
         if let Some(what) = self.declared.existing_meaning(&local.name) {
             self.report(local.location, ErrorKind::NameTaken { name: local.name.clone(), what });
@@ -203,7 +204,7 @@ impl<'d> Scope<'d> {
         self.locals.push(Binding { local: local.clone(), is_read: true });
     }
 
-    /// Number of names that are known, so that those of a comprehension can be forgotten after it.
+    /// Number of visible locals, so that those of a comprehension can be dropped after it.
     pub fn binding_count(&self) -> usize {
         self.locals.len()
     }

@@ -10,41 +10,43 @@ use super::keywords::{
 use super::mistake::{ProgramError, SourceLocation};
 use crate::model::{FailureModel, LinkGuarantee, Synchrony};
 
-/// Program whose names are all known.
+/// Parsed program.
 #[derive(Clone, Debug, Default)]
 pub struct Program {
     pub text: String,
     pub name: String,
     /// Purpose in one sentence; empty if none is given.
     pub purpose: String,
-    /// Number of processes at first; 0 if the program does not say.
+    /// Default number of processes; 0 if the program does not say.
     pub process_count: u16,
     pub assumptions: Assumptions,
     pub parameters: Vec<ParameterDeclaration>,
     pub variables: Vec<VariableDeclaration>,
     /// Variables of the observer.
     pub observer_variables: Vec<VariableDeclaration>,
-    /// Names of the words: symbolic constants, as in `phase: idle | held`. A [`Datum::Symbol`] is an index into this
-    /// list.
+    /// Names of the symbolic constants, as in `phase: idle | held`; the language calls them words. A [`Datum::Symbol`]
+    /// is an index into this list.
     pub symbol_names: Vec<String>,
     pub on_start: Option<Handler>,
     pub on_recover: Option<Handler>,
     pub requests: Vec<RequestHandler>,
     pub messages: Vec<MessageHandler>,
     pub timers: Vec<TimerHandler>,
+    /// Top-level `when …:` rules, which run after every event.
     pub rules: Vec<Handler>,
     pub functions: Vec<Function>,
+    /// The `after every event` block.
     pub observer: Option<Handler>,
     pub properties: Vec<PropertyDeclaration>,
     /// Object declared by `clients see`, with its initial value and the location of the declaration.
     pub client_object: Option<(ClientObjectKind, Option<i64>, SourceLocation)>,
-    /// Words with the style in which a process in that role is drawn, from `show … as …`.
+    /// Symbols with the style in which a process in that role is drawn, from `show … as …`.
     pub role_styles: Vec<(Name, RoleAppearance)>,
-    /// Names of what the program indicates.
+    /// Names of the program's indications.
     pub indications: Vec<String>,
     /// Whether a process reads its clock.
     pub reads_clock: bool,
-    /// Whether a random number can reach more than the time of a timer.
+    /// Whether a random number is used for anything but the delay of a timer.
     pub random_reaches_state: bool,
     /// Likely mistakes that do not stop the program from running, such as a name that is never used.
     pub warnings: Vec<ProgramError>,
@@ -86,14 +88,14 @@ impl ParameterDeclaration {
 pub struct VariableDeclaration {
     pub name: Name,
     pub is_durable: bool,
-    /// Words that it can be, as indices into [`Program::symbol_names`]; empty if it can be anything.
+    /// Symbols that the variable may hold, as indices into [`Program::symbol_names`]; empty if it may hold anything.
     pub allowed_symbols: Vec<u16>,
     pub initial: Expr,
     /// Number of local slots that the initial value needs.
     pub local_count: u16,
 }
 
-/// What is done upon an event.
+/// Code of an event handler, a rule or a function.
 #[derive(Clone, Debug, Default)]
 pub struct Handler {
     pub location: SourceLocation,
@@ -119,12 +121,12 @@ pub struct RequestHandler {
 #[derive(Clone, Debug)]
 pub struct MessageHandler {
     pub name: Name,
-    /// Names of the fields; the handler has them first, then perhaps the sender.
+    /// Names of the fields. They are the handler's first parameters; the sender, if named, is the last.
     pub fields: Vec<String>,
     /// Condition as it is written; empty if there is none.
     pub guard_text: String,
     pub handler: Handler,
-    /// Whether it is only ever sent back to somebody whose message has just arrived.
+    /// Whether this kind of message is sent back to the sender of a received message, and never broadcast.
     pub is_reply: bool,
 }
 
@@ -193,7 +195,7 @@ pub enum StatementKind {
     Pass,
 }
 
-/// What can be set: a variable, or an entry inside one.
+/// Target of an assignment: a variable, or an entry inside one.
 #[derive(Clone, Debug)]
 pub struct AssignTarget {
     pub name: Name,
@@ -248,7 +250,7 @@ pub enum ExprKind {
     MutatingMethod(Box<AssignTarget>, MutatingMethod, Vec<Expr>),
 }
 
-/// Comprehension, or what stands alone in the brackets of `any`, `all`, `count` and the like.
+/// Comprehension, or generator expression as the argument of `any`, `all`, `count` and the like.
 #[derive(Clone, Debug)]
 pub struct Comprehension {
     pub form: CollectionForm,

@@ -1,4 +1,4 @@
-//! Processes that follow a program: [`DynAlgorithm`] for a text.
+//! Implementation of [`DynAlgorithm`] that interprets a program.
 
 use std::cell::Cell;
 use std::panic::Location;
@@ -138,7 +138,7 @@ impl ProgramAlgorithm {
         }
     }
 
-    /// Verdict of an answer that says nothing but yes or no.
+    /// Verdict of a reply that has exactly one boolean field; `None` for other messages.
     fn verdict_of(&self, message: &TaggedValues) -> Option<ReplyVerdict> {
         let is_reply =
             self.program().messages.get(usize::from(message.kind)).is_some_and(|declaration| declaration.is_reply);
@@ -238,7 +238,7 @@ pub fn trace_lines(program: &Program, plan: &Plan, step: &ProcessStep<'_>) -> Ve
         let mut environment = ProcessEnvironment { env: &env, parameters: &parameters, draw_count: draws_before };
         let mut interpreter = Interpreter::new(program, &mut environment, &mut variables, &mut observer_variables);
         interpreter.enable_tracing();
-        // A mistake ends the step where it ended before.
+        // An error ends the step at the same line as in the recorded run, so it can be ignored.
         let _same_outcome = call_handler(program, &event, &mut interpreter);
         traces = interpreter.line_traces.take().unwrap_or_default();
         draws = environment.draw_count - draws_before;
@@ -313,7 +313,7 @@ impl DynAlgorithm for ProgramAlgorithm {
         let mut environment = ProcessEnvironment { env: &env, parameters: &self.parameters, draw_count: 0 };
         let (mut variables, mut observer_variables) = (state.variables.clone(), Vec::new());
         let mut interpreter = Interpreter::new(program, &mut environment, &mut variables, &mut observer_variables);
-        // A mistake in the condition shows when the request is made.
+        // An error in the guard is reported when the request is made.
         let is_allowed = interpreter
             .guard_holds(&request.handler, &request_arguments(request.argument_range.is_some(), argument))
             .unwrap_or(true);

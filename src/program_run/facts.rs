@@ -1,4 +1,4 @@
-//! What a program is, as data for the simulator. Its names are borrowed from the program.
+//! [`AlgorithmFacts`] of a program. The names in them are borrowed from the program.
 
 use std::rc::Rc;
 
@@ -77,7 +77,7 @@ fn card_lists(program: &Program) -> CardLists<'_> {
     }
 }
 
-/// Label of a line: its number, unless there is nothing in it.
+/// Label of a line: its number, or empty for a blank line.
 pub fn line_label(number: u32, text: &str) -> &'static str {
     if text.trim().is_empty() { "" } else { intern_bounded(&number.to_string()) }
 }

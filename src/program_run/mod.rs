@@ -1,9 +1,10 @@
-//! Running a program: an algorithm made of a text, as the simulator sees it.
+//! Adapter that lets the simulator run a program as an algorithm.
 //!
-//! [`algorithm()`] makes one of a [`Program`], for a plan. It is no part of `sim`, which knows no algorithm and no language, and can
-//! so be loaded when the first program is opened.
+//! [`algorithm()`] builds the algorithm from a [`Program`] and a plan. This layer is separate from `sim`, so that the
+//! page can load it when the first program is opened.
 //!
-//! **Invariant:** what a program does wrong while it runs ends its process and violates the first property. It never panics.
+//! **Invariant:** a run-time error in a program stops its process and violates the first property. It never causes a
+//! panic.
 
 mod algorithm;
 mod holdings;

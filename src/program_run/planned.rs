@@ -1,4 +1,4 @@
-//! Programs in plans: what the catalogue asks of an algorithm that came as a text.
+//! Entry points for the catalogue: parsing, validating and instantiating the program that a plan carries.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -13,7 +13,7 @@ thread_local! {
     static CACHED_PROGRAM: RefCell<Option<(ProgramText, Rc<Program>)>> = const { RefCell::new(None) };
 }
 
-/// Program that a plan carries. The error names its first mistake.
+/// Parses the program that a plan carries, or takes it from the cache. On failure, reports the program's first error.
 pub fn program_of(plan: &Plan) -> Result<Rc<Program>, PlanError> {
     let text = plan.program.as_ref().ok_or(PlanError::NoProgram)?;
     let cached = CACHED_PROGRAM

@@ -1,4 +1,4 @@
-//! State of a process that follows a program, and what a program can read around it.
+//! State of a process that runs a program, and the interpreter's environments for handlers and properties.
 
 use std::any::Any;
 use std::rc::Rc;
@@ -15,7 +15,7 @@ pub struct ProcessState {
     /// Number of processes.
     pub process_count: u16,
     pub variables: Vec<Datum>,
-    /// Mistake that has ended the process: it does nothing any more.
+    /// Run-time error that has stopped the process, if any.
     pub error: Option<Rc<ProgramError>>,
 }
 
@@ -23,12 +23,12 @@ pub struct ProcessState {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct ObserverState {
     pub variables: Vec<Datum>,
-    /// Mistake that has ended the observer.
+    /// Run-time error that has stopped the observer, if any.
     pub error: Option<Rc<ProgramError>>,
 }
 
 impl ProcessState {
-    /// The state behind a value of the simulator; `None` if it belongs to another algorithm.
+    /// Downcasts a type-erased state, also inside a link layer; `None` if it belongs to another algorithm.
     pub fn downcast(state: &dyn DynValue) -> Option<&ProcessState> {
         state.as_any().downcast_ref().or_else(|| state.without_links().downcast_ref())
     }
@@ -49,7 +49,7 @@ fn time_as_number(time: Time) -> i64 {
     i64::try_from(time.0).unwrap_or(i64::MAX)
 }
 
-/// Surroundings of a process in one event.
+/// Interpreter environment for one event of a process.
 pub struct ProcessEnvironment<'a> {
     pub env: &'a HandlerEnv,
     pub parameters: &'a [i64],
@@ -85,7 +85,7 @@ impl Environment for ProcessEnvironment<'_> {
     }
 }
 
-/// Surroundings of a property: all processes at one moment.
+/// Interpreter environment for a property: all processes at one moment.
 pub struct PropertyEnvironment<'a> {
     pub global: &'a DynGlobalState<'a>,
     pub parameters: &'a [i64],

@@ -83,14 +83,14 @@ impl ProgramAlgorithm {
         }
     }
 
-    /// Mistake that has ended a process or the observer.
+    /// Run-time error that has stopped a process or, with `None` as the process, the observer.
     fn find_error(&self, global: &DynGlobalState<'_>) -> Option<(Option<ProcessId>, Rc<ProgramError>)> {
         let observer_error = || global.ghost.as_any().downcast_ref::<ObserverState>()?.error.clone();
         let error_at = |process: ProcessId| {
             let state = ProcessState::of_host(global.hosts().get(process.index())?)?;
             Some((Some(process), state.error.clone()?))
         };
-        // After an event only the process that moved can have failed anew.
+        // After an event, only the process whose handler ran can have a new error.
         let found = match global.touched {
             Some(touched) => error_at(touched),
             None => (0..).map(ProcessId).zip(global.hosts()).find_map(|(process, _)| error_at(process)),
@@ -147,7 +147,7 @@ fn is_read_of_crashed(error: &ProgramError) -> bool {
     matches!(error.problem, ErrorKind::ProcessDown { .. })
 }
 
-/// Mistake in a sentence about a run.
+/// Sentence that describes a run-time error, with its line.
 fn failure_sentence(error: &ProgramError) -> String {
     format!("line {} fails: {}", error.location.line, error.problem)
 }

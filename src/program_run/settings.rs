@@ -53,7 +53,7 @@ pub fn plan_title(program: &Program, plan: &Plan) -> String {
     format!("{names} {wants} to {}", request.name.name.replace('_', " "))
 }
 
-/// Whether a process takes the first request right after its start.
+/// Whether a process accepts the program's first kind of request right after its start.
 fn accepts_first_request(program: &Program, plan: &Plan, me: ProcessId, argument: u32) -> bool {
     let env = HandlerEnv { me, count: plan.processes, now: Time::ZERO, seed: plan.seed, has_legacy_rules: false };
     let parameters = parameter_values(program, plan);

@@ -6,7 +6,7 @@ use crate::model::{IndicationKind, ProcessSummary, Role, RoleStyle, Value, Varia
 use crate::program::{Datum, Program, TaggedValues};
 use crate::sim::{ProcessStep, ProcessStepCause};
 
-/// What a process reports.
+/// Indication of a process that runs a program.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum ProgramIndication {
     Indicated(TaggedValues),
@@ -181,7 +181,7 @@ impl InternedNames {
                 )
             })
             .collect();
-        // The role says most, so it comes first, and one change more is enough.
+        // A change of role matters most, so it comes first. At most two changes are mentioned.
         changes.sort_by_key(|(is_detail, _)| *is_detail);
         match changes.as_slice() {
             [] => None,

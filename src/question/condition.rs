@@ -13,10 +13,11 @@ use crate::sim::{PropertyStatus, flags};
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Condition {
-    /// There is such an event.
+    /// Some event matches the pattern.
     Happens(Pattern),
-    /// There is none.
+    /// No event matches the pattern.
     Never(Pattern),
+    /// A property has the expected status.
     State(PropertyCondition),
     /// The variable's value contains this text as whole words.
     Shows {
@@ -42,11 +43,12 @@ pub enum Condition {
     },
     /// After some event, the number of processes with this role is at least `processes`.
     AtOnce {
-        /// Its name, as it stands at a process: `leader`.
+        /// Name of the role, such as `leader`.
         role: String,
         processes: u16,
     },
-    /// After some event `variable` was in every process what `recorded` is at the end of the run.
+    /// There is an event after which `variable` has, in every process, the value that `recorded` has at the end of the
+    /// run.
     Was {
         variable: String,
         recorded: String,
@@ -66,7 +68,7 @@ pub enum Condition {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct PropertyCondition {
-    /// Its name.
+    /// Name of the property.
     pub property: String,
     pub is: ExpectedStatus,
     /// After this event; otherwise at the end of the run, as far as it is looked at.
@@ -77,18 +79,18 @@ pub struct PropertyCondition {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum ExpectedStatus {
-    /// Nothing has broken it.
+    /// The property has not been violated.
     Holds,
-    /// It is broken, or what it promises can no longer come in time.
+    /// The property is violated, or its deadline has passed.
     Violated,
-    /// It has come about.
+    /// The goal of a liveness property has been reached.
     Reached,
-    /// It has not come about, whether it still can or not.
+    /// The goal has not been reached, whether or not it still can be.
     Waits,
 }
 
 impl Judge {
-    /// Evaluates a condition. Returns the events that show it; `None` if it is false.
+    /// Evaluates a condition. Returns its evidence, or `None` if it is false.
     pub(super) fn eval_condition(&mut self, condition: &Condition) -> Option<ConditionEvidence> {
         match condition {
             Condition::Happens(pattern) => self.find_match(pattern).map(ConditionEvidence::at_event),
@@ -181,8 +183,9 @@ impl Judge {
         }
     }
 
-    /// First event after the stop at which a property is broken that is broken at `end`. It takes a binary search,
-    /// because the status of a missed deadline names the event that is looked at, not the one at which the time was up.
+    /// First event after the stop at which a property is violated, given that it is violated at `end`. A binary search
+    /// is needed, because the status of a missed deadline names the current event, not the one at which the deadline
+    /// passed.
     fn first_violation(&self, property: u8, end: u32) -> u32 {
         let (mut last_intact, mut first_broken) = (self.stop_event, end);
         while last_intact + 1 < first_broken {
@@ -195,7 +198,7 @@ impl Judge {
         first_broken
     }
 
-    /// First event from the stop on after which the number of processes with this role is at least `min_count`.
+    /// First event from the stop on after which at least `min_count` processes have this role.
     fn eval_role_count(&mut self, role: &str, min_count: usize) -> Option<ConditionEvidence> {
         let (stop, end) = (self.stop_event, self.record_to_horizon());
         // Only an event that changes a role can raise the number.

@@ -24,8 +24,8 @@ pub struct Cut {
 }
 
 impl Judge {
-    /// Whether this cut is right. `lane_counts`: for each process, how many events of its lane are inside, its start
-    /// included; none is later than the stop.
+    /// Whether a drawn cut satisfies `cut`. `lane_counts`: for each process, how many events of its lane are inside,
+    /// its start included; none may be later than the stop.
     pub(super) fn accepts_cut(&mut self, cut: &Cut, lane_counts: &[u32]) -> bool {
         let through = match &cut.through {
             Some(event) => match self.position_in_lane(event) {

@@ -56,7 +56,7 @@ pub struct Pattern {
     /// Number of the occurrence, from 1; 0 is read as 1.
     #[serde(default, skip_serializing_if = "is_first")]
     pub nth: u32,
-    /// Counted from the start of the run, not from the stop.
+    /// Whether the search begins at the start of the run, instead of after the event at which the question is asked.
     #[serde(default, skip_serializing_if = "is_false")]
     pub past: bool,
     /// Only events later than this one count.

@@ -10,7 +10,7 @@ use super::measure::AnswerRule;
 use super::turn::Turn;
 use crate::model::ProcessId;
 
-/// Greatest number of answers on offer: each has a key, and they stand below one another.
+/// Greatest number of answers on offer: each needs a keyboard shortcut and a row on the screen.
 pub const MAX_ANSWERS: usize = 6;
 
 /// Greatest number of notes, and of acts of a turn.
@@ -23,18 +23,18 @@ const MAX_ANSWER_CHARS: usize = 80;
 /// Greatest size of a question as JSON, in bytes. It bounds what grading an answer can cost.
 const MAX_QUESTION_BYTES: usize = 8_000;
 
-/// A question that stands after an event of a run. [`crate::question`] describes the form.
+/// Question that is asked after an event of a run. [`crate::question`] describes the format.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Question {
     /// The id of the shipped scenario that asks it; empty in a person's own scene.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub scenario: String,
-    /// The small line above it: what has happened.
+    /// Line above the question that says what has happened so far.
     pub situation: String,
     /// The question itself, one sentence.
     pub ask: String,
-    /// Process on whose lane the answers stand.
+    /// Process on whose lane the answers are drawn.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub about: Option<ProcessId>,
     /// Process through whose lens the question opens, because the whole picture would give the answer away.
@@ -49,8 +49,9 @@ pub struct Question {
     /// The event up to which the run plays on where no single event shows what is right.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub decides: Option<Event>,
-    /// The sentence that replaces the question.
+    /// Sentence that is shown instead of the question once it is answered.
     pub consequence: String,
+    /// Change of the run that gives the question another answer.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub turn: Option<Turn>,
     /// The question that follows.
@@ -154,12 +155,12 @@ impl Question {
     }
 }
 
-/// Checks that there are no more than the limit.
+/// Checks that the count `given` does not exceed `limit`.
 pub(crate) fn check_count(location: &'static str, given: usize, limit: usize) -> Result<(), InvalidQuestion> {
     if given > limit { Err(InvalidQuestion::Many { place: location, given, limit }) } else { Ok(()) }
 }
 
-/// Checks that it is one line of text with at least one and at most this many characters.
+/// Checks that `text` is a single line, not blank, of at most `limit` characters.
 pub(crate) fn check_text(location: &'static str, text: &str, limit: usize) -> Result<(), InvalidQuestion> {
     let char_count = text.chars().count();
     match char_count {

@@ -7,7 +7,7 @@ use super::judge::{ConditionEvidence, Judge};
 use super::measure::AnswerRule;
 use crate::trace::Recording;
 
-/// Judgement of a run, before anybody has answered.
+/// The right answers of a question in one run, with their evidence.
 struct Verdict {
     right_indices: Vec<u16>,
     right_values: Vec<GivenAnswer>,
@@ -20,7 +20,7 @@ impl Judge {
         let (values, evidence) = self.right_values(rule);
         let mut indices = Vec::new();
         for (index, answer) in question.answers.iter().enumerate() {
-            // An answer that stands for nothing says that there is none.
+            // An answer without a value means "none", so it is right if there is no right value.
             if answer.is.as_ref().map_or(values.is_empty(), |offered| self.is_offer_right(rule, offered, &values)) {
                 indices.push(index as u16);
             }
@@ -28,7 +28,8 @@ impl Judge {
         Verdict { right_indices: indices, right_values: values, evidence }
     }
 
-    /// Of the answers whose condition is true, that which the run shows first.
+    /// Verdict for multiple choice: among the answers whose condition holds, those with the earliest evidence are
+    /// right.
     fn choice_verdict(&mut self, question: &Question) -> Verdict {
         let mut earliest_verdict: Option<(u32, Verdict)> = None;
         for (index, answer) in question.answers.iter().enumerate() {
@@ -89,7 +90,7 @@ impl Judge {
         let rule = question.right.as_ref()?;
         question.answers.iter().position(|answer| match (&answer.is, given) {
             (Some(OfferedValue::Processes(processes)), GivenAnswer::Process(process)) => processes.contains(process),
-            // There are many wrong cuts, and one reason against them.
+            // Any wrong cut gets the explanation of the first wrong answer.
             (Some(_), GivenAnswer::Cut(_)) => answer.why.is_some(),
             (Some(offered), given) => self.is_offer_right(rule, offered, std::slice::from_ref(given)),
             (None, _) => false,
@@ -97,7 +98,7 @@ impl Judge {
     }
 }
 
-/// A person's own notes that stand beside events of this run, up to its newest, with the events.
+/// Event and text of each note whose event has been recorded. A text with an unknown variable is kept as written.
 pub fn notes_in(notes: &[Note], run: &Recording) -> Vec<(u32, String)> {
     let mut judge = Judge::new(run, 0);
     let located = judge.locate_notes(notes).into_iter();
@@ -122,7 +123,7 @@ impl Question {
         Some(stop)
     }
 
-    /// The notes that stand beside events of this run, up to its newest, with the events.
+    /// Event and text of each note whose event has been recorded. Notes with an unknown variable are left out.
     pub fn notes_in(&self, run: &Recording) -> Vec<(u32, String)> {
         let mut judge = Judge::new(run, 0);
         let located = judge.locate_notes(&self.notes).into_iter();
@@ -204,7 +205,7 @@ impl Judge {
         if self.reaches(next) { next } else { self.stop_event }
     }
 
-    /// Consequence in the words of the run, where the question's own no longer fits.
+    /// Generates the consequence for a changed run, to which the question's own sentence does not apply.
     fn consequence_in_run(
         &mut self,
         question: &Question,

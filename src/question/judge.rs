@@ -7,10 +7,10 @@ use crate::trace::Recording;
 /// Number of events after the stop that are searched. What has not happened by then counts as “never”.
 const LOOKAHEAD_EVENTS: u32 = 2_000;
 
-/// A copy of a run that goes on as far as somebody asks.
+/// Evaluates the parts of a question in a copy of a run, which it records further on demand.
 pub(super) struct Judge {
     pub run: Recording,
-    /// The question stands after this event.
+    /// The stop: the event after which the question is asked.
     pub stop_event: u32,
     /// No later event is looked at.
     pub horizon: u32,

@@ -61,7 +61,7 @@ pub enum Measure {
 pub struct VariableCondition {
     /// The name of a variable.
     pub name: String,
-    /// Its value has these words. Without them: it has a value, and the same one in all of them.
+    /// Phrase that the value must contain. If absent, the processes must have the same value, other than nothing.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub text: Option<String>,
     /// Only this process counts.
@@ -86,7 +86,7 @@ pub enum AnswerRule {
     /// Order of the processes by their first such event.
     Order(Pattern),
     Event(Event),
-    /// The first event of the run, up to the stop, after which this is so.
+    /// The first event of the run, up to the stop, after which this condition holds.
     Since(VariableCondition),
     /// Message that arrives at this event. Each step `back` leads to the message whose receipt sent it.
     Message {

@@ -17,7 +17,7 @@ impl Condition {
 }
 
 impl Event {
-    /// The event, counted from the start of the run. Records as far as it takes: at most 2,000 events.
+    /// Finds the event, searching from the start, and records the run up to it. At most 2,000 events are searched.
     pub fn reach(&self, run: &mut Recording) -> Option<u32> {
         let event = Judge::new(run, 0).find_event(self)?;
         run.record_to(event + 1);
@@ -26,22 +26,22 @@ impl Event {
 }
 
 impl Measure {
-    /// Value of the measure, its events counted from `stop`.
+    /// Value of the measure. Its event patterns are searched after the event `stop`.
     pub fn read(&self, run: &Recording, stop: u32) -> Option<i64> {
         Judge::new(run, stop).eval_measure(self).map(|(number, _)| number)
     }
 }
 
 impl Variable {
-    /// Its value, its event counted from `stop`.
+    /// Value of the variable. Its event pattern is searched after the event `stop`.
     pub fn read(&self, run: &Recording, stop: u32) -> Option<Value> {
         Judge::new(run, stop).eval_variable(self).map(|(value, _)| value)
     }
 }
 
 impl Cut {
-    /// Whether this cut fulfils the condition. `lane_counts`: for each process, how many events of its lane are inside, its start
-    /// included; none is later than `stop`.
+    /// Whether a drawn cut satisfies this condition. `lane_counts`: for each process, how many events of its lane are
+    /// inside, its start included; none may be later than `stop`.
     pub fn is_met_by(&self, run: &Recording, stop: u32, lane_counts: &[u32]) -> bool {
         Judge::new(run, stop).accepts_cut(self, lane_counts)
     }

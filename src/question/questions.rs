@@ -15,8 +15,8 @@ const MAX_QUESTIONS: usize = 500;
 pub struct Questions(Map<String, Vec<Question>>);
 
 impl Questions {
-    /// Those that are built in: all of them natively. In the browser only those of the first visit, because the first
-    /// download has no room for more; the page fetches the other files and hands them to [`Questions::add`].
+    /// The built-in questions. Native builds have all. To keep its download small, the browser build has only those of
+    /// the first algorithm; the page fetches the other files and passes them to [`Questions::add`].
     pub fn shipped() -> Questions {
         let mut questions = Questions::default();
         for (algorithm, text) in SHIPPED {
@@ -26,7 +26,7 @@ impl Questions {
         questions
     }
 
-    /// Reads the file of an algorithm, in place of what was known of it.
+    /// Parses the question file of an algorithm, replacing any questions loaded for it before.
     pub fn add(&mut self, algorithm: &str, text: &str) -> Result<(), QuestionError> {
         self.0.insert(algorithm.to_owned(), parse_questions(text)?);
         Ok(())

@@ -11,7 +11,7 @@ use crate::model::{Map, ProcessId};
 use crate::sim::{Action, Plan};
 use crate::trace::Recording;
 
-/// Counterfactual: a change after the answer that turns the outcome.
+/// Counterfactual that is offered after a question: a change of the run that gives it another answer.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Turn {
@@ -26,13 +26,13 @@ pub struct Turn {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Change {
-    /// In the order of their events.
+    /// Actions to insert into the run, in the order of their events.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub acts: Vec<Act>,
     /// Rules of the algorithm that are switched on again: ids of variants.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub restore: Vec<String>,
-    /// Parameters of the algorithm.
+    /// New values for parameters of the algorithm.
     #[serde(default, skip_serializing_if = "Map::is_empty")]
     pub set: Map<String, i64>,
     /// Another scenario of the algorithm that ships.
@@ -74,7 +74,7 @@ impl Change {
         let mut run = if self.is_new_run() {
             let plan = Rc::new(self.plan(run)?);
             let entry = catalog::find(run.algorithm().card().id)?;
-            // What was done in this run has no place in another scenario.
+            // Decisions made in this run do not carry over to another scenario.
             let decisions = if self.scenario.is_some() { Vec::new() } else { run.decisions().to_vec() };
             Recording::new(entry.algorithm(&plan), plan, decisions)
         } else {

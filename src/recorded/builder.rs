@@ -14,7 +14,7 @@ use thiserror::Error;
 use super::run::{MAX_EVENTS, MAX_PROCESSES, RecordedEvent, RecordedMessage, RecordedProcess, RecordedRun, Remark};
 use crate::model::{MILLISECOND, ProcessId, SECOND, Time};
 
-/// Longest run in microseconds, about a year, which leaves room to add to its times.
+/// Greatest duration of a run in microseconds, about a year, so that adding to its times cannot overflow.
 const MAX_DURATION_MICROS: i64 = 32_000_000 * SECOND as i64;
 
 /// Reason why a record is not opened.
@@ -24,8 +24,10 @@ pub enum RecordedError {
     ManyEvents { given: usize },
     #[error("{given} processes are more than the limit of {MAX_PROCESSES}: choose a part")]
     ManyProcesses { given: usize },
+    /// The input has no events.
     #[error("there is no event in it")]
     Empty,
+    /// The input is malformed, too large or in an unknown format; the text says which.
     #[error("{0}")]
     Form(String),
 }
@@ -41,7 +43,7 @@ pub struct RunBuilder {
 }
 
 impl RunBuilder {
-    /// Builder that begins with what a run has.
+    /// Builder that continues an existing run.
     pub(super) fn from_run(run: RecordedRun) -> RunBuilder {
         let process_ids = (0..).zip(&run.processes).map(|(number, process)| (process.name.clone(), number)).collect();
         RunBuilder { run, process_ids }
@@ -52,7 +54,7 @@ impl RunBuilder {
         if let Some(&known) = self.process_ids.get(name) {
             return ProcessId(known);
         }
-        // More than the limit are refused in the end; until then they only need to be told apart.
+        // `build` rejects a run with too many processes, so a saturated id never reaches a finished run.
         let number = u16::try_from(self.run.processes.len()).unwrap_or(u16::MAX);
         self.process_ids.insert(name.to_owned(), number);
         self.run.processes.push(RecordedProcess { name: name.to_owned(), role: String::new() });
@@ -69,7 +71,7 @@ impl RunBuilder {
         self.run.events.len() as u32 - 1
     }
 
-    /// Adds a message from one event to others of one process.
+    /// Adds a message, links it to its sending and receiving events, and returns its index.
     pub fn add_message(&mut self, message: RecordedMessage) -> u32 {
         let number = self.run.messages.len() as u32;
         if let Some(event) = message.sent.and_then(|event| self.run.events.get_mut(event as usize)) {
@@ -88,7 +90,7 @@ impl RunBuilder {
         self.run.remarks.push(Remark { line, text, event, is_mistake: false });
     }
 
-    /// Puts the events in order. `strict`: a receipt before its sending is a mistake of the person who typed it.
+    /// Sorts the events causally and finishes the run. With `strict`, a causal cycle is a mistake, not just a remark.
     pub fn build(mut self, strict: bool) -> Result<RecordedRun, RecordedError> {
         if self.run.events.len() > MAX_EVENTS {
             return Err(RecordedError::ManyEvents { given: self.run.events.len() });
@@ -212,7 +214,7 @@ impl RunBuilder {
         cycle.rotate_left(last_written);
         let Some(&(lane, event, message)) = cycle.first() else { return lane };
         let sent = self.run.messages[message as usize].sent.unwrap_or(event);
-        // From the receipt on, in the order in which things happened.
+        // The causal chain from the receipt to its own sending.
         let mut path = vec![event];
         for (_, received, message) in cycle.iter().skip(1).rev() {
             path.extend(self.run.messages[*message as usize].sent);
@@ -245,8 +247,8 @@ impl RunBuilder {
         self.run.label_in_lane(&lanes[self.run.events[event as usize].process.index()], event)
     }
 
-    /// Remarks where a receipt is earlier than its sending, by the clocks of the two: once for each pair of processes, with the largest
-    /// difference.
+    /// Adds a remark where the timestamp of a receipt is earlier than that of its sending: one for each pair of
+    /// processes, with the largest difference.
     fn report_clock_skew(&mut self) {
         let mut max_skews: BTreeMap<(ProcessId, ProcessId), (i64, u32, u32)> = BTreeMap::new();
         for message in &self.run.messages {

@@ -32,13 +32,13 @@ pub fn read_drawing(text: &str) -> Result<RecordedRun, RecordedError> {
     Err(if is_single_line { RecordedError::Empty } else { RecordedError::Form(UNKNOWN_FORMAT_ERROR.to_owned()) })
 }
 
-/// Whether a text is a sequence diagram without a line that says so: more of it is understood as one than as a drawing.
+/// Whether a text is a sequence diagram without a header: more of its lines parse as a diagram than as a drawing.
 pub fn is_web_sequence(text: &str) -> bool {
     if text.len() > MAX_DRAWING_BYTES {
         return false;
     }
     let Ok(run) = read_text(text) else { return false };
-    // In a drawing these signs would begin the name of a lane.
+    // The drawing parser takes the activation markers of `A->+B` for the start of a lane's name.
     let has_activation = run.processes.iter().any(|process| process.name.starts_with(['+', '-', '*']));
     let bad_line_count = count_bad_lines(&run);
     if bad_line_count == 0 && !has_activation {
@@ -64,7 +64,8 @@ fn count_bad_lines(run: &RecordedRun) -> usize {
     lines.len()
 }
 
-/// Whether somebody meant this text as a drawing: at least half of it is one, and it says more than names with values beside them.
+/// Whether the text is probably meant as a drawing: at least half of its lines parse, and it is more than a list of
+/// `key: value` pairs.
 fn is_drawing(run: &RecordedRun, text: &str) -> bool {
     let line_count = text.lines().map(str::trim).filter(|line| !line.is_empty() && !line.starts_with('#')).count();
     if run.events.is_empty() || 2 * count_bad_lines(run) > line_count {

@@ -1,4 +1,4 @@
-//! Changes of a drawing by pointer and keys: each makes a new text, as if a person had typed it.
+//! Edits of a drawing by mouse or keyboard. Each edit produces a new source text.
 
 use std::collections::BTreeSet;
 
@@ -13,7 +13,7 @@ use crate::model::ProcessId;
 pub enum Edit {
     /// A new process under the others.
     AddProcess,
-    /// A new event of a process, behind its first `after` events.
+    /// Inserts an event into the lane of `process`, after its first `after` events.
     AddEvent {
         process: ProcessId,
         after: u32,
@@ -23,7 +23,7 @@ pub enum Edit {
         from: u32,
         to: u32,
     },
-    /// A message from an event to a new event of a process, behind its first `after` events.
+    /// Adds a message from the event `from` to a new event of the process `to`, after its first `after` events.
     Send {
         from: u32,
         to: ProcessId,
@@ -34,17 +34,17 @@ pub enum Edit {
         from: u32,
         to: ProcessId,
     },
-    /// What happens in an event, in words.
+    /// Sets the description of an event.
     Describe {
         event: u32,
         words: String,
     },
-    /// Text of a message.
+    /// Sets the text of a message.
     Name {
         message: u32,
         text: String,
     },
-    /// Name of a process.
+    /// Renames a process.
     Rename {
         process: ProcessId,
         name: String,
@@ -66,7 +66,7 @@ pub enum Edit {
     Title(String),
 }
 
-/// Text of the drawing after a change. A change that makes no sense is refused with a sentence.
+/// Returns the source text of the drawing after an edit, or an error message if the edit is invalid.
 pub fn apply_edit(run: &RecordedRun, edit: &Edit) -> Result<String, String> {
     let mut builder =
         RunBuilder::from_run(RecordedRun { remarks: Vec::new(), text: None, others: Vec::new(), ..run.clone() });
@@ -139,7 +139,7 @@ fn apply(builder: &mut RunBuilder, run: &RecordedRun, edit: &Edit) -> Result<(),
                 return Err("A message goes to another process.".to_owned());
             }
             let new_event = insert_event(builder, run, *to, *after)?;
-            // The new event may stand before the sender in the list.
+            // Inserting the event may have shifted the index of the sending event.
             let from = if *from >= new_event { from + 1 } else { *from };
             add_drawn_message(builder, (from, sender), (Some(new_event), *to))?;
         }
@@ -238,7 +238,7 @@ fn add_drawn_message(
         to: Some(to),
         received,
         lost,
-        // It was drawn last.
+        // Cycles are broken at the message with the highest line, which should be this new one.
         line: u32::MAX,
         ..RecordedMessage::default()
     });

@@ -35,7 +35,7 @@ pub fn extract_source(lines: &str) -> Option<String> {
     String::from_utf8(decompress_to_vec_with_limit(&packed, MAX_DRAWING_BYTES).ok()?).ok()
 }
 
-/// Checksum of what is seen: blanks at the ends of lines, and empty lines, do not count.
+/// Checksum of a text, ignoring empty lines and white space at both ends of lines.
 fn checksum(lines: &str) -> u32 {
     let trimmed_lines: Vec<&str> = lines.lines().map(str::trim).filter(|line| !line.is_empty()).collect();
     digest_of(&trimmed_lines) as u32

@@ -1,10 +1,10 @@
-//! Names of the fields in JSON lines. Programs that log for other readers call them otherwise.
+//! Field names of JSON lines, and the synonyms that common loggers use for them.
 
 use std::collections::BTreeSet;
 
 use super::objects::{EVENT_SYNONYMS, JsonObjects};
 
-/// By which name each field goes in a file.
+/// The key that a file uses for each field of [`FieldNames::ALL`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FieldNames {
     names: [String; FieldNames::ALL.len()],
@@ -27,7 +27,7 @@ impl Default for FieldNames {
 }
 
 impl FieldNames {
-    /// Fields by the names that they usually have.
+    /// Default names of all fields.
     pub const ALL: [&'static str; 6] = ["process", "event", "time", "sends", "receives", "clock"];
 
     /// Name of a field in the file.

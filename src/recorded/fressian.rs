@@ -1,7 +1,7 @@
 //! Fressian, the binary form in which Maelstrom keeps the journal of its messages.
 //!
-//! The first byte of a value says what it is. Small numbers and short texts have their own bytes, and what comes often is in a cache: see
-//! the specification of the format, <https://github.com/Datomic/fressian/wiki>.
+//! The first byte of a value is its type code. Small integers and short strings have compact codes, and repeated values
+//! refer to a cache. Specification: <https://github.com/Datomic/fressian/wiki>.
 
 use std::ops::Range;
 
@@ -9,7 +9,7 @@ use serde_json::{Map as Object, Value, json};
 
 use super::source::MAX_RECORD_BYTES;
 
-/// Beginning of a journal: the structure of an event, which has four parts, or three without its id.
+/// First bytes of a journal: the definition of the structure `ev`, with four fields, or three without the id.
 const JOURNAL_MAGIC: [&[u8]; 2] = [b"\xef\xdcev\x04", b"\xef\xdcev\x03"];
 /// First byte after the last value.
 const FOOTER: u8 = 0xcf;
@@ -54,9 +54,9 @@ pub fn journal_text(bytes: &[u8]) -> Option<String> {
 struct FressianReader<'a> {
     bytes: &'a [u8],
     offset: usize,
-    /// Values that come again, each with its length as text.
+    /// Values that later bytes may refer to by index, each with its decoded size.
     cache: Vec<(Value, usize)>,
-    /// Structures by their numbers: name, and number of parts.
+    /// Structure types defined so far: name and number of fields.
     structures: Vec<(String, usize)>,
     /// Size of all decoded values so far. It is limited, because cached values can expand exponentially.
     decoded_size: usize,
@@ -94,7 +94,7 @@ impl FressianReader<'_> {
             return None;
         }
         self.decoded_size += 1;
-        // Numbers whose first bits stand in their first byte.
+        // Reads a packed integer, whose high bits are in the type code.
         let mut packed_int = |zero_code: u8, count: usize| {
             let high = (i64::from(code) - i64::from(zero_code)) << (8 * count);
             Some(Value::from(high | self.read_big_endian(count)? as i64))
@@ -190,7 +190,7 @@ impl FressianReader<'_> {
         })
     }
 
-    /// Number of things that follow, which take a byte each at least.
+    /// Reads a length or an index; `None` if it exceeds the input's size, since every item takes at least a byte.
     fn read_count(&mut self) -> Option<usize> {
         let count = usize::try_from(self.read_value(0)?.as_u64()?).ok()?;
         (count <= self.bytes.len()).then_some(count)
@@ -242,7 +242,7 @@ impl FressianReader<'_> {
         (self.decoded_size <= MAX_RECORD_BYTES).then(|| value.clone())
     }
 
-    /// Parts of a structure. Those of a journal are an event and its message.
+    /// Reads the fields of the structure type `index`. A journal has the types `ev` (event) and `msg` (message).
     fn read_structure(&mut self, index: usize, depth: u32) -> Option<Value> {
         let (name, fields) = self.structures.get(index)?.clone();
         let Value::Array(fields) = self.read_list(fields, depth)? else { return None };

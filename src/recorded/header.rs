@@ -8,7 +8,7 @@ use super::run::{Note, RecordedCut, RecordedRun, Span};
 use super::source::value_text;
 use crate::model::ProcessId;
 
-/// Whether the lines of two events can say where a span begins and ends.
+/// Whether a span can be written as `begins` and `ends` fields of event lines. Other spans go into the header.
 pub fn fits_event_lines(run: &RecordedRun, span: &Span) -> bool {
     let lane_length = run.lane(span.process).len() as u32;
     span.from < lane_length && span.to.is_none_or(|to| span.from < to && to < lane_length)

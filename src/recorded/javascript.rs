@@ -1,9 +1,10 @@
-//! Objects as Node.js prints them: JSON but for names without quotes, other quotes, and words for what has no value.
+//! Converts objects as Node.js prints them to JSON. They have unquoted keys, other quotes, and values such as
+//! `undefined`.
 
 use std::iter::Peekable;
 use std::str::Chars;
 
-/// The printed objects of a text as JSON, each with the number of its first line. What else was printed stands on other lines.
+/// Finds the objects that Node.js has printed in a text. Returns the first line number and the JSON of each.
 pub fn printed_objects(text: &str) -> Vec<(u32, String)> {
     let mut objects = Vec::new();
     let mut current_object: Option<(u32, String)> = None;
@@ -28,7 +29,7 @@ fn to_json(object: &str) -> String {
     while let Some(character) = chars.next() {
         match character {
             '\'' | '"' | '`' => out.push_str(&json_string(&read_string(&mut chars, character))),
-            // What is too deep to be printed stands as `[Object]`, and a kind of object before its brace.
+            // Node.js prints `[Object]` for a value that is nested too deeply, and may put such a tag before a brace.
             '[' if chars.peek().is_some_and(char::is_ascii_uppercase) => {
                 chars.by_ref().find(|character| *character == ']');
                 if !next_is_any_of(&chars, "{[") {
@@ -57,7 +58,7 @@ fn to_json(object: &str) -> String {
     out
 }
 
-/// Whether one of these signs comes next, after blanks.
+/// Whether the next character after white space is one of `candidates`.
 fn next_is_any_of(chars: &Peekable<Chars<'_>>, candidates: &str) -> bool {
     chars.clone().find(|character| !character.is_whitespace()).is_some_and(|character| candidates.contains(character))
 }

@@ -31,7 +31,7 @@ pub fn read_journal(sources: &[Source<'_>]) -> Result<RecordedRun, RecordedError
             _ => vec![entry],
         }));
     }
-    // Each thread has a file of its own. The ids count all entries.
+    // Each thread of Maelstrom writes its own file, and the ids order the entries across all files.
     let id = |entry: &Form| match entry.get("id").map(|id| &id.kind) {
         Some(FormKind::Number(id)) => *id,
         _ => i64::MAX,
@@ -105,7 +105,7 @@ pub fn read_journal(sources: &[Source<'_>]) -> Result<RecordedRun, RecordedError
     builder.build(false)
 }
 
-/// What a message holds beside its type.
+/// Fields of a message body, except `type`.
 fn body_fields(body: &Form) -> Vec<(String, String)> {
     let FormKind::Map(fields) = &body.kind else { return Vec::new() };
     let value = |value: &Form| match &value.kind {

@@ -16,7 +16,8 @@ use super::run::{EventDetails, Note, RecordedEvent, RecordedMessage, RecordedRun
 use super::source::{Source, value_text};
 use crate::model::{ProcessId, parse_timestamp};
 
-/// Whether a text has JSON lines of events: its objects name a process or an event, and little stands between them.
+/// Whether a text is JSON lines of events: its first object names a process or an event, and other lines do not
+/// outnumber the objects.
 pub fn is_json_lines(text: &str) -> bool {
     has_event_fields(text, &field_names(text, usize::MAX).0)
 }
@@ -33,12 +34,12 @@ pub fn has_event_fields(text: &str, names: &FieldNames) -> bool {
     is_event && !is_history && objects.unread_lines.0 as usize <= object_count
 }
 
-/// Whether a line is the first one of such a file, by its field `orrery`.
+/// Whether this value of the field `orrery` identifies the header line.
 fn is_header(kind: &Value) -> bool {
     kind == "events"
 }
 
-/// Takes a field out of a line. One without a value is as good as none.
+/// Removes a field from a line and returns it. `null` counts as absent.
 fn take_field(fields: &mut JsonObject<'_, Value>, name: &str) -> Option<Value> {
     fields.take(name).filter(|value| !value.is_null())
 }
@@ -184,14 +185,14 @@ fn add_line(
     matcher.receipts.extend(string_items(receives).map(|id| (id, event)));
 }
 
-/// Ids of messages and beginnings of spans, until all lines are read.
+/// Matches receipts to sendings by message id, and ends of spans to their beginnings, while lines are read.
 #[derive(Default)]
 struct IdMatcher {
     sendings_by_id: BTreeMap<String, Sending>,
     receipts: Vec<(String, u32)>,
     /// Number of events of each process so far.
     lane_lengths: Vec<u32>,
-    /// Spans that are open, by process and words.
+    /// Indices of the spans that have not ended yet, by process and label.
     open_spans: BTreeMap<(ProcessId, String), Vec<usize>>,
 }
 
@@ -230,7 +231,7 @@ impl IdMatcher {
         }
     }
 
-    /// Makes messages of what was sent and received. Returns whether there is any.
+    /// Adds the matched messages to the run. Returns whether the log had any message ids.
     fn add_messages(mut self, builder: &mut RunBuilder) -> bool {
         let line = |builder: &RunBuilder, event: u32| builder.run.events[event as usize].line;
         let name = |builder: &RunBuilder, process: ProcessId| builder.run.processes[process.index()].name.clone();
@@ -301,7 +302,7 @@ impl IdMatcher {
     }
 }
 
-/// One id, or a list of ids.
+/// The items of an array, or a single value, as strings.
 fn string_items(value: Option<Value>) -> impl Iterator<Item = String> {
     let (items, single) = match value {
         Some(Value::Array(items)) => (items, None),

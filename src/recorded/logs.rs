@@ -1,7 +1,7 @@
 //! Logs with vector clocks, as ShiViz reads them and GoVector writes them.
 //!
-//! An event has two lines, `host {"host": 2, "other": 1}` and what happened, in one order or the other, or stands in a single line.
-//! The file may begin with a regular expression that says so, and one for the lines between executions.
+//! An event is a clock line, `host {"host": 2, "other": 1}`, with its description before it, after it or on the same
+//! line. The file may begin with a regular expression for events, and another for the lines between executions.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -24,7 +24,7 @@ enum Layout {
     SameLine,
 }
 
-/// Names of processes, with a number for each. A log has them many times in every line.
+/// Gives each process name an id, because a log repeats the names in every line.
 #[derive(Default)]
 struct NameInterner {
     ids: BTreeMap<String, u32>,
@@ -42,7 +42,7 @@ impl NameInterner {
         id
     }
 
-    /// Entries of a clock. Most have the same names in the same order as the one before.
+    /// Interns the names of a clock. Fast path: they are usually in the same order as in the previous event.
     fn intern_clock(&mut self, clock: &LoggedClock<'_>, previous_event: Option<&LoggedEvent>) -> Vec<(u32, u64)> {
         let previous = previous_event.map_or(&[][..], |previous_event| &previous_event.clock);
         let entries = clock.0.iter().enumerate().map(|(index, (name, value))| {
@@ -57,9 +57,9 @@ impl NameInterner {
 /// Event as a log has it.
 struct LoggedEvent {
     line: u32,
-    /// Number of its process.
+    /// Interned name of the process.
     host: u32,
-    /// Entries of its clock by the numbers of their processes.
+    /// Vector clock, as pairs of interned name and count.
     clock: Vec<(u32, u64)>,
     description: String,
     fields: Vec<(String, String)>,
@@ -77,7 +77,7 @@ struct Execution {
 /// Number of lines from which a layout is guessed.
 const SAMPLED_LINES: usize = 1_000;
 
-/// Whether a text has lines with vector clocks, each beside a process that it counts.
+/// Whether a text has a ShiViz pattern, or a line with a vector clock after the name of one of its processes.
 pub fn is_vector_clock_log(text: &str) -> bool {
     text.lines().take(SAMPLED_LINES).any(|line| {
         is_regex_line(line)
@@ -93,7 +93,7 @@ pub fn read_log(sources: &[Source<'_>]) -> Result<Vec<RecordedRun>, RecordedErro
     let mut names = NameInterner::default();
     let files =
         sources.iter().map(|source| parse_executions(source.text, &mut names)).collect::<Result<Vec<_>, _>>()?;
-    // Every execution has all processes, in the order in which the log comes to them, so that two can be compared.
+    // Every execution gets all processes, in order of first appearance, so that executions can be compared.
     let mut template = RunBuilder::default();
     let events = || files.iter().flatten().flat_map(|execution| &execution.events);
     let mut is_added = vec![false; names.names.len()];
@@ -119,7 +119,7 @@ pub fn read_log(sources: &[Source<'_>]) -> Result<Vec<RecordedRun>, RecordedErro
     built_runs.collect()
 }
 
-/// Adds an execution. `processes`: by the numbers of their names.
+/// Adds the events of an execution. `processes` is indexed by interned name.
 fn add_execution(builder: &mut RunBuilder, mut execution: Execution, processes: &[ProcessId]) {
     sort_by_clocks(builder, &mut execution.events, processes);
     for LoggedEvent { line, host, clock, description: event, fields } in execution.events {
@@ -170,13 +170,13 @@ fn is_regex_line(line: &str) -> bool {
 
 /// The executions in a text, in their order.
 fn parse_executions(text: &str, names: &mut NameInterner) -> Result<Vec<Execution>, RecordedError> {
-    // A blank at the end of a line is not seen, and no pattern expects it.
+    // Trailing white space is invisible, and would keep patterns from matching.
     let lines: Vec<&str> = text.lines().map(str::trim_end).collect();
     let patterns: Vec<&str> = lines.iter().take(2).copied().take_while(|line| is_regex_line(line)).collect();
     let event_pattern = patterns.iter().find(|pattern| pattern.contains("(?<clock>"));
     let delimiter = patterns.iter().find(|pattern| pattern.contains("(?<trace>"));
     let delimiter = delimiter.map(|pattern| compile_js_regex(pattern)).transpose()?;
-    // Parts between the delimiters, each with its first line.
+    // The name and the range of lines of each execution.
     let mut parts: Vec<(String, usize, usize)> = vec![(String::new(), patterns.len(), lines.len())];
     for (index, line) in lines.iter().enumerate().skip(patterns.len()) {
         if let Some(name) = parse_delimiter(line, delimiter.as_ref()) {
@@ -216,7 +216,7 @@ fn parse_delimiter(line: &str, delimiter: Option<&Regex>) -> Option<String> {
 }
 
 fn compile_js_regex(pattern: &str) -> Result<Regex, RecordedError> {
-    // In JavaScript a brace that begins no number of repetitions stands for itself.
+    // In JavaScript, a brace that is not part of a repetition such as `{2}` is a literal.
     let mut escaped = String::with_capacity(pattern.len() + 8);
     let (mut previous, mut in_repetition) = (' ', false);
     for (offset, letter) in pattern.char_indices() {
@@ -289,7 +289,7 @@ fn guess_layout(lines: &[&str]) -> Layout {
 
 fn parse_with_layout(layout: Layout, lines: &[&str], first_line: usize, names: &mut NameInterner) -> Execution {
     let mut execution = Execution::default();
-    // Empty lines say nothing, wherever they stand.
+    // Empty lines are ignored.
     let lines = (first_line as u32 + 1..).zip(lines.iter().copied()).filter(|(_, line)| !line.trim().is_empty());
     let (lines, clocks): (Vec<_>, Vec<_>) = lines.map(|(number, line)| ((number, line), find_clock(line))).unzip();
     let is_text: Vec<bool> = clocks.iter().map(Option::is_none).collect();
@@ -349,13 +349,13 @@ fn find_host(head: &str, clock: &LoggedClock<'_>) -> String {
 /// Vector clock in a line.
 type LoggedClock<'a> = JsonObject<'a, u64>;
 
-/// Vector clock in a line, `{"a": 1, "b": 2}`: where it stands, and its entries.
+/// Finds a vector clock such as `{"a": 1, "b": 2}` in a line. Returns its byte range and its entries.
 fn find_clock(line: &str) -> Option<(Range<usize>, LoggedClock<'_>)> {
     let mut from = 0;
     // Nothing is nested in a clock, so that only the last brace before a closing one can begin it.
     while let Some(end) = line[from..].find('}').map(|offset| from + offset + 1) {
         if let Some(start) = line[from..end].rfind('{').map(|offset| from + offset)
-            // A field of an object in JSON is no clock beside a line's words.
+            // After `"key":` the braces are a nested JSON object, not a clock.
             && !line[..start].trim_end().strip_suffix(':').is_some_and(|name| name.trim_end().ends_with('"'))
             && let Some(entries) = parse_clock(&line[start..end])
             && !entries.0.is_empty()

@@ -1,4 +1,4 @@
-//! Members of an object in JSON as a sorted list: most objects in logs have few, for which a tree is slower.
+//! JSON object as a sorted list of members, which is faster than a tree for the small objects of logs.
 
 use std::borrow::Cow;
 use std::fmt;
@@ -52,7 +52,7 @@ impl<'de, T: Deserialize<'de>> Visitor<'de> for JsonObjectVisitor<T> {
         while let Some((Name(name), value)) = map.next_entry()? {
             members.push((name, value));
         }
-        // Of two members with one name the last one holds, as everywhere in JSON.
+        // If a key is duplicated, its last value wins.
         members.reverse();
         members.sort_by(|(a, _), (b, _)| a.cmp(b));
         members.dedup_by(|(later, _), (first, _)| later == first);

@@ -65,7 +65,7 @@ pub use write_sequence::write_sequence;
 pub use write_text::{write_short_text, write_text};
 pub use write_tikz::write_tikz;
 
-/// Text of a file that may hold a record, however it was saved.
+/// Decodes a file to text: detects its encoding, strips ANSI codes, and converts a Fressian journal to JSON lines.
 pub fn file_text(bytes: Vec<u8>) -> Result<String, NotText> {
     if let Some(journal) = fressian::journal_text(&bytes) {
         return Ok(journal);
@@ -183,7 +183,7 @@ pub fn read_named(sources: &[Source<'_>], names: &FieldNames) -> Result<Vec<Reco
     read_inputs(&sources.iter().copied().map(RecordInput::new).collect::<Vec<_>>(), Some(names))
 }
 
-/// Reads a record. Without `names`, those of the fields are guessed from the first file.
+/// Reads a recorded run. Without `names`, the JSON field names are guessed from the first file.
 pub(crate) fn read_inputs(
     inputs: &[RecordInput<'_>],
     names: Option<&FieldNames>,
@@ -197,7 +197,7 @@ pub(crate) fn read_inputs(
     let names = &names.cloned().unwrap_or_else(|| field_names(first.source.text, usize::MAX).0);
     let forms: Vec<RecordedForm> =
         inputs.iter().map(|input| input.form().refine_by_fields(input.source.text, names)).collect();
-    // Other files may lie beside those of a run.
+    // Unrelated files may be among the inputs, so the first recognised format decides.
     let form = forms.iter().copied().find(|form| *form != RecordedForm::Text).unwrap_or(RecordedForm::Text);
     let (mut run_sources, mut skipped_names) = (Vec::new(), Vec::new());
     for (RecordInput { source, .. }, input_form) in inputs.iter().zip(&forms) {

@@ -8,12 +8,12 @@ use super::fields::FieldNames;
 use super::members::JsonObject;
 use super::source::Source;
 
-/// Fields by which one process of a machine is told from another, but not from one of another machine.
+/// Fields whose values identify a process only within one machine.
 const HOST_LOCAL_FIELDS: [&str; 2] = ["pid", "thread"];
 /// Field in which Rust's `tracing` names the module that logged a line.
 const MODULE_FIELD: &str = "target";
 
-/// Line that was read.
+/// Parsed JSON line that describes one event.
 #[derive(Default)]
 pub(super) struct EventLine<'a> {
     pub line_number: u32,
@@ -42,7 +42,7 @@ pub fn name_processes(lines: &mut [EventLine<'_>], sources: &[Source<'_>], names
     }
 }
 
-/// The program of each file, if its lines come from one alone and no other file has the same.
+/// The Rust crate that logged each file; `None` unless every file has exactly one crate, and all differ.
 fn crate_names(lines: &[EventLine<'_>], file_count: usize) -> Option<Vec<String>> {
     let mut crate_by_file: Vec<Option<&str>> = vec![None; file_count];
     for line in lines {
@@ -55,7 +55,7 @@ fn crate_names(lines: &[EventLine<'_>], file_count: usize) -> Option<Vec<String>
     (distinct.len() == file_count).then(|| crate_by_file.into_iter().flatten().map(str::to_owned).collect())
 }
 
-/// Names of files without what they have in common: their endings, or the folders in which they lie.
+/// A short unique name for each file: its stem, its file name, its folder, or failing those its whole path.
 pub fn short_file_names(sources: &[Source<'_>]) -> Vec<String> {
     let before_first_dot = |name: &str| name.split('.').next().unwrap_or_default().to_owned();
     let file_stem = |name: &str| name.rsplit_once('.').map_or(name, |(stem, _)| stem).to_owned();

@@ -15,17 +15,17 @@ fn is_event_field(name: &str) -> bool {
     name == "event" || EVENT_SYNONYMS.contains(&name)
 }
 
-/// Objects of a text with the numbers of their first lines, and what stands between them.
+/// Iterator over the JSON objects of a text, each with its first line number. It records the lines that it skips.
 pub struct JsonObjects<'a> {
     rest: &'a str,
     line: u32,
     /// Lines that are no objects: how many, and the first.
     pub unread_lines: (u32, u32),
-    /// Lines that break off.
+    /// Numbers of the lines at which an invalid or truncated object begins.
     pub malformed_lines: Vec<u32>,
 }
 
-/// Objects in which some programs keep what they log.
+/// Fields under which some loggers nest the logged data.
 const PAYLOAD_FIELDS: [&str; 2] = ["fields", "jsonPayload"];
 
 impl<'a> JsonObjects<'a> {

@@ -1,7 +1,7 @@
 //! Events as `orrery run --json` prints them.
 //!
-//! A vector counts the events of each process, so that a receipt names the event that sent its message. Where the receiver has heard
-//! more of the sender already, nothing says which event it was.
+//! The sender's entry in the vector clock of a receipt identifies the sending event. If the receiver already knew of a
+//! later event of the sender, the sending event stays unknown.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -16,7 +16,7 @@ use super::source::{Source, value_text};
 use crate::history::counted;
 use crate::model::ProcessId;
 
-/// Whether a text begins with such an event.
+/// Whether a text begins with an event as `orrery run --json` prints it.
 pub fn is_run_output(text: &str) -> bool {
     let first = JsonObjects::new(sampled_prefix(text)).next();
     first.is_some_and(|(_, event)| ["n", "at_us", "kind", "lamport"].iter().all(|name| event.get(name).is_some()))
@@ -120,7 +120,7 @@ pub fn read_run_output(sources: &[Source<'_>]) -> Result<RecordedRun, RecordedEr
 fn parse_event<'a>((line, fields): (u32, JsonObject<'a, Value>)) -> PrintedEvent<'a> {
     let text = |name: &str| fields.get(name).and_then(Value::as_str).unwrap_or_default().to_owned();
     let vector = fields.get("vector").and_then(Value::as_array).into_iter().flatten();
-    // More processes than these are refused in the end.
+    // One entry over the limit is enough for `RunBuilder::build` to reject the run.
     let vector = vector
         .take(MAX_PROCESSES + 1)
         .map(|entry| entry.as_u64().and_then(|entry| u32::try_from(entry).ok()).unwrap_or(0))

@@ -12,7 +12,7 @@ pub const MAX_PROCESSES: usize = 500;
 /// Greatest length of a name or of the description of an event, in characters.
 pub const MAX_LABEL_CHARS: usize = 2_000;
 
-/// Recorded run. Events stand in the order in which the run steps through them.
+/// Run that was drawn or logged. Its events are in the order of playback.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct RecordedRun {
     pub title: String,
@@ -22,7 +22,7 @@ pub struct RecordedRun {
     pub spans: Vec<Span>,
     pub notes: Vec<Note>,
     pub cuts: Vec<RecordedCut>,
-    /// What does not fit together, or was left out, in the order of the lines.
+    /// Diagnostics about inconsistent or skipped input, sorted by line.
     pub remarks: Vec<Remark>,
     /// Text as a person has typed it.
     pub text: Option<String>,
@@ -36,7 +36,7 @@ pub struct RecordedRun {
     pub(super) virtual_times: Vec<Time>,
 }
 
-/// Process by its name, with words for what it is.
+/// Name of a process, and a description of its role.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct RecordedProcess {
     pub name: String,
@@ -60,8 +60,9 @@ pub struct RecordedEvent {
     pub place: u32,
     /// Line in the source, from 1; 0 where there is none.
     pub line: u32,
-    /// Messages that it receives, and that it sends.
+    /// Indices of the messages that the event receives.
     pub receives: Vec<u32>,
+    /// Indices of the messages that the event sends.
     pub sends: Vec<u32>,
     /// Logged clock, variables and fields. Boxed, because few runs have them.
     pub details: Option<Box<EventDetails>>,
@@ -118,7 +119,7 @@ pub struct Span {
 }
 
 impl Span {
-    /// Whether the process is down in it.
+    /// Whether the span means that its process has crashed.
     pub fn is_down(&self) -> bool {
         ["down", "crashed"].contains(&self.words.as_str())
     }
@@ -221,7 +222,7 @@ impl RecordedRun {
         self.events.iter().map(steps_of_event).chain(downtime_steps).sum()
     }
 
-    /// What a program has logged beside an event: its own timestamp, and fields without a meaning here.
+    /// Extra fields that were logged with an event, and its logged clock, as names and values.
     pub fn logged_fields(&self, event: u32) -> Vec<(String, String)> {
         let details = self.event(event).and_then(|event| event.details.as_deref());
         let Some(EventDetails { clock, fields, .. }) = details else { return Vec::new() };

@@ -78,7 +78,7 @@ impl<'a> Scanner<'a> {
         Some(name.to_owned())
     }
 
-    /// Takes a text in parentheses. Others inside it come in pairs, or have a backslash before them.
+    /// Takes a text in parentheses. Nested parentheses must be balanced or escaped with a backslash.
     pub fn take_parenthesised(&mut self) -> Option<String> {
         let inside = self.rest.strip_prefix('(')?;
         let (mut text, mut depth, mut escaped) = (String::new(), 0u32, false);
@@ -127,7 +127,7 @@ impl<'a> Scanner<'a> {
     }
 }
 
-/// Text after a colon, in which a backslash may stand before `#`.
+/// Trims a text and replaces `\#` with `#`.
 pub fn unescape_hashes(text: &str) -> String {
     text.trim().replace("\\#", "#")
 }

@@ -29,18 +29,18 @@ pub struct RequestSpan {
     pub fields: Fields,
     /// Why it failed, if it did; may be empty.
     pub error: Option<String>,
-    /// What happened in it, with its time.
+    /// Events within the span: time in microseconds, name and attributes.
     pub events: Vec<(i64, String, Fields)>,
 }
 
-/// Trace and span.
+/// Trace id and span id.
 pub type SpanId = (String, String);
 /// Attributes with their values.
 pub type Fields = Vec<(String, String)>;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum SpanKind {
-    /// It asks another service, or leaves a message for it.
+    /// Sends a request to another service, or produces a message for it.
     Client,
     /// It answers another service.
     Server,
@@ -49,7 +49,7 @@ pub enum SpanKind {
 }
 
 impl SpanKind {
-    /// By its name, or by its number in OpenTelemetry.
+    /// Parses the name of a kind, or its number in OTLP.
     pub fn parse(kind: &str) -> SpanKind {
         let kind = kind.to_ascii_uppercase();
         match kind.rsplit(['.', '_']).next().unwrap_or_default() {
@@ -60,7 +60,7 @@ impl SpanKind {
     }
 }
 
-/// Whether a text has spans in one of these forms.
+/// Whether a text contains tracing spans in a supported format.
 pub fn contains_spans(text: &str) -> bool {
     let has_all = |names: &[&str]| names.iter().all(|name| text.contains(name));
     let has_spans = has_all(&["\"scopeSpans\""])
@@ -94,7 +94,7 @@ pub fn parse_spans(sources: &[Source<'_>]) -> Result<Vec<RequestSpan>, RecordedE
         }
     }
     split_shared_ids(&mut spans);
-    // What was exported twice happened once.
+    // Drop duplicates of spans that were exported more than once.
     let mut seen = BTreeSet::new();
     spans.retain(|span| seen.insert((span.id.clone(), span.service.clone(), span.start)) || span.id.1.is_empty());
     Ok(spans)
@@ -105,7 +105,7 @@ fn json_error(first_line: u32, error: &serde_json::Error) -> RecordedError {
     RecordedError::Form(format!("line {line} is no JSON with spans: {error}"))
 }
 
-/// The values in a text, one after the other. A console may have other lines between them.
+/// Calls `visit` with each top-level JSON value of a text, skipping other console output.
 fn for_each_value(text: &str, mut visit: impl FnMut(Value)) -> Result<(), RecordedError> {
     let mut offset = 0;
     while let Some(value_start) = text[offset..]
@@ -137,7 +137,7 @@ fn collect_spans(value: &Value, spans: &mut Vec<RequestSpan>) {
     if let Value::Array(values) = value {
         return values.iter().for_each(|value| collect_spans(value, spans));
     }
-    // Answers of servers have it one level deeper.
+    // Responses of tracing APIs wrap the data in one more object.
     let value = ["result", "trace"]
         .iter()
         .find_map(|name| value.get(name))

@@ -1,8 +1,8 @@
-//! Run of services, from the spans of the requests that they worked on.
+//! Builds a recorded run from tracing spans, with one process for each service instance.
 //!
-//! The start, the end and the events of a span are events of its service. A parent in another service sends at its start to the
-//! start of the child, and a server answers its client at the end. A client whose span has several servers, one after the other, has
-//! tried again: between two of them it gets an answer and asks anew.
+//! The start, the end and the events of a span become events of its service. A parent in another service sends a
+//! message from its start to the child's start, and a server replies to its client at its end. Consecutive server spans
+//! under one client span are retries: between two of them the client receives a reply and sends a new request.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -34,7 +34,7 @@ enum EventRole {
     End,
 }
 
-/// Event before its lane is in order.
+/// Event of a span, before the events of its lane are sorted.
 struct SpanEvent {
     time: i64,
     /// Order among events with the same time: a span starts after its parent and ends before it.
@@ -62,7 +62,7 @@ pub fn read_spans(sources: &[Source<'_>]) -> Result<RecordedRun, RecordedError> 
         builder.add_remark(0, None, text);
     }
     let names = process_names(&spans);
-    // Whoever was first at work stands on top.
+    // Lanes are ordered by the start of their first span.
     let mut first: Vec<usize> = (0..spans.len()).collect();
     first.sort_by_key(|index| (spans[*index].start, ranks[*index]));
     first.iter().for_each(|index| _ = builder.intern_process(&names[*index]));
@@ -101,7 +101,7 @@ pub fn read_spans(sources: &[Source<'_>]) -> Result<RecordedRun, RecordedError> 
             ..span_event(span.end.max(span.start), (end_rank, 0), description, fields)
         });
     }
-    // The event at which a client asks a server, if that is not its first.
+    // The client's retry event for each server span that is not the first attempt.
     let mut retry_events: BTreeMap<usize, u32> = BTreeMap::new();
     for (process, mut lane) in (0..).map(ProcessId).zip(lanes) {
         lane.sort_by_key(|span_event| (span_event.time, span_event.rank));
@@ -137,7 +137,7 @@ pub fn read_spans(sources: &[Source<'_>]) -> Result<RecordedRun, RecordedError> 
                 );
                 let is_call = span.kind == SpanKind::Server && caller_span.kind == SpanKind::Client;
                 if is_call && span.end - span.start <= caller_span.end - caller_span.start {
-                    // An answer after which the client has asked anew came before that.
+                    // If the client retried after this attempt, it receives the reply at that retry.
                     let reply_receipt =
                         retries.get(&parent).into_iter().flatten().find(|retry| retry.previous_server == index);
                     let reply_receipt = reply_receipt
@@ -178,14 +178,14 @@ fn describe_end(span: &RequestSpan) -> (String, Fields) {
     (format!("{} fails: {error}", span.name), fields)
 }
 
-/// A client that asks a server after another one has answered.
+/// Repeated request of a client, between two server spans that are given by index.
 struct Retry {
     previous_server: usize,
     server: usize,
     time: i64,
 }
 
-/// What each client has tried again.
+/// Retries, by the index of their client span.
 fn find_retries(spans: &[RequestSpan], parents: &[Option<usize>]) -> BTreeMap<usize, Vec<Retry>> {
     let mut servers: BTreeMap<usize, Vec<usize>> = BTreeMap::new();
     for (index, parent) in parents.iter().enumerate() {
@@ -201,7 +201,7 @@ fn find_retries(spans: &[RequestSpan], parents: &[Option<usize>]) -> BTreeMap<us
         for pair in servers.windows(2) {
             let (end, start) = (spans[pair[0]].end, spans[pair[1]].start);
             if end <= start {
-                // Between the two, but not outside the client's own span, whose clock may be another.
+                // Midway between the attempts, but clamped to the client's span, because the clocks may differ.
                 let time = end
                     .saturating_add_unsigned(start.abs_diff(end) / 2)
                     .min(spans[client].end)
@@ -229,7 +229,7 @@ fn add_span_message(
     });
 }
 
-/// Takes out the spans that say no time at which they began, if others do, and counts them.
+/// Removes the spans without a start time, unless no span has one. Returns how many were removed.
 fn remove_untimed(spans: &mut Vec<RequestSpan>) -> usize {
     let original_count = spans.len();
     if spans.iter().any(|span| span.start != 0) {
@@ -267,7 +267,7 @@ fn tie_break_ranks(spans: &[RequestSpan], parents: &[Option<usize>]) -> Vec<(u32
             None => stack.push((index, false)),
         }
     }
-    // The last one is taken first.
+    // Reversed, so that the earliest span is popped first.
     let sort_key = |index: &usize| std::cmp::Reverse((spans[*index].start, *index));
     stack.sort_by_key(|(index, _)| sort_key(index));
     // Spans whose parents form a cycle are never reached, and keep these ranks.

@@ -30,7 +30,8 @@ pub enum CountingRule {
     /// Every event counts 1, receipts too (Mattern).
     #[default]
     Every,
-    /// As before, and a receipt sets the sender's entry to one more than the message brings (Fidge 1988). Only for vectors.
+    /// Like `Every`, but a receipt sets the sender's entry to that of the message plus 1 (Fidge 1988). Only for
+    /// vectors.
     Fidge,
     /// Receipts do not count.
     NoReceipts,
@@ -137,7 +138,7 @@ impl ClockRule {
             LogicalClock::Matrix => {
                 for (sender, stamp) in &inputs.received {
                     merge_max(&mut new_stamp, stamp);
-                    // The own row also takes in what the sender knew.
+                    // The receiver's row is also merged with the sender's row.
                     let row = stamp[sender.index() * process_count..(sender.index() + 1) * process_count].to_vec();
                     merge_max(&mut new_stamp[me.index() * process_count..(me.index() + 1) * process_count], &row);
                 }
@@ -180,7 +181,7 @@ pub enum StampGrade {
     Right,
     /// Follow-up error: consistent with the person's wrong answer at the event with this number.
     Follows(u32),
-    /// With the rule that explains the difference.
+    /// Wrong answer, with an explanation.
     Wrong(String),
     /// Answer that is no timestamp, with the number of entries that a timestamp has.
     Unread(usize),

@@ -14,7 +14,7 @@ use super::source::Source;
 use super::text::read_text;
 use super::write_lines::write_lines;
 
-/// Recorded run that plans share.
+/// Reference-counted recorded run, as a plan holds and serialises it.
 #[derive(Clone, Debug, Eq)]
 pub struct Recorded(pub Arc<RecordedRun>);
 

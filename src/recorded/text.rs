@@ -1,4 +1,4 @@
-//! Text in which a person writes a run.
+//! Parser for the text format in which people type a drawing of a run.
 //!
 //! A line is a lane or an arrow: `A: a1 a2` lists events of a process, `a1 -> b2` joins two of them, as exercises stand on paper.
 //! `docs/recorded-runs.md` has all that can be written. A line with a mistake is left out, with a remark, and the rest is read.
@@ -44,9 +44,9 @@ pub fn read_text(text: &str) -> Result<RecordedRun, RecordedError> {
 #[derive(Clone, Debug)]
 enum ArrowEnd {
     Event(u32),
-    /// Event that a later line has.
+    /// Name of an event that is declared on a later line.
     ForwardRef(String),
-    /// Not seen, at a process if that is known.
+    /// Unobserved end (`?`), with its process if that is known.
     Unseen(Option<ProcessId>),
 }
 
@@ -68,11 +68,12 @@ struct DrawingReader {
     /// Names of all processes, and of all events, that the lanes of the text declare.
     process_names: BTreeMap<String, ()>,
     event_names: BTreeMap<String, ()>,
-    /// How many events a process has, and which spans of it are open.
+    /// Number of events of each process so far.
     lane_lengths: Map<ProcessId, u32>,
+    /// Indices of the spans of each process that have not ended yet.
     open_spans: Map<ProcessId, Vec<usize>>,
     arrows: Vec<PendingArrow>,
-    /// Cuts with their lines, until all events are known.
+    /// Line, name and event names of each cut, kept until all events are known.
     cuts: Vec<(u32, String, Vec<String>)>,
     notes: Vec<(u32, String, Vec<String>)>,
 }
@@ -87,7 +88,7 @@ impl DrawingReader {
         while !rest.is_at_end() {
             rest.skip_blanks();
             if rest.take("[") {
-                // The name of a span is no event's.
+                // Skip the label of a span, which is not an event name.
                 let _ = rest.take_name();
             } else if let Some(event) = rest.take_name() {
                 self.event_names.insert(event, ());
@@ -146,7 +147,7 @@ impl DrawingReader {
 
     /// Events of a process, one after the other.
     fn read_lane(&mut self, name: &str, role: Option<String>, mut scanner: Scanner<'_>) -> Result<(), String> {
-        // A line counts whole or not at all.
+        // Parse the whole line first, so that a syntax error adds no events.
         let mut items = Vec::new();
         loop {
             scanner.skip_blanks();
@@ -226,7 +227,7 @@ impl DrawingReader {
         loop {
             scanner.skip_blanks();
             if scanner.is_at_end() || scanner.rest.starts_with(':') {
-                // Half-written: sent, and nobody knows where to.
+                // An arrow without a target is a message to an unknown receiver.
                 if to.is_empty() {
                     to.push((None, true, None));
                 }
@@ -319,7 +320,7 @@ impl DrawingReader {
         let event = match end {
             ArrowEnd::Event(event) => event,
             ArrowEnd::Unseen(process) => return Ok((None, process)),
-            // Its line was left out.
+            // The lookup fails if the line that declares the event had a mistake.
             ArrowEnd::ForwardRef(name) => {
                 *self.event_by_name.get(&name).ok_or_else(|| format!("There is no {name}."))?
             }
@@ -329,7 +330,7 @@ impl DrawingReader {
 
     fn add_arrow(&mut self, from: ArrowEnd, to: Vec<ArrowEnd>, text: &str, arrow: Arrow) -> Result<(), String> {
         let (sent, sender) = self.event_and_process(from)?;
-        // What one process receives more than once is one message.
+        // Several receipts at one process are duplicates of one message.
         let mut receivers: Vec<(Option<ProcessId>, Vec<u32>)> = Vec::new();
         for end in to {
             let (event, process) = self.event_and_process(end)?;
@@ -399,7 +400,7 @@ impl DrawingReader {
     }
 }
 
-/// End of an arrow as it is written: its name, whether nobody has seen it, its time.
+/// End of an arrow: its name, whether it is unobserved (`?`), and its time in microseconds.
 type ParsedArrowEnd = (Option<String>, bool, Option<i64>);
 
 fn parse_arrow_end(scanner: &mut Scanner<'_>) -> Result<ParsedArrowEnd, String> {

@@ -51,7 +51,7 @@ impl DiagramWriter<'_> {
         let run = self.run;
         let process_count = run.processes.len() as u16;
         let mut next_in_lane = vec![0usize; usize::from(process_count)];
-        // Messages whose arrow was written, or is written at the receipt.
+        // For each message: whether its arrow is written, and whether the arrow is deferred to the receipt.
         let (mut has_arrow, mut is_deferred) = (vec![false; run.messages.len()], vec![false; run.messages.len()]);
         let mut remaining = run.events.len();
         while remaining > 0 {
@@ -64,7 +64,8 @@ impl DiagramWriter<'_> {
                         run.lane(process).get(next_in_lane[process.index()]) == Some(&other)
                     };
                     let first_receipt = |message: &u32| run.messages[*message as usize].received.first().copied();
-                    // A message can be drawn once its receipt is next; a receipt waits for the sending to be drawn or noted.
+                    // An arrow can be written once its receipt is next; a receipt waits until the arrow is written or
+                    // deferred.
                     let can_send = recorded
                         .sends
                         .iter()
@@ -84,7 +85,7 @@ impl DiagramWriter<'_> {
                 }
             }
             if !made_progress {
-                // The earliest sending that is next goes without its arrow.
+                // All lanes are blocked: defer the arrows of the earliest sending, which is written as a note.
                 let blocked_events = ProcessId::all(process_count)
                     .filter_map(|process| run.lane(process).get(next_in_lane[process.index()]).copied());
                 let is_unwritten = |message: &&u32| !is_deferred[**message as usize] && !has_arrow[**message as usize];

@@ -90,10 +90,10 @@ pub fn write_text(run: &RecordedRun) -> String {
     out
 }
 
-/// What stands in the lane of a process.
+/// The items of a lane as text: events, gaps and the brackets of spans.
 fn lane_items(run: &RecordedRun, process: ProcessId) -> Vec<String> {
     let lane = run.lane(process);
-    // Spans by the number of events before their ends.
+    // Both maps are keyed by the number of events before that point.
     let mut spans_by_start: BTreeMap<u32, Vec<&Span>> = BTreeMap::new();
     let mut spans_by_end = spans_by_start.clone();
     for span in run.spans.iter().filter(|span| span.process == process) {
@@ -102,7 +102,7 @@ fn lane_items(run: &RecordedRun, process: ProcessId) -> Vec<String> {
             spans_by_end.entry(to).or_default().push(span);
         }
     }
-    // Logs count from 1970.
+    // Times are written relative to the earliest event, because logs use Unix time.
     let origin = run.events.iter().filter_map(|event| event.time).min().unwrap_or(0);
     let time = |time: Option<i64>| time.map_or(String::new(), |micros| format!("@{}us", micros - origin));
     let mut items = Vec::new();

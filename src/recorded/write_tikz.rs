@@ -12,8 +12,8 @@ const MIN_LANE_HEIGHT: f32 = 1.5;
 const CHAR_WIDTH: f32 = 0.14;
 const MAX_LABEL_WIDTH: f32 = 3.0;
 
-/// The run as a TikZ picture that stands in a LaTeX document as it is. `stamps`: what is written at each event. One of
-/// spaces alone is a box of that width, to be filled in.
+/// The run as a TikZ picture for a LaTeX document. `stamps` holds the text below each event; a text of only spaces
+/// becomes an empty box of that width, to be filled in.
 pub fn write_tikz(run: &RecordedRun, stamps: &[String]) -> String {
     let writer = TikzWriter {
         run,
@@ -134,7 +134,7 @@ impl TikzWriter<'_> {
         self.column_xs.last().copied().unwrap_or(MIN_COLUMN_WIDTH)
     }
 
-    /// Position on a lane behind its first `count` events, in centimetres.
+    /// Position on a lane after its first `count` events, in centimetres.
     fn x_after(&self, process: ProcessId, count: u32) -> f32 {
         let lane = self.run.lane(process);
         let previous_x =
@@ -157,7 +157,7 @@ impl TikzWriter<'_> {
             let Span { process, words, from, to, .. } = span;
             let y = self.lane_y(*process);
             let (from, to) = (self.x_after(*process, *from), to.map_or(self.end_x(), |to| self.x_after(*process, to)));
-            // Whoever is down has no line there.
+            // A white line erases the lane while its process is down.
             let style = if span.is_down() { "white, line width=2pt" } else { "line width=3pt, black!40" };
             let to = to.max(from + 0.2);
             out.push(format!("  \\draw[{style}] ({from:.2},{y:.2}) -- ({to:.2},{y:.2});"));
@@ -318,7 +318,7 @@ fn is_portable_char(letter: char) -> bool {
     matches!(letter, '\n' | ' '..='~' | '\u{a1}'..='\u{17f}' | '–' | '—' | '‘' | '’' | '“' | '”' | '„' | '…' | '€')
 }
 
-/// Text with the signs that LaTeX would act on, or has no letters for, written out.
+/// Escapes LaTeX's special characters, and writes symbols and Greek letters in math mode.
 fn escape_latex(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     for letter in text.chars() {

@@ -7,7 +7,7 @@ use serde_json::Value;
 use super::source::{sanitise_line, value_text};
 use super::span_forms::{Fields, RequestSpan, SpanId, SpanKind, array_field, hex_id, integer_field, string_field};
 
-/// What is added to the id of a caller whose server has the same one.
+/// Suffix for the id of a client span that shares its id with a server span.
 const CALLER_SUFFIX: &str = " caller";
 
 /// Whether a value is a span of Zipkin.
@@ -18,7 +18,7 @@ pub fn is_zipkin(value: &Value) -> bool {
         && (has_field("localEndpoint") || has_field("annotations") || has_field("kind") || has_field("timestamp"))
 }
 
-/// Adds the span; of format v1, its client half and its server half.
+/// Adds a Zipkin span. A span of format v1 is split into a client span and a server span.
 pub fn add_zipkin_spans(span: &Value, spans: &mut Vec<RequestSpan>) {
     let trace = hex_id(&string_field(span, "traceId"));
     let micros_field = integer_field;

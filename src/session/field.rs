@@ -1,7 +1,6 @@
 //! Fields of forms: each with its unit and range, and the number that was typed into it.
 //!
-//! What can be set or put together is a list of fields that the session fills and reads; `ui/fields.rs` draws any such
-//! list.
+//! Every form is a list of fields that the session fills and reads; `ui/fields.rs` draws any such list.
 
 use crate::model::ProcessId;
 use crate::session::view::export::ExportField;
@@ -19,6 +18,7 @@ pub enum FieldId {
     Stack,
     Resend,
     Timing,
+    /// Global stabilisation time.
     Gst,
     Bound,
     Stretch,
@@ -80,7 +80,7 @@ pub enum FieldControl {
     Number { value: String, fraction: bool },
     /// Choice among options, each by value and name, and the chosen value.
     Choice { options: Vec<(String, String)>, chosen: String },
-    /// Any of the processes.
+    /// Multiple choice: each process, and whether it is ticked.
     Many(Vec<(ProcessId, bool)>),
 }
 
@@ -154,7 +154,7 @@ pub(in crate::session) fn process_names(process_count: u16) -> Vec<String> {
     ProcessId::all(process_count).map(|process| process.to_string()).collect()
 }
 
-/// Decimal text of `value`, which counts the smallest unit: `decimals` digits behind the point, without trailing zeros.
+/// Text of a fixed-point `value` with `decimals` digits after the point, without trailing zeros.
 fn format_decimal(value: i64, decimals: u32) -> String {
     let scale = 10u64.pow(decimals);
     let (whole, fraction) = (value.unsigned_abs() / scale, value.unsigned_abs() % scale);
@@ -166,7 +166,7 @@ fn format_decimal(value: i64, decimals: u32) -> String {
     format!("{sign}{whole}.{}", fraction.trim_end_matches('0'))
 }
 
-/// The number that was typed, in the smallest unit.
+/// Parses a number as a fixed-point value with `decimals` digits after the point.
 pub(in crate::session) fn parse_decimal(text: &str, decimals: u32) -> Option<i64> {
     let text = text.trim();
     let (sign, text) = text.strip_prefix('-').map_or((1, text), |rest| (-1, rest));

@@ -5,7 +5,7 @@ use crate::model::ProcessId;
 use crate::sim::{InFlight, PendingEvent, World};
 use crate::trace::Recording;
 
-/// Messages in flight, the one that arrives last first.
+/// Messages in flight, in reverse order of arrival.
 pub(super) fn messages_in_flight(world: &World) -> impl DoubleEndedIterator<Item = &InFlight> + Clone {
     world.pending().iter().filter_map(|pending| match &pending.what {
         PendingEvent::Message(message) => Some(message),

@@ -32,7 +32,7 @@ use crate::session::view::presentation::PresentMessage;
 use crate::session::view::zoom::DiagramMessage;
 use crate::session::write::act::WriteMessage;
 
-/// Act of the person.
+/// Any input to the session.
 #[derive(Clone, Debug, PartialEq)]
 pub enum SessionMessage {
     /// Moves the playhead.
@@ -59,7 +59,7 @@ pub enum SessionMessage {
     Arena(ArenaMessage),
     /// Asks about causality.
     Causality(CausalityMessage),
-    /// Two branches side by side, and the ghost of the one that was left.
+    /// Comparison of two branches, and the future that a fork has abandoned.
     Compare(CompareMessage),
     /// Shows only what one process can know, or everything.
     Lens(LensMessage),
@@ -111,7 +111,7 @@ impl SessionMessage {
         )
     }
 
-    /// Does it change which part of the run the diagram shows, and nothing else?
+    /// Whether the message only changes which part of the run the diagram shows.
     pub(in crate::session) fn moves_diagram(&self) -> bool {
         matches!(self, SessionMessage::Diagram(message) if !matches!(message, DiagramMessage::Follow))
     }

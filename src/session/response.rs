@@ -1,4 +1,4 @@
-//! What a tool of the session wants to be done after a message to it.
+//! Responses: what a tool asks the session to do after handling a message.
 //!
 //! A tool, such as the search for bugs or the drawing of a run, sees what is shown and changes nothing but itself. Whatever
 //! else is to happen it returns.
@@ -27,7 +27,7 @@ pub(super) enum SessionChange {
     /// Selects the event at the playhead, and shows what could have caused it.
     ShowCauses,
     Select(Selection),
-    /// Opens a run that was made.
+    /// Opens a run that the tool has built.
     OpenRun(Box<Shown>),
     /// Opens the text of a file or a drawing.
     OpenDocument(String),

@@ -45,7 +45,7 @@ pub struct Notice {
 
 /// Session: the whole state of the page.
 ///
-/// All that can be read of what is shown can be read of the session too.
+/// It dereferences to [`Shown`], so all fields and methods of that can be used on it.
 pub struct Session {
     /// What one process can know at the playhead, while a lens is on.
     pub(super) lens_view: Option<LensView>,
@@ -85,7 +85,7 @@ impl From<Shown> for Session {
 
 /// The shown run and the tools of the person, which outlive it. Each tool keeps its own state.
 pub struct Workspace {
-    /// The whole run, to which the session dereferences. The page draws [`Session::visible`], which has no way back to it.
+    /// The whole run, to which the session dereferences. The page draws [`Session::visible`], which may be truncated.
     pub(crate) shown: Shown,
     /// Library of runs and its search.
     pub explore: Explore,
@@ -100,7 +100,7 @@ pub struct Workspace {
     pub drawing: DrawingPanel,
     /// Files that are about to be opened.
     pub reading: ReadingPanel,
-    /// An algorithm that the person writes, and those that are kept.
+    /// The program that the person is writing, and the saved ones.
     pub writing: WritingPanel,
     /// Whether undone forks are shared with a run.
     pub shares_undone: bool,
@@ -153,7 +153,7 @@ impl Session {
         Shown::shipped(entry, shipped).into()
     }
 
-    /// Opens a run with this plan, recorded so far, with the playhead at this event.
+    /// Opens a run of this plan, with `events` events recorded and the playhead at `open_at`.
     pub fn with_plan(entry: &'static CatalogEntry, plan: Plan, events: u32, open_at: u32) -> Session {
         Shown::with_plan(entry, plan, events, open_at).into()
     }
@@ -281,7 +281,7 @@ impl Session {
         self.feedback.notice = Some(Notice { text, bad: false });
     }
 
-    /// Opens another run. The browser can go back to the one that is left.
+    /// Opens another run. The browser's Back button can return to the previous one.
     pub(super) fn open_run(&mut self, next: Shown) {
         self.run.left = self.fragment();
         // Cancel whatever was pending to be opened.

@@ -36,10 +36,10 @@ use crate::session::{Panel, ViewingHistory};
 use crate::sim::{BuiltinScenario, Plan, World};
 use crate::trace::{BranchTree, KnownRun, Recording};
 
-/// A run, the event at which one looks, and the way in which one looks at it.
+/// A run, its playhead, and the settings with which it is viewed.
 ///
-/// `up_to` and `known_to` give a shorter recording, looked at in the same way. Nothing
-/// else is in it: so a picture or a sentence that is made from it cannot tell more.
+/// `up_to` and `known_to` give a `Shown` with a shorter recording and the same settings. It holds nothing else, so a
+/// picture or a sentence made from it cannot reveal more.
 pub struct Shown {
     pub run: Run,
     pub playback: Playback,
@@ -53,7 +53,7 @@ pub struct Shown {
     pub(super) caches: Caches,
 }
 
-/// The way in which a person looks at runs: it outlives the run that is shown.
+/// View settings of the person. They outlive the run that is shown.
 #[derive(Clone)]
 pub struct View {
     /// Contents and style of the pictures.
@@ -77,7 +77,7 @@ pub struct View {
     pub hides_future: bool,
     /// All questions that are known so far.
     pub questions: Rc<Questions>,
-    /// Meanings of the words on the page, as far as they have arrived.
+    /// Meanings of the terms on the page; empty until loaded.
     pub glossary: Glossary,
     /// Runs and questions that were seen to their end.
     pub viewing_history: ViewingHistory,
@@ -108,7 +108,7 @@ impl Default for View {
 pub(super) struct Caches {
     /// Samples for the charts.
     pub charts: RefCell<ChartCache>,
-    /// Causal marks with the cone, with the event and the length of the recording that they were computed for.
+    /// Causal marks with the cone, keyed by focused event and length of the recording.
     pub cone_overlay: Cache<(u32, u32), CausalOverlay>,
     /// Causal marks without the cone, for the event that is looked at.
     pub causal_overlay: Cache<(u32, u32), CausalOverlay>,
@@ -118,7 +118,7 @@ pub(super) struct Caches {
     pub line_events: LineCache,
     /// Clock stamps and folded stretches of the pictures.
     pub diagram: DiagramCache,
-    /// The last global states that were asked for: at which event of which branch, and how long it was.
+    /// Lattice of global states, keyed by playhead, branch and length of the recording.
     pub global_states: StatesCache,
     /// Comparison of two branches.
     pub comparison: RefCell<Option<Rc<ComparisonCache>>>,
@@ -133,7 +133,7 @@ impl Shown {
         shown
     }
 
-    /// A run with this plan, recorded so far, with the playhead at this event.
+    /// A run of this plan, with `events` events recorded and the playhead at `open_at`.
     pub fn with_plan(entry: &'static CatalogEntry, plan: Plan, events: u32, open_at: u32) -> Shown {
         let algorithm = entry.algorithm(&plan);
         let mut recording = Recording::new(algorithm, Rc::new(plan), Vec::new());
@@ -168,7 +168,7 @@ impl Shown {
         }
     }
 
-    /// A run in which nobody asks for anything.
+    /// A run of the default plan, without a script.
     pub fn free_run(entry: &'static CatalogEntry) -> Shown {
         Shown::with_plan(entry, Plan::new(entry.card), RECORDED_AHEAD, 0)
     }
@@ -264,7 +264,7 @@ impl Shown {
         };
         input.scale = scale;
         input.folded = self.view.looks.folded;
-        // At more than two events a second nobody could read it.
+        // At more than two events a second nobody could read the changes of state.
         input.changes = !self.playback.playing || SPEEDS[self.view.speed.min(SPEEDS.len() - 1)] <= 2.0;
         input.order = self.view.looks.lanes.clone();
         input.stamps = self.stamps();
@@ -284,7 +284,7 @@ impl Shown {
         }
     }
 
-    /// The sentence that says where we are.
+    /// Sentence about the event at the playhead, for screen readers.
     pub(super) fn playhead_sentence(&self) -> String {
         let mut spoken =
             format!("Step {}. {}", self.playback.event, sentence::event(self.recording(), self.playback.event));

@@ -1,7 +1,7 @@
 //! Tools of a session: all code that a first visit does not need.
 //!
-//! Natively it is always there. The page loads it after its first picture, so that the first download stays small however much
-//! Orrery learns to do: until then [`SessionMessage::needs_tools`] says which messages have to wait.
+//! Native builds always have this code. The page loads it after its first picture, so that the first download stays
+//! small; until then [`SessionMessage::needs_tools`] says which messages have to wait.
 
 use std::cell::Cell;
 
@@ -11,7 +11,7 @@ use super::session::Session;
 use super::view::panel::PanelMessage;
 use crate::{catalog, document, explore};
 
-/// What the tools do with a message.
+/// Entry points into the code of the tools.
 #[derive(Clone, Copy)]
 struct Tools {
     apply: fn(&mut Session, SessionMessage),

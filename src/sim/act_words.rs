@@ -252,7 +252,7 @@ impl ActionReader<'_> {
                 self.algorithm.offers().iter().map(|kind| format!(", {}", example_request(kind))).collect();
             return Err(ParseActionError::Unknown { given: self.given_text(), requests: requests.concat() });
         };
-        // The name of the number may have several words: “propose time in ms=300 at A”.
+        // The name of the argument may have several words: “propose time in ms=300 at A”.
         let number = kind.argument.as_ref().and_then(|argument| rest.trim_start().strip_prefix(argument.name));
         let rest = number.map(str::trim_start).filter(|number| number.starts_with('=')).unwrap_or(rest);
         let words: Vec<&str> = rest.split_whitespace().filter(|word| *word != "at").collect();

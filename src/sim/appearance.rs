@@ -29,7 +29,7 @@ pub trait Appearance: Algorithm {
     /// opened.
     const CLOCK: Option<ClockKind> = None;
 
-    /// Lesson that a few runs teach: one sentence of at most 90 characters, true to the sources on the card.
+    /// Main insight from a few runs: one sentence of at most 90 characters, true to the sources on the card.
     const TAKEAWAY: &'static str = "";
 
     /// The id of the algorithm to look at next.
@@ -59,8 +59,8 @@ pub trait Appearance: Algorithm {
         None
     }
 
-    /// Role by which processes are grouped and counted in a large run. Its name follows a number: “with the rumour”. By
-    /// default [`Appearance::role`].
+    /// Role by which processes are grouped and counted in a large run. The role's name is shown after the size of the
+    /// group, as in “12 with the rumour”. By default [`Appearance::role`].
     fn group_role(&self) -> Role {
         self.role()
     }
@@ -117,14 +117,14 @@ pub struct RingShape {
     pub position_count: u32,
     pub nodes: Vec<RingNode>,
     pub keys: Vec<RingKey>,
-    /// Processes to which the one that acted last has a link across the ring.
+    /// Processes to which the process that acted last has a link across the ring.
     pub fingers: Vec<ProcessId>,
     /// Whether each process sends only to the next one, clockwise.
     pub one_way: bool,
 }
 
 impl RingShape {
-    /// All processes in the order of their names, of whom each sends only to the next.
+    /// One-way ring of all processes in order: each sends only to the next.
     pub fn one_way(process_count: u16, label: impl Fn(ProcessId) -> String) -> RingShape {
         let node = |process: ProcessId| RingNode { process, position: u32::from(process.0), label: label(process) };
         let nodes = ProcessId::all(process_count).map(node).collect();
@@ -138,7 +138,7 @@ pub struct RingNode {
     pub process: ProcessId,
     /// From 0 to [`RingShape::position_count`].
     pub position: u32,
-    /// Text beside it, such as its identifier; may be empty.
+    /// Text beside the node, such as its identifier; may be empty.
     pub label: String,
 }
 

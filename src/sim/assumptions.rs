@@ -3,12 +3,10 @@
 //! To run an algorithm with less than it assumes is allowed, and often the point: each [`UnmetAssumption`] says so in one
 //! sentence. A plan that contradicts itself cannot be run at all: a [`PlanContradiction`] says why.
 //!
-//! **When is there a bound?** A timing model promises one. Without it, the distribution of delays decides: if it has a
-//! longest delay, and nothing is lost, damaged, queued or stopped on the way, then every message arrives within that
-//! delay, and the run is synchronous without being told. On a link that loses, a message that arrives does so in time,
-//! but one that must arrive has to be sent again and again, for no bounded number of times: so loss takes the bound
-//! away from whoever needs the message, whether the distribution has a longest delay or not. What somebody does by hand
-//! or by script (cut, hold, delay, slow down) is outside every promise of the links.
+//! **When is there a delay bound?** A timing model promises one. Without a model, the run is still synchronous if the
+//! delay distribution has a maximum and no message is lost, damaged, queued or stopped. Loss removes the bound whatever
+//! the distribution, because a message may need any number of retransmissions. No promise of the links covers faults
+//! injected by hand or by script (cut, hold, delay, slow down).
 
 use std::fmt;
 
@@ -22,7 +20,7 @@ use crate::faults::Fault;
 use crate::links::{CutPolicy, DelayDistribution, LinkAbstraction, MAX_DELAY, Network, TimingModel};
 use crate::model::{CardOf, FailureModel, LinkGuarantee, ProcessId, Synchrony, Time, Variant};
 
-/// Links that a sentence is about: one link, or with `None` all that no rule names.
+/// Links that an error is about: one link, or with `None` all links without an override.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct AffectedLinks(pub Option<(ProcessId, ProcessId)>);
 

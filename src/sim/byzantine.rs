@@ -1,12 +1,11 @@
 //! Byzantine processes and omission: changes between a process's `send` and the link.
 //!
-//! A byzantine process runs its algorithm like all others, and its state stays that of a correct one. What it sends is
-//! changed by rules for receivers and kinds of message: nothing, one of the forgeries that the algorithm lists, a
-//! repetition, or any of these by keyed chance. Several processes with one rule collude. A message that is on its way
-//! can be forged by hand if its sender is byzantine; where the link is not authenticated it can also claim another
-//! sender.
+//! A byzantine process runs its algorithm like all others, and its state stays that of a correct one. Rules, by
+//! receiver and kind of message, replace what it sends with nothing, one of the algorithm's forgeries, a replay, or a
+//! random choice keyed by the message's id. Processes that share a rule collude. A message in flight can be forged by
+//! hand if its sender is byzantine; on an unauthenticated link it can also claim another sender.
 //!
-//! Omission loses a share of the messages that a process sends or receives, also by keyed chance.
+//! Omission loses a random fraction of the messages that a process sends or receives, also keyed by message id.
 
 use std::rc::Rc;
 
@@ -23,9 +22,9 @@ use crate::model::{Digest, Map, MessageId, ProcessId, ReplyVerdict, digest_of};
 /// Byzantine behaviour of a process: rules that change what its algorithm sends.
 #[derive(Clone, Default)]
 pub struct ByzantineRules {
-    /// Rules, the newest last. Of those that fit a message the newest counts.
+    /// Rules, the newest last. The newest rule that matches a message applies.
     rules: Vec<Rc<Rule>>,
-    /// Last message on each link, for repetitions.
+    /// Last message sent to each receiver, for replays.
     last_sent: Map<ProcessId, MessageContent>,
 }
 

@@ -40,8 +40,8 @@ pub trait Uses<L: Algorithm>: Algorithm {
 }
 
 impl<A: Algorithm> Context<'_, A> {
-    /// Calls a handler of the algorithm that this one uses. Returns its result and its indications. Its effects take
-    /// their place among those of the calling handler.
+    /// Calls a handler of the lower algorithm `L`, and returns the handler's result and indications. Its effects are
+    /// appended to those of the calling handler.
     pub fn call<L: Algorithm, T>(&mut self, call: impl FnOnce(&mut Context<'_, L>) -> T) -> (T, Vec<L::Indication>)
     where
         A: Uses<L>,

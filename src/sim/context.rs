@@ -107,8 +107,8 @@ impl<'a, A: Algorithm> Context<'a, A> {
         self.effects.push(Effect::Store(Rc::new(stable)));
     }
 
-    /// Writes to stable storage, and indicates what is true because of that. Both are one step: no crash comes between
-    /// them, so an observer that goes by indications never knows less than the disk.
+    /// Writes to stable storage and gives these indications atomically: no crash comes between them, so an observer of
+    /// indications never misses what is on the disk.
     pub fn store_and_indicate(&mut self, stable: A::Stable, indications: impl IntoIterator<Item = A::Indication>) {
         self.store(stable);
         for indication in indications {

@@ -19,9 +19,9 @@ use crate::model::{Card, IndicationKind, MILLISECOND, MessageKind, ProcessId, Re
 
 /// Process of an algorithm: the fields of the implementing type are its local variables.
 ///
-/// A handler is a short synchronous function from (state, event) to (state, effects). The [`Context`] is the only way
-/// out; its effects take place, in the order of the calls, when the handler returns. Handlers read no clock, no
-/// randomness and no other process but through it.
+/// A handler is a short synchronous function from (state, event) to (state, effects). It reaches the clock, randomness
+/// and other processes only through the [`Context`]. Its effects are applied when it returns, in the order of the
+/// calls.
 ///
 /// Whatever an algorithm does not need has a default. A handler that is needed and missing does not compile.
 pub trait Algorithm: Variables + Clone + Eq + Hash + 'static {
@@ -46,8 +46,8 @@ pub trait Algorithm: Variables + Clone + Eq + Hash + 'static {
     /// Hints for model checking and for the check of histories.
     const HINTS: Hints = Hints::DEFAULT;
 
-    /// Forgeries: messages that a byzantine process may send instead of the right one, each by a name that follows
-    /// "says". Only those that may do harm are listed.
+    /// Names of the forgeries: messages that a byzantine process may send instead of the right one. Each name completes
+    /// the phrase "A says …". Only those that may do harm are listed.
     const FORGERIES: &'static [&'static str] = &[];
 
     /// Rules that were corrected since documents of version 1 were written, each as a clause that follows "since then":
@@ -101,8 +101,8 @@ pub trait Algorithm: Variables + Clone + Eq + Hash + 'static {
         Self::HINTS.reads_clock
     }
 
-    /// Reason why this variant changes nothing with these settings: a clause that follows "Changes nothing here: ". It
-    /// is told before the variant is chosen.
+    /// Reason why this variant has no effect with these settings: a clause that follows "Changes nothing here: ". It is
+    /// shown before the user chooses the variant.
     fn idle_variant(id: &str, settings: &PlanSettings<'_>) -> Option<&'static str> {
         let _ = (id, settings);
         None
@@ -114,8 +114,8 @@ pub trait Algorithm: Variables + Clone + Eq + Hash + 'static {
         None
     }
 
-    /// Properties that the algorithm promises. Return a constant (`const { &[..] }`): a list made anew would be code
-    /// for every field of every property.
+    /// Properties that the algorithm promises. Return a constant (`const { &[..] }`): building the list at run time
+    /// would generate code for every field of every property.
     fn properties() -> &'static [Property<Self>] {
         &[]
     }
@@ -135,10 +135,10 @@ pub trait Algorithm: Variables + Clone + Eq + Hash + 'static {
 
     /// Whether this process is interchangeable with all others for which this is true.
     ///
-    /// **Invariant:** if two such processes change places in any state, names included, the same steps are possible as
-    /// before, with the places changed, and they violate the same properties. That is not so where the order of the
-    /// names matters, as in a ring or as a tie-break, nor where a name hides in a number, such as a timer's key. A list
-    /// with an element for each process must be a [`PerProcess`](crate::model::PerProcess) or a map.
+    /// **Invariant:** swapping two such processes in any state, ids included, gives the same possible steps, swapped
+    /// likewise, and they violate the same properties. This fails if the order of ids matters, as in a ring or a
+    /// tie-break, or if an id is encoded in a number, such as a timer's key. A list with an element for each process
+    /// must be a [`PerProcess`](crate::model::PerProcess) or a map.
     ///
     /// `gets_requests` tells whether the layer above may make requests of the process. Returning `false` is always
     /// right.
@@ -154,8 +154,8 @@ const fn is_uninhabited<T>() -> bool {
     size_of::<Option<T>>() == 0
 }
 
-/// Hints for model checking and for the check of histories. But for `reads_clock`, the defaults are always right;
-/// others make a search shorter.
+/// Hints for model checking and for the check of histories. Except for `reads_clock`, the defaults are always safe;
+/// other values can make a search shorter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Hints {
     /// Whether the behaviour of a process depends on the time on its clock. A search must then let time pass, and
@@ -213,8 +213,8 @@ pub trait Message: Clone + Eq + Hash + 'static {
 
 /// Timers of a process. Setting one that is already armed moves it.
 ///
-/// Listing all of them is enough. Where they cannot be listed, because there is one for each process, or because they
-/// are those of an algorithm below as well, a timer gives its key and its name itself.
+/// Defining `ALL` is enough. If the timers cannot be listed, because there is one for each process or they include
+/// those of a lower algorithm, implement `key`, `from_key` and `name` instead.
 pub trait Timer: Copy + Eq + 'static {
     /// All timers, each with the name of what is due when it fires.
     const ALL: &'static [(Self, &'static str)] = &[];

@@ -62,7 +62,7 @@ impl Effect {
 #[derive(Clone)]
 pub struct LayeredEffect {
     pub layer: u8,
-    /// Whether it is one step with the write before it: no crash comes between them.
+    /// Whether the effect is atomic with the preceding write: no crash comes between them.
     pub atomic_with_write: bool,
     pub effect: Effect,
 }
@@ -116,7 +116,7 @@ impl HandlerEffects {
         self.list.push(LayeredEffect { layer: 0, atomic_with_write: false, effect });
     }
 
-    /// Adds an effect that is one step with the write before it.
+    /// Adds an effect that is atomic with the preceding write.
     pub(super) fn push_with_write(&mut self, effect: Effect) {
         self.list.push(LayeredEffect { layer: 0, atomic_with_write: true, effect });
     }

@@ -48,8 +48,8 @@ impl World {
         possible
     }
 
-    /// Offers that make sense at a process, each with its index: none that names the process itself, or one that does
-    /// not take part.
+    /// Kinds of request available at a process, each with its index. Those whose receiver is the process itself, or is
+    /// not in the run, are left out.
     pub fn offers_at(&self, process: ProcessId) -> impl Iterator<Item = (u8, &RequestKind<&str>)> + '_ {
         let is_available = move |(offer, _): &(u8, &RequestKind<&str>)| {
             let receiver = self.algorithm.receiver(*offer);
@@ -58,7 +58,7 @@ impl World {
         (0..).zip(self.algorithm.offers()).filter(is_available)
     }
 
-    /// Requests at all processes, each with its default number.
+    /// Requests at all processes, each with its default argument.
     pub fn requests(&self) -> Vec<NextAction> {
         self.requests_up_to(usize::MAX, usize::MAX)
     }

@@ -38,9 +38,9 @@ pub struct ForgedMessage {
 
 /// Algorithm without its types, as the simulator sees it: what it is ([`AlgorithmFacts`]), and what its processes do.
 ///
-/// Whatever an algorithm does not need has a default. Names of roles, variables, fields and indications outlive the
-/// algorithm, because every recorded event keeps some: one that is made of a text takes them from
-/// [`interned`](crate::model::interned), which keeps each word once.
+/// Whatever an algorithm does not need has a default. Names of roles, variables, fields and indications are `'static`,
+/// because recorded events keep them. An algorithm that is parsed at run time gets such names from
+/// [`interned`](crate::model::interned).
 pub trait DynAlgorithm {
     fn facts(&self) -> &AlgorithmFacts<'_>;
     /// Algorithm that this one wraps, if this is a link layer. By default, methods that take no process state delegate
@@ -134,7 +134,7 @@ pub trait DynAlgorithm {
     fn progress(&self, property: u8, global: &DynGlobalState<'_>) -> Option<LivenessProgress> {
         self.wrapped()?.progress(property, global)
     }
-    /// Bound of a liveness property: how many microseconds it may take after the last act from outside, on links whose
+    /// Bound of a liveness property: how many microseconds it may take after the last fault or request, on links whose
     /// longest delay is `max_delay`; `None` when the algorithm declares no bound.
     fn bound(&self, property: u8, global: &DynGlobalState<'_>, max_delay: u64) -> Option<u64> {
         self.wrapped()?.bound(property, global, max_delay)
@@ -343,7 +343,7 @@ fn downcast_owned<T: Clone + 'static>(object: Rc<dyn DynValue>) -> T {
     any.downcast::<T>().map_or_else(|_| wrong_type(), Rc::unwrap_or_clone)
 }
 
-/// Panics. It is a function of its own so that no cast carries the code.
+/// Panics. A separate function, so that the panic code is not duplicated in every generic cast.
 #[cold]
 fn wrong_type() -> ! {
     panic!("an object of another algorithm")

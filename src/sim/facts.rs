@@ -7,10 +7,10 @@ use crate::clocks::ClockKind;
 use crate::model::{Card, CardOf, IndicationKind, MessageKind, ProcessId};
 use crate::recorded::RecordedRun;
 
-/// What an algorithm is: its card, and names for whatever it sends, takes and promises.
+/// Static description of an algorithm: its card, and its kinds of message, kinds of request and properties.
 ///
-/// The names need not be constants: they live as long as the algorithm, `'a`. One that is made of a text keeps the text
-/// beside its facts in a [`self_cell`], and both go when it does (`tests/simulator/from_text.rs` is a small example).
+/// The names need not be constants: they live as long as the algorithm, `'a`. An algorithm that is parsed at run time
+/// keeps its source text and its facts together in a [`self_cell`] (`tests/simulator/from_text.rs` is a small example).
 #[derive(Clone, Debug)]
 pub struct AlgorithmFacts<'a> {
     pub card: CardOf<'a>,
@@ -21,10 +21,10 @@ pub struct AlgorithmFacts<'a> {
     pub kinds: Vec<MessageKind<&'a str>>,
     /// Kinds of request, indexed by a request's `offer`.
     pub offers: Vec<RequestKind<&'a str>>,
-    /// Receiver that the name of each offer mentions; empty where none does.
+    /// For each kind of request, the receiver that its name mentions, if any. May be empty.
     pub receivers: Vec<Option<ProcessId>>,
     pub properties: Vec<PropertyInfo<&'a str>>,
-    /// Names of the algorithm's forgeries, as they follow "says".
+    /// Names of the algorithm's forgeries. Each completes the phrase "A says …".
     pub forgeries: Vec<&'a str>,
     /// Assumption of the algorithm that the plan's settings do not meet.
     pub unmet_assumption: Option<&'static str>,
@@ -40,16 +40,17 @@ pub struct AlgorithmFacts<'a> {
     /// Whether each process sends only to the next one.
     pub in_ring: bool,
     pub has_leader: bool,
-    /// Lesson that a few runs teach, in one sentence; empty if nothing is said.
+    /// Main insight from a few runs, in one sentence; may be empty.
     pub takeaway: &'a str,
     /// The id of the algorithm to look at next; empty if there is none.
     pub next_algorithm: &'a str,
-    /// Record that the processes follow, if this is no algorithm.
+    /// Recorded run that the processes replay instead of running an algorithm, if any.
     pub recorded: Option<&'a RecordedRun>,
 }
 
 impl AlgorithmFacts<'_> {
-    /// An algorithm that sends, takes and promises nothing: `AlgorithmFacts { card, kinds, ..AlgorithmFacts::NONE }`.
+    /// Facts without messages, requests or properties, as a base: `AlgorithmFacts { card, kinds, ..AlgorithmFacts::NONE
+    /// }`.
     pub const NONE: AlgorithmFacts<'static> = AlgorithmFacts {
         card: Card::BLANK,
         uses: Vec::new(),

@@ -17,8 +17,7 @@ impl World {
         self.process_fingerprint_renamed(process, None)
     }
 
-    /// Fingerprint of a process under other names of the processes. It needs a world where [`World::uses_randomness`] is
-    /// false.
+    /// Fingerprint of a process under a renaming of the processes. Requires that [`World::uses_randomness`] is false.
     pub fn process_fingerprint_renamed(&self, process: ProcessId, renaming: Option<&[u64]>) -> u64 {
         let mut digest = Digest::new();
         let Some(host) = self.host(process) else { return 0 };
@@ -26,7 +25,7 @@ impl World {
         digest.mix(object(&host.state));
         digest.mix(object(&host.stable));
         digest.mix(u64::from(host.paused) << 32 | u64::from(host.percent));
-        // A sum, because it does not matter which was armed first; scrambled, because timers have small numbers.
+        // Summed, because the order of arming does not matter; hashed first, because sums of small keys would collide.
         digest.mix(
             host.timers.iter().fold(host.timers.len() as u64, |sum, armed| sum.wrapping_add(digest_of(&armed.timer))),
         );
@@ -65,8 +64,8 @@ impl World {
         self.hash_surroundings(&*self.ghost)
     }
 
-    /// Fingerprint that the surroundings would have after a handler which leaves its process as `host` and indicates these;
-    /// `None` if that would violate a property.
+    /// Value that [`World::surroundings_fingerprint`] would have after a handler that leaves `process` as `host` and
+    /// gives `indications`; `None` if that would violate a property.
     pub(crate) fn surroundings_fingerprint_after(
         &self,
         process: ProcessId,
@@ -98,7 +97,7 @@ impl World {
         self.violations.iter().fold(0, |bits, violation| bits | 1 << (violation.property & 63))
     }
 
-    /// Fingerprint of the surroundings under other names of the processes.
+    /// [`World::surroundings_fingerprint`] under a renaming of the processes.
     pub fn surroundings_fingerprint_renamed(&self, renaming: &[u64]) -> u64 {
         let rename = |process: ProcessId| renamed_process(Some(renaming), process.0);
         let cut_digest = |(from, to, _)| digest_of(&(rename(from), rename(to)));
@@ -155,7 +154,7 @@ impl InFlight {
         digest.value()
     }
 
-    /// Fingerprint of a message under other names of the processes.
+    /// Fingerprint of a message under a renaming of the processes.
     pub fn fingerprint_renamed(&self, renaming: &[u64]) -> u64 {
         let mut digest = Digest::new();
         for process in [self.id.from, self.id.to, self.claims] {

@@ -17,7 +17,7 @@ pub struct LocalEnv {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Holdings {
     pub cells: Vec<HeldCell>,
-    /// State in one or a few words, such as “in doubt”, or what leads to the result, such as “reads”.
+    /// State in a few words, such as “in doubt”, or the text before the result, such as “reads”.
     pub label: String,
     /// Result, shown after the label; empty where there is none.
     pub result: String,
@@ -89,7 +89,7 @@ impl Holdings {
     }
 }
 
-/// Value in a box.
+/// Value that is drawn in a box.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct HeldCell {
     /// Name of the value, or of its owner; may be empty.
@@ -158,8 +158,8 @@ impl HeldCount {
 pub struct Evidence {
     /// Property in a few words: “only one may lead a term”.
     pub label: &'static str,
-    /// Heading over the values to the right of the playhead: “who voted for each in term 1”. Empty where the usual
-    /// heading says it.
+    /// Heading over the values to the right of the playhead: “who voted for each in term 1”. Empty for the default
+    /// heading.
     pub heading: String,
     /// Processes that contradict each other; none where one process alone breaks the property.
     pub conflict: Option<(ProcessId, ProcessId)>,

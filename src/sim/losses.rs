@@ -21,8 +21,8 @@ impl World {
         self.plan.links.is_empty() && (network.loss == 1_000 || network.corrupt == 1_000)
     }
 
-    /// Reason why no liveness property can be held against the algorithm in this run: a clause. Links promise nothing
-    /// to a process that crashed, nor to others from it, so such losses excuse nothing.
+    /// Clause that says why a missed liveness property is not the algorithm's fault in this run, if so. Losses to or
+    /// from a crashed process do not count, because links promise nothing for them.
     pub(super) fn liveness_excuse(&self) -> Option<String> {
         let card = self.algorithm.card();
         let is_up = |process| self.host(process).is_some_and(|host| host.state.is_some());

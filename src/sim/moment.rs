@@ -41,7 +41,7 @@ impl Plan {
         Moment { plan: self, when: When::After(events) }
     }
 
-    /// Begins an entry that happens once the pattern has occurred, whatever stands before it in the script.
+    /// Begins an entry that happens once the pattern has occurred, regardless of earlier entries of the script.
     pub fn once(self, pattern: EventPattern) -> Moment {
         Moment { plan: self, when: When::Once(pattern) }
     }
@@ -83,7 +83,7 @@ impl Moment {
         self.fault(Fault::Resume { process })
     }
 
-    /// Cuts the link between two processes, both ways.
+    /// Cuts the link between two processes in both directions.
     pub fn cut(self, from: ProcessId, to: ProcessId) -> Plan {
         self.fault(Fault::Cut { from, to, both: true })
     }

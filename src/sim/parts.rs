@@ -80,7 +80,7 @@ pub struct ArmedCrash {
 }
 
 impl ArmedCrash {
-    /// Whether this effect counts.
+    /// Whether this effect counts down towards the crash.
     pub(super) fn counts_effect(&self, effect: &Effect) -> bool {
         match (effect, self.of) {
             (Effect::Send { kind, .. }, EffectFilter::Sends) => self.kind.is_none_or(|only| only == *kind),
@@ -92,11 +92,11 @@ impl ArmedCrash {
     }
 }
 
-/// Write to stable storage that a crash may still take back.
+/// Write to stable storage that a crash would lose, because it is not synced yet.
 #[derive(Clone)]
 pub struct UnsyncedWrite {
     pub since: Time,
-    /// Record that a crash leaves.
+    /// Last synced record, to which a crash reverts.
     pub synced: Option<Rc<dyn DynValue>>,
 }
 
@@ -153,7 +153,7 @@ impl Host {
         self.doom = crash;
     }
 
-    /// Faults in force at this process; `None` if it never had one of these kinds.
+    /// Faults in force at this process; `None` if it never had a fault that [`FaultState`] tracks.
     pub fn faults(&self) -> Option<&FaultState> {
         self.quirks.as_deref()
     }
@@ -172,8 +172,8 @@ impl Host {
         Rc::make_mut(self.quirks.get_or_insert_default())
     }
 
-    /// Sender's end of the link to another process, created on first use. It is looked up at every send, so the two
-    /// indices that it can have after a broadcast are tried first.
+    /// Sender's end of the link to another process, created on first use. Every send looks it up, so two indices are
+    /// tried before the binary search: once all links are used, it is at `to` or at `to - 1`.
     pub(super) fn link_end_mut(&mut self, to: ProcessId) -> &mut LinkEnd {
         let guesses = [to.index(), to.index().wrapping_sub(1)];
         let guessed = guesses.into_iter().find(|&index| self.links.get(index).is_some_and(|link| link.to == to));

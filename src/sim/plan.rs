@@ -40,7 +40,7 @@ pub struct Plan {
     pub seed: u64,
     /// Network: the behaviour of every link that `links` does not name.
     pub network: Network,
-    /// Rules for single links that are unlike the others, or missing; of two rules for one link the later counts.
+    /// Overrides for single links that differ from `network` or are absent; of two for one link the later applies.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub links: Vec<LinkOverride>,
     #[serde(default, skip_serializing_if = "TimingModel::is_asynchronous")]
@@ -58,8 +58,8 @@ pub struct Plan {
     /// Clocks that are not perfect.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub clocks: Vec<ClockSetting>,
-    /// Interval in microseconds at which disks are synced: a crash takes what was written since the last time. With 0
-    /// every write is safe at once.
+    /// Interval in microseconds at which disks are synced: a crash loses what was written since the last sync. With 0
+    /// every write is durable at once.
     #[serde(default, skip_serializing_if = "is_default")]
     pub sync_every: u64,
     /// Record that the processes follow instead of an algorithm.
@@ -178,7 +178,7 @@ impl Plan {
         self
     }
 
-    /// Leaves only these links, each both ways: the run has this graph.
+    /// Sets the topology: keeps only these links, each in both directions.
     pub fn graph(mut self, edges: &[(ProcessId, ProcessId)]) -> Plan {
         let pairs = ProcessId::all(self.processes).flat_map(|to| ProcessId::all(to.0).map(move |from| (from, to)));
         let missing = pairs.filter(|&(a, b)| !edges.contains(&(a, b)) && !edges.contains(&(b, a)));
@@ -186,7 +186,7 @@ impl Plan {
         self
     }
 
-    /// Neighbours of a process: those with which it has a link both ways, in order.
+    /// Neighbours of a process: those with which it has a link in both directions, in order.
     pub fn neighbours(&self, process: ProcessId) -> Vec<ProcessId> {
         let has_link = |from, to| {
             let applies = |rule: &&LinkOverride| {

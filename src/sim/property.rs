@@ -85,9 +85,10 @@ impl<A: Algorithm> Property<A> {
         self
     }
 
-    /// Declares the bound of a liveness property, in microseconds after the last act from outside. It applies while
-    /// nothing is cut, held, delayed, paused or slowed down and the links are bounded and lose nothing. After the bound, "not yet" is a
-    /// violation. Without a bound only a run that is over can violate the property, so a livelock never does.
+    /// Declares the bound of a liveness property, in microseconds after the last fault or request. It applies while
+    /// nothing is cut, held, delayed, paused or slowed down and the links are bounded and lose nothing. After the
+    /// bound, "not yet" is a violation. Without a bound only a run that is over can violate the property, so a livelock
+    /// never does.
     pub const fn within(mut self, bound: LivenessBound<A>) -> Self {
         self.bound = Some(bound);
         self
@@ -107,8 +108,8 @@ impl<A: Algorithm> Property<A> {
         self
     }
 
-    /// Declares which processes contradict each other when the property is violated, and what it reads. It is asked for the
-    /// moment right after the violation.
+    /// Sets the function that finds the evidence for a violation: the conflicting processes and the values read. It is
+    /// called on the state right after the violation.
     pub const fn with_evidence(mut self, find: FindEvidence<A>) -> Self {
         self.find_evidence = Some(find);
         self
@@ -218,6 +219,7 @@ impl<'a, A: Algorithm> GlobalState<'a, A> {
         view
     }
 
+    /// Number of processes.
     pub fn count(&self) -> u16 {
         self.global.hosts().len() as u16
     }

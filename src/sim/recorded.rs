@@ -1,8 +1,8 @@
 //! Processes that do what was recorded of them, event by event.
 //!
-//! A process waits until the time of its next event, or until the messages that the event receives have arrived. So a recorded run is
-//! an ordinary one: a message that is dropped takes with it what could not have happened without it. Its messages arrive when they
-//! did, not when a link would deliver them ([`Delivery`]).
+//! A process waits until the time of its next event, or until the messages that the event receives have arrived. So a
+//! recorded run behaves like a simulated one: dropping a message also prevents the events that depend on it. Messages
+//! arrive at their recorded times, not after a link's delay ([`Delivery`]).
 
 use std::collections::{BTreeMap, BinaryHeap};
 use std::hash::{Hash, Hasher};
@@ -63,7 +63,7 @@ pub enum Delivery {
     /// Delay from sending to arrival, µs.
     After(u64),
     Lost,
-    /// Nobody has seen it arrive.
+    /// The record shows neither an arrival nor a loss.
     Unseen,
 }
 
@@ -219,7 +219,7 @@ struct Replay {
     run_with_facts: RunWithFacts,
     /// Kind of each message.
     message_kinds: Vec<u16>,
-    /// Remarks by event.
+    /// Indices of the record's remarks (inconsistencies found in it), by event.
     remarks_by_event: BTreeMap<u32, Vec<u32>>,
     states: Vec<RecordedState>,
 }
@@ -245,7 +245,7 @@ impl Hash for ReplayState {
     }
 }
 
-/// Message on its way: its number in the record, and the digest of its text.
+/// Message in flight: its index in the record, and the digest of its text.
 #[derive(Clone, PartialEq, Eq)]
 struct MessageInTransit(u32, u64);
 
@@ -396,7 +396,7 @@ impl DynAlgorithm for Replay {
         }
     }
 
-    /// Each remark is a violation at its event, so that it is found there, and none hides behind the first.
+    /// Reports every remark as a violation at its own event, not only the first.
     fn check(&self, global: &DynGlobalState<'_>, event: u32, violations: &mut Rc<Vec<FirstViolation>>) {
         let touched = global.touched.filter(|_| !self.remarks_by_event.is_empty());
         let state = touched.and_then(|process| global.hosts().get(process.index())?.state.as_ref());

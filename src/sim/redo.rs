@@ -7,8 +7,8 @@ use super::world::World;
 use crate::model::{MessageId, Time};
 
 impl World {
-    /// Applies an action at this time, which may be earlier than the time of the action before. A process learns the
-    /// time only at its own events, so it cannot tell that independent events of others have changed places with them.
+    /// Applies an action at this time, which may be earlier than that of the previous action. A process reads the time
+    /// only at its own events, so it cannot tell that independent events of other processes were reordered.
     pub fn apply_at(&mut self, at: Time, action: &Action, step: &mut Step) -> Result<(), Refusal> {
         self.refusal(action).map_or(Ok(()), Err)?;
         self.now = at;

@@ -5,7 +5,7 @@
 //! what was stored before a send is on disk before the message leaves. A write and what is indicated with it
 //! ([`Context::store_and_indicate`](super::Context::store_and_indicate)) are one step.
 //!
-//! Where a plan syncs disks only now and then, a crash takes what was written since the last sync.
+//! If a plan syncs disks only periodically, a crash loses what was written since the last sync.
 
 use std::rc::Rc;
 
@@ -115,7 +115,7 @@ impl World {
                 }
                 Effect::SetTimer { timer, micros } => {
                     self.set_timer(process, *timer, *micros);
-                    // A recorded event that is still to come is no timer.
+                    // The timers of a recorded run only schedule its events, so they are not shown.
                     step.row.flags |= if self.is_recorded { 0 } else { flags::TIMER_SET };
                 }
                 Effect::CancelTimer { timer } => {
@@ -161,8 +161,8 @@ impl World {
         }
     }
 
-    /// Writes to the process's stable storage. Where that is synced only now and then, what was written before the last
-    /// time is safe.
+    /// Writes to the process's stable storage. With periodic syncs, also remembers the last synced record, to which a
+    /// crash reverts.
     fn store(&mut self, process: ProcessId, stable: Rc<dyn DynValue>) {
         let synced_at = self.last_sync_time();
         let now = self.now;

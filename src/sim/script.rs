@@ -1,9 +1,9 @@
 //! Fault script of a plan: when its entries are due, and whether they happened.
 //!
-//! Entries with a time or a number of events are taken strictly in order. Entries that wait for something to happen
-//! (the k-th message of a kind, an election, a crash) stand beside them: each is due once, as soon as that has
-//! happened. If nothing is pending, the next entry comes at once. An entry that is refused is skipped, and
-//! [`World::script_status`] tells which were.
+//! Entries with a time or a number of events are taken strictly in order. Entries that wait for a pattern of events
+//! (the k-th message of a kind, an election, a crash) are independent of that order: each is due once, as soon as its
+//! pattern has occurred. If nothing is pending, the next entry happens at once. A refused entry is skipped, which
+//! [`World::script_status`] reports.
 
 use std::rc::Rc;
 
@@ -20,7 +20,7 @@ use crate::model::{ProcessId, Time, digest_of};
 pub(super) struct PatternWatch {
     /// Entries whose pattern has not occurred often enough: index, and number of occurrences still needed.
     waiting: Vec<(u32, u32)>,
-    /// Entries that are due, the earliest first.
+    /// Entries whose pattern has occurred: due time and index, the earliest first.
     due: Vec<(Time, u32)>,
 }
 
@@ -94,8 +94,8 @@ impl World {
         rest.iter().find(|entry| !matches!(entry.when, When::Once(_)))
     }
 
-    /// Applies the script's next entry if it is due no later than `next_event_at`, the time of the earliest pending event. What
-    /// is refused is skipped. Returns false when nothing of the script happens now.
+    /// Applies the script's next entry if it is due no later than `next_event_at`, the time of the earliest pending
+    /// event. Refused entries are skipped. Returns whether an entry was applied.
     pub(super) fn apply_due_entry(&mut self, next_event_at: Option<Time>, step: &mut Step) -> bool {
         let plan = self.plan.clone();
         let (mut script_index, mut triggered_count, mut skipped) = (self.script_index, 0, Vec::new());
@@ -135,7 +135,7 @@ impl World {
         }
     }
 
-    /// Whether an entry could be due no later than `next_event_at`. Asked before every event, so it must cost next to nothing.
+    /// Whether an entry could be due no later than `next_event_at`. Called before every event, so it must be cheap.
     pub(super) fn script_may_be_due(&self, next_event_at: Option<Time>) -> bool {
         let may_be_due = |when| matches!(when, When::Once(_)) || self.due_time(when, next_event_at).is_some();
         let is_ordered_due =
@@ -191,7 +191,7 @@ impl World {
         });
     }
 
-    /// Whether no entry that is left could happen if nothing else ever happens.
+    /// Whether all remaining entries that are ordered or already triggered would be refused in the current state.
     pub(super) fn script_is_over(&self) -> bool {
         let is_refused = |index: usize| self.refusal(&self.plan.script[index].act).is_some();
         let is_ordered = |index: &usize| !matches!(self.plan.script[*index].when, When::Once(_));

@@ -329,7 +329,8 @@ impl Outbox {
 }
 
 impl Inbox {
-    /// Whether a message with this number is new. Below `lowest_unacked` the sender knows that everything has arrived.
+    /// Advances the inbox to `lowest_unacked`, below which everything has arrived. Returns whether the message with
+    /// this number is new.
     fn advance_and_check_new(&mut self, number: u32, lowest_unacked: u32) -> bool {
         self.next_expected = self.next_expected.max(lowest_unacked);
         let next_expected = self.next_expected;

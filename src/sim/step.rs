@@ -39,7 +39,7 @@ pub enum EventKind {
     Omission,
     /// Processes became byzantine, or changed their strategy.
     Byzantine,
-    /// A message on its way was forged.
+    /// A message in flight was forged.
     Forge,
     /// A message reached a process that omitted to receive it.
     Omitted,

@@ -26,7 +26,7 @@ pub enum ProcessStepCause<'a> {
         from: ProcessId,
         message: &'a dyn DynValue,
     },
-    /// `waited_micros`: how long the timer had been set, µs. `is_early`: the script or a person let it fire before its time.
+    /// `waited_micros`: time since the timer was set. `is_early`: the script or the user fired it before it was due.
     Timer {
         timer: u32,
         waited_micros: u64,
@@ -58,7 +58,7 @@ pub enum StepCause<'a, A: Algorithm> {
         from: ProcessId,
         message: &'a A::Message,
     },
-    /// `waited_micros`: how long the timer had been set, µs. `is_early`: the script or a person let it fire before its time.
+    /// `waited_micros`: time since the timer was set. `is_early`: the script or the user fired it before it was due.
     Timer {
         timer: A::Timer,
         waited_micros: u64,

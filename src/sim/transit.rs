@@ -1,12 +1,12 @@
-//! Links at work: delay, loss, duplication, damage, queues and cuts of messages that are sent.
+//! Transmission of messages: delay, loss, duplication, damage, queues and cut links.
 //!
-//! What a link does to a message is a function of the plan, the seed and the message's name, asked when the message is
-//! sent. So a link that goes down on its schedule causes no event. What few plans ask for (single links, damage,
-//! bandwidth, schedules, timing models) is behind one flag, so that the usual run does not pay for it.
+//! What a link does to a message is a function of the plan, the seed and the message's id, evaluated when the message
+//! is sent. So a flapping link causes no events. Rarely used features (link overrides, damage, bandwidth, flapping,
+//! timing models) are guarded by `has_unusual_links`, so that the usual run does not pay for them.
 //!
-//! Bandwidth counts messages, because algorithms do not say how long theirs are; they queue at the sender's end. On
-//! links that keep order, a delayed message delays those behind it. A slow receiver hears late whatever the link
-//! promises. A crash of the sender loses nothing that is on its way.
+//! Bandwidth counts messages, because algorithms do not give message sizes; messages queue at the sender's end. On FIFO
+//! links, a delayed message delays those sent after it. A slow receiver adds to the delay, even beyond the link's
+//! bound. A crash of the sender loses no message in flight.
 
 use std::rc::Rc;
 
@@ -143,8 +143,8 @@ impl World {
         }
     }
 
-    /// Time at which a message that is sent now leaves the sender. On a link of limited bandwidth it queues for those
-    /// before it, and is away when its transmission ends.
+    /// Queues a message that is sent now, and returns the time at which it leaves the sender: on a link of limited
+    /// bandwidth, after the earlier messages and its own transmission time.
     fn reserve_departure(&mut self, from: ProcessId, to: ProcessId) -> Time {
         let now = self.now;
         let transmission_micros = self.network(from, to).map_or(0, Network::transmission_micros);
@@ -167,7 +167,7 @@ impl World {
             let network = &self.plan.network;
             (Some(departure.after(network.delay_of(self.plan.seed, id))), self.fate_of(network, id), network.fifo)
         };
-        // A slow receiver is not the link's fault: it comes on top of everything that the link promises.
+        // The receiver's slowness scales the delay after the timing model has bounded it.
         let slowness_percent = u64::from(self.hosts[id.to.index()].percent);
         let mut due = self.now.after(arrival.unwrap_or(departure).since(self.now) * slowness_percent / 100);
         if arrival.is_none() {
@@ -211,7 +211,8 @@ impl World {
         (arrival.map(|arrival| arrival.min(latest)), self.fate_of(network, id), network.fifo)
     }
 
-    /// Arrival time on a link that keeps order: no earlier than that of any message before.
+    /// Moves `due` to no earlier than the last arrival on this FIFO link, records it as the new last arrival, and
+    /// returns it.
     pub(super) fn reserve_fifo_arrival(&mut self, from: ProcessId, to: ProcessId, due: Time) -> Time {
         let link = self.host_mut(from).link_end_mut(to);
         link.last_arrival = due.max(link.last_arrival);
@@ -378,8 +379,7 @@ impl World {
         self.network(from, to).is_some_and(|network| network.fifo)
     }
 
-    /// Delays one message. On a link that keeps order, messages behind it wait for it, also those that are yet to be
-    /// sent.
+    /// Delays one message. On a FIFO link, later messages wait for it, including those that are yet to be sent.
     pub(super) fn delay_message(&mut self, id: MessageId, micros: u64, step: &mut Step) {
         let Some(index) = self.find_message(id) else { return };
         let due = self.pending[index].due.after(micros);

@@ -31,7 +31,7 @@ pub struct World {
     pub(super) next_serial: u32,
     /// Counter that orders pending events which are due at the same time.
     next_tie_break: u32,
-    /// Index of the first entry of the script that has not had its turn, among those that are taken in order.
+    /// Index of the next script entry among those that are taken in order.
     pub(super) script_index: u32,
     pub(super) pattern_watch: Option<Rc<PatternWatch>>,
     pub(super) skipped_entries: SkippedEntries,
@@ -45,8 +45,8 @@ pub struct World {
     pub(super) cuts: Rc<Map<(ProcessId, ProcessId), CutLink>>,
     /// Rules for single links; `None` where there is no link.
     pub(super) link_overrides: Rc<Map<(ProcessId, ProcessId), Option<Network>>>,
-    /// Whether the plan asks of links more than delay, loss, doubling and order. While false, nothing else is looked
-    /// up.
+    /// Whether the plan uses link features beyond delay, loss, duplication and FIFO order. If not, sending takes a fast
+    /// path.
     pub(super) has_unusual_links: bool,
     /// Whether the processes follow a record.
     pub(super) is_recorded: bool,
@@ -135,7 +135,7 @@ impl World {
         // An early delivery does not postpone the bound of a liveness property.
         let disturbed_until = match action {
             Action::Deliver { .. } => return Ok(()),
-            // Nobody waits for a second copy.
+            // Delaying a duplicate does not hold up progress, so only the original counts.
             Action::Fault(Fault::Delay { message, .. }) if message.copy == 0 => {
                 self.find_message(*message).map(|pending_index| self.pending[pending_index].due)
             }
@@ -324,8 +324,8 @@ impl World {
         self.pending.is_empty() && self.script_is_over()
     }
 
-    /// Rough size in bytes of a second copy of all processes' states and of what is on its way, and the number of words that were
-    /// read to measure it.
+    /// Rough size in bytes of a copy of all states and messages in flight, and the number of 8-byte words that were
+    /// hashed to measure it.
     pub(crate) fn state_size(&self) -> (usize, usize) {
         let mut hasher = StateHasher::new(None);
         let states = self.hosts.iter().flat_map(|host| [&host.state, &host.stable]);
@@ -412,7 +412,7 @@ impl World {
         }
     }
 
-    /// Clears the step and opens its row.
+    /// Resets `step` and initialises its row for a new event.
     pub(super) fn begin_event(&mut self, kind: EventKind, process: ProcessId, cause: Cause, step: &mut Step) {
         step.sent.clear();
         step.fates.clear();
@@ -465,7 +465,8 @@ impl World {
         }
     }
 
-    /// Adds a pending event under its time; among equal times the first stays first.
+    /// Inserts a pending event; of those due at the same time, the first inserted happens first. Returns its tie-break
+    /// number.
     pub(super) fn schedule(&mut self, due: Time, what: PendingEvent) -> u32 {
         let tie_break = self.next_tie_break;
         self.next_tie_break += 1;

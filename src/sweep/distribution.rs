@@ -1,11 +1,11 @@
-//! Whole numbers, counted: extremes, quartiles and a histogram, all exact.
+//! Exact statistics of integers: extremes, quartiles and a histogram.
 
 use crate::model::Map;
 
 /// Greatest number of bins in a histogram.
 pub const BINS: u64 = 24;
 
-/// Values as they come, and how often each.
+/// Number of occurrences of each value.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ValueCounts {
     counts: Map<u64, u32>,

@@ -34,7 +34,8 @@ pub struct SeedRun {
     property_outcomes: Vec<PropertyOutcome>,
 }
 
-/// Greatest number of processes for which the properties are evaluated after every event, so that "since" is exact.
+/// Greatest number of processes for which the properties are evaluated after every event, so that
+/// [`PropertyOutcome::since`] is exact.
 pub const MAX_EXACT_PROCESSES: usize = 16;
 
 /// No bound on the time.

@@ -39,24 +39,25 @@ pub struct TooLateCurve {
 /// Moment from which a violation was likely, as a curve shows it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Lateness {
-    /// Every run ends like this.
+    /// Every continuation violates the property.
     Always,
-    /// It was likely from the start.
+    /// The violation was likely from the start.
     FromStart,
-    /// From this event on it was likely.
+    /// The violation was likely from this event on.
     From(u32),
     /// The violation was never likely before it happened. `max_violations` is the greatest number of violating runs at a point.
     Never { max_violations: u32 },
 }
 
 impl TooLateCurve {
-    /// Number of events to which a continuation is run, for a violation at this event. It may take longer to go wrong
-    /// than the original.
+    /// Number of events to which a continuation is run, for a violation at this event. A continuation may reach the
+    /// violation later than the original run.
     pub fn event_limit(violation_event: u32) -> u32 {
         violation_event.saturating_add(violation_event.max(MIN_EXTRA_EVENTS))
     }
 
-    /// Curve between two events with bounded work: evenly spaced, then exact to the event where it last passes half.
+    /// Samples the curve between two events within `EVENT_BUDGET`: evenly spaced, then by bisection to the event at
+    /// which it last rises above one half.
     pub fn sample(
         world_at: impl Fn(u32) -> Rc<World>,
         property: u8,
@@ -85,7 +86,7 @@ impl TooLateCurve {
         (100 * violations + self.runs_per_point / 2) / self.runs_per_point.max(1)
     }
 
-    /// Runs that broke the property at the highest point.
+    /// Greatest number of violating runs at any point.
     pub fn max_violations(&self) -> u32 {
         self.points.iter().map(|point| point.violations).max().unwrap_or(0)
     }

@@ -1,8 +1,8 @@
-//! The same plan under many seeds: how often it ends how, how many messages that takes and how long.
+//! One plan under many seeds: how often each outcome occurs, how many messages a run takes, and how long.
 //!
-//! A [`SweepPlan`] says what is run. [`SeedRun`] is one seed of it under way, all at once or a few events at a time; what is left of
-//! it is a [`RunOutcome`], a few numbers. A [`SweepSummary`] counts outcomes as they come. None of it knows a thread or a worker:
-//! the command gives each core its own seeds, the page each worker, and outcomes cross over as rows of numbers.
+//! A [`SweepPlan`] says what is run. A [`SeedRun`] runs one seed, all at once or a few events at a time, and yields a
+//! [`RunOutcome`]. A [`SweepSummary`] accumulates outcomes. This layer knows no threads or workers: the command gives
+//! each core its own seeds, the page each worker, and outcomes are passed back as rows of numbers.
 
 mod distribution;
 mod job;

@@ -22,7 +22,7 @@ impl FinalStatus {
     pub const ALL: [FinalStatus; 5] =
         [FinalStatus::Holds, FinalStatus::Reached, FinalStatus::Blocked, FinalStatus::NotYet, FinalStatus::Violated];
 
-    /// The word for it, in output and on the screen.
+    /// Label of the status, in output and on the screen.
     pub fn word(self) -> &'static str {
         match self {
             FinalStatus::Holds => "holds",
@@ -46,11 +46,11 @@ pub struct EventTime {
 pub struct PropertyOutcome {
     /// Status at the end of the run.
     pub standing: FinalStatus,
-    /// Since when it is reached for good, or violated.
+    /// Event since which the property has been reached, or violated.
     pub since: Option<EventTime>,
 }
 
-/// Run of a sweep.
+/// Outcome of one run of a sweep.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RunOutcome {
     pub seed: u64,
@@ -69,7 +69,7 @@ pub struct RunOutcome {
     pub digest: u64,
 }
 
-/// "Never" in a row of numbers.
+/// Encodes a missing event in a row of numbers.
 const NO_EVENT: u64 = u64::MAX;
 
 impl RunOutcome {
@@ -136,7 +136,7 @@ mod tests {
         assert_eq!(RunOutcome::of_row(&row), Some(outcome.clone()));
         let undecided = RunOutcome { decided: None, over: false, verdicts: Vec::new(), ..outcome };
         assert_eq!(RunOutcome::of_row(&undecided.row()), Some(undecided));
-        // Anything may come from outside.
+        // Malformed rows are rejected.
         assert_eq!(RunOutcome::of_row(&row[..7]), None);
         assert_eq!(RunOutcome::of_row(&row[..10]), None);
         let corrupted_at = |index: usize| {

@@ -4,7 +4,7 @@ use super::distribution::ValueCounts;
 use super::outcome::{FinalStatus, RunOutcome};
 use crate::model::{Digest, Time};
 
-/// Outcomes, counted as they come.
+/// Running totals over the outcomes of a sweep.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct SweepSummary {
     pub runs: u32,
@@ -45,6 +45,7 @@ impl SweepSummary {
         self.digest = self.digest.wrapping_add(digest.value());
     }
 
+    /// Number of runs that violated a property.
     pub fn violated(&self) -> u32 {
         self.standings[FinalStatus::Violated as usize]
     }

@@ -134,7 +134,7 @@ impl BranchTree {
         self.add(name, (parent, fork_event), false, recording);
     }
 
-    /// Adds a run as a branch that leaves this one after this event.
+    /// Adds a run as a branch. `parent` is the index of the parent branch and the last event that the two share.
     pub fn add(&mut self, name: String, parent: (usize, u32), starred: bool, recording: Recording) {
         self.branches.push(Branch { name, parent: Some(parent), starred, recording });
     }

@@ -82,7 +82,7 @@ pub struct DifferenceCause {
 /// Event after the divergence, as the comparison keeps it.
 #[derive(Clone, Copy)]
 struct ComparedEvent {
-    /// Lane: a process, or one after the last for events without a process.
+    /// Index of the process, or the process count for an event without a process.
     lane: u16,
     /// Index in the lane.
     index_in_lane: u32,
@@ -240,7 +240,7 @@ impl RunComparison {
         LocalHistoryMatch { same: same as u32, differs: lanes.map(|lane| lane.get(same).copied()) }
     }
 
-    /// First event of a kind that is not the same in both runs, with the run that has it.
+    /// First event that satisfies `wanted` and is not the same in both runs, with the run that has it.
     pub fn first_different(
         &self,
         recordings: [&Recording; 2],
@@ -300,7 +300,7 @@ impl RunComparison {
             columns.iter_mut().for_each(|columns| columns.push(next_column));
             (last_placed, next_column) = ([one, other], next_column + 1);
         }
-        // The ends themselves are no events.
+        // Remove the column of the sentinel pair `ends`.
         columns.iter_mut().for_each(|columns| _ = columns.pop());
         columns
     }
@@ -348,7 +348,7 @@ impl ComparedRun {
     }
 }
 
-/// Longest chain of pairs in which both sides rise. The first sides must be ascending already.
+/// Longest subsequence of pairs that increases in both components. The first components must be ascending already.
 fn longest_rising_chain(pairs: &[(u32, u32)]) -> Vec<(u32, u32)> {
     // For each chain length, the index of the smallest pair that ends such a chain.
     let mut ends: Vec<usize> = Vec::new();

@@ -38,7 +38,8 @@ pub type ClassCounts = [u32; CLASSES];
 
 /// Greatest number of lanes that are counted apart; with more processes, neighbours are counted together.
 const MAX_GROUPS: usize = 64;
-/// Number of words that a block keeps of a group: its counts, its badge, its condition.
+/// Number of `u32` words that a block stores for each group of processes: the class counts, the badge, and status with
+/// role.
 const WORDS_PER_GROUP: usize = CLASSES + 2;
 const ROLES: [RoleStyle; 7] = [
     RoleStyle::Plain,
@@ -233,7 +234,7 @@ impl EventDensity {
         self.event_count == 0
     }
 
-    /// Removes all events but the first `events`, and a few before them that must be added again.
+    /// Keeps at most the first `events` events, rounded down to whole blocks. The caller must add the remainder again.
     pub fn truncate(&mut self, events: u32) {
         if events >= self.event_count {
             return;

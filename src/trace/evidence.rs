@@ -1,8 +1,8 @@
 //! Evidence for a violation: the few events that show why a property is violated.
 //!
-//! The events are found by evaluating the property again without something: without a report that the observer got, or
-//! with a process in an earlier state. Where the result changes, that event is evidence. So the search works for every
-//! algorithm and knows none of them.
+//! The events are found by evaluating the property again with one input changed: an event is hidden from the observer,
+//! or a process is put back into an earlier state. If the result changes, that event is evidence. So the search works
+//! for every algorithm.
 
 use std::rc::Rc;
 
@@ -11,14 +11,15 @@ use crate::causality::ProcessEvent;
 use crate::model::ProcessId;
 use crate::sim::{DynAlgorithm, DynGlobalState, DynValue, Effect, EventKind, EventRow, LivenessProgress, World, flags};
 
-/// Greatest number of events in the evidence. More are not read.
+/// Greatest number of events in the evidence, to keep it readable.
 const MAX_EVIDENCE: usize = 7;
-/// Number of events before the violation that are examined in a longer run.
+/// Latest violation, as an event number, for which the earlier events are examined too.
 const MAX_EXAMINED_EVENTS: u32 = 4_000;
-/// Greatest effort of the search, in reports to the observer. After that the result stays as coarse as it is.
+/// Greatest effort of the search, in reports replayed to the observer. After that the evidence is not minimised
+/// further.
 const MAX_FUEL: usize = 400_000;
 
-/// Reports to the observer in one event.
+/// What the observer sees of one event.
 struct ObserverReport {
     event: u32,
     world_after: Rc<World>,
@@ -132,8 +133,8 @@ impl EvidenceSearch<'_> {
         EvidenceSearch { recording, event, property, reports, fuel_used: std::cell::Cell::new(0) }
     }
 
-    /// Sentence of the violation when the observer has only these reports, and some processes are in an earlier state.
-    /// `None` if the property then holds.
+    /// Sentence of the violation when the observer gets only the `included` reports, and the process in `rollback` has
+    /// its state after the report with that index. `None` if the property then holds.
     fn violation_with(&self, included: &[bool], rollback: Option<(ProcessId, usize)>) -> Option<String> {
         self.fuel_used.set(self.fuel_used.get() + self.reports.len());
         let algorithm: &dyn DynAlgorithm = self.recording.algorithm().as_ref();

@@ -67,7 +67,7 @@ impl Recording {
     ///
     /// * a dropped message: what its receiver does from the time on at which it would have arrived;
     /// * a message that is held, released, delayed or doubled: what its receiver does from then on;
-    /// * a cut or a heal: what those do from then on to whom the links lead;
+    /// * a cut or a heal: what the receivers on those links do from then on;
     /// * a pause, a change of speed, an armed crash: what the process does from then on;
     /// * a message lost at a crashed process: nothing.
     pub fn influence(&self, event: u32) -> Frontier {
@@ -120,9 +120,9 @@ impl Recording {
 /// `event`, the last event that the two runs share; [`u32::MAX`] for a process that it cannot have reached at all.
 /// These events are the same in both runs, unless the script has entries that wait for something else than a time.
 ///
-/// That is less than what lies outside the act's future in either run, for something that does not happen has
-/// consequences too, and no recording shows them: an answer that never comes, since the question was dropped, leaves its
-/// receiver waiting. So a process that is reached in one of the runs counts as reached at the same place in the other.
+/// This can be fewer than the events outside the action's causal future in either run, because an event that does not
+/// happen has consequences too, and no recording shows them: if a request is dropped, the missing reply leaves the
+/// requester waiting. So a process that is reached in one run counts as reached at the same lane index in the other.
 pub fn unaffected_by(original: &Recording, fork: &Recording, event: u32) -> Frontier {
     let causal_orders = [fork.causal_order(), original.causal_order()];
     let mut unaffected_counts = vec![u32::MAX; usize::from(fork.plan().processes)];

@@ -191,7 +191,7 @@ impl Recording {
             Action::Fault(Fault::StepClock { process, .. } | Fault::SlewClock { process, .. }) => {
                 is_known_after(*process, event)
             }
-            // A process that crashes in the middle of a handler tells nobody, until it is back.
+            // Others can learn of a crash inside a handler only after the process has recovered.
             Action::Fault(Fault::CrashAfterSends { process, .. } | Fault::CrashAfterEffects { process, .. }) => {
                 let crash_event = self.crash_after(causal_order, *process, event);
                 crash_event.is_some_and(|crash_event| *process == viewer || is_known_after(*process, crash_event))
@@ -238,7 +238,7 @@ impl Recording {
         Viewpoint { process, heard: ProcessId::all(self.plan().processes).map(heard).collect() }
     }
 
-    /// First `common_len` events of this run with another list of forced events, ready to be continued.
+    /// This run up to event `common_len`, with another list of forced events, ready to be continued.
     fn with_forced_events(&self, forced_events: Rc<Vec<ForcedEvent>>, common_len: u32) -> Recording {
         let mut run = self.clone();
         run.truncate_after(common_len, self.world_at(common_len));
@@ -321,7 +321,7 @@ fn apply_hidden(world: &mut World, at: Time, action: &Action, step: &mut Step) {
 }
 
 fn apply_forced(world: &mut World, forced: &ForcedEvent, step: &mut Step) -> Result<(), Refusal> {
-    // A message that overtook none in the whole run may do so here, where what was lost is still on its way.
+    // Messages that the whole run lost are still in flight here, and may block a FIFO link: drop them first.
     let mut result = world.apply_at(forced.at, &forced.action, step);
     while let Err(Refusal::Fifo(message)) = result {
         world.apply_at(forced.at, &Action::Fault(Fault::Drop { message }), step)?;

@@ -14,7 +14,7 @@ use crate::sim::{Cause, Step, World};
 /// grow with the square of its length.
 const KEYFRAME_BYTES_PER_EVENT: usize = 256;
 
-/// Greatest number of words of states that are read for each event to measure them.
+/// Amortised limit on the cost of measuring the states' size: 8-byte words hashed for each event.
 const MEASURED_WORDS_PER_EVENT: usize = 32;
 
 /// Keyframe: the world after one event, from which later ones are found by replay.
@@ -30,7 +30,7 @@ pub struct Keyframe {
 #[derive(Clone, Copy, Default)]
 pub struct StateSize {
     bytes: usize,
-    /// Event from which on they may be measured again.
+    /// First event at which the size may be measured again.
     remeasure_at: u32,
 }
 

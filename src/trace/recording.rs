@@ -87,7 +87,7 @@ pub struct Recording {
     /// Requests and faults, by event.
     actions: Vec<(u32, Action)>,
     pub(super) decisions: Vec<Decision>,
-    /// Decisions that were refused, for example because a link was made by another version.
+    /// Decisions that were refused, for example because a shared URL was made by another version.
     refused_decisions: Vec<(Decision, Refusal)>,
     interesting_events: Vec<u32>,
     /// Clock of each process after the events that set it.
@@ -495,7 +495,7 @@ impl Recording {
         if self.density.get_mut().len() > event + 1 {
             Rc::make_mut(self.density.get_mut()).truncate(event + 1);
         }
-        // What ended later is under way again, at the time at which this world expects it.
+        // Messages that ended after `event` are in flight again, with the due times that they have in `world`.
         let in_flight_again: Vec<u32> = (self.messages.first_index() as u32..self.messages())
             .filter(|&serial| self.message(serial).is_some_and(|row| row.ended != NEVER && row.ended > event))
             .collect();

@@ -7,7 +7,7 @@ use crate::causality::{CutLattice, Frontier};
 use crate::model::ProcessId;
 use crate::sim::{Action, EventKind, Refusal, Step, World};
 
-/// Greatest number of events that an explanation replays in all. After that it stays as coarse as it is.
+/// Greatest number of events replayed while minimising a violating cut. After that the cut is not minimised further.
 const MAX_REPLAYED_EVENTS: u32 = 300_000;
 
 impl Recording {

@@ -59,7 +59,7 @@ pub struct App {
     pub(super) is_scrubbing: bool,
     /// The process that was pressed in the arena.
     pub(super) process_drag: Option<ProcessDrag>,
-    /// Start of a line through the arena.
+    /// Start of the line that is being dragged through the arena to partition the processes.
     pub(super) split_start: Option<Point>,
     /// Drag along a lane that is under way.
     pub(super) handle_drag: Option<HandleDrag>,
@@ -81,10 +81,10 @@ pub struct App {
     focus: FocusTracker,
     question_focus: QuestionFocus,
     lesson_focus: learn::LessonFocus,
-    /// Whether the calm view was drawn last, and whether its run was still to come; `None` before the first picture.
+    /// `(is_calm, is_loading)` when the canvases were last attached; `None` before the first render.
     attached_for: Option<(bool, bool)>,
     address: Address,
-    /// Time at which the elements last followed the session, in the browser's milliseconds.
+    /// Time of the last render, in the browser's milliseconds.
     pub(super) rendered_at: f64,
     /// Counter that goes up whenever the text beside the pictures may have changed.
     pub(super) text_version: u32,
@@ -120,7 +120,7 @@ pub fn render() {
     if let Some(root) = browser::element("page") {
         // The placeholder's layout must not stay with the page.
         root.set_class_name("");
-        // The page has a main part of its own. Fails for no element that has an id.
+        // The page has its own `<main>`. Removing an attribute cannot fail.
         let _ = root.remove_attribute("role");
         yew::Renderer::<App>::with_root(root).render();
     }
@@ -228,7 +228,7 @@ impl Component for App {
         browser::scroll_to_active_code();
         self.refresh_canvases();
         if let Some(picture) = self.calm_picture.borrow_mut().as_mut() {
-            // The buttons stand in the picture from the first moment on.
+            // Paint now, so that the buttons are positioned before the first animation frame.
             let session = self.session.borrow();
             picture.paint(&session);
             // In a presentation the focus would point at an answer, and Space would give it.
@@ -249,7 +249,7 @@ impl Component for App {
                 let is_tick = matches!(message, SessionMessage::Playback(PlaybackMessage::Tick(_)));
                 self.perform(ctx, message);
                 if is_tick && memo::is_too_fast_to_read(&self.session.borrow(), browser::now_ms() - self.rendered_at) {
-                    // The pictures go on; nobody could read the words.
+                    // Repaint only the canvases: the text changes too fast to be read.
                     self.refresh_canvases();
                     return false;
                 }
@@ -285,7 +285,7 @@ impl Component for App {
             }
             AppMessage::Resize => {
                 self.refresh_canvases();
-                // What panels paint follows when the page is drawn anew.
+                // Canvases in panels are painted on a render, so render if the pixel ratio has changed.
                 std::mem::replace(&mut self.pixel_ratio, browser::pixel_ratio()) != browser::pixel_ratio()
             }
             AppMessage::RepaintAll => {
@@ -322,7 +322,7 @@ impl Component for App {
                     return false;
                 };
                 crash_page::set_recovery_fragment(&fragment);
-                // The link to the page in full holds it too.
+                // An embedded page renders again: its link to the full page contains the fragment.
                 self.embed.is_some()
             }
             AppMessage::ToolsLoaded(load_result) => {
@@ -367,11 +367,11 @@ impl Component for App {
             if let Some(tools) = tools {
                 { (tools.top_strip)(self, &dispatch) }
             } else if !self.waiting_for_tools.is_empty() {
-                // Something was pressed that needs them.
+                // A message is waiting for the tools to load.
                 <p class="arriving" role="status">{ "Loading …" }</p>
             }
             <div class={classes!("main", class)}>
-                // While a panel is open, neither the keyboard nor a reader gets to what is under it.
+                // While a panel is open, neither the keyboard nor a screen reader reaches the page under it.
                 <div key={if is_loading { "coming" } else if is_calm { "simple" } else { "tools" }} class="under" inert={session.view.panel != Panel::None}>
                     if is_calm {
                         { program_editor }
@@ -396,7 +396,7 @@ impl App {
         self.embed.is_none_or(|embed| embed.is_calm) && calm::is_calm(&self.session.borrow())
     }
 
-    /// Hands a message to the session, and plans what follows.
+    /// Applies a message to the session, then updates the stored preferences, the address and the background jobs.
     pub(super) fn perform(&mut self, ctx: &Context<Self>, message: SessionMessage) {
         if self.embed.is_some_and(|embed| !embed.allows(&message)) {
             return;
@@ -416,7 +416,7 @@ impl App {
             other => other,
         };
         let preferences = PreferenceChanges::before(&message, &self.session.borrow());
-        // Beside a question there is no place for the pseudocode.
+        // Beside a question there is no space for the pseudocode.
         let wants_code = matches!(message, SessionMessage::View(ViewMessage::ToggleCode));
         let needs_workbench = calm::needs_workbench(&message) || wants_code && !self.session.borrow().is_watched();
         if self.is_calm() && needs_workbench {
@@ -439,7 +439,7 @@ impl App {
             browser::set_code_docked(!was_code_docked);
         }
         if !keeps_tooltip {
-            // What the pointer was on may have moved, or may not be known.
+            // The hovered mark may have moved or be hidden now.
             self.set_hover(None, None);
         }
         self.follow_session(ctx, changes_address);
@@ -462,7 +462,7 @@ impl App {
         let run = browser::run_in_address();
         if !run.is_empty() {
             self.address.is_navigating = true;
-            // A phone takes the code of the next question in the same tab.
+            // A phone opens the QR code of the next question in the same tab.
             self.session.borrow_mut().view.is_voting = browser::query_parameter("vote").as_deref() == Some("1");
             self.perform(ctx, address::open_message(run));
         }
@@ -475,7 +475,7 @@ impl App {
             if presenting.has_overlay() {
                 self.perform(ctx, PanelMessage::Close.into());
             } else if !presenting.shows_notes {
-                // To open the window of the notes ends it too.
+                // Opening the notes window also ends full screen, which must not end the presentation.
                 self.perform(ctx, PresentMessage::Toggle.into());
             }
         }
@@ -493,7 +493,8 @@ impl App {
         }
     }
 
-    /// Loads what a first visit does not need. What did not arrive is asked for again by whoever needs it next.
+    /// Loads the tools: the part of the program that a first visit does not need. After a failure, the next message
+    /// that needs them retries.
     fn load_tools(&self, ctx: &Context<Self>) {
         if tools::loaded().is_none() {
             let link = ctx.link().clone();

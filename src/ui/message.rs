@@ -46,7 +46,7 @@ pub enum AppMessage {
     OpenFiles(Vec<web_sys::File>),
     SaveRun,
     WriteAddress,
-    /// The tools have arrived, or not.
+    /// The separately downloaded part of the program has loaded, or failed to.
     ToolsLoaded(Result<(), String>),
 }
 

@@ -40,7 +40,7 @@ pub fn start() {
     browser::crash_page::install();
 }
 
-/// Shows the page. What is more than a first visit waits for its tools; the error says why they have not arrived.
+/// Shows the page. Anything but a first visit waits until the tools have loaded; the error says why they could not be.
 #[wasm_bindgen]
 pub async fn open() -> Result<(), JsValue> {
     if !app::is_first_visit() {

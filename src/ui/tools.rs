@@ -1,8 +1,9 @@
 //! Tools: the part of the page that a first visit does not need.
 //!
-//! The program is cut in two at [`part`]: what only that function reaches (panels, searches, the workbench and its pictures, all
-//! algorithms but the first) is a file of its own, which is loaded after the first picture. The rest of the page reaches it through
-//! [`Tools`]. Whatever is not named there directly stays in the first download: `cargo xtask build` prints both sizes.
+//! The WebAssembly module is split at [`part`]: what only that function reaches (panels, searches, the workbench and
+//! its pictures, all algorithms but the first) is a separate file, loaded after the first picture. The rest of the page
+//! calls it through [`Tools`]; whatever it calls directly stays in the first download. `cargo xtask build` prints both
+//! sizes.
 
 use std::cell::Cell;
 
@@ -42,11 +43,11 @@ pub struct Tools {
     pub presenter_overlay: fn(&App, &Callback<SessionMessage>) -> Html,
     /// Panels over everything.
     pub overlays: fn(&App, &Context<App>, &Callback<SessionMessage>) -> Html,
-    /// The program that is written, beside its run.
+    /// Editor of the person's program, beside its run.
     pub program_editor: fn(&App, &Callback<SessionMessage>) -> Option<Html>,
     /// Parts of the page for a run that is watched.
     pub watch_parts: fn(&Session, &Callback<SessionMessage>) -> Option<WatchParts>,
-    /// Sentence over the picture, in which terms of the field explain themselves.
+    /// Heading over the picture, in which technical terms unfold their definitions.
     pub sentence_heading: fn(&Shown, String, &Callback<SessionMessage>) -> Html,
     /// What happened in the step that is shown.
     pub step_sentence: fn(&Shown) -> String,
@@ -55,7 +56,8 @@ pub struct Tools {
     /// Boxes of the buttons in the picture of a watched run.
     pub watch_button_rects: fn(&Shown, &Layout, (f32, f32)) -> ElementRects,
     pub update: fn(&mut App, &Context<App>, AppMessage) -> bool,
-    /// Draws a frame of the workbench's pictures: how many events playback goes on, and whether another frame is needed.
+    /// Draws a frame of the workbench's pictures. Returns the number of events by which playback must advance, and
+    /// whether another frame is needed.
     pub tick: fn(&mut Canvases, &Session, f64) -> (u32, bool),
     /// Starts and stops searches and sweeps as the session wants.
     pub sync_jobs: fn(&mut ToolJobs, &SharedSession, &Callback<SessionMessage>),
@@ -88,7 +90,7 @@ pub fn require() -> Result<&'static Tools, String> {
     loaded().ok_or_else(|| "this needs more of the page than has arrived: await orrery.ready first".to_owned())
 }
 
-/// Loads the tools, once. The error is a sentence for the person; whoever calls again tries again.
+/// Loads the tools, once. The error is a sentence for the person; after one, the next call retries.
 pub async fn load() -> Result<(), String> {
     if loaded().is_none() {
         let tools = part().await;
@@ -115,7 +117,7 @@ fn part() -> Result<&'static Tools, SplitLoaderError> {
     Ok(install())
 }
 
-/// A program that is not cut has them from the start.
+/// A build that is not split has the tools from the start.
 #[cfg(not(feature = "parts"))]
 async fn part() -> Result<&'static Tools, std::convert::Infallible> {
     Ok(all())

@@ -22,7 +22,7 @@ use crate::session::{ActMessage, PanelMessage, SelectionMessage, SessionMessage,
 /// Time between two updates of a film's progress bar, ms.
 const PROGRESS_INTERVAL_MS: f64 = 200.0;
 
-/// Strip above the page: an open lesson, or a question among all tools.
+/// Strip above the page: the current lesson, or the question in the workbench.
 pub fn top_strip(app: &App, dispatch: &Callback<SessionMessage>) -> Html {
     let full_session = app.session.borrow();
     if full_session.view.presenting.is_some() || app.embed.is_some() {
@@ -31,7 +31,7 @@ pub fn top_strip(app: &App, dispatch: &Callback<SessionMessage>) -> Html {
     html! { <>{ learn::lesson_strip(&full_session, dispatch) }{ question::strip(&full_session, dispatch) }</> }
 }
 
-/// Pictures and tools, in the order in which the keyboard comes to them; or what stands there until their run is here.
+/// The workbench's pictures and tools, in tab order; or a placeholder while the run loads.
 pub fn page(app: &App, ctx: &Context<App>, dispatch: &Callback<SessionMessage>) -> Html {
     let full_session = app.session.borrow();
     if let Some(view) = full_session.loading_view() {
@@ -135,7 +135,7 @@ pub fn overlays(app: &App, ctx: &Context<App>, dispatch: &Callback<SessionMessag
     }
 }
 
-/// Does what only the workbench and its panels send. Returns whether the page is to be drawn anew.
+/// Handles the messages that only the workbench and its panels send. Returns whether the page must be rendered again.
 pub fn update(app: &mut App, ctx: &Context<App>, message: AppMessage) -> bool {
     match message {
         AppMessage::PointerMove(canvas_id, event) => {
@@ -174,7 +174,7 @@ pub fn update(app: &mut App, ctx: &Context<App>, message: AppMessage) -> bool {
             true
         }
         AppMessage::Export(command) => {
-            // The bar that says how far a film is need not follow each picture.
+            // A film's progress bar need not be updated for every frame.
             let needs_render = !matches!(command, ExportCommand::NextFrame)
                 || browser::now_ms() - app.rendered_at > PROGRESS_INTERVAL_MS;
             let notice = export::perform(command, &app.session, &mut app.film, ctx.link());

@@ -37,7 +37,8 @@ impl Request {
     }
 }
 
-/// Violation of mutual exclusion, if two processes are inside. Only the process that just moved can have entered.
+/// Violation of mutual exclusion, if two processes are inside. Only the process that took the last step can have
+/// entered.
 pub(super) fn exclusion_violation<A: Algorithm>(
     view: &GlobalState<'_, A>,
     is_inside: fn(&A) -> bool,

@@ -14,7 +14,7 @@ pub struct Roles {
 }
 
 impl Roles {
-    /// There are at least two servers, however many clients the plan wants.
+    /// Roles under these settings. There are at least two servers, however many clients the plan wants.
     pub fn of(settings: &PlanSettings<'_>) -> Roles {
         let process_count = settings.processes();
         let client_count = u16::try_from(settings.number("clients")).unwrap_or(1);
@@ -25,6 +25,7 @@ impl Roles {
         ProcessId::all(self.server_count)
     }
 
+    /// The process that monitors the servers: the master, or the view service.
     pub fn watcher(self) -> ProcessId {
         ProcessId(self.server_count)
     }
@@ -178,7 +179,7 @@ impl CommandLog {
         other.0.starts_with(&self.0)
     }
 
-    /// One cell for each command. The first ones are settled.
+    /// One cell for each command; the first `settled` cells are shown as settled.
     pub fn cells(&self, settled: u32) -> Vec<LogCell> {
         let cell = |(command, seq): (&Command, u32)| LogCell {
             text: command.short(),
@@ -196,7 +197,7 @@ impl ToValue for CommandLog {
 }
 
 impl Command {
-    /// “E=5”: E writes 5; “E?”: E reads.
+    /// Short label of the command: “E=5” if E writes 5, “E?” if E reads.
     pub fn short(&self) -> String {
         match self.what {
             Request::Read => format!("{}?", self.client),
@@ -204,6 +205,7 @@ impl Command {
         }
     }
 
+    /// Fields of the command, as a message shows them.
     pub fn parts(&self) -> [(&'static str, Value); 2] {
         [("number", self.number.to_value()), ("command", Value::text(self.what.text()))]
     }
@@ -219,6 +221,7 @@ impl Request {
 }
 
 impl Answer {
+    /// Fields of the answer, as a message shows them.
     pub fn parts(&self) -> [(&'static str, Value); 2] {
         [("number", self.number.to_value()), ("value", self.value.to_value())]
     }
@@ -227,7 +230,7 @@ impl Answer {
 /// What the observer remembers of operations, to judge whether they could have happened one after the other.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct AtomicityMonitor {
-    /// For each client's open operation: `greatest_seq` when it began.
+    /// For each client's pending operation: `greatest_seq` when it began.
     seq_at_begin: Map<ProcessId, u32>,
     /// Greatest sequence number in the answer to an operation that has ended.
     greatest_seq: u32,
@@ -243,7 +246,8 @@ impl AtomicityMonitor {
         self.seq_at_begin.insert(client, self.greatest_seq);
     }
 
-    /// A write comes after all that had ended before it began, and a read misses none of it.
+    /// Records the end of an operation, and checks that a write is ordered after all operations that had ended before
+    /// it began, and that a read misses none of them.
     pub fn end(&mut self, client: ProcessId, answer: Answer, is_write: bool) {
         let prior_seq = self.seq_at_begin.remove(&client).unwrap_or(0);
         let known_value = *self.values.get_or_insert_with(answer.place, || answer.value);

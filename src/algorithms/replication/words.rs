@@ -2,7 +2,7 @@
 
 use super::client::{Command, Request};
 
-/// “A’s write of 1”, “A’s read”
+/// A command as a phrase: “A’s write of 1”, “A’s read”.
 pub fn command_text(Command { client, what, .. }: &Command) -> String {
     match what {
         Request::Read => format!("{client}’s read"),

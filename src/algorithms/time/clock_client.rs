@@ -48,7 +48,7 @@ impl sim::Request for Request {
 pub const LOCAL_INDEX: u8 = 6;
 
 impl Request {
-    /// Why a process that can send to `others` does not take this.
+    /// Why a process with links to `others` refuses this request; `None` if it accepts.
     pub fn refused_by(self, others: &Set<ProcessId>) -> Option<&'static str> {
         match self {
             Request::Send(to) if !others.contains(&to) => Some("there is no link to that process"),
@@ -105,10 +105,12 @@ fn with_action(plan: Plan, ms: u64, action: Action) -> Plan {
     plan.then(When::At(Time(ms * MILLISECOND)), action)
 }
 
+/// Adds to a plan that `process` sends a message to `to`, `ms` milliseconds after the start.
 pub fn send(plan: Plan, ms: u64, process: ProcessId, to: ProcessId) -> Plan {
     with_action(plan, ms, Action::Request { process, offer: to.0 as u8, argument: 0 })
 }
 
+/// Adds to a plan a local event of `process`, `ms` milliseconds after the start.
 pub fn local_event(plan: Plan, ms: u64, process: ProcessId) -> Plan {
     with_action(plan, ms, Action::Request { process, offer: LOCAL_INDEX, argument: 0 })
 }

@@ -28,7 +28,7 @@ pub struct StampedEvent<'a, S> {
 pub struct ClockHistory<S> {
     /// The events of each process, in order. Shared, because a recording keeps many states of a history.
     events_by_process: Vec<Vec<Rc<Event<S>>>>,
-    /// By sender and number of a message: the index of its send event in the sender's lane.
+    /// By sender and number of a message: the index of its send event among the sender's events.
     send_indices: Map<(ProcessId, u32), u32>,
     latest_process: Option<ProcessId>,
 }
@@ -40,7 +40,7 @@ impl<S> Default for ClockHistory<S> {
 }
 
 impl<S: Clone> ClockHistory<S> {
-    /// Records the event that `process`, one of `process_count`, has just had.
+    /// Records the event that `process` has just had.
     pub fn record(&mut self, process_count: u16, process: ProcessId, event: &Stamped<S>) {
         self.events_by_process.resize_with(usize::from(process_count), Vec::new);
         let last = self.events_by_process[process.index()].last();
@@ -73,8 +73,8 @@ impl<S: Clone> ClockHistory<S> {
         })
     }
 
-    /// Of each process the last event that happened before the latest one. What holds for these and is transitive
-    /// holds for all that happened before it.
+    /// For each process, its last event that happened before the latest event. A transitive relation that holds for
+    /// these holds for the whole causal past.
     pub fn causal_predecessors(&self) -> impl Iterator<Item = StampedEvent<'_, S>> {
         self.past_counts().filter_map(|(process, number)| self.event_at(process, number))
     }

@@ -3,12 +3,12 @@
 use super::signed_duration;
 use crate::sim::prelude::*;
 
-/// “25 ms”, without a sign.
+/// A duration without its sign: “25 ms”.
 pub fn magnitude_text(micros: i64) -> String {
     signed_duration(micros.saturating_abs()).to_string().trim_start_matches('+').to_owned()
 }
 
-/// “25 ms ahead of A”, “10 min behind A”, “level with A”
+/// A clock's offset as a phrase: “25 ms ahead of A”, “10 min behind A”, “level with A”.
 pub fn offset_text(micros: i64, reference: ProcessId) -> String {
     match micros {
         0 => format!("level with {reference}"),

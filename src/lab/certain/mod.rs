@@ -13,7 +13,7 @@ use crate::model::ProcessId;
 const SERVER_COUNT: usize = 3;
 /// Values of the servers at first.
 pub const INITIAL_VALUES: [bool; SERVER_COUNT] = [true, true, false];
-/// Steps of a round: each server hears a value, then each a proposal.
+/// Steps of a round: each server receives a value, then each receives a proposal.
 const STEPS_PER_ROUND: usize = 2 * SERVER_COUNT;
 /// Steps after which the learner has won.
 const STEPS_TO_WIN: usize = 3 * STEPS_PER_ROUND;
@@ -24,10 +24,10 @@ const COINS_ANSWER: usize = 2;
 #[derive(Clone, Copy)]
 struct Step {
     from: usize,
-    /// What it tells the others then.
+    /// Vote that the receiver sends next.
     vote: Vote,
     decides: bool,
-    /// Whether it saw no proposal, and took 0 or tossed.
+    /// Whether the receiver saw no proposal, and so took 0 or tossed a coin.
     falls_back: bool,
 }
 
@@ -44,7 +44,8 @@ pub(super) struct Game {
     closing_answer: Option<usize>,
 }
 
-/// The two servers that one may hear: first the one whose message is due.
+/// The two servers from which `to` can receive: first the one whose message is due, then the one that takes over if it
+/// is delayed.
 fn candidate_senders(to: usize) -> (usize, usize) {
     (usize::from(to == 0), if to == 2 { 1 } else { 2 })
 }
@@ -61,7 +62,7 @@ impl Game {
         }
     }
 
-    /// The server that hears next.
+    /// Index of the server that receives the next message.
     fn next_receiver(&self) -> usize {
         self.steps.len() % SERVER_COUNT
     }
@@ -105,7 +106,8 @@ impl Game {
         Some(())
     }
 
-    /// Plays as well as possible to the end of the round; a game that is lost, to the decision.
+    /// Plays the network's best moves to the end of the round, or, if the game is already lost, until the servers
+    /// decide.
     fn auto_play(&mut self) -> Option<()> {
         let is_lost = self.univalent_since.is_some();
         loop {

@@ -91,7 +91,7 @@ impl Game {
         );
     }
 
-    /// A track for each value; that of a value which can no longer be decided stops at `stop_x`.
+    /// Draws a track for each value. The track of a value that can no longer be decided ends at `stop_x`.
     fn draw_value_tracks(&self, texts: &LabTexts, figure: &mut Figure, now_x: f32, stop_x: f32) {
         let (left, height) = (figure.axis_start_x() - 8.0, figure.height);
         figure.draw_text("l-note", (16.0, height - 78.0), &texts.get("tracks"));

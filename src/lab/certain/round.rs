@@ -1,7 +1,7 @@
 //! A round of Ben-Or's protocol among three servers, and the search for what can still be decided.
 //!
-//! What a server does depends only on whom it hears in each half of a round, not on when. So a search that lets the servers hear
-//! in turn reaches every decision that any schedule reaches.
+//! A server's step depends only on whose message it receives in each phase, not on when. So a search that delivers to
+//! the servers in a fixed order reaches every decision that any schedule reaches.
 
 /// What a server tells the others: a value, or that it has no proposal.
 pub type Vote = Option<bool>;
@@ -27,7 +27,8 @@ impl Round {
         Round { servers: values.map(|value| Server { value, proposal: None, next_value: None, decides: false }) }
     }
 
-    /// The round after a server has heard another, if that one has sent what it waits for. Without any proposal it takes `fallback`.
+    /// The round after `to` receives the message of `from`; `None` if that is not possible now. A receiver that sees no
+    /// proposal adopts `fallback`.
     pub fn receive(mut self, to: usize, from: usize, fallback: bool) -> Option<Round> {
         let sender = *self.servers.get(from).filter(|_| from != to)?;
         let server = self.servers.get_mut(to).filter(|server| server.next_value.is_none())?;
@@ -42,7 +43,7 @@ impl Round {
         Some(self)
     }
 
-    /// What a server has told the others last, and whether it has decided that.
+    /// The last vote that a server has sent, and whether it has decided that value.
     pub fn vote(&self, server: usize) -> (Vote, bool) {
         let server = self.servers[server];
         (server.next_value.or(server.proposal.unwrap_or(Some(server.value))), server.decides)
@@ -53,7 +54,7 @@ impl Round {
         self.servers.iter().find(|server| server.decides)?.next_value
     }
 
-    /// The server whose turn it is to hear; none when the round is over.
+    /// Index of the server that receives next; `None` when the round is over.
     fn next_receiver(&self) -> Option<usize> {
         let without_proposal = self.servers.iter().position(|server| server.proposal.is_none());
         without_proposal.or_else(|| self.servers.iter().position(|server| server.next_value.is_none()))
@@ -87,7 +88,8 @@ impl Round {
         is_decidable
     }
 
-    /// Probability that the round ends with different values, if the servers hear in turn and the network plays its best.
+    /// Probability that the round ends with different values, if the servers receive in turn and the network is an
+    /// optimal adversary.
     pub fn disagreement_chance(self, has_coins: bool) -> f32 {
         if self.next_receiver().is_none() {
             return f32::from(u8::from((1..3).any(|server| self.vote(server).0 != self.vote(0).0)));

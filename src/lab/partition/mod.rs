@@ -1,5 +1,5 @@
-//! “What a partition costs”: two copies of one value, and four policies for answering, with and without a cut between
-//! the copies.
+//! “What a partition costs”: two replicas of one value, and four policies for answering, with and without a partition
+//! between the replicas.
 //!
 //! The client Ann writes at server A, and the client Ben reads at server B.
 
@@ -27,7 +27,7 @@ enum Stage {
     ClaimedTooEarly,
     /// The learner claims that no policy works, after trying all four.
     ClaimedImpossible,
-    /// The question about three copies, with the last answer.
+    /// The question about three replicas, with the learner's latest answer.
     LastQuestion(Option<usize>),
 }
 
@@ -35,7 +35,7 @@ enum Stage {
 pub(super) struct PartitionLab {
     settings: StoreSettings,
     stage: Stage,
-    /// Policies that were tried under the cut, a bit for each.
+    /// Policies that were tried during the partition, a bit for each.
     tried_policies: u8,
 }
 
@@ -54,12 +54,12 @@ impl PartitionLab {
         }
     }
 
-    /// Three copies with majorities, of which one is cut off.
+    /// Settings for three replicas with majority quorums, one of them partitioned off.
     fn three_replicas() -> StoreSettings {
         StoreSettings { replica_count: 3, policy: Policy::BOTH_ASK, latency_ms: 10, ..PartitionLab::new().settings }
     }
 
-    /// Whether the closing question has its right answer: everybody, some, or nobody.
+    /// Whether the learner has correctly answered who is served: all clients (0), some (1) or none (2).
     fn is_solved(&self) -> bool {
         let Stage::LastQuestion(Some(answer)) = self.stage else { return false };
         let outcome = PartitionLab::three_replicas().simulate();

@@ -1,4 +1,4 @@
-//! Figures of the store: a run of two copies to scale, and three copies at rest.
+//! Figures of the store: a space-time diagram of two replicas, and a static picture of three.
 
 use super::store::{CLIENT_DELAY_MS, ClientResult, READ_AT_MS, StoreOutcome, StoreSettings};
 use crate::lab::figure::{TokenShape, lerp, rounded_rect};
@@ -138,7 +138,7 @@ pub fn draw_run(
         }
     }
     for server in 0..2 {
-        // A holds the 1 when it passes it on, and B when it acknowledges it.
+        // Server A has the written value 1 once it forwards the write, and server B once it acknowledges it.
         let has_new_value = outcome.messages.iter().any(|message| message.from == server && message.kind >= WRITE_KIND);
         figure.draw_token(
             "l-token",
@@ -149,7 +149,7 @@ pub fn draw_run(
     }
 }
 
-/// Draws three copies, and how their clients fare if that may be told.
+/// Draws three replicas, and the result of each client if `outcome` is given.
 pub fn draw_three_replicas(texts: &LabTexts, figure: &mut Figure, outcome: Option<&StoreOutcome>) {
     let (x, height) = (figure.width * 0.45, figure.height);
     let lane_y = |index: usize| height * (0.18 + 0.32 * index as f32);

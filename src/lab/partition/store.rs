@@ -13,17 +13,17 @@ use crate::trace::Recording;
 pub const CLIENT_DELAY_MS: usize = 3;
 /// When the readers ask; Ann writes at 0.
 pub const READ_AT_MS: usize = 16;
-/// Time after which a client without an answer counts as waiting. Nothing is sent again before.
+/// Time after which a client without an answer counts as waiting. It is also the resend interval.
 const TIME_LIMIT_MS: usize = 1_000;
-/// Number of events that are recorded: enough for three copies.
+/// Number of events that are recorded: enough for three replicas.
 const MAX_EVENTS: u32 = 20;
 
 /// Which servers ask another one before they answer their client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Policy {
-    /// Server A, at which Ann writes.
+    /// Whether server A, which handles the write, waits for another server.
     pub writer_asks: bool,
-    /// Every other server.
+    /// Whether the servers that handle reads wait for another server.
     pub reader_asks: bool,
 }
 

@@ -14,7 +14,7 @@ pub fn import_history(history: &History, spec: SequentialSpec) -> Option<Lab> {
         let (writes, datum) = match (operation.function, &operation.outcome) {
             _ if operation.key != first.key || operation.client as usize >= MAX_CLIENTS => return None,
             (OperationKind::Read, OperationOutcome::Ok(Some(datum))) => (false, datum),
-            // These neither change nor tell anything.
+            // Failed writes and reads without a result do not constrain the history.
             (OperationKind::Read, _) | (OperationKind::Write, OperationOutcome::Fail) => continue,
             (OperationKind::Write, _) => (true, &operation.argument),
             _ => return None,

@@ -60,7 +60,7 @@ impl Model {
                 Some(vec![ClientView { client: None, order }])
             }
             Model::Linearizable => find_orders(operations, ConsistencyModel::Linearizable),
-            // An order runs back in time only if it has to.
+            // Prefer an order that respects real time, if there is one.
             Model::Sequential => Model::Linearizable
                 .witness_orders(operations)
                 .or_else(|| find_orders(operations, ConsistencyModel::Sequential)),

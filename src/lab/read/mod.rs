@@ -31,7 +31,7 @@ pub(super) struct HistoryEditor {
     viewed_client: usize,
     /// Number of the puzzle, or 0.
     puzzle: usize,
-    /// Whether the first question is still open.
+    /// Whether the first question has not been answered yet.
     in_first_question: bool,
     /// Answers to the first question, a bit for each value.
     guessed_mask: u8,
@@ -60,7 +60,8 @@ impl HistoryEditor {
         self.operations[self.selected_index]
     }
 
-    /// Whether the selected operation may become this one: a client does one thing at a time.
+    /// Whether `operation` may replace the selected one: it is within bounds, and overlaps no other operation of its
+    /// client.
     fn fits_as_selected(&self, operation: &ClientOperation) -> bool {
         let mut others = self.operations.iter().enumerate().filter(|(index, _)| *index != self.selected_index);
         (operation.called_at + MIN_DURATION..=END_TIME).contains(&operation.answered_at.unwrap_or(END_TIME))
@@ -69,7 +70,8 @@ impl HistoryEditor {
             && others.all(|(_, other)| other.client != operation.client || !other.overlaps(operation))
     }
 
-    /// An operation with its call, its answer or all of it at another time, if it fits there.
+    /// The operation with its call, its answer or both moved to `time`, depending on `kind`; `None` if it does not fit
+    /// there.
     fn try_move_operation(&self, operation: ClientOperation, kind: MoveKind, time: usize) -> Option<ClientOperation> {
         let moved = match kind {
             MoveKind::MoveCall => ClientOperation { called_at: time, ..operation },

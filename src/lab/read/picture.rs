@@ -4,7 +4,7 @@ use super::{ClientOperation, END_TIME, HistoryEditor, Model};
 use crate::lab::figure::{TokenShape, lerp, rounded_rect};
 use crate::lab::{DragHandle, Figure, LabTexts, MoveKind};
 
-/// Times for the points of an order that only runs forward, as far apart as the bars allow.
+/// Increasing times, one inside each operation's interval and well spaced; `None` if the order contradicts real time.
 fn increasing_times(order: &[ClientOperation]) -> Option<Vec<f32>> {
     [5.0, 2.0, 0.5, 0.05].into_iter().find_map(|gap| {
         let (mut earliest, mut latest, mut times) = (0.0_f32, END_TIME as f32, Vec::new());
@@ -20,7 +20,7 @@ fn increasing_times(order: &[ClientOperation]) -> Option<Vec<f32>> {
     })
 }
 
-/// Times for the points of any order: it runs forward for as long as it can.
+/// A time inside each operation of `order`. The times increase, except where the order contradicts real time.
 fn point_times(order: &[ClientOperation]) -> Vec<f32> {
     let mut times = Vec::new();
     while let Some(increasing) =
@@ -102,7 +102,7 @@ impl HistoryEditor {
                 figure.draw_text("l-note", (x + 24.0, y + if to.1 > from.1 { 6.0 } else { -12.0 }), &texts.get("back"));
             }
         }
-        // Labels lie over the path, and those of the last lane out of its way.
+        // Labels are drawn on top of the arrows. Those of the last lane go below their bars, clear of the arrows.
         for operation in &self.operations {
             let key = if self.in_first_question && *operation == self.selected_operation() {
                 "reads-unknown"

@@ -6,7 +6,7 @@ use super::{ClientOperation, END_TIME, HistoryEditor, MAX_CLIENTS, MAX_VALUE, Mo
 use crate::history::{ClientView, SessionGuarantees};
 use crate::lab::{Button, ButtonAction, ButtonGroup, LabKind, LabState, LabTexts, Move, MoveKind, Screen};
 
-/// How far a key or a button moves an operation.
+/// Distance, in time units, by which a key or a button moves an operation.
 const NUDGE_DISTANCE: usize = 4;
 
 impl ClientOperation {
@@ -44,7 +44,8 @@ impl HistoryEditor {
                 .search_name(texts.fill("name-answer", &[&value]))
                 .pressed(self.guessed_mask >> value & 1 == 1)
         };
-        // Here a key is the value itself: “1” for the answer 0 would mislead.
+        // The shortcut of each button is its value, because the usual numbering from 1 would give the value 0 the key
+        // 1.
         let mut answers: Vec<Button> =
             ["0", "1", "2"].into_iter().enumerate().map(|(value, key)| answer_button(value).shortcut(key)).collect();
         answers.push(texts.button("check", self.move_if_legal(MoveKind::Next.with_number(0))).primary());
@@ -203,7 +204,7 @@ impl HistoryEditor {
             is_below_divider |= allows;
             screen.side_groups.push(ButtonGroup::new("model", divider_label, row));
         }
-        // On a phone the rows have no room for their notes.
+        // On a phone the rows have no space for their notes.
         screen.side_groups.push(ButtonGroup::new("about", phone_notes.join("; "), Vec::new()));
         screen
             .extra_shortcuts

@@ -7,10 +7,10 @@ use crate::model::{ProcessId, digest_of};
 use crate::program::limits::{MAX_EFFECTS, MAX_ERRORS, MAX_SOURCE_BYTES};
 use crate::program::{Datum, ErrorKind, parse_program};
 
-/// Stack of the page's program, in bytes.
+/// Stack size in the browser, in bytes.
 const STACK_BYTES: usize = 1 << 20;
 
-/// Random numbers that follow from a seed.
+/// Random number generator: a seed and the number of draws so far.
 struct SeededRng(u64, u64);
 
 impl SeededRng {
@@ -57,7 +57,7 @@ fn random_datum(rng: &mut SeededRng) -> Datum {
     }
 }
 
-/// Runs a test on the stack that the page has.
+/// Runs a test with the stack size of the browser.
 fn on_small_stack(test: impl FnOnce() + Send + 'static) {
     let thread = thread::Builder::new().stack_size(STACK_BYTES).spawn(test).expect("a thread starts");
     assert!(thread.join().is_ok(), "it panicked, or the stack was too small");

@@ -73,7 +73,7 @@ on timer again:
     let wanted = ["timer 0 in 2000000", "store 2", "12: 0 to B", "12: 0 to C", "indicate 0", "cancel 0", "store 5"];
     assert_eq!(effect_texts(&process), wanted);
     assert_eq!(process.executed_lines, [7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17]);
-    // The record comes back, and nothing else does.
+    // Recovery restores the durable variables only.
     process
         .run_event(&process.program.clone(), |interpreter| interpreter.start_or_recover(Some(&[Datum::Number(5)])))
         .expect("it recovers");

@@ -1,4 +1,4 @@
-//! Sentences for mistakes: `mistakes.txt` has programs, each with all that is said about it.
+//! Error messages: `mistakes.txt` has faulty programs, each with its expected diagnostics.
 
 use std::fmt::Write;
 
@@ -9,7 +9,7 @@ use crate::program::parse_program;
 /// `UPDATE_GOLDEN=1 cargo test` rewrites the diagnostics.
 const GOLDEN_DIAGNOSTICS: &str = include_str!("mistakes.txt");
 
-/// A program in which line 12 is this one.
+/// Program that has `line` as its line 12, inside `on start:`.
 fn wrap_in_handler(line: &str) -> String {
     format!(
         "state:\n    phase: idle | held\n    n = 0\n    seen = {{}}\n    queue = []\n\ndef twice(x):\n    return 2 * x\n\n\
@@ -17,7 +17,7 @@ fn wrap_in_handler(line: &str) -> String {
     )
 }
 
-/// Mistakes from parsing or starting a program, one a line.
+/// Errors from parsing or starting a program, one a line.
 fn diagnostics(text: &str) -> String {
     match parse_program(text) {
         Err(errors) => format_errors(&errors),

@@ -22,7 +22,7 @@ examples! {
     "uniform-reliable-broadcast" "vector-clock"
 }
 
-/// Mistakes as the command prints them.
+/// Errors as the command prints them.
 pub fn format_errors(errors: &[ProgramError]) -> String {
     errors.iter().map(|error| format!("{error}\n")).collect()
 }

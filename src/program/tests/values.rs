@@ -1,10 +1,10 @@
-//! What values are, as a table.
+//! Table-driven tests of expressions and statements.
 
 use super::support::Process;
 use crate::model::digest_of;
 use crate::program::{Datum, parse_program};
 
-/// Value of an expression at A among three processes, or the mistake in it.
+/// Value of an expression at A among three processes, or its error message.
 fn eval(source: &str) -> String {
     let text = format!(
         "state:\n    found = None\n    phase: idle | held\n    log = [5, 6, 7]\n    ages = {{A: 3, B: 4}}\n    none = {{}}\n\

@@ -1,8 +1,8 @@
-//! Arrow of a sequence diagram: its two ends, which way it points, and what is written at it.
+//! Parses an arrow line of a sequence diagram: its two ends, its direction and its label.
 
 use super::Dialect;
 
-/// Arrow as it is written. The ends are names, or empty where nobody in the diagram is meant.
+/// Parsed arrow. Each end is the name of a lane, or empty for the margin of the diagram.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Arrow {
     pub left: String,
@@ -10,12 +10,13 @@ pub struct Arrow {
     pub direction: Direction,
     pub is_lost: bool,
     pub is_dotted: bool,
-    /// How long the message takes, in the diagram's own measure.
+    /// Delay of the message in the diagram's own units: the 10 of `A ->(10) B`.
     pub delay: u32,
     /// Whether it leaves at the height of the arrow before it.
     pub is_parallel: bool,
-    /// Whether its receiver begins to work on a call, and whether its sender has ended one.
+    /// Whether the arrow activates its receiver (`++`).
     pub begins_call: bool,
+    /// Whether the arrow deactivates its sender (`--`).
     pub ends_call: bool,
     pub text: String,
 }
@@ -75,7 +76,7 @@ const MERMAID_ARROWS: [(&str, Direction); 34] = [
     ("-/", Direction::Right),
 ];
 
-/// Whether an arrow begins here, so that what stands before it is a name.
+/// Whether a text begins with an arrow symbol, possibly after a delay in parentheses.
 pub fn starts_with_arrow(text: &str, dialect: Dialect) -> bool {
     let text = text.trim_start();
     let after_delay = text.strip_prefix('(').and_then(|rest| rest.split_once(')')).map_or(text, |(_, rest)| rest);
@@ -93,7 +94,7 @@ pub fn parse_arrow(line: &str, dialect: Dialect) -> Option<Arrow> {
         if let Some(rest) = ends.strip_prefix('&') {
             (arrow.is_parallel, ends) = (true, rest.trim_start());
         }
-        // Name of a moment, to which a duration may refer.
+        // Skip an anchor such as `{start}`, to which a duration may refer.
         if let Some((_, rest)) = ends.strip_prefix('{').and_then(|rest| rest.split_once('}')) {
             ends = rest.trim_start();
         }
@@ -160,7 +161,7 @@ impl Arrow {
     }
 }
 
-/// The ends of an arrow, and the text behind the first colon that belongs to no name.
+/// Splits a line at the first colon outside quotes and `[[links]]`.
 pub fn split_at_colon(line: &str) -> (&str, &str) {
     let mut offset = 0;
     while let Some(delimiter_offset) =
@@ -207,7 +208,7 @@ fn parse_token(text: &str, follows_blank: bool, dialect: Dialect) -> Option<Arro
     };
     let heads = |first: &'static str| if first == "<" { ["<<", "<"] } else { [">>", ">"] };
     let half_heads = ["//", "/", "\\\\", "\\"];
-    // A cross or a ring stands apart from the name.
+    // A leading `x` or `o` belongs to the arrow only if white space separates it from the name.
     let has_decoration = follows_blank && text.starts_with(['x', 'o']) && text[1..].starts_with(['<', '-', '/', '\\']);
     let has_left_cross = has_decoration && take(&["x"]);
     let _ring = has_decoration && take(&["o"]);
@@ -218,7 +219,7 @@ fn parse_token(text: &str, follows_blank: bool, dialect: Dialect) -> Option<Arro
     if dash_count == 0 {
         return None;
     }
-    // A colour or a style may stand within the line.
+    // A colour or a style may come between the dashes: `-[#red]->`.
     if let Some((style, after)) = rest.strip_prefix('[').and_then(|rest| rest.split_once(']'))
         && !style.is_empty()
     {
@@ -250,7 +251,7 @@ fn parse_token(text: &str, follows_blank: bool, dialect: Dialect) -> Option<Arro
     Some(ArrowToken { length, direction, is_lost: is_lost || has_left_cross, is_dotted: dash_count > 1 })
 }
 
-/// An arrow whose only head is a cross, as in `A-xB`. Names may look like it, so that every other arrow is looked for first.
+/// Parses an arrow whose only head is a cross, as in `A-xB`. It is tried last, because a name may contain `-x`.
 fn parse_cross_token(text: &str, dialect: Dialect) -> Option<ArrowToken> {
     let symbols = ["--x", "-x"].iter().filter(|_| dialect != Dialect::PlantUml);
     let length = symbols.map(|symbol| symbol.len()).find(|length| {

@@ -10,11 +10,11 @@ pub struct FoundDiagram<'a> {
     pub text: &'a str,
     /// Number of its first line.
     pub first_line: u32,
-    /// What it is, if it is no sequence diagram.
+    /// Kind of diagram, such as "a flowchart"; `None` for a sequence diagram.
     pub other_kind: Option<&'static str>,
 }
 
-/// Languages by the word behind a fence.
+/// Dialect for each language tag of a Markdown code fence.
 const FENCE_LANGUAGES: [(&str, Dialect); 11] = [
     ("mermaid", Dialect::Mermaid),
     ("plantuml", Dialect::PlantUml),
@@ -183,7 +183,7 @@ fn collect_by_header<'a>(text: &'a str, line: u32, diagrams: &mut Vec<FoundDiagr
     }
 }
 
-/// First word of a diagram of Mermaid, behind its settings and comments.
+/// First word of a Mermaid diagram, after its front matter, directives and comments.
 fn mermaid_keyword(text: &str) -> Option<&str> {
     let (mut in_front_matter, mut in_directive) = (false, false);
     let line = text.lines().map(str::trim).find(|line| {
@@ -212,7 +212,7 @@ pub fn other_diagram_kind(text: &str) -> Option<&'static str> {
     if ["digraph", "graph", "strict", "subgraph"].contains(&word) && rest.ends_with('{') {
         return Some("a graph of Graphviz");
     }
-    // Names of lanes may be the same words.
+    // A lane of a drawing may be called `graph` or `block` too, so the rest of the line must look like a header.
     let is_bare_header = rest.is_empty()
         || ["TD", "TB", "BT", "LR", "RL"].iter().any(|direction| rest.trim_end_matches(';') == *direction);
     let name = other_mermaid_kind(word.trim_end_matches(';'))?;
@@ -233,7 +233,7 @@ fn other_plantuml_kind(text: &str, line: u32, dialect: Dialect) -> Option<&'stat
         let rest = &text[word.len()..];
         match () {
             () if text.starts_with("[*]") => Some("a state diagram"),
-            // Arrows from the margin begin with the same sign.
+            // Arrows from the margin, such as `[x->`, also begin with `[`.
             () if text.starts_with('[') && text[1..].starts_with(char::is_alphanumeric) && text.contains(']') => {
                 let is_margin_arrow = ["[x", "[o"].iter().any(|prefix| text.starts_with(prefix))
                     && text[2..].starts_with(['-', '<', '/', '\\']);

@@ -30,7 +30,7 @@ impl DiagramReader {
         for right in right {
             let (from, to) = if arrow.direction == Direction::Left { (right, left) } else { (left, right) };
             let mut arrow = arrow.clone();
-            // The cross at a lane that ends is no loss.
+            // A cross at a destroyed lane shows the end of the lane, not a lost message.
             let name = to.map(|to| self.builder.run.processes[to.index()].name.as_str());
             arrow.is_lost &= destroyed_lane.is_none() || name != destroyed_lane.as_deref();
             self.last_message = Some((from, to));
@@ -51,7 +51,7 @@ impl DiagramReader {
         true
     }
 
-    /// Answers the last call that is open, or else the last message.
+    /// Reads `return`: adds a reply to the last unanswered call, or else to the last message.
     pub fn read_return(&mut self, text: &str) {
         self.flush_arrows();
         let Some((from, to)) = self.unanswered_calls.pop().or(self.last_message) else {

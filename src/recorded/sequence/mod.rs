@@ -1,7 +1,7 @@
-//! Sequence diagrams of Mermaid, PlantUML and the sites that have languages like theirs, as far as they mean messages.
+//! Reads the messages of sequence diagrams: Mermaid, PlantUML, websequencediagrams.com and sequencediagram.org.
 //!
-//! An arrow is a message, one to oneself an event, a note over one lane an event in words. A loop is read once, and of alternatives
-//! the first. What else a diagram has is left out, with a sentence.
+//! An arrow becomes a message. An arrow to the same lane, or a note over one lane, becomes a local event. A loop is
+//! read once, and only the first of several alternatives. Everything else is left out, with a remark.
 
 mod arrow;
 mod found;
@@ -82,7 +82,8 @@ pub fn read_sequence(text: &str, first_line: u32, dialect: Dialect) -> Result<Re
     reader.finish()
 }
 
-/// Number of lines that are no part of a diagram of this language; `None` if these are more than a quarter, or no message is in it.
+/// Number of lines that do not parse in this dialect; `None` if they are more than a quarter, or the diagram has no
+/// message.
 pub fn count_unread_lines(text: &str, dialect: Dialect) -> Option<usize> {
     let reader = DiagramReader::read(&parse_script(text, 1, dialect), dialect, &[]);
     (!reader.builder.run.messages.is_empty() && 4 * reader.unread_lines.len() <= reader.statement_count)

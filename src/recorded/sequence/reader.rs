@@ -13,7 +13,7 @@ use crate::recorded::run::{Note, RecordedRun};
 
 /// Text of several lines that is being read.
 pub enum MultilineText {
-    /// Over whom a note stands, and its text so far.
+    /// Note: the names of its lanes, and its text so far.
     Note(Vec<String>, String),
     Title(String),
     /// Legend, header or footer, whose text is dropped.
@@ -28,7 +28,7 @@ pub struct Block {
     is_skipping: bool,
 }
 
-/// Message that waits for those that leave at the same height.
+/// Message that is held back until all arrows parallel to it (`&`) are read.
 pub struct PendingMessage {
     pub arrow: Arrow,
     pub from: Option<ProcessId>,
@@ -49,7 +49,7 @@ pub struct DiagramReader {
     /// Declared sort keys of lanes, by display name.
     pub lane_orders: BTreeMap<String, i32>,
     pub blocks: Vec<Block>,
-    /// What was left out, with how often.
+    /// Number of skipped statements of each kind.
     pub skipped_counts: BTreeMap<&'static str, u32>,
     /// Numbers of the lines that were not understood.
     pub unread_lines: Vec<u32>,
@@ -58,10 +58,10 @@ pub struct DiagramReader {
     pub line: u32,
     pub multiline_text: Option<MultilineText>,
     pub pending_messages: Vec<PendingMessage>,
-    /// Calls that nobody has answered, and the last message.
+    /// Stack of the calls that a `return` may answer.
     pub unanswered_calls: Vec<Call>,
     pub last_message: Option<Call>,
-    /// Whether each message is a call.
+    /// Whether every solid arrow begins a call and every dotted one ends it.
     pub auto_activate: bool,
     /// Lane that ends with the next message to it.
     pub destroyed_lane: Option<String>,
@@ -87,7 +87,7 @@ const NON_MERMAID_BLOCKS: [&str; 14] = [
     "assert",
     "serial",
 ];
-/// Words that say how a diagram looks.
+/// Keywords that only affect appearance.
 const SETTING_KEYWORDS: [&str; 33] = [
     "skinparam",
     "hide",
@@ -156,7 +156,7 @@ impl DiagramReader {
         reader
     }
 
-    /// Whether most of it was not understood.
+    /// Whether more than half of the statements could not be parsed.
     pub fn is_mostly_unread(&self) -> bool {
         2 * self.unread_lines.len() > self.statement_count
     }
@@ -221,7 +221,7 @@ impl DiagramReader {
         }
     }
 
-    /// A line of a text that has begun on an earlier one.
+    /// Adds a line to the current multi-line text, or finishes that text at its `end`.
     fn continue_text(&mut self, text: &str) {
         let is_end = strip_keyword(text, "end").is_some_and(|rest| {
             let ended_keyword = rest.trim_start().to_lowercase();
@@ -243,7 +243,7 @@ impl DiagramReader {
         }
     }
 
-    /// Reads a line that begins with a keyword. Returns whether it does.
+    /// Reads a statement that begins with `keyword`. Returns `false` if the keyword is unknown.
     fn read_keyword(&mut self, keyword: &str, rest: &str) -> bool {
         let is_mermaid = self.dialect == Dialect::Mermaid;
         let is_note = NOTE_KEYWORDS[..if self.dialect == Dialect::Web { 8 } else { 3 }].contains(&keyword)
@@ -279,7 +279,7 @@ impl DiagramReader {
         true
     }
 
-    /// Reads a line that says something of lanes or of the whole diagram. Returns whether it does.
+    /// Reads a declaration of a lane or a setting of the diagram. Returns `false` if the keyword is unknown.
     fn read_declaration(&mut self, keyword: &str, rest: &str) -> bool {
         let is_mermaid = self.dialect == Dialect::Mermaid;
         match keyword {
@@ -379,7 +379,7 @@ impl DiagramReader {
             self.add_event(process, &text, self.line);
             return;
         }
-        // Beside the last arrow, or over several lanes: no single event.
+        // A note beside an arrow or over several lanes is attached to the last event instead of becoming an event.
         let events = (self.builder.run.events.len() as u32).checked_sub(1).into_iter().collect();
         self.builder.run.notes.push(Note { events, text });
     }

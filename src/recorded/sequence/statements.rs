@@ -1,4 +1,4 @@
-//! Statements of a sequence diagram: what its lines say, without comments and settings.
+//! Splits the source of a sequence diagram into statements, dropping comments and style blocks.
 
 use super::Dialect;
 use super::lane::LANE_KEYWORDS;
@@ -10,7 +10,7 @@ pub struct Statement {
     pub text: String,
 }
 
-/// What a diagram says, with the title that stands before it.
+/// Statements of a diagram, and the title from its front matter.
 #[derive(Debug, Default)]
 pub struct Script {
     pub title: String,
@@ -37,7 +37,7 @@ fn parse_mermaid<'a>(lines: impl Iterator<Item = (u32, &'a str)>) -> Script {
     let (mut in_front_matter, mut is_in_body) = (false, false);
     // Terminator of the multi-line block that is being skipped.
     let mut skip_until: Option<&str> = None;
-    // Statement with a configuration that goes on.
+    // Statement whose `@{ … }` configuration continues on the next line.
     let mut unfinished: Option<Statement> = None;
     for (line, mut text) in lines {
         if let Some(end) = skip_until {
@@ -123,7 +123,7 @@ const SKIPPED_BLOCKS: [(&str, &str); 6] = [
     ("sprite ", "}"),
 ];
 
-/// Statements of PlantUML, and of the languages like it that sites for sequence diagrams have.
+/// Parses PlantUML, or the similar [`Dialect::Web`], into statements.
 fn parse_plantuml(text: &str, first_line: u32, dialect: Dialect) -> Script {
     let mut script = Script::default();
     let text = strip_block_comments(text);
@@ -161,7 +161,7 @@ fn parse_plantuml(text: &str, first_line: u32, dialect: Dialect) -> Script {
             continue;
         }
         let text = text.trim_end_matches('[').trim_end();
-        // A backslash at the end takes the next line along.
+        // A trailing backslash continues the statement on the next line.
         let previous = script.statements.last_mut();
         match previous
             .filter(|previous: &&mut Statement| previous.text.ends_with('\\') && !previous.text.ends_with("\\\\"))
@@ -176,7 +176,7 @@ fn parse_plantuml(text: &str, first_line: u32, dialect: Dialect) -> Script {
     script
 }
 
-/// Text without what stands between `/'` and `'/`. Its lines stay as many as they were.
+/// Removes `/' … '/` comments. Their line breaks are kept, so that line numbers stay valid.
 fn strip_block_comments(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     let mut rest = text;

@@ -24,7 +24,7 @@ const HTML_ENTITIES: [(&str, char); 18] = [
     ("ge", '≥'),
 ];
 
-/// Elements that say how a text looks.
+/// HTML tags that only style their text.
 const STYLE_ELEMENTS: [&str; 14] =
     ["b", "i", "u", "s", "w", "em", "strong", "sub", "sup", "color", "size", "font", "back", "code"];
 
@@ -49,7 +49,8 @@ pub fn plain_text(text: &str) -> String {
     sanitise_line(&out).split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
-/// Element such as `<br/>` or `<color:red>`: what stands for it, and its length.
+/// Parses a tag such as `<br/>` or `<color:red>`. Returns the character that replaces it, if any, and its length in
+/// bytes.
 fn parse_tag(text: &str) -> Option<(Option<char>, usize)> {
     let inside = text.strip_prefix('<')?;
     let end = inside.find(['>', '<']).filter(|end| inside[*end..].starts_with('>'))?;

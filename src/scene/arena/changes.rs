@@ -31,7 +31,7 @@ const CARD_EXTENT: (f32, f32) = (42.0, 50.0);
 const DISC_MARGIN: f32 = 4.0;
 const NAME_MARGIN: f32 = 24.0;
 
-/// The area of a process that nothing else may cover: its disc, with a card also the timer and what sits on top.
+/// The area of a process that nothing else may cover: its disc and, for a card, its timer and role sign.
 pub fn area(geometry: &ArenaGeometry, process: ProcessId) -> Rect {
     let (at, s) = (geometry.centres[process.index()], geometry.scale);
     if geometry.detailed {
@@ -51,9 +51,9 @@ pub fn area(geometry: &ArenaGeometry, process: ProcessId) -> Rect {
     Rect::centred(at, 2.0 * radius, 2.0 * radius)
 }
 
-/// Free place for a text of this size: below its card, above it, right or left of it, or under or over its details. Of
-/// these it is the one that covers the fewest `trails`. `None` if each place would cover a part of what is `taken`, or
-/// one of the `links`, or be far from its card or nearer to another of the `cards`.
+/// A free area of this `size` next to the process's `card` or `details`; the one that covers the fewest `trails`.
+/// `None` if every candidate overlaps a `taken` area or one of the `links`, is far from `card`, or is nearer to another
+/// of the `cards`.
 pub fn place(
     size: Point,
     (card, details): (Rect, Option<Rect>),
@@ -79,7 +79,7 @@ pub fn place(
             && !taken.iter().any(|other| area.intersects(other))
             && !links.iter().any(|(from, to)| area.is_crossed(*from, *to))
     };
-    // Else it would be read as the change of another process.
+    // Text nearer to another card would be read as a change of that process.
     let is_beside = |area: &Rect| {
         let own = details.map_or(f32::INFINITY, |details| distance(area, &details)).min(distance(area, &card));
         own < card.h / 2.0 && cards.iter().all(|other| distance(area, other) >= own)

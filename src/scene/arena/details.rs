@@ -1,4 +1,4 @@
-//! Details beside a process in the arena: its log strip, its dots and its notes.
+//! Details beside a process in the arena: its log strip, its quorum dots and its notes.
 
 use super::key_ring;
 use super::layouts::{DetailAnchor, DetailSide};
@@ -26,7 +26,7 @@ pub struct DetailRows<'a> {
 }
 
 impl<'a> DetailRows<'a> {
-    /// Summary of its state.
+    /// Summary of the process's state.
     pub fn summary(&self) -> &'a ProcessSummary {
         self.portrait
     }
@@ -99,7 +99,7 @@ fn draw_log_cells(
     let font = Font::SECONDARY.mono().scaled(scale);
     let gap = 3.0 * scale;
     let width_of = |text: &str| (input.measure.width(text, font) + 8.0 * scale).max(22.0 * scale);
-    // As many of the newest cells as there is room for, and a sign that there are more.
+    // As many of the newest cells as fit, after an ellipsis if there are more.
     let widths: Vec<f32> = cells.iter().map(|cell| width_of(&cell.text)).collect();
     let total_width: f32 = widths.iter().map(|width| width + gap).sum::<f32>() - gap;
     let ellipsis_width = if total_width > anchor.room { 14.0 * scale } else { 0.0 };
@@ -142,8 +142,8 @@ pub enum EntryProgress {
     Erased,
 }
 
-/// Cell without its text: dashed while it is open, a star when it is settled, a bar under it when it is applied;
-/// hatched and crossed out when it is no longer there.
+/// Draws a log cell without its text: dashed while unsettled, with a star when settled, underlined when applied,
+/// hatched and crossed out when erased.
 pub fn draw_cell_frame(list: &mut DisplayList, rect: Rect, progress: EntryProgress, tint: u32, scale: f32) {
     let (hue, hatched) = tint_of(tint);
     let fill = if tint == 0 { Tone::Panel } else { Tone::Tint(hue) };

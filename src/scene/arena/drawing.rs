@@ -46,7 +46,7 @@ pub fn arena(input: &SceneInput<'_>, width: f32, height: f32) -> DisplayList {
     for label in &quorum_labels {
         label.draw(&mut list, input, &geometry, &mut taken);
     }
-    // In a crowd names matter more than tokens.
+    // Without cards, tokens are drawn first, so that they do not cover the names of processes.
     if !geometry.detailed {
         traffic.draw_messages(&mut list, &[]);
     }
@@ -67,7 +67,7 @@ pub fn arena(input: &SceneInput<'_>, width: f32, height: f32) -> DisplayList {
     list
 }
 
-/// Places of all processes in a picture of this size.
+/// Positions of all processes in a picture of this size.
 pub fn arena_geometry(input: &SceneInput<'_>, width: f32, height: f32) -> ArenaGeometry {
     geometry_of(&input.arrangement, input, width, height)
 }
@@ -102,7 +102,8 @@ fn is_linked(input: &SceneInput<'_>, a: ProcessId, b: ProcessId) -> bool {
     is_used && (input.world.has_link(a, b) || input.world.has_link(b, a))
 }
 
-/// The groups of the first partition in the script, or (`by_hand`) among what was done by hand.
+/// Group of each process under the first partition in the fault script or, with `by_hand`, among the decisions. Empty
+/// if there is none.
 fn partition_groups(input: &SceneInput<'_>, by_hand: bool) -> Vec<u8> {
     let count = input.process_count();
     let groups_of = |action: &Action| -> Option<Vec<u8>> {
@@ -129,7 +130,7 @@ fn partition_groups(input: &SceneInput<'_>, by_hand: bool) -> Vec<u8> {
             }
             _ => return None,
         };
-        // A bridge belongs to no group.
+        // A process that bridges the groups belongs to none of them.
         let is_complete = groups.iter().all(|group| *group != u8::MAX);
         (is_complete && (0..group_count).all(|group_index| groups.contains(&(group_index as u8)))).then_some(groups)
     };
@@ -225,7 +226,7 @@ fn draw_links(list: &mut DisplayList, input: &SceneInput<'_>, geometry: &ArenaGe
     }
 }
 
-/// A short seam across the link; one way, an arrow shows the direction that is still open.
+/// Draws a short seam across a cut link. If only one direction is cut, an arrow shows the other.
 fn draw_cut_mark(
     list: &mut DisplayList,
     (middle, along): (Point, Point),

@@ -5,8 +5,7 @@ use crate::scene::draw::path::{Point, segment_distance};
 /// Distance of a path from the upper and the lower edge of the picture.
 const MARGIN: f32 = 14.0;
 
-/// A flat arc between two points. Its highest point is `lift` px to the right of the straight way, seen in its
-/// direction.
+/// A flat arc between two points. Its apex is `lift` px to the right of the straight line, seen from `from`.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct FlightPath {
     pub from: Point,
@@ -77,7 +76,7 @@ impl FlightPath {
         self.at(fraction + 0.02) - self.at(fraction - 0.02)
     }
 
-    /// Path as a line, with enough points to look round.
+    /// The part between two fractions of the path, as a polyline with enough points to look smooth.
     pub fn line(&self, from: f32, to: f32) -> Vec<Point> {
         let steps = if self.lift == 0.0 { 1 } else { 12 };
         (0..=steps).map(|step| self.at(from + (to - from) * step as f32 / steps as f32)).collect()

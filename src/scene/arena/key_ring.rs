@@ -7,10 +7,10 @@ use crate::scene::draw::path::{Point, pt};
 use crate::scene::draw::text::Font;
 use crate::scene::draw::theme::{Hue, Tone};
 
-/// Height of the ring with the names around it; it is as wide.
+/// Height and width of the ring, with the names around it, px.
 pub(super) const HEIGHT: f32 = 72.0;
 
-/// Among more tokens there is no room for the names of their processes.
+/// Greatest number of tokens that are labelled with their owner's name.
 const MAX_NAMED_TOKENS: usize = 9;
 
 /// Draws the ring as the process knows it: a stroke for each token, a thick arc where the process owns the keys, and a dot
@@ -68,7 +68,7 @@ mod tests {
     use crate::scene::arena::layouts::DetailSide;
     use crate::scene::draw::display_list::DrawItem;
 
-    /// Start and length of the arcs that process 0 owns, in places.
+    /// Start and length of the arcs that process 0 owns, in ring positions.
     fn owned_ranges(tokens: &[(u32, u16)]) -> Vec<(i32, i32)> {
         let tokens = tokens.iter().map(|(place, process)| (*place, ProcessId(*process))).collect();
         let ring = KeyRing { places: 100, tokens, keys: vec![5] };

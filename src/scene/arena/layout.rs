@@ -13,7 +13,7 @@ pub use crate::former::items::arena_layout::*;
 
 /// Greatest number of processes that are drawn with their summaries by default.
 pub const MAX_DETAILED_PROCESSES: u16 = 9;
-/// The most that are drawn as cards, where the person asks for a layout that has room for them.
+/// Greatest number of processes that are drawn as cards in a layout that the person has chosen.
 const MAX_CARDS: u16 = 16;
 /// Radius of a card's disc, px.
 const CARD_DISC_RADIUS: f32 = 25.0;
@@ -23,17 +23,17 @@ const MIN_CARD_PITCH: f32 = 88.0;
 const MIN_HEIGHT_FOR_CARDS: f32 = 150.0;
 /// No card is drawn smaller than this.
 const MIN_CARD_SCALE: f32 = 0.9;
-/// A disc of this radius has room for its name.
+/// Least radius of a disc that its name fits into, px.
 pub const MIN_RADIUS_FOR_NAME: f32 = 8.0;
-/// The largest disc without a card.
+/// Greatest radius of a disc without a card, px.
 const MAX_PLAIN_RADIUS: f32 = 18.0;
 
-/// Geometry of the arena: the places of the processes.
+/// Geometry of the arena: the positions and the size of the processes.
 pub struct ArenaGeometry {
     /// The layout that was chosen, never [`ArenaLayout::Free`].
     pub layout: ArenaLayout,
     pub centres: Vec<Point>,
-    /// Places for the details of each process; empty without cards.
+    /// Anchor of the details of each process; empty without cards.
     pub places: Vec<DetailAnchor>,
     /// The radius of a process's disc.
     pub disc: f32,
@@ -74,7 +74,7 @@ impl ArenaGeometry {
                 height,
             };
         }
-        // Before a larger picture loses its cards, they become as small as on a laptop.
+        // Try smaller cards before falling back to plain discs.
         let min_scale = if s >= PRESENTING_SCALE { PRESENTING_SCALE } else { MIN_CARD_SCALE };
         let shrink_factors = [1.0, 0.85, 0.72].into_iter().filter(|factor| *factor == 1.0 || s * factor >= min_scale);
         let cards = shrink_factors
@@ -83,7 +83,7 @@ impl ArenaGeometry {
         if let Some(geometry) = cards {
             return geometry;
         }
-        // Discs as large as they can be, and so far inside that none sticks out.
+        // Plain discs, as large as possible, with a margin that keeps them inside the picture.
         let (_, trial) = position_processes(layout, input, pt(12.0, 12.0) * s, 0.0);
         let disc = disc_radius(trial.pitch, s).min(width.min(height) / 2.0).max(0.5);
         let names_margin = if disc < MIN_RADIUS_FOR_NAME * s && resolve_layout(layout, input) == ArenaLayout::Ring {
@@ -104,7 +104,7 @@ impl ArenaGeometry {
         }
     }
 
-    /// With cards, if there is room for them.
+    /// The geometry with processes as cards; `None` if they do not fit.
     fn with_cards(layout: ArenaLayout, input: &LayoutInput<'_>) -> Option<ArenaGeometry> {
         let LayoutInput { count, width, height, scale: s, .. } = *input;
         let max_count = if layout == ArenaLayout::Automatic { MAX_DETAILED_PROCESSES } else { MAX_CARDS };
@@ -177,14 +177,14 @@ fn disc_radius(pitch: f32, scale: f32) -> f32 {
     (pitch * 0.38).clamp(0.5, MAX_PLAIN_RADIUS * scale)
 }
 
-/// The layout that is meant for this many in this picture.
+/// Replaces `Automatic` and `Free` by the layout that suits the number of processes and the picture.
 fn resolve_layout(layout: ArenaLayout, input: &LayoutInput<'_>) -> ArenaLayout {
     match layout {
         ArenaLayout::Automatic | ArenaLayout::Free if input.parted && input.count <= MAX_DETAILED_PROCESSES => {
             ArenaLayout::Columns
         }
         ArenaLayout::Automatic | ArenaLayout::Free => {
-            // A ring as long as its discs have room for their names.
+            // A ring, as long as the names fit into its discs.
             let spacing = (input.width + input.height) * 1.3 / f32::from(input.count);
             if input.count <= MAX_DETAILED_PROCESSES || spacing * 0.38 >= MIN_RADIUS_FOR_NAME * input.scale {
                 ArenaLayout::Ring

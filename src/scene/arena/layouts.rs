@@ -1,4 +1,4 @@
-//! Layouts of the arena: ring, columns, grid, tree and line, with the side of each process that has room for details.
+//! Layouts of the arena: ring, columns, grid, tree and line, with the side of each process that has space for details.
 
 use crate::model::ProcessId;
 use crate::scene::draw::path::{Point, pt};
@@ -9,7 +9,7 @@ pub use crate::former::items::arena_layouts::*;
 /// The radius of the timer around a disc of a card.
 pub const TIMER_RADIUS: f32 = 36.0;
 
-/// Input of a layout: everything but the layout itself that places depend on.
+/// Everything that the positions of processes depend on, except the choice of layout.
 #[derive(Clone, Copy, Debug)]
 pub struct LayoutInput<'a> {
     pub count: u16,
@@ -17,7 +17,7 @@ pub struct LayoutInput<'a> {
     pub height: f32,
     /// Size factor: 1 on a laptop, 1.3 on a projector.
     pub scale: f32,
-    /// The links that there are, where some are missing.
+    /// The existing links; `None` if all processes are connected.
     pub links: Option<&'a [(ProcessId, ProcessId)]>,
     /// Group of each process, from 0; empty if there are no groups.
     pub groups: &'a [u8],
@@ -33,7 +33,7 @@ pub enum DetailSide {
     Under,
 }
 
-/// Place for the details of a process: they extend away from this edge.
+/// Where the details of a process go: they extend away from `edge`.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct DetailAnchor {
     pub edge: Point,
@@ -42,8 +42,7 @@ pub struct DetailAnchor {
     /// Greatest height of the details.
     pub depth: f32,
     pub side: DetailSide,
-    /// Part of the details above the height of the edge: half of them beside a process at an end of its row, more or
-    /// less where links leave on that side.
+    /// Fraction of the details' height that lies above `edge`. It differs from a half to avoid links on that side.
     pub above: f32,
 }
 
@@ -58,19 +57,19 @@ impl DetailAnchor {
     }
 }
 
-/// Centres, and how far apart neighbours are at least.
+/// Centres of the processes, and the least distance between two of them, px.
 pub(super) struct ProcessPositions {
     pub centres: Vec<Point>,
     pub pitch: f32,
 }
 
-/// Least distance of discs and names in a crowd, where a level of a tree or a column is folded.
+/// Least distance between plain discs, px. Below it, a level of a tree or a column wraps.
 const MIN_DISC_PITCH: f32 = 30.0;
 /// Details narrower than this stand under their process rather than beside it.
 const MIN_DETAILS_WIDTH: f32 = 84.0;
 /// Space that a card needs above its centre, px: the role sign is drawn above the timer.
 pub(super) const CARD_HEADROOM: f32 = 52.0;
-/// The widest details.
+/// Greatest width of the details, px.
 const MAX_DETAILS_WIDTH: f32 = 190.0;
 
 /// Least distance between two centres. It takes quadratic time, so large layouts estimate it instead.
@@ -84,7 +83,7 @@ fn min_distance(centres: &[Point]) -> f32 {
     min_pitch
 }
 
-/// Around an ellipse. With cards, details stand outside at its sides where there is width to spare.
+/// Positions around an ellipse. With cards, spare width is left at its sides for the details.
 pub(super) fn ring(input: &LayoutInput<'_>, margin: Point, has_cards: bool) -> ProcessPositions {
     let middle = pt(input.width / 2.0, input.height / 2.0);
     let details_width = if has_cards { (input.width - input.height - 100.0 * input.scale).max(0.0) * 0.2 } else { 0.0 };
@@ -210,7 +209,7 @@ fn slot_pitch(slots: u16, length: f32, margin: f32) -> f32 {
     if slots > 1 { slot_centre(1.0, slots, length, margin) - slot_centre(0.0, slots, length, margin) } else { f32::MAX }
 }
 
-/// Row by row; the last row stands in the middle.
+/// Positions in a grid, row by row; the last row is centred.
 pub(super) fn grid(input: &LayoutInput<'_>, margin: Point) -> ProcessPositions {
     let LayoutInput { count, width, height, .. } = *input;
     let (columns, rows) = grid_shape(count, width, height);
@@ -237,7 +236,7 @@ pub(super) fn columns(input: &LayoutInput<'_>, margin: Point, pitch: f32) -> Pro
     for group in 0..group_count {
         let members: Vec<u16> = (0..count).filter(|index| u16::from(group_of(*index)) == group).collect();
         let size = members.len() as u16;
-        // Where one column is too long, it is folded.
+        // A group that is too long for one column wraps into several.
         let available_height = (height - 2.0 * margin.y).max(0.0);
         let wanted_pitch = if pitch > 0.0 { pitch } else { MIN_DISC_PITCH * input.scale };
         let max_rows = ((available_height / wanted_pitch) as u16 + 1).max(1);
@@ -264,7 +263,7 @@ pub(super) fn columns(input: &LayoutInput<'_>, margin: Point, pitch: f32) -> Pro
             let (column, row) = (slot as u16 % column_count, slot as u16 / column_count);
             let along = if rows > 1 { f32::from(row) / f32::from(rows - 1) } else { 0.0 };
             let is_short_column = !size.is_multiple_of(column_count) && column >= size % column_count;
-            // Those of a shorter column stand between the others.
+            // A shorter column is shifted down by half a row.
             let shift = if is_short_column && rows > 1 { slot_pitch(rows, height, margin.y) / 2.0 } else { 0.0 };
             let y = slot_centre(f32::from(row), rows, height, margin.y) + shift;
             let inward = f32::from(column_count - 1 - column) * step + bow * (1.0 - 4.0 * along * (1.0 - along));
@@ -288,7 +287,7 @@ pub(super) fn columns(input: &LayoutInput<'_>, margin: Point, pitch: f32) -> Pro
     ProcessPositions { centres, pitch: pitch.min(width).min(height) }
 }
 
-/// Neighbours by the links that there are.
+/// The neighbours of each process; `None` if all processes are connected.
 fn neighbours(input: &LayoutInput<'_>) -> Option<Vec<Vec<u16>>> {
     let links = input.links?;
     let mut neighbours = vec![Vec::new(); usize::from(input.count)];
@@ -421,7 +420,7 @@ pub(super) fn tree(input: &LayoutInput<'_>, margin: Point) -> ProcessPositions {
     ProcessPositions { centres, pitch: min_pitch.min(width).min(height) }
 }
 
-/// Order of the processes on a line: along links from an end of them, else by name.
+/// Order of the processes on a line: following the links from a process with one neighbour, else by id.
 fn line_order(input: &LayoutInput<'_>) -> Vec<u16> {
     let Some(neighbours) = neighbours(input) else { return (0..input.count).collect() };
     let mut order: Vec<u16> = Vec::new();
@@ -438,7 +437,7 @@ fn line_order(input: &LayoutInput<'_>) -> Vec<u16> {
     order
 }
 
-/// From left to right; where that is too long, back from right to left below, and so on.
+/// Positions on a line from left to right. A line that is too long snakes through several rows.
 pub(super) fn line(input: &LayoutInput<'_>, margin: Point, pitch: f32) -> ProcessPositions {
     let LayoutInput { count, width, height, .. } = *input;
     let wanted_pitch = if pitch > 0.0 { pitch } else { MIN_DISC_PITCH * input.scale };
@@ -464,15 +463,15 @@ pub(super) fn line(input: &LayoutInput<'_>, margin: Point, pitch: f32) -> Proces
     ProcessPositions { centres, pitch: pitch.min(width).min(height) }
 }
 
-/// Places for the details of all processes: outward if there is room, else on the side with more room, else under the
-/// process.
+/// Anchors of the details of all processes: on the outer side if they fit, else on the side with more space, else under
+/// the process.
 pub(super) fn detail_anchors(centres: &[Point], input: &LayoutInput<'_>) -> Vec<DetailAnchor> {
     let s = input.scale;
     let card_radius = (TIMER_RADIUS + 6.0) * s;
     let all = centres.iter().enumerate();
     let anchor_of = |(index, at): (usize, &Point)| {
         let others = || centres.iter().enumerate().filter(move |(other, _)| *other != index).map(|(_, other)| *other);
-        // What stands in the same row takes half of the gap for its own details.
+        // A neighbour in the same row takes half of the gap for its own details.
         let side_space = |right: bool| {
             let edge = if right { input.width - at.x - card_radius - 6.0 * s } else { at.x - card_radius - 6.0 * s };
             let same_row =

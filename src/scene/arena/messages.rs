@@ -1,4 +1,4 @@
-//! The messages of the arena: tokens on their way, a stack where more than six fly along one link.
+//! The messages of the arena: a token for each one in flight, or a stack where more than six are on one link.
 
 use super::flight_path::FlightPath;
 use super::layout::{ArenaGeometry, MAX_DETAILED_PROCESSES};
@@ -20,10 +20,10 @@ use crate::trace::MessageRow;
 
 /// Above this many processes, messages are dots without a trail.
 const MAX_PROCESSES_FOR_TRAILS: u16 = 40;
-/// More than this many on one directed link are one stack.
+/// Greatest number of messages on one directed link that are drawn singly; more become a stack.
 pub const MAX_UNSTACKED: u32 = 6;
-/// Part of the way after which a message stops on a link that is cut by itself. It is before the mark of the cut, which
-/// is near the middle.
+/// Fraction of its path at which a message stops on a cut link that no partition line crosses: just before the cut's
+/// mark.
 const PROGRESS_AT_CUT: f32 = 0.38;
 
 /// A message to be drawn.
@@ -45,14 +45,14 @@ impl FlyingMessage<'_> {
 #[derive(Default)]
 struct Stack {
     count: u32,
-    /// Place of the stack, as a part of the way.
+    /// Position of the stack, as a fraction of the path.
     progress: f32,
     /// Message that has come farthest: its progress and its serial.
     foremost: (f32, u32),
     is_selected: bool,
 }
 
-/// Messages that are in flight at one moment, and their places.
+/// Messages that are in flight at one moment, and their positions.
 pub(super) struct Traffic<'a> {
     pub input: &'a SceneInput<'a>,
     pub geometry: &'a ArenaGeometry,
@@ -186,7 +186,7 @@ fn uncovered_progress(flight_path: &FlightPath, progress: f32, radius: f32, obst
         free_samples[free_position as usize],
         free_samples[(free_position.ceil() as usize).min(free_samples.len() - 1)],
     );
-    // From one free stretch to the next it leaps.
+    // The token jumps from one free stretch to the next.
     if after > before + 1 { fraction(before) } else { fraction(before) + free_position.fract() / f32::from(SAMPLES) }
 }
 
@@ -234,7 +234,7 @@ fn token_radius(geometry: &ArenaGeometry) -> f32 {
     (if geometry.detailed { 8.0 } else { 4.0 }) * geometry.scale
 }
 
-/// The way from disc to disc. Opposite traffic bends to opposite sides, so far that tokens never meet.
+/// The path of a message from disc to disc. Opposite directions bend to opposite sides, so that tokens never meet.
 fn flight_path(geometry: &ArenaGeometry, from: ProcessId, to: ProcessId) -> FlightPath {
     let straight = geometry.link_path(from, to);
     let length = straight.from.distance(straight.to);
@@ -260,7 +260,7 @@ fn draw_message(
     let selected = input.selection == Selection::Message(serial);
     let hovered = input.hover == Some(HitTarget::Message(serial)) || input.is_copy_of_selected(serial, row);
     if flying.is_stopped_by_cut() {
-        // As in the diagram, a bar across its way.
+        // As in the diagram, a bar across its path.
         let half_bar = flight_path.direction(progress).unit().perp() * (6.0 * s);
         list.line(at - half_bar, at + half_bar, Stroke::new(family.tone(), 2.5 * s));
         labels.reserve_square(at, 12.0 * s);
@@ -310,7 +310,7 @@ fn draw_halo(list: &mut DisplayList, at: Point, radius: f32, selected: bool) {
     list.circle(at, radius, Some(Fill::Solid(tone)), Some(edge));
 }
 
-/// Solid behind the token, dotted before it.
+/// Draws the path of a message: solid up to the token, dotted from there on.
 fn draw_trail(
     list: &mut DisplayList,
     input: &SceneInput<'_>,
@@ -329,7 +329,7 @@ fn draw_trail(
     }
 }
 
-/// Three tokens on each other and how many they stand for, halfway.
+/// Draws a stack: three overlapping tokens, labelled with the number of messages.
 fn draw_stack(
     list: &mut DisplayList,
     input: &SceneInput<'_>,
@@ -365,7 +365,7 @@ struct MessageLabels<'a> {
     input: &'a SceneInput<'a>,
     placer: LabelPlacer,
     scale: f32,
-    /// Lower right corner of the picture.
+    /// Width and height of the picture, px.
     picture_size: Point,
     /// Labels to place: the old text, struck through; the text; candidate areas; and the priority. A label with
     /// priority 0 is never left out.

@@ -12,21 +12,21 @@ use crate::scene::input::groups::groups;
 use crate::scene::input::scene_input::SceneInput;
 use crate::scene::symbols::mark;
 
-/// In how many directions a parting line is looked for.
+/// Number of directions that are tried for the partition line.
 const DIRECTION_COUNT: u16 = 24;
 
 /// A line with one group on either side.
 pub struct PartitionLine {
     from: Point,
     to: Point,
-    /// Towards the second group.
+    /// Unit normal of the line, towards the second group.
     normal: Point,
     /// The letter of each process's group.
     group_letters: Vec<&'static str>,
 }
 
 impl PartitionLine {
-    /// Do these two stand on different sides?
+    /// Are the two processes on different sides of the line?
     pub fn separates(&self, a: ProcessId, b: ProcessId) -> bool {
         self.group_letters[a.index()] != self.group_letters[b.index()]
     }
@@ -42,7 +42,7 @@ impl PartitionLine {
     }
 
     pub fn draw(&self, list: &mut DisplayList, scale: f32) {
-        // Links end at it on both sides.
+        // A band in the background colour interrupts the links.
         list.line(self.from, self.to, Stroke::new(Tone::Canvas, 22.0 * scale));
         mark::seam(list, self.from, self.to, scale);
     }
@@ -71,7 +71,7 @@ pub fn find_line(input: &SceneInput<'_>, geometry: &ArenaGeometry, width: f32, h
             }
         }
         let gap = second_min - first_max - 2.0 * radius;
-        // Upright is easiest to read.
+        // A vertical line is easiest to read.
         let score = if direction == 0 || direction == DIRECTION_COUNT { gap * 1.6 } else { gap };
         if gap > 14.0 * geometry.scale && best.is_none_or(|(best_score, ..)| score > best_score) {
             best = Some((score, normal, (second_min + first_max) / 2.0));

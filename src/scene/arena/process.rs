@@ -64,7 +64,7 @@ pub(super) fn draw_process(
     }
 }
 
-/// No name is written smaller.
+/// Least font size of a process's name, px.
 const MIN_FONT_SIZE: f32 = 7.5;
 
 /// Draws the details beside a process, and returns the area that they take.
@@ -102,7 +102,7 @@ pub(super) fn draw_details(
     Some(details(list, input, &rows, *anchor, if list.height < 260.0 * s { 1 } else { 2 }))
 }
 
-/// The entries of a log that the newest step has taken out, or put others in the place of.
+/// The log entries that the newest step has removed or overwritten.
 pub fn erased(input: &SceneInput<'_>, process: ProcessId, now: &ProcessSummary) -> Vec<LogCell> {
     let row = input.recording.row(input.event).filter(|row| row.at_process() == Some(process));
     let Some(event) = row.and(input.event.checked_sub(1)).filter(|_| now.first > 0) else { return Vec::new() };
@@ -149,7 +149,7 @@ pub(super) fn draw_ring_names(list: &mut DisplayList, input: &SceneInput<'_>, ge
     }
 }
 
-/// A process in a crowd: its state is its colour and whether the dot is filled.
+/// Draws a process without a card: a dot whose colour and fill show its role.
 fn draw_dot(
     list: &mut DisplayList,
     input: &SceneInput<'_>,
@@ -259,7 +259,7 @@ fn draw_disc(
     }
 }
 
-/// Timer that is due next, as an arc of the time that is left, with a hand.
+/// Draws the timer that is due next, as an arc of the remaining time with a clock hand.
 fn draw_timer(list: &mut DisplayList, input: &SceneInput<'_>, geometry: &ArenaGeometry, host: &Host, at: Point) {
     let Some(armed) = input.next_timer(host) else { return };
     let duration = armed.due.since(armed.set).max(1);

@@ -8,7 +8,7 @@ use crate::scene::draw::theme::Tone;
 use crate::scene::input::scene_input::SceneInput;
 use crate::scene::words::knowledge::{age, last_heard_sentence};
 
-/// Lays fog over a process of the arena and says how old what is known of it is.
+/// Draws fog over a process of the arena, with the age of what the lens's process knows of it.
 pub fn draw_process_fog(
     list: &mut DisplayList,
     input: &SceneInput<'_>,

@@ -70,7 +70,7 @@ fn draw_area(
         list.stroke_path(path, edge);
     };
     if covers_non_member {
-        // An area would take in somebody who does not belong to it.
+        // The hull would enclose a non-member, so each member gets its own circle.
         for at in &centres {
             draw_region(list, Path::circle(*at, radius));
         }
@@ -80,7 +80,7 @@ fn draw_area(
     hull
 }
 
-/// Label of a quorum's area: its process, and the number of members.
+/// Label of a quorum's area: what is counted, and how many of all.
 pub(super) struct QuorumLabel {
     text: String,
     hue: Hue,
@@ -88,7 +88,7 @@ pub(super) struct QuorumLabel {
 }
 
 impl QuorumLabel {
-    /// Writes it outside the area where nothing else is; if there is no such place, over what is there.
+    /// Draws the label in free space outside the hull or, if there is none, over other marks.
     pub fn draw(
         &self,
         list: &mut DisplayList,
@@ -120,7 +120,7 @@ impl QuorumLabel {
     }
 }
 
-/// Positive where `c` is to the right of the way from `a` to `b`.
+/// Positive if `c` is to the right of the line from `a` to `b`.
 fn cross_product(a: Point, b: Point, c: Point) -> f32 {
     (b.x - a.x) * (c.y - a.y) - (b.y - a.y) * (c.x - a.x)
 }
@@ -130,7 +130,7 @@ fn convex_hull(points: Vec<Point>) -> Vec<Point> {
     let leftmost = |a: Point, b: Point| if (b.x, b.y) < (a.x, a.y) { b } else { a };
     let Some(first) = points.iter().copied().reduce(leftmost) else { return points };
     let mut hull = vec![first];
-    // From each corner on to the point that has all others on its right: few corners, so this is quick enough.
+    // Gift wrapping: there are few corners, so it is fast enough.
     while hull.len() <= points.len() {
         let last = hull[hull.len() - 1];
         let mut next = points[0];

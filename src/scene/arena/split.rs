@@ -20,7 +20,7 @@ pub fn side(input: &SceneInput<'_>, [from, to]: [Point; 2], width: f32, height: 
         .collect()
 }
 
-/// Marks those that are to be split off, and the line where one was drawn.
+/// Circles the processes of `group`, and draws the dividing `line` if there is one.
 pub fn draw(list: &mut DisplayList, input: &SceneInput<'_>, group: &[ProcessId], line: Option<[Point; 2]>) {
     let geometry = arena_geometry(input, list.width, list.height);
     let stroke = Stroke::new(Tone::Hue(Hue::Blue), 2.5 * geometry.scale);
@@ -28,7 +28,7 @@ pub fn draw(list: &mut DisplayList, input: &SceneInput<'_>, group: &[ProcessId],
         list.circle(*at, geometry.disc + 15.0 * geometry.scale, None, Some(stroke.dash(Dash::Slow)));
     }
     if let Some([from, to]) = line {
-        // The network is split along all of it, not only where the pointer was.
+        // The network is split along the whole line, not only the dragged segment.
         let extension = (to - from).unit() * (list.width + list.height);
         list.line(from - extension, to + extension, stroke.dash(Dash::Dots));
         list.line(from, to, stroke);

@@ -24,7 +24,7 @@ pub struct Chart<'a> {
     pub samples: &'a [ChartSample],
     /// Does a moment have the same position on all lanes?
     pub is_axis_shared: bool,
-    /// End of the past, along the axis.
+    /// Position of the playhead along the time axis, px.
     pub playhead_px: f32,
     /// Messages in flight in all samples, and their greatest number.
     pub in_flight: Vec<InFlightSpan>,
@@ -32,13 +32,13 @@ pub struct Chart<'a> {
 }
 
 impl Chart<'_> {
-    /// Start of a chart across the axis of time; `None`: there is no room for it.
+    /// Offset of a chart across the time axis, px; `None` if the chart does not fit.
     pub fn row_offset(&self, row: usize) -> Option<f32> {
         let gap = GAP * self.input.scale;
         (row < self.space.rows).then_some(gap + row as f32 * (self.space.size + gap))
     }
 
-    /// Point of a chart at this place of the axis, `up` px above its baseline.
+    /// Screen point of the chart at `offset`, `along` px on the time axis and `up` px above its baseline.
     pub fn point(&self, offset: f32, along: f32, up: f32) -> Point {
         let across = if self.geometry.view.vertical { offset + up } else { offset + self.space.size - up };
         self.geometry.screen_point(along, across)
@@ -53,7 +53,7 @@ impl Chart<'_> {
         along.clamp(self.geometry.near_edge(), self.geometry.far_edge())
     }
 
-    /// End of the past on a lane.
+    /// Position of the playhead on a lane, px.
     pub fn playhead_on(&self, process: ProcessId) -> f32 {
         match self.is_axis_shared {
             true => self.playhead_px,
@@ -63,7 +63,7 @@ impl Chart<'_> {
         }
     }
 
-    /// Draws what has happened before this place, or what will after it.
+    /// Runs `draw`, clipped to the part before `playhead` if `is_past`, else to the part after it.
     pub fn draw_clipped(
         &self,
         list: &mut DisplayList,
@@ -79,7 +79,7 @@ impl Chart<'_> {
         }
     }
 
-    /// Draws the past or the future of a lane. If a moment is one place for all lanes, everything is clipped already.
+    /// Draws the past or the future of a lane. On a shared axis the caller has clipped already.
     pub fn draw_on_lane(
         &self,
         list: &mut DisplayList,

@@ -11,11 +11,11 @@ const LEVEL_PITCH: f32 = 54.0;
 const ROW_PITCH: f32 = 34.0;
 const MARGIN: f32 = 28.0;
 const NODE_RADIUS: f32 = 7.0;
-/// Levels wider than this are drawn closer together.
+/// Greatest height of a level, px; the cuts of a larger one move closer together.
 const MAX_LEVEL_HEIGHT: f32 = 420.0;
 
-/// Draws the lattice, levels from left to right. `path` has the indices of the cuts that the run went through, `violating`
-/// of those at which a property is violated. The hit target of a cut is a handle with its index.
+/// Draws the lattice, levels from left to right. `path` has the indices of the cuts that the run went through,
+/// `violating` those at which a property is violated. The hit target of a cut is a handle with its index.
 pub fn lattice(causal_order: &CausalOrder, lattice: &CutLattice, path: &[usize], violating: &[usize]) -> DisplayList {
     let max_level_size = (0..lattice.levels.len()).map(|level| lattice.level(level).len()).max().unwrap_or(1) as f32;
     let pitch = ROW_PITCH.min(MAX_LEVEL_HEIGHT / max_level_size);
@@ -43,7 +43,7 @@ pub fn lattice(causal_order: &CausalOrder, lattice: &CutLattice, path: &[usize],
         let radius = NODE_RADIUS.min(pitch / 2.5);
         list.circle(*at, radius, Some(Fill::Solid(fill)), Some(edge));
         if is_violated {
-            // Not by colour alone.
+            // Crossed out, so that colour is not the only cue.
             let (diagonal, antidiagonal) = (pt(radius + 3.0, radius + 3.0), pt(radius + 3.0, -radius - 3.0));
             list.line(*at - diagonal, *at + diagonal, Stroke::new(Tone::Hue(Hue::Red), 1.5));
             list.line(*at - antidiagonal, *at + antidiagonal, Stroke::new(Tone::Hue(Hue::Red), 1.5));

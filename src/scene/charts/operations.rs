@@ -7,21 +7,21 @@ use crate::scene::draw::path::{Point, Rect, pt};
 use crate::scene::draw::text::{Font, FontWeight, TextMeasure, fit};
 use crate::scene::draw::theme::{Hue, Tone};
 
-/// From one call or answer to the next, px: usually, at least, and at most.
+/// Default distance from one call or answer to the next, px; then its minimum and maximum.
 pub const STEP: f32 = 22.0;
 const STEP_RANGE: (f32, f32) = (4.0, 96.0);
 const LANE_HEIGHT: f32 = 52.0;
 const BAR_HEIGHT: f32 = 16.0;
 const MARGIN: f32 = 16.0;
-/// Room above the first lane.
+/// Space above the first lane, px.
 const TOP_MARGIN: f32 = 30.0;
 /// The longest name of a client, px.
 const MAX_NAME_WIDTH: f32 = 120.0;
 /// Space after the last event, for open ends and the last label, px.
 const TAIL_WIDTH: f32 = 110.0;
-/// Length of the teeth at an open end.
+/// Length of the teeth at the jagged end of an unanswered operation, px.
 const TOOTH_LENGTH: f32 = 4.0;
-/// The radius of a point.
+/// Radius of a linearization point, px.
 const POINT_RADIUS: f32 = 5.0;
 
 /// Input of the picture of a history.
@@ -30,17 +30,17 @@ pub struct HistoryPicture<'a> {
     /// Linearization points of the operations, if they are known.
     pub points: Option<&'a LinearizationPoints>,
     pub refusal: Option<&'a Inconsistency>,
-    /// The operation whose answer does not fit where the points put it.
+    /// The operation whose answer contradicts the order of the `points`.
     pub wrong: Option<u32>,
-    /// The operation that is looked at.
+    /// The selected operation.
     pub chosen: Option<u32>,
     pub measure: &'a dyn TextMeasure,
 }
 
-/// Scale of the whole picture: the places of events and lanes.
+/// Scale of the whole picture: the positions of events and lanes.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct HistoryScale {
-    /// Place of the first event, and the distance to the next one.
+    /// The x at which the axis of events starts, and the distance between events, px.
     left: f32,
     event_pitch: f32,
     pub width: f32,
@@ -61,7 +61,7 @@ impl HistoryScale {
         }
     }
 
-    /// With events as far apart as fills this width, but not closer than usual.
+    /// The scale that fills this width, with events at least [`STEP`] apart.
     pub fn filling(history: &History, measure: &dyn TextMeasure, width: f32) -> HistoryScale {
         let usual = HistoryScale::new(history, measure, STEP);
         let filling_step = (width - usual.left - TAIL_WIDTH) / history.events.max(8) as f32;
@@ -88,7 +88,7 @@ impl HistoryScale {
     }
 }
 
-/// The picture. The hit of an operation is a handle with its number.
+/// Draws the whole history. The hit target of an operation is a handle with its index.
 pub fn bars(input: &HistoryPicture<'_>) -> DisplayList {
     let scale = HistoryScale::new(input.history, input.measure, STEP);
     window(input, scale, Rect::new(0.0, 0.0, scale.width, scale.height))
@@ -109,7 +109,7 @@ pub fn window(input: &HistoryPicture<'_>, scale: HistoryScale, viewport: Rect) -
         picture.connect_points(list);
         let indices = 0..input.history.operations.len() as u32;
         indices.clone().for_each(|index| picture.draw_operation(list, index));
-        // The line lies under the words, which have a halo.
+        // The line lies under the labels, which have a halo.
         picture.draw_prefix_line(list);
         indices.for_each(|index| picture.draw_label(list, index));
         picture.draw_points(list);
@@ -198,7 +198,7 @@ impl HistoryDrawer<'_> {
     /// The bar of an operation that is in sight.
     fn visible_bar(&self, operation: &Operation) -> Option<Rect> {
         let bar = self.bar(operation);
-        // Its words may go on behind it, but not far.
+        // The label may extend a little beyond the bar.
         let is_visible = bar.x <= self.viewport.w && bar.right() >= self.scale.left - 2.0 * TAIL_WIDTH;
         (is_visible && self.is_lane_visible(operation.client)).then_some(bar)
     }
@@ -249,8 +249,8 @@ impl HistoryDrawer<'_> {
         (index + 1..operations.len() as u32).find(|other| operations[*other as usize].client == client)
     }
 
-    /// Text over a bar, its font, its start and its farthest end. A text that does not fit moves to the left, and the
-    /// words before it give way.
+    /// The label over a bar: its text, font, left x and greatest right x. An error label that does not fit moves left,
+    /// which shortens the label before it.
     fn lay_out_label(&self, index: u32) -> (String, Font, f32, f32) {
         let HistoryPicture { history, refusal, measure, wrong, .. } = self.input;
         let operation = &history.operations[index as usize];
@@ -274,7 +274,7 @@ impl HistoryDrawer<'_> {
         let HistoryPicture { history, refusal, measure, .. } = self.input;
         let operation = &history.operations[index as usize];
         let Some(bar) = self.visible_bar(operation) else { return };
-        // Words may be as long as there is room until those of the client's next call.
+        // A label may extend to that of the client's next call.
         let (text, font, left, end) = self.lay_out_label(index);
         let left = left.max(self.scale.left.min(bar.right()));
         let available_width = self
@@ -295,7 +295,7 @@ impl HistoryDrawer<'_> {
         Some(pt(self.x_of(points.at(index)?), self.lane_y(operation.client)))
     }
 
-    /// Range of the places that can be in sight, with a margin.
+    /// Range of x that can be visible, with a margin, px.
     fn visible_range(&self) -> (f32, f32) {
         (self.scale.left - LANE_HEIGHT, self.viewport.w + LANE_HEIGHT)
     }

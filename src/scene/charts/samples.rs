@@ -1,8 +1,8 @@
 //! Samples for charts, read from the worlds of a few moments.
 //!
-//! Moments are four pixels apart; keyframes are taken where they are close enough, and up to 4,000 samples are kept, so
-//! that shifting the diagram reads only what is new. On the axes of depth and of local clocks, where a moment is no one
-//! place, and through a lens, each lane is read at its own events.
+//! Moments are four pixels apart; keyframes are taken where they are close enough, and up to 4,000 samples are cached,
+//! so that panning reads only what is new. Through a lens, and on the axes of depth and of local clocks, where a moment
+//! has a different position on each lane, each lane is read at its own events.
 
 use crate::model::{self, IndicationKind, ProcessId, RoleStyle, Set};
 use crate::scene::draw::display_list::{Fill, Hatch};
@@ -35,11 +35,11 @@ pub struct ChartSample {
     pub measures: Vec<Option<Vec<u32>>>,
 }
 
-/// The moments that were read, by event.
+/// Cache of samples, sorted by event.
 #[derive(Clone, Debug, Default)]
 pub struct ChartSamples(Vec<ChartSample>);
 
-/// Families of messages, from the ground up, and how each is filled.
+/// Families of messages in stacking order, bottom first: name, background fill and top fill.
 pub const FAMILY_FILLS: [(&str, Option<Fill>, Fill); 5] = [
     ("ask", None, Fill::Solid(Tone::Hue(Hue::Blue))),
     ("answer", Some(Fill::Solid(Tone::Tint(Hue::Blue))), Fill::Hatch(Hatch::Diagonal, Tone::Hue(Hue::Blue))),
@@ -49,7 +49,7 @@ pub const FAMILY_FILLS: [(&str, Option<Fill>, Fill); 5] = [
 ];
 
 impl ChartSample {
-    /// For each process what the algorithm measures; nothing of one that is down.
+    /// The values that the algorithm charts, for each process; `None` for one that is down.
     pub fn chart_values(&self) -> &[Option<Vec<u32>>] {
         &self.measures
     }
@@ -88,7 +88,7 @@ impl ChartSample {
 }
 
 impl ChartSamples {
-    /// Reads what is needed to draw what lies between two events, and returns it.
+    /// The samples between two events, from the cache where possible.
     pub(super) fn samples_between(
         &mut self,
         input: &SceneInput<'_>,
@@ -166,12 +166,13 @@ pub fn chart_count(input: &SceneInput<'_>) -> usize {
     first_value_row(input) + algorithm.charted().len() + usize::from(!algorithm.ends_request().is_empty())
 }
 
-/// The charts before those that an algorithm names: what is in flight, and who leads where somebody may.
+/// Row of the first chart that the algorithm defines. It follows the charts of messages in flight and, if any, of
+/// leaders.
 pub(super) fn first_value_row(input: &SceneInput<'_>) -> usize {
     1 + usize::from(input.recording.algorithm().has_leader())
 }
 
-/// The next event at which this process tells of a result, and whether it is a good one.
+/// The next event at which this process ends a request, and whether the request succeeded.
 pub(super) fn next_result(input: &SceneInput<'_>, process: ProcessId, from: u32) -> Option<(u32, bool)> {
     let events = input.recording.interesting();
     let later = &events[events.partition_point(|event| *event < from)..];

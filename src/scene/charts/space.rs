@@ -1,18 +1,18 @@
-//! Division of the room between diagram and charts: lanes first get what marks need, charts get the rest, down to a
-//! least height.
+//! Division of space between the diagram and the charts: lanes first get what their marks need, and charts get the
+//! rest, down to a minimum height.
 
 use super::samples::chart_count;
 use crate::scene::input::geometry::{DiagramGeometry, Viewport};
 use crate::scene::input::scene_input::SceneInput;
 
-/// Distance of lanes at which marks have their full size, and the least one at which lanes can be told apart, for time
-/// that runs right and down.
+/// Distance between lanes at which marks have their full size, px; then the minimum distance, in the horizontal and the
+/// vertical layout.
 const FULL_LANE_PITCH: f32 = 30.0;
 const MIN_LANE_PITCH: [f32; 2] = [16.0, 30.0];
-/// A chart at its highest and its lowest, under the diagram and beside it.
+/// Maximum and minimum height of a chart, px, in the horizontal and the vertical layout.
 const MAX_CHART_SIZE: [f32; 2] = [38.0, 58.0];
 const MIN_CHART_SIZE: [f32; 2] = [22.0, 42.0];
-/// From one chart to the next.
+/// Gap between two charts, px.
 pub const GAP: f32 = 8.0;
 /// Share of the picture that charts may always take; then the least share of the diagram, and its least size in px.
 const CHARTS_SHARE: f32 = 0.4;
@@ -24,14 +24,14 @@ const MIN_DIAGRAM_SIZE: f32 = 120.0;
 pub struct ChartSpace {
     /// Number of charts that fit. The other ones are told in words only.
     pub rows: usize,
-    /// The height of one, across the axis of time.
+    /// Size of one chart across the time axis, px.
     pub size: f32,
-    /// All together, in pixels across the axis of time.
+    /// Size of all charts and their gaps across the time axis, px.
     pub taken: f32,
 }
 
 impl ChartSpace {
-    /// In a picture of this size. `None`: there is room for the diagram only.
+    /// The space of the charts in a picture of this size; `None` if only the diagram fits.
     pub fn of(input: &SceneInput<'_>, view: Viewport, (width, height): (f32, f32)) -> Option<ChartSpace> {
         let orientation = usize::from(view.vertical);
         let space = (if view.vertical { width } else { height }) / input.scale;

@@ -21,7 +21,7 @@ use crate::trace::NEVER;
 
 /// Greatest number of processes with lines of their own.
 const MAX_LINES: u16 = 12;
-/// The pixels of a step of the messages in flight, where they are counted one by one.
+/// Width of a column in the chart of messages in flight, where they are counted one by one, px.
 const COLUMN_PX: f32 = 2.0;
 
 /// Draws the charts for the events that the diagram shows, as a picture that is as long as the diagram.
@@ -57,7 +57,7 @@ pub fn charts(
     chart.playhead_px = match (is_axis_shared, input.viewpoint()) {
         (true, _) => chart.clamp_to_view(geometry.along(input.time_scale().position_of_event(input.moment))),
         (false, Some(_)) => geometry.far_edge(),
-        // Where lanes have got to different places, what has happened ends with the one that is furthest on.
+        // Each lane has its own playhead position; the past ends at the furthest.
         (false, None) => processes.map(|process| chart.playhead_on(process)).fold(geometry.near_edge(), f32::max),
     };
     chart.in_flight = chart.count_in_flight(u32::MAX);
@@ -92,7 +92,7 @@ pub fn charts(
     list
 }
 
-/// Leadership of one process in one term: from one place to another, in this row.
+/// Leadership of one process in one term (`badge`): its start and end on the time axis, px, and its row.
 struct LeaderBand {
     from: f32,
     to: f32,
@@ -101,7 +101,7 @@ struct LeaderBand {
     row: usize,
 }
 
-/// A request, where its bar lies, and the event of its result, which may be a bad one.
+/// The bar of a client's request. `result` is the event that ends the request, and whether it succeeded.
 struct RequestBar {
     event: u32,
     process: ProcessId,
@@ -139,7 +139,7 @@ impl Chart<'_> {
             }
             return spans;
         }
-        // Between the event of one lane and that of another: each message by itself, in columns.
+        // Lanes have separate axes: count each message in the columns between its send and its end.
         let near = self.geometry.near_edge();
         let columns = ((self.geometry.far_edge() - near) / COLUMN_PX).max(0.0) as usize;
         let column = |along: f32| (((along - near) / COLUMN_PX).round().max(0.0) as usize).min(columns);
@@ -278,12 +278,12 @@ impl Chart<'_> {
         }
     }
 
-    /// Dots where nobody leads.
+    /// Draws a dotted line where no process leads.
     fn draw_leaderless(&self, list: &mut DisplayList, offset: f32, bands: &[LeaderBand]) {
         let mut from = self.geometry.near_edge();
         let far = self.geometry.far_edge();
         while from < far {
-            // As far as one of the bands that cover this place goes, or to the next that begins.
+            // Skip the bands that cover this position; else draw up to the start of the next band.
             let covering = bands.iter().filter(|band| band.from <= from && band.to > from).map(|band| band.to);
             if let Some(to) = covering.reduce(f32::max) {
                 from = to;
@@ -297,12 +297,12 @@ impl Chart<'_> {
         }
     }
 
-    /// Height of a value. Lines of one height lie beside each other.
+    /// Height of a value above the baseline, px. Each process is offset by a pixel, so that equal values stay visible.
     fn value_height(&self, value: u32, max_value: u32, process: ProcessId) -> f32 {
         (self.space.size - 8.0) * value as f32 / max_value as f32 + f32::from(process.0.min(MAX_LINES))
     }
 
-    /// A stepped line for each process, broken while it is down.
+    /// Draws one charted value as a stepped line for each process, interrupted while the process is down.
     fn draw_value_lines(&self, list: &mut DisplayList, value_index: usize, is_past: bool) {
         let Some(offset) = self.row_offset(first_value_row(self.input) + value_index) else { return };
         let max_value = self.max_value(value_index);
@@ -340,7 +340,7 @@ impl Chart<'_> {
         self.samples.iter().filter_map(max_value).max().unwrap_or(0).max(1)
     }
 
-    /// From handing in a request to the next result that its process tells of.
+    /// A bar for each visible request, from its submission to the next result at its process.
     fn request_bars(&self) -> Vec<RequestBar> {
         let mut bars = Vec::new();
         if self.input.recording.algorithm().ends_request().is_empty() {
@@ -348,7 +348,7 @@ impl Chart<'_> {
         }
         let (near, far) = (self.geometry.near_edge(), self.geometry.far_edge());
         let mut row_free_from = [f32::NEG_INFINITY; MAX_BAR_ROWS];
-        // Those that began before the picture may still be open.
+        // Requests from before the visible range may still be pending.
         let actions = self.input.recording.acts(self.visible_events.0.saturating_sub(2_000), self.visible_events.1);
         for (event, action) in actions.iter().rev().take(400).rev() {
             let row = self.input.recording.row(*event);
@@ -466,7 +466,7 @@ impl Chart<'_> {
         let s = self.input.scale;
         let font = Font::MARK.mono().weight(FontWeight::Strong).scaled(s);
         let max_value = self.max_value(value_index);
-        // Processes whose lines end at one height and place share a label.
+        // Processes whose lines end at the same value and position share a label.
         let mut ends: Vec<(f32, u32, String)> = Vec::new();
         for process in self.charted_processes() {
             let spans = self.sample_spans(process);

@@ -36,7 +36,7 @@ pub(super) fn other_run_offset(geometry: &DiagramGeometry) -> Point {
     geometry.screen_point(0.0, (0.2 * geometry.pitch).min(9.0 * geometry.scale))
 }
 
-/// Draws the events that only the other run has, at its places of the axis. Events after this moment are paler.
+/// Draws the events that only the other run has, positioned by its `time_scale`. Events after `moment` are paler.
 pub(super) fn draw_other_run(
     list: &mut DisplayList,
     geometry: &DiagramGeometry,

@@ -103,8 +103,8 @@ pub fn before_seam(geometry: &DiagramGeometry, from: Point, to: Point) -> f32 {
     6.0 * geometry.scale / (path.x * time.y - path.y * time.x).abs().max(1.0)
 }
 
-/// Target of a message that a seam stops, so that it meets the seam no earlier than the seam is there. Else a message
-/// that was on its way when the link was cut would seem to be stopped by nothing.
+/// The point at which to aim the arrow of a message that a seam stops, so that it meets the seam only after the link
+/// was cut. Otherwise a message already in flight at the cut would seem to stop at nothing.
 pub fn target_at_seam(
     geometry: &DiagramGeometry,
     input: &SceneInput<'_>,
@@ -128,7 +128,7 @@ pub fn target_at_seam(
     from + (stop_point - from) * (1.0 / progress)
 }
 
-/// Message of a link: its number there, its serial, the event of its arrival, and both ends of its line.
+/// A message on a link: its sequence number on the link, its serial, its arrival event, and both ends of its line.
 type LinkMessage = (u32, u32, u32, Point, Point);
 
 /// Messages that overtook an earlier one of their link, and where the two lines cross.

@@ -7,14 +7,15 @@ use crate::scene::draw::theme::Tone;
 use crate::scene::input::geometry::DiagramGeometry;
 use crate::scene::input::scene_input::SceneInput;
 
-/// Sentence, and the sign that sums it up.
+/// A caption: a sentence, and a symbol that sums it up.
 #[derive(Clone, Debug, PartialEq)]
 pub struct EdgeCaption {
-    /// Place on the time axis that the caption is about.
+    /// Position on the time axis that the caption refers to, px.
     pub along: f32,
-    /// In large type; may be empty.
+    /// The symbol, in large type; may be empty.
     pub sign: String,
     pub text: String,
+    /// Colour of the caption's border.
     pub edge: Tone,
 }
 

@@ -1,5 +1,5 @@
-//! Comparison of two forks, one above the other or on the same lanes. What they share is folded to a strip, a pin
-//! stands where they part, and what only one of them has is marked.
+//! Comparison of two forks, one above the other or on the same lanes. Their shared prefix is folded to a strip, a line
+//! marks where they diverge, and events that only one of them has are marked.
 
 use super::space_time::space_time;
 use crate::causality::process_of;
@@ -34,8 +34,8 @@ pub struct ComparedMoments<'a> {
     pub chosen: Option<(ComparedSide, u32)>,
 }
 
-/// Draws both halves; `view` is that of either. Returns the geometry of the upper half too, whose places along the axis
-/// are those of the lower.
+/// Draws the two runs one above the other, both with this `view`. Also returns the geometry of the upper one; positions
+/// on the time axis are the same in both.
 pub fn compare(
     moments: &ComparedMoments<'_>,
     view: Viewport,
@@ -50,7 +50,7 @@ pub fn compare(
     let geometry = DiagramGeometry::of(&moments.looks[0], view, width, half_height);
     let mut list = DisplayList::new(width, height);
     if geometry.far_edge() < geometry.near_edge() + FOLD {
-        // There is room for no diagram.
+        // Too narrow for a diagram: only the titles are drawn.
         for (side, top) in tops.into_iter().enumerate() {
             draw_title(&mut list, moments, side, Rect::new(0.0, top - title_height, width, title_height));
         }
@@ -92,8 +92,8 @@ pub fn compare(
     (list, geometry)
 }
 
-/// Draws both on the lanes of the first: what only the second has lies beside them, dotted, and what differs has
-/// a rhombus on the side of its run, above for the first and below for the second.
+/// Draws both runs on the lanes of the first. Events that only the second has are dotted, beside the lanes. Differences
+/// are marked above the lane for the first run and below it for the second.
 pub fn overlay(
     moments: &ComparedMoments<'_>,
     other: &AbandonedFuture<'_>,
@@ -134,7 +134,7 @@ pub fn overlay(
     (list, geometry)
 }
 
-/// Marks the place where the runs part.
+/// Marks the position at which the runs diverge.
 fn draw_divergence(list: &mut DisplayList, geometry: &DiagramGeometry, divergence_x: f32, top: f32) {
     if divergence_x > geometry.near_edge() && divergence_x < geometry.far_edge() {
         let (scale, (start, end)) = (geometry.scale, geometry.extent());
@@ -144,7 +144,7 @@ fn draw_divergence(list: &mut DisplayList, geometry: &DiagramGeometry, divergenc
     }
 }
 
-/// "1 main, step 23: B receives …".
+/// Draws the title of a run: its number, name, step and time, and its first event that differs.
 fn draw_title(list: &mut DisplayList, moments: &ComparedMoments<'_>, side: ComparedSide, row: Rect) {
     let input = &moments.looks[side];
     let scale = input.scale;
@@ -228,7 +228,7 @@ fn draw_differences(
         for (event, row) in input.recording.rows(from.max(moments.comparison.base + 1), to) {
             let Some(process) = row.at_process().filter(|process| geometry.has_lane(process.0)) else { continue };
             let position = input.time_scale().position_of_event(event as f32);
-            // What is visible goes one event further than the picture, for its arrows; a mark has no place there.
+            // The visible range includes one event beyond the edge, for its arrows; that event gets no mark.
             if !input.shows(row) || geometry.along(position) > geometry.far_edge() + 6.0 * geometry.scale {
                 continue;
             }
@@ -251,7 +251,7 @@ fn draw_sign(list: &mut DisplayList, at: Point, text: &str, glyph_scale: f32) {
     list.text(Text::new(text, pt(at.x, at.y + font.baseline_offset()), font, Tone::Ink0).middle().halo(Tone::Canvas));
 }
 
-/// Lines between events that have one local history: those of the process that is asked about, and of what is chosen.
+/// Connects corresponding events of the two runs: those of the `twin` process, and the selected one.
 fn connect_counterparts(
     list: &mut DisplayList,
     geometry: &DiagramGeometry,

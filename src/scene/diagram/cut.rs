@@ -11,8 +11,8 @@ use crate::scene::input::scene_input::{SceneInput, Selection};
 use crate::scene::symbols::badge;
 
 impl CutOverlay {
-    /// Place where the line of the cut meets a lane: between the last event inside and the first outside, as near to
-    /// the anchor as can be.
+    /// Axis position at which the cut crosses a lane: between the last event inside and the first outside, as near to
+    /// the anchor as possible.
     fn position_on(&self, input: &SceneInput<'_>, process: ProcessId) -> f32 {
         let at = |moment: f32| input.time_scale().position_on_lane(moment, process);
         let (last, next) = self.lanes.get(process.index()).copied().unwrap_or_default();
@@ -29,7 +29,7 @@ impl CutOverlay {
     }
 }
 
-/// The line from before the first lane to behind the last one.
+/// Points of the cut's line, from before the first lane to after the last.
 fn line_points(geometry: &DiagramGeometry, input: &SceneInput<'_>, cut: &CutOverlay) -> Vec<Point> {
     let (start, end) = geometry.extent();
     let along = |process| geometry.along(cut.position_on(input, process));
@@ -41,7 +41,7 @@ fn line_points(geometry: &DiagramGeometry, input: &SceneInput<'_>, cut: &CutOver
     points
 }
 
-/// Tints what lies on its past side; under everything.
+/// Tints the past side of the cut. To be drawn under the marks.
 pub fn tint(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInput<'_>, cut: &CutOverlay) {
     let mut points = line_points(geometry, input, cut);
     let (start, end) = geometry.extent();
@@ -50,7 +50,8 @@ pub fn tint(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInp
     list.faded(0.08, |list| list.fill_path(Path::polygon(&points), Fill::Solid(cut.tone())));
 }
 
-/// Draws the line, its handles and the signs on messages that it tears; over everything.
+/// Draws the cut's line, its handles, and a sign on each message that is received inside but sent outside. To be drawn
+/// over the marks.
 pub fn draw(
     list: &mut DisplayList,
     geometry: &DiagramGeometry,

@@ -1,7 +1,8 @@
-//! The diagram from far away: how much happened on each lane, and where; what lasts, and pins for what must be seen.
+//! The diagram zoomed far out: event counts as bars on each lane, the status and role of each process, and pins for
+//! important events.
 //!
-//! The cost is that of the pixels. Where few events are in sight each is looked at, else the recording's index of
-//! counts is asked. Decisions, crashes, violations, faults and acts of the person have a pin at any zoom.
+//! The cost depends on the pixels, not on the events: few visible events are scanned, many are read from the
+//! recording's index of counts. Decisions, crashes, violations, faults and the person's actions have a pin at any zoom.
 
 use crate::model::{ProcessId, RoleStyle};
 use crate::scene::draw::display_list::{Dash, DisplayList, Fill, Glyph, Hatch, HitShape, HitTarget, Stroke, Text};
@@ -47,13 +48,13 @@ const FILLS: [(EventClass, Option<Fill>, Fill); 6] = [
 #[derive(Clone, Copy)]
 struct Cell {
     counts: ClassCounts,
-    /// The first decision that is known by its number.
+    /// The first event of the cell that decides; known only if the events were scanned.
     decision: Option<u32>,
 }
 
 const EMPTY_CELL: Cell = Cell { counts: [0; CLASSES], decision: None };
 
-/// Lasting conditions of a lane, each with the place where it starts.
+/// Lasting conditions of a lane, each with its start on the time axis, px.
 type ConditionSpans = Vec<(f32, ProcessCondition)>;
 
 /// Draws the lanes between two events.
@@ -81,7 +82,7 @@ struct VisibleColumns<'a> {
     /// Pixels of a column, and how many there are.
     column_width: f32,
     column_count: usize,
-    /// Group by group.
+    /// The cells of all columns, one group of lanes after the other.
     cells: Vec<Cell>,
     conditions: Vec<ConditionSpans>,
     /// The middle of each group's lanes, and how thick its strip is.
@@ -130,7 +131,7 @@ impl<'a> VisibleColumns<'a> {
         }
     }
 
-    /// The first event in each column, and the first behind the last column, on the lane of a process.
+    /// The first event in each column, and the first after the last column, on the lane of a process.
     fn boundary_events(&self, process: ProcessId) -> Vec<u32> {
         let edge = |column: usize| {
             let point = self.geometry.screen_point(self.column_start(column), 0.0);
@@ -228,13 +229,13 @@ impl<'a> VisibleColumns<'a> {
         }
     }
 
-    /// Position across the lanes, `up` pixels above the ground line of a lane.
+    /// Position across the lanes, `up` px above the baseline of a strip.
     fn across_at_height(&self, group: usize, up: f32) -> f32 {
         let (across, thickness) = self.strips[group];
         if self.geometry.view.vertical { across - thickness / 2.0 + up } else { across + thickness / 2.0 - up }
     }
 
-    /// Place of the playhead on a lane.
+    /// Position of the playhead on a lane, px.
     fn playhead_on(&self, group: usize) -> f32 {
         let time_scale = self.input.time_scale();
         self.geometry.along(time_scale.position_on_lane(self.input.moment, ProcessId(group as u16 * self.group_size)))
@@ -329,7 +330,7 @@ impl<'a> VisibleColumns<'a> {
         let total = |counts: &ClassCounts| -> u32 {
             FILLS.iter().filter(|(class, ..)| is_shown(*class)).map(|(class, ..)| counts[*class as usize]).sum()
         };
-        // A round number, so that the scale does not change with every shift.
+        // A power of two, so that the scale rarely changes while panning.
         let max_count = self.cells.iter().map(|cell| total(&cell.counts)).max().unwrap_or(0).next_power_of_two();
         let scale = 1.0 / libm::log2f(1.0 + max_count as f32);
         for group in 0..self.group_count {
@@ -470,7 +471,7 @@ impl<'a> VisibleColumns<'a> {
                 let across = process.map_or(top, |process| geometry.across(process.0));
                 let size = (geometry.pitch * 0.8).max(8.0).min(13.0 * geometry.scale);
                 let at = match kind {
-                    // Beside what was done.
+                    // Offset, so that it does not cover the action's own pin.
                     GlyphKind::UserTab => geometry.screen_point(along, across) - pt(size * 0.45, size * 0.45),
                     _ => geometry.screen_point(along, across),
                 };
@@ -494,10 +495,10 @@ fn strip_extent(geometry: &DiagramGeometry, first: u16, lane_count: u16) -> (f32
     (across, (geometry.pitch * f32::from(lane_count) * 0.62).clamp(1.5, 30.0 * geometry.scale))
 }
 
-/// Kinds of pins.
+/// Number of kinds of pins.
 const PIN_KINDS: usize = 8;
 
-/// The pins of an event that must be seen, each with its number.
+/// The pins of an event, each with the index of its kind.
 fn pins_of(row: &EventRow) -> impl Iterator<Item = (GlyphKind, Tone, usize)> + use<> {
     let red = Tone::Hue(Hue::Red);
     let fault = match row.kind {

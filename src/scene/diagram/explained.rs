@@ -59,8 +59,7 @@ pub fn highlight(list: &mut DisplayList, input: &SceneInput<'_>, view: Viewport,
     list.items.push(DrawItem::Pop);
 }
 
-/// The messages on the shortest causal path from each of the events to those that it has influenced, and none of the others
-/// on the way.
+/// The messages on a shortest causal path between any two of the `events` that have no third one causally between them.
 fn connecting_messages(input: &SceneInput<'_>, events: &[u32]) -> Vec<u32> {
     let causal_order = input.recording.causal_order();
     let mut messages = Vec::new();

@@ -58,7 +58,7 @@ pub fn ages(geometry: &DiagramGeometry, input: &SceneInput<'_>) -> Vec<(Point, S
     others.map(|other| (at(other), age(viewpoint, other))).collect()
 }
 
-/// A message of which only the sending is known: it leaves, and where it goes is fog.
+/// Draws a message of which only the send is known, as a short line that fades out.
 pub fn draw_departure(
     list: &mut DisplayList,
     input: &SceneInput<'_>,

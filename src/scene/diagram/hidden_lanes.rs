@@ -15,7 +15,7 @@ use crate::trace::MessageRow;
 /// Greatest number of hidden events that are searched for one arrow.
 const MAX_SEARCHED_EVENTS: u32 = 256;
 
-/// From a message that left a shown lane to one that arrived on another.
+/// A causal path through hidden lanes, from messages that left shown lanes to one that arrived on another.
 struct HiddenPath<'a> {
     input: &'a SceneInput<'a>,
     /// Receiver at the end of the path.
@@ -27,8 +27,8 @@ struct HiddenPath<'a> {
 }
 
 impl HiddenPath<'_> {
-    /// Follows what reached a hidden process before it sent at `event`, back to where its last message to the same
-    /// receiver carried on already.
+    /// Collects the sources of the messages that a hidden process received up to `event`, back to its previous message
+    /// to the same receiver, whose arrow covers the earlier ones.
     fn trace_back(&mut self, process: ProcessId, event: u32) {
         if !self.hidden_processes.contains(&process) {
             self.hidden_processes.push(process);

@@ -6,7 +6,7 @@ use crate::scene::draw::text::{Font, FontWeight, LabelPlacer};
 use crate::scene::draw::theme::{Hue, Tone};
 use crate::scene::input::scene_input::SceneInput;
 
-/// Kind of a label. The weightier kinds get the better places.
+/// Kind of a label. Earlier kinds are placed first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum LabelKind {
     /// A request, a cut.
@@ -25,7 +25,7 @@ pub enum LabelKind {
 struct PendingLabel {
     kind: LabelKind,
     text: String,
-    /// Before the text and struck through: what it was.
+    /// The replaced text, drawn struck through before `text`; may be empty.
     old_text: String,
     /// A vector clock to draw instead of the text: its components, the index of the process's own, and whether numbers
     /// are shown.
@@ -78,22 +78,22 @@ impl<'a> LabelLayout<'a> {
         LabelLayout { input, bounds, placer: LabelPlacer::new(1.0), pending: Vec::new() }
     }
 
-    /// Keeps words off a mark.
+    /// Keeps labels off a mark.
     pub fn block(&mut self, at: Point, size: f32) {
         self.placer.block(Rect::centred(at, size, size));
     }
 
-    /// Keeps words off an area.
+    /// Keeps labels off an area.
     pub fn keep_off(&mut self, area: Rect) {
         self.placer.block(area);
     }
 
-    /// Keeps words off a line, where that can be.
+    /// Keeps labels off a line, if possible.
     pub fn avoid(&mut self, from: Point, to: Point) {
         self.placer.avoid(from, to);
     }
 
-    /// To the right of a point, under or over it, or to its left.
+    /// Adds a label to the right of a point or, failing that, to its left.
     pub fn add_beside(&mut self, kind: LabelKind, text: String, at: Point) {
         let y_offsets = [0.0, 14.0, -14.0].map(|shift| shift * self.input.scale);
         self.add_label(kind, (String::new(), text), at, 10.0, &y_offsets, false);
@@ -110,7 +110,7 @@ impl<'a> LabelLayout<'a> {
         self.add_label(kind, (String::new(), text), at, 3.0, &y_offsets, true);
     }
 
-    /// Under a point or over it, or beside it where time runs down.
+    /// Adds a timestamp under or over a point, or beside it in the vertical layout.
     pub fn stamp(&mut self, text: String, at: Point, is_vertical: bool) {
         let font = self.font(LabelKind::Stamp);
         let size = (self.input.measure.width(&text, font), font.size * 1.1);
@@ -168,8 +168,8 @@ impl<'a> LabelLayout<'a> {
         font.scaled(self.input.scale)
     }
 
-    /// Places in rows at these distances under the point, at its right and at its left; `by_row`: both sides of one row
-    /// before the next row.
+    /// Adds a label whose candidates lie right and left of `at`, at each of the `y_offsets`. With `by_row`, both sides
+    /// are tried before the next offset.
     fn add_label(
         &mut self,
         kind: LabelKind,
@@ -201,7 +201,7 @@ impl<'a> LabelLayout<'a> {
         self.pending.push(PendingLabel { kind, text, old_text, vector: None, candidates });
     }
 
-    /// Writes what there is room for.
+    /// Draws the labels that fit.
     pub fn write(mut self, list: &mut DisplayList) {
         let pending = std::mem::take(&mut self.pending);
         for kind in [LabelKind::Act, LabelKind::Loss, LabelKind::Lane, LabelKind::Message, LabelKind::Stamp] {

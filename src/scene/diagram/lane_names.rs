@@ -60,7 +60,7 @@ fn skew_font(geometry: &DiagramGeometry) -> Font {
     Font::new(9.5).mono().scaled(geometry.scale)
 }
 
-/// Error of a process's clock, and the place of that text under the name of the process; `None` if the clock is right.
+/// Skew of a process's clock as text, and the area of that text under the process's name; `None` if the clock is right.
 pub fn skew(geometry: &DiagramGeometry, input: &SceneInput<'_>, process: ProcessId) -> Option<(String, Rect)> {
     let has_space = geometry.pitch >= 36.0 * geometry.scale && input.viewpoint().is_none();
     let clock = input.world.clock(process).filter(|_| has_space)?;

@@ -24,7 +24,7 @@ const MIN_LINE_GAP: f32 = 0.7;
 /// Distance between the crowns along a leader's lane, in steps.
 const CROWN_INTERVAL: f32 = 40.0;
 
-/// A stretch of a lane over which nothing lasting changes.
+/// A stretch of a lane over which the status, speed, role and term of the process stay the same.
 #[derive(Clone, Copy, Debug, PartialEq)]
 struct Stretch {
     from: f32,
@@ -40,9 +40,9 @@ struct Stretch {
     is_new_badge: bool,
     /// Whether the speed changed at the start of this stretch, or the picture begins here.
     is_new_speed: bool,
-    /// Whether the text of the rail changed at the start of this stretch, or the picture begins here.
+    /// Whether the role changed at the start of this stretch, or the picture begins here.
     is_new_role: bool,
-    /// Has it heard from nobody since it recovered?
+    /// Has the process received no message since it recovered?
     is_catching_up: bool,
 }
 
@@ -70,14 +70,14 @@ impl Stretch {
     }
 }
 
-/// A word that belongs to a lane from some place on: its new term, its new speed.
+/// A label on a lane, `along` px on the time axis: a new term or a new speed.
 pub struct LaneLabel {
     pub along: f32,
     pub process: ProcessId,
     pub text: String,
 }
 
-/// Draws every lane between two events, and says which labels it wants.
+/// Draws every lane between two events, and returns the labels still to be placed.
 pub fn draw(
     list: &mut DisplayList,
     geometry: &DiagramGeometry,
@@ -128,8 +128,8 @@ pub fn draw(
     labels
 }
 
-/// The worlds in which a lasting condition is different from before, each with its event. The first stands for what
-/// was so when the picture begins.
+/// The world at `from`, and after each event up to `to` that changes a status, a role, a term or a link; each with its
+/// event.
 pub(in crate::scene) fn worlds_at_changes(
     input: &SceneInput<'_>,
     from: u32,
@@ -362,7 +362,7 @@ fn thin_stroke(geometry: &DiagramGeometry, status: ProcessStatus, role: RoleStyl
     Stroke::new(tone, width).dash(if absent { Dash::Absent } else { Dash::None })
 }
 
-/// Leading, wanting to lead, being in the critical section: a rail beside the lifeline.
+/// Draws the role of a process as a rail: a coloured line beside its lifeline.
 fn draw_role_rail(list: &mut DisplayList, geometry: &DiagramGeometry, process: ProcessId, stretch: &Stretch) {
     if stretch.status == ProcessStatus::Crashed {
         return;

@@ -56,11 +56,11 @@ pub(super) fn draw(
     let progress = match arrow_state {
         ArrowState::Lost => PROGRESS_AT_LOSS,
         ArrowState::Cut { seam, .. } => (seam - arrow_states::before_seam(geometry, from, to)).max(0.04),
-        // What is still to be sent is drawn with the whole of its way.
+        // A message that is not sent yet is drawn along its whole path.
         _ if sent > moment => 1.0,
         _ => progress.max(0.04),
     };
-    // Copies lie beside each other.
+    // Duplicates are drawn side by side.
     let duplicate_offset = (to - from).unit().perp() * (5.0 * glyph_scale * f32::from(row.id.copy));
     let from = from + duplicate_offset;
     if geometry.is_crowded() || level < DetailLevel::Marks {
@@ -115,7 +115,7 @@ pub(super) fn draw(
     }
 }
 
-/// Adds the labels of a message that has been sent. A loss or a forgery has one even without `shows_name`.
+/// Adds the labels of a message that has been sent. A loss or a forgery is labelled even without `shows_name`.
 fn add_labels(
     geometry: &DiagramGeometry,
     input: &SceneInput<'_>,
@@ -135,7 +135,7 @@ fn add_labels(
     let shows_forgery = forged::is_shown(input, serial, row);
     if (lost || shows_forgery || shows_name) && geometry.pitch > 24.0 {
         let at = match arrow_state {
-            // In the middle of what there is of it.
+            // In the middle of the part that is drawn.
             ArrowState::Cut { .. } => from.lerp(spec.end(), 0.5),
             _ => from.lerp(to, if lost { PROGRESS_AT_LOSS } else { 0.5 }),
         };

@@ -47,7 +47,7 @@ pub fn draw_path(list: &mut DisplayList, geometry: &DiagramGeometry, input: &Sce
     }
 }
 
-/// Marks the two events, or where beyond the edge they are, and says how they stand to each other.
+/// Marks the two events, at the edge if they are out of view, and returns a caption with their causal relation.
 pub fn draw(
     list: &mut DisplayList,
     geometry: &DiagramGeometry,
@@ -115,7 +115,7 @@ fn draw_endpoint(
         (false, true) => at,
         (false, false) => at - pt(width, 0.0),
     };
-    // On a plate, since the causal path may lie under it.
+    // With a background, since the causal path may lie under the text.
     let background = Rect::new(at.x - 3.0 * s, at.y - 9.0 * s, width + 6.0 * s, 18.0 * s);
     list.rect(background, 4.0 * s, Some(Fill::Solid(Tone::Canvas)), None);
     labels.keep_off(background);

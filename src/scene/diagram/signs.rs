@@ -1,6 +1,6 @@
 //! The small signs beside an event: which way it sent, what it wrote to disk, which timer it armed, what it changed.
 //!
-//! They are shown where steps have the room, so that a usual picture stays quiet.
+//! They are shown only where steps are wide enough, so that the default picture stays uncluttered.
 
 use super::labels::{LabelKind, LabelLayout};
 use crate::model::{IndicationKind, ProcessId};
@@ -20,7 +20,7 @@ pub const MIN_STEP_PX_FOR_NOTES: f32 = 16.0;
 /// Least width of a step at which all signs are shown, px.
 pub const MIN_STEP_PX_FOR_ALL: f32 = 34.0;
 
-/// Draws the signs of an event at its place.
+/// Draws the signs of an event around its `glyph`.
 pub fn signs(
     list: &mut DisplayList,
     geometry: &DiagramGeometry,
@@ -40,7 +40,7 @@ pub fn signs(
         if row.has(flags::STORED) {
             draw_sign(GlyphKind::Disk, offset_by(0.0, 13.0), Tone::Hue(Hue::Slate), 13.0);
         }
-        // Beside the first mark at the edge there is no room for it.
+        // The sign does not fit beside a mark at the near edge.
         let fits = geometry.along_of(at) - 15.0 * s >= geometry.near_edge() - 4.0;
         if row.mark == Some(IndicationKind::Note) && fits {
             draw_sign(GlyphKind::Change, offset_by(-9.0, -13.0), Tone::Ink0, 12.0);

@@ -37,7 +37,7 @@ pub fn space_time(input: &SceneInput<'_>, view: Viewport, width: f32, height: f3
     lanes::draw_names(&mut list, &geometry, input);
     let mut labels = LabelLayout::new(input, label_bounds(&geometry));
     if view.vertical {
-        // Words may come close to the names of the lanes, and to how far their clocks are off.
+        // In the vertical layout, labels could cover the clock skews under the lanes' names.
         let skews = input.lanes().into_iter().filter_map(|process| lanes::skew(&geometry, input, process));
         skews.for_each(|(_, badge)| labels.keep_off(badge));
     }
@@ -89,7 +89,7 @@ pub fn space_time(input: &SceneInput<'_>, view: Viewport, width: f32, height: f3
     list
 }
 
-/// Messages, and over them events.
+/// Draws the messages, then the events over them.
 fn draw_marks(
     list: &mut DisplayList,
     geometry: &DiagramGeometry,
@@ -228,14 +228,14 @@ fn draw_event(
         if geometry.view.vertical {
             labels.add_beside(labels::LabelKind::Act, text, at);
         } else {
-            // Over the rail of the lane, or under its wash.
+            // Above the role's rail, or below the term's background.
             labels.add_off_lane(labels::LabelKind::Act, text, at, [-23.0 * geometry.scale, 14.0 * geometry.scale]);
         }
     }
     list.hit(HitShape::Circle(at, 8.0 * glyph_scale), HitTarget::Event(event), sentence::event_label(input, event));
 }
 
-/// An event where there is no room for glyphs.
+/// Draws an event as a tick, where steps are too narrow for glyphs.
 fn draw_tick(
     list: &mut DisplayList,
     geometry: &DiagramGeometry,
@@ -256,7 +256,7 @@ fn draw_tick(
     list.hit(HitShape::Circle(glyph.centre, 3.0), HitTarget::Event(event), "");
 }
 
-/// An event where lanes stand too close for marks: only what changes much has one, the rest is a dot.
+/// Draws an event on crowded lanes: a glyph for a crash, recovery, decision, election or abort, else a dot.
 fn draw_thin_event(
     list: &mut DisplayList,
     geometry: &DiagramGeometry,
@@ -297,8 +297,7 @@ fn draw_thin_event(
     list.hit(HitShape::Circle(at, 3.0), HitTarget::Event(event), "");
 }
 
-/// A message was dropped, held, delayed …, or one link cut: a small tab on the sender's lane, the rest is told by the
-/// message or the seam.
+/// Draws a fault of one message or link (drop, hold, delay, cut) as an icon at the sender's lane.
 fn draw_link_fault(
     list: &mut DisplayList,
     geometry: &DiagramGeometry,
@@ -339,7 +338,7 @@ fn draw_network_event(
 ) {
     let ((start, end), s) = (geometry.extent(), geometry.scale);
     let lanes = input.lanes();
-    // On some axes the lanes are not in one place when it happens: it runs through the place of each.
+    // On some axes the event has a different position on each lane; the line runs through all of them.
     let along = |lane: ProcessId| geometry.along(input.time_scale().position_on_lane(event as f32, lane));
     let (Some(&first), Some(&last)) = (lanes.first(), lanes.last()) else { return };
     let at = geometry.screen_point(along(first), start);
@@ -364,7 +363,7 @@ fn draw_network_event(
     list.hit(HitShape::Circle(at, 9.0 * s), HitTarget::Event(event), sentence::event_label(input, event));
 }
 
-/// A pin through all lanes.
+/// Draws a violation as a red line through all lanes.
 fn draw_violation(list: &mut DisplayList, geometry: &DiagramGeometry, along: f32) {
     let (start, end) = geometry.extent();
     list.line(

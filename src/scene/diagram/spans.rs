@@ -15,8 +15,8 @@ pub use crate::former::items::diagram_spans::*;
 /// Greatest number of a process's events that are searched for its last recovery.
 const MAX_LOOKBACK: usize = 64;
 
-/// Until when a process that is up at `event` has heard from nobody since it recovered; `None` when it has, or never
-/// crashed.
+/// If the process has recovered and received nothing up to `event`: the event of its first delivery, or `u32::MAX` if
+/// there is none. Else `None`.
 pub fn catching_up(input: &SceneInput<'_>, process: ProcessId, event: u32) -> Option<u32> {
     let causal_order = input.recording.causal_order();
     let lane = causal_order.events_of(process);
@@ -34,8 +34,8 @@ pub fn catching_up(input: &SceneInput<'_>, process: ProcessId, event: u32) -> Op
     Some(next_delivery.copied().unwrap_or(u32::MAX))
 }
 
-/// Broken links between two neighbours, there and back: each change in order, with its event. `worlds` are those in
-/// which a link was cut or healed; a link that flaps is down on its schedule in between.
+/// Each event at which the link between two processes changes, with whether `a` to `b` and `b` to `a` are down.
+/// `worlds` are those in which a link was cut or healed; a flapping link also changes in between.
 pub fn link_state_changes(
     input: &SceneInput<'_>,
     (a, b): (ProcessId, ProcessId),

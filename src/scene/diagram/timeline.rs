@@ -42,7 +42,7 @@ fn label_interval(geometry: &DiagramGeometry, input: &SceneInput<'_>) -> u64 {
     next_round_number((min_steps * input.time_scale().micros as f32) as u64)
 }
 
-/// The least round number that is greater.
+/// The least round number greater than `floor`.
 fn next_round_number(floor: u64) -> u64 {
     let below = floor_round_number(floor);
     [1, 2, 3]
@@ -76,7 +76,7 @@ fn draw_axis(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneIn
     let (near, far) = (geometry.near_edge(), geometry.far_edge());
     let playhead = time_scale.position_of_event(input.moment);
     let (start, end) = geometry.window();
-    // Between numbers, a tick for each count, or five.
+    // Minor ticks: five per label on a timed axis, else one per unit if they fit.
     let (tick_interval, unit) = match timed {
         true => ((interval / 5).max(1), time_scale.micros as f32),
         false if geometry.view.per_step < 8.0 => (interval, 1.0),
@@ -90,7 +90,7 @@ fn draw_axis(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneIn
             (tick_index(start), tick_index(limit))
         }
     };
-    // Numbers keep off the one at the playhead.
+    // Labels too close to the playhead's are left out.
     let half_width = input.measure.width(&playhead_text(input), font.weight(FontWeight::Strong)) / 2.0;
     let clearance = if vertical { 18.0 } else { half_width.max(10.0) + 16.0 } * geometry.scale;
     for tick in first..=last {
@@ -183,7 +183,7 @@ fn draw_footnote(list: &mut DisplayList, geometry: &DiagramGeometry, input: &Sce
     list.text(Text::new(text, at, font, Tone::Ink1).halo(Tone::Canvas));
 }
 
-/// Lanes whose clock shows so different a time that they have no place in the picture say how far off they are.
+/// For each lane whose clock puts it outside the picture, writes how far ahead or behind it is.
 fn draw_offscreen_clocks(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInput<'_>) {
     if input.time_scale().axis != TimeAxis::Local || geometry.is_crowded() || input.viewpoint().is_some() {
         return;
@@ -229,13 +229,13 @@ fn playhead_text(input: &SceneInput<'_>) -> String {
     }
 }
 
-/// Place of the playhead along the axis, if it is in sight.
+/// Position of the playhead along the axis, px, if it is visible.
 fn playhead_px(geometry: &DiagramGeometry, input: &SceneInput<'_>) -> Option<f32> {
     let along = geometry.along(input.time_scale().position_of_event(input.moment));
     (along >= geometry.near_edge() - 1.0 && along <= geometry.far_edge() + 12.0).then_some(along)
 }
 
-/// The line of the playhead. Marks and words lie over it: it must not cross out what a message says.
+/// Draws the line of the playhead. To be drawn before marks and labels, so that it does not cross them out.
 pub fn draw_playhead_line(
     list: &mut DisplayList,
     geometry: &DiagramGeometry,
@@ -259,7 +259,7 @@ fn draw_playhead_handle(list: &mut DisplayList, geometry: &DiagramGeometry, inpu
     let font = Font::SECONDARY.weight(FontWeight::Strong).scaled(s);
     let number = playhead_text(input);
     let (w, h) = ((input.measure.width(&number, font) + 10.0 * s).max(32.0 * s), 20.0 * s);
-    // A long number begins at the edge where time runs down.
+    // In the vertical layout, a long number is kept inside the left edge.
     let centre = if geometry.view.vertical { pt(centre.x.max(w / 2.0), centre.y) } else { centre };
     let rect = Rect::centred(centre, w, h);
     list.rect(rect, 4.0 * s, Some(Fill::Solid(Tone::Ink0)), None);
@@ -282,8 +282,8 @@ fn draw_playhead_handle(list: &mut DisplayList, geometry: &DiagramGeometry, inpu
     list.hit(HitShape::Rect(rect), HitTarget::Playhead, format!("step {}", input.event));
 }
 
-/// Draws the playhead where a moment is not one place for all lanes: the place of each lane, and a line from the axis
-/// down to the newest event.
+/// Draws the playhead where each lane has its own position for a moment: a line through these positions, and one from
+/// the axis to the newest event.
 fn draw_frontier(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInput<'_>, along: f32) {
     let lane = input.acting_process().filter(|process| process.0 < input.process_count());
     let across = lane.map_or(geometry.extent().1, |process| geometry.across(process.0));

@@ -10,7 +10,7 @@ pub use crate::former::items::diagram_turn::*;
 /// A diagram and its geometry.
 pub type DrawnDiagram<'a> = (&'a DisplayList, &'a DiagramGeometry);
 
-/// Milliseconds that a turn takes.
+/// Duration of the rotation between the layouts, ms.
 pub const DURATION_MS: f32 = 450.0;
 /// Share of the animation during which text fades out, and again fades in at the end.
 const TEXT_FADE_SHARE: f32 = 0.27;
@@ -56,7 +56,7 @@ fn hatch_background(item: &DrawItem) -> Option<DrawItem> {
     Some(DrawItem::Boxes { rects: rects.clone(), ground: None, fill: *ground })
 }
 
-/// Moves an item without words to another place. Marks keep their form.
+/// The item with all its points transformed; `None` for text. Glyphs keep their shape.
 fn map_points(item: &DrawItem, transform: &dyn Fn(Point) -> Point) -> Option<DrawItem> {
     Some(match item {
         DrawItem::Line { from, to: end, stroke } => {
@@ -82,14 +82,14 @@ fn map_points(item: &DrawItem, transform: &dyn Fn(Point) -> Point) -> Option<Dra
         }
         DrawItem::Glyph(glyph) => DrawItem::Glyph(Glyph { centre: transform(glyph.centre), ..*glyph }),
         DrawItem::Text(_) => return None,
-        // What is clipped moves; nothing else shifts within the diagram.
+        // The clipped items move, so the clip is widened to let them.
         DrawItem::Push(ItemGroup::Clip(rect)) => DrawItem::Push(ItemGroup::Clip(rect.inflate(1.0e4))),
         DrawItem::Push(group) => DrawItem::Push(*group),
         DrawItem::Pop => DrawItem::Pop,
     })
 }
 
-/// The diagram with time running up, as Lamport drew it in 1978, from one in which it runs down. Marks and words stay
+/// The diagram with time running up, as Lamport drew it in 1978, from one in which it runs down. Marks and text stay
 /// upright.
 pub fn upward(picture: &DisplayList) -> DisplayList {
     let height = picture.height;

@@ -1,4 +1,4 @@
-//! The display list: what a picture consists of, before anybody knows on what it will be painted.
+//! The display list: a picture as drawing commands, independent of what paints it.
 //!
 //! Layouts fill one, painters walk it. Nothing here names a colour: styles refer to tones. Later items lie above
 //! earlier ones, and so do their hits.
@@ -13,7 +13,7 @@ use super::theme::{Hue, Tone};
 #[doc(hidden)]
 pub use crate::former::items::draw_display_list::*;
 
-/// Broken lines by what they mean. Lengths are px at stroke 1, dash then gap.
+/// Dash patterns, named by what they mean. Lengths are px at stroke 1, dash then gap.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub enum Dash {
     #[default]
@@ -38,6 +38,7 @@ pub enum Dash {
     Tentative,
     /// 1.5-4, in a heavy line: catching up.
     CatchUp,
+    /// A custom pattern: dash and gap.
     Of(f32, f32),
 }
 
@@ -60,7 +61,7 @@ impl Dash {
     }
 }
 
-/// A line style. Widths are those of the laptop; a theme's stroke factor multiplies them.
+/// A line style. Widths are in px, before a theme's stroke factor multiplies them.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Stroke {
     pub tone: Tone,
@@ -84,7 +85,7 @@ impl Stroke {
     }
 }
 
-/// The drawing of a hatch. Hatches say a condition, so they are few.
+/// A hatch pattern. Each stands for a condition, so there are few.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub enum Hatch {
     Diagonal,
@@ -93,7 +94,7 @@ pub enum Hatch {
 }
 
 impl Hatch {
-    /// Lines run down the screen from left to right after an eighth of a turn; dots stand in rows.
+    /// Is the tile rotated by 45 degrees? Lines are, dots are not.
     pub fn is_turned(self) -> bool {
         self != Hatch::Dots
     }
@@ -166,7 +167,7 @@ impl Fill {
     /// Unknown to the lens; the third group of a partition.
     pub const DOTS: Fill = Fill::Hatch(Hatch::Dots, Tone::Ink2);
 
-    /// The second round of a term's tints.
+    /// A hatch in this hue, which tells terms apart once the plain tints are used up.
     pub const fn hatched(hue: Hue) -> Fill {
         Fill::Hatch(Hatch::Diagonal, Tone::Hue(hue))
     }
@@ -238,7 +239,7 @@ pub struct Text {
     pub face: Font,
     pub tone: Tone,
     pub anchor: Anchor,
-    /// A rim in the colour of the ground, for text that crosses lines.
+    /// An outline in the background colour, for text that crosses lines.
     pub halo: Option<Tone>,
     /// Struck through: the old value of a diff.
     pub strike: bool,
@@ -301,7 +302,7 @@ pub enum DrawItem {
         fill: Option<Fill>,
         stroke: Option<Stroke>,
     },
-    /// Thousands of boxes that are filled alike, with what is under a hatch first.
+    /// Many boxes with the same fill; `ground` is painted first, under a hatch.
     Boxes {
         rects: Vec<Rect>,
         ground: Option<Fill>,
@@ -421,7 +422,7 @@ impl DisplayList {
         self.hit_at(pt(x, y), MIN_HIT_SIZE).map(|hit| hit.id)
     }
 
-    /// The nearest hit whose target is `min_size` px across at least (see [`super::hit::nearest`]).
+    /// The nearest hit at `p`, with each area enlarged to at least `min_size` px across (see [`super::hit::nearest`]).
     pub fn hit_at(&self, p: Point, min_size: f32) -> Option<&Hit> {
         nearest(&self.hits, p, min_size)
     }

@@ -14,7 +14,7 @@ pub use crate::former::items::draw_glyph::*;
 /// The side of the box the outlines are drawn in.
 pub const GLYPH_SIZE: f32 = 16.0;
 
-/// Share of its way at which the cross of a lost message is drawn.
+/// Fraction of its path at which the cross of a lost message is drawn.
 pub(in crate::scene) const PROGRESS_AT_LOSS: f32 = 0.62;
 
 /// The colour of a layer.
@@ -55,7 +55,7 @@ pub struct GlyphOutline {
     pub dashed: bool,
 }
 
-/// The dash of a dashed edge: an open question's ring.
+/// Dash and gap of a glyph's dashed outline, px.
 pub const EDGE_DASH: [f32; 2] = [2.4, 1.8];
 
 /// Filled or stroked outline.
@@ -372,7 +372,7 @@ mod tests {
 
     #[test]
     fn no_two_marks_are_the_same_drawing() {
-        // Resume is play, and the cross of a control is the cross of a close button: the same idea twice.
+        // Icons are exempt: some repeat a mark on purpose, as play repeats resume.
         let marks: Vec<_> = GlyphKind::ALL.iter().filter(|kind| !kind.is_icon()).collect();
         for (i, a) in marks.iter().enumerate() {
             for b in &marks[i + 1..] {

@@ -9,7 +9,7 @@ pub use crate::former::items::draw_hit::*;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub enum HitTarget {
     Event(u32),
-    /// An event of the fork that is set beside the one that is looked at, or of its ghost.
+    /// An event of the other run: a compared fork or an abandoned future.
     Other(u32),
     Message(u32),
     Process(u16),
@@ -48,7 +48,7 @@ pub enum HitShape {
 }
 
 impl HitShape {
-    /// 0 inside.
+    /// Distance from a point to the shape; 0 inside.
     pub fn distance(&self, p: Point) -> f32 {
         match *self {
             HitShape::Rect(rect) => rect.distance(p),

@@ -6,7 +6,7 @@
 use std::f32::consts::{PI, TAU};
 use std::ops::{Add, Mul, Sub};
 
-/// A place, or a displacement, in px.
+/// A position, or a displacement, in px.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Point {
     pub x: f32,
@@ -76,7 +76,7 @@ impl Mul<f32> for Point {
     }
 }
 
-/// An upright rectangle.
+/// An axis-aligned rectangle.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Rect {
     pub x: f32,
@@ -140,7 +140,7 @@ impl Rect {
         (enter <= leave).then_some((enter, leave))
     }
 
-    /// 0 inside.
+    /// Distance from a point to the rectangle; 0 inside.
     pub fn distance(&self, p: Point) -> f32 {
         let dx = (self.x - p.x).max(p.x - self.right()).max(0.0);
         let dy = (self.y - p.y).max(p.y - self.bottom()).max(0.0);
@@ -182,6 +182,7 @@ pub enum PathError {
 }
 
 impl Path {
+    /// An open outline through these points.
     pub fn polyline(points: &[Point]) -> Path {
         Path(
             points
@@ -192,7 +193,7 @@ impl Path {
         )
     }
 
-    /// Boxes, each by its corners.
+    /// The outlines of these rectangles.
     pub fn boxes(rects: &[Rect]) -> Path {
         let corners = |rect: &Rect| {
             let (x, y, right, bottom) = (rect.x, rect.y, rect.right(), rect.bottom());
@@ -240,7 +241,7 @@ impl Path {
         )
     }
 
-    /// Bounds of the control polygon: never too small, which is what placing needs.
+    /// Bounds of the control polygon. They contain the outline, but may be larger.
     pub fn bounds(&self) -> Rect {
         let (mut lo, mut hi) = (pt(f32::MAX, f32::MAX), pt(f32::MIN, f32::MIN));
         let mut include = |p: Point| {
@@ -264,7 +265,8 @@ impl Path {
     }
 }
 
-/// Cubic pieces of at most a quarter turn. `f(k, handle)` is the point `k` of the way, moved `handle` radii along its tangent.
+/// Appends an arc as cubic curves of at most a quarter turn each. `point_at(k, handle)` is the point at fraction `k` of
+/// the arc, moved `handle` radii along its tangent.
 fn push_arc_cubics(out: &mut Vec<PathSegment>, sweep: f32, point_at: impl Fn(f32, f32) -> Point) {
     // A sweep of exactly a quarter must not become two pieces because of rounding.
     let pieces = libm::ceilf((sweep / (PI / 2.0)).abs() - 1e-3).max(1.0);
@@ -450,7 +452,8 @@ fn push_elliptic_arc(
     }
 }
 
-/// A zigzag from `from` to `to`: `amplitude` to either side, a corner every `half_wavelength` px (stretched to come out even).
+/// A zigzag from `from` to `to`: `amplitude` to either side, a corner every `half_wavelength` px (stretched to come out
+/// even).
 pub fn zigzag(from: Point, to: Point, amplitude: f32, half_wavelength: f32) -> Vec<Point> {
     let count = libm::roundf(from.distance(to) / half_wavelength).max(1.0);
     let side = (to - from).unit().perp() * amplitude;
@@ -458,7 +461,7 @@ pub fn zigzag(from: Point, to: Point, amplitude: f32, half_wavelength: f32) -> V
     (0..=count as u32).map(corner).collect()
 }
 
-/// A wavy line, as for the lane of a Byzantine process: a quarter of a wave is `quarter_wavelength` px long.
+/// A wavy line, as for the lane of a Byzantine process. Lengths are in px.
 pub fn wave(from: Point, to: Point, amplitude: f32, quarter_wavelength: f32) -> Path {
     let count = libm::roundf(from.distance(to) / (2.0 * quarter_wavelength)).max(1.0);
     let side = (to - from).unit().perp() * amplitude;

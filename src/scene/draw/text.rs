@@ -136,7 +136,7 @@ pub fn fit_name<'a>(measure: &dyn TextMeasure, name: &'a str, font: Font, width:
     (font, fit(measure, name, font, width + 0.5))
 }
 
-/// The text, or its beginning and an ellipsis, or nothing if there is no room for even that.
+/// The text if it fits `max_width`, else its beginning and an ellipsis, else an empty string.
 pub fn fit<'a>(measure: &dyn TextMeasure, text: &'a str, font: Font, max_width: f32) -> Cow<'a, str> {
     if measure.width(text, font) <= max_width {
         return Cow::Borrowed(text);
@@ -157,11 +157,11 @@ pub fn text_box(measure: &dyn TextMeasure, text: &str, font: Font, at: Point) ->
     Rect::new(at.x, at.y - font.size * 0.78, measure.width(text, font), font.size)
 }
 
-/// Places labels so that none overlaps another or a mark; those without room are dropped.
+/// Places labels so that none overlaps another or a mark; those that do not fit are dropped.
 #[derive(Clone, Debug)]
 pub struct LabelPlacer {
     taken: Vec<Rect>,
-    /// Lines that had better not be covered, nor cross a label.
+    /// Lines that labels avoid if they can.
     lines: Vec<(Point, Point)>,
     gap: f32,
     labels_left: usize,
@@ -275,7 +275,7 @@ mod tests {
         let a = Rect::new(0.0, 0.0, 10.0, 10.0);
         let mut placer = LabelPlacer::new(1.0);
         placer.block(Rect::new(30.0, 0.0, 10.0, 10.0));
-        // Asked in the order of their weight.
+        // Placed in the order of their importance.
         assert_eq!(placer.place_clear(&[a]), Some(0));
         assert_eq!(placer.place_clear(&[a, a.moved(Point { x: 31.0, y: 0.0 })]), None);
         assert_eq!(placer.place_clear(&[a, a.moved(Point { x: 12.0, y: 0.0 })]), Some(1));

@@ -2,7 +2,7 @@
 //!
 //! `static/tokens.css` holds the same values for the page; a test below compares the two, so neither can drift.
 
-/// Hue says which family a mark belongs to; it never says what kind it is (shape does) nor its fate (line does).
+/// The colour family of a mark. Its kind is shown by its shape, and a message's outcome by its line, never by hue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub enum Hue {
     Blue,
@@ -125,7 +125,7 @@ pub enum Theme {
     #[default]
     Light,
     Dark,
-    /// Light with deeper hues and heavier lines, for a lit room: ambient light is a veil over every contrast.
+    /// Light with deeper hues and heavier lines, since the ambient light of a lecture room lowers contrast.
     Projector,
 }
 
@@ -309,7 +309,7 @@ mod tests {
                 }
                 let (before, after) = (theme.colour(tone), theme.colour(tone.high_contrast()));
                 let background = theme.colour(Tone::Canvas);
-                // Beyond 7 it is enough for anybody.
+                // A ratio of 7 is enough (WCAG AAA).
                 assert!(contrast(after, background) >= contrast(before, background).min(7.0), "{theme:?} {tone:?}");
             }
             for family in Hue::ALL {
@@ -338,7 +338,7 @@ mod tests {
 
     #[test]
     fn the_contrast_formula_gives_known_ratios() {
-        // A few numbers of the visual grammar (5.9), so that the formula itself is tested.
+        // Known ratios, so that the formula itself is tested.
         for (a, b, ratio) in [("#2B7CF0", "#FFFFFF", 4.00), ("#A8800F", "#EDF0F4", 3.19), ("#F0471C", "#0F141A", 4.95)]
         {
             assert!((contrast(a, b) - ratio).abs() < 0.01, "{a} on {b}: {}", contrast(a, b));

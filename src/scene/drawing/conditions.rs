@@ -41,7 +41,7 @@ impl Conditions {
         }
     }
 
-    /// Follows an event of the run. `drawn_count`: how many events of a process are drawn up to it.
+    /// Updates the spans for an event of the run. `drawn_count`: how many events of a process are drawn up to it.
     pub fn apply_event(&mut self, recording: &Recording, event: u32, drawn_count: &dyn Fn(ProcessId) -> u32) {
         let Some(row) = recording.row(event) else { return };
         let process = row.process;
@@ -54,7 +54,7 @@ impl Conditions {
             EventKind::Resume => self.end_span(process, |text| text == PAUSED, drawn_count(process)),
             EventKind::Recover => self.end_span(process, |text| text == DOWN, drawn_count(process)),
             EventKind::Cut | EventKind::Heal => self.update_cuts(&recording.world_at(event), drawn_count),
-            // In the middle of its step.
+            // The process crashed in the middle of this step.
             _ if row.has(flags::CRASHED) => self.begin_span(process, DOWN, drawn_count(process)),
             _ => {}
         }
@@ -91,7 +91,7 @@ fn cover_cut_links(world: &World) -> Map<ProcessId, Vec<ProcessId>> {
         }
     }
     let mut cover = Map::new();
-    // Of two that are cut off from equally many, the first.
+    // Ties go to the lower process id.
     while let Some((process, others)) = uncovered.iter().rev().max_by_key(|(_, others)| others.len()) {
         let (process, mut others) = (*process, others.clone());
         if others.is_empty() {

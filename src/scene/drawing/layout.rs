@@ -1,4 +1,4 @@
-//! Places in a drawing: lanes from the top, events from left to right.
+//! Positions in a drawing: lanes from the top, events in columns from left to right.
 
 use super::{Blanks, DrawingOptions};
 use crate::model::ProcessId;
@@ -8,17 +8,17 @@ use crate::scene::draw::text::{Font, FontWeight, TextMeasure};
 
 /// Names of processes.
 pub(super) const NAME_FONT: Font = Font::new(20.0).weight(FontWeight::Id);
-/// Names and words of events, and texts of messages.
+/// Font of the names and texts of events and messages.
 pub(super) const LABEL_FONT: Font = Font::new(13.0);
 pub(super) const STAMP_FONT: Font = Font::new(13.0).mono();
 
-/// Greatest room for a name, px.
+/// Greatest width of a process's name, px.
 const MAX_NAME_WIDTH: f32 = 150.0;
 /// Minimum and maximum distance between columns of events, px.
 const STEP_RANGE: (f32, f32) = (44.0, 120.0);
-/// From one lane to the next, at least and at most.
+/// Minimum and maximum distance between lanes, px.
 const PITCH_RANGE: (f32, f32) = (76.0, 138.0);
-/// Over the first lane and under the last one.
+/// Margin above the first lane and below the last, px.
 const VERTICAL_MARGIN: f32 = 52.0;
 
 /// Measures of one drawing, in pixels.
@@ -28,10 +28,10 @@ pub struct DrawingLayout {
     pub height: f32,
     /// Start of the lanes.
     pub start: f32,
-    /// From one place to the next, and from one lane to the next.
+    /// Distance between columns, then between lanes.
     pub step: f32,
     pub pitch: f32,
-    /// Height of the first lane.
+    /// The y of the first lane.
     pub top: f32,
     process_count: u16,
     last_column: u32,
@@ -51,7 +51,7 @@ impl DrawingLayout {
         let last_column =
             run.events.iter().map(|event| event.place).max().unwrap_or(0) + u32::from(options.next.is_some());
         let process_count = run.processes.len() as u16;
-        // A timestamp has room beside its neighbour's.
+        // Columns are wide enough for neighbouring timestamps.
         let stamp_width = options.stamps.map_or(0.0, |rule| {
             let digits = (last_column + 1).to_string().len() as f32;
             let entry_count = match rule.clock {
@@ -63,7 +63,7 @@ impl DrawingLayout {
             measure.width("0", STAMP_FONT) * (entry_count * (digits + 1.0) + 2.0)
         });
         let columns = (last_column + 1) as f32;
-        // A box needs more, with its tick.
+        // A blank needs more space, for its box and its tick.
         let gap = if options.blanks == Blanks::None { 16.0 } else { 28.0 };
         // Timestamps that are wider than the widest step take turns over and under the lane.
         let min_step = (stamp_width + gap).clamp(STEP_RANGE.0, STEP_RANGE.1).max(stamp_width * 0.62);
@@ -98,7 +98,7 @@ impl DrawingLayout {
         self.top + self.pitch * f32::from(process.0)
     }
 
-    /// Distance of a place from the left.
+    /// The x of a column.
     pub fn along(&self, column: f32) -> f32 {
         self.start + self.step * column
     }
@@ -124,7 +124,7 @@ impl DrawingLayout {
         lane.filter(|event| run.event(**event).is_some_and(|event| self.along(event.place as f32) < x)).count() as u32
     }
 
-    /// Ends of a span: behind the event before it, and behind its last event or, if it has none, before the next one.
+    /// Ends of a span: after the event before it, and after its last event or, if it has none, before the next one.
     pub(super) fn span_ends(&self, run: &RecordedRun, span: &Span) -> (Point, Point) {
         let from = self.cut_point(run, span.process, span.from);
         let Some(to) = span.to else { return (from, pt(self.end(), from.y)) };

@@ -1,7 +1,7 @@
 //! Drawing of a recorded run, as it stands on paper: lanes, events, messages, timestamps and cuts, and nothing that moves.
 //!
-//! It is made from the record alone. An event stands at its place from left to right, so that concurrent events may stand above each
-//! other. On a worksheet timestamps are empty boxes.
+//! It is made from the record alone. Each event is in its column, so that concurrent events may be above each other. On
+//! a worksheet timestamps are empty boxes.
 
 mod conditions;
 mod layout;
@@ -59,7 +59,7 @@ pub struct DrawingOptions {
     /// Clock whose timestamps stand at the events.
     pub stamps: Option<ClockRule>,
     pub blanks: Blanks,
-    /// What a person has written into blanks, with its mark.
+    /// What a person has written into the blanks, by event, with its grade.
     pub answers: Map<u32, (String, Option<StampGrade>)>,
     /// Whether events without names have letters, so that questions can name them.
     pub letters: bool,
@@ -77,7 +77,7 @@ pub struct DrawingOptions {
     pub rule: String,
 }
 
-/// Draws a run in the given room; the picture may be wider or higher where the run needs it.
+/// Draws a run in the given `space`, px; the picture grows if the run needs more.
 pub fn drawing(
     run: &RecordedRun,
     options: &DrawingOptions,

@@ -9,7 +9,7 @@ use crate::trace::{MessageRow, Recording};
 
 /// Greatest number of events: nobody reads a larger drawing.
 pub const MAX_EVENTS: u32 = 300;
-/// Longest words at an event, in characters.
+/// Greatest length of the text at an event, in characters.
 const MAX_TEXT_CHARS: usize = 40;
 
 /// Record of the events `from` to `to`, both included.
@@ -17,7 +17,8 @@ pub fn record_of(recording: &Recording, title: &str, from: u32, to: u32) -> Resu
     record_without(recording, title, (from, to), &[])
 }
 
-/// The same without messages and timers whose names have one of these words, such as heartbeats.
+/// Like [`record_of`], but without messages and timers whose names contain one of the `excluded_words`, such as
+/// heartbeats.
 pub fn record_without(
     recording: &Recording,
     title: &str,
@@ -53,7 +54,7 @@ pub fn record_without(
     let mut drawn_index_of: Map<u32, u32> = Map::new();
     let mut lane_lengths = vec![0u32; usize::from(process_count)];
     for (event, row) in recording.rows(from, to) {
-        // Its first event is the recovery itself.
+        // The span of a crash must end before the recovery is added.
         let recovers = row.kind == EventKind::Recover;
         if recovers {
             conditions
@@ -109,7 +110,7 @@ pub fn record_without(
     builder.build(false)
 }
 
-/// Events that a drawing has.
+/// Decides which events and messages a drawing includes.
 struct EventFilter<'a> {
     recording: &'a Recording,
     excluded_words: &'a [String],

@@ -8,13 +8,13 @@ use crate::scene::draw::text::FontTable;
 /// Width of a sheet, px, and its height for each process.
 const SHEET_SIZE: (f32, f32) = (1060.0, 112.0);
 
-/// What stands on a sheet.
+/// Options of a sheet.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct DrawingSheet {
     pub stamps: Option<ClockRule>,
     /// Timestamps that the worksheet leaves blank.
     pub blanks: Blanks,
-    /// Whether it is the solution, which has all of them.
+    /// Whether the sheet is the solution, with the blanks filled in.
     pub is_solution: bool,
     pub cuts: bool,
     /// Whether it is said which cuts are consistent.

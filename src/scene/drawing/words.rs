@@ -46,7 +46,7 @@ impl<'a> DrawingLabels<'a> {
         self.spans.push((text.to_owned(), from.lerp(to, 0.5) - pt(0.0, 9.0)));
     }
 
-    /// Writes a text whose place is given, and keeps others off it.
+    /// Writes a text at a fixed position, and keeps other labels off it.
     pub fn draw_at(&mut self, list: &mut DisplayList, text: &str, at: Point, font: Font, tone: Tone) {
         let width = self.measure.width(text, font);
         self.placer.block(Rect::new(at.x - width / 2.0, at.y - font.size, width, font.size * 1.2));
@@ -63,7 +63,7 @@ impl<'a> DrawingLabels<'a> {
         list.text(Text::new(text, pt(x, area.y + LABEL_FONT.size), LABEL_FONT, Tone::Ink1).halo(Tone::Canvas));
     }
 
-    /// Writes a text at the best place over or under a point, and returns its box.
+    /// Writes a text in the best free area over or under a point, and returns that area.
     fn draw_near(&mut self, list: &mut DisplayList, text: &str, at: Point, font: Font, tone: Tone) -> Option<Rect> {
         let text = fit(self.measure, text, font, MAX_LABEL_WIDTH);
         let area = self.reserve_near(at, self.measure.width(&text, font), font.size * 1.2)?;
@@ -71,7 +71,7 @@ impl<'a> DrawingLabels<'a> {
         Some(area)
     }
 
-    /// Free box of this size near a mark: the first place that the fewest lines cross.
+    /// Reserves a free area of this size near a mark: the first candidate that the fewest lines cross.
     fn reserve_near(&mut self, at: Point, width: f32, height: f32) -> Option<Rect> {
         let offset = EVENT_RADIUS + 5.0 + height / 2.0;
         let half_width = width / 2.0;
@@ -87,7 +87,8 @@ impl<'a> DrawingLabels<'a> {
                     && area.bottom() < self.layout.height - 2.0
             })
             .collect();
-        // What stands nearer to a neighbour is read as the neighbour's, which is worse than a line through it.
+        // A label nearer to a neighbouring event would be read as its label, which is worse than being crossed by a
+        // line.
         let is_near = |area: &Rect| (area.centre().x - at.x).abs() < 0.45 * self.layout.step;
         let (near, far): (Vec<Rect>, Vec<Rect>) = candidates.into_iter().partition(is_near);
         [near, far].iter().find_map(|candidates| self.placer.place_clear(candidates).map(|index| candidates[index]))
@@ -180,7 +181,7 @@ impl<'a> DrawingLabels<'a> {
             };
             let text = fit(self.measure, &message.text, LABEL_FONT, MAX_LABEL_WIDTH);
             let (width, height) = (self.measure.width(&text, LABEL_FONT), LABEL_FONT.size * 1.2);
-            // On its arrow, which runs behind it.
+            // The label lies on top of its arrow.
             let candidates: Vec<Rect> = [0.5, 0.4, 0.6, 0.3, 0.7, 0.22, 0.78]
                 .map(|fraction| Rect::centred(from.lerp(to, fraction), width, height))
                 .to_vec();
@@ -220,7 +221,7 @@ impl<'a> DrawingLabels<'a> {
     }
 }
 
-/// Letters of a worksheet: a, b, c; with many events numbers too.
+/// Name of an event on a worksheet: a, b, c …, or e1, e2 … if there are more than 26.
 fn letter_of(index: u32, event_count: usize) -> String {
     if event_count > 26 {
         return format!("e{}", index + 1);

@@ -13,9 +13,9 @@ pub enum ArenaLayout {
     /// A column for each group: of a partition that the run has, of coordinators and others, or halves.
     Columns,
     Grid,
-    /// Along the links that there are, else balanced, from the first process down.
+    /// A spanning tree of the links from the first process; a binary tree if all are connected.
     Tree,
-    /// Along the links that there are, else by name; a long line turns at its ends.
+    /// In the order of the links, or of the ids if all are connected; a long line wraps.
     Line,
     /// Another layout, with the processes that the person moved.
     Free,
@@ -90,7 +90,7 @@ pub struct ArenaArrangement {
     pub layout: ArenaLayout,
     /// The layout that [`ArenaLayout::Free`] started from.
     pub base: ArenaLayout,
-    /// Moved processes, each with its offset from its place in the layout.
+    /// Moved processes, each with its offset from its position in the layout.
     pub moved: Map<ProcessId, ArenaOffset>,
 }
 

@@ -52,7 +52,7 @@ pub struct CausalCone {
 }
 
 impl CausalCone {
-    /// One pass over the history backwards and one forwards.
+    /// The causal past and future of an event.
     pub fn of(recording: &Recording, event: u32) -> CausalCone {
         let causal_order = recording.causal_order();
         let point = causal_order.point(event);
@@ -68,7 +68,7 @@ impl CausalCone {
         }
     }
 
-    /// The event that the others are set against.
+    /// The event whose past and future these are.
     pub fn event(&self) -> u32 {
         self.event
     }
@@ -108,12 +108,12 @@ impl CausalCone {
     }
 }
 
-/// The pinned event, and how it stands to the one that is looked at.
+/// The pinned event, and its causal relation to another one.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct PairOverlay {
     pub pinned: u32,
     pub other: u32,
-    /// →, ← or ∥ as seen from the pinned event; empty when it is the same event, or nobody's.
+    /// →, ← or ∥ as seen from the pinned event; empty for the same event, or for one without a process.
     pub sign: &'static str,
     pub sentence: String,
     /// The earlier and the later one, when one could have influenced the other.
@@ -152,7 +152,7 @@ pub struct CutOverlay {
     pub anchor: u32,
     /// Of messages that are received inside though they are sent outside, the first few serials.
     pub torn: Vec<u32>,
-    /// Messages that are under way in its global state.
+    /// Serials of the messages that are in flight in the cut's global state.
     pub channels: Vec<u32>,
     /// Text on the picture.
     pub sentence: String,

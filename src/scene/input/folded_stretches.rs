@@ -1,4 +1,4 @@
-//! Folded stretches of the step axis: events that concern one process alone, and heartbeats, take the room of one step.
+//! Folded stretches of the step axis: consecutive local events and heartbeats take the width of one step.
 //! The numbers of the axis stay true.
 
 use crate::model::{IndicationKind, MessageFamily, Set};
@@ -39,7 +39,7 @@ impl FoldedStretches {
     /// Looks at the events that have been recorded since the last time.
     pub fn extend(&mut self, recording: &Recording) {
         if let Some(last) = self.stretches.last().filter(|last| last.last + 1 == self.scanned).copied() {
-            // It may go on.
+            // Reopen the last stretch: new events may extend it.
             (self.growing_from, _) = (last.first, self.stretches.pop());
         }
         for event in self.scanned..recording.len() {
@@ -77,7 +77,7 @@ impl FoldedStretches {
         self.stretch_at(row.sent).is_some_and(|stretch| row.ended <= stretch.last)
     }
 
-    /// Place of an event on the step axis.
+    /// Position of an event on the step axis.
     pub fn place(&self, event: u32) -> f32 {
         let next_index = self.stretches.partition_point(|stretch| stretch.last < event);
         let steps_saved = next_index.checked_sub(1).map_or(0, |index| self.stretches[index].steps_saved);
@@ -92,8 +92,7 @@ impl FoldedStretches {
     }
 }
 
-/// Did nothing happen that others could tell apart from silence: no message but heartbeats and the answers to them, no
-/// change that was noted?
+/// Is this event routine: no messages but heartbeats and their answers, and no notable change?
 pub(in crate::scene) fn is_quiet(recording: &Recording, row: &EventRow) -> bool {
     let family = |message: &MessageRow| {
         let kinds = recording.algorithm().kinds();

@@ -1,8 +1,9 @@
-//! Geometry of the space-time diagram: where a place on the time axis and a lane are on the picture.
+//! Geometry of the space-time diagram: maps positions on the time axis, and lanes, to pixels.
 //!
-//! Places are counted in steps; on the other time axes ([`super::time_scale`]) in what stands for one. [`DetailLevel`]
-//! says how much is drawn, by the room that a step has: from 40 px names; from 16 px glyphs and arrows; from 4 px ticks
-//! and thin lines. Below that, and with more than 2,500 events in sight, the diagram shows counts (`density.rs`).
+//! Positions are counted in steps; on the other time axes ([`super::time_scale`]) in units as wide as a step.
+//! [`DetailLevel`] says how much is drawn, by the width of a step: from 40 px names; from 16 px glyphs and arrows; from
+//! 4 px ticks and thin lines. Below that, and with more than 2,500 visible events, the diagram shows counts
+//! (`density.rs`).
 
 use super::lane_order::{LaneOrder, LanePositions};
 use crate::scene::draw::path::{Point, Rect, pt};
@@ -18,7 +19,7 @@ pub struct Viewport {
     pub vertical: bool,
 }
 
-/// Level of detail for which there is room.
+/// How much detail the zoom allows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum DetailLevel {
     /// Number of events without their kind: a strip for each lane, and pins.
@@ -43,9 +44,9 @@ pub struct DiagramGeometry {
     pub scale: f32,
     lane_count: u16,
     lane_positions: LanePositions,
-    /// Along the lanes: where step `view.first` is.
+    /// Position of step `view.first` along the time axis, px.
     origin: f32,
-    /// Across the lanes: where the first lane is, and how far the next.
+    /// Position of the first lane across the time axis, px.
     first_lane_px: f32,
     /// Distance between neighbouring lanes, px.
     pub pitch: f32,
@@ -59,7 +60,7 @@ impl DiagramGeometry {
             (76.0 * scale, 76.0 * scale, 34.0 * scale, 60.0 * scale)
         };
         let across = if view.vertical { width } else { height };
-        // Where there is room, few lanes stand farther apart.
+        // In a large picture, lanes may be farther apart.
         let max_pitch = max_pitch.max((0.22 * across).min(110.0 * scale));
         let gaps = f32::from(lane_count.max(2) - 1);
         let pitch = ((across - margin_before - margin_after) / gaps).min(max_pitch).max(0.05);
@@ -120,7 +121,7 @@ impl DiagramGeometry {
         if self.view.vertical { point.y } else { point.x }
     }
 
-    /// The step at a place along the time axis.
+    /// The step at a point of the picture.
     pub fn step_at(&self, point: Point) -> f32 {
         (self.along_of(point) - self.origin) / self.view.per_step + self.view.first
     }
@@ -135,13 +136,13 @@ impl DiagramGeometry {
         self.first_lane_px + f32::from(lane) * self.pitch
     }
 
-    /// Place of a point on the time axis, and its lane. Between two lanes the lane has a fraction.
+    /// Position of a point on the time axis, and its lane index, which is fractional between two lanes.
     pub fn position(&self, point: Point) -> (f32, f32) {
         let across = if self.view.vertical { point.x } else { point.y };
         (self.step_at(point), (across - self.first_lane_px) / self.pitch)
     }
 
-    /// Across the axis: where a lane is, or something between lanes.
+    /// Position of a fractional lane index across the time axis, px.
     pub fn across_at(&self, lane: f32) -> f32 {
         self.first_lane_px + lane * self.pitch
     }
@@ -205,7 +206,7 @@ impl DiagramGeometry {
         (self.origin - start, length)
     }
 
-    /// The first and last place that can be seen, with one to spare on each side.
+    /// The first and last visible position on the time axis, with a margin of two steps.
     pub fn window(&self) -> (f32, f32) {
         (self.view.first - 2.0, self.view.first + self.steps() + 2.0)
     }
@@ -230,7 +231,7 @@ impl DiagramGeometry {
         if self.view.vertical { pt(0.0, 1.0) } else { pt(1.0, 0.0) }
     }
 
-    /// Across the axis, from the first lane half a pitch back to the last half a pitch on.
+    /// Start and end of the lanes across the time axis, px, with a margin of up to half a pitch.
     pub fn extent(&self) -> (f32, f32) {
         let margin = (self.pitch / 2.0).min(24.0 * self.scale);
         (self.lane(0) - margin, self.lane(self.lane_count.saturating_sub(1)) + margin)

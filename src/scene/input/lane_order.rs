@@ -93,7 +93,7 @@ impl LaneOrder {
     }
 }
 
-/// The place of each process's lane, for a picture. Copies share it.
+/// The lane index of each process. Cheap to clone.
 #[derive(Clone, Debug)]
 pub struct LanePositions(Option<Rc<[u16]>>);
 

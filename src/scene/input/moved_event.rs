@@ -1,19 +1,19 @@
-//! Event that is drawn at another place in the order of all.
+//! An event that is drawn at another position in the order of events.
 
 use crate::model::ProcessId;
 use crate::trace::MessageRow;
 
-/// Event at another place in the order of all.
+/// An event at another position in the order of events.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct MovedEvent {
     pub event: u32,
     pub process: ProcessId,
-    /// The place that it takes. What stood from there to its own place moves up by one.
+    /// The new position. Events between the old and the new one shift by one.
     pub to: u32,
 }
 
 impl MovedEvent {
-    /// New place of another event than the moved one.
+    /// New position of any event other than the moved one.
     fn shifted_position(self, event: u32) -> u32 {
         match event {
             later if self.event < later && later <= self.to => later - 1,
@@ -22,24 +22,24 @@ impl MovedEvent {
         }
     }
 
-    /// Place of an event on the lane of its own process, or of an event without a process.
+    /// Position of an event on the lane of its own process, or of an event without a process.
     pub fn position_of_event(self, event: u32) -> u32 {
         if event == self.event { self.to } else { self.shifted_position(event) }
     }
 
-    /// Place that a lane has reached at an event of any process.
+    /// Position that a lane has reached at an event of any process.
     pub fn place(self, event: u32, process: ProcessId) -> u32 {
         match (process == self.process, event < self.event) {
             (true, _) if event == self.event => self.to,
             (true, true) => self.shifted_position(event).min(self.to),
             (true, false) => self.shifted_position(event).max(self.to),
-            // Nothing happens here at that event; the lane is where the one before left it.
+            // The moved event is on another lane, so this lane stays at the previous event.
             _ if event == self.event => self.shifted_position(event.saturating_sub(1)),
             _ => self.shifted_position(event),
         }
     }
 
-    /// The event at a place.
+    /// The event at a position.
     pub fn event_at(self, position: u32) -> u32 {
         match position {
             own if own == self.to => self.event,
@@ -54,15 +54,15 @@ impl MovedEvent {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct EventSlide {
     pub shift: MovedEvent,
-    /// The first and the last place that it may take.
+    /// The first and the last position that the event may take.
     pub room: (u32, u32),
-    /// The event that it was held up by, when it was.
+    /// The event that stopped the move, if any.
     pub blocked: Option<u32>,
     pub sentence: String,
 }
 
 impl EventSlide {
-    /// Is it this message that holds it up?
+    /// Does this message link the moved event to the one that stopped it?
     pub fn is_held_by(&self, row: &MessageRow) -> bool {
         let (moved, blocker) = (self.shift.event, self.blocked);
         Some(row.sent) == blocker && row.ended == moved || Some(row.ended) == blocker && row.sent == moved

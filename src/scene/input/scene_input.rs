@@ -31,7 +31,7 @@ pub enum Selection {
 }
 
 impl Selection {
-    /// The mark that stands for it.
+    /// The hit target of what is selected.
     pub fn hit(self) -> Option<HitTarget> {
         Some(match self {
             Selection::Nothing => return None,
@@ -68,7 +68,7 @@ pub struct SceneInput<'a> {
     pub order: LaneOrder,
     /// Whether the changes of the newest step are written at its process in the arena.
     pub changes: bool,
-    /// Places of processes in the arena.
+    /// Layout of the processes in the arena.
     pub arrangement: ArenaArrangement,
     /// Causal marks, if they are wanted.
     pub causal: Option<Rc<CausalOverlay>>,
@@ -125,7 +125,7 @@ impl<'a> SceneInput<'a> {
         }
     }
 
-    /// Time scale of the diagram: the places of events.
+    /// Time scale of the diagram: the positions of events.
     pub fn time_scale(&self) -> &TimeScale<'a> {
         &self.ruler
     }
@@ -259,7 +259,7 @@ impl<'a> SceneInput<'a> {
                 row.sent as f32 + 3.0
             }
             DeliveryStatus::InFlight => {
-                // Behind the newest event, in the order in which they will arrive.
+                // After the newest event, in the order in which the messages will arrive.
                 let waiting = self.recording.head().pending().iter().rev().filter_map(|pending| match &pending.what {
                     crate::sim::PendingEvent::Message(message) => Some(message.serial),
                     crate::sim::PendingEvent::Timer { .. } => None,
@@ -281,7 +281,7 @@ impl<'a> SceneInput<'a> {
         row.ended != NEVER && row.ended as f32 <= self.moment
     }
 
-    /// Is this leader one whose time is over: does somebody lead in a later term?
+    /// Does this process lead while another one leads in a later term?
     pub fn is_superseded(&self, world: &World, process: ProcessId) -> bool {
         let leads = |other: ProcessId| world.style(other) == RoleStyle::Leader;
         let badge = |owner: ProcessId| {
@@ -308,7 +308,7 @@ impl TimeScale<'_> {
         self.progress_at(input.moment, input.last_step(serial, row), serial, row)
     }
 
-    /// End of the arrow of a message: the place where the message ended, or would end.
+    /// End of the arrow of a message: the position at which the message ended, or would end.
     pub fn end_of(&self, input: &SceneInput<'_>, serial: u32, row: &MessageRow) -> f32 {
         self.arrow_end(input.last_step(serial, row), serial, row)
     }

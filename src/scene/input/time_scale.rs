@@ -48,7 +48,7 @@ impl TimeAxis {
         ["step", "ms", "depth", "clock ms"][self as usize]
     }
 
-    /// Meaning of an event's place on this axis, as a notice.
+    /// A notice that explains what positions on this axis mean.
     pub fn sentence(self) -> &'static str {
         [
             "Time axis: steps. Events stand in the order in which they were executed, equally far apart.",
@@ -349,7 +349,7 @@ fn extrapolate_column(event: u32, base: u32, columns: &[u32]) -> f32 {
     (last + (event - base - columns.len() as u32)) as f32
 }
 
-/// The greatest of 1, 2, 5, 10, 20, 50 … that is not greater.
+/// The greatest of 1, 2, 5, 10, 20, 50 … that does not exceed `number`; at least 1.
 pub(in crate::scene) fn floor_round_number(number: u64) -> u64 {
     let mut power_of_ten = 1;
     while power_of_ten * 10 <= number {

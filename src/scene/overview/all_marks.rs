@@ -67,7 +67,7 @@ fn draw_heading(list: &mut DisplayList, y: f32, title: &str, remark: &str) {
     list.line(pt(MARGIN, y + 10.0), pt(MARGIN + INNER_WIDTH, y + 10.0), Stroke::new(Tone::Hairline, 1.0));
 }
 
-/// Four columns, filled downwards. Says how high they are.
+/// Draws the glyphs in four columns, filled downwards, and returns their height.
 fn draw_in_columns(
     list: &mut DisplayList,
     y: f32,

@@ -171,7 +171,7 @@ fn message(list: &mut DisplayList, family: ArrowFamily) {
 
 fn message_in_state(list: &mut DisplayList, state: ArrowState, scale: f32) {
     arrow(list, &ArrowSpec { fate: state, progress: 0.4, scale, ..arrow_spec(ArrowFamily::Ask) });
-    // A sample has no room for the number of copies or steps.
+    // The number of copies or steps does not fit into a sample.
     list.items.retain(|item| !matches!(item, DrawItem::Text(_)));
 }
 

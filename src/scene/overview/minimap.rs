@@ -7,9 +7,9 @@ use crate::scene::draw::theme::{Hue, Tone};
 use crate::scene::input::scene_input::SceneInput;
 use crate::sim::{EventKind, flags};
 
-/// Pixels that it takes at the bottom of the scrubber's strip.
+/// Height of the minimap, at the bottom of the scrubber's strip, px.
 pub const HEIGHT: f32 = 20.0;
-/// Pixels of a column.
+/// Width of a column, px.
 const COLUMN_WIDTH: f32 = 3.0;
 /// Least width of the frame, px, so that it can be seen and dragged.
 const MIN_FRAME_WIDTH: f32 = 8.0;
@@ -72,7 +72,7 @@ pub fn minimap(list: &mut DisplayList, input: &SceneInput<'_>, window: (u32, u32
     list.rect(frame, 2.0, None, Some(Stroke::new(Tone::Ink0, 1.5)));
 }
 
-/// Events a microsecond of simulated time, in each column.
+/// Events per microsecond of simulated time, in each column.
 fn rates(input: &SceneInput<'_>, columns: u32) -> Vec<f32> {
     let recording = input.recording;
     let (first, last) = (recording.first(), recording.last());

@@ -71,7 +71,7 @@ pub fn paragraphs(texts: &[String], width: f32, font_size: f32) -> DisplayList {
     list
 }
 
-/// Writes under what is there, and makes the picture higher by it.
+/// Writes wrapped text at the bottom of the picture, which grows by its height.
 fn append_text(list: &mut DisplayList, text: &str, font: Font, tone: Tone) {
     for line in wrap(&FontTable, text, font, list.width - 2.0 * CALM_MARGIN) {
         list.height += 1.35 * font.size;
@@ -79,7 +79,7 @@ fn append_text(list: &mut DisplayList, text: &str, font: Font, tone: Tone) {
     }
 }
 
-/// Numbered answers in boxes, side by side as far as there is room. One that came true has a tick in the place of its number.
+/// Numbered answers in boxes, as many side by side as fit. One that came true has a tick instead of its number.
 pub fn answers(answers: &[(&str, bool)], width: f32, font_size: f32) -> DisplayList {
     let mut list = DisplayList::new(width, 0.0);
     let font = Font::new(1.15 * font_size).weight(FontWeight::Strong);

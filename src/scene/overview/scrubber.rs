@@ -9,7 +9,7 @@ use crate::scene::input::scene_input::SceneInput;
 use crate::sim::{EventKind, EventRow, flags};
 use crate::trace::Recording;
 
-/// Pixels before the first event. The slider over the line has the same.
+/// Margin before the first event, px. The slider over the line has the same margin.
 pub const MARGIN: f32 = 16.0;
 /// Distance of the first branch's line from the upper edge, and from one track to the next, px.
 pub const TOP: f32 = 16.0;
@@ -17,13 +17,13 @@ pub const PITCH: f32 = 24.0;
 /// Least distance between landmarks, px.
 const MIN_LANDMARK_GAP: f32 = 15.0;
 
-/// Run of the tree, each in a row of its own. The first row is the first branch.
+/// The track of one branch in the scrubber. Each has a row of its own, the first branch on top.
 #[derive(Clone, Copy)]
 pub struct BranchTrack<'a> {
     pub recording: &'a Recording,
     /// The row of the track from which it forks, and the last event that both share.
     pub leaves: Option<(usize, u32)>,
-    /// The run that is looked at.
+    /// Is this the branch that is shown?
     pub current: bool,
 }
 
@@ -32,12 +32,12 @@ pub fn margin_after(track_count: usize, width: f32) -> f32 {
     if track_count > 1 { (width * 0.3).min(190.0) } else { MARGIN }
 }
 
-/// The last event that has a place on the line.
+/// The last event of the longest track; at least 1.
 pub fn span<'a>(tracks: impl IntoIterator<Item = BranchTrack<'a>>) -> u32 {
     tracks.into_iter().map(|track| track.recording.last()).max().unwrap_or(0).max(1)
 }
 
-/// Places on the strip.
+/// Maps events to x on the strip.
 struct Scale {
     px_per_step: f32,
 }
@@ -52,7 +52,7 @@ fn row_y(row: usize) -> f32 {
     TOP + PITCH * row as f32
 }
 
-/// Draws the strip. `tracks` has the run that is looked at.
+/// Draws the strip. `tracks` must include the branch that is shown.
 pub fn strip(input: &SceneInput<'_>, tracks: &[BranchTrack<'_>], width: f32, height: f32) -> DisplayList {
     let mut list = DisplayList::new(width, height);
     let span = span(tracks.iter().copied()) as f32;
@@ -136,8 +136,8 @@ fn draw_landmarks(list: &mut DisplayList, scale: &Scale, moment: f32, track: &Br
     }
 }
 
-/// Landmarks of a run after an event, each at its event. The weightiest come first, so that the least important ones
-/// are left out if there is no room.
+/// Landmarks of a run after event `from`, each with its event. The most important come first; those that would overlap
+/// them are left out.
 pub fn landmarks_of(recording: &Recording, from: u32, point_of: impl Fn(f32) -> Point) -> Vec<(u32, Glyph)> {
     let events = recording.interesting();
     let mut found: Vec<(u32, Glyph, u8)> = Vec::new();
@@ -157,7 +157,7 @@ pub fn landmarks_of(recording: &Recording, from: u32, point_of: impl Fn(f32) -> 
     taken
 }
 
-/// On the track to which the moment belongs.
+/// Draws the playhead on the track to which the moment belongs.
 fn draw_playhead(list: &mut DisplayList, scale: &Scale, moment: f32, segments: &[(usize, f32, f32)]) {
     let Some(&(row, ..)) = segments.iter().find(|(row, start, _)| *row == 0 || moment > *start) else { return };
     let thumb = pt(scale.x(moment), row_y(row));
@@ -170,9 +170,9 @@ fn draw_playhead(list: &mut DisplayList, scale: &Scale, moment: f32, segments: &
     list.circle(thumb, 7.0, Some(Fill::Solid(Tone::Panel)), Some(Stroke::new(Tone::Ink0, 3.0)));
 }
 
-/// The weight of a violation.
+/// The greatest importance of a landmark: that of a violation.
 const MAX_WEIGHT: u8 = 9;
-/// At most 2,000 of them, evenly.
+/// At most 2,000 of the events, evenly spread.
 fn thin_out(events: &[u32]) -> Vec<u32> {
     let stride = events.len() / 2_000 + 1;
     events.iter().step_by(stride).copied().collect()

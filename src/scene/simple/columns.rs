@@ -1,16 +1,16 @@
 //! Columns of the calm view's time axis: one for each event, or for a folded stretch of events.
 //!
-//! The steps between them differ, so that no message runs through an event that is not its own, and a broadcast does not
-//! look like a chain.
+//! The distances between columns vary, so that no message runs through an event that is not its own, and a broadcast
+//! does not look like a chain.
 
 use crate::model::ProcessId;
 use crate::scene::draw::path::pt;
 use crate::scene::input::scene_input::SceneInput;
 use crate::sim::{DeliveryStatus, EventKind, EventRow};
 
-/// From one event to the next: the first of these widths that keeps lines clear, px.
+/// Distances between columns to try, in order; the first that keeps messages clear of other events is taken, px.
 pub const PREFERRED_STEPS: [f32; 10] = [78.0, 92.0, 66.0, 106.0, 54.0, 120.0, 42.0, 134.0, 36.0, 150.0];
-/// Bounds of the widths that are tried where none of them does, px.
+/// Bounds of the distances that are tried if no preferred one works, px.
 pub const MIN_STEP_PX: f32 = 36.0;
 const MAX_STEP_PX: f32 = 240.0;
 /// Distance that a message keeps from an event that is not its own, px along time.
@@ -43,7 +43,7 @@ impl Column {
     }
 }
 
-/// Factors on the measures of a laptop.
+/// Scale factors for the distances between columns and for the marks; 1 on a laptop.
 #[derive(Clone, Copy, Debug)]
 pub struct ColumnScale {
     pub steps: f32,
@@ -54,7 +54,7 @@ pub struct ColumnScale {
 pub fn event_columns(input: &SceneInput<'_>, lanes: &[(ProcessId, f32)], first: u32) -> Vec<Column> {
     let lane = |process: ProcessId| lanes.iter().find(|(lane, _)| *lane == process).map(|(_, across)| *across);
     let column = |event: u32| {
-        // A crash that is only armed says nothing before it strikes.
+        // An armed crash is not drawn until it happens.
         let row = input.recording.row(event).filter(|row| row.kind != EventKind::CrashArmed && input.shows(row))?;
         let own_lane = match row.at_process() {
             Some(process) => Some(lane(process)?),

@@ -11,7 +11,7 @@ use crate::scene::draw::text::{Font, FontWeight};
 use crate::scene::draw::theme::Tone;
 use crate::scene::input::scene_input::SceneInput;
 
-/// The radius of a ring round something that may be chosen, px at the size of the workbench.
+/// Radius of the ring around an event that may be chosen, px before scaling.
 const RING_RADIUS: f32 = 7.5;
 
 /// Draws the connectors from the playhead to the buttons.
@@ -34,7 +34,7 @@ pub fn draw(list: &mut DisplayList, options: &Options, layout: &Layout) {
     }
 }
 
-/// The line up to which the run has come, with its sign.
+/// Draws the line of the playhead, with its flag.
 pub fn draw_playhead(list: &mut DisplayList, layout: &Layout, labels: &mut Labels<'_>) {
     let (sheet, sizes) = (layout.sheet(), layout.sizes());
     let now = layout.playhead();
@@ -45,13 +45,13 @@ pub fn draw_playhead(list: &mut DisplayList, layout: &Layout, labels: &mut Label
     };
     list.line(a, b, stroke);
     labels.avoid(a, b);
-    // On a phone the processes stand where the sign would.
+    // On a phone the discs of the processes are where the flag would be.
     if !layout.is_thumbnail() && !layout.is_vertical() {
         draw_now_flag(list, layout);
     }
 }
 
-/// The sign “now”.
+/// Draws the flag “now” at the top of the playhead.
 fn draw_now_flag(list: &mut DisplayList, layout: &Layout) {
     let sizes = layout.sizes();
     let font = Font::new(sizes.label_font).weight(FontWeight::Strong);
@@ -71,7 +71,7 @@ fn draw_now_flag(list: &mut DisplayList, layout: &Layout) {
     list.hit(HitShape::Rect(body), HitTarget::Playhead, "now");
 }
 
-/// Marks the place where the question was answered, once the run has gone on.
+/// Marks the event at which the question was answered, once the run has gone on.
 pub fn draw_answered_line(
     list: &mut DisplayList,
     input: &SceneInput<'_>,
@@ -106,7 +106,7 @@ pub fn draw_choices(
     let (mark_scale, font) = (layout.mark_scale, Font::new(layout.sizes().small_font).weight(FontWeight::Strong));
     let plot = layout.plot();
     for (choice, number) in &options.choices {
-        // What has left the paper has no number any more.
+        // A choice that has scrolled out of the plot is not numbered.
         let is_in_plot = |at: &Point| at.x >= plot.x && at.y >= plot.y;
         let Some(at) = choice_point(list, input, layout, *choice).filter(is_in_plot) else { continue };
         let chosen = options.chosen == Some(*choice);
@@ -132,7 +132,7 @@ pub fn draw_choices(
     }
 }
 
-/// Place of an event or message that may be chosen.
+/// Point of an event or message that may be chosen.
 fn choice_point(list: &DisplayList, input: &SceneInput<'_>, layout: &Layout, choice: HitTarget) -> Option<Point> {
     match choice {
         HitTarget::Event(event) if event <= input.event => {

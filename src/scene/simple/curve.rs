@@ -13,14 +13,13 @@ const SEGMENTS: u8 = 24;
 pub struct Curve(Vec<Point>);
 
 impl Curve {
-    /// Quadratic Bézier curve between two discs, with control point `control`. `clearance` is its distance from the
-    /// centre of each.
+    /// Quadratic Bézier curve between two discs. `clearance` is its distance from the centre of each.
     pub fn quadratic(from: Point, to: Point, control: Point, clearance: (f32, f32)) -> Curve {
         let (from, to) = (from + (control - from).unit() * clearance.0, to + (control - to).unit() * clearance.1);
         Curve::sampled(|t| from.lerp(control, t).lerp(control.lerp(to, t), t))
     }
 
-    /// Clockwise round a centre, from one turn to another.
+    /// A clockwise arc around a centre between two angles, in turns, shortened at its ends by `clearance` px.
     pub fn arc(centre: Point, radius: f32, from: f32, to: f32, clearance: (f32, f32)) -> Curve {
         let sweep = (to - from).rem_euclid(1.0);
         let sweep = if sweep == 0.0 { 1.0 } else { sweep };

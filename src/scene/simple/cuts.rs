@@ -10,8 +10,8 @@ use crate::scene::draw::text::{Font, FontWeight};
 use crate::scene::draw::theme::{Hue, Tone};
 use crate::scene::input::scene_input::SceneInput;
 
-/// Places where the line meets each lane: behind the last event before the cut, before the next one, and as straight as
-/// can be.
+/// Points where a cut crosses each lane: after the last event inside it, before the next one, and as straight as
+/// possible.
 fn lane_crossings(input: &SceneInput<'_>, layout: &Layout, cut: &Cut) -> Vec<(ProcessId, Point)> {
     let causal_order = input.recording.causal_order();
     let margin = 0.55 * layout.sizes().min_step;
@@ -95,7 +95,7 @@ pub fn draw(
             captions.push((at, if layout.is_vertical() { text } else { text.middle() }));
         }
     }
-    // Two that are close stand on both sides.
+    // Two captions that are close extend away from each other.
     if let [(a, first), (b, second)] = captions.as_mut_slice()
         && !layout.is_vertical()
         && (a.x - b.x).abs() < 5.0 * layout.sizes().label_font

@@ -42,7 +42,7 @@ pub fn draw(
         let at = layout.point(layout.playhead(), across);
         labels.block(at, layout.disc_radius() + 2.0);
         if layout.disc_radius() < MIN_NAMED_RADIUS {
-            // Its lane can be pointed at.
+            // Too small for a hit area; the lane has one.
             continue;
         }
         let description = sentence::hit(input, HitTarget::Process(process.0));
@@ -63,7 +63,7 @@ fn draw_on_playhead(
         let fill = if is_highlighted { Fill::Solid(Tone::Selection) } else { fill };
         return list.circle(at, radius, Some(fill), Some(edge));
     }
-    // The line of now ends at the disc.
+    // Hides the playhead's line around the disc.
     list.circle(at, radius + 2.0, Some(Fill::Solid(Tone::Panel)), None);
     let crown_height = radius * 34.0 / 22.0;
     let placement = DiscPlacement::Playhead {
@@ -74,7 +74,7 @@ fn draw_on_playhead(
     self::draw_process(list, input, process, (at, radius), placement);
 }
 
-/// Place at which a process is drawn.
+/// Where a process is drawn.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum DiscPlacement {
     Playhead {
@@ -83,7 +83,8 @@ pub enum DiscPlacement {
         is_under_flag: bool,
         is_presenting: bool,
     },
-    /// In a ring or tree, which has less room: a raised hand is left out there, because the dashed ring says the same.
+    /// In a ring or tree, which has less space: a candidate's raised hand is left out, because its dashed ring says the
+    /// same.
     Shape { is_highlighted: bool },
 }
 

@@ -9,7 +9,7 @@ use crate::sim::{EventKind, EventRow, flags};
 
 /// Factors on the steps that are tried, the widest first. They are few, so that most events move no other one.
 const STEP_FACTORS: [f32; 10] = [1.5, 1.2, 1.0, 0.8, 0.64, 0.5, 0.4, 0.3, 0.22, 0.14];
-/// Below this factor the picture is crowded: folding comes first.
+/// Below this factor the picture is crowded, so events are folded before steps get narrower.
 const CROWDED_FACTOR: f32 = 0.3;
 /// A run of at most this many events is shown whole.
 const MAX_SHORT_RUN: usize = 25;
@@ -75,7 +75,7 @@ pub fn fit_columns(
     columns
 }
 
-/// The same events with stretches in place of those that are folded. From `first_recent` on they are the newest ones.
+/// The columns with consecutive events folded according to `level`. Events from `first_recent` on count as recent.
 fn fold(
     input: &SceneInput<'_>,
     events: &[Column],

@@ -14,7 +14,7 @@ use crate::sim::{HeldCell, HeldCount, Holdings, PendingEvent};
 const MAX_DOTS: u16 = 9;
 /// Greatest number of cells; the oldest are left out.
 const MAX_CELLS: usize = 5;
-/// From what stands on the lane to a count under it, px on a laptop.
+/// Distance from the first row, on the lane, to a count under it, px on a laptop.
 const SECOND_ROW_OFFSET: f32 = 31.0;
 
 /// Area of one process right of the playhead, on a phone below it. Drawing into it advances `cursor`.
@@ -24,7 +24,7 @@ pub struct HoldingsArea<'a> {
     pub process: ProcessId,
     /// Start of the free area: its left end on the lane, on a phone the middle of its upper end.
     pub cursor: Point,
-    /// Its right end, and its lower one.
+    /// Right and lower bound of the area.
     pub max_x: f32,
     pub max_y: f32,
     pub font: Font,
@@ -87,7 +87,7 @@ impl HoldingsArea<'_> {
         self.used_bottom = self.cursor.y;
     }
 
-    /// What a process holds on a phone: line under line.
+    /// Draws the holdings on a phone, one line under the other.
     fn draw_column(&mut self, list: &mut DisplayList, holdings: &Holdings) {
         let font = self.font;
         for cell in holdings.cells.iter().rev().take(MAX_CELLS).rev() {
@@ -178,7 +178,7 @@ impl HoldingsArea<'_> {
         self.cursor.x += if first_index < cells.len() { 8.0 * s } else { 0.0 };
     }
 
-    /// Writes a state, or words with the result to which they lead.
+    /// Writes the label of the holdings and, larger, their result.
     fn draw_state(&mut self, list: &mut DisplayList, holdings: &Holdings) {
         if holdings.label.is_empty() && holdings.result.is_empty() {
             return;
@@ -210,8 +210,8 @@ impl HoldingsArea<'_> {
         self.cursor.x = self.used_right + 14.0 * self.scale;
     }
 
-    /// Draws a dot for each process that may be in a count, and a bar after the number that is enough. Who is on the way into
-    /// it has a dashed dot with a letter.
+    /// Draws a dot for each process that may be counted, and a bar at the threshold. A process whose message is still
+    /// in flight has a dashed dot with its letter.
     fn draw_count(&mut self, list: &mut DisplayList, count: &HeldCount, label: &str) {
         let (radius, pitch) = (11.0 * self.scale, 25.0 * self.scale);
         let bar_width = if count.threshold > 0 && count.threshold < count.total { 8.0 * self.scale } else { 0.0 };

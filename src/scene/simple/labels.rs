@@ -16,13 +16,13 @@ use crate::trace::MessageRow;
 /// Greatest number of labels in a picture.
 const MAX_LABELS: usize = 40;
 
-/// From one line to the next, in sizes of the text.
+/// Line height, as a multiple of the font size.
 const LINE_SPACING: f32 = 1.2;
 
 /// Greatest length of a label taken from an algorithm, in bytes.
 const MAX_LABEL_BYTES: usize = 26;
 
-/// Importance of a label. Higher ranks get their places first.
+/// Importance of a label. Higher ranks are placed first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum LabelRank {
     Minor,
@@ -84,7 +84,7 @@ impl<'a> Labels<'a> {
         self.lines.push((from, to));
     }
 
-    /// Asks for a place for a text beside a mark.
+    /// Queues a label to be placed beside a mark.
     pub fn add_label(&mut self, text: String, at: Point, radius: f32, rank: LabelRank) {
         if !text.is_empty() && !self.layout.is_thumbnail() {
             let font = Font::new(self.layout.sizes().label_font);
@@ -92,7 +92,7 @@ impl<'a> Labels<'a> {
         }
     }
 
-    /// Asks for a secondary text at a fixed place. It is left out if anything else needs that.
+    /// Queues a secondary text at a fixed position. It is left out if that area is taken.
     pub fn add_secondary(&mut self, text: String, at: Point) {
         if !self.layout.is_thumbnail() {
             self.secondary.push((text, at));
@@ -113,7 +113,7 @@ impl<'a> Labels<'a> {
             else {
                 continue;
             };
-            // The sentence tells what matters: only a note is written over a line.
+            // Only a note may cover a line; the sentence above the picture tells the rest.
             if crossings > 0 && label.rank < LabelRank::Note {
                 continue;
             }
@@ -134,7 +134,7 @@ impl<'a> Labels<'a> {
         }
     }
 
-    /// The free place for these lines that the fewest lines of the picture cross, and how many do.
+    /// The free area for these lines of text that the fewest lines of the picture cross, with the number of crossings.
     fn best_area(&self, label: &PendingLabel, lines: &[&str]) -> Option<(usize, Rect)> {
         let width = lines.iter().map(|line| self.measure.width(line, label.font)).fold(0.0, f32::max);
         let height = (1.0 + LINE_SPACING * (lines.len().checked_sub(1)? as f32)) * label.font.size;
@@ -144,11 +144,11 @@ impl<'a> Labels<'a> {
         free.map(|area| (crossings(&area), area)).min_by_key(|(crossings, _)| *crossings)
     }
 
-    /// Places for a text of this width, the best place first. All of them are on the sheet.
+    /// Candidate areas for a label of this size, the best first. All of them are on the sheet.
     fn candidate_areas(&self, label: &PendingLabel, width: f32, height: f32) -> Vec<Rect> {
         let (size, at) = (label.font.size, label.at);
         let offset = label.radius + 0.35 * size;
-        // The lines of its box: over the mark, under it, beside it.
+        // The top of the label when it is over, under or beside the mark.
         let (over, under, beside) =
             (at.y - offset - height, at.y + offset + 0.1 * size, at.y - 0.5 * height - 0.05 * size);
         let (left, middle, right) = (at.x - width - 0.95 * size, at.x - width / 2.0, at.x + 0.95 * size);
@@ -192,7 +192,7 @@ impl<'a> Labels<'a> {
                 && area.y >= sheet.y + 2.0
                 && area.bottom() <= sheet.bottom() - 3.0
         };
-        // Nearer to another lane it would be taken for a word of that one.
+        // A label nearer to another lane would seem to belong to that lane.
         let is_near = |area: &Rect| {
             self.layout.is_vertical()
                 || label.rank == LabelRank::Note
@@ -340,7 +340,7 @@ fn describe_sends(input: &SceneInput<'_>, sent: &[&MessageRow]) -> String {
     let Some(first) = sent.first() else { return String::new() };
     let Some(kind) = input.recording.algorithm().kinds().get(usize::from(first.kind)) else { return String::new() };
     if input.recording.plan().program.is_some() {
-        // Its author has named it.
+        // In a program, use the name that its author gave the message.
         return format!("sends {}", kind.name);
     }
     let is_vote = kind.name.to_lowercase().contains("vote");

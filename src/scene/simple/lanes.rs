@@ -45,7 +45,7 @@ pub fn draw(list: &mut DisplayList, input: &SceneInput<'_>, layout: &Layout, lab
     for &(process, across) in layout.lanes() {
         labels.avoid(layout.point(layout.sizes().lane_start, across), layout.point(layout.playhead(), across));
         let until = match input.viewpoint() {
-            // Nobody knows more of others than what was heard.
+            // Through a lens, another process's lane ends where it was last heard of.
             Some(viewpoint) if viewpoint.process != process => {
                 viewpoint.last_heard(process).map_or(0.0, |heard| layout.position_of_event(heard.event) + 20.0)
             }

@@ -15,21 +15,21 @@ pub struct Sizes {
     pub name_font: f32,
     pub small_font: f32,
     pub label_font: f32,
-    /// Greatest size of marks; 1 is their size in the workbench.
+    /// Greatest size of marks; 1 is their size in the *All tools* view.
     pub max_mark_scale: f32,
     pub lifeline_width: f32,
     /// Start of the names, start of the lanes, and the distance from there to the first event.
     pub name_start: f32,
     pub lane_start: f32,
     pub lead_in: f32,
-    /// From one event to the next: at least, and usually.
+    /// Minimum and usual distance between events.
     pub min_step: f32,
     pub usual_step: f32,
     /// Height of the playhead's sign above the sheet.
     pub top_margin: f32,
-    /// From one lane to the next, at most.
+    /// Greatest distance between lanes.
     pub max_lane_pitch: f32,
-    /// A button: its width and height, how far the next one is, and how far the edge of the picture.
+    /// A button's width and height, the pitch of buttons, and their margin to the edge of the picture.
     pub button: [f32; 4],
 }
 
@@ -118,12 +118,12 @@ pub struct Layout {
     is_watched: bool,
     width: f32,
     height: f32,
-    /// Size of marks; 1 is their size in the workbench.
+    /// Size of marks; 1 is their size in the *All tools* view.
     pub(super) mark_scale: f32,
-    /// From one lane to the next.
+    /// Distance between lanes, px.
     pub(super) lane_pitch: f32,
     lanes: Vec<(ProcessId, f32)>,
-    /// Events on the paper. Invariant: none is the start, and none lies after the playhead.
+    /// Columns of the events. Invariant: none is for the start event, and none lies after the playhead.
     pub(super) columns: Vec<Column>,
     playhead: f32,
     /// Content of the now panel, right of the playhead, and the area for its picture of all processes.
@@ -142,7 +142,7 @@ impl Layout {
             true => {
                 paper::lanes(input, now_panel.is_overview(), (playhead - sizes.lane_start) * 1.6 / sizes.max_mark_scale)
             }
-            // Any of them may be an answer.
+            // In a question all lanes are shown, since any process may be the answer.
             false => input.lanes(),
         };
         let across = if screen == Screen::Phone { width } else { height - sizes.top_margin };
@@ -219,7 +219,7 @@ impl Layout {
         self.lanes.iter().find(|(lane, _)| *lane == process).map(|(_, at)| *at)
     }
 
-    /// The lanes from the first on, each with its place.
+    /// The lanes from the first on, each with its position across time, px.
     pub fn lanes(&self) -> &[(ProcessId, f32)] {
         &self.lanes
     }
@@ -243,7 +243,7 @@ impl Layout {
         if self.is_vertical() { pt(across, along) } else { pt(along, across) }
     }
 
-    /// A box from its ends along time and its middle and breadth across.
+    /// A rectangle from its ends along time, and its middle and thickness across.
     pub(super) fn band_rect(&self, from: f32, to: f32, middle: f32, thickness: f32) -> Rect {
         let length = (to - from).max(0.0);
         match self.is_vertical() {
@@ -318,7 +318,7 @@ impl Layout {
         (0..count as u16).map(|n| button_at(f32::from(n))).collect()
     }
 
-    /// The box of a button on the lane of a process, beside those that are taken: on the nearest place that is free.
+    /// The area of a button on the lane of a process or, if that is `taken`, the nearest free one.
     pub fn button_beside(&self, process: ProcessId, taken: &[Rect]) -> Rect {
         let Some(preferred) = self.buttons(process, 1).pop() else { return Rect::default() };
         if self.is_vertical() {
@@ -336,7 +336,7 @@ impl Layout {
         candidates.min_by(|a, b| (a.y - preferred.y).abs().total_cmp(&(b.y - preferred.y).abs())).unwrap_or(preferred)
     }
 
-    /// Lower end of the sign “now” over its line.
+    /// Lower end of the flag “now” at the top of the playhead.
     pub(super) fn now_flag_bottom(&self) -> f32 {
         if self.is_vertical() { 0.0 } else { 2.15 * self.sizes().label_font }
     }
@@ -346,7 +346,7 @@ impl Layout {
         if self.is_thumbnail() { 0.0 } else { (1.22 * self.sizes().name_font).min(0.32 * self.lane_pitch) }
     }
 
-    /// End of the line to a button.
+    /// The point at which a connector meets a button.
     pub fn connector_end(&self, button: &Rect) -> Point {
         match self.is_vertical() {
             true => pt(button.centre().x, button.y - 2.0),

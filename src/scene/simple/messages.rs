@@ -1,4 +1,5 @@
-//! Messages of a simple picture. What is under way leads on to its receiver in dots: what will become of it is not known yet.
+//! Messages of a simple picture. A message in flight continues to its receiver as a dotted line, since its outcome is
+//! not known yet.
 
 use super::fan::{Departure, fan_out};
 use super::labels::{LabelRank, Labels};
@@ -22,7 +23,7 @@ use crate::scene::words::sentence;
 use crate::sim::{DeliveryStatus, PendingEvent, flags};
 use crate::trace::MessageRow;
 
-/// Opacity of what can change nothing any more while a run is watched.
+/// Opacity of messages and events that have no effect, while a run is watched.
 pub const IDLE_OPACITY: f32 = 0.26;
 /// Greatest number of pending events at which messages are tested for whether they would be ignored.
 const MAX_PENDING_TESTED: usize = 120;
@@ -68,7 +69,7 @@ pub fn draw(
     layout: &Layout,
     labels: &mut Labels<'_>,
 ) {
-    // That a message will be ignored may be the answer to a question.
+    // Not faded in a question, where it could give away the answer.
     let idle = if layout.is_watched() { ignorable_messages(input) } else { Set::new() };
     let rotations = fan_rotations(input, layout);
     for serial in input.messages_between(layout.first_event(), input.event) {
@@ -108,7 +109,7 @@ fn fan_rotations(input: &SceneInput<'_>, layout: &Layout) -> Map<u32, f32> {
     fan_out(input.messages_between(layout.first_event(), input.event).into_iter().filter_map(departure).collect())
 }
 
-/// Messages on their way that their receivers would ignore. Those of the newest event are what the sentence is about.
+/// Messages in flight that their receivers would ignore, except those just sent, which the sentence is about.
 fn ignorable_messages(input: &SceneInput<'_>) -> Set<u32> {
     let world = &input.world;
     if world.pending().len() > MAX_PENDING_TESTED
@@ -245,7 +246,7 @@ pub fn draw_to_grid(
         if let (Some(from), Some(to), KnownStatus::InFlight) =
             (from, grid.centre_of(row.id.to), known_status(input, row))
         {
-            // Names stand before the lanes.
+            // Clip the line at the start of the lanes, so that it does not cross their names.
             let hidden_fraction = (layout.sizes().lane_start - layout.along_of(from))
                 / (layout.along_of(to) - layout.along_of(from)).max(1.0);
             let from = from.lerp(to, hidden_fraction.clamp(0.0, 1.0));
@@ -303,7 +304,7 @@ fn highlight(
     list.line(from, to, Stroke::new(tone, 9.0 * mark_scale).round());
 }
 
-/// Was it received before the cut and sent behind it?
+/// Was the message received before the cut and sent after it? `last_inside`: each process's last event before the cut.
 fn violates_cut(last_inside: &[u32], row: &MessageRow) -> bool {
     let last_of = |process: crate::model::ProcessId| last_inside.get(process.index()).copied().unwrap_or(0);
     matches!(row.fate, DeliveryStatus::Delivered | DeliveryStatus::Ignored)

@@ -1,4 +1,4 @@
-//! Picture of the calm view: large lanes, words at the events, and nothing that comes after the playhead.
+//! Picture of the calm view: large lanes, labels at the events, and nothing that comes after the playhead.
 //!
 //! The past is a white area, the *paper*. It ends at the playhead, the *line of now*, on which each process is a disc.
 //! Right of it is the *now panel*, with what the processes wait for or hold, or else the answers to a question.

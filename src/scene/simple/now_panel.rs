@@ -70,7 +70,7 @@ impl ProcessGrid {
         ProcessGrid { processes, first_centre, column_count: 1, pitch, radius: 0.0, has_names: true }
     }
 
-    /// Uses the largest distance between discs at which all of them have room, up to the usual one.
+    /// Uses the largest distance between discs at which all of them fit, up to the usual one.
     fn fit(&mut self, area: &Rect, screen: Screen) {
         let count = self.processes.len();
         // A disc with a name must hold three letters of 11 px, or of 22 px when presenting.

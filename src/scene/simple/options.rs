@@ -17,7 +17,7 @@ pub enum Screen {
     Phone,
     /// A projector, read from the last row of a lecture room: no text is smaller than 22 px.
     Room,
-    /// A small picture on a card of Explore: no words.
+    /// A thumbnail on a card of the Explore page, without text.
     Card,
 }
 
@@ -25,14 +25,13 @@ pub enum Screen {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Options {
     pub screen: Screen,
-    /// A few words for an event, by its number. An empty text: this event has none. The others have words made from what
-    /// happened.
+    /// Labels of events, by event number; an empty one suppresses the label. Other events get a generated label.
     pub notes: Map<u32, String>,
     /// What a screen reader hears after the name of a process, instead of its role.
     #[doc(hidden)]
     #[deprecated(note = "a lane is named by its process")]
     pub roles: Map<ProcessId, String>,
-    /// The event at which a question is asked. It stays on the paper when the run goes on.
+    /// The event at which a question is asked. It stays in view when the run goes on.
     pub question: Option<u32>,
     /// Process that the question is about. Its disc is highlighted until the question is answered.
     pub about: Option<ProcessId>,
@@ -111,7 +110,7 @@ impl std::fmt::Debug for NowPanelRenderer {
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Way {
     pub from: ProcessId,
-    /// In the picture. [`super::Layout::connector_end`] finds it for a button.
+    /// End of the connector, px. [`super::Layout::connector_end`] finds it for a button.
     pub to: Point,
     pub line: Line,
 }
@@ -125,7 +124,7 @@ pub enum Line {
     Chosen,
     /// Happened.
     Happened,
-    /// To an act that changes the run.
+    /// Leads to the button of an action that changes the run.
     Act,
 }
 

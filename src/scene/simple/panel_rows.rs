@@ -20,11 +20,11 @@ use crate::sim::{ArmedTimer, Holdings, ProcessStatus, World};
 /// Length of the longest timer's line, px.
 const MAX_TIMER_LENGTH: f32 = 216.0;
 const PHONE_TIMER_LENGTH: f32 = 84.0;
-/// Room that is kept for words behind a timer, px on a laptop.
+/// Width reserved for the label after a timer's line, px on a laptop.
 const TIMER_LABEL_WIDTH: f32 = 124.0;
-/// Distance from the line of now, px.
+/// Distance of the panel from the playhead, px.
 const PLAYHEAD_GAP: f32 = 40.0;
-/// From a timer to what stands under it, px on a laptop.
+/// Distance from a timer to the row under it, px on a laptop.
 const SECOND_ROW_OFFSET: f32 = 28.0;
 
 /// Draws a row for each process right of the playhead; on a phone, a column below it.
@@ -50,7 +50,7 @@ pub fn draw(list: &mut DisplayList, input: &SceneInput<'_>, panel: &NowPanelOpti
         let holdings = match timer {
             Some(timer) => {
                 draw_timer(list, &mut area, timer, full_scale, unnamed_timer);
-                // Beside a timer there is room for little.
+                // Beside a timer, only the count or else the cells are shown.
                 let count = holdings.count;
                 Holdings {
                     cells: if count.is_some() { Vec::new() } else { holdings.cells },
@@ -115,7 +115,7 @@ pub fn draw_heading(
     draw_heading_text(list, input, label, at, font);
 }
 
-/// Writes a heading: in two lines where one is too narrow, and not at all where those have no room either.
+/// Writes a heading in one line or two; nothing if neither fits.
 pub fn draw_heading_text(list: &mut DisplayList, input: &SceneInput<'_>, label: &str, at: Point, font: Font) {
     let fits = |lines: &Vec<&str>| {
         let is_narrow = |line: &&str| at.x + input.measure.width(line, font) <= list.width - 8.0;
@@ -127,7 +127,7 @@ pub fn draw_heading_text(list: &mut DisplayList, input: &SceneInput<'_>, label: 
     }
 }
 
-/// Place and size of the heading; none if there is no room.
+/// Position and font of the heading; `None` if it does not fit.
 pub fn heading_anchor(list: &DisplayList, panel: &NowPanelOptions, layout: &Layout) -> Option<(Point, Font)> {
     let (_, first_lane) = layout.lanes().first()?;
     let size = if layout.is_presenting() { 22.0 } else { 13.0 };
@@ -164,7 +164,7 @@ fn majority_timer<'a>(input: &'a SceneInput<'_>) -> Option<&'a str> {
     names.iter().copied().max_by_key(|name| count(name)).filter(|name| 2 * count(name) > names.len())
 }
 
-/// Draws a timer as a line as long as the time that is left, and leaves the room under it.
+/// Draws a timer as a line as long as its remaining time, and moves the area's cursor past it.
 fn draw_timer(
     list: &mut DisplayList,
     area: &mut HoldingsArea<'_>,
@@ -174,7 +174,7 @@ fn draw_timer(
 ) {
     let (input, layout, scale) = (area.input, area.layout, area.scale);
     let remaining = timer.due.since(input.world.now());
-    // In the step in which it fires it runs out.
+    // The remaining time runs down while the next step is animated.
     let step_progress = input.moment - input.event as f32;
     let next = input.recording.row(input.event + 1).filter(|_| step_progress > 0.0);
     let step_micros = next.map_or(0, |next| next.at.since(input.world.now()));
@@ -202,7 +202,7 @@ fn draw_timer(
     let Some(label) = forms.iter().find(|text| label_start.x + width(text) <= area.max_x) else { return };
     let at = label_start + pt(0.0, area.font.baseline_offset());
     list.text(Text::new(label.clone(), at, area.font, Tone::Ink1));
-    // What else there is stands under the timer if there is room, else beside it.
+    // The holdings go under the timer if they fit, else beside it.
     match area.cursor.y + (SECOND_ROW_OFFSET + 12.0) * scale <= area.max_y {
         true => area.cursor.y += SECOND_ROW_OFFSET * scale,
         false => area.cursor.x = label_start.x + width(label) + 14.0 * scale,

@@ -10,10 +10,10 @@ use crate::scene::draw::theme::{Hue, Tone};
 use crate::scene::input::scene_input::SceneInput;
 use crate::scene::symbols::mark::seam;
 
-/// Length of a seam before the line of now, px.
+/// Length of a seam before the playhead, px.
 const SEAM_LENGTH: f32 = 120.0;
 
-/// Draws over the processes and messages that are in the list.
+/// Marks what the fault would hit, over the processes and messages already in `list`.
 pub fn draw(list: &mut DisplayList, input: &SceneInput<'_>, layout: &Layout, fault: &Fault) {
     match fault {
         Fault::Crash { process } => {

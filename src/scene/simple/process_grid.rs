@@ -12,7 +12,7 @@ use crate::scene::input::scene_input::{SceneInput, Selection};
 use crate::scene::words::sentence;
 use crate::sim::ProcessStatus;
 
-/// A process that is down has no state.
+/// The role shown for a crashed process, which has no state to take one from.
 const DOWN: Role = Role { name: "down", style: RoleStyle::Retired };
 
 pub fn draw(list: &mut DisplayList, input: &SceneInput<'_>, layout: &Layout, grid: &ProcessGrid) {
@@ -68,7 +68,7 @@ fn draw_disc(
     list.circle(at, radius, Some(fill), Some(edge));
 }
 
-/// Writes how many are in each state, as far as there is room, each after the disc that stands for it.
+/// Writes the number of processes in each role, each after a sample disc, as many as fit.
 fn draw_counts(list: &mut DisplayList, input: &SceneInput<'_>, layout: &Layout, counts: &[(Role, bool, u16)]) {
     let font = Font::new(if layout.is_presenting() { 22.0 } else { 15.0 });
     let strong = font.weight(FontWeight::Strong);

@@ -11,7 +11,7 @@ use crate::scene::draw::path::{Point, Rect, pt};
 use crate::scene::draw::theme::{Hue, Tone};
 use crate::sim::{RingKey, RingNode, RingShape};
 
-/// Rounds in which places that are too close move apart.
+/// Number of iterations in which nodes that are too close are pushed apart.
 const RELAXATION_ROUNDS: usize = 60;
 
 /// The ring in the picture.
@@ -79,7 +79,7 @@ fn lay_out<'a>(shape_area: &ShapeArea<'_>, shape: &'a RingShape) -> (Ring<'a>, V
     } else {
         usual_radius
     };
-    // Two rows need an even number of places.
+    // Two rows need an even number of slots.
     let slot_count = 2.0 * (0.5 * count).ceil();
     let small_radius = if in_two_rows { small_radius.min(0.93 * radius * TAU / slot_count) } else { small_radius };
     if let Some(first) = turns.first().copied().filter(|_| in_two_rows) {
@@ -155,7 +155,8 @@ impl Ring<'_> {
         Some(owner)
     }
 
-    /// Draws each key as a diamond on the ring. One that the run is about has its name outside, another one says whose it is.
+    /// Draws each key as a diamond on the ring. A sought key is labelled with its position, any other also with its
+    /// owners.
     fn draw_keys(&self, list: &mut DisplayList, shape_area: &mut ShapeArea<'_>, discs: &[ProcessDisc]) {
         let mut keys: Vec<&RingKey> = self.shape.keys.iter().collect();
         keys.sort_by_key(|key| (!key.is_sought, key.position, key.owner));
@@ -198,7 +199,7 @@ impl Ring<'_> {
         }
     }
 
-    /// Links of the process that acted last across the ring.
+    /// Draws the fingers of the process that acted last, as chords of the ring.
     fn draw_fingers(&self, list: &mut DisplayList, shape_area: &mut ShapeArea<'_>, discs: &[ProcessDisc]) {
         let Some(from) = shape_area.input.acting_process().and_then(|process| only_disc_of(discs, process)) else {
             return;

@@ -71,7 +71,7 @@ impl<'a> ShapeArea<'a> {
         if self.layout.lane(process).is_some() { self.radii.0 } else { self.radii.1 }
     }
 
-    /// Draws the processes, which can be touched here too.
+    /// Draws the discs of the processes, with their hit areas.
     pub fn draw_discs(&mut self, list: &mut DisplayList, discs: &[ProcessDisc], highlighted: Option<ProcessId>) {
         for disc in discs {
             let placement = DiscPlacement::Shape { is_highlighted: highlighted == Some(disc.process) };
@@ -81,7 +81,7 @@ impl<'a> ShapeArea<'a> {
         }
     }
 
-    /// Writes a text at the first of these places that is free, each the middle of its box.
+    /// Writes a text centred on the first of the `candidates` that is free.
     pub fn draw_label(&mut self, list: &mut DisplayList, text: &str, is_strong: bool, candidates: &[Point]) {
         let font = if is_strong { self.font().scaled(1.1).weight(FontWeight::Strong) } else { self.font() };
         let width = self.input.measure.width(text, font);

@@ -1,4 +1,4 @@
-//! What the signs on the paper mean, for whoever points at one: the calm view has no legend.
+//! What the symbols of the calm view mean, for tooltips: this view has no legend.
 
 use crate::model::{IndicationKind, ReplyVerdict, RoleStyle};
 use crate::scene::draw::display_list::HitTarget;

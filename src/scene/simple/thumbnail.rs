@@ -8,8 +8,8 @@ use crate::scene::draw::theme::Tone;
 use crate::scene::input::scene_input::SceneInput;
 use crate::trace::Recording;
 
-/// The run up to the event at which it asks, and a question mark where it would go on. Without words or anything to point at,
-/// so that a page can hold a hundred.
+/// The run up to the event of its question, followed by a question mark. It has no labels or hit areas, so that a page
+/// can hold a hundred.
 pub fn thumbnail(recording: &Recording, event: u32, width: f32, height: f32) -> DisplayList {
     let input = SceneInput::at(recording, event, &FontTable);
     let options = Options { screen: Screen::Card, question: Some(input.event), ..Options::default() };

@@ -1,7 +1,7 @@
 //! Message arrows: the kind of message gives hue, tail and head, and the delivery gives the line.
 //!
-//! Every family must differ from every other in every fate without colour. So a tail is drawn in every fate, and an
-//! answer whose head is never seen keeps its verdict disc.
+//! The families must be distinguishable without colour in every state. So a tail is drawn in every state, and an answer
+//! whose head is not drawn keeps its verdict disc.
 
 use super::mark::{FUTURE_OPACITY, UNKNOWN_OPACITY};
 use super::token::{diamond, token};
@@ -21,7 +21,7 @@ pub enum ArrowState {
     Delivered,
     /// Lost on the way; `progress` says where.
     Lost,
-    /// Stopped at the seam of a partition, whose middle is `seam` of the way. The bar lies `along` the seam.
+    /// Stopped at the seam of a partition, at fraction `seam` of the path. `along` is the direction of the seam.
     Cut {
         seam: f32,
         along: Point,
@@ -71,7 +71,7 @@ pub enum ArrowEmphasis {
 }
 
 impl ArrowEmphasis {
-    /// The hue that it has of its own.
+    /// The colour of this emphasis, if it has one.
     pub fn tone(self) -> Option<Tone> {
         match self {
             ArrowEmphasis::Past => Some(Tone::Hue(Hue::Blue)),
@@ -172,13 +172,13 @@ impl<'a> ArrowSpec<'a> {
         }
     }
 
-    /// The part to point at.
+    /// The ends of the visible line, as for a hit area.
     pub fn segment(&self) -> (Point, Point) {
         let reaches_tip = matches!(self.fate, ArrowState::InFlight | ArrowState::Buffered { .. });
         (self.start(), if reaches_tip { self.tip() } else { self.end() })
     }
 
-    /// Place of the label: beside the mark that ended the message, else beside the middle of the line.
+    /// Position of the label: beside the mark that ended the message, else beside the middle of the line.
     pub fn label_place(&self) -> (Point, Anchor) {
         let (end, s) = (self.end(), self.scale);
         let font = Font::MARK.scaled(s);
@@ -275,7 +275,7 @@ fn draw(list: &mut DisplayList, spec: &ArrowSpec) {
                 draw_original_arrival(list, spec, original);
                 draw_delay_zigzag(list, spec, original);
             }
-            // A token that has hardly left, or is about to land, leaves no room for a line on that side.
+            // The lines are left out if the two marks nearly touch.
             if start.distance(tip) > 1.0 {
                 draw_shaft(list, spec, start, end, Dash::None);
                 draw_shaft(list, spec, end, shaft_end(spec, tip), Dash::Flight);
@@ -392,7 +392,7 @@ fn draw_forged_shaft(list: &mut DisplayList, spec: &ArrowSpec, from: Point, to: 
     }
 }
 
-/// Place of a forged message's bolt.
+/// Centre of a forged message's bolt.
 fn bolt_centre(spec: &ArrowSpec) -> Point {
     spec.start().lerp(spec.tip(), 0.58)
 }
@@ -446,7 +446,8 @@ fn free_length(spec: &ArrowSpec) -> f32 {
     }
 }
 
-/// Distance of a sign from the sender: a part of the way, 15 px at least, but clear of what follows on the line.
+/// Distance of a sign from the sender: this fraction of the path, at least 15 px, but clear of what follows on the
+/// line.
 fn sign_distance(spec: &ArrowSpec, fraction: f32, half_size: f32) -> f32 {
     let (s, free_px) = (spec.scale, free_length(spec));
     let middle = 0.5 * (free_px + spec.from_reach + s);
@@ -476,8 +477,7 @@ fn draw_tail(list: &mut DisplayList, spec: &ArrowSpec) {
     }
 }
 
-/// Loops on one side of a held token; on the other the bars of a pause and how many steps it has been held. The sides
-/// are those where the line is not.
+/// Draws a zigzag on one side of a held token, and on the other a pause sign with the number of steps it has been held.
 fn draw_held_sign(list: &mut DisplayList, spec: &ArrowSpec, at: Point, steps: u32) {
     let s = spec.scale;
     let is_flat = spec.direction().x.abs() > 0.7;

@@ -17,8 +17,8 @@ enum Style {
     Box(Option<Fill>, Fill),
 }
 
-/// Marks by opacity and style, in the order in which each style first came. Boxes are the most by far, and need no more
-/// than their corners.
+/// Marks grouped by opacity and style, in the order in which each style was first used. Boxes, by far the most
+/// numerous, are stored as bare rectangles.
 #[derive(Default)]
 pub struct MarkBatch {
     buckets: Vec<(f32, Style, Vec<DrawItem>, Vec<Rect>)>,
@@ -33,12 +33,12 @@ impl MarkBatch {
         self.add(opacity, Style::Dot(fill), DrawItem::Circle { centre, radius, fill: Some(fill), stroke: None });
     }
 
-    /// `background`: what is under a hatch.
+    /// Adds a rectangle. `background` is painted first, under a hatch.
     pub fn area(&mut self, opacity: f32, rect: Rect, background: Option<Fill>, fill: Fill) {
         self.bucket(opacity, Style::Box(background, fill)).3.push(rect);
     }
 
-    /// A message of a crowd: a disc, or a square for what carries a load.
+    /// Adds a small message token: a square for a payload, else a disc.
     pub fn token(&mut self, opacity: f32, centre: Point, radius: f32, family: ArrowFamily, tone: Tone) {
         let fill = Fill::Solid(tone);
         match family {
@@ -49,9 +49,8 @@ impl MarkBatch {
         }
     }
 
-    /// Tab of a dot, which tells its causal relation to the chosen event where there is no room for more: on the side
-    /// of earlier or of later times. `side` is that direction, as long as half the tab is high: it must stick out of
-    /// its lane.
+    /// Adds a tab beside a dot, which shows its causal relation to the chosen event. `side` points to earlier or later
+    /// times; its length is half the tab's.
     pub fn causal_tab(&mut self, at: Point, side: Point, radius: f32, tone: Tone) {
         let (middle, half_tab) = (at + side.unit() * (radius + 1.6), side.perp());
         self.line(1.0, middle - half_tab, middle + half_tab, Stroke::new(tone, 1.4));
@@ -76,7 +75,7 @@ impl MarkBatch {
         &mut self.buckets[index]
     }
 
-    /// Lines first, so that dots lie on them.
+    /// Draws the batch, lines first, so that dots lie on them.
     pub fn draw(self, list: &mut DisplayList) {
         let (lines, dots): (Vec<_>, Vec<_>) =
             self.buckets.into_iter().partition(|(_, style, ..)| matches!(style, Style::Line(_)));

@@ -36,7 +36,7 @@ pub const FUTURE_OPACITY: f32 = 0.44;
 /// Opacity of events that the lens does not know.
 pub const UNKNOWN_OPACITY: f32 = 0.3;
 
-/// Opacity of lines and dots of a crowd that are concurrent with the chosen event.
+/// Opacity of lines and dots on crowded lanes that are concurrent with the chosen event.
 pub const CONCURRENT_OPACITY: f32 = 0.25;
 
 /// The sign of what was done to a link, a message or the network.
@@ -66,7 +66,7 @@ fn halo_radius(glyph: &Glyph, scale: f32) -> f32 {
     (9.0 * scale).max(glyph.kind.reach() * glyph.size / GLYPH_SIZE + 2.5 * scale)
 }
 
-/// Draws the mark. `time_direction` is the direction in which time runs (right, or down on a tall screen).
+/// Draws the mark. `time_direction` is right, or down on a tall screen.
 pub fn mark(list: &mut DisplayList, glyph: Glyph, state: MarkState, scale: f32, time_direction: Point) {
     let radius = halo_radius(&glyph, scale);
     let mut draw_on_halo = |background: Tone, radius: f32, edge: Stroke| {
@@ -101,7 +101,7 @@ pub fn draw_future_mark(list: &mut DisplayList, glyph: Glyph, state: MarkState, 
     list.faded(FUTURE_OPACITY, |list| mark(list, glyph, faded_state, scale, time_direction));
 }
 
-/// Blue on the side of earlier times, or amber on that of later ones.
+/// Draws a tab beside a mark: blue on the earlier side for the causal past, amber on the later side for the future.
 fn draw_causal_tab(list: &mut DisplayList, glyph: &Glyph, state: MarkState, scale: f32, time_direction: Point) {
     let (side, hue) =
         if state == MarkState::Past { (time_direction * -1.0, Hue::Blue) } else { (time_direction, Hue::Amber) };

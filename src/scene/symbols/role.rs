@@ -6,8 +6,7 @@ use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::path::{Path, Point, pt};
 use crate::scene::draw::theme::{Hue, Tone};
 
-/// Draws the disc of a process with the ring of its role. A superseded leader is one whose time is over: somebody leads in
-/// a later term.
+/// Draws the disc of a process with the ring of its role. A leader is superseded if another one leads in a later term.
 pub(in crate::scene) fn draw_role_disc(
     list: &mut DisplayList,
     (at, radius): (Point, f32),

@@ -68,7 +68,7 @@ fn quorum_reached(replayed: &ReplayedEvent, process: ProcessId) -> Option<String
     }
 }
 
-/// "C crashes and forgets votedFor": what it does not know any more when it is back.
+/// A crash, with the variables that are empty after the recovery: "C crashes and forgets votedFor".
 fn describe_crash(recording: &Recording, (event, until): (u32, u32), process: ProcessId, before: &World) -> String {
     let algorithm = recording.algorithm();
     let before_crash =

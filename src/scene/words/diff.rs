@@ -15,7 +15,7 @@ pub enum ValueChange {
     Replaced { was: String, is: String },
     /// Members added to (`more`) and removed from (`less`) a set or the end of a list.
     Grown { more: Vec<String>, less: Vec<String> },
-    /// Entries of a list of the same length, by place from 0.
+    /// Changed entries of a list of the same length: index, old value, new value.
     Entries(Vec<(usize, String, String)>),
 }
 
@@ -60,7 +60,7 @@ fn replaced(old: &Value, new: &Value) -> ValueChange {
     ValueChange::Replaced { was: shorten(old), is: shorten(new) }
 }
 
-/// "log: +x=1", "commit: 3 → 4".
+/// A change as text: "log: +x=1", "commit: 3 → 4".
 pub fn sentence(name: &str, change: &ValueChange) -> String {
     match change {
         ValueChange::Replaced { was: old, is: new } => format!("{name}: {old} → {new}"),
@@ -72,7 +72,7 @@ pub fn sentence(name: &str, change: &ValueChange) -> String {
     }
 }
 
-/// "+B, +C, −D".
+/// The added and removed members as text: "+B, +C, −D".
 pub(in crate::scene) fn added_and_removed(change: &ValueChange) -> String {
     let ValueChange::Grown { more: added, less: removed } = change else { return String::new() };
     let signed = added.iter().map(|one| format!("+{one}")).chain(removed.iter().map(|one| format!("−{one}")));

@@ -33,7 +33,7 @@ pub fn original_message(recording: &Recording, row: &MessageRow) -> Option<(Rc<d
 
 /// Forged text of a message at this moment, or at its end, if it differs from what its sender's algorithm wrote.
 pub fn lie(input: &SceneInput<'_>, serial: u32) -> Option<ForgedText> {
-    // Who receives it cannot know.
+    // Hidden through a lens: the receiver cannot know of the forgery.
     let row = input.recording.message(serial).filter(|row| row.forged && input.viewpoint().is_none())?;
     let event = input.event.min(row.ended.saturating_sub(1)).max(row.sent);
     let world = if event == input.event { input.world.clone() } else { input.recording.world_at(event) };
@@ -50,7 +50,7 @@ pub fn lie(input: &SceneInput<'_>, serial: u32) -> Option<ForgedText> {
 
 type PayloadAndKind<'a> = (&'a dyn DynValue, u16);
 
-/// By the names of their kinds where these differ, else by the fields that do.
+/// What differs between two messages, as texts: the names of their kinds if these differ, else the differing fields.
 fn differing_texts(
     algorithm: &dyn DynAlgorithm,
     original: PayloadAndKind<'_>,

@@ -24,7 +24,7 @@ pub fn last_heard_sentence(viewpoint: &Viewpoint, other: ProcessId) -> String {
     }
 }
 
-/// "23 ms ago".
+/// Age of the last news of a process: "heard 23 ms ago".
 pub fn age(viewpoint: &Viewpoint, other: ProcessId) -> String {
     match viewpoint.last_heard(other).map(|heard| heard.ago) {
         None => "nothing heard".to_owned(),

@@ -207,7 +207,7 @@ fn name_with_verdict(algorithm: &dyn DynAlgorithm, kind: u16, sign: Option<Reply
     }
 }
 
-/// With its full stop.
+/// The text, with a full stop added unless it ends a sentence already.
 pub fn with_full_stop(mut text: String) -> String {
     if !text.ends_with(['.', '?', '!']) {
         text.push('.');
@@ -215,7 +215,7 @@ pub fn with_full_stop(mut text: String) -> String {
     text
 }
 
-/// With a capital letter at its beginning.
+/// The text with its first letter in upper case.
 pub fn capital(text: &str) -> String {
     let mut text = text.to_owned();
     if let Some(first) = text.get_mut(..1) {
@@ -243,7 +243,7 @@ pub fn split(group: &[ProcessId], process_count: u16) -> String {
     format!("split the network: {} | {}", describe_group(group), describe_group(&others))
 }
 
-/// Side of a split network. A crowd is counted.
+/// One side of a split network: the names of its processes, or their number if there are many.
 fn describe_group(group: &[ProcessId]) -> String {
     if group.len() > 12 { format!("{} processes", group.len()) } else { names(group) }
 }
@@ -463,7 +463,7 @@ pub fn changes(replayed: &ReplayedEvent, folded: bool) -> Vec<String> {
     let mut sent: Vec<(String, Vec<ProcessId>)> = Vec::new();
     for entry in applied_effects.iter().filter(|entry| !folded || entry.layer == 0) {
         match &entry.effect {
-            // The consequence has said it.
+            // Already part of the consequence.
             Effect::Indicate { mark, .. } if consequence.is_some() && *mark != IndicationKind::Note => {}
             Effect::Indicate { indication, .. } => {
                 sentences.push(format!("{process} {}.", algorithm.indication(&**indication).2));
@@ -473,7 +473,7 @@ pub fn changes(replayed: &ReplayedEvent, folded: bool) -> Vec<String> {
                 sentences.push(format!("{process} {} ({layer}).", tell(&**indication).2));
             }
             Effect::Store(_) | Effect::Amend(_) => sentences.push(format!("{process} wrote to stable storage.")),
-            // Processes of a record wait for their next event, which is no timer, and the event has said what it sends.
+            // In a recorded run, timers only stand for the next event, and the event's sentence names the sends.
             Effect::SetTimer { .. } | Effect::CancelTimer { .. } | Effect::Send { .. }
                 if algorithm.recorded().is_some() => {}
             Effect::SetTimer { timer, micros } => {

@@ -1,4 +1,4 @@
-//! Short forms of numbers, for where there is little room.
+//! Short forms of numbers, for where there is little space.
 
 use crate::model::Time;
 use crate::scene::input::scene_input::SceneInput;
@@ -20,6 +20,7 @@ pub fn speed(percent: u32) -> String {
     }
 }
 
+/// The letter that the algorithm writes before the number of a term, ballot or view.
 pub(in crate::scene) fn badge_letter(input: &SceneInput<'_>) -> char {
     let states = input.world.hosts().iter().filter_map(|host| host.state.as_ref());
     let mut badges = states.filter_map(|state| input.world.algorithm().badge(&**state));

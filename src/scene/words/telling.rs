@@ -27,7 +27,7 @@ pub fn narrate(recording: &Recording, event: u32) -> String {
     let text = match violation_sentence(recording, event) {
         Some(violated) => first_that_fits([Some(violated), outcome()]),
         None => {
-            // An algorithm's words for a recovery speak of what its disk has kept.
+            // An algorithm's sentence for a recovery assumes that the disk has survived.
             let specific = algorithm_sentence(recording, row, &replayed).filter(|_| !has_new_disk(recording, event));
             first_that_fits([specific, generic(), outcome(), Some(sentence::event(recording, event))])
         }
@@ -47,12 +47,12 @@ fn first_that_fits<const N: usize>(forms: [Option<String>; N]) -> String {
     format!("{}.", beginning[..end].trim_end_matches([',', ';', ':', '.', ' ']))
 }
 
-/// Words of the algorithm itself for a step of one of its processes.
+/// The algorithm's own sentence for a step of one of its processes.
 fn algorithm_sentence(recording: &Recording, row: &EventRow, replayed: &ReplayedEvent) -> Option<String> {
     with_process_step(recording, row, replayed, |step| recording.algorithm().tell(step)).flatten()
 }
 
-/// Looks at the step that a process took in this event; `None` where none did.
+/// Calls `read` with the step that a process took in this event; `None` if no process took one.
 pub fn with_process_step<T>(
     recording: &Recording,
     row: &EventRow,
@@ -109,7 +109,7 @@ fn violation_sentence(recording: &Recording, event: u32) -> Option<String> {
     Some(first_that_fits([Some(format!("{what}: that must never happen.")), Some(format!("{what}."))]))
 }
 
-/// Words for what can happen in every run.
+/// Sentence for an event that can happen with any algorithm, such as a fault.
 fn generic_sentence(recording: &Recording, (event, row): (u32, &EventRow), replayed: &ReplayedEvent) -> Option<String> {
     let process = row.process;
     let message = recording.message(row.message);
@@ -203,7 +203,7 @@ fn mid_step_crash_sentence(recording: &Recording, row: &EventRow) -> String {
     }
 }
 
-/// What becomes of links.
+/// Sentence for a cut, a partition or a healing.
 fn network_sentence(recording: &Recording, event: u32) -> Option<String> {
     let Action::Fault(fault) = recording.act(event)? else { return None };
     let others = |group: &[ProcessId]| -> Vec<ProcessId> {
@@ -248,7 +248,7 @@ fn network_sentence(recording: &Recording, event: u32) -> Option<String> {
     })
 }
 
-/// Who lies from now on, or no longer does.
+/// Sentence for processes that become Byzantine, or honest again.
 fn byzantine_sentence(recording: &Recording, event: u32) -> Option<String> {
     let Action::Fault(Fault::Byzantine { processes, to, strategy, .. }) = recording.act(event)? else { return None };
     let (who, whom) = (sentence::names(processes), sentence::names(to));

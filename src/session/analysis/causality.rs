@@ -1,5 +1,5 @@
 //! Causality of a run, as the page shows it: stamps, causes and effects of an event, its relation to another event,
-//! cuts, possible global states, and the events behind a violation.
+//! cuts, possible global states, and the events that caused a violation.
 
 use std::rc::Rc;
 
@@ -44,13 +44,13 @@ pub struct CausalityState {
 /// Messages about causality.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CausalityMessage {
-    /// Remembers the event that is looked at, to compare others with it; the same one again forgets it.
+    /// Pins the focused event, to compare others with it, or unpins it if it is pinned.
     Pin,
-    /// Lets the cut pass right after the event that is looked at, at its process.
+    /// Moves the cut to just after the focused event, at that event's process.
     CutHere,
-    /// The least consistent cut that contains this one.
+    /// Replaces the cut by the least consistent cut that contains it.
     Widen,
-    /// The greatest consistent cut inside this one.
+    /// Replaces the cut by the greatest consistent cut inside it.
     Narrow,
     NoCut,
     /// Sets the number of this process's events that lie inside the cut.
@@ -61,11 +61,11 @@ pub enum CausalityMessage {
     Slide(i32),
     /// Draws an event (first) at the position of a step (second).
     SlideTo(u32, u32),
-    /// Every event is drawn in its place again.
+    /// Draws every event at its real position again.
     NoSlide,
     /// Cuts the run at the global state with this index in the lattice.
     State(u32),
-    /// Tells past, future and concurrent events apart in the diagram, or no longer.
+    /// Toggles the causal cone, which tells past, future and concurrent events apart in the diagram.
     Cone,
     /// Opens the property with this index in the algorithm's list, or closes it.
     Explain(u8),
@@ -93,7 +93,7 @@ pub struct CutView {
     pub frontier: String,
     pub consistent: bool,
     pub sentence: String,
-    /// The sending and the receipt that make it inconsistent.
+    /// Send and receipt of a message that makes the cut inconsistent.
     pub torn: Vec<EventLink>,
     /// Messages in transit in this global state: where each was sent, and its name.
     pub channels: Vec<EventLink>,
@@ -153,7 +153,7 @@ impl Shown {
         (point.event, sentence::event(self.recording(), point.event))
     }
 
-    /// Causal marks of the diagram while the pointer is here. They are computed once for an event.
+    /// Causal marks of the diagram while the pointer is on `hover`. They are cached for one event.
     pub fn causal_overlay_for(&self, hover: Option<HitTarget>) -> Option<Rc<CausalOverlay>> {
         let overlay = self.causal_overlay();
         let focus = match hover {

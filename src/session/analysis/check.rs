@@ -1,4 +1,4 @@
-//! The checker as the person sees it: what is asked, how far the search has come, what was found, and the way into it.
+//! Panel of the model checker: the options of a search, its progress, its results, and opening a counterexample.
 
 use serde::{Deserialize, Serialize};
 
@@ -44,18 +44,18 @@ const MAX_DEPTH: u32 = 1_000;
 pub enum CheckMessage {
     /// Index of the property to check. `None`: all of them.
     Property(Option<u8>),
-    /// From the event that is looked at, or from the start.
+    /// Whether the search begins at the playhead instead of at the start.
     Here(bool),
-    /// `None`: as each property needs it.
+    /// Scheduling mode. `None`: the one that each property needs.
     Pace(Option<SchedulingMode>),
     /// Budget as text: which faults may happen, and how often. Empty: the usual budget.
     Budget(String),
-    /// The most states, as text.
+    /// Limit on the number of states, as text.
     States(String),
     /// States that differ only by renaming processes that are alike count once.
     Symmetry(bool),
     Start,
-    /// Stops it; what was found stays.
+    /// Stops the search and keeps its results.
     Cancel,
     /// Progress of the search with this number.
     News(u32, CheckProgress),
@@ -67,7 +67,7 @@ pub enum CheckMessage {
     Restore(usize),
 }
 
-/// The checker of a session: what is asked next, and the last search.
+/// The checker of a session: the options of the next search, and the last search.
 #[derive(Clone)]
 pub struct CheckPanel {
     pub property: Option<u8>,
@@ -123,8 +123,9 @@ pub struct CheckJob {
     pub task: CheckTask,
     /// Title of the run that is searched.
     pub title: String,
-    /// The algorithm of that run, and whether it breaks a rule.
+    /// Id of that run's algorithm.
     pub algorithm: &'static str,
+    /// Whether a variant turns off one of the algorithm's rules.
     pub breaks: bool,
     pub running: bool,
     pub failed: bool,
@@ -143,7 +144,7 @@ pub struct CheckTask {
     /// Event after which the search begins. `None`: at the start, after the script's initial faults.
     from: Option<u32>,
     properties: Vec<u8>,
-    /// Free, by the clock, or as each property needs it.
+    /// Whether events are ordered freely instead of by the clock. `None`: as each property needs.
     free: Option<bool>,
     budget: Option<String>,
     states: u32,
@@ -163,8 +164,9 @@ pub struct CheckProgress {
     pub bytes: usize,
     /// Time spent on the search, ms.
     pub millis: u64,
+    /// Whether the search has ended.
     pub over: bool,
-    /// Pace and budget of the round under way.
+    /// Whether the current round orders events freely instead of by the clock.
     pub free: bool,
     pub budget: String,
     /// Interchangeable processes: states that differ only by their names counted once.
@@ -179,7 +181,7 @@ pub struct CheckProgress {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum PropertyReply {
     Found {
-        /// The event after which it begins.
+        /// Event after which the counterexample begins.
         from: u32,
         /// Acts, each with the number of events before it.
         acts: Vec<(u32, Action)>,
@@ -199,7 +201,7 @@ pub enum PropertyReply {
     },
     /// Whole budget searched, no violation found.
     Nothing(CoverageReply),
-    /// The search ended before that, or before it came to this property at all.
+    /// The search ended before the whole budget was searched; with `None`, before it reached this property.
     Unknown(Option<CoverageReply>),
 }
 
@@ -255,7 +257,7 @@ impl CheckTask {
         serde_json::to_string(self).unwrap_or_default()
     }
 
-    /// Reads a task and begins it.
+    /// Parses a task from JSON and starts its search.
     pub fn begin(text: &str) -> Result<RunningCheck, String> {
         let task: CheckTask = serde_json::from_str(text).map_err(|error| error.to_string())?;
         let (from, world, request) = task.request()?;
@@ -269,7 +271,7 @@ impl CheckTask {
         StagedCheck::symmetry_error(&world, &request)
     }
 
-    /// The event after which it begins, the world there, and what is searched for.
+    /// The event after which the search begins, the world at that event, and the request to the checker.
     fn request(&self) -> Result<(u32, World, CheckRequest), String> {
         let opened = document::open(&self.document).map_err(|error| error.to_string())?;
         let document = opened.document;
@@ -588,7 +590,7 @@ impl CheckJob {
     }
 }
 
-/// Names that a budget can have, for a hint.
+/// The keys that a budget accepts, as a list for a hint.
 pub fn budget_words() -> String {
     BUDGET_NAMES.join(", ")
 }

@@ -1,7 +1,7 @@
-//! History of the clients of a run, for the judge of histories.
+//! Extracts the history of client operations from a run, for the consistency checker.
 //!
 //! An algorithm says which object its clients see, which of its requests is which operation, and which indication is
-//! the answer. What was asked before a crash is never answered, and another client asks after it.
+//! the answer. An operation that is pending at a crash is never answered; later calls come from a new client.
 
 use crate::history::{Datum, History, HistoryBuilder, OperationKind, OperationOutcome};
 use crate::model::{Map, ProcessId};
@@ -89,7 +89,7 @@ impl HistoryCollector {
         client.awaited = AwaitedAnswer::Idle;
         let name = client.name.clone();
         let result = value.map(Datum::Number);
-        // It waits, so there is something to answer.
+        // The client is waiting, so it has a pending operation.
         let Ok(pending) = self.builder.pending(&name, 0) else { return };
         let Some(value) = value.filter(|_| pending.function == OperationKind::Cas) else {
             let _ = self.builder.answer(&name, OperationOutcome::Ok(result), None, 0);

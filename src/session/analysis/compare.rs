@@ -1,4 +1,5 @@
-//! Two forks set side by side, and the ghost of the one that was left: what differs, since when, why, and who could tell.
+//! Comparison of two forks, and the future that a fork has abandoned: what differs, since when, why, and which process
+//! could tell.
 
 use std::rc::Rc;
 
@@ -18,7 +19,7 @@ use crate::session::session::Session;
 use crate::session::shown::Shown;
 use crate::trace::{Alignment, ComparedSide, EventMatch, RunComparison};
 
-/// Beginning of the notice after a fork, unless it is known what comes of it.
+/// Beginning of the notice after a fork. The outcome of the change replaces it, if that is known.
 const PAST_CHANGED_NOTICE: &str = "You changed the past.";
 
 /// Most rows in the table of differences.
@@ -52,7 +53,7 @@ impl ComparisonState {
 pub struct ComparisonSetup {
     pub other: usize,
     pub align: Alignment,
-    /// The process of which it is asked whether it could tell the two apart.
+    /// The chosen process, for which the picture says whether it could tell the two runs apart.
     pub twin: Option<ProcessId>,
     /// Whether the explanation of the difference is shown.
     pub explained: bool,
@@ -62,20 +63,20 @@ pub struct ComparisonSetup {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CompareMessage {
-    /// Sets a fork beside the one that is looked at, or ends that.
+    /// Begins or ends a comparison with another fork.
     Toggle,
     With(usize),
-    /// Sets this fork beside that one.
+    /// Shows the first branch and compares it with the second.
     Pair(usize, usize),
-    /// Draws both on the same lanes, or one above the other again.
+    /// Toggles between drawing both runs on the same lanes and one above the other.
     Overlay,
     Swap,
     Align(Alignment),
     Twin(Option<ProcessId>),
     Explain,
-    /// To an event of the other fork, or of the ghost.
+    /// Seeks to this event of the compared fork, or of the abandoned future.
     Other(u32),
-    /// Shows the future that was left as a ghost, or dismisses it.
+    /// Shows or hides the abandoned future.
     Ghost,
 }
 
@@ -99,7 +100,7 @@ pub struct DifferenceView {
     pub values: [String; 2],
 }
 
-/// Whether a process could know in which of the two it is.
+/// Whether a process could tell the two runs apart.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct KnowledgeView {
     pub process: ProcessId,
@@ -141,7 +142,7 @@ impl CompareView {
 }
 
 impl Shown {
-    /// The branch that the shown one left, or else the newest that left it.
+    /// Index of the shown branch's parent, or else of its newest child.
     pub(in crate::session) fn parent_or_newest_child(&self) -> Option<usize> {
         let parent = self.run.branches.get(self.run.branch).parent.map(|(parent, _)| parent);
         let child = || {
@@ -157,7 +158,7 @@ impl Shown {
         let pair = (self.run.branch, other);
         let lengths = (recordings[0].len(), recordings[1].len());
         let previous = self.caches.comparison.take().filter(|previous| previous.branches == pair);
-        // A recording that is shorter than it was is another one.
+        // A recording that has become shorter was replaced, so the cache is invalid.
         let previous = previous.filter(|previous| previous.lengths.0 <= lengths.0 && previous.lengths.1 <= lengths.1);
         let cached = match previous {
             Some(previous) if previous.lengths == lengths || self.is_fresh_enough(&previous, lengths) => previous,
@@ -202,7 +203,7 @@ impl Shown {
         Some(AbandonedFuture { recording: &branch.recording, name: &branch.name, base, events })
     }
 
-    /// Both diagrams as one picture, while forks are compared. The frame is that of the upper one.
+    /// Both diagrams as one picture, while forks are compared. The geometry is that of the upper diagram.
     pub fn comparison_picture(
         &self,
         (moment, hover, scale): (f32, Option<HitTarget>, f32),
@@ -492,7 +493,7 @@ impl Session {
         self.comparison.compare = Some(ComparisonSetup { other, align, twin, explained, overlaid });
         self.view.panel = crate::session::Panel::None;
         self.diagram.scroll = None;
-        // Both runs are shown whole: what one process knows is told process by process.
+        // Turn the lens off: the comparison has its own account of what each process knows.
         self.lens.process = None;
         // Before the divergence there is nothing to be seen.
         let base = self.comparison_with(other).comparison.base;

@@ -77,7 +77,7 @@ impl Shown {
         Some(overlay)
     }
 
-    /// "A→B #4 Vote".
+    /// Id and kind of a message, such as "A→B #4 Vote".
     fn message_name(&self, serial: u32) -> String {
         let recording = self.recording();
         let Some(row) = recording.message(serial) else { return String::new() };
@@ -148,7 +148,7 @@ impl Session {
         self.cut_at(process, nth.saturating_add_signed(by));
     }
 
-    /// Puts the cut where a global state is: as straight as it can be up to its newest event.
+    /// Sets the cut to this global state, anchored at the state's newest event.
     pub(in crate::session) fn cut_at_state(&mut self, cut: Frontier) {
         let order = self.recording().causal_order();
         let last = |process| last_in_cut(&order, &cut, process);

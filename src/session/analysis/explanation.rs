@@ -1,4 +1,4 @@
-//! A property that is opened: what it promises, how it stands, and if it is violated the few events that show why.
+//! Explanation of one property: its promise, its status and, if it is violated, the few events that show why.
 
 use std::rc::Rc;
 
@@ -11,7 +11,7 @@ use crate::session::shown::Shown;
 use crate::session::{PropertyView, StatusTone, Zoom};
 use crate::sim::PropertyStatus;
 
-/// A rule that this run does without, and what switches it on again.
+/// A rule that is off in this run, and the message that turns it on again.
 #[derive(Clone, Debug, PartialEq)]
 pub struct RuleView {
     pub rule: &'static str,
@@ -22,7 +22,7 @@ pub struct RuleView {
 #[derive(Clone, Debug, PartialEq)]
 pub struct ExplanationView {
     pub property: PropertyView,
-    /// The events that show why it is violated, in their order; the diagram has their numbers, from 1 on.
+    /// The events that show why the property is violated, in order. The diagram numbers them from 1.
     pub events: Vec<EventLink>,
     /// Rules that are off and whose absence is known to violate the property.
     pub rules: Vec<RuleView>,

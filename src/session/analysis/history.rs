@@ -49,13 +49,13 @@ pub enum HistoryMessage {
     /// Judges again with a higher limit of steps.
     Longer,
     Choose(u32),
-    /// The operation that takes effect after the chosen one, or before.
+    /// Chooses the operation that takes effect after (`true`) or before the chosen one.
     Next(bool),
     /// Moves a linearization point to a position on the axis of calls and answers.
     Slide(u32, f32),
     /// Moves the chosen point past the next one, or past the one before.
     Pass(bool),
-    /// The chosen operation, which was never answered, takes effect or does not.
+    /// Toggles whether the chosen operation, which was never answered, takes effect.
     Toggle,
     /// Puts every point where it was at first.
     PutBack,
@@ -104,7 +104,7 @@ pub struct JudgedHistory {
     pub file: Option<String>,
     pub history: History,
     pub model: SequentialSpec,
-    /// Of the run: the event of each call.
+    /// The event in which each operation was called. Empty for a history from a file.
     call_events: Vec<u32>,
     /// Whether later answers are left out, because the run is too long.
     pub cut: bool,
@@ -127,6 +127,7 @@ pub struct JudgedHistory {
 pub enum JudgementStatus {
     Fits,
     Fails,
+    /// Undecided within the limit of steps.
     Open,
 }
 
@@ -399,7 +400,7 @@ impl JudgedHistory {
         window(&self.picture_input(), scale, visible)
     }
 
-    /// Scale at which the history fills a picture of this width, zoomed by `zoom`.
+    /// Scale at which the history fills a picture of this width, multiplied by `zoom`.
     pub fn time_scale(&self, width: f32, zoom: f32) -> HistoryScale {
         HistoryScale::filling(&self.history, &FontTable, width).zoomed(&self.history, &FontTable, zoom)
     }
@@ -497,7 +498,7 @@ impl HistoryPanel {
 
     fn parse_and_judge(&self, name: String, text: &str) -> Result<JudgedHistory, HistoryError> {
         let history = read(text, None)?;
-        // The first model that understands all of it, or else that at least knows its functions.
+        // Guess the first model that accepts every operation, or else the first that has all their functions.
         let fits = |model: &SequentialSpec| check_order(&history, *model, history.initial.as_ref(), &[]).is_ok();
         let has_functions =
             |model: &SequentialSpec| history.operations.iter().all(|one| model.functions().contains(&one.function));
@@ -508,7 +509,7 @@ impl HistoryPanel {
         JudgedHistory::new(Some(name), history, model, self.consistency)
     }
 
-    /// Judges what clients of the run were told, unless that has not changed.
+    /// Judges the history of the run's clients, unless it is unchanged.
     fn judge_run(&mut self, shown: &Shown) {
         let Some(ClientObject { spec: model, initial }) = shown.recording().algorithm().clients_see() else {
             self.trial = None;
@@ -539,7 +540,7 @@ impl HistoryPanel {
 }
 
 impl JudgedHistory {
-    /// Messages about what is chosen and shifted in a history.
+    /// Handles the messages that choose an operation or move a linearization point.
     fn update(&mut self, message: HistoryMessage) -> Response {
         let exists = |number: &u32| (*number as usize) < self.history.operations.len();
         match (message, &mut self.points, self.chosen) {

@@ -204,7 +204,7 @@ impl SweepJob {
         }
     }
 
-    /// One run of the sweep, where it is decided: at its violation, or else at its decision.
+    /// The run with this seed, with the playhead at its violation, or else at its decision.
     fn run_with_seed(&self, seed: u64) -> Option<Shown> {
         let outcome = self.outcomes.iter().find(|outcome| outcome.seed == seed)?;
         let violated = outcome.verdicts.iter().filter(|verdict| verdict.standing == FinalStatus::Violated);

@@ -116,7 +116,8 @@ impl Shown {
 }
 
 impl Session {
-    /// Starts the search that this JSON asks for, as the panel would. Its number, else the sentence with which it is refused.
+    /// Starts the search that this JSON describes, as the panel would. Returns the job's number, or the reason for
+    /// refusing it.
     pub fn start_check_for_script(&mut self, text: &str) -> Result<u32, String> {
         let options: CheckOptions = serde_json::from_str(text)
             .map_err(|error| format!("this is no question to the checker: {}", describe_json_error(&error)))?;

@@ -117,8 +117,8 @@ pub fn events(shown: &Shown, from: u32, to: u32) -> Vec<EventRecord> {
     records
 }
 
-/// The vector clock of this event: of each process, how many events could have influenced it, itself included. Of a crash
-/// or a recovery it is what the process knew by then. `None` for what is no event of one process.
+/// The vector clock of this event: for each process, how many events could have influenced it, itself included. For a
+/// crash or a recovery it is what the process knew by then. `None` if the event belongs to no single process.
 pub fn vector(shown: &Shown, event: u32) -> Option<Vec<u32>> {
     let order = shown.recording().causal_order();
     Some(order.vector(&order.past(order.point(event)?)).0)

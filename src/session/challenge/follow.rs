@@ -1,4 +1,4 @@
-//! Judging a challenge: after every act, as far ahead as it takes.
+//! Judging a challenge: after every action the run is simulated ahead to see whether it reaches the goal.
 
 use crate::lesson::{Task, TaskStatus, Work};
 use crate::session::Phase;
@@ -21,7 +21,7 @@ impl OpenChallenge {
         }
     }
 
-    /// Number of attempts that have failed. The last one is still under way until no act is left.
+    /// Number of failed attempts. The last one counts only once it has used up its actions.
     fn failure_count(&self, task: &Task) -> usize {
         let is_over = self.failed_attempts.last().is_some_and(|last| task.is_out_of_actions(last.len()));
         self.failed_attempts.len() - usize::from(!is_over && !self.failed_attempts.is_empty())
@@ -44,7 +44,7 @@ impl Session {
         let is_act = matches!(message, SessionMessage::Act(_));
         let is_other_run = message.changes_run() && !is_act;
         self.with_challenge(|session, open| {
-            // What was refused, or would have happened anyway, is no act.
+            // An action that was refused, or would have happened anyway, adds no decision.
             if is_other_run || is_act && session.recording().decisions() != open.attempt.decisions {
                 open.is_replayed &= !is_act;
                 session.judge_challenge(open, is_act);

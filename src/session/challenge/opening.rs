@@ -23,15 +23,15 @@ pub enum ChallengeMessage {
     Open(u16),
     /// Opens the challenge that a fragment names, with what was done in it.
     OpenLink(String),
-    /// Begins the open one again.
+    /// Begins the open challenge again.
     Restart,
-    /// The next one that is not solved.
+    /// Begins the next unsolved challenge.
     Next,
     /// Shows the hint, or hides it.
     ToggleHint,
-    /// Says that it can't be done. Where it can, a shortest solution is played.
+    /// Claims that the goal is impossible. If it is possible, a shortest solution is played.
     GiveUp,
-    /// Begins again without the rule that prevents it.
+    /// Begins again without the rule that makes the goal impossible.
     WithoutRule,
     /// Plays a shortest solution.
     Solve,
@@ -41,7 +41,7 @@ pub enum ChallengeMessage {
 #[derive(Default)]
 pub struct Challenges {
     list: OnceCell<Rc<Vec<Challenge>>>,
-    /// Whether the page *Learn* lists them, in place of the lessons.
+    /// Whether the page *Learn* lists the challenges instead of the lessons.
     pub is_list_shown: bool,
     pub(in crate::session) open: Option<OpenChallenge>,
     /// URL fragment to open once the file of challenges is loaded.
@@ -55,21 +55,22 @@ pub(in crate::session) struct OpenChallenge {
     pub index: usize,
     /// Serial number of the challenge's run. If the shown run has another, the person has left the challenge.
     pub run_serial: u32,
-    /// Plan with which the run began, and the event after which the person may act.
+    /// Plan with which the run began.
     pub plan: Rc<Plan>,
+    /// Event after which the person may act.
     pub start_event: u32,
     /// What was done in the run that is shown.
     pub attempt: Attempt,
     /// Fragment of the link to the attempt.
     pub link: String,
-    /// Open until the goal is reached, then running to the event that shows it.
+    /// `Open` until the goal is reached, `Running` while the run plays to `outcome_event`, then `Told`.
     pub phase: Phase,
     /// Event that shows that the goal is reached.
     pub outcome_event: u32,
     /// Whether the acts are somebody else's: a solution that was asked for, or that of a link.
     pub is_replayed: bool,
     pub shows_hint: bool,
-    /// Whether the person was told that it can't be done.
+    /// Whether the person was told that the goal is impossible.
     pub is_known_impossible: bool,
     /// Reason why an act does not count.
     pub remark: Option<String>,
@@ -78,7 +79,7 @@ pub(in crate::session) struct OpenChallenge {
 }
 
 thread_local! {
-    /// Read once, and only when somebody wants them.
+    /// The built-in challenges, parsed on first use.
     static SHIPPED: Rc<Vec<Challenge>> = Rc::new(shipped_challenges());
 }
 
@@ -99,7 +100,7 @@ impl Session {
         match message {
             ChallengeMessage::ShowList(is_listed) => {
                 self.workspace.challenges.is_list_shown = is_listed;
-                // Whoever asks for the list again may be connected by now.
+                // Allow another fetch: the network may be back.
                 self.workspace.learning.failed_files.remove(CHALLENGES_FILE_ID);
                 (self.view.panel, self.playback.playing) = (Panel::Learn, false);
             }
@@ -140,7 +141,7 @@ impl Session {
 
     fn open_challenge_link(&mut self, link: String) {
         if self.workspace.challenges.list().is_empty() {
-            // It is fetched like a lesson, and waited for like one.
+            // The file of challenges is fetched and awaited like that of a lesson.
             let learning = &mut self.workspace.learning;
             learning.failed_files.remove(CHALLENGES_FILE_ID);
             learning.pending_beat = Some((CHALLENGES_FILE_ID.to_owned(), None));
@@ -219,7 +220,7 @@ impl Session {
         }
     }
 
-    /// The next challenge that is not solved, else the list.
+    /// Begins the next unsolved challenge, or shows the list if there is none.
     fn begin_next_challenge(&mut self) {
         let challenges = &self.workspace.challenges;
         let (count, first_index) = (challenges.list().len(), challenges.open.as_ref().map_or(0, |open| open.index + 1));
@@ -241,7 +242,7 @@ impl Session {
         self.workspace.challenges.open.as_ref().is_some_and(|open| open.run_serial == self.run.opened)
     }
 
-    /// The fragment of the challenge that is shown, or that is to open as soon as its file is here.
+    /// URL fragment of the challenge that is shown, or that opens once the file of challenges is loaded.
     pub fn challenge_link(&self) -> Option<&str> {
         let Challenges { pending_link: awaited, open, .. } = &self.workspace.challenges;
         let is_shown = self.is_in_challenge() && self.is_watched();
@@ -249,7 +250,7 @@ impl Session {
         awaited.as_deref().or(shown).filter(|link| !link.is_empty())
     }
 
-    /// Does something with the challenge whose run is shown.
+    /// Calls `change` on the open challenge, if its run is shown.
     pub(in crate::session) fn with_challenge(&mut self, change: impl FnOnce(&mut Session, &mut OpenChallenge)) {
         if !self.is_in_challenge() {
             return;

@@ -14,7 +14,7 @@ use crate::sim::Action;
 /// Challenge in the list.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ChallengeRow {
-    /// The goal.
+    /// The goal, as a sentence.
     pub goal: String,
     /// Name of the algorithm.
     pub algorithm: &'static str,
@@ -26,17 +26,18 @@ pub struct ChallengeRow {
 /// The challenge that is open.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ChallengeView {
-    /// Number of the challenge, from 1, and the number of all.
+    /// Number of the challenge, from 1.
     pub number: usize,
+    /// Number of all challenges.
     pub count: usize,
     /// Opening situation. `None` once the run has moved on, when the step's sentence replaces it, or once the goal is
     /// reached.
     pub situation: Option<String>,
-    /// The goal.
+    /// The goal, as a sentence.
     pub goal: String,
     /// Text that replaces the goal: why it was possible, or why it is impossible.
     pub explanation: Option<String>,
-    /// Open until the goal is reached, then running to the event that shows it.
+    /// `Open` until the goal is reached, `Running` while the run plays to the event that shows it, then `Told`.
     pub phase: Phase,
     /// Kinds of acts that the challenge allows.
     pub allowed_kinds: Vec<ActionKind>,
@@ -46,9 +47,9 @@ pub struct ChallengeView {
     /// Why an act does not count, or what to do now.
     pub remark: Option<String>,
     pub hint: Option<String>,
-    /// Whether the person was told that it can't be done, and may leave the rule out that prevents it.
+    /// Whether the person was told that the goal is impossible, and may turn off the rule that prevents it.
     pub is_known_impossible: bool,
-    /// Whether the acts are somebody else's.
+    /// Whether the acts come from a link or from the solution, not from the person.
     pub is_replayed: bool,
     /// Acts that are possible now, by kind.
     pub act_groups: Vec<ActGroup>,

@@ -1,6 +1,6 @@
 //! Names that commands had in earlier releases: people still search for them, and browsers have kept keys under them.
 
-/// Today's name of a command, and an earlier one.
+/// Pairs of a command's current name and a former name.
 const FORMER_NAMES: [(&str, &str); 39] = [
     ("Search for runs, concepts and commands", "Find a command"),
     ("Send a request", "Hand in a request"),

@@ -18,7 +18,7 @@ pub enum KeymapMessage {
         key: String,
         shift: bool,
     },
-    /// The usual keys again, of one command.
+    /// Restores the default keys of the command with this name.
     Reset(&'static str),
     ResetAll,
 }
@@ -125,7 +125,7 @@ impl Keymap {
         self.custom.iter().map(|(name, key)| format!("{key}\t{name}\n")).collect()
     }
 
-    /// Reads what was written, perhaps by an older program: what does not fit is left out. A stored key wins over a
+    /// Parses the output of `write`, perhaps of an older release, and skips invalid lines. A stored key wins over a
     /// default key, which may have been free when the person chose it.
     pub fn read(text: &str) -> Keymap {
         let mut map = Keymap::default();
@@ -183,7 +183,7 @@ impl Keymap {
         }
         let normalised = normalise_case(key);
         let is_letter = normalised.chars().count() == 1 && normalised.chars().all(char::is_alphabetic);
-        // What is typed with Shift anyway is found without it too.
+        // A symbol that needs Shift anyway, such as `?`, is stored without it.
         let key = if shift && (is_letter || normalised.chars().count() > 1) {
             format!("Shift+{normalised}")
         } else {
@@ -254,7 +254,7 @@ fn normalise_case(key: &str) -> String {
 /// A key as people call it.
 pub fn key_name(key: &str) -> String {
     if let Some(rest) = key.strip_prefix("Shift+") {
-        // What is typed with Shift anyway needs no mention of it.
+        // A symbol that needs Shift anyway is named without it.
         let is_symbol = rest.len() == 1 && !rest.as_bytes()[0].is_ascii_alphabetic();
         return if is_symbol { rest.to_owned() } else { format!("Shift {}", key_name(rest)) };
     }
@@ -317,7 +317,7 @@ mod tests {
         assert_eq!(session.view.keymap.message("ArrowRight", false), None);
         assert_eq!(session.view.keymap.key_label("→").as_str(), "→", "a name is no key");
         assert_eq!(session.view.keymap.key_label("ArrowRight"), "F9");
-        // The key that it gave up can be another's, and then it cannot come back.
+        // Another command can take the freed key; a reset is then refused.
         rebind(&mut session, "Previous event", "ArrowRight", false);
         assert_eq!(
             session.view.keymap.message("ArrowRight", false),

@@ -22,7 +22,7 @@ const UNDO_DEPTH: usize = 100;
 /// Messages to the drawing.
 #[derive(Clone, Debug, PartialEq)]
 pub enum DrawMessage {
-    /// Opens it: as it was left, or with the recorded run that is shown.
+    /// Opens the panel: as it was left, or with the recorded run that is shown.
     Show,
     /// Draws the run that is shown, up to the playhead.
     FromRun,
@@ -33,18 +33,18 @@ pub enum DrawMessage {
     Do(Edit),
     Undo,
     Redo,
-    /// Chooses a place in a lane: an event, or the free place behind the last one.
+    /// Moves the cursor to an index in a lane: an event, or the free slot after the last one.
     Choose(ProcessId, u32),
-    /// Goes to the next place, or to the next lane.
+    /// Moves the cursor along its lane, or across to another lane.
     Move {
         along: i32,
         across: i32,
     },
-    /// Adds an event at the chosen place, or ends the message that has begun.
+    /// Adds an event at the cursor, or ends there the message that is being drawn.
     Add,
-    /// Begins a message at the chosen event, or gives it up.
+    /// Begins a message at the chosen event, or cancels the one that is being drawn.
     Begin,
-    /// The message that has begun is lost on its way to the chosen process.
+    /// Ends the message that is being drawn as lost on its way to the cursor's process.
     Lose,
     /// Removes the chosen event.
     Remove,
@@ -58,7 +58,7 @@ pub enum DrawMessage {
     Clear,
     /// Opens the drawing as a run to step through.
     Step,
-    /// Opens it with a question that others are asked.
+    /// Opens the drawing as a run, with the panel for writing a question about it.
     Ask,
 }
 
@@ -78,6 +78,7 @@ pub struct DrawingPanel {
     pub clock: Option<LogicalClock>,
     pub counting: CountingRule,
     pub blanks: Blanks,
+    /// Whether cuts are drawn.
     pub cuts: bool,
     /// Timestamps that the person has written, by event.
     pub answers: Map<u32, String>,
@@ -136,7 +137,7 @@ impl DrawingPanel {
         self.begun = self.begun.filter(|event| (*event as usize) < self.run.events.len());
     }
 
-    /// Chosen event; `None` on the free place behind the last one.
+    /// Event at the cursor; `None` on the free slot after the last one.
     pub fn chosen(&self) -> Option<u32> {
         self.run.lane(self.place.0).get(self.place.1 as usize).copied()
     }
@@ -315,7 +316,7 @@ impl DrawingPanel {
         Response::default()
     }
 
-    /// Adds an event at the chosen place, or ends there the message that has begun.
+    /// Adds an event at the cursor, or ends there the message that is being drawn.
     fn add_at_cursor(&mut self) -> Response {
         let (process, after) = self.place;
         let edit = match (self.begun.take(), self.chosen()) {

@@ -36,12 +36,12 @@ pub struct ReadingPanel {
     pub names: FieldNames,
     /// Whether the person has begun to name the fields.
     pub is_naming: bool,
-    /// Names that the first lines have.
+    /// Field names that occur in the first lines of the first file.
     pub fields: Vec<String>,
     /// Lines of the preview; an error if they cannot be read.
     pub preview: Option<Result<Vec<String>, String>>,
     parsed: Option<(OpenedDocument, Exercise)>,
-    /// Whether the file holds what clients asked and were told, which is judged instead of stepped through.
+    /// Whether the file is a client history, which is judged instead of stepped through.
     is_history: bool,
 }
 
@@ -65,7 +65,7 @@ impl ReadingPanel {
             self.preview = None;
             return;
         };
-        // A link or a file of ours has no fields to name.
+        // Orrery's own links and files have no fields to name.
         if self.files.len() == 1
             && let Some(Ok(native)) = open_native_input(first)
         {
@@ -107,7 +107,7 @@ impl ReadingPanel {
     }
 }
 
-/// What was understood, in a few lines.
+/// Lines of the preview: format, processes, counts, a sample event and warnings.
 fn preview_lines(form: RecordedForm, opened: &OpenedDocument) -> Vec<String> {
     let Some(recorded) = &opened.document.plan.recorded else { return Vec::new() };
     let run = &recorded.0;
@@ -151,7 +151,7 @@ impl Session {
                 self.view.panel = Panel::None;
                 return self.open_text(text);
             }
-            // Lectures and work on a lesson are no runs, so there is nothing to preview.
+            // Lectures and work on a lesson are not runs, so there is nothing to preview.
             if Lecture::is_file(text) || is_teaching_link(text) {
                 self.view.panel = Panel::None;
                 return self.begin_opening(text);

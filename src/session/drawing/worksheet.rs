@@ -29,7 +29,7 @@ impl DrawingPanel {
         text.contains(LINK_PREFIX)
     }
 
-    /// The drawing that a link holds, apart from the one that the person works on.
+    /// A new panel with the drawing that a link holds.
     pub(in crate::session) fn from_link(link: &str) -> Option<DrawingPanel> {
         let Worksheet { text, clock, counting, blanks } = unpack_link(LINK_PREFIX, link).ok()?;
         let mut panel = DrawingPanel::default();

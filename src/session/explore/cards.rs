@@ -14,7 +14,7 @@ use crate::session::shown::Shown;
 use crate::sim::BuiltinScenario;
 use crate::trace::Recording;
 
-/// Number of cards in a row where there is room.
+/// Number of cards in a row on a wide screen.
 const CARDS_IN_ROW: usize = 3;
 
 /// Estimated time to read a question, answer it and see what follows, in seconds.
@@ -24,7 +24,7 @@ const SECONDS_PER_EVENT: usize = 3;
 /// Most events that count for the estimate: a reader skips the rest of a long run.
 const MAX_ESTIMATED_EVENTS: u32 = 40;
 
-/// Runs to begin an algorithm with, where that is not the first of its list: ids of algorithm and scenario.
+/// Recommended first scenario of an algorithm, if it is not the first of its list: ids of algorithm and scenario.
 const STARTER_SCENARIOS: [(&str, &str); 1] = [("raft", "cold-start")];
 
 /// Cards under one heading.

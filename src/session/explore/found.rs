@@ -15,10 +15,11 @@ use crate::session::{Command, Density, Panel, PanelMessage, QuestionMessage, Run
 /// Most results that a group shows.
 const MAX_RESULTS: usize = 8;
 
-/// Number of the first move of a laboratory, beyond all commands, lessons and challenges.
+/// Number under which the search knows a laboratory's first move. It is above those of all commands, lessons and
+/// challenges.
 const FIRST_LAB_MOVE_NUMBER: u16 = 10_000;
 
-/// Answers of one kind.
+/// Search results of one kind.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FoundGroupView {
     pub title: &'static str,
@@ -27,7 +28,7 @@ pub struct FoundGroupView {
     pub more: usize,
 }
 
-/// Answer of the search.
+/// One search result.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FoundView {
     pub thing: SearchTarget,
@@ -51,7 +52,7 @@ impl Session {
                     Density::Simple => {
                         QuestionMessage::Open(QuestionRef { algorithm: Some(algorithm), scenario, index: 0 }).into()
                     }
-                    // Among all tools a run is opened as it is; its question is asked by a command.
+                    // The view *All tools* opens a run without its question; a command asks that.
                     Density::Tools => RunMessage::Load { algorithm, scenario: Some(scenario) }.into(),
                 }]
             }
@@ -107,8 +108,8 @@ impl Session {
         groups
     }
 
-    /// Result that Enter opens for the typed text: the chosen one, or the likeliest if the list is still behind the
-    /// typing.
+    /// Result that Enter opens for the typed text: the chosen one, or the likeliest if the list is still that of an
+    /// earlier text.
     pub fn chosen_result(&self, typed: &str) -> Option<SearchTarget> {
         if typed != self.workspace.explore.query {
             return self.workspace.explore.search(typed).first().map(|found| found.thing);

@@ -21,7 +21,7 @@ pub enum ExploreMessage {
     Show(ExplorePage),
     /// New text of the search.
     Search(String),
-    /// A letter that was typed before the search had the keyboard.
+    /// Appends a letter that was typed before the search field had the focus.
     Type(String),
     /// Moves the choice down by this number of results, or up when negative.
     Choose(i32),
@@ -52,11 +52,11 @@ pub enum ExplorePage {
 /// The state of Explore. It outlives the run, so that one comes back to where one was.
 pub struct Explore {
     pub page: ExplorePage,
-    /// The page at which it was opened.
+    /// The page at which Explore was opened.
     entry_page: ExplorePage,
     /// Text of the search.
     pub query: String,
-    /// The chosen answer, counted from the top.
+    /// Index of the chosen result, over all groups.
     pub chosen: usize,
     glossary: Glossary,
     /// Goals of all challenges, in their order, once their file has arrived.
@@ -65,7 +65,7 @@ pub struct Explore {
     pub(super) lab_moves: Vec<(&'static str, SessionMessage)>,
     /// Search index, built on the first search.
     finder: OnceCell<Finder>,
-    /// All scenarios, by algorithm in the order of the course; made when they are looked at.
+    /// All scenarios, by algorithm in the order of the course; built on first use.
     all_scenarios: OnceCell<Vec<(&'static CatalogEntry, Vec<BuiltinScenario>)>>,
 }
 
@@ -168,7 +168,7 @@ impl Session {
     pub(in crate::session) fn open_lab_search(&mut self, moves: Vec<(String, SessionMessage)>) {
         let explore = &mut self.workspace.explore;
         explore.open();
-        // The names are kept as long as the program, like all texts that are searched.
+        // The search index holds `'static` texts, so the names are interned.
         explore.lab_moves = moves.into_iter().map(|(name, message)| (interned(&name), message)).collect();
         explore.finder.take();
         self.view.panel = Panel::Search;

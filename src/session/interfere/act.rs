@@ -13,9 +13,9 @@ use crate::sim::Action;
 /// Act in the run. It happens at the playhead, and the run forks if something else happened there.
 #[derive(Clone, Debug, PartialEq)]
 pub enum ActMessage {
-    /// Key for what is selected, be it a message, a process or a link.
+    /// Applies a quick action to the selected message, process or link.
     Quick(QuickAction),
-    /// Does what was put together in the form for what is selected.
+    /// Applies an action of the fault form to the selection.
     Form(FormAction),
     Action(Action),
     /// The n-th possible row of the next-up list, from 1.
@@ -30,7 +30,7 @@ pub(in crate::session) struct Refused;
 impl Session {
     pub(in crate::session) fn update_act(&mut self, message: ActMessage) {
         match message {
-            // Nobody is chosen yet: the choice is offered.
+            // No process is chosen yet, so show the controls for choosing the sides.
             ActMessage::Quick(QuickAction::Isolate) if self.action_for(QuickAction::Isolate).is_err() => {
                 self.update_split(SplitMessage::Toggle)
             }
@@ -55,7 +55,7 @@ impl Session {
         }
     }
 
-    /// Makes this happen at the playhead. If it happens next anyway, that is one step; else the run forks.
+    /// Applies an action at the playhead. If it happens next anyway, the playhead just steps; else the run forks.
     pub(in crate::session) fn act(&mut self, action: &Action) -> Result<(), Refused> {
         self.playback.playing = false;
         let undo_point = (self.run.branch, self.playback.event);

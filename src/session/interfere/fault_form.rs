@@ -22,7 +22,7 @@ const MAX_REPLAY_TARGETS: u16 = 12;
 /// Names of the groups of a partition; index 0 stands for no group.
 const SIDE_NAMES: [&str; 5] = ["–", "α", "β", "γ", "δ"];
 
-/// Thing that can be done to what is selected, with the numbers of the [`FaultForm`].
+/// Fault that the form can inject at the selection, with the numbers of the [`FaultForm`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FormAction {
     OmitSending,
@@ -75,7 +75,7 @@ pub struct FaultForm {
     effects_before_crash: u32,
     in_transit: CutPolicy,
     one_way: bool,
-    /// The groups of a partition, from 1.
+    /// Group of each process in a partition, as an index into `SIDE_NAMES`.
     side_of: Map<ProcessId, usize>,
 }
 

@@ -6,7 +6,7 @@ use crate::scene::input::scene_input::Selection;
 use crate::session::shown::Shown;
 use crate::sim::{Action, ProcessStatus};
 
-/// Quick action: a verb with the same key, icon and meaning for a message, a process and a link.
+/// An action with the same key, icon and meaning for a message, a process and a link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum QuickAction {
     /// Drop, crash, cut.
@@ -19,7 +19,7 @@ pub enum QuickAction {
     Slow,
     /// Duplicate.
     Double,
-    /// Deliver it, or fire the timer that is due first.
+    /// Deliver the message, or fire the process's timer that is due first.
     Now,
     /// The first request that the process takes.
     Request,
@@ -34,7 +34,7 @@ pub enum QuickAction {
 pub const DELAY_STEP_US: u64 = 20 * MILLISECOND;
 
 impl Shown {
-    /// The action that this verb means now, or why it means none.
+    /// The action that a quick action means for the selection, or why it means none.
     pub fn action_for(&self, quick_action: QuickAction) -> Result<Action, String> {
         let fault = |fault| Ok(Action::Fault(fault));
         match (quick_action, self.action_target()) {
@@ -131,7 +131,7 @@ impl Shown {
         self.world().host(process).map(|host| host.status())
     }
 
-    /// Target of a verb.
+    /// Target of a quick action, derived from the selection.
     fn action_target(&self) -> Target {
         match self.selection.selection {
             Selection::Nothing => Target::Nothing,

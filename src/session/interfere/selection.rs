@@ -13,15 +13,15 @@ use crate::session::session::Session;
 #[derive(Clone, Debug, PartialEq)]
 pub enum SelectionMessage {
     Select(Selection),
-    /// To the neighbour of what is selected: the next (or previous) process or message in flight.
+    /// Selects the next (or previous) process or message in flight.
     Next(i32),
-    /// The next of the messages on their way from one process to another.
+    /// Selects the next message in flight from one process to another.
     OnLink(ProcessId, ProcessId),
     /// Shows or hides the explanation of the variable with this name.
     Term(&'static str),
     /// Puts a process into the group that is to be split off, or takes it out.
     ToggleGroup(ProcessId),
-    /// Shows what this fault would hit, or no longer.
+    /// Shows what this fault would hit. `None` ends the preview.
     Preview(Option<Fault>),
     /// Sets the argument of a request at the selected process: index of the request's kind, and the value.
     RequestValue(u8, u32),

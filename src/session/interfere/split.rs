@@ -1,4 +1,4 @@
-//! Splitting the network: the processes of one side are ticked or parted off with a line, then one button does it.
+//! Splitting the network: one side is chosen by ticking processes or drawing a line, then a button applies the split.
 
 use crate::faults::Fault;
 use crate::model::{ProcessId, Set};
@@ -15,11 +15,11 @@ const MAX_TICK_BOXES: u16 = 12;
 /// Messages that choose the sides of a network split.
 #[derive(Clone, Debug, PartialEq)]
 pub enum SplitMessage {
-    /// Offers the choice, with the selected process on one side, or takes it away.
+    /// Shows the controls for choosing sides, with the selected process on one side, or hides them.
     Toggle,
     /// Puts a process on the chosen side, or on the other.
     Tick(ProcessId),
-    /// A line was drawn through the arena: these are on one side of it.
+    /// A line drawn through the arena, and the processes on one side of it.
     Line([Point; 2], Vec<ProcessId>),
     /// Splits the network as it was chosen.
     Apply,
@@ -34,7 +34,7 @@ pub struct Split {
     pub line: Option<[Point; 2]>,
 }
 
-/// The choice as the page shows it.
+/// The chosen sides, as the page shows them.
 #[derive(Clone, Debug, PartialEq)]
 pub struct SplitView {
     /// Each process, and whether it is on the chosen side.

@@ -1,4 +1,5 @@
-//! “When was it too late?”: the learner points at a step of a violated run, sees its curve, and changes the run until that is flat.
+//! “When was it too late?”: the learner guesses the step from which a violation was likely, sees the curve of its
+//! probability by step, and changes the run until that curve is flat.
 
 use std::rc::Rc;
 
@@ -14,7 +15,7 @@ use crate::sim::Plan;
 use crate::sweep::{Lateness, TooLateCurve};
 use crate::trace::Recording;
 
-/// Seeds among which a violation is looked for once delays vary.
+/// Number of seeds that are tried to find a violation with varying delays.
 const SEEDS_TRIED: u64 = 100;
 /// The example: a lease so short that about one run in three loses an update, and a seed whose curve has one clear rise.
 const EXAMPLE_LEASE_MS: i64 = 60;
@@ -26,7 +27,7 @@ const EXAMPLE_EVENTS: u32 = 30;
 pub enum TooLateMessage {
     /// Opens a run that was made for the question, and asks it.
     OpenExample,
-    /// Asks it of the shown run.
+    /// Asks the question about the shown run.
     Ask,
     /// Shows the curve, after a guess at the step or without one.
     ShowCurve(Option<u32>),

@@ -11,9 +11,9 @@ use crate::session::{Panel, PresentMessage, SessionMessage};
 /// Messages to the laboratories.
 #[derive(Clone, Debug, PartialEq)]
 pub enum LabMessage {
-    /// Shows a laboratory; the one that was open last, as it was left.
+    /// Shows a laboratory. The one that was open last keeps its state.
     Show(LabKind),
-    /// Opens the fragment of an address.
+    /// Opens the laboratory that a URL fragment names.
     Open(String),
     Play(Move),
     Undo,
@@ -31,7 +31,8 @@ pub struct Labs {
     pub open: Option<Lab>,
     /// Badges that were earned in this session.
     pub badges: Badges,
-    /// Address of the open one. It is kept so that the code which writes it stays out of the first download.
+    /// URL fragment of the open laboratory. It is cached so that the code which writes it stays out of the first
+    /// download.
     link: String,
     pub(in crate::session) too_late: Option<late::TooLateQuestion>,
 }

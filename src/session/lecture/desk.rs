@@ -17,13 +17,13 @@ pub enum LectureMessage {
     RestoreSaved(String),
     /// A lecture that somebody has sent, as a link or as the text of a file.
     Import(String),
-    /// Shows the steps of a lecture, or no longer.
+    /// Shows the steps of a lecture. `None` hides them.
     Select(Option<LectureId>),
     /// Presents a lecture from its beginning.
     Present(LectureId),
     /// Goes on where the last lecture was left.
     Resume,
-    /// A new one, with what is shown as its first step.
+    /// Creates a lecture, with what is shown as its first step.
     New,
     /// Copies a shipped lecture to the person's own.
     Copy(LectureId),
@@ -31,7 +31,7 @@ pub enum LectureMessage {
     Delete(u16),
     /// Restores the lecture that was deleted last.
     UndoDelete,
-    /// Adds what is shown to the lecture that is looked at, else to the newest; without any, it begins one.
+    /// Adds what is shown as a step to the selected lecture, else to the newest, else to a new one.
     AddShown,
     /// Adds the drawing of *Draw* to the same lecture as `AddShown` would.
     AddDrawing,
@@ -59,7 +59,7 @@ pub enum LectureId {
 #[derive(Clone, Debug)]
 pub(in crate::session) struct OpenLecture {
     pub lecture: Rc<Lecture>,
-    /// 0: the question; then the steps, from 1.
+    /// 0 for the opening slide; the steps are numbered from 1.
     pub step_number: usize,
 }
 
@@ -70,17 +70,18 @@ pub struct LectureLibrary {
     /// Whether fetching the shipped lectures failed.
     pub(in crate::session) has_load_failed: bool,
     pub(in crate::session) own: Vec<Lecture>,
-    /// Number of changes, by which the page knows when to store them.
+    /// Number of changes to the person's own lectures, by which the page knows when to store them.
     pub revision: u32,
     pub(in crate::session) selected: Option<LectureId>,
     pub(in crate::session) open: Option<OpenLecture>,
     /// Lecture that was left before its end.
     pub(in crate::session) interrupted: Option<OpenLecture>,
+    /// The lecture that was deleted last and its index, for undo.
     pub(in crate::session) last_deleted: Option<(usize, Lecture)>,
     pub(in crate::session) votes: Votes,
 }
 
-/// Lectures that are built in: natively all that ship. Read once.
+/// The shipped lectures, compiled into native builds and parsed on first use.
 #[cfg(not(target_arch = "wasm32"))]
 static BUILT_IN: std::sync::LazyLock<Vec<Lecture>> =
     std::sync::LazyLock::new(|| Lecture::read_all(include_str!("../../lesson/lectures.json")));

@@ -15,9 +15,9 @@ pub enum LectureField {
     Title,
     Question,
     Takeaway,
-    /// What is said beside a step.
+    /// The speaker's note on a step.
     Note(u16),
-    /// What is asked before a run plays.
+    /// The question that is shown before a step's run plays.
     StepQuestion(u16),
     Minutes(u16),
 }
@@ -166,7 +166,7 @@ fn set_field(lecture: &mut Lecture, field: LectureField, text: &str) {
     match field {
         LectureField::Note(_) => step.note = text,
         LectureField::StepQuestion(_) => step.ask = text,
-        // What is no number leaves the field as it was.
+        // Text that is not a number leaves the field unchanged.
         LectureField::Minutes(_) => step.minutes = text.trim().parse().unwrap_or(step.minutes).min(600),
         LectureField::Title | LectureField::Question | LectureField::Takeaway => {}
     }

@@ -114,7 +114,8 @@ impl Session {
         true
     }
 
-    /// Makes the change that a question names. If it is not open, the run first goes to where it is answered.
+    /// Applies a question's turn: the change of the run that gives another answer. The question is first opened, if
+    /// need be, and played to its end.
     fn show_question_turn(&mut self, question_id: QuestionRef) {
         let is_open = self.question_view().and_then(|question| question.place).as_ref() == Some(&question_id);
         if !is_open || self.questions.active.as_ref().is_some_and(|question| question.turn_consequence.is_some()) {
@@ -201,7 +202,7 @@ impl Session {
         true
     }
 
-    /// The presentation has ended: the lecture can go on later.
+    /// Closes the lecture when the presentation ends, and remembers an unfinished one so that it can be resumed.
     pub(in crate::session) fn leave_lecture(&mut self) {
         let library = &mut self.workspace.lectures;
         library.interrupted =

@@ -11,7 +11,7 @@ use crate::session::session::Session;
 pub struct LectureRow {
     pub id: LectureId,
     pub title: String,
-    /// Question with which it begins.
+    /// Question with which the lecture begins.
     pub question: String,
     pub step_count: usize,
     pub minutes: u32,
@@ -35,7 +35,7 @@ pub struct SpeakerView {
     pub progress: String,
     pub title: String,
     pub note: String,
-    /// What comes next.
+    /// Title of the next step.
     pub next_title: String,
 }
 

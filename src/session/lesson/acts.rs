@@ -13,7 +13,7 @@ const DELAY_US: u64 = 100 * MILLISECOND;
 /// Most acts of one kind that are offered.
 const MAX_OFFERED: usize = 16;
 
-/// Possible acts of one verb.
+/// Possible acts of one kind.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ActGroup {
     pub verb: ActionKind,
@@ -22,7 +22,7 @@ pub struct ActGroup {
 }
 
 impl Shown {
-    /// Acts that are possible now, for these verbs.
+    /// Acts of these kinds that are possible now.
     pub(in crate::session) fn possible_acts(&self, kinds: &[ActionKind]) -> Vec<ActGroup> {
         let world = self.world();
         let group = |action_kind: &ActionKind| {

@@ -111,7 +111,7 @@ impl Session {
         }
     }
 
-    /// The run stops where it shows that the task is done.
+    /// Stops playback once it reaches the event that shows that the task is done.
     fn stop_at_outcome(&mut self, open: &mut OpenBeat) {
         let outcome_event = open.evidence.as_ref().and_then(|evidence| evidence.event);
         if let Some(outcome_event) =

@@ -1,4 +1,4 @@
-//! The lesson that is open, and going through its beats.
+//! The lesson that is open, and moving through its beats (the steps of a lesson).
 
 use std::cell::OnceCell;
 use std::rc::Rc;
@@ -48,7 +48,7 @@ pub enum LessonMessage {
     Recall(String),
     /// Opens and grades all submission links in a text.
     Receive(String),
-    /// Writes the name under which lessons are handed in.
+    /// Sets the name under which lessons are submitted.
     SetLearnerName(String),
     /// Closes the submissions, and the summary of a finished lesson.
     PutAway,
@@ -64,7 +64,7 @@ pub struct Learning {
     /// Name under which lessons are handed in; empty if nobody asked for one.
     pub learner_name: String,
     pub(in crate::session) open: Option<OpenBeat>,
-    /// The beat that is to begin as soon as its files have arrived.
+    /// Lesson id and beat index to begin once their files are loaded. Without an index: the first unfinished beat.
     pub(in crate::session) pending_beat: Option<(String, Option<usize>)>,
     /// Ids of the files that could not be fetched.
     pub(in crate::session) failed_files: Set<String>,
@@ -82,7 +82,7 @@ pub(in crate::session) const LESSON_NOT_LOADED: &str =
     "The lesson could not be loaded. Try again when you are connected.";
 
 thread_local! {
-    /// Read once, and only when somebody wants to learn.
+    /// The built-in lessons, parsed on first use.
     static SHIPPED: Rc<Lessons> = Rc::new(Lessons::shipped());
 }
 
@@ -111,8 +111,9 @@ pub(in crate::session) struct OpenBeat {
     pub beat_index: usize,
     /// Serial number of the beat's run. If the shown run has another, the person has left the lesson's run.
     pub run_serial: u32,
-    /// Plan with which the run began, and the event after which the person may act.
+    /// Plan with which the run began.
     pub plan: Rc<Plan>,
+    /// Event after which the person may act.
     pub start_event: u32,
     pub phase: Phase,
     /// The events that show that the task is done.
@@ -218,7 +219,7 @@ impl Session {
         self.grade_submissions();
     }
 
-    /// Whether fetching a file failed that the pending beat needs.
+    /// Whether a file that the pending beat needs could not be fetched.
     pub(in crate::session) fn lesson_load_failed(&self) -> bool {
         let learning = &self.workspace.learning;
         let Some((id, beat)) = &learning.pending_beat else { return false };
@@ -331,7 +332,7 @@ impl Session {
         self.workspace.learning.open.as_ref().is_some_and(|open| open.run_serial == self.run.opened)
     }
 
-    /// Does something with the beat whose run is shown.
+    /// Calls `change` on the open beat, if its run is shown.
     pub(in crate::session) fn with_beat(&mut self, change: impl FnOnce(&mut Session, &mut OpenBeat)) {
         let run_serial = self.run.opened;
         let Some(mut open) = self.workspace.learning.open.take() else { return };

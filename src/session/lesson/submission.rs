@@ -19,9 +19,9 @@ pub struct SubmissionView {
 pub struct ClassView {
     /// Reports of the submissions that are graded.
     pub reports: Vec<SubmissionReport>,
-    /// Number of those whose files are still being fetched.
+    /// Number of submissions whose files are still being fetched.
     pub pending_count: usize,
-    /// All of them as comma-separated values.
+    /// The reports as comma-separated values.
     pub csv: String,
 }
 

@@ -34,16 +34,16 @@ pub struct LessonEndView {
     pub next_lesson: Option<(String, String)>,
 }
 
-/// The beat that is open.
+/// The open beat (a step of a lesson).
 #[derive(Clone, Debug, PartialEq)]
 pub struct BeatView {
     pub lesson: String,
     pub title: String,
-    /// Number of beats that are gone through before it.
+    /// Index of the beat in the order in which the lesson is taken.
     pub place: usize,
     /// Completion of each beat.
     pub done: Vec<bool>,
-    /// Another run is shown than that of the lesson.
+    /// Whether the shown run is not that of the lesson.
     pub is_elsewhere: bool,
     pub phase: Phase,
     pub situation: String,
@@ -79,11 +79,13 @@ pub enum ExerciseView {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct CutRow {
     pub process: ProcessId,
-    /// Number of events of the lane inside the cut, its start included, and of all.
+    /// Number of the lane's events inside the cut, its start included.
     pub inside: u32,
+    /// Number of all events of the lane.
     pub of: u32,
-    /// The last of them, in words.
+    /// Sentence about the last event inside the cut.
     pub last: String,
+    /// This process's share of the quantity that is summed over the cut.
     pub count: Option<i64>,
 }
 

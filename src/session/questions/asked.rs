@@ -1,4 +1,5 @@
-//! The question that is asked in the run, from its stop to the event that decides.
+//! The question that is asked in the run: from the event at which the run stops to ask it, to the event that decides
+//! the answer.
 
 use std::rc::Rc;
 
@@ -21,7 +22,7 @@ use crate::sim::BuiltinScenario;
 /// Messages to questions.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum QuestionMessage {
-    /// Opens the scenario of a question of those that ship, and asks it there. A scenario without questions is opened as it is.
+    /// Opens the scenario of a shipped question, and asks it there. A scenario without questions is just opened.
     Open(QuestionRef),
     /// Asks the first question of the scenario that is shown.
     Ask,
@@ -34,9 +35,9 @@ pub enum QuestionMessage {
     Arrive,
     /// Asks the same question once more.
     Again,
-    /// Makes the change that turns the outcome.
+    /// Applies the question's turn: the change of the run that gives another answer.
     Turn,
-    /// The question that follows.
+    /// Goes to the next question.
     Next,
     /// Shows the summary of the algorithm.
     ShowSummary,
@@ -64,7 +65,7 @@ pub enum Phase {
     Open,
     /// Answered: the run plays on to the event that decides.
     Running,
-    /// The run has decided, and the consequence is said.
+    /// The run has decided the answer, and the consequence is shown.
     Told,
 }
 
@@ -88,20 +89,20 @@ pub(in crate::session) struct ActiveQuestion {
     pub question: Rc<Question>,
     /// Index of the question in its scenario.
     pub index: u16,
-    /// The event after which the run stops for it.
+    /// The event after which the run stops to ask the question.
     pub stop_event: u32,
     pub phase: Phase,
     pub given_answer: Option<GivenAnswer>,
     /// Index of the answer that was voted for.
     pub vote: Option<u16>,
     pub judgement: Option<GradedAnswer>,
-    /// Result of the run after the change that turned its outcome.
+    /// Sentence about the outcome after the question's turn was applied; `None` before that.
     pub turn_consequence: Option<String>,
     /// Notes beside events, by event.
     pub notes: Vec<(u32, String)>,
     /// For each answer, the object in the picture that it stands for.
     pub answer_targets: Vec<Option<AnswerTarget>>,
-    /// The cut that the person draws, once it was moved.
+    /// The cut that the person draws as an answer; `None` until it is first moved.
     pub cut: Option<Frontier>,
 }
 
@@ -146,7 +147,7 @@ impl ActiveQuestion {
 }
 
 thread_local! {
-    /// Read once: every run that is opened gets them.
+    /// The built-in questions, parsed once and shared by all runs.
     static SHIPPED: Rc<Questions> = Rc::new(Questions::shipped());
 }
 
@@ -155,8 +156,7 @@ pub(in crate::session) fn shipped_questions() -> Rc<Questions> {
 }
 
 impl Shown {
-    /// The question that follows the one that is asked: the one that it names, else the next of its algorithm that was not
-    /// answered yet.
+    /// The question that follows the active one: the one that it names, else the next unanswered one of its algorithm.
     pub(in crate::session) fn next_question(&self) -> Option<QuestionRef> {
         let active = self.questions.active.as_ref()?;
         let id = self.run.entry.card.id;
@@ -204,7 +204,7 @@ impl Session {
             QuestionMessage::Again if self.is_in_challenge() => tools::apply(self, ChallengeMessage::Restart.into()),
             QuestionMessage::Again => self.ask_again(),
             QuestionMessage::Turn => self.play_turn(true),
-            // The code of lessons and challenges is in the second download, behind `tools`.
+            // Lessons and challenges are in the second download, so they are reached through `tools`.
             QuestionMessage::Next if self.is_in_lesson() => tools::apply(self, LessonMessage::Next.into()),
             QuestionMessage::Next if self.is_in_challenge() => tools::apply(self, ChallengeMessage::Next.into()),
             QuestionMessage::Next => match self.next_question() {
@@ -302,7 +302,7 @@ impl Session {
         self.open_run(shown);
         if let Some(question) = question {
             if !is_reached {
-                // It is asked in the run that an earlier one has turned.
+                // The question comes up only after the turn of an earlier question.
                 self.apply_turn_reaching(earlier.iter().rev().filter_map(|earlier| earlier.turn.as_ref()), question);
             }
             let question = Rc::new(question.clone());
@@ -321,8 +321,8 @@ impl Session {
         }
     }
 
-    /// A question that can still be asked in the run as it is: it is one of its scenario, its stop is not past, and the run has an
-    /// answer to it.
+    /// The question, if it can still be asked in the shown run: it belongs to this scenario, its stop is not past, and
+    /// the run decides it.
     pub(in crate::session) fn question_ahead(&mut self, question_id: &QuestionRef) -> Option<ActiveQuestion> {
         if !self.is_in_shown_scenario(question_id) {
             return None;
@@ -443,7 +443,7 @@ impl Session {
             let Some(stop) = active.question.reach(self.recording_mut()) else {
                 return self.notify("In the run as it is now, the question does not come up.".to_owned());
             };
-            // What was done after the stop belongs to the past of the answer.
+            // An act after the stop moves the stop, so that the answer takes the act into account.
             active.stop_event = if is_act { stop.max(self.playback.event) } else { stop };
             self.playback.event = self.playback.event.min(active.stop_event);
         }

@@ -66,7 +66,7 @@ impl Session {
         })
     }
 
-    /// The question that is awaited with its run.
+    /// The question whose file is being fetched, unless its run is already open.
     pub fn awaited_question(&self) -> Option<&QuestionRef> {
         self.workspace.awaited.as_ref().filter(|_| !self.awaits_question())
     }
@@ -83,11 +83,11 @@ impl Session {
         self.workspace.learning.failed_files.clear();
     }
 
-    /// Gives up what is awaited: the run is shown without its question.
+    /// Stops waiting for files, and shows the run without its question.
     pub(in crate::session) fn skip_loading(&mut self) {
         self.workspace.learning.pending_beat = None;
         let Some(question_id) = self.workspace.awaited.take() else { return };
-        // The run may be here already, and wait for its question alone.
+        // The run may be open already, with only its question missing.
         let is_run_open = self.questions.exercise.asks.take().is_some();
         let entry = question_id.algorithm.as_deref().and_then(catalog::find).filter(|_| !is_run_open);
         if let Some((entry, shipped)) = entry.and_then(|entry| Some((entry, entry.scenario(&question_id.scenario)?))) {

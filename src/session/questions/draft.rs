@@ -22,7 +22,7 @@ pub enum Claim {
     /// Right if no other answer is.
     #[default]
     Otherwise,
-    /// The process says this, sooner or later.
+    /// The process eventually gives the expected indication.
     Says(ProcessId),
     /// After the next step of the process its variable has this value.
     Variable(ProcessId, String),
@@ -38,7 +38,7 @@ impl Claim {
         matches!(self, Claim::Says(_) | Claim::Variable(..))
     }
 
-    /// Condition in words, as it stands before the word: “B says”.
+    /// Label of the condition, which precedes the expected word: “B says”.
     fn label(&self) -> String {
         match self {
             Claim::Otherwise => "no other answer is right".to_owned(),
@@ -105,7 +105,7 @@ pub struct DraftView {
     pub answers: Vec<AnswerDraftView>,
     /// Conditions that the run can decide.
     pub claims: Vec<ClaimView>,
-    /// Words that are said in this run.
+    /// Names of the indications that occur in this run.
     pub words: Vec<String>,
     /// Reason why the draft cannot be kept yet.
     pub missing: Option<String>,
@@ -218,7 +218,7 @@ impl Shown {
         claims
     }
 
-    /// What the run has for a condition after this event, in a sentence: the words that make an answer right.
+    /// Sentence with the indications or the value that would make this claim true after the event `stop`.
     pub fn claim_hint(&self, claim: &Claim, stop: u32) -> Option<String> {
         let run = self.recording();
         let later_events = |process: ProcessId| {
@@ -270,7 +270,7 @@ impl Shown {
     pub fn draft_view(&self) -> Option<DraftView> {
         let draft = self.questions.draft.clone()?;
         let mut claims = self.available_claims();
-        // What an answer says stays on offer, also where the run cannot tell it any more.
+        // A claim that an answer uses stays in the list, even if the run no longer offers it.
         for answer in &draft.answers {
             if !claims.contains(&answer.claim) {
                 claims.push(answer.claim.clone());

@@ -29,7 +29,7 @@ impl ActiveQuestion {
 }
 
 impl Shown {
-    /// The cut of the question that is asked, if it asks for one. It begins where the run stands.
+    /// The cut that is drawn as the answer, if the question asks for one. At first it is at the question's stop.
     pub(in crate::session) fn answer_cut(&self, active: &ActiveQuestion) -> Option<DrawnCut> {
         let order = self.recording().causal_order();
         let full_cut = order.frontier_at(active.stop_event);

@@ -17,12 +17,12 @@ const MAX_SENTENCE_CHARS: usize = 300;
 /// Messages that edit the exercise.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ExerciseMessage {
-    /// Forks that were undone go along with the run, or stay behind.
+    /// Whether undone forks are shared with the run.
     ShareUndone(bool),
     Title(String),
     /// Sets the note of the event at the playhead. Empty text removes it.
     Note(String),
-    /// Part of the page that others see first. `None`: as they like it.
+    /// The view that others see first. `None`: their own choice.
     Density(Option<Density>),
     /// A new question at the playhead.
     Begin,
@@ -31,7 +31,7 @@ pub enum ExerciseMessage {
     RemoveAnswer(u8),
     /// Puts the question into the run, and asks it.
     Keep,
-    /// Gives the question up that is being written.
+    /// Discards the question that is being written.
     Drop,
     /// Removes the question with this index from the run.
     Remove(u16),
@@ -57,7 +57,7 @@ impl Shown {
         questions.map(|question| (question.stop_in(self.recording()), question.ask.clone())).collect()
     }
 
-    /// The words that the person has written beside the event at the playhead.
+    /// The person's note on the event at the playhead.
     pub fn own_note(&self) -> String {
         let event = self.playback.event;
         let note = self.questions.notes.iter().find(|(at, _)| *at == event);
@@ -77,7 +77,7 @@ impl Shown {
         Exercise { asks: asks.or(exercise.asks), ..exercise }
     }
 
-    /// The words beside events that have happened.
+    /// Notes on the events up to the playhead.
     pub fn notes(&self) -> Vec<(u32, String)> {
         let event = self.playback.event;
         self.all_notes().iter().filter(|(at, _)| *at <= event).cloned().collect()
@@ -140,7 +140,7 @@ impl Session {
         let event = self.playback.event;
         let text = one_line(text, MAX_NOTE_CHARS);
         let mut notes = std::mem::take(&mut self.questions.exercise.notes);
-        // In a run that was changed since, a note stands where its event is now.
+        // The run may have changed since a note was written, so find its event again.
         notes.retain(|note| notes_in(std::slice::from_ref(note), self.recording()).iter().all(|(at, _)| *at != event));
         if !text.is_empty() && notes.len() < MAX_NOTES {
             notes.push(Note { at: Event::named(self.recording(), event), text });
@@ -234,7 +234,7 @@ impl Session {
         }
     }
 
-    /// The file that a question waited for has arrived.
+    /// Asks the pending question, now that its file is loaded.
     pub(in crate::session) fn open_pending_question(&mut self, question_id: QuestionRef) {
         match self.questions.exercise.asks.take() {
             Some(asks) => self.ask_in_current_run(asks),

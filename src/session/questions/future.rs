@@ -1,6 +1,6 @@
 //! Hiding the future: the page reads a `Shown` whose recording ends at the playhead.
 //!
-//! So nothing on the page, be it a picture, a sentence or an exported file, has anything else to draw upon.
+//! So no picture, sentence or exported file can depend on later events.
 
 use crate::question::GivenAnswer;
 use crate::session::lookup::first_interesting_event;
@@ -12,7 +12,7 @@ use crate::session::{ActMessage, Density, PlaybackMessage};
 
 /// Seconds from one event to the next while the run plays on to an answer.
 const SECONDS_PER_EVENT: f32 = 0.6;
-/// Time constant of a long playback, in seconds: after this time about two thirds of the way are played.
+/// Time constant of a long playback, in seconds: after this time about two thirds of its events are played.
 const CATCH_UP_SECONDS: f32 = 1.5;
 
 impl Shown {
@@ -105,7 +105,7 @@ impl Session {
         true
     }
 
-    /// Works out what is shown while the future is hidden.
+    /// Recomputes the truncated run that is shown while the future is hidden.
     pub(in crate::session) fn refresh_past(&mut self) {
         let old_past = self.visible_past.take();
         if !self.hides_future() {

@@ -25,7 +25,7 @@ impl Shown {
         };
         let interesting = self.recording().interesting();
         let interesting = &interesting[..interesting.partition_point(|event| *event <= end)];
-        // Where much happens at once, all of it is one step.
+        // In a busy run, events that lie close together make one step.
         let min_gap = if interesting.len() > MAX_STORY_STEPS { end / MAX_STORY_STEPS as u32 } else { 0 };
         let mut steps = Set::new();
         for event in interesting {
@@ -60,7 +60,7 @@ impl Shown {
 }
 
 impl Session {
-    /// Performs the next step of the story, for the remote's key for “on”.
+    /// Performs the next step of the story, for the forward key of a remote control.
     pub(in crate::session) fn next_story_step(&mut self) {
         if self.advance_lecture() {
             return;
@@ -105,7 +105,7 @@ impl Session {
         }
     }
 
-    /// The events at which the remote stops: the marks of a run that is watched, else the steps of its story.
+    /// The events at which a remote control stops: the milestones in the calm view, else the steps of the story.
     pub(in crate::session) fn remote_control_stops(&self) -> Vec<u32> {
         if self.is_watched() { self.story_milestones() } else { self.story() }
     }
@@ -135,7 +135,7 @@ impl Session {
         }
     }
 
-    /// Goes to the previous step of the story, for the remote's key for “back”.
+    /// Goes to the previous step of the story, for the back key of a remote control.
     pub(in crate::session) fn previous_story_step(&mut self) {
         if self.go_back_in_lecture() {
             return;

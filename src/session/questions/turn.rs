@@ -25,8 +25,8 @@ impl Shown {
 }
 
 impl Session {
-    /// Makes the change that the question names, and plays on to what it leads to: the next question of this run, if
-    /// `asks_next`, else the event that now decides.
+    /// Applies the question's turn and plays on: to the next question of this run if `asks_next`, else to the event
+    /// that now decides the answer.
     pub(in crate::session) fn play_turn(&mut self, asks_next: bool) {
         let Some(active) = self.questions.active.clone().filter(|active| active.phase == Phase::Told) else {
             return self.refuse("Answer the question first.".to_owned());
@@ -55,7 +55,7 @@ impl Session {
             }
             judgement.lit = vec![judgement.decides];
         }
-        // What decides may lie in the past; the change is still played up to the question.
+        // The deciding event may lie in the past; the changed run is still played up to the question.
         judgement.decides = judgement.decides.max(self.playback.event).max(stop.unwrap_or(0));
         let turn_consequence = Some(turn.then);
         self.play_to_deciding_event(ActiveQuestion {

@@ -49,17 +49,17 @@ pub struct QuestionView {
     pub lit: Vec<u32>,
     /// The event up to which the run plays on, once it is answered.
     pub until: Option<u32>,
-    /// Words beside events that have happened.
+    /// Notes on the events up to the playhead.
     pub notes: Vec<(u32, String)>,
-    /// The act that turns the outcome: “Recover A”.
+    /// Label of the turn, the change that gives another answer: “Recover A”.
     pub turn: Option<String>,
-    /// The process on which it acts.
+    /// The process on which the turn acts.
     pub turns: Option<ProcessId>,
-    /// Has the outcome been turned?
+    /// Whether the turn was applied.
     pub turned: bool,
     /// Is there a question that follows?
     pub has_next: bool,
-    /// Was it the last one of its algorithm, which is summed up now?
+    /// Whether this was the algorithm's last question, so that its summary follows.
     pub is_last: bool,
 }
 
@@ -69,9 +69,9 @@ pub struct AnswerView {
     pub text: String,
     /// The person has chosen it.
     pub chosen: bool,
-    /// The run has shown that it is so.
+    /// Whether the run has shown this answer to be right.
     pub happened: bool,
-    /// Reason why the answer is wrong, once the run has decided as it was written.
+    /// Reason why the answer is wrong, once the run has decided as the question's author expected.
     pub why: Option<String>,
     /// Thing in the picture that the answer stands for.
     pub thing: Option<AnswerTarget>,

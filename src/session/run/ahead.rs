@@ -12,9 +12,9 @@ const MAX_LOOKAHEAD_EVENTS: u32 = 10_000;
 pub(in crate::session) enum Lookahead {
     /// The event; the run is recorded up to it.
     Found(u32),
-    /// The run ends before, and is recorded up to its end.
+    /// The run ends without a match, and is recorded up to its end.
     RunEnded,
-    /// The run goes on and on without it, for example with heartbeats. Nothing was recorded.
+    /// There is no match within the limit, for example because only heartbeats follow. Nothing was recorded.
     LimitReached,
 }
 

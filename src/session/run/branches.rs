@@ -16,13 +16,13 @@ const MAX_UNDO_ENTRIES: usize = 200;
 pub(in crate::session) const TOO_MANY_FORKS: &str =
     "There are too many forks to add another; share this one and start from its link.";
 
-/// Messages to forks, beyond switching to one.
+/// Messages about branches, and undo.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum BranchMessage {
     /// Shows another branch.
     Switch(usize),
     Rename(usize, String),
-    /// Gives it a star, or takes it away.
+    /// Toggles the star of a branch.
     Star(usize),
     Remove(usize),
     /// Undoes the last act. If the act made a fork, the fork is kept.
@@ -34,11 +34,11 @@ pub enum BranchMessage {
 pub(in crate::session) enum UndoEntry {
     /// Branch and event before and after an act.
     Acted((usize, u32), (usize, u32)),
-    /// Branch and event before and after an act that left no fork, with the future that its branch does not have now.
+    /// Branch and event before and after an act that made no fork, and the future that undo or redo swaps in.
     FutureReplaced((usize, u32), (usize, u32), Box<BranchFuture>),
-    /// The run as it is under other settings.
+    /// The run as it was before its settings changed.
     RunReplaced(Box<Shown>),
-    /// A fork had this name, and a star or none.
+    /// Index of a fork, its previous name, and whether it was starred.
     Renamed(usize, String, bool),
     /// A fork that is out of the tree.
     ForkRemoved(Box<RemovedBranch>),
@@ -55,7 +55,7 @@ pub(in crate::session) struct UndoStack {
 }
 
 impl UndoStack {
-    /// Is there an act to go back on?
+    /// Whether there is anything to undo.
     pub fn can_undo(&self) -> bool {
         !self.undo_entries.is_empty()
     }
@@ -167,13 +167,12 @@ impl Session {
         self.playback.jumps += 1;
     }
 
-    /// Remembers where an act was done, so that one can go back there.
+    /// Pushes an undo entry for an act. `before` is the branch and event at which it was done.
     pub(in crate::session) fn push_act_undo(&mut self, before: (usize, u32)) {
         self.push_undo(UndoEntry::Acted(before, (self.run.branch, self.playback.event)));
     }
 
-    /// Notes an act that gave the shown branch another future after the event `last_shared`; `old_recording` is its recording
-    /// before.
+    /// Pushes an undo entry for an act that replaced the shown branch's future after the event `last_shared`.
     pub(in crate::session) fn push_future_undo(
         &mut self,
         before: (usize, u32),
@@ -341,7 +340,7 @@ impl Session {
         self.caches.comparison.take();
     }
 
-    /// Name of the last removal that can be undone: "crash A at 12 taken out".
+    /// Name of the fork that undo would restore, if the last change removed one.
     pub fn last_removed_fork(&self) -> Option<&str> {
         match self.undo_stack.undo_entries.last()? {
             UndoEntry::ForkRemoved(removed) => Some(removed.name()),

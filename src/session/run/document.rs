@@ -36,7 +36,7 @@ impl Shown {
         self.document().to_link_with(&self.exercise()).unwrap_or_default()
     }
 
-    /// Digest of what was done in this run, but not of where the person is looking, nor of the events of a record.
+    /// Digest of what was done in this run. It leaves out the view, and the events of a recorded run.
     pub fn content_digest(&self) -> u64 {
         let Document { title, plan, branches, .. } = self.document();
         let recorded_address = plan.recorded.as_ref().map(|recorded| Arc::as_ptr(&recorded.0).addr() as u64);
@@ -44,7 +44,7 @@ impl Shown {
         digest_of(&(recorded_address, format!("{:?}", (title, plan, branches, self.exercise()))))
     }
 
-    /// Records every branch as far as it usually is when the run is forked: a document tells only what was done in it.
+    /// Records every branch as far ahead as a new fork would be: a document stores decisions, not lengths.
     pub(in crate::session) fn record_futures(&mut self) {
         let scenario_len = self.run.shipped.as_ref().map_or(0, |scenario_len| scenario_len.events);
         self.run.branches.get_mut(0).recording.record_to(scenario_len.max(RECORDED_AHEAD));

@@ -1,5 +1,5 @@
-//! Opening a link or a file. Its run has to be made again, which may take long, so that happens in slices: between two of them the
-//! page says how far it is, and can be told to stop.
+//! Opening a link or a file. Its run has to be replayed, which may take long, so that happens in slices: between them
+//! the page shows the progress and can be told to stop.
 
 use std::time::Duration;
 
@@ -14,7 +14,7 @@ use crate::session::{LectureMessage, Zoom};
 /// Number of events that are replayed in one slice.
 const EVENTS_PER_SLICE: u32 = 5_000;
 
-/// A document whose run is being made again.
+/// A document whose run is being replayed.
 pub struct Opening {
     replay: DocumentReplay,
     warnings: Vec<Warning>,
@@ -31,7 +31,7 @@ impl Opening {
 /// Messages to a document that takes long to open.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum OpenMessage {
-    /// Begins with a link's fragment, a whole link or the text of a file. What is short is open at once.
+    /// Begins to open a link's fragment, a whole link or the text of a file. A short run opens at once.
     Begin(String),
     /// Replays one more slice. The number is the time spent so far, ms.
     Go(u32),

@@ -21,7 +21,7 @@ pub enum RunMessage {
     Opening(OpenMessage),
     /// Starts the run again with one thing changed.
     Configure(SetupMessage),
-    /// Runs by today's rules what was made before the algorithm was corrected.
+    /// Restarts, under the current rules, a run that was made before its algorithm was corrected.
     CurrentRules,
 }
 

@@ -1,6 +1,6 @@
 //! The fault script of the shown branch: what it says, what became of it, and how a person changes it.
 //!
-//! A change of what is still to come is made in place; a change of what has been makes a fork.
+//! A change that affects only the future is made in place; one that affects the past makes a fork.
 
 use crate::faults::{EventPattern, EventPatternKind, When};
 use crate::model::{IndicationKind, MILLISECOND, Map, ProcessId, Time};
@@ -33,7 +33,7 @@ pub enum ScriptMessage {
         cue: u32,
     },
     Add(ScriptEntry),
-    /// The entry that was put together from what is offered.
+    /// Adds the entry that the form describes.
     Compose(NewEntryForm),
     /// Makes the manual acts of this branch a part of the script.
     Keep,
@@ -45,7 +45,7 @@ pub struct NewEntryForm {
     pub act: usize,
     /// Event that the entry waits for. `None`: a time.
     pub moment: Option<usize>,
-    /// Only where this process does it.
+    /// Process at which the awaited event must happen. `None`: any.
     pub process: Option<ProcessId>,
     /// Occurrence that counts, from 1.
     pub count: u32,
@@ -76,7 +76,7 @@ impl ScriptEntryView {
     }
 }
 
-/// Row: a fault, and what puts it right again.
+/// Row of the script: a fault, and the entry that ends it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FaultTrackView {
     pub start: ScriptEntryView,
@@ -118,7 +118,7 @@ impl Shown {
         let algorithm = recording.algorithm().as_ref();
         let at = if let When::At(at) = entry.when { Some(at) } else { None };
         let is_run_over = recording.head().is_over();
-        // That a time has not come yet is no trouble.
+        // An entry that only waits for its time is not reported as a problem.
         let is_reported =
             is_run_over || !matches!((state, entry.when), (ScriptEntryStatus::Waiting, When::At(_) | When::After(_)));
         let trouble = script::trouble(state, is_run_over).filter(|_| is_reported).unwrap_or_default();
@@ -135,7 +135,7 @@ impl Shown {
         }
     }
 
-    /// At which event each entry happened.
+    /// The event at which each script entry happened, by the entry's index.
     fn script_entry_events(&self) -> Map<u32, u32> {
         let recording = self.recording();
         let script = &recording.plan().script;
@@ -155,7 +155,7 @@ impl Shown {
         let (_, act) = self.script_acts().into_iter().flat_map(|(_, acts)| acts).nth(act)?;
         let micros = ms.saturating_mul(MILLISECOND);
         let when = match moment {
-            // What happens at the playhead's own time has happened.
+            // One µs later, because events at the playhead's own time are already past.
             None => When::At(self.world().now().after(micros.saturating_add(1))),
             Some(moment) => {
                 let (_, pattern) = self.script_moments().into_iter().nth(moment)?;
@@ -320,7 +320,7 @@ impl Session {
                     .iter()
                     .map(|decision| {
                         let time = |event: u32| recording.row(event).map(|row| row.at);
-                        // Where other things happen at the same moment, only their number tells what comes first.
+                        // Among events at the same time, only the event number fixes the order.
                         let when = match (time(decision.after), time(decision.after + 1)) {
                             (Some(before), Some(at)) if before < at => When::At(at),
                             _ => When::After(decision.after),

@@ -44,7 +44,7 @@ fn link_override(plan: &Plan, (from, to): DirectedLink) -> Option<Option<Network
     plan.links.iter().rev().find(applies).map(|rule| rule.network)
 }
 
-/// Gives a link a rule of its own, or takes it away.
+/// Sets the override of a link, or removes it with `None`.
 fn set_link_override(plan: &mut Plan, (from, to): DirectedLink, network: Option<Option<Network>>) {
     plan.links.retain_mut(|rule| {
         let (is_forward, is_reverse) = ((rule.from, rule.to) == (from, to), (rule.to, rule.from) == (from, to));
@@ -164,7 +164,7 @@ impl Shown {
         groups
     }
 
-    /// The links that have rules of their own, in words.
+    /// Number of links with an override, as text.
     pub fn links_summary(&self) -> String {
         match self.recording().plan().links.len() {
             0 => "all alike".to_owned(),
@@ -235,7 +235,7 @@ impl Shown {
 }
 
 impl Session {
-    /// Sets a field from what was typed or chosen. What cannot be is refused with a sentence, and nothing changes.
+    /// Sets a field from what was typed or chosen. An invalid value is refused with a sentence, and nothing changes.
     pub(in crate::session) fn set_field(&mut self, field_id: FieldId, text: &str) {
         if let FieldId::Figure(field_id) = field_id {
             return self.set_export_field(field_id, text);

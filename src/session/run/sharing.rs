@@ -8,8 +8,8 @@ use crate::session::shown::Shown;
 use crate::sim::BuiltinScenario;
 
 impl Shown {
-    /// Exercise that is shared with the run. Whoever is asked something sees the calm view first, unless the author
-    /// wants otherwise.
+    /// Exercise that is shared with the run. One with questions opens in the calm view, unless the author has chosen a
+    /// view.
     pub fn exercise_to_share(&self) -> Exercise {
         let exercise = self.exercise();
         let default_density = (!exercise.questions.is_empty()).then_some(Density::Simple);
@@ -24,7 +24,7 @@ impl Shown {
         document.to_link_with(&self.exercise_to_share()).ok()
     }
 
-    /// The fragment that opens the shipped scenario as everybody knows it: it is short.
+    /// The short URL fragment that opens the unchanged shipped scenario.
     pub fn scenario_fragment(&self) -> Option<String> {
         Document::of_shipped(self.run.entry.card.id, self.run.shipped.as_ref()?).to_link().ok()
     }
@@ -148,7 +148,7 @@ mod tests {
         session.workspace.shares_undone = true;
         assert_eq!(shared_branch_names(&session), all);
         session.workspace.shares_undone = false;
-        // Whoever goes there again wants it.
+        // An undone fork is shared while it is shown.
         session.update(BranchMessage::Switch(1));
         assert_eq!(shared_branch_names(&session), all);
     }

@@ -72,7 +72,7 @@ fn commands_that_run_ahead_end_where_nothing_more_happens_by_itself() {
     session.update(PlaybackMessage::Tick(17));
     assert_eq!((session.playback.playing, session.playback.event), (true, before + 17), "whoever plays on sees them");
 
-    // Also what one process sees.
+    // The same holds through a lens.
     session.update(LensMessage::SeeAs(Some(A)));
     let length = session.recording().len();
     for _ in 0..3 {
@@ -193,7 +193,7 @@ fn a_reopened_run_keeps_its_abandoned_future() {
         assert_eq!(other.forks(), session.forks());
         assert_eq!(abandoned(&other), abandoned(&session));
     }
-    // Also where nothing says how long a run is.
+    // The same holds for a free run, which has no scenario to give its length.
     session.update(RunMessage::Load { algorithm: "raft".to_owned(), scenario: None });
     session.update(PlaybackMessage::Step(200));
     session.update(PlaybackMessage::Seek(150));
@@ -257,7 +257,7 @@ fn the_selection_is_announced() {
     );
     session.update(PanelMessage::Close);
     assert!(session.feedback.spoken.contains("othing is selected"), "{}", session.feedback.spoken);
-    // One process does not know how another one stands.
+    // Through a lens, the announcement must not reveal another process's state.
     session.update(LensMessage::SeeAs(Some(A)));
     session.update(SelectionMessage::Next(1));
     session.update(SelectionMessage::Next(1));

@@ -15,11 +15,11 @@ pub enum ArenaMessage {
     /// Lays the arena out anew.
     SetLayout(ArenaLayout),
     NextLayout,
-    /// Sets a process's offset from its place in the layout, in thousandths of the arena's width and height.
+    /// Sets a process's offset from its position in the layout, in thousandths of the arena's width and height.
     MoveTo(ProcessId, ArenaOffset),
-    /// Moves it on from where it stands now.
+    /// Adds to a process's offset.
     MoveBy(ProcessId, ArenaOffset),
-    /// Lets the arrow keys, and clicks into the arena, move the selected process, or lets them mean what they did.
+    /// Toggles the mode in which arrow keys and clicks into the arena move the selected process.
     ToggleMoving,
     /// Puts every process back to where its layout puts it.
     PutBack,
@@ -39,7 +39,7 @@ impl Shown {
         )
     }
 
-    /// The choices about moving; none where nothing can be moved.
+    /// View options for moving processes; `None` if no process is selected or was moved.
     pub(in crate::session) fn move_options(&self) -> Option<OptionGroupView> {
         let Selection::Process(process) = self.selection.selection else {
             let has_moved = !self.view.looks.arrangement.moved.is_empty();
@@ -135,7 +135,7 @@ impl Session {
         self.notify(text);
     }
 
-    /// The first message on this link, or the one after that which is selected, in the order of their arrival.
+    /// Selects the next message in flight on this link, cycling in the order of arrival.
     pub(in crate::session) fn select_on_link(&mut self, from: ProcessId, to: ProcessId) {
         let world = self.world();
         let on_link = messages_in_flight(&world).rev().filter(|message| (message.id.from, message.id.to) == (from, to));

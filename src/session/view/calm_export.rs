@@ -87,7 +87,7 @@ impl Shown {
         options.lit.insert(event);
         let mut header = Shown::draw_calm_header(export, &(self.calm_title(), self.calm_step_sentence(event)));
         if export.words {
-            // Room for two lines, so that the lanes do not jump from one sentence to the next.
+            // Reserve two lines, so that the lanes do not jump from one sentence to the next.
             header.height = header.height.max(8.0 * font_size(export));
         }
         self.compose_calm_figure(export, &options, moment, [header, DisplayList::new(0.0, 0.0)])
@@ -160,7 +160,7 @@ impl Session {
         let (shown, width, font_px) = (self.calm_run(), export.width as f32, font_size(export));
         let mut options = self.calm_options(screen_for(export));
         let question = shown.question_view();
-        // What the processes hold would answer what a lesson asks.
+        // The now panel would give away the answer to a question or a lesson.
         if question.is_none() && !self.is_in_lesson() {
             shown.add_watch_options(&mut options);
         }

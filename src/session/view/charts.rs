@@ -16,6 +16,7 @@ use crate::session::shown::Shown;
 /// Samples for the charts, with the run that they belong to.
 #[derive(Default)]
 pub struct ChartCache {
+    /// Branch, address of the plan and number of decisions.
     run_key: (usize, usize, usize),
     samples: ChartSamples,
 }
@@ -42,7 +43,7 @@ impl Shown {
         }
     }
 
-    /// The diagram, and the charts, if they are shown, under it; beside it where time runs down.
+    /// The diagram with the charts, if they are shown: below it, or beside it if time runs down.
     pub fn diagram(&self, input: &SceneInput<'_>, view: Viewport, width: f32, height: f32) -> DisplayList {
         let size = self.diagram_size(input, view, (width, height));
         let mut list = space_time(input, view, size.0, size.1);
@@ -65,7 +66,7 @@ impl Shown {
         list
     }
 
-    /// Number of charts for which the diagram has room, and of all.
+    /// Number of charts that fit beside or below the diagram, and of all charts.
     pub fn charts_drawn(&self) -> (usize, usize) {
         let input =
             self.scene_input(self.playback.event as f32, None, self.last_extent().map_or(1.0, |extent| extent.scale));

@@ -12,7 +12,7 @@ use crate::session::shown::Shown;
 pub struct CodeLineView<'a> {
     pub label: &'a str,
     pub text: &'a str,
-    /// The event that is looked at went through it.
+    /// Whether the line is highlighted, because the focused event executed it.
     pub lit: bool,
 }
 
@@ -21,11 +21,11 @@ pub struct CodeLineView<'a> {
 pub struct SourceView {
     /// Path from the root of the repository.
     pub file: &'static str,
-    /// The lines that name the steps, or say why the event was dropped.
+    /// Numbers of the highlighted lines: those that name a pseudocode step, or say why the event was ignored.
     pub lit: Vec<u32>,
 }
 
-/// Number of events on each side that are searched for one that names a step.
+/// Number of events on each side that are searched for one with a source location.
 const SEARCH_RADIUS: u32 = 200;
 
 impl Shown {
@@ -97,7 +97,7 @@ impl Shown {
 }
 
 impl Session {
-    /// Shows the pseudocode or the source beside the pictures, or neither any more.
+    /// Toggles the code beside the pictures: the Rust source if `is_source`, else the pseudocode.
     pub(in crate::session) fn toggle_code(&mut self, is_source: bool) {
         if !self.check_not_comparing("code") {
             return;

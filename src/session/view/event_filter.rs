@@ -51,17 +51,18 @@ pub enum ShownEvents {
     Exchange(ExchangePattern),
 }
 
-/// Events that a filter lets through between two events of a branch.
+/// Cache of the events that match a filter, keyed by the filter and the range that was searched.
 #[derive(Default)]
 pub struct FoundEventsCache {
     key: Option<(EventFilter, u32, u32)>,
     events: Rc<Vec<FoundEvent>>,
 }
 
-/// Event of the list, with its sentence; exchanges have their own.
+/// An event that matches the filter.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FoundEvent {
     pub event: u32,
+    /// Sentence about the exchange that begins here. It replaces the event's own.
     pub exchange_sentence: Option<String>,
 }
 
@@ -170,7 +171,7 @@ impl SearchTerm {
 }
 
 impl Shown {
-    /// The list of events, `row_count` of them round the playhead.
+    /// The list of events: `row_count` of them around the playhead.
     pub fn event_list(&self, filter: &EventFilter, row_count: u32) -> EventListView {
         let (recording, playhead) = (self.recording(), self.playback.event);
         let last = recording.last();
@@ -199,7 +200,7 @@ impl Shown {
     /// Events that the filter lets through, and the first and last event that were searched.
     fn found_events(&self, filter: &EventFilter) -> (Rc<Vec<FoundEvent>>, u32, u32) {
         let recording = self.recording();
-        // The same events are searched until the playhead has gone far.
+        // The range is rounded, so that the cache stays valid while the playhead moves.
         let middle = self.playback.event / SEARCH_RADIUS * SEARCH_RADIUS;
         let from = middle.saturating_sub(SEARCH_RADIUS).max(recording.first());
         let to = middle.saturating_add(2 * SEARCH_RADIUS).min(recording.last());

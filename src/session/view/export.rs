@@ -18,20 +18,20 @@ pub struct ExportOptions {
     pub views: ExportViews,
     /// Colours of the picture.
     pub ink: ExportColours,
-    /// In the picture's own pixels.
+    /// Width in logical pixels, like the height.
     pub width: u32,
     pub height: u32,
-    /// Device pixels to one of the picture's; an SVG has no pixels.
+    /// Device pixels for each logical pixel. An SVG ignores it.
     pub sharpness: u32,
-    /// With the title and the sentence of the step.
+    /// Whether the title and the sentence of the step are drawn.
     pub words: bool,
     pub legend: bool,
     /// Whether the background is transparent.
     pub clear: bool,
-    /// The steps of a film; none yet: the whole recording.
+    /// First step of a film; `to` is its last. `None`: the start or the end of the recording.
     pub from: Option<u32>,
     pub to: Option<u32>,
-    /// Hundredths of an event a second.
+    /// Speed of a film, in hundredths of an event a second.
     pub pace: u32,
 }
 
@@ -72,7 +72,7 @@ const VIEW_LABELS: [&str; 3] = ["network and diagram", "diagram", "arena"];
 const AS_SHOWN_LABEL: &str = "as shown";
 const COLOUR_LABELS: [&str; 4] = ["light", "dark", "projector", "greys, for print"];
 const SHARPNESS_LABELS: [&str; 3] = ["1×", "2×", "3×"];
-/// Usual sizes by what they are for.
+/// Preset sizes: label, width and height in px.
 const SIZE_PRESETS: [(&str, u32, u32); 5] = [
     ("a column of text", 1046, 640),
     ("slide, 16 to 9", 1280, 720),
@@ -82,6 +82,7 @@ const SIZE_PRESETS: [(&str, u32, u32); 5] = [
 ];
 /// Range of width and height, px. Smaller pictures show nothing; larger ones exceed a canvas at the highest sharpness.
 pub const EXPORT_SIZE_RANGE: std::ops::RangeInclusive<u32> = 200..=4000;
+/// Range of a film's speed, in hundredths of an event a second.
 const FILM_SPEED_RANGE: std::ops::RangeInclusive<u32> = 10..=6000;
 
 impl Default for ExportOptions {
@@ -156,7 +157,7 @@ impl Shown {
         list
     }
 
-    /// The words above the pictures, and the legend below them.
+    /// The header with title and sentence, and the footer with the legend.
     fn header_and_footer(&self, options: &ExportOptions, event: u32) -> [DisplayList; 2] {
         let (width, scale) = (options.width as f32, options.colours().enlargement());
         let header = if options.words {

@@ -24,7 +24,7 @@ pub enum StatusTone {
     Broken,
 }
 
-/// Property and how it stands at the playhead.
+/// A property and its status at the playhead.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PropertyView {
     pub name: String,
@@ -36,7 +36,7 @@ pub struct PropertyView {
     pub event: Option<u32>,
 }
 
-/// A verb that can be done to what is selected.
+/// Button for an action on the selection.
 #[derive(Clone, Debug, PartialEq)]
 pub struct QuickActionView {
     pub name: String,
@@ -46,7 +46,7 @@ pub struct QuickActionView {
     pub refused: Option<String>,
 }
 
-/// Variable, and what it was before this step when that was something else.
+/// A variable with its value, and its previous value if this step changed it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct VariableView {
     pub name: &'static str,
@@ -170,7 +170,7 @@ impl Shown {
         if event_process == Some(process) && self.lens.viewpoint().is_none() {
             view.fields = self.logged_fields(&replayed.step.row);
         }
-        // Of a selected event, what it changed; else how things stand at the playhead.
+        // A selected event shows the state right after it; anything else, the state at the playhead.
         let world = match self.selection.selection {
             Selection::Event(_) => replayed.after.clone(),
             _ => self.world(),
@@ -299,7 +299,7 @@ impl Shown {
         let recording = self.recording();
         let Some(row) = recording.message(serial) else { return Vec::new() };
         let algorithm = recording.algorithm();
-        // It may have been forged on its way.
+        // Use the last world in which the message is in flight: it may have been forged after it was sent.
         let last_world = recording.world_at(row.ended.saturating_sub(1).max(row.sent));
         let world = self.world();
         let in_flight = world.message(row.id).or_else(|| last_world.message(row.id));
@@ -402,12 +402,12 @@ impl Shown {
         buttons
     }
 
-    /// Is this "break it" switch on?
+    /// Whether this variant is on, so that its rule is off.
     pub fn has_variant(&self, id: &str) -> bool {
         self.recording().plan().variants.contains(id)
     }
 
-    /// Reason why this "break it" switch changes nothing in this run.
+    /// Reason why this variant changes nothing in this run.
     pub fn idle_variant(&self, id: &str) -> Option<&'static str> {
         self.recording().algorithm().idle_variant(id, self.recording().plan())
     }
@@ -423,12 +423,12 @@ impl Shown {
         given.or(default.map(|parameter| parameter.default)).unwrap_or(0)
     }
 
-    /// The message that turns a "break it" switch.
+    /// The message that toggles a variant.
     pub fn toggle_variant_message(&self, id: &str) -> SessionMessage {
         SessionMessage::Run(RunMessage::Configure(SetupMessage::Variant(id.to_owned(), !self.has_variant(id))))
     }
 
-    /// The names of the layers from the top down: the algorithm's own, then those of what it stands on.
+    /// The names of the layers from the top down: the algorithm's own, then those of the algorithms that it uses.
     pub fn layers(&self) -> Vec<&str> {
         self.recording().algorithm().layers()
     }

@@ -16,16 +16,17 @@ pub enum LaneMessage {
     /// Hides the lane of the selected process.
     Hide,
     ShowAll,
-    /// Moves the lane of the selected process on by this number of places, or back when negative.
+    /// Moves the lane of the selected process forward by this number of lanes, or back when negative.
     Move(i32),
-    /// Moves the lane of a process on by this number of places, or back when negative.
+    /// Moves the lane of a process forward by this number of lanes, or back when negative.
     Drag(ProcessId, i32),
     /// Puts processes that can reach each other next to each other, or all back in the usual order.
     Group,
 }
 
 impl Shown {
-    /// The lanes by the groups of the playhead; if nothing is cut there, by those of the last cut before it.
+    /// Lane order grouped by the partition at the playhead; if there is none, by that after the last link cut before
+    /// it.
     fn lanes_by_partition(&self) -> Option<LaneOrder> {
         use crate::sim::EventKind::Cut;
         let recording = self.recording();
@@ -42,7 +43,7 @@ impl Shown {
         Some(self.view.looks.lanes.grouped(group_of, recording.plan().processes))
     }
 
-    /// The lanes as a row of choices: one for each process of a run that is not too large, and what concerns all.
+    /// View options that show, hide, move and group lanes.
     pub(in crate::session) fn lane_options(&self) -> OptionGroupView {
         let is_default_order = self.view.looks.lanes.is_usual();
         let option = |name: &str, chosen, lane_message| OptionView {

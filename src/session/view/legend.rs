@@ -14,7 +14,7 @@ use crate::trace::MessageRow;
 /// Numbers of events before and after the playhead that count as visible until the diagram is laid out.
 const EVENTS_BEFORE: u32 = 60;
 const EVENTS_AFTER: u32 = 30;
-/// Most events with pins that are examined when a long run is zoomed out.
+/// Most interesting events that are examined when a long run is zoomed out.
 const MAX_EXAMINED_EVENTS: usize = 2_500;
 /// Most kinds of message that are named for one family.
 const MAX_KIND_NAMES: usize = 4;
@@ -45,7 +45,7 @@ impl Shown {
         }
         let kinds = recording.algorithm().kinds();
         let mut add_family_mark = |row: &MessageRow| marks.extend(family_mark(family_of(kinds, row)));
-        // The arena shows what is on its way, whatever there is room for in the diagram.
+        // The arena shows messages in flight at any zoom of the diagram.
         let in_flight = messages_in_flight(&input.world).filter_map(|message| recording.message(message.serial));
         in_flight.for_each(&mut add_family_mark);
         if level >= DetailLevel::Marks {
@@ -179,7 +179,7 @@ fn add_pin_marks(marks: &mut Set<LegendMark>, row: &EventRow) {
     });
 }
 
-/// Adds the marks that an event has as long as events can be told apart, and the bars.
+/// Adds the marks that an event has as long as events can be told apart, and the bars that show roles.
 fn add_milestone_marks(marks: &mut Set<LegendMark>, row: &EventRow) {
     marks.extend(match row.mark {
         Some(IndicationKind::Decide | IndicationKind::Learn) => Some(LegendMark::Decided),
@@ -200,7 +200,7 @@ fn add_milestone_marks(marks: &mut Set<LegendMark>, row: &EventRow) {
     });
 }
 
-/// Adds the marks that an event has where there is room for a glyph at each event.
+/// Adds the marks that an event has when the zoom leaves space for a glyph at each event.
 fn add_detail_marks(marks: &mut Set<LegendMark>, row: &EventRow) {
     let ignored = row.has(flags::IGNORED);
     marks.extend(ignored.then_some(LegendMark::Ignored));

@@ -1,7 +1,7 @@
 //! Lens: the run as one process can know it.
 //!
-//! While a lens is on, `Session::visible` is the run of what is known (`trace/knowledge.rs`), and the
-//! interface draws and words nothing else. What is chosen there is translated back, and acts happen in the whole run.
+//! While a lens is on, `Session::visible` is the part of the run that the process knows (`trace/knowledge.rs`), and the
+//! interface shows nothing else. Selections are translated back to the whole run, in which all acts happen.
 //! `window.orrery` is for scripts and sees everything.
 
 use std::rc::Rc;
@@ -37,7 +37,7 @@ pub struct Lens {
 }
 
 impl Lens {
-    /// Knowledge of the process, where nothing is shown but what it can know.
+    /// Knowledge of the process. Only the `Shown` that is limited to that knowledge has it.
     pub fn viewpoint(&self) -> Option<&Viewpoint> {
         self.eyes.as_deref()
     }
@@ -196,7 +196,7 @@ impl Session {
         self.notify(format!("Nothing more happens at {process}."));
     }
 
-    /// To the next event of the process that is of this kind, or to the one before.
+    /// Seeks to the next or previous event of the process that `filter` accepts.
     fn seek_event_of_process(&mut self, process: ProcessId, forward: bool, filter: impl Fn(&EventRow) -> bool) {
         let own_event = |recording: &Recording, from: u32| {
             let order = recording.causal_order();
@@ -222,7 +222,8 @@ impl Session {
         }
     }
 
-    /// Works out what the process can know now.
+    /// Recomputes what the process can know. Unless `is_manual`, the last result is reused if the process has no new
+    /// event.
     pub(in crate::session) fn refresh_lens(&mut self, process: ProcessId, is_manual: bool) {
         let previous = self.lens_view.take();
         let own_event = |recording: &Recording| {

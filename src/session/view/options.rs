@@ -15,7 +15,7 @@ use crate::session::{CausalityMessage, CompareMessage, LaneMessage};
 /// Messages that change the view options.
 #[derive(Clone, Debug, PartialEq)]
 pub enum ViewMessage {
-    /// Opens or closes the list of what the pictures show.
+    /// Opens or closes the list of view options.
     ToggleOptions,
     /// Shows charts under the diagram, or hides them.
     ToggleCharts,
@@ -23,7 +23,7 @@ pub enum ViewMessage {
     ToggleTracks,
     /// Hides the layers below the algorithm, or shows them again.
     ToggleLayers,
-    /// Counts something else on the diagram's time axis.
+    /// Sets the unit of the diagram's time axis.
     SetAxis(TimeAxis),
     NextAxis,
     /// Shows another clock's timestamps at the events.
@@ -112,7 +112,7 @@ impl ViewOptions {
         DocumentView { axis, lanes, stamps, quiet, charts, layout, moved, ..DocumentView::default() }
     }
 
-    /// Sets the view options that a document holds, for a run of `process_count` processes.
+    /// Sets the view options that a document holds.
     pub(in crate::session) fn apply_document_view(&mut self, view: &DocumentView, process_count: u16) {
         let lanes: Vec<ProcessId> = view.lanes.iter().copied().map(ProcessId).collect();
         self.lanes = LaneOrder::of(&lanes, process_count);
@@ -258,7 +258,7 @@ pub(in crate::session) fn option_view(name: &str, chosen: bool, message: Session
     OptionView { name: name.to_owned(), chosen, message }
 }
 
-/// Two options between which one message changes.
+/// A group of two options, off and on, that one message toggles.
 pub(in crate::session) fn toggle_group(
     name: &'static str,
     names: [&str; 2],

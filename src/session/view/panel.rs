@@ -32,7 +32,7 @@ pub enum Panel {
     Card,
     Keys,
     Share,
-    /// A question of one's own, words beside steps.
+    /// Editor for the person's own questions and notes.
     Exercise,
     /// Pictures, paper and films of this run.
     Picture,
@@ -46,7 +46,7 @@ pub enum Panel {
     Sweep,
     /// Searches all that could happen.
     Check,
-    /// Judges what clients were told.
+    /// Checks the history of client operations.
     History,
     /// Guided lessons.
     Learn,

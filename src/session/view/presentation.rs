@@ -17,17 +17,17 @@ pub enum PresentMessage {
     Toggle,
     /// Blanks the screen, or shows it again.
     Curtain,
-    /// Dims all but what the pointer is on, or nothing any more.
+    /// Toggles the spotlight, which dims all but what the pointer is on.
     Spotlight,
-    /// To the next step of the story.
+    /// Goes to the next step of the story.
     On,
-    /// To the one before.
+    /// Goes to the previous step of the story.
     Back,
-    /// Shows the QR code of the run in the place of the answers, or no longer.
+    /// Shows or hides the QR code of the run, which replaces the answers.
     Code,
-    /// Shows the speaker's notes in a window of their own, or no longer.
+    /// Opens or closes the window with the speaker's notes.
     ToggleNotes,
-    /// Lets the speaker count the hands for each answer, or no longer.
+    /// Shows or hides the counters of votes for each answer.
     ToggleVotes,
 }
 
@@ -44,9 +44,9 @@ pub struct Presentation {
     pub framed: bool,
     /// The speaker's notes have a window of their own.
     pub shows_notes: bool,
-    /// The hands for each answer are counted.
+    /// Whether the votes for each answer are being counted.
     pub counts_votes: bool,
-    /// The theme and the density to which the presenter comes back.
+    /// The theme and the density that are restored after the presentation.
     previous_view: (Theme, Density),
 }
 
@@ -62,7 +62,7 @@ impl Presentation {
 pub struct PresentationCaption {
     /// At most two lines on a projector.
     pub text: String,
-    /// The question that the scenario asks, while it is shown at the moment at which it opens.
+    /// Whether the text is the scenario's headline, which is shown at the event at which the scenario opens.
     pub headline: bool,
 }
 

@@ -1,4 +1,5 @@
-//! A variable or a message that explains itself: since when it has its value, and where the pseudocode speaks of it.
+//! Explanation of a variable or a message: the event that last changed the variable, and the pseudocode lines that
+//! mention the name.
 
 use crate::model::{ProcessId, Value};
 use crate::scene::input::scene_input::Selection;

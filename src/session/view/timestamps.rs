@@ -1,4 +1,4 @@
-//! Clock stamps at the events and folded quiet stretches: what the pictures keep of them between frames.
+//! Timestamps at the events and folded quiet stretches, and their caches between frames.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -18,7 +18,7 @@ pub struct DiagramCache {
     key: RefCell<Option<(usize, usize, Rc<Plan>)>>,
     timestamps: RefCell<TimestampCache>,
     folds: RefCell<Rc<FoldedStretches>>,
-    /// Events that the filter of their list lets through.
+    /// Events that match the filter of the event list.
     pub(in crate::session) found_events: RefCell<FoundEventsCache>,
 }
 
@@ -49,7 +49,7 @@ impl Shown {
         Some(folds.clone())
     }
 
-    /// The clock whose stamps stand at the events, and where they are read.
+    /// The kind of timestamps that the events show, and their cache.
     pub(in crate::session) fn stamps(&self) -> Option<(TimestampKind, &RefCell<TimestampCache>)> {
         (self.view.looks.stamp != TimestampKind::None)
             .then(|| (self.view.looks.stamp, &self.diagram_cache().timestamps))
@@ -60,7 +60,7 @@ impl Shown {
         TimestampKind::default_for(&**self.recording().algorithm())
     }
 
-    /// The stamps that another run shows when it takes the place of this one: its own, or those that the person has chosen.
+    /// Kind of timestamps for the run that replaces this one: that run's default, or else the person's choice.
     pub(in crate::session) fn stamp_kind_for(&self, next: &Shown) -> TimestampKind {
         match next.default_stamp_kind() {
             // This run's default is not carried over to the next run.

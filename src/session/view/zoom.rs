@@ -7,7 +7,7 @@ use crate::scene::input::geometry::{DiagramGeometry, Viewport, follow};
 use crate::scene::input::scene_input::SceneInput;
 use crate::session::shown::Shown;
 
-/// Messages that move and zoom the diagram. No word on the page depends on them.
+/// Messages that scroll and zoom the diagram. No text on the page depends on them.
 #[derive(Clone, Debug, PartialEq)]
 pub enum DiagramMessage {
     /// Zooms in by this number of levels, or out when negative.
@@ -107,7 +107,7 @@ impl Shown {
             DiagramGeometry::of(input, Viewport { first: 0.0, per_step: 1.0, vertical: is_vertical }, width, height);
         let (margin_px, length) = geometry.plot_inset_and_length();
         if self.diagram.zoom == Zoom::Usual && per_step == min_step_px {
-            // As many whole steps as there is room for, so that the picture cuts no mark at either edge.
+            // Fit a whole number of steps, so that no mark is clipped at either edge.
             per_step = length / (length / min_step_px).floor().max(1.0);
         }
         let visible_steps = geometry.steps() / per_step;
@@ -262,7 +262,7 @@ impl Shown {
         self.scroll_to(position - extent.places / 2.0, extent);
     }
 
-    /// Scrolls there, as far as there is something to be seen.
+    /// Scrolls so that `first_position` is at the leading edge, clamped to the run.
     fn scroll_to(&mut self, first_position: f32, extent: DiagramExtent) {
         if !first_position.is_finite() {
             return;
@@ -276,7 +276,7 @@ impl Shown {
             .set(Some(DiagramExtent { view: Viewport { first: first_position, ..extent.view }, ..extent }));
     }
 
-    /// The whole run; when it is shown already, the usual size again.
+    /// Zooms to the whole run, or from that back to the usual zoom.
     pub(in crate::session) fn toggle_fit(&mut self) {
         let is_fitted = self.diagram.zoom == Zoom::Whole;
         (self.diagram.zoom, self.diagram.scroll) = (if is_fitted { Zoom::Usual } else { Zoom::Whole }, None);
@@ -288,7 +288,7 @@ fn next_zoom_level(step_px: f32, larger: bool) -> f32 {
     let smallest = ZOOM_LEVELS[ZOOM_LEVELS.len() - 1];
     if larger {
         if let Some(level) = ZOOM_LEVELS.iter().rev().find(|level| **level > step_px * 1.02) {
-            // Below the smallest level the stops are its halves.
+            // Below the smallest listed level, each level is half of the one above.
             let mut level = *level;
             while level <= smallest && level / 2.0 > step_px * 1.02 {
                 level /= 2.0;
@@ -335,7 +335,7 @@ mod tests {
         extent.view
     }
 
-    /// Position of a place in the picture.
+    /// Pixel coordinate of a position on the time axis.
     fn to_pixels(view: Viewport, position: f32) -> f32 {
         DiagramGeometry::new(view, SIZE.0, SIZE.1, 5, 1.0).along(position)
     }
@@ -473,7 +473,8 @@ mod tests {
         assert!((MIN_STEP_PX..1.02 * MIN_STEP_PX).contains(&lay_out_viewport(&session).per_step));
     }
 
-    /// Thousands of heartbeats that take the room of a few steps: the whole run is in sight, with a count for each stretch.
+    /// Thousands of heartbeats are folded into the width of a few steps: the whole run is visible, with a count for
+    /// each stretch.
     #[test]
     fn a_folded_run_is_fitted_as_it_is_folded() {
         let mut session = Session::landing();

@@ -112,7 +112,7 @@ impl Shown {
         self.run.branches.get(self.run.branch).parent
     }
 
-    /// Did the last event change the run?
+    /// Whether the playhead is at the first event of a fork: the person's change.
     pub(in crate::session) fn is_at_fork_start(&self) -> bool {
         self.fork_point().is_some_and(|(_, last_shared)| self.playback.event == last_shared + 1)
     }
@@ -137,8 +137,8 @@ impl Shown {
         FinalState::of(&recording.world_at(self.story_end_of(branch)))
     }
 
-    /// End of a branch, at which a property also counts as reached if that only takes some more events: a story ends when the
-    /// outcome is known, and the others may not have heard of it yet.
+    /// Final state of a branch, in which a property also counts as reached if that takes only some more events: a story
+    /// ends when one process knows the outcome, and others may not yet.
     fn settled_final_state(&self, branch: usize) -> FinalState {
         let (recording, end) = (&self.run.branches.get(branch).recording, self.story_end_of(branch));
         let mut ending = self.final_state(branch);
@@ -168,7 +168,7 @@ impl Shown {
         )
     }
 
-    /// The first process that is up and holds something else than in another branch, once both runs have come to their ends.
+    /// Sentence about the first process that is up and ends with other holdings than in `branch`.
     fn value_difference(&self, branch: usize) -> Option<String> {
         let recording = |branch: usize| &self.run.branches.get(branch).recording;
         let both = [branch, self.run.branch];
@@ -189,7 +189,7 @@ impl Shown {
         })
     }
 
-    /// The run as it was, for the second line of the story.
+    /// The original run, for the second row of milestones.
     pub(in crate::session) fn original_view(&self, milestones: &[u32]) -> Option<OriginalRunView> {
         let (branch, last_shared) = self.fork_point()?;
         let milestone = milestones.partition_point(|milestone| *milestone <= last_shared).saturating_sub(1);

@@ -11,7 +11,7 @@ use crate::trace::Branch;
 
 /// Most milestones of a story. More could not be told apart.
 const MAX_MILESTONES: usize = 7;
-/// Weight from which on an event decides something: who leads, what breaks.
+/// Least weight of an event that decides something, such as an election or a violation.
 const DECISIVE_WEIGHT: u8 = 6;
 /// Weight of a change of role.
 const ROLE_CHANGE_WEIGHT: u8 = 3;
@@ -30,7 +30,7 @@ impl Shown {
         explore::story(self.run.entry.card.id, shipped.id)
     }
 
-    /// Event at which the story ends. In a run without one it is the last that matters.
+    /// Event at which the story ends. In a run without a story it is the last interesting event.
     pub(in crate::session) fn story_end(&self) -> u32 {
         self.story_end_of(self.run.branch)
     }
@@ -90,7 +90,7 @@ impl Shown {
 }
 
 impl Session {
-    /// Is the run shown to somebody who watches it, without a question or a lesson?
+    /// Whether the run is shown in the calm view, without a question or a lesson.
     pub fn is_watched(&self) -> bool {
         self.view.density == Density::Simple && self.questions.active.is_none() && !self.is_in_lesson()
     }

@@ -62,14 +62,14 @@ impl Shown {
             // Keep the milestones that led to the violation in view.
             options.kept_in_view.extend(self.story_milestones());
         }
-        // A change stays in view until it is known what came of it.
+        // The person's change stays in view until its outcome is reached.
         let change_event = self.run.branches.get(self.run.branch).parent.map(|(_, shared)| shared + 1);
         options.kept_in_view.extend(
             change_event.filter(|change_event| (change_event + 1..=self.story_end()).contains(&self.playback.event)),
         );
     }
 
-    /// Does somebody look at another step than that of the question or of its answer?
+    /// Whether the playhead is neither at the question's stop nor at the event that decides its answer.
     pub fn is_playhead_away_from(&self, question: &QuestionView) -> bool {
         match question.phase {
             _ if self.lens.viewpoint().is_some() => false,

@@ -1,4 +1,4 @@
-//! What is to be remembered of an algorithm, after a few of its runs and questions.
+//! Summary of an algorithm, after a few of its runs and questions.
 
 use crate::catalog;
 use crate::lab::LabKind;
@@ -26,7 +26,7 @@ struct SeenItem {
     scenario: String,
     /// Index of a question in its scenario; `None` for a run.
     question_index: Option<u16>,
-    /// What came of it.
+    /// Sentence about the outcome.
     sentence: String,
     was_wrong: bool,
 }
@@ -43,7 +43,7 @@ impl ViewingHistory {
             .any(|item| item.scenario == question_id.scenario && item.question_index == Some(question_id.index))
     }
 
-    /// Keeps what was seen last of a run or a question.
+    /// Adds an item, replacing an earlier one of the same run or question.
     fn add(&mut self, new: SeenItem) {
         let is_same = |item: &SeenItem| {
             (&item.algorithm, &item.scenario, item.question_index)
@@ -59,13 +59,13 @@ impl ViewingHistory {
 pub struct SummaryView {
     /// Name of the algorithm.
     pub name: String,
-    /// What it is about, in one sentence.
+    /// The point of the algorithm, in one sentence.
     pub takeaway: String,
     /// A sentence for each run or question, and whether the answer was wrong.
     pub outcomes: Vec<(String, bool)>,
     /// The algorithm to look at next, and the message that opens its first run.
     pub next_algorithm: Option<(String, SessionMessage)>,
-    /// The laboratory that asks the question behind it.
+    /// The laboratory about the problem that the algorithm addresses.
     pub laboratory: Option<LabKind>,
 }
 
@@ -125,7 +125,7 @@ impl Shown {
 }
 
 impl Session {
-    /// Remembers what has come to its end.
+    /// Adds the run or question that ends at the playhead to the viewing history.
     pub(in crate::session) fn record_seen(&mut self) {
         if let Some(item) = self.item_ending_here() {
             self.view.viewing_history.add(item);

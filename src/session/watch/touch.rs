@@ -29,11 +29,11 @@ pub struct SelectionMenu {
     pub name: String,
     /// State or content in a few words.
     pub description: String,
-    /// Groups of choices: what clients ask, what breaks, how to look at it.
+    /// Groups of choices: requests, faults, and the lens.
     pub groups: Vec<Vec<MenuChoice>>,
 }
 
-/// One choice.
+/// One choice in a menu.
 #[derive(Clone, Debug, PartialEq)]
 pub struct MenuChoice {
     pub name: String,
@@ -45,7 +45,7 @@ pub struct MenuChoice {
     pub refusal: Option<String>,
     /// What it would do: “2 messages on their way to B would be lost.”
     pub effect: Option<String>,
-    /// The key that does the same at once, as it is shown.
+    /// Label of the keyboard shortcut.
     pub shortcut: Option<String>,
     pub request_value: Option<RequestValue>,
 }
@@ -69,7 +69,7 @@ impl MenuChoice {
         })
     }
 
-    /// A choice that changes nothing in the run.
+    /// A choice that sends this message, and does not start playback.
     pub(in crate::session) fn new(name: String, icon: GlyphKind, message: SessionMessage) -> MenuChoice {
         MenuChoice {
             name,
@@ -117,7 +117,7 @@ impl Shown {
         MenuChoice { refusal: refused, ..MenuChoice::new(name, icon, ActMessage::Action(action).into()).then_play() }
     }
 
-    /// Adds its key to a choice. `key` is the default one; the person's own takes its place.
+    /// Adds a keyboard shortcut to a choice. `key` is the default key; a custom one replaces it.
     fn with_shortcut(&self, choice: MenuChoice, key: &str) -> MenuChoice {
         MenuChoice { shortcut: Some(self.view.keymap.key_label(key)).filter(|label| !label.is_empty()), ..choice }
     }
@@ -199,14 +199,14 @@ impl Shown {
             let name = sentence::capital(request_text.strip_suffix(&suffix).unwrap_or(&request_text));
             MenuChoice { request_value: value, ..self.action_choice(name, GlyphKind::Invoke, action) }
         };
-        // Of those that would be refused one is enough, and only where no other is possible.
+        // A refused request is listed only if none is possible, and then only the first.
         let (possible, mut refused): (Vec<_>, Vec<_>) =
             offers.map(request).partition(|choice| choice.refusal.is_none());
         refused.truncate(1);
         if possible.is_empty() { refused } else { possible }
     }
 
-    /// What could have been otherwise in the whole run, in groups with a heading.
+    /// Choices of the menu *What if…?*, in groups with a heading.
     pub fn what_if_choices(&self) -> Vec<(&'static str, Vec<MenuChoice>)> {
         let (world, plan, card) = (self.world(), self.recording().plan(), self.run.entry.card);
         let up = ProcessId::all(plan.processes)

@@ -1,4 +1,4 @@
-//! What the page says of a run that is watched.
+//! View data of a run in the calm view: its sentence, milestones and suggestions.
 
 use crate::explore;
 use crate::faults::Fault;
@@ -33,14 +33,14 @@ pub struct WatchView {
     /// At the start: what the algorithm is for, and what the run begins with.
     pub introduction: Vec<String>,
     pub milestones: Vec<MilestoneView>,
-    /// What can be done next, the first as the one to try.
+    /// What can be done next, the recommended one first.
     pub suggestions: Vec<SuggestionView>,
     /// Heading over what each process waits for or holds.
     pub now_panel_heading: &'static str,
     pub can_undo: bool,
     /// The run as it was, after a change.
     pub original: Option<OriginalRunView>,
-    /// What is to be remembered of the algorithm, once it was asked for.
+    /// Summary of the algorithm, once the person has asked for it.
     pub summary: Option<SummaryView>,
 }
 
@@ -66,7 +66,7 @@ pub struct SuggestionView {
 }
 
 impl Shown {
-    /// The title of the run, and what the reader has done to it.
+    /// What the person has changed, or else the title of the run.
     fn context_line(&self) -> String {
         self.change_summary().unwrap_or_else(|| self.run.title.clone())
     }
@@ -245,7 +245,7 @@ impl Shown {
         let milestones = self.story_milestones();
         let event = self.playback.event;
         let last_passed = milestones.iter().rfind(|milestone| **milestone <= event).copied().unwrap_or(0);
-        // Nobody reads a sentence while events go by.
+        // During playback the sentence stays that of the last milestone, so that it can be read.
         let described_event = if self.playback.playing { last_passed } else { event };
         let story = self.shown_story();
         let idea = explore::idea(self.run.entry.card.id);

@@ -19,27 +19,27 @@ use crate::sim::Plan;
 pub enum WriteMessage {
     /// Shows the program that was open last, or programs to begin with.
     Show,
-    /// Shows all programs, or puts them away.
+    /// Shows or hides the list of programs.
     ToggleList,
     /// The text as somebody has typed it.
     SetText(String),
-    /// Applies the first correction that a mistake suggests.
+    /// Applies the first correction that an error suggests.
     ApplyCorrection,
     /// Opens the example program with this index.
     OpenExample(usize),
     /// Opens the saved program with this index.
     OpenSaved(usize),
     DeleteSaved(usize),
-    /// Goes on with the program that is open.
+    /// Hides the list of programs, and keeps the open program.
     CloseList,
     /// Shows the run of a shipped algorithm with its algorithm as a program, if there is one.
     ChangeAlgorithm,
-    /// Looks at all events of a line, counted from 1; the same line again ends that.
+    /// Selects a line, counted from 1, to highlight its events; the same line again deselects it.
     SelectLine(u16),
     /// Deselects the line, and shows the lines of the current step again.
     DeselectLine,
     Undo,
-    /// Searches for a run that breaks a promise. The text allows faults: “crashes=1”.
+    /// Searches for a run that violates a property. The text is a budget of faults: “crashes=1”.
     FindBug(String),
     /// Lets messages of one link overtake each other, and searches again.
     AllowOvertaking,
@@ -56,7 +56,7 @@ pub enum WriteMessage {
 pub struct ProgramDraft {
     pub text: String,
     pub errors: Vec<ProgramError>,
-    /// Text of the program that runs. With another one the draft is out of date.
+    /// Text of the running program when the draft was made. Once another program runs, the draft is stale.
     pub running_text: String,
 }
 
@@ -77,13 +77,13 @@ pub struct WritingPanel {
     pub saved: SavedPrograms,
     /// Program that was deleted last, with its index.
     pub(in crate::session) last_deleted: Option<(usize, SavedProgram)>,
-    /// Line in which somebody types: all letters of it are one change to undo.
+    /// Line that is being edited. Consecutive edits in it are undone together.
     pub(in crate::session) edited_line: Option<u16>,
-    /// Number of the search that was begun here.
+    /// Job number of the search that this page started.
     pub(in crate::session) search_number: Option<u32>,
     /// Plan, with its program, that this search is about.
     pub(in crate::session) searched_plan: Option<Rc<Plan>>,
-    /// Text that could not be read yet when another program was opened.
+    /// Text that did not parse when another program was opened, kept for undo.
     pub(in crate::session) abandoned_draft: Option<String>,
     pub(in crate::session) found_bug: Option<FoundBug>,
 }
@@ -174,7 +174,7 @@ impl Session {
         self.view.density = Density::Simple;
     }
 
-    /// Opens a program with the run that it begins with.
+    /// Opens a program with its initial run.
     fn open_program(&mut self, text: &str) {
         let draft_text = self.invalid_draft().map(|draft| draft.text.clone());
         self.open_text(text);
@@ -218,7 +218,7 @@ impl Session {
         self.workspace.writing.is_choosing_program = false;
         (self.workspace.writing.last_deleted, self.workspace.writing.abandoned_draft) = (None, None);
         if algorithm_name_in(&text) != algorithm_name_in(self.program_text()) {
-            // The steps of a bug say nothing of another algorithm.
+            // A counterexample does not apply to another algorithm.
             self.close_found_bug();
         }
         let running_text = self.program_text().to_owned();
@@ -244,7 +244,7 @@ impl Session {
         self.workspace.writing.draft = draft;
     }
 
-    /// Goes on with the run of the changed program. All letters that are typed in one line are one change.
+    /// Replaces the run by that of the edited program. Consecutive edits in one line share an undo entry.
     fn adopt_edited_run(&mut self, mut next: Shown, line_mapping: &LineMapping) {
         next.selection.program_line = self.selection.program_line.and_then(|line| line_mapping.to_new(line));
         let line = line_mapping.first_changed().filter(|_| line_mapping.is_one_line_edit());
@@ -289,7 +289,7 @@ impl Session {
     }
 }
 
-/// The text with the correction of a mistake.
+/// The text with the correction that an error suggests.
 fn with_correction(text: &str, error: &ProgramError) -> Option<String> {
     let correction = error.correction()?;
     let location = error.location;

@@ -5,9 +5,9 @@ use crate::session::write::act::FoundBug;
 use crate::session::{CheckJob, CheckMessage, PropertyReply};
 use crate::sim::{Action, PropertyStatus};
 
-/// Timers that fire in a search where faults are allowed too.
+/// Most timers that fire in a search with a budget of faults.
 const TIMER_BUDGET: u8 = 3;
-/// Requests in such a search, at most.
+/// Most requests in a search with a budget of faults.
 const MAX_REQUESTS: usize = 3;
 
 impl Session {
@@ -38,14 +38,14 @@ impl Session {
         (self.workspace.writing.search_number, self.selection.program_line) = (job_number, None);
     }
 
-    /// The search that was begun here, as long as program and settings are those that it is about.
+    /// The search that this page started, as long as program and settings are unchanged.
     pub(super) fn bug_search_job(&self) -> Option<&CheckJob> {
         let writing = &self.workspace.writing;
         let is_current = writing.searched_plan.as_ref() == Some(self.recording().plan());
         self.workspace.checks.last.as_ref().filter(|check| is_current && writing.search_number == Some(check.number))
     }
 
-    /// Bounds within which that search found nothing: “in any order, with at most 3 timers, 2 requests”.
+    /// Bounds within which the search for a bug found nothing: “in any order, with at most 3 timers, 2 requests”.
     pub(super) fn search_bounds_text(&self) -> String {
         let coverage =
             self.bug_search_job().into_iter().flat_map(|check| &check.news.answers).find_map(|reply| match reply {
@@ -97,13 +97,13 @@ impl Session {
         self.causality.explained = property.and_then(|index| u8::try_from(index).ok());
     }
 
-    /// Back to the run that was searched.
+    /// Returns from a counterexample to the run that was searched.
     pub(in crate::session) fn close_found_bug(&mut self) {
         if let Some(bug) = self.workspace.writing.found_bug.take() {
             let (text, open_name) = (self.program_text().to_owned(), self.workspace.writing.saved.open_name.clone());
             self.open_text(&bug.original_run);
             self.workspace.writing.saved.open_name = open_name;
-            // What was changed since then stays.
+            // Keep the edits that were made since the search.
             if text != self.program_text() {
                 self.update_writing(super::act::WriteMessage::SetText(text));
             }

@@ -70,7 +70,7 @@ pub fn with_equivalent_program(
     (document, missing)
 }
 
-/// First event that is another one in the second run, as far as both are recorded.
+/// First event at which the two runs differ, as far as both are recorded.
 fn first_difference(one: &Recording, other: &Recording) -> Option<u32> {
     let event_key = |run: &Recording, event| {
         run.row(event).map(|row| (row.at, row.kind, row.process, row.peer, row.timer, row.sent))

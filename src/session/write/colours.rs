@@ -16,7 +16,7 @@ pub enum HighlightKind {
     Phase,
 }
 
-/// Words with a colour in the pictures.
+/// Names of a program that have a colour in the pictures.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ColouredNames {
     pub messages: Set<String>,
@@ -70,7 +70,7 @@ impl ColouredNames {
         }
     }
 
-    /// Pieces of a line, which together are the line.
+    /// Splits a line into pieces, each with its highlight. Joined, they give the line again.
     pub fn highlight_line<'a>(&self, line: &'a str) -> Vec<(HighlightKind, &'a str)> {
         let mut pieces: Vec<(HighlightKind, &str)> = Vec::new();
         let (mut rest, mut is_first_word, mut expects_keyword) = (line, true, false);
@@ -100,7 +100,7 @@ impl ColouredNames {
             };
             let (piece, after) = rest.split_at(length);
             match pieces.last_mut() {
-                // Both lie in the same line, one after the other.
+                // Merge adjacent plain pieces.
                 Some((HighlightKind::Plain, last)) if kind == HighlightKind::Plain => {
                     let from = line.len() - rest.len() - last.len();
                     *last = &line[from..line.len() - after.len()];

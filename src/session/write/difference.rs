@@ -1,4 +1,4 @@
-//! What has changed between two texts: lines at the beginning and at the end that stayed, with others between them.
+//! Difference of two texts: a common prefix and suffix of lines, with the changed lines between them.
 
 /// Maps line numbers between a text and its edited version. Lines are counted from 1.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -41,7 +41,7 @@ impl LineMapping {
         (!is_same).then(|| u16::try_from(self.common_prefix + 1).unwrap_or(u16::MAX))
     }
 
-    /// Whether only this line differs.
+    /// Whether exactly one line differs.
     pub fn is_one_line_edit(&self) -> bool {
         self.old_len == self.new_len && self.common_prefix + self.common_suffix + 1 == self.new_len
     }
@@ -60,7 +60,7 @@ mod tests {
         assert!(LineMapping::between("a\nb", "a\nbb").is_one_line_edit());
         let same = LineMapping::between("a\na", "a\na");
         assert_eq!((same.first_changed(), same.to_new(2), same.to_new(3)), (None, Some(2), None));
-        // A line that stands twice belongs to the beginning.
+        // A line that fits both the prefix and the suffix counts for the prefix.
         let fewer = LineMapping::between("a\na\na", "a\na");
         assert_eq!([1, 2, 3].map(|line| fewer.to_new(line)), [Some(1), Some(2), None]);
     }

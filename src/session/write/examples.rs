@@ -4,9 +4,9 @@
 /// Program that comes with the page.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ExampleProgram {
-    /// Where its text is, from the folder of the project on.
+    /// Path of the program's file, relative to the repository.
     pub file: &'static str,
-    /// What it is about: a chapter of the course.
+    /// Chapter of the course that the program belongs to.
     pub chapter: &'static str,
     /// Id of the shipped algorithm to which this program is equivalent, if there is one.
     pub equivalent_to: Option<&'static str>,
@@ -77,7 +77,7 @@ impl ExampleProgram {
     }
 }
 
-/// Name that a text gives its algorithm, whether the rest of it can be read or not.
+/// Name that a text gives its algorithm, even if the rest does not parse.
 pub fn algorithm_name_in(text: &str) -> &str {
     let named = text.lines().find_map(|line| line.trim_start().strip_prefix("algorithm"));
     let name = named.and_then(|rest| rest.split('"').nth(1)).map_or("", str::trim);

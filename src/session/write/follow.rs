@@ -79,13 +79,13 @@ pub fn with_program(mut document: Document, old: &Program, new: &Program) -> Doc
 }
 
 impl Shown {
-    /// The same run with another program, at the same step if there is one. The error says why it cannot be.
+    /// The same run with another program, at the same step if there is one. The error is a sentence for the person.
     pub(in crate::session) fn with_other_program(&self, program: &Program) -> Result<Shown, String> {
         let old = self.program().unwrap_or_default();
         self.replay_document(&with_program(self.document(), &old, program))
     }
 
-    /// The run of this document, which was made of the shown one, at the same step if there is one.
+    /// Replays a document that was derived from the shown run, and keeps the playhead if possible.
     pub(in crate::session) fn replay_document(&self, document: &Document) -> Result<Shown, String> {
         let entry = document.validate().map_err(|error| format!("{error}."))?;
         let replayed = document.replay().map_err(|error| format!("{error}."))?;

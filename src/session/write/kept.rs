@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-/// Most programs that are kept. The one that was opened longest ago goes first.
+/// Most programs that are saved. The least recently opened one is dropped first.
 const MAX_PROGRAMS: usize = 60;
 /// Longest stored text of all programs that is read, in bytes.
 const MAX_SAVED_BYTES: usize = 4 << 20;
@@ -11,6 +11,7 @@ const MAX_SAVED_BYTES: usize = 4 << 20;
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SavedProgram {
     pub name: String,
+    /// URL fragment of the program and its run.
     pub run: String,
 }
 
@@ -20,7 +21,7 @@ pub struct SavedPrograms {
     pub list: Vec<SavedProgram>,
     /// Number of changes, by which the page knows when to store them.
     pub revision: u32,
-    /// Name of the one that is open.
+    /// Name of the saved program that is open; `None` for an unchanged example or a program from a link.
     pub open_name: Option<String>,
 }
 
@@ -37,14 +38,13 @@ impl SavedPrograms {
         serde_json::to_string(&self.list).unwrap_or_default()
     }
 
-    /// Saves the program that is open. One with another name than before is renamed; if that is taken, it gets a
-    /// number.
+    /// Saves the open program under `name`, replacing its earlier entry. A name that is taken gets a number.
     pub fn save(&mut self, name: &str, run: String) {
         let old_name = self.open_name.take();
         self.list.retain(|saved| Some(&saved.name) != old_name.as_ref());
         let is_free = |name: &str| self.list.iter().all(|saved| saved.name != name);
         let numbered = |number: usize| if number == 1 { name.to_owned() } else { format!("{name} {number}") };
-        // What has a number already keeps it.
+        // A name that already has a number keeps it.
         let unchanged_name = old_name
             .filter(|old_name| old_name.rsplit_once(' ').is_some_and(|(base, _)| base == name) && is_free(old_name));
         let free_name = (1..=MAX_PROGRAMS + 1).map(numbered).find(|name| is_free(name));

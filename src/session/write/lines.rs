@@ -1,4 +1,4 @@
-//! Lines of a program and events of its run: which event went through which line, and what it left there.
+//! Lines of a program and events of its run: which event executed which line, and with which resulting value.
 
 use std::rc::Rc;
 
@@ -18,7 +18,7 @@ const MAX_SEARCHED_EVENTS: u32 = 2_000;
 /// Most events in a small picture.
 const MAX_THUMBNAIL_EVENTS: u32 = 24;
 
-/// The branch, its length, the playhead and the line for which events were found, and the events.
+/// Events that executed a line, keyed by branch, its length, playhead and line.
 pub(in crate::session) type LineCache = Cache<(usize, u32, u32, u16), Vec<u32>>;
 
 impl Shown {
@@ -27,7 +27,7 @@ impl Shown {
         program_run::program_of(self.recording().plan()).ok()
     }
 
-    /// Lines that an event went through, in their order, each with the value that it left.
+    /// Lines that an event executed, in order, each with its resulting value.
     pub fn executed_lines(&self, event: u32) -> Vec<LineTrace> {
         let (recording, replayed) = (self.recording(), self.recording().replayed(event));
         let (Some(row), Some(program)) = (recording.row(event), self.program()) else { return Vec::new() };
@@ -70,7 +70,7 @@ impl Shown {
 }
 
 impl Shown {
-    /// The whole run as a small picture without words, as wide and high as this in pixels.
+    /// The beginning of the run as a small picture without labels, of at most this size in px.
     pub fn run_thumbnail(&self, width: f32, height: f32) -> DisplayList {
         let input = SceneInput::at(self.recording(), self.recording().last().min(MAX_THUMBNAIL_EVENTS), &FontTable);
         let options = Options { screen: Screen::Card, whole: true, ..Options::default() };

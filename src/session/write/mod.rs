@@ -1,4 +1,4 @@
-//! Write: a program, and its run beside it, which follows each change that can be read.
+//! The page *Write*: a program beside its run, which is updated after each edit that parses.
 
 pub(in crate::session) mod act;
 pub(in crate::session) mod bug;

@@ -1,4 +1,4 @@
-//! View of the page *Write*: highlighted lines with their values, mistakes, numbers at events.
+//! View of the page *Write*: highlighted lines with their values, errors, numbers at events.
 
 use std::rc::Rc;
 
@@ -29,16 +29,16 @@ pub enum LineTone {
 /// Marked line.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LineView {
-    /// From 1.
+    /// Line number, from 1.
     pub line: u16,
     pub tone: LineTone,
-    /// What the line left: “clock = 1”, “true”, “to B, C”.
+    /// Result of executing the line: “clock = 1”, “true”, “to B, C”.
     pub value: String,
     /// Numbers of the events in the picture that went through it.
     pub event_numbers: Vec<u16>,
 }
 
-/// First mistake of a text.
+/// First error in the text of a program.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ProgramErrorView {
     pub line: u16,
@@ -47,7 +47,7 @@ pub struct ProgramErrorView {
     pub correction: Option<String>,
 }
 
-/// Search that was begun here.
+/// Status of the search for a bug that this page started.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum BugSearch {
     /// Nobody searches.
@@ -56,11 +56,11 @@ pub enum BugSearch {
     Running(u64),
     /// Finished without a counterexample. `is_exhaustive`: everything was searched.
     NotFound { states: u64, is_exhaustive: bool },
-    /// It could not go on.
+    /// The search could not go on.
     Failed,
 }
 
-/// The small line over the run and the sentence below it, where they are not those of every run that is watched.
+/// Heading above the run: a context line and a sentence, which replace those of the calm view.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct WriteHeading {
     /// Whether the name of the algorithm stands before the line.
@@ -76,7 +76,7 @@ pub struct WriteView {
     pub coloured_names: ColouredNames,
     /// Marked lines, ascending.
     pub lines: Vec<LineView>,
-    /// Source locations of all mistakes.
+    /// Source locations of all errors.
     pub error_locations: Vec<SourceLocation>,
     pub first_error: Option<ProgramErrorView>,
     pub heading: Option<WriteHeading>,
@@ -243,8 +243,8 @@ fn highlighted_line(LineTrace { line, value, run_count: times }: LineTrace) -> L
     LineView { line, tone: LineTone::Highlighted, value, event_numbers: Vec::new() }
 }
 
-/// Passages that tell something of variables that a property reads: where one was set, or something was sent, and the condition
-/// that let it happen.
+/// The executed lines that matter to a property: those that set one of its variables, or else those that send, each
+/// with the condition before it.
 fn relevant_lines(traces: Vec<LineTrace>, read_variables: &[&str]) -> Vec<LineTrace> {
     let sets_variable = |trace: &LineTrace| {
         let name = trace.value.split(" = ").next().unwrap_or_default();
@@ -397,7 +397,7 @@ impl Session {
     }
 }
 
-/// Numbers with their neighbours together: “20, 32 to 36”.
+/// Numbers as text, with consecutive ones as ranges: “20, 32 to 36”.
 fn format_ranges(numbers: &[u16]) -> String {
     let mut parts: Vec<(u16, u16)> = Vec::new();
     for number in numbers {

@@ -22,12 +22,13 @@ use crate::ui::canvas::canvases::CanvasId;
 use crate::ui::tools;
 
 thread_local! {
+    /// The page's session, its canvases, and the callback that tells it of a change by a script.
     static PAGE: RefCell<Option<(SharedSession, SharedCanvases, Callback<()>)>> = const { RefCell::new(None) };
     /// Whether the page was opened with `view=watch`.
     static STAYS_CALM: Cell<bool> = const { Cell::new(false) };
 }
 
-/// The object itself. docs/scripting.md describes its calls.
+/// The object `window.orrery`. docs/scripting.md describes its methods.
 #[wasm_bindgen]
 #[derive(Clone, Copy, Debug)]
 pub struct Orrery;
@@ -73,16 +74,15 @@ pub(in crate::ui) fn to_js_value(value: &impl Serialize) -> Result<JsValue, Stri
 
 /// Applies a message, and turns what the user would read as a refusal into an error.
 ///
-/// The session is changed here and now: the component takes its messages later, and the caller would be told of the
-/// state before.
+/// The session is changed synchronously: Yew queues a component's messages, so the script would read the old state.
 fn perform(message: SessionMessage) -> Result<(), JsValue> {
     change_session(|session| session.apply_or_explain(message))
 }
 
-/// Changes the session here and now, and lets the page follow.
+/// Changes the session synchronously, then tells the page to redraw.
 pub(in crate::ui) fn change_session<T>(mutate: impl FnOnce(&mut Session) -> Result<T, String>) -> Result<T, JsValue> {
     with_session(|session, on_change| {
-        // Scripts work with what all tools show, unless the address names the calm view.
+        // A script switches the page to the view with all tools, unless the address names the calm view.
         if !STAYS_CALM.get() {
             session.borrow_mut().update(QuestionMessage::SetDensity(Density::Tools));
         }
@@ -128,7 +128,7 @@ impl Orrery {
         with_session(|session, _| Ok(session.borrow().playback.event))
     }
 
-    /// The next-up list, with reasons for what is refused.
+    /// The actions that can happen next, with the reason for each that is refused.
     pub fn enabled(&self) -> Result<JsValue, JsValue> {
         with_session(|session, _| to_js_value(&outside::enabled(&session.borrow())))
     }
@@ -139,7 +139,7 @@ impl Orrery {
         perform(SessionMessage::Act(ActMessage::Action(action)))
     }
 
-    /// Without a range, of the whole run.
+    /// The events in this range; without a range, those of the whole run.
     pub fn events(&self, from: JsValue, to: JsValue) -> Result<JsValue, JsValue> {
         let (from, to) = (arguments::count("events", &from)?, arguments::count("events", &to)?);
         with_session(|session, _| {
@@ -275,11 +275,12 @@ impl Orrery {
         })
     }
 
-    /// Stops the program on purpose, to see that the page survives it: by a bug, or for want of `"memory"`.
+    /// Stops the program on purpose, to test that the page survives: by a panic or, given `"memory"`, by running out of
+    /// memory.
     #[wasm_bindgen(js_name = failForTest)]
     pub fn fail_for_test(&self, want: Option<String>) {
         if want.is_some() {
-            // More than there can be, so this never returns.
+            // Exceeds the address space, so the allocation aborts.
             let all: Vec<Vec<u8>> = (0..4).map(|_| Vec::with_capacity(isize::MAX as usize)).collect();
             std::hint::black_box(all);
         }

@@ -69,12 +69,12 @@ impl CallOptions {
     }
 }
 
-/// Says in the browser's console what a call did not do as it was asked.
+/// Logs a warning about a call of `orrery.<method>` to the browser's console.
 pub fn warn(method: &str, warning: &str) {
     web_sys::console::warn_1(&format!("orrery.{method}: {warning}.").into());
 }
 
-/// A number that a call takes, as JavaScript reads it from a text too; nothing where nothing is given.
+/// Reads a whole number, converting text as JavaScript does. `None` for `undefined` and `null`.
 pub fn number(method: &str, value: &JsValue) -> Result<Option<f64>, JsValue> {
     if value.is_undefined() || value.is_null() {
         return Ok(None);
@@ -95,8 +95,8 @@ pub fn count(method: &str, value: &JsValue) -> Result<Option<u32>, JsValue> {
     }
 }
 
-/// Writes a given value as JSON text. Values that JSON cannot hold are refused. As a text it is bounded before it is read,
-/// and a field that nobody knows is found.
+/// Converts an argument to JSON text, or fails if JSON cannot hold it. The text's parser then limits its size and
+/// reports unknown fields.
 pub fn json(method: &str, value: &JsValue) -> Result<String, JsValue> {
     let text = JSON::stringify(value).ok().map(JsValue::from).and_then(|text| text.as_string());
     text.ok_or_else(|| js_error(&format!("orrery.{method} takes what can be written as JSON, and this cannot")))

@@ -31,8 +31,8 @@ thread_local! {
 
 #[wasm_bindgen]
 impl Orrery {
-    /// A promise of what all that could happen comes to: `{property, pace: "free" | "clock", budget, from, states, reduce}`. What would
-    /// be refused in the panel rejects it.
+    /// Starts the model checker and returns a promise of its report: `{property, pace: "free" | "clock", budget, from,
+    /// states, reduce}`. Options that the panel would refuse reject the promise.
     pub fn check(&self, options: JsValue) -> Promise {
         let text = if options.is_undefined() { Ok("{}".to_owned()) } else { arguments::json("check", &options) };
         let check_number = text.and_then(|text| change_session(|session| session.start_check_for_script(&text)));
@@ -58,7 +58,7 @@ impl Orrery {
     }
 }
 
-/// The listener as a function. Fails if it is none, or if the event is unknown.
+/// The listener as a function. Fails if it is not a function, or if the event is unknown.
 fn validate_listener(method: &str, event: &JsValue, listener: JsValue) -> Result<Function, JsValue> {
     let event = event.as_string().unwrap_or_default();
     if event != "progress" {
@@ -111,7 +111,7 @@ fn due_calls(session: &Session) -> Vec<(Function, JsValue)> {
     calls
 }
 
-/// Report of a search, with the run that was searched and what was found as a fork of it.
+/// Report of a search. If it found a run, `scenario` holds the searched run with the found one as a fork.
 fn report(check: &CheckJob) -> Result<JsValue, String> {
     let report = to_js_value(&check.report())?;
     if let Some(text) = check.best().and_then(|goal| check.document(goal)) {

@@ -7,7 +7,7 @@ use crate::paint::svg::SvgOptions;
 use crate::session::Session;
 use crate::ui::canvas::export::svg_node;
 
-/// The drawing of the step that is shown, if it is one.
+/// The slide for the current step of the lecture, if that step is a drawing.
 pub fn drawing_slide(session: &Session) -> Option<Html> {
     let (title, list) = session.lecture_drawing()?;
     let options = SvgOptions { title, background: None, ..SvgOptions::default() };

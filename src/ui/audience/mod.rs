@@ -1,5 +1,5 @@
-//! A question in front of a room: over the picture of the calm view lie the QR code, the presenter's buttons, and a line
-//! that says which of the questions it is.
+//! Presenting to an audience: the QR code, the presenter's buttons and a progress bar, laid over the calm view's
+//! picture.
 
 mod drawing;
 pub mod notes;
@@ -14,11 +14,12 @@ use crate::ui::layout::header::{button, on_click_send};
 use crate::ui::panels::share;
 use crate::ui::widgets::icon::icon;
 
-/// Greatest side of a QR code, in modules, that the last row can still scan when it only replaces the answers.
+/// Greatest side of a QR code, in modules, that the back of a lecture hall can scan when it takes only the space of the
+/// answers.
 const MAX_SMALL_QR_MODULES: u16 = 49;
 
-/// Overlay of the picture in front of a room. `session`: the run that the link carries, of which the room sees only what
-/// has happened.
+/// Overlay of the calm view while presenting. It takes the full session because the QR code links to the whole run, of
+/// which the audience sees only the past.
 pub fn calm_overlay(session: &Session, dispatch: &Callback<SessionMessage>) -> Html {
     let Some(presenting) = session.view.presenting else { return html! {} };
     let lecture = session.lecture_progress();
@@ -96,7 +97,7 @@ fn qr_figure(session: &Session) -> Html {
     }
 }
 
-/// Hands for each answer, which the speaker counts, in the last vote and in the one before.
+/// Counter with which the speaker records the raised hands for each answer, in the last vote and in the one before.
 fn vote_counter(view: &VotesView, dispatch: &Callback<SessionMessage>) -> Html {
     let answer_row = |(index, (text, votes)): (u16, &(String, Vec<u16>))| {
         let latest_count = votes.last().copied().unwrap_or(0);

@@ -7,7 +7,7 @@ use web_sys::{Document, HtmlElement, Window};
 
 use crate::session::{Session, SpeakerView};
 
-/// Name of the window, so that there is one.
+/// Name of the window, so that opening it again reuses it.
 const WINDOW_NAME: &str = "orrery-notes";
 const WINDOW_FEATURES: &str = "popup,width=640,height=480";
 
@@ -21,18 +21,18 @@ pub fn sync_window(session: &Session) {
     let shows_notes = session.view.presenting.is_some_and(|presenting| presenting.shows_notes);
     let open_window = NOTES_WINDOW.take();
     if !shows_notes {
-        // What was closed already cannot be closed again.
+        // Fails only if the window is closed already.
         _ = open_window.map(|(window, _)| window.close());
         return;
     }
     let view = session.speaker_view();
     let is_new = open_window.is_none();
     let Some((window, written_view)) = open_window.or_else(|| Some((new_window()?, None))) else { return };
-    // Many messages a second come while a run plays.
+    // Write only on a change: this is called many times a second while a run plays.
     if (is_new || written_view != view)
         && let Some(page) = window.document()
     {
-        // What cannot be written is missing there, and nowhere else.
+        // A failure affects only the notes window.
         _ = write_notes(&page, view.clone());
     }
     NOTES_WINDOW.set(Some((window, view)));

@@ -14,16 +14,16 @@ use crate::session::{
 };
 use crate::ui::app::{App, AppMessage};
 
-/// Before the name of a question, which holds nothing of its run: `#question=two-phase-commit/both-voted-yes/1`.
+/// Prefix of a fragment that only names a question: `#question=two-phase-commit/both-voted-yes/1`.
 const QUESTION_PREFIX: &str = "#question=";
 
 /// The page where programs are written.
 const WRITE_FRAGMENT: &str = "#write";
 
-/// Before the id of a lesson and the number of its part: `#lesson=snapshots/2`.
+/// Prefix of a fragment with the id of a lesson and the number of its step: `#lesson=snapshots/2`.
 const LESSON_PREFIX: &str = "#lesson=";
 
-/// The part of a lesson that a fragment names.
+/// Message that opens the lesson step that a fragment names.
 pub fn parse_lesson(fragment: &str) -> Option<LessonMessage> {
     let (id, number) = fragment.strip_prefix(LESSON_PREFIX).map(|path| path.split_once('/').unwrap_or((path, "")))?;
     let id = id.to_owned();
@@ -39,12 +39,13 @@ fn lesson_fragment(session: &Session) -> Option<String> {
     Some(format!("{LESSON_PREFIX}{id}/{}", index + 1))
 }
 
-/// The part of a lesson, or the challenge with what was done in it.
+/// Fragment of the current lesson step, or of the current challenge with the actions taken in it.
 pub fn task_fragment(session: &Session) -> Option<String> {
     lesson_fragment(session).or_else(|| session.challenge_link().map(str::to_owned))
 }
 
-/// Whether an address must say `view=watch` for this fragment to open calmly. The name of a question, a lesson or a laboratory need not.
+/// Whether an address needs `view=watch` for this fragment to open in the calm view. Questions, lessons and
+/// laboratories do not.
 pub fn needs_view_parameter(fragment: &str) -> bool {
     ![QUESTION_PREFIX, LESSON_PREFIX, lab::LAB_LINK_PREFIX].iter().any(|prefix| fragment.starts_with(prefix))
 }
@@ -58,7 +59,7 @@ pub fn question_fragment(question: &QuestionRef) -> String {
     format!("{QUESTION_PREFIX}{}", question.to_path())
 }
 
-/// Records of more events than this take a while to write.
+/// Number of events above which a recorded run takes noticeable time to encode.
 const LONG_RUN_EVENTS: usize = 2_000;
 /// Files of more bytes than this are not written at every step.
 const LARGE_FILE_BYTES: usize = 512 << 10;
@@ -80,7 +81,7 @@ pub fn open_message(run: String) -> SessionMessage {
 /// Entry of the browser's history into which an address is written.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum HistoryEntry {
-    /// One more, so that Back leads to what was shown before.
+    /// A pushed entry, so that Back leads to what was shown before.
     New,
     Current,
 }
@@ -142,14 +143,15 @@ impl Address {
         session.run.opening.is_none().then(|| self.write(session, is_calm, HistoryEntry::Current))
     }
 
-    /// Stores the changes that a large file was not written for, before the page is closed or loaded again.
+    /// Stores a large run's file with the changes of the view that `write` skipped, before the page is closed or
+    /// reloaded.
     pub fn store_before_unload(&mut self, session: &Session) {
         if self.stored_digest.is_some() && session.fragment().is_empty() {
             self.store_file(session);
         }
     }
 
-    /// Writes the address of what is shown. Returns its fragment, which is empty for a run that no link holds.
+    /// Writes the address of what is shown. Returns its fragment, which is empty for a run too large for a link.
     fn write(&mut self, session: &Session, is_calm: bool, entry: HistoryEntry) -> String {
         // The picture of a long log comes first; its link or its file follows with the scheduled write.
         let recorded = session.recording().plan().recorded.as_ref();
@@ -175,7 +177,7 @@ impl Address {
         fragment
     }
 
-    /// Stores the file of a run that no link holds in the present entry of the browser's history.
+    /// Stores the file of a run too large for a link in the current entry of the browser's history.
     fn store_file(&mut self, session: &Session) {
         let file = session.file().ok().map(|(_, text)| text);
         let is_large = file.as_ref().is_some_and(|file| file.len() > LARGE_FILE_BYTES);
@@ -197,7 +199,7 @@ fn fragment_of(session: &Session, is_calm: bool) -> String {
     named_fragment.or_else(|| session.own_question_fragment()).unwrap_or_else(|| session.fragment())
 }
 
-/// Writes an entry of the browser's history: a relative address, and the file of a run that no link holds.
+/// Writes an entry of the browser's history: a relative address, and the file of a run too large for a link.
 fn write_entry(entry: HistoryEntry, address: &str, file: Option<String>) {
     let Some(history) = web_sys::window().and_then(|window| window.history().ok()) else { return };
     let file = file.map_or(JsValue::NULL, JsValue::from);

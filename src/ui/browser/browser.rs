@@ -128,8 +128,8 @@ pub fn store_presenting(on: bool) {
 }
 
 /// Whether the page opens in the calm view. `?view=watch` or `?view=tools` decides. Otherwise a page without a run
-/// opens in the view used last, on a first visit the simple one; a page with a run opens with all tools, unless this
-/// tab showed the calm view before a reload.
+/// opens in the view used last, on a first visit the calm one; a page with a run opens with all tools, unless this tab
+/// showed the calm view before a reload.
 pub fn opens_in_calm_view(has_run: bool) -> bool {
     match query_parameter("view").as_deref() {
         Some(WATCH_VIEW) => return true,
@@ -210,7 +210,7 @@ fn storage() -> Option<web_sys::Storage> {
     web_sys::window()?.local_storage().ok().flatten()
 }
 
-/// Does the page stand in another one? Then it stores nothing.
+/// Whether the page is embedded in another one. An embedded page stores nothing.
 pub fn is_embedded() -> bool {
     query_parameter("embed").as_deref() == Some("1")
 }
@@ -226,7 +226,8 @@ fn read_storage(key: &str) -> Option<String> {
     storage()?.get_item(key).ok().flatten()
 }
 
-/// The run that the address names: its fragment, or the file that is kept beside an address for a run that no link holds.
+/// The run that the address names: its fragment or, for a run too large for a link, the file in the history entry's
+/// state.
 pub fn run_in_address() -> String {
     let fragment = fragment();
     if fragment.len() > 1 {
@@ -236,7 +237,7 @@ pub fn run_in_address() -> String {
     stored.and_then(|stored| stored.as_string()).unwrap_or_default()
 }
 
-/// The part of the address after `#`, with it.
+/// The fragment of the address, including `#`.
 pub fn fragment() -> String {
     web_sys::window().and_then(|window| window.location().hash().ok()).unwrap_or_default()
 }
@@ -252,7 +253,7 @@ pub fn address() -> String {
     href.split('#').next().unwrap_or_default().to_owned()
 }
 
-/// The query and the fragment of an address that names the view of a run.
+/// Relative address with this fragment, whose query has `view=watch` exactly if `is_watched`.
 pub fn address_with_view(fragment: &str, is_watched: bool) -> String {
     let search = web_sys::window().and_then(|window| window.location().search().ok()).unwrap_or_default();
     // Of two views in an address the first would count.
@@ -268,7 +269,7 @@ pub fn address_with_view(fragment: &str, is_watched: bool) -> String {
     }
 }
 
-/// Puts text on the clipboard; `on_done` hears whether that worked.
+/// Puts text on the clipboard, and calls `on_done` with whether that worked.
 pub fn copy_to_clipboard(text: &str, on_done: impl FnOnce(bool) + 'static) {
     let Some(window) = web_sys::window() else { return on_done(false) };
     // Outside a secure context there is no clipboard at all.
@@ -320,7 +321,7 @@ pub fn consumes_key(element: Option<Element>, key: &str) -> bool {
     }
 }
 
-/// The title of the page: what it is about, if that has words of its own.
+/// Sets the page's title to “Orrery”, preceded by `subject` if there is one.
 pub fn set_title(subject: Option<&str>) {
     if let Some(document) = document() {
         document.set_title(&subject.map_or("Orrery".to_owned(), |subject| format!("{subject} · Orrery")));
@@ -351,7 +352,7 @@ pub fn focused_element() -> Option<Element> {
     document()?.active_element()
 }
 
-/// Did the element that had the keyboard focus go, or has none had it yet?
+/// Whether no element has the keyboard focus, for example because the focused one was removed.
 pub fn has_lost_focus() -> bool {
     focused_element().is_none_or(|element| element.tag_name() == "BODY")
 }
@@ -359,7 +360,7 @@ pub fn has_lost_focus() -> bool {
 /// Moves the keyboard focus to the element with this id, if there is one.
 pub fn focus(id: &str) -> bool {
     let found = element(id);
-    // Also what is no HTML element has the method: a node of a picture.
+    // The cast is unchecked because SVG elements have `focus` too.
     found.is_some_and(|element| element.unchecked_into::<HtmlElement>().focus().is_ok())
 }
 
@@ -451,7 +452,7 @@ pub fn read_file(file: &web_sys::File, on_done: impl FnOnce(Result<String, Strin
     wasm_bindgen_futures::spawn_local(async move { on_done(read_file_text(&file).await) });
 }
 
-/// Text of a file, however it was saved. The error is the end of a sentence.
+/// Text of a file, in whichever encoding it was saved. The error is a clause that ends a sentence.
 pub async fn read_file_text(file: &web_sys::File) -> Result<String, String> {
     let bytes = wasm_bindgen_futures::JsFuture::from(file.array_buffer()).await;
     let bytes = bytes.map_err(|_| "the browser could not read the file".to_owned())?;

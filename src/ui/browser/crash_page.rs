@@ -5,12 +5,12 @@ use wasm_bindgen::prelude::*;
 
 use super::browser;
 
-/// The script's object; a worker has none.
+/// The object `orreryRescue` of `static/rescue.js`; a worker has none.
 fn rescue_object() -> Option<JsValue> {
     js_sys::Reflect::get(&js_sys::global(), &"orreryRescue".into()).ok().filter(JsValue::is_object)
 }
 
-/// Notes the fragment of a step at which everything is well, to come back to.
+/// Sets the fragment that the crash page offers to reopen: the last state known to be good.
 pub fn set_recovery_fragment(fragment: &str) {
     if let Some(rescue) = rescue_object() {
         // A plain object takes every property.

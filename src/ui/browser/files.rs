@@ -8,12 +8,13 @@ use crate::session::{LectureMessage, LessonMessage, QuestionMessage, Session, Se
 /// The file with all lectures, beside those of the lessons.
 const LECTURES_FILE_ID: &str = "lectures";
 
-/// The files that are on their way.
+/// Names of the files that are being fetched.
 #[derive(Default)]
 pub struct PendingFiles(Vec<String>);
 
 impl PendingFiles {
-    /// Asks for what is wanted and not on its way. What could not be had is asked for again when somebody wants it again.
+    /// Fetches the files that the session wants and that are not pending. A failed fetch is retried when the file is
+    /// wanted again.
     pub fn fetch_wanted(&mut self, session: &Session, dispatch: &Callback<SessionMessage>) {
         let questions = session.wanted_questions().into_iter().map(|algorithm| ("questions", algorithm));
         let lessons = session.wanted_lessons().into_iter().map(|lesson| ("lessons", lesson.to_owned()));

@@ -47,7 +47,7 @@ impl FocusTracker {
                 _ if is_open[region] && !was_open[region] => _ = browser::focus(INLINE_REGIONS[region - 1].0),
                 _ => {}
             }
-            // What was closed by a key of its own has taken the focus with it; elsewhere it stays.
+            // Restore the focus only if it was inside the region that closed.
             if let Some(previous_element) =
                 self.return_to[region].take_if(|_| !is_open[region]).filter(|_| browser::has_lost_focus())
             {

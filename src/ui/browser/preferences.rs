@@ -44,7 +44,7 @@ impl PreferenceChanges {
         if session.workspace.learning.noted != self.lesson_changes {
             browser::store_lessons(&session.workspace.learning.progress.write());
         }
-        // Nor is the view that a presentation shows.
+        // A view chosen for a presentation or for writing a program is not stored.
         if calm::is_calm(session) != self.was_calm && !is_presenting && !self.was_presenting && !session.is_writing() {
             browser::store_view(!self.was_calm);
         }

@@ -24,7 +24,7 @@ pub fn adopt_styles(styles: &'static str) {
     }
 }
 
-/// The security policy allows no style elements, but sheets that a script of the page makes.
+/// Adds a constructed style sheet: the content security policy forbids `<style>` elements.
 fn add_style_sheet(styles: &str) -> Result<(), JsValue> {
     let page = browser::document().ok_or(JsValue::NULL)?;
     let constructor: js_sys::Function = Reflect::get(&js_sys::global(), &"CSSStyleSheet".into())?.dyn_into()?;

@@ -10,7 +10,7 @@ use js_sys::{JSON, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 
-/// Milliseconds between the last part of the program and the texts.
+/// Delay from the arrival of the tools until all texts are prefetched, ms.
 const PREFETCH_DELAY_MS: u32 = 3_000;
 /// The element that names the file with all texts.
 const TEXTS_META_SELECTOR: &str = "meta[name='orrery:texts']";
@@ -41,7 +41,7 @@ pub fn prefetch_when_idle() {
     Timeout::new(PREFETCH_DELAY_MS, || spawn_local(async { _ = prefetch_all().await })).forget();
 }
 
-/// Fetches all texts now, unless they are here. Does the page need no connection any more?
+/// Fetches all texts now, unless they are cached. Returns whether the page has them, and so works offline.
 pub async fn prefetch_all() -> bool {
     if ALL_TEXTS.with_borrow(JsValue::is_object) {
         return true;

@@ -1,4 +1,4 @@
-//! The answers, each at the end of a way in which the run could go on, and the act that turns the outcome.
+//! Buttons for the answers to a question, and the turn button, which changes the run so that another answer is right.
 
 use yew::prelude::*;
 
@@ -97,7 +97,7 @@ fn cut_answer(cut: &DrawnCut, question: &QuestionView, dispatch: &Callback<Sessi
     }
 }
 
-/// Answer after the run has decided. The line round it and the words tell the result; colour says nothing.
+/// An answer after the run has decided. Its border and its label show the result, without relying on colour.
 fn decided_answer(id: &str, answer: &AnswerView) -> Html {
     let (class, label) = match (answer.chosen, answer.happened) {
         (true, true) => ("came", "as you said"),

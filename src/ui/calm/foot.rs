@@ -1,4 +1,4 @@
-//! Under the picture: the transport, one sentence that says what to do, and what comes after the answer.
+//! Footer of a question: the playback controls, a hint on what to do, and the buttons that follow the answer.
 
 use yew::prelude::*;
 
@@ -36,7 +36,7 @@ pub fn footer(shown: &Shown, question: Option<&QuestionView>, dispatch: &Callbac
     }
 }
 
-/// Button of the transport, with an icon in place of its label.
+/// A playback button that shows an icon instead of its label.
 pub fn playback_button(
     dispatch: &Callback<SessionMessage>,
     message: PlaybackMessage,
@@ -92,7 +92,7 @@ fn lens_button(shown: &Shown, question: &QuestionView, dispatch: &Callback<Sessi
         (dispatch.clone(), LensMessage::SeeAs(if lens_process.is_some() { None } else { Some(process) }));
     let on_toggle = Callback::from(move |_: MouseEvent| {
         dispatch.emit(SessionMessage::Lens(message.clone()));
-        // The button says it already.
+        // Dismiss the notice about the lens: the button shows its state.
         dispatch.emit(SessionMessage::Panel(PanelMessage::Dismiss));
     });
     html! {
@@ -103,8 +103,8 @@ fn lens_button(shown: &Shown, question: &QuestionView, dispatch: &Callback<Sessi
     }
 }
 
-/// The reason against an answer: the person's own if that was wrong, else the first that was. Another question has another
-/// element, so that its reason is closed.
+/// Why an answer is wrong: the chosen one if it is wrong, else the first wrong one. The element is keyed by the
+/// question, so that it starts collapsed for each.
 fn wrong_answer_reason(question: &QuestionView) -> Html {
     let wrong_answers = || question.answers.iter().filter(|answer| !answer.happened && answer.why.is_some());
     let Some(answer) = wrong_answers().find(|answer| answer.chosen).or_else(|| wrong_answers().next()) else {

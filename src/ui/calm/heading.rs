@@ -1,4 +1,4 @@
-//! The question, and later its answer: the largest words of the page.
+//! Heading of the calm view: the question, and later its answer.
 
 use yew::prelude::*;
 
@@ -23,7 +23,7 @@ pub fn heading(shown: &Shown, question: Option<&QuestionView>, dispatch: &Callba
     }
 }
 
-/// Sentence of the step, where that is neither the one of the question nor that of its answer.
+/// Sentence for the current step, unless the question is asked or answered at that step.
 pub fn step_sentence(shown: &Shown, question: &QuestionView) -> Option<String> {
     tools::loaded().filter(|_| shown.is_playhead_away_from(question)).map(|tools| (tools.step_sentence)(shown))
 }

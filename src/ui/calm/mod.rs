@@ -1,4 +1,4 @@
-//! The calm view: one question, one picture, and the acts that make sense now. A first visit opens it.
+//! The calm view: one question, one picture, and the actions that make sense now. A first visit opens it.
 
 mod answers;
 mod foot;
@@ -54,10 +54,10 @@ pub fn page(
     let question = shown.question_view();
     let question = question.as_ref();
     let label = format!("{} up to now", shown.card().name);
-    // Before its event a question waits.
+    // The question is unanswered, and the playhead is not at its event.
     let is_question_waiting =
         question.is_some_and(|question| question.phase == Phase::Open && shown.is_playhead_away_from(question));
-    // The keyboard comes to the answers first, and to the top line last; `static/calm.css` puts that above all.
+    // The top bar comes last so that Tab reaches the answers first; `static/calm.css` moves it to the top.
     html! {
         <>
             <main class="question">
@@ -127,7 +127,7 @@ pub fn key_message(session: &Session, key: &str, shift: bool) -> Option<SessionM
     }
     let message = session.key(key, shift)?;
     if session.is_writing() && message == ViewMessage::ToggleCode.into() {
-        // The code is there, and can be written into.
+        // The editor shows the code already, so focus it.
         browser::focus("program");
         return None;
     }
@@ -165,7 +165,7 @@ pub fn announcement(full_session: &Session) -> String {
 pub struct QuestionFocus(Option<(Phase, String)>);
 
 impl QuestionFocus {
-    /// After the page was drawn anew. What had the keyboard's focus may be gone: it goes to what can be done next.
+    /// Updates the page's title after a render. If the focused element is gone, focuses the button for the next action.
     pub fn follow(&mut self, question: Option<&QuestionView>) {
         let current = question.map(|question| (question.phase, question.ask.clone()));
         if current == self.0 {

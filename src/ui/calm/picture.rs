@@ -12,7 +12,7 @@ pub const TURN_BUTTON_ID: &str = "turn";
 /// Id of the button that gives the drawn cut as the answer.
 pub const CUT_BUTTON_ID: &str = "own-cut";
 
-/// The handle of the cut at a process, as an element for the keyboard.
+/// Id of the slider with which the keyboard moves the cut at this process.
 pub fn cut_handle_id(process: u32) -> String {
     format!("handle-{process}")
 }
@@ -22,13 +22,13 @@ pub fn answer_id(index: usize) -> String {
     format!("answer-{}", index + 1)
 }
 
-/// By how much the answers of a phone move up once they are no longer open, in pixels.
+/// Distance by which the answer buttons move up on a phone once the question is decided, px.
 const ANSWERS_LIFT_PX: f32 = 54.0;
 
 /// The boxes of elements, by their ids.
 pub type ElementRects = Vec<(String, Rect)>;
 
-/// Does somebody look at what was before the open question?
+/// Whether the playhead is before the event of an unanswered question.
 pub fn is_before_question(shown: &Shown, question: &QuestionView) -> bool {
     question.phase == Phase::Open && shown.playback.event < question.stop
 }
@@ -85,7 +85,7 @@ pub fn button_rects(
         let lane = question.turns.unwrap_or(lane);
         let mut button = turn_rect;
         if layout.is_vertical() {
-            // What became of the answers is written between.
+            // Leave space for the result labels under the answers.
             button.y += 12.0;
             button.h = 48.0;
         }

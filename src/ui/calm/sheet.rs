@@ -26,7 +26,7 @@ const LOW_WINDOW_QUERY: &str = "(max-width: 720px) and (max-height: 460px)";
 /// The size of a handle's element, in pixels.
 const HANDLE_SIZE: f32 = 32.0;
 
-/// The element that says the picture in words.
+/// Id of the element that describes the picture for screen readers.
 pub const DESCRIPTION_ID: &str = "run-so-far";
 
 /// Canvas of the calm view, with its colours and its animation.
@@ -59,7 +59,7 @@ impl CalmPicture {
         })
     }
 
-    /// The colours, and whether motion is unwelcome.
+    /// Sets the colours, and whether the person prefers reduced motion.
     pub fn set_appearance(&mut self, colours: Rc<Colours>, reduces_motion: bool) {
         (self.colours, self.reduces_motion) = (colours, reduces_motion);
     }
@@ -68,20 +68,20 @@ impl CalmPicture {
         self.surface.invalidate();
     }
 
-    /// Notices what the session did since the last time.
+    /// Catches up with a change of the session: starts the animation of a step, and has the buttons placed again.
     pub fn follow(&mut self, full_session: &Session) {
         self.buttons_placed_for = None;
         self.motion.follow(full_session.calm_run(), full_session.pace(), self.reduces_motion);
     }
 
-    /// Draws a frame. Returns how many events playback wants to go on, and whether another frame is needed.
+    /// Draws a frame. Returns the number of events by which playback must advance, and whether another frame is needed.
     pub fn tick(&mut self, full_session: &Session, elapsed_ms: f64) -> (u32, bool) {
         let events_due = self.motion.advance(full_session, full_session.pace(), elapsed_ms as f32);
         self.paint(full_session);
         (events_due, full_session.playback.playing || self.motion.is_animating())
     }
 
-    /// Paints the picture as it is now, and puts the buttons where it has room for them.
+    /// Paints the picture and positions the buttons on it.
     pub fn paint(&mut self, full_session: &Session) {
         let (width, height) = self.surface.size();
         if width <= 0.0 || height <= 0.0 {
@@ -112,7 +112,7 @@ impl CalmPicture {
         if self.buttons_placed_for.replace(layout_key) != Some(layout_key) {
             self.place_buttons(full_session, &Layout::of(&input, &options, width, height), (width, height));
         }
-        // A QR code stands in the place of the answers; in a low window they are above the picture.
+        // No connectors if a QR code replaces the answers, or if a low window has them above the picture.
         let has_qr_code = full_session.view.presenting.is_some_and(|presenting| presenting.code);
         if !(has_qr_code || (screen == Screen::Phone && browser::matches_media(LOW_WINDOW_QUERY))) {
             options.ways.clone_from(&self.connectors);
@@ -123,7 +123,7 @@ impl CalmPicture {
         self.update_description();
     }
 
-    /// Moves the buttons to their places in this layout, and notes the lines that lead to them.
+    /// Moves the buttons to their positions in this layout, and stores the connectors that lead to them.
     fn place_buttons(&mut self, full_session: &Session, layout: &Layout, size: (f32, f32)) {
         let session = full_session.calm_run();
         self.playhead_px = layout.playhead();
@@ -141,10 +141,10 @@ impl CalmPicture {
         }
     }
 
-    /// Puts the choices beside what was touched, where they have room.
+    /// Positions the menu of actions beside the selected mark, inside the picture.
     fn move_touch_menu(&self, shown: &Shown, (width, height): (f32, f32)) {
         let Some(target) = shown.selection.selection.hit() else { return };
-        // A process has its name at the lane, too; its disc was drawn last.
+        // A process has two hit areas, its name and its disc; the disc comes last.
         let hit = self.surface.list.hits.iter().rfind(|hit| hit.id == target);
         let at = hit.map(|hit| match hit.shape {
             HitShape::Circle(at, _) => at,

@@ -6,10 +6,11 @@ use crate::question::GivenAnswer;
 use crate::session::{QuestionMessage, QuestionView, SessionMessage};
 use crate::ui::layout::header::on_click_send;
 
-/// Number of patterns; each goes with a colour of its own.
+/// Number of background patterns for vote cards; each has its own colour.
 const PATTERN_COUNT: u16 = 4;
 
-/// The vote that was cast; none while somebody still thinks. What happens in the run stays hidden until it was shown.
+/// Card with the vote that was cast; `None` before voting. The outcome stays hidden until the voter presses “It was
+/// shown”.
 pub fn vote_card(question: &QuestionView, dispatch: &Callback<SessionMessage>) -> Option<Html> {
     let index = question.vote?;
     let answer = question.answers.get(usize::from(index))?;

@@ -71,7 +71,7 @@ impl Canvases {
         })
     }
 
-    /// The colours, how large everything is drawn, and whether motion is unwelcome.
+    /// Sets the colours, the scale of the pictures, and whether the person prefers reduced motion.
     pub fn set_appearance(&mut self, colours: Rc<Colours>, scale: f32, reduces_motion: bool) {
         (self.colours, self.scale, self.reduces_motion) = (colours, scale, reduces_motion);
     }
@@ -81,12 +81,12 @@ impl Canvases {
         [&mut self.arena, &mut self.diagram, &mut self.scrubber].into_iter().for_each(Surface::invalidate);
     }
 
-    /// Notices what the session did since the last time.
+    /// Starts the animation of a step if the playhead has advanced by one event.
     pub fn follow(&mut self, full_session: &Session) {
         self.motion.follow(full_session.visible(), full_session.pace(), self.reduces_motion);
     }
 
-    /// Draws a frame. Returns how many events playback wants to go on, and whether another frame is needed.
+    /// Draws a frame. Returns the number of events by which playback must advance, and whether another frame is needed.
     pub fn tick(&mut self, full_session: &Session, elapsed_ms: f64) -> (u32, bool) {
         let (session, elapsed_ms) = (full_session.visible(), elapsed_ms as f32);
         let events_due = self.motion.advance(session, full_session.pace(), elapsed_ms);
@@ -182,7 +182,7 @@ impl Canvases {
         Some((hit.id, hit.label.clone()))
     }
 
-    /// Every mark that the pointer can be on, with its place in the window.
+    /// Every mark that the pointer can hit, with its position in the window.
     pub fn marks(&self, session: &Session, canvas_id: CanvasId) -> Vec<MarkRecord> {
         let surface = self.surface(canvas_id);
         let (left, top) = surface.top_left();
@@ -197,7 +197,7 @@ impl Canvases {
         split::side(&input, line, width, height)
     }
 
-    /// Offset of this point of the arena from the unmoved place of a process.
+    /// Offset of this point of the arena from the default position of a process.
     pub fn process_offset_to(&self, shown: &Shown, process: ProcessId, x: f32, y: f32) -> Option<ArenaOffset> {
         let input = shown.scene_input(shown.playback.event as f32, None, self.scale);
         let (width, height) = self.arena.size();

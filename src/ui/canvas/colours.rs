@@ -27,7 +27,7 @@ impl CanvasColours {
     /// painters keep their caches.
     pub fn set_theme(&mut self, theme: Theme) {
         let [forced, more_contrast] = MEDIA_QUERIES.map(browser::matches_media);
-        // The system's colours may be others each time they are forced.
+        // Forced colours are always read again: the system may have changed them.
         if self.cache_key == (theme, forced, more_contrast) && !forced {
             return;
         }

@@ -1,4 +1,5 @@
-//! Exports of the page: pictures as SVG and PNG, paper, and films. All are painted from the display list of the screen.
+//! Exports of the page: pictures as SVG and PNG, printouts, and films. All are painted from the display list of the
+//! screen.
 
 use std::rc::Rc;
 
@@ -28,7 +29,7 @@ use crate::ui::widgets::icon::icon;
 /// Greatest length of a printed address, in characters: nobody could type a longer one.
 const MAX_PRINTED_ADDRESS: usize = 400;
 
-/// Kind of export.
+/// A request to export, or an event of the film that is being recorded.
 pub enum ExportCommand {
     Svg,
     Png,
@@ -36,9 +37,9 @@ pub enum ExportCommand {
     Film,
     /// Time for the next frame of the film.
     NextFrame,
-    /// The film is finished, and here it is.
+    /// The film is finished; holds its file.
     FilmFinished(Blob),
-    /// The browser has given up.
+    /// The browser could not encode the film.
     FilmFailed,
     CancelFilm,
 }
@@ -126,7 +127,7 @@ pub fn png_blob(canvas: &HtmlCanvasElement) -> Promise {
             // To settle a promise cannot fail.
             let _ = settled;
         });
-        // It fails only for a canvas that holds other people's pictures.
+        // Fails only for a canvas tainted by cross-origin images.
         let _ = canvas.to_blob(on_blob.unchecked_ref());
     })
 }
@@ -138,7 +139,8 @@ pub fn svg_node(list: &DisplayList, colours: &Colours, options: &SvgOptions<'_>)
     browser::document()?.import_node_with_deep(parsed.document_element()?.unchecked_ref(), true).ok()
 }
 
-/// Puts the picture with its words on the sheet that only a printer sees. Text from outside is set as text.
+/// Adds an element with the picture and its captions that is visible only in print. Untrusted text is never parsed as
+/// HTML.
 pub fn fill_print_sheet(full_session: &Session) -> Option<()> {
     let document = browser::document()?;
     remove_print_sheet();
@@ -147,7 +149,7 @@ pub fn fill_print_sheet(full_session: &Session) -> Option<()> {
         return draw::fill_print_sheet(&full_session.workspace.drawing);
     }
     let session = full_session.visible();
-    // The calm picture holds its own words.
+    // The calm picture contains its own heading.
     let is_calm = full_session.exports_calm_view();
     let export_options =
         ExportOptions { width: 1120, height: 700, words: is_calm, clear: true, ..session.view.picture.clone() };
@@ -188,7 +190,7 @@ pub fn remove_print_sheet() {
     }
 }
 
-/// Saves the run itself. Returns why not, if not.
+/// Downloads the run as a file. Returns the error text if that fails.
 pub fn save_file(session: &Session) -> Option<String> {
     let saved = session.file().and_then(|(name, text)| {
         let done = browser::download(&name, "application/json", &text);
@@ -231,7 +233,7 @@ pub fn perform(
             Err(error) => Some(error),
         },
         ExportCommand::Print => {
-            // The page hears of it before the browser draws, and fills the paper then.
+            // The `beforeprint` listener fills the print sheet.
             let printed = web_sys::window().and_then(|window| window.print().ok());
             printed.is_none().then(|| "The browser did not open its print window.".to_owned())
         }

@@ -1,7 +1,7 @@
 //! Films: each picture is painted away from the screen and encoded with the time that it has in the film.
 //!
-//! So a film is as long as was chosen however fast the browser is. A browser that gives no encoder, as on a page without HTTPS,
-//! films its own canvas while the time passes.
+//! So the film's length does not depend on the browser's speed. Without `VideoEncoder`, as on a page without HTTPS, the
+//! canvas is recorded in real time.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -51,14 +51,14 @@ pub struct Film {
 }
 
 enum Writer {
-    /// The browser's encoder, what came from it, and how many pictures it was given.
+    /// The browser's `VideoEncoder`, the frames that it has encoded, and the number of frames submitted to it.
     Encoder {
         encoder: Object,
         frames: Rc<RefCell<Vec<Frame>>>,
         frames_submitted: u32,
         _callbacks: [Closure<dyn FnMut(JsValue)>; 2],
     },
-    /// A recording of the canvas since this moment.
+    /// A real-time recording of the canvas.
     Recorder { recorder: MediaRecorder, started_ms: f64, _listeners: [Listener; 2] },
 }
 
@@ -71,7 +71,7 @@ impl Film {
         let writer = encoder.map_or_else(|| new_recorder(&canvas, link).ok_or(UNSUPPORTED_NOTICE), Ok)?;
         let (from, to) = shown.film_range();
         let timer_link = link.clone();
-        // The encoder needs no time of the clock between two pictures.
+        // The encoder need not wait between frames; the recorder runs in real time.
         let interval_ms = if matches!(writer, Writer::Encoder { .. }) { 0 } else { FRAME_MS };
         let mut film = Film {
             writer,
@@ -96,7 +96,7 @@ impl Film {
         Ok(film)
     }
 
-    /// Paints the run as it is `time_ms` milliseconds after the film's beginning.
+    /// Paints the run as it is `time_ms` after the film's beginning.
     fn paint(&mut self, shown: &Shown, time_ms: u32) {
         let moment = self.first_event + f64::from(time_ms) / 1000.0 * f64::from(self.export_options.pace) / 100.0;
         let draw = if self.is_calm { Shown::calm_frame } else { Shown::figure };
@@ -119,7 +119,7 @@ impl Film {
         (f64::from(self.position_ms()) / f64::from(self.duration_ms)).min(1.0)
     }
 
-    /// Has the encoder enough to do?
+    /// Whether the encoder's queue is full.
     fn is_busy(&self) -> bool {
         let Writer::Encoder { encoder, .. } = &self.writer else { return false };
         get_property(encoder, "encodeQueueSize")
@@ -176,7 +176,7 @@ impl Drop for Film {
     fn drop(&mut self) {
         match &self.writer {
             Writer::Recorder { recorder, .. } => stop(recorder),
-            // One that has failed is closed already.
+            // Fails only if an error has closed the encoder already.
             Writer::Encoder { encoder, .. } => _ = call_method(encoder, "close", &[]),
         }
         self.canvas.set_width(1);
@@ -197,7 +197,7 @@ fn new_encoder(canvas: &HtmlCanvasElement) -> Result<Writer, JsValue> {
             }
         })
     };
-    // What goes wrong is told by the next call, too.
+    // Errors are ignored here, because the next call to the encoder fails too.
     let on_error = Closure::<dyn FnMut(JsValue)>::new(|_| {});
     let callbacks = js_object(&[("output", on_data.as_ref().clone()), ("error", on_error.as_ref().clone())]);
     let encoder = construct("VideoEncoder", &[&callbacks])?;
@@ -244,7 +244,7 @@ fn new_recorder(canvas: &HtmlCanvasElement, link: &Scope<App>) -> Option<Writer>
 
 fn stop(recorder: &MediaRecorder) {
     if recorder.state() != web_sys::RecordingState::Inactive {
-        // It can only say that it has stopped already.
+        // Fails only if the recorder has stopped already.
         let _ = recorder.stop();
     }
 }

@@ -29,7 +29,7 @@ impl Default for Motion {
 }
 
 impl Motion {
-    /// Notices what the session did since the last time. `events_per_second`: events a second while it plays; `reduces_motion`: motion is unwelcome.
+    /// Starts an animation if the playhead has advanced by exactly one event since the last call.
     pub fn follow(&mut self, shown: &Shown, events_per_second: f32, reduces_motion: bool) {
         let current = (shown.playback.event, shown.run.branch, shown.playback.jumps);
         if current == self.last_shown {
@@ -42,7 +42,7 @@ impl Motion {
         self.last_shown = current;
     }
 
-    /// Advances by `elapsed_ms` milliseconds. Returns how many events playback wants to go on.
+    /// Advances the animation. Returns the number of events by which playback must advance.
     pub fn advance(&mut self, shown: &Shown, events_per_second: f32, elapsed_ms: f32) -> u32 {
         if let Some(step) = &mut self.step {
             step.elapsed_ms += elapsed_ms;

@@ -1,4 +1,4 @@
-//! Canvas of a panel whose picture may be larger than its place, and is scrolled then.
+//! Canvas of a panel, which scrolls if its picture is larger than the available space.
 
 use std::rc::Rc;
 
@@ -70,7 +70,7 @@ impl ScrolledCanvas {
         pt(event.offset_x() as f32 / self.scale, event.offset_y() as f32 / self.scale)
     }
 
-    /// Mark under the pointer. A finger reaches farther.
+    /// Mark under the pointer. A touch has a larger hit area.
     pub fn hit_test(&self, event: &PointerEvent) -> Option<HitTarget> {
         let hit_size = if event.pointer_type() == "touch" { MIN_TOUCH_HIT_SIZE } else { MIN_HIT_SIZE };
         self.list.hit_at(self.pointer_position(event), hit_size).map(|hit| hit.id)

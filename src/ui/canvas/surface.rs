@@ -29,7 +29,7 @@ impl Surface {
         (self.canvas.client_width() as f32, self.canvas.client_height() as f32)
     }
 
-    /// Place of the left upper corner in the window, px.
+    /// Position of the top left corner in the window, px.
     pub fn top_left(&self) -> (f32, f32) {
         let area = self.canvas.get_bounding_client_rect();
         (area.left() as f32, area.top() as f32)

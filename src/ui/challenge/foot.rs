@@ -1,4 +1,4 @@
-//! Under the run of a challenge: the acts by name, the hint, giving up, and what comes after the goal.
+//! Footer of a challenge: the menu of actions, the hint, giving up, and the buttons shown once the goal is reached.
 
 use yew::prelude::*;
 
@@ -60,7 +60,7 @@ pub fn footer(session: &Session, view: &ChallengeView, watch: &WatchView, dispat
     }
 }
 
-/// All acts that are possible now, by name.
+/// Menu of all actions that are possible now.
 fn action_menu(view: &ChallengeView, dispatch: &Callback<SessionMessage>) -> Html {
     let group = |group: &ActGroup| {
         let phrase = group.verb.phrase();
@@ -71,7 +71,7 @@ fn action_menu(view: &ChallengeView, dispatch: &Callback<SessionMessage>) -> Htm
         html! { <li key={phrase}><b>{ capital(phrase) }</b><ul>{ for choices }</ul></li> }
     };
     html! {
-        // The key changes with each act, which closes the list.
+        // The key changes with each action, which closes the list.
         <details key={format!("acts-{}", view.acts_done)} class="reason what-if">
             <summary class="wide boxed">{ "Act" }</summary>
             <ul class="what-if-list">

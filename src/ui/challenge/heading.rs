@@ -1,4 +1,4 @@
-//! Over the run of a challenge: the situation, the goal, and beside them the acts that count.
+//! Heading of a challenge: the situation, the goal, and beside them the allowed actions.
 
 use yew::prelude::*;
 
@@ -28,7 +28,7 @@ pub fn heading(shown: &Shown, view: &ChallengeView, watch: &WatchView, dispatch:
     }
 }
 
-/// Acts that count, how many of them are left, and a hint.
+/// Box with the allowed actions, the number used so far, and a hint.
 fn rules_box(view: &ChallengeView) -> Html {
     let allowed: Vec<&str> = view.allowed_kinds.iter().map(|verb| verb.phrase()).collect();
     html! {

@@ -1,4 +1,4 @@
-//! A challenge: the page for runs that are watched, with a goal in place of the sentence, and the acts that count.
+//! A challenge: the page of a watched run, with a goal instead of the step's sentence, and the allowed actions.
 
 mod foot;
 mod heading;

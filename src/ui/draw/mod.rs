@@ -1,4 +1,4 @@
-//! Draw: a run as text and as a picture, each of which changes the other; a worksheet of it; and the forms in which it leaves the page.
+//! The Draw page: a run that is edited as text or as a picture, a worksheet made of it, and its exports.
 
 mod paper;
 mod picture;
@@ -54,7 +54,7 @@ pub fn page(
     }
 }
 
-/// Navigation bar, in which the tab of `current_panel` is the current one.
+/// Navigation bar, in which the tab of `current_panel` is highlighted.
 pub fn navigation_bar(dispatch: &Callback<SessionMessage>, current_panel: Panel) -> Html {
     let tab = |panel: Panel, name: &'static str| {
         let current = (panel == current_panel).then_some("page");
@@ -86,7 +86,7 @@ fn button(dispatch: &Callback<SessionMessage>, message: DrawMessage, name: &'sta
     html! { <button type="button" class="boxed" disabled={!is_enabled} onclick={on_click_send(dispatch, message)}>{ name }</button> }
 }
 
-/// Everything that a pointer does in the picture, without dragging.
+/// Buttons for every edit of the picture, so that none needs dragging.
 fn edit_buttons(panel: &DrawingPanel, dispatch: &Callback<SessionMessage>) -> Html {
     if panel.blanks != Blanks::None {
         let back = button(dispatch, DrawMessage::Blanks(Blanks::None), "Show the timestamps, and draw on", true);
@@ -114,9 +114,9 @@ fn edit_buttons(panel: &DrawingPanel, dispatch: &Callback<SessionMessage>) -> Ht
     }
 }
 
-/// The text, which redraws the picture while one writes, with its mistakes.
+/// Editor for the drawing as text, with a list of its errors. Typing redraws the picture.
 fn text_editor(panel: &DrawingPanel, dispatch: &Callback<SessionMessage>) -> Html {
-    /// Greatest number of mistakes that are listed.
+    /// Greatest number of errors that are listed.
     const MAX_REMARKS: usize = 4;
     let dispatch = dispatch.clone();
     let oninput = Callback::from(move |event: InputEvent| {

@@ -1,4 +1,4 @@
-//! The drawing outside the page: files, and paper with the solution on a second sheet.
+//! Exports of a drawing: files, and a printout with the solution on a second sheet.
 
 use std::rc::Rc;
 
@@ -18,7 +18,7 @@ use crate::ui::browser::browser;
 use crate::ui::canvas::export::{png_blob, svg_node};
 use crate::ui::panels::share;
 
-/// Device pixels to one of the picture's in a PNG.
+/// PNG pixels per pixel of the picture.
 const PNG_PIXEL_RATIO: f64 = 2.0;
 
 fn svg_options(panel: &DrawingPanel) -> SvgOptions<'_> {
@@ -26,7 +26,7 @@ fn svg_options(panel: &DrawingPanel) -> SvgOptions<'_> {
     SvgOptions { title, background: Some(Tone::Canvas), ..SvgOptions::default() }
 }
 
-/// Saves the drawing in a form, in the colours of the page.
+/// Callback that downloads the drawing in this format, in the colours of the page.
 pub fn save_callback(shared: &SharedSession, colours: &Rc<Colours>, file_format: DrawingForm) -> Callback<MouseEvent> {
     let (shared, colours) = (shared.clone(), colours.clone());
     Callback::from(move |_: MouseEvent| {
@@ -80,15 +80,15 @@ pub fn copy_link_callback(shared: &SharedSession, dispatch: &Callback<SessionMes
     })
 }
 
-/// Opens the browser's print window. The page hears of it before the browser draws, and fills the paper then.
+/// Opens the browser's print dialog. The `beforeprint` listener fills the print sheet.
 pub fn print() {
     if let Some(window) = web_sys::window() {
-        // Without such a window there is nothing to say.
+        // A browser without a print dialog does nothing.
         let _ = window.print();
     }
 }
 
-/// Puts the drawing on the sheets that only a printer sees: a worksheet, and its solution behind it.
+/// Adds the sheets that are visible only in print: the drawing, or a worksheet followed by its solution.
 pub fn fill_print_sheet(panel: &DrawingPanel) -> Option<()> {
     let page = browser::document()?;
     let container = page.create_element("div").ok()?;

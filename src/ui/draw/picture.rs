@@ -23,7 +23,7 @@ use crate::ui::input::listeners::Listener;
 /// Distance from which a press is a drag, px.
 const DRAG_THRESHOLD: f32 = 6.0;
 
-/// Field of a worksheet, which lies on the chosen box.
+/// Id of the input that lies on the chosen timestamp box of a worksheet.
 const ANSWER_FIELD_ID: &str = "draw-answer";
 
 #[derive(Properties)]
@@ -62,7 +62,7 @@ pub enum CanvasMessage {
     Release(PointerEvent),
     Click,
     Cancel,
-    /// The field has another text.
+    /// The text of the answer field has changed.
     AnswerChanged,
     Key(KeyboardEvent),
 }
@@ -70,7 +70,7 @@ pub enum CanvasMessage {
 /// What the pointer is on in the picture.
 enum PointerTarget {
     Event(u32),
-    /// Place in a lane: the process, and how many of its events come before.
+    /// Position in a lane: the process, and how many of its events come before.
     Lane(ProcessId, u32),
 }
 
@@ -222,7 +222,7 @@ impl Component for DrawingCanvas {
 }
 
 impl DrawingCanvas {
-    /// Keeps the field on the chosen box of a worksheet. It is the same field for all, so that it keeps the keyboard.
+    /// Moves the answer field to the chosen box of a worksheet. All boxes share one field, so that it keeps the focus.
     fn sync_answer_field(&mut self, props: &Props) {
         let Some(field) = self.answer_field.cast::<HtmlInputElement>() else { return };
         let session = props.session.borrow();
@@ -236,14 +236,14 @@ impl DrawingCanvas {
         if old_content != self.field_content {
             field.set_value(text);
             if field.matches(":focus") == Ok(true) || browser::has_lost_focus() {
-                // A field that gets the keyboard anew is scrolled into view.
+                // Focusing the field again scrolls it into view.
                 let _ = field.blur();
                 browser::focus(ANSWER_FIELD_ID);
             }
         }
     }
 
-    /// Lays the field on the box of an event, or on the event where its box has found no room.
+    /// Lays the field on the timestamp box of an event, or on the event itself if there was no space for a box.
     fn move_field_to(&self, field: &HtmlInputElement, event: u32) {
         field.set_hidden(false);
         let hits = self.scrolled.list.hits.iter().filter(|hit| hit.id == HitTarget::Event(event));

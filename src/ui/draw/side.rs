@@ -104,7 +104,7 @@ pub fn answer_label(panel: &DrawingPanel) -> Option<String> {
     Some(format!("Timestamp of {}, at {}", panel.run.label(panel.chosen()?), panel.run.name_of(panel.place.0)))
 }
 
-/// The chosen event: its words, or its timestamp on a worksheet.
+/// Details of the chosen event: its description or, on a worksheet, the verdict on its timestamp.
 fn chosen_event_details(panel: &DrawingPanel, dispatch: &Callback<SessionMessage>) -> Html {
     let Some(event) = panel.chosen() else {
         return html! { <p class="hint">{ panel.spoken() }</p> };
@@ -134,7 +134,7 @@ fn chosen_event_details(panel: &DrawingPanel, dispatch: &Callback<SessionMessage
     }
 }
 
-/// How the other events stand to the chosen one: an exercise with its answer.
+/// Questions on the causal relations of the chosen event, each of which unfolds its answer.
 fn causality_questions(panel: &DrawingPanel, name: &str) -> Html {
     let Some(relations) = panel.relations() else { return html! {} };
     let row = |question: String, events: &[String]| {

@@ -5,12 +5,12 @@ use web_sys::{Element, HtmlElement, HtmlInputElement, KeyboardEvent};
 
 use crate::ui::browser::browser;
 
-/// The search, by its class.
+/// Selector of the search field.
 const SEARCH_SELECTOR: &str = ".explore .find input";
 /// Selector of the elements that the arrow keys reach.
 const ITEM_SELECTOR: &str = ".shelves .stop";
 
-/// Does something within this element have the focus, or the search?
+/// Whether the focus is inside `viewport` or elsewhere in Explore.
 pub fn has_focus(viewport: &HtmlElement) -> bool {
     browser::focused_element().is_some_and(|active| {
         active.tag_name() != "BODY"
@@ -22,7 +22,7 @@ fn search_field() -> Option<HtmlInputElement> {
     browser::document()?.query_selector(SEARCH_SELECTOR).ok()??.dyn_into().ok()
 }
 
-/// Puts the focus into the search, behind what is written there. Returns whether there is one.
+/// Focuses the search field without selecting its text. Returns whether that worked.
 pub fn focus_search() -> bool {
     search_field().is_some_and(|field| field.focus().is_ok())
 }
@@ -61,7 +61,7 @@ pub fn focus_shown_run() {
     }
 }
 
-/// A key anywhere in Explore but in its search.
+/// Handles a key pressed in Explore outside the search field.
 pub fn handle_key(event: &KeyboardEvent) {
     let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
     let Some(target) = target.filter(|target| target.tag_name() != "INPUT") else { return };
@@ -76,7 +76,7 @@ pub fn handle_key(event: &KeyboardEvent) {
     let items = focusable_items();
     let Some(focused_index) = items.iter().position(|(item, _)| item.is_same_node(Some(&target))) else { return };
     let focused_rect = &items[focused_index].1;
-    // In the next row, what stands nearest.
+    // Up and Down go to the horizontally nearest item of the adjacent row.
     let distance = |index: &usize| (items[*index].1.left() - focused_rect.left()).abs() as i32;
     let next = match key.as_str() {
         "ArrowRight" => Some(focused_index + 1).filter(|next| *next < items.len()),

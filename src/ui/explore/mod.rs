@@ -22,7 +22,7 @@ use crate::explore::chapters;
 use crate::session::{ExploreMessage, ExplorePage, Panel, Session, SessionMessage};
 use crate::ui::layout::header::on_click_send;
 
-/// The whole screen.
+/// The full-screen Explore page.
 pub struct Explore {
     /// Element that scrolls.
     viewport: NodeRef,
@@ -64,7 +64,7 @@ impl Component for Explore {
                 // On a phone the keyboard would cover the cards.
                 ExplorePage::Course if session.view.looks.touched => keys::focus_first_item(),
                 ExplorePage::Course => keys::select_search_text(),
-                // Whoever comes back goes on from there.
+                // On returning to Explore, continue from the card of the current run.
                 _ => keys::focus_shown_run(),
             }
         }
@@ -72,7 +72,7 @@ impl Component for Explore {
             && let Some(viewport) = self.viewport.cast::<HtmlElement>()
         {
             viewport.set_scroll_top(0);
-            // What was pressed may be gone. Whoever uses the keyboard goes on at the new page.
+            // The focused button may be gone; keyboard users continue on the new page.
             if !keys::has_focus(&viewport) {
                 let _ = viewport.focus();
             }
@@ -99,7 +99,7 @@ impl Component for Explore {
     }
 }
 
-/// The chapters, and the three lists.
+/// Navigation: the chapters, then laboratories, concepts and commands.
 fn table_of_contents(session: &Session, dispatch: &Callback<SessionMessage>) -> Html {
     let page = session.workspace.explore.page;
     let row = |number: String, title: &'static str, target_page: ExplorePage, is_current: bool| {

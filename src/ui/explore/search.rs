@@ -11,7 +11,7 @@ use crate::ui::app::SharedSession;
 use crate::ui::browser::browser;
 use crate::ui::widgets::icon::{icon, sized_icon};
 
-/// The id of the chosen answer's element.
+/// Id of the chosen result's element.
 const CHOSEN_RESULT_ID: &str = "chosen-found";
 
 pub fn field(session: &Session, shared: &SharedSession, dispatch: &Callback<SessionMessage>) -> Html {
@@ -97,7 +97,7 @@ pub fn open_result(shared: &SharedSession, dispatch: &Callback<SessionMessage>, 
     }
 }
 
-/// Scrolls the list so that the chosen answer is in sight.
+/// Scrolls the chosen result into view.
 pub fn scroll_to_chosen() {
     if let Some(chosen) = browser::element(CHOSEN_RESULT_ID) {
         let nearest = browser::js_object(&[("block", "nearest".into())]);

@@ -1,4 +1,4 @@
-//! Contents under the search: cards of runs, or one of the three lists.
+//! Contents under the search: shelves (titled groups of run cards), or the list of laboratories, concepts or commands.
 
 use std::rc::Rc;
 
@@ -16,7 +16,7 @@ use crate::ui::lab;
 use crate::ui::layout::header::on_click_send;
 use crate::ui::panels::keys;
 
-/// A component, so that typing into the search does not compare a hundred cards with themselves.
+/// The contents, as a separate component so that typing into the search does not diff a hundred unchanged cards.
 pub struct Shelves;
 
 #[derive(Properties)]
@@ -24,7 +24,7 @@ pub struct Props {
     pub session: SharedSession,
     pub dispatch: Callback<SessionMessage>,
     pub page: ExplorePage,
-    /// Questions arrive one algorithm after the other; each time this is another value.
+    /// The questions loaded so far. The `Rc` is replaced whenever those of another algorithm arrive.
     pub questions: Rc<Questions>,
     /// The texts of the concepts have arrived.
     pub has_texts: bool,

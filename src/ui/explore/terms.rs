@@ -1,4 +1,4 @@
-//! A text in which each term of the field opens into what it means.
+//! A text in which each technical term unfolds its definition.
 
 use yew::prelude::*;
 

@@ -1,4 +1,4 @@
-//! The texts that only finding and explaining need, fetched when one of both is wanted for the first time.
+//! The glossary's files, fetched when the search or the definition of a term first needs them.
 
 use std::cell::Cell;
 
@@ -13,7 +13,7 @@ thread_local! {
     static FETCHING: Cell<bool> = const { Cell::new(false) };
 }
 
-/// Fetches the texts and hands them to the session. Without them there is still everything but the concepts.
+/// Fetches the glossary and hands it to the session. If that fails, only the concepts are missing.
 pub fn fetch(dispatch: Callback<SessionMessage>) {
     if FETCHING.replace(true) {
         return;
@@ -23,7 +23,7 @@ pub fn fetch(dispatch: Callback<SessionMessage>) {
         let former_titles = texts::load_text("explore/former-titles.txt").await;
         FETCHING.set(false);
         if let Some(concepts) = concepts {
-            // They are kept as long as the page.
+            // Leaked, because the texts live as long as the page.
             let glossary = Glossary::new(concepts.leak(), former_titles.unwrap_or_default().leak());
             dispatch.emit(ExploreMessage::Learn(glossary).into());
         }

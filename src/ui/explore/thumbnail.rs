@@ -1,5 +1,5 @@
-//! The small drawn run on a card. It is made when the card comes into sight, each in a turn of its own, so that a page of a
-//! hundred cards opens at once and never stalls.
+//! Thumbnail of a run on a card. Each is drawn in its own browser task when its card scrolls into view, so that a page
+//! of a hundred cards opens at once and never stalls.
 
 use gloo_timers::callback::Timeout;
 use wasm_bindgen::prelude::*;
@@ -17,7 +17,7 @@ type VisibilityCallback = Closure<dyn FnMut(js_sys::Array)>;
 
 pub struct Thumbnail {
     container: NodeRef,
-    /// Tells when the card comes into sight and when it leaves; and the function that is told.
+    /// Observer of the card's visibility, and its callback.
     observer: Option<(IntersectionObserver, VisibilityCallback)>,
     /// Timer that draws the picture. It is dropped when the card leaves the view before.
     draw_timer: Option<Timeout>,
@@ -54,7 +54,7 @@ impl Component for Thumbnail {
     }
 
     fn changed(&mut self, ctx: &Context<Self>, _: &Props) -> bool {
-        // The run stops elsewhere now.
+        // The question may have arrived, which changes where the thumbnail ends.
         if self.picture.is_some() {
             self.draw(ctx);
         }
@@ -65,7 +65,7 @@ impl Component for Thumbnail {
         let Some(container) = self.container.cast::<Element>().filter(|_| is_first_render) else { return };
         let link = ctx.link().clone();
         let callback = Closure::<dyn FnMut(js_sys::Array)>::new(move |entries: js_sys::Array| {
-            // The last one tells how it is now.
+            // The last entry has the current state.
             let entry = entries.pop().unchecked_into::<IntersectionObserverEntry>();
             link.send_message(Message::VisibilityChanged(entry.is_intersecting()));
         });

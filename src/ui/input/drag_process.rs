@@ -27,7 +27,7 @@ impl ProcessDrag {
         Some(ProcessDrag { process: ProcessId(process), press_position: pointer_position(event), is_moving: false })
     }
 
-    /// Follows the pointer: where the process goes, once that is more than a click.
+    /// Message that moves the process to the pointer, once the drag has passed the threshold.
     pub fn follow_pointer(
         &mut self,
         event: &PointerEvent,
@@ -43,7 +43,7 @@ impl ProcessDrag {
     }
 }
 
-/// While a process is being moved, a click on what is no mark puts it there.
+/// In moving mode, the message that puts the selected process where the background or a link was clicked.
 pub fn click_message(
     hit: Option<HitTarget>,
     event: &PointerEvent,

@@ -25,7 +25,7 @@ pub struct Gesture {
 }
 
 impl Gesture {
-    /// Returns whether this finger is one of two, so that the press means nothing by itself.
+    /// Registers a press. Returns whether another finger is down, so that the press belongs to a pinch.
     pub fn press(&mut self, finger: i32, at: Point, on_background: bool) -> bool {
         self.fingers.retain(|(id, _)| *id != finger);
         if self.fingers.is_empty() {
@@ -35,7 +35,7 @@ impl Gesture {
         self.fingers.len() > 1
     }
 
-    /// Is something held that shifts or zooms when it moves?
+    /// Whether moving a pressed pointer pans or zooms.
     pub fn is_active(&self) -> bool {
         self.fingers.len() > 1 || (self.on_background && !self.fingers.is_empty())
     }
@@ -62,7 +62,7 @@ impl Gesture {
             [(_, a), (_, b)] => {
                 let other = if index == 0 { b } else { a };
                 let (old_distance, new_distance) = (before.distance(other).max(8.0), at.distance(other).max(8.0));
-                // What is between the fingers stays there: it has gone half as far as the one that moved.
+                // Pan to follow the midpoint of the fingers, which moves half as far as the moved finger.
                 let middle = before.lerp(other, 0.5);
                 let shift = (axis_position(before).0 - axis_position(at).0) / 2.0;
                 vec![

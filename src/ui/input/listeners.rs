@@ -62,7 +62,7 @@ pub fn add_listeners(link: &Scope<App>, session: &SharedSession) -> Vec<Listener
         listeners.push(listen(&window, "beforeunload", move |_| unload_link.send_message(AppMessage::LeavePage)));
         let print_session = session.clone();
         listeners.push(listen(&window, "beforeprint", move |_| {
-            // Without paper the page is printed as it is.
+            // Without a print sheet the page is printed as it is.
             let _ = tools::loaded().and_then(|tools| (tools.fill_print_sheet)(&print_session.borrow()));
         }));
         listeners.push(listen(&window, "afterprint", |_| export::remove_print_sheet()));
@@ -79,7 +79,7 @@ pub fn add_listeners(link: &Scope<App>, session: &SharedSession) -> Vec<Listener
     listeners
 }
 
-/// Hears when a pixel of the page has another size on the screen: after a zoom, or a move to another screen.
+/// Listens for a change of the device pixel ratio: after a zoom, or a move to another screen.
 pub fn on_pixel_ratio_change(link: &Scope<App>) -> Option<Listener> {
     let media = browser::media_query(&format!("(resolution: {}dppx)", browser::pixel_ratio()))?;
     let link = link.clone();
@@ -90,7 +90,7 @@ pub fn on_pixel_ratio_change(link: &Scope<App>) -> Option<Listener> {
 pub type SizeObserver = (web_sys::ResizeObserver, Closure<dyn FnMut(JsValue)>);
 
 impl App {
-    /// The loop of frames, which paints whatever pictures the page has.
+    /// Starts the loop of animation frames, which paints the canvases that the page has.
     pub(in crate::ui) fn start_animation(&mut self, ctx: &Context<Self>) {
         let (canvases, calm_picture, session) =
             (self.canvases.clone(), self.calm_picture.clone(), self.session.clone());
@@ -127,7 +127,7 @@ impl App {
     /// Attaches painters and a size observer to the canvases that the page has: those of the workbench, or that of the calm view.
     pub(in crate::ui) fn attach_canvases(&mut self, ctx: &Context<Self>) {
         if let Some((observer, _)) = self.size_observer.take() {
-            // What it calls is dropped with it.
+            // Its callback is dropped here, so it must not fire again.
             observer.disconnect();
         }
         let is_calm = self.is_calm();
@@ -136,7 +136,7 @@ impl App {
         let link = ctx.link().clone();
         let on_resize = Closure::<dyn FnMut(JsValue)>::new(move |_| link.send_message(AppMessage::Resize));
         if let Ok(observer) = web_sys::ResizeObserver::new(on_resize.as_ref().unchecked_ref()) {
-            // In pixels of the screen: on another one there may be more of them to a picture of the same size.
+            // Observe device pixels: on another screen their number changes while the CSS size does not.
             let options = browser::js_object(&[("box", "device-pixel-content-box".into())]);
             for element in &canvases {
                 if browser::call_method(&observer, "observe", &[element, &options]).is_err() {

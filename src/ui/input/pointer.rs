@@ -90,20 +90,20 @@ impl App {
         self.set_hover(hit, Some(event));
     }
 
-    /// The pointer is on the picture of the calm view: its marks say what they are.
+    /// Shows the tooltip of the mark under the pointer in the calm view.
     pub(in crate::ui) fn hover_calm_picture(&self, event: &PointerEvent) {
         presentation::follow_pointer(&self.pointer_marks, event);
         self.show_mark_tooltip(self.mark_at(event), event);
     }
 
-    /// Mark of the calm view under the pointer, with its sentence. A finger reaches farther.
+    /// Mark of the calm view under the pointer, with its sentence. A touch has a larger hit area.
     fn mark_at(&self, event: &MouseEvent) -> Option<(HitTarget, String)> {
         let is_finger =
             wasm_bindgen::JsCast::dyn_ref::<PointerEvent>(event).is_some_and(|event| event.pointer_type() == "touch");
         self.calm_picture.borrow().as_ref()?.hit_test(event.offset_x() as f32, event.offset_y() as f32, is_finger)
     }
 
-    /// Says beside the pointer what an event or a message is, and what its sign means.
+    /// Shows a tooltip that says what an event or a message is, and what its symbol means.
     fn show_mark_tooltip(&self, mark: Option<(HitTarget, String)>, event: &MouseEvent) {
         let Some(tooltip) = self.tooltip.cast::<HtmlElement>() else { return };
         let mark = mark.filter(|(id, _)| matches!(id, HitTarget::Event(_) | HitTarget::Message(_)));
@@ -136,7 +136,7 @@ impl App {
         if let Some(message) = message {
             self.perform(ctx, message);
         }
-        // A finger cannot hover. A message has its choices instead.
+        // A finger cannot hover, so a tap shows the tooltip, unless it answers or opens a menu.
         self.show_mark_tooltip(mark.filter(|_| !is_answer && !opens_touch_menu), event);
     }
 
@@ -152,7 +152,7 @@ impl App {
         Some(QuestionMessage::MoveCut(ProcessId(lane), events_before).into())
     }
 
-    /// Raises the mark under the pointer and shows its sentence beside the pointer.
+    /// Highlights the mark under the pointer and shows its sentence as a tooltip.
     pub(in crate::ui) fn set_hover(&mut self, hit: Option<(HitTarget, String)>, event: Option<&PointerEvent>) {
         let id = hit.as_ref().map(|(id, _)| *id).filter(|id| !id.is_ground());
         let changed = self.canvases.borrow().as_ref().is_some_and(|canvases| canvases.hover != id);
@@ -180,7 +180,7 @@ impl App {
             return self.perform(ctx, message);
         }
         self.process_drag = ProcessDrag::start(canvas_id, hit, event);
-        // Between the processes a line begins that splits the network.
+        // A press between the processes starts a line that partitions the network.
         let starts_split = canvas_id == CanvasId::Arena && matches!(hit, None | Some(HitTarget::Link(..)));
         self.split_start = starts_split.then(|| pt(x as f32, y as f32));
         if canvas_id == CanvasId::Diagram {
@@ -196,7 +196,7 @@ impl App {
             browser::capture_pointer(&self.diagram, event);
         }
         let message = match hit {
-            // The keys and the buttons go on with what is taken hold of.
+            // Select what is grabbed, so that keys and buttons act on it too.
             Some(HitTarget::Handle(process)) => {
                 SessionMessage::Select(SelectionMessage::Select(Selection::Process(ProcessId(process as u16))))
             }

@@ -19,11 +19,11 @@ const WHEEL_PX_PER_STEP: f64 = 80.0;
 pub struct TimeDrag {
     /// Position of the pointer along time when the drag began, px.
     start_px: f32,
-    /// The event that was shown then.
+    /// The event at the playhead when the drag began.
     start_event: u32,
     /// Whether the playhead is dragged, and not the diagram.
     drags_playhead: bool,
-    /// Whether it has gone a step: then it is no press.
+    /// Whether the drag has covered at least one step, so that its release is not a click.
     pub has_moved: bool,
 }
 

@@ -14,7 +14,8 @@ use crate::ui::layout::header::on_click_send;
 #[derive(Default)]
 pub struct Drag {
     figure: NodeRef,
-    /// The move of the grip that is held, the pointer's x when it was pressed, and the number that was sent last.
+    /// While a grip (a draggable part of a bar) is held: its move, the pointer's x at the press, and the move's number
+    /// as last sent.
     held_grip: Cell<Option<(Move, i32, usize)>>,
 }
 
@@ -77,7 +78,7 @@ fn drag_handle(index: usize, handle: &DragHandle, drag: &Rc<Drag>, dispatch: &Ca
     let grip = |(outline, lab_move): &(String, Move)| {
         let (drag, dispatch, lab_move) = (drag.clone(), dispatch.clone(), *lab_move);
         let onpointerdown = Callback::from(move |event: PointerEvent| {
-            // Without the capture nobody would hear of a release outside the figure.
+            // Without the capture a release outside the figure would be missed.
             let is_held = event.button() == 0
                 && drag
                     .figure

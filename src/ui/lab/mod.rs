@@ -1,6 +1,6 @@
 //! Laboratories: their cards in Explore, and the page of the one that is open.
 //!
-//! One component is both, because both wait for the same words and styles.
+//! One component shows both, because both wait for the same texts and styles.
 
 mod figure;
 mod page;
@@ -17,7 +17,7 @@ use crate::lab::{Lab, LabKind, LabTexts, TOO_LATE_BADGE};
 use crate::session::{LabMessage, Panel, PanelMessage, SessionMessage, TooLateMessage};
 
 thread_local! {
-    /// The words, once they and the styles have arrived.
+    /// The laboratories' texts, once they and the styles have arrived.
     static LAB_TEXTS: Cell<Option<&'static LabTexts>> = const { Cell::new(None) };
 }
 
@@ -63,7 +63,7 @@ async fn load_texts_and_styles() -> Option<()> {
 }
 
 impl Component for Laboratories {
-    /// Draws it anew; `true` if the words could not be fetched.
+    /// Every message causes a render; `true` if the texts could not be fetched.
     type Message = bool;
     type Properties = Props;
 
@@ -86,7 +86,7 @@ impl Component for Laboratories {
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
-        // What was pressed may be gone, and the keys must go on working.
+        // The focused button may be gone; the keys work only while the focus is in the laboratory.
         if browser::has_lost_focus() {
             browser::focus("panel-first");
         }

@@ -115,7 +115,7 @@ fn button_group(index: usize, group: &ButtonGroup, dispatch: &Callback<SessionMe
     }
 }
 
-/// Buttons, keyed by their text: the focus never stays on one that has become another.
+/// Buttons, keyed by their text, so that a focused element is never reused for a different button.
 fn buttons(buttons: &[Button], dispatch: &Callback<SessionMessage>) -> Html {
     let button = |button: &Button| {
         let onclick = action_message(button.action.clone()).map(|message| on_click_send(dispatch, message));

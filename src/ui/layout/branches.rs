@@ -18,13 +18,13 @@ use crate::ui::widgets::icon::{coloured_icon, icon};
 /// The size of the picture of a whole run in the list.
 const THUMBNAIL_SIZE: (f32, f32) = (250.0, 18.0);
 
-/// Classes of the strip, which tell its number of rows.
+/// Classes of the strip that holds the scrubber and one track for each fork; they give its number of rows.
 pub fn strip_classes(shown: &Shown) -> Classes {
     let rows = shown.fork_tracks().len();
     classes!("strip", (rows > 1).then(|| format!("rows-{rows}")))
 }
 
-/// Lies over the tracks of the strip: a click on one goes to its fork, and so does its name.
+/// Overlay of the forks' tracks, with their names. A click on a track or a name switches to that fork.
 pub fn track_labels(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
     let forks = shown.forks();
     if forks.len() < 2 {
@@ -65,7 +65,7 @@ pub fn track_labels(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html 
     }
 }
 
-/// A name that was pressed keeps the pointer until it is let go, wherever that is.
+/// Captures the pointer for the pressed fork name, which then gets the release wherever that happens.
 fn capture_pointer(event: PointerEvent) {
     let pressed = event.target_dyn_into::<web_sys::Element>();
     if let Some(name) = pressed.and_then(|pressed| pressed.closest("[data-fork]").ok().flatten()) {
@@ -74,7 +74,7 @@ fn capture_pointer(event: PointerEvent) {
     }
 }
 
-/// A name that is let go over another is compared with that.
+/// Handler that compares this fork with the one on whose name it is dropped.
 fn compare_on_drop(dispatch: &Callback<SessionMessage>, fork: usize) -> Callback<PointerEvent> {
     let dispatch = dispatch.clone();
     Callback::from(move |event: PointerEvent| {
@@ -163,7 +163,7 @@ pub fn panel(session: &Session, dispatch: &Callback<SessionMessage>) -> Html {
     }
 }
 
-/// A whole run as a line with its landmarks; what it shares with another is thin.
+/// A whole run as a line with its notable events. The part before `fork_event`, shared with its parent, is thin.
 fn thumbnail(recording: &Recording, fork_event: u32, max_events: u32) -> Html {
     let x = |event: f32| 8.0 + event / max_events as f32 * (THUMBNAIL_SIZE.0 - 16.0);
     let middle_y = (THUMBNAIL_SIZE.1 / 2.0).to_string();

@@ -9,10 +9,10 @@ use crate::scene::draw::glyph::GlyphKind;
 use crate::session::{CodeLineView, SessionMessage, Shown, ViewMessage};
 use crate::ui::widgets::icon::icon;
 
-/// The labels that the event that is looked at went through; all of it on demand.
+/// Collapsed pseudocode, whose summary lists the labels of the lines that the current event executed.
 pub fn collapsible(shown: &Shown) -> Html {
     let layers = shown.pseudocode();
-    // A recorded run has none.
+    // A recorded run has no pseudocode.
     if layers.iter().all(|(_, lines)| lines.is_empty()) {
         return html! {};
     }
@@ -39,7 +39,7 @@ pub fn pane(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
         false => (SessionMessage::View(ViewMessage::ToggleCode), "Close the pseudocode (Shift C)"),
     };
     let tab = |message: SessionMessage, name: &'static str, is_selected: bool| {
-        // What is shown already would be closed.
+        // The message toggles, so sending it for the selected tab would close the pane.
         let onclick = if is_selected { Callback::noop() } else { on_click_send(dispatch, message) };
         html! { <button type="button" aria-pressed={is_selected.to_string()} {onclick}>{ name }</button> }
     };
@@ -54,7 +54,7 @@ pub fn pane(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
                 <span class="label">{ step_label }</span>
                 { button(dispatch, close, "", name, icon(GlyphKind::IconClose)) }
             </div>
-            // Whoever has no pointer scrolls it with the arrow keys.
+            // Focusable, so that the arrow keys can scroll it.
             <div class="code-room" id="code-room" tabindex="0" role="group" aria-label="Lines">
                 if shows_source { <SourceFile files={shown.source()} /> } else { { layer_listings(shown.pseudocode()) } }
             </div>

@@ -1,4 +1,5 @@
-//! Texts beside two forks that are compared: which forks, how their moments correspond, what differs, who could tell.
+//! Sidebar of a comparison: the two forks, how their moments correspond, what differs, and which processes can
+//! distinguish them.
 
 use yew::prelude::*;
 
@@ -112,7 +113,7 @@ fn differences_table(view: &CompareView) -> Html {
     }
 }
 
-/// For each process, whether it could know in which of the two it is.
+/// For each process, whether it can distinguish the two runs.
 fn distinguishability_list(view: &CompareView, dispatch: &Callback<SessionMessage>) -> Html {
     let tie_lanes_message = |process| SessionMessage::Compare(CompareMessage::Twin(Some(process)));
     html! {

@@ -1,4 +1,4 @@
-//! The bottom: the scrubber and the transport.
+//! Bottom of the workbench: the scrubber, the minimap and the playback controls.
 
 use yew::prelude::*;
 
@@ -38,7 +38,7 @@ pub fn minimap(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
         }
     });
     let key_dispatch = dispatch.clone();
-    // A step of one event would move nothing that could be seen.
+    // Keys scroll by larger steps: the slider's own step of one event would be too small to see.
     let onkeydown = Callback::from(move |event: KeyboardEvent| {
         let message = match event.key().as_str() {
             "ArrowLeft" | "ArrowDown" => SessionMessage::Diagram(DiagramMessage::Page(-1)),
@@ -92,14 +92,14 @@ pub fn playback_controls(shown: &Shown, dispatch: &Callback<SessionMessage>) -> 
                 <span class="label">{ "Zoom" }</span>
                 { button(dispatch, SessionMessage::Diagram(DiagramMessage::Zoom(1)), "", "Zoom in", html! { <span class="sign">{ "+" }</span> }) }
                 { text_button(dispatch, SessionMessage::Diagram(DiagramMessage::Fit), "fit", html! { { if shown.diagram.zoom == Zoom::Whole { "Closer" } else { "Fit" } } }) }
-                // It keeps its place, so that nothing moves when the diagram is shifted.
+                // Disabled rather than hidden, so that the other buttons do not move when the diagram is panned.
                 <button type="button" disabled={shown.diagram.scroll.is_none() && !matches!(shown.diagram.zoom, Zoom::At(_))}
                     onclick={on_click_send(dispatch, DiagramMessage::Follow)}>{ "Follow" }</button>
             </span>
             { text_button(dispatch, SessionMessage::View(ViewMessage::ToggleOptions), "", html! { <>{ icon(GlyphKind::IconEye) }<span>{ "View" }</span></> }) }
             { branches::panel_button(shown, dispatch) }
             { text_button(dispatch, SessionMessage::Panel(PanelMessage::Show(Panel::Events)), "", html! { <>{ icon(GlyphKind::IconList) }<span>{ "Events" }</span></> }) }
-            // Nothing in a record is left to chance.
+            // A recorded run has no randomness, and so no seed.
             if shown.recording().plan().recorded.is_none() {
                 <span class="label seed">{ format!("seed {}", shown.recording().plan().seed) }</span>
             }

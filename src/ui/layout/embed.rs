@@ -14,14 +14,14 @@ use crate::ui::widgets::icon::{icon, sized_icon};
 pub struct Embed {
     /// The class that hides the picture which was not asked for.
     class: &'static str,
-    /// Whether the run is watched there, with its sentence and its question.
+    /// Whether it shows the calm view (`view=watch`).
     pub is_calm: bool,
     /// Refusal of an unknown view in the address.
     pub view_error: Option<&'static str>,
 }
 
 impl Embed {
-    /// Reads the address; `None` where the page stands for itself.
+    /// Reads the options from the address; `None` if the page is not embedded.
     pub fn from_address() -> Option<Embed> {
         if !browser::is_embedded() {
             return None;

@@ -1,4 +1,5 @@
-//! The top line: what runs, whether its promises hold, and the buttons that lead to everything else.
+//! Header of the workbench: the run's title, the status of its properties, and navigation. Also the button helpers of
+//! the whole page.
 
 use yew::prelude::*;
 
@@ -12,7 +13,7 @@ use crate::session::{
 };
 use crate::ui::widgets::icon::{coloured_icon, icon, sized_icon};
 
-/// A button that does one thing.
+/// A button that sends `message`. `label` is its tooltip and its accessible name.
 pub fn button(
     dispatch: &Callback<SessionMessage>,
     message: SessionMessage,
@@ -24,7 +25,7 @@ pub fn button(
     html! { <button type="button" {class} {onclick} aria-label={label.to_owned()} title={label.to_owned()}>{ content }</button> }
 }
 
-/// A button whose text is its name.
+/// A button that sends `message`, and whose visible text is its accessible name.
 pub fn text_button(
     dispatch: &Callback<SessionMessage>,
     message: SessionMessage,
@@ -107,7 +108,7 @@ pub fn properties_row(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Htm
             </ul>
             if shown.lens.process.is_none() {
                 <div class="beyond">
-                    // A record is one run, and no rules from which others could follow.
+                    // A recorded run has no algorithm that the checker could explore.
                     if shown.recording().algorithm().recorded().is_none() {
                         { text_button(dispatch, SessionMessage::Panel(PanelMessage::Show(Panel::Check)), "", html! { "Find a bug" }) }
                     }
@@ -147,7 +148,7 @@ fn property_status(shown: &Shown, index: u8, view: &PropertyView, dispatch: &Cal
     }
 }
 
-/// The line that says what was refused or what changed. The panel of histories says it itself.
+/// The notice of what was refused or what changed. Hidden while the history panel shows it.
 pub fn notice(session: &Session, dispatch: &Callback<SessionMessage>) -> Html {
     let Some(notice) = session
         .feedback

@@ -30,7 +30,8 @@ pub fn process_picker(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Htm
     }
 }
 
-/// In the place of the narration: how far the knowledge of the process reaches, and what was heard of whom.
+/// Summary of what the process knows and what it last heard from each other one. It replaces the narration while a lens
+/// is on.
 pub fn knowledge_summary(shown: &Shown, process: ProcessId) -> Html {
     html! {
         <section class="say is-lens" aria-label="What is known">

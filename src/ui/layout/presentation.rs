@@ -1,4 +1,4 @@
-//! The page in front of a room: a caption under the pictures, a thin line of progress, a ring round the pointer.
+//! The workbench while presenting: a caption under the pictures, a thin progress bar, a ring round the pointer.
 
 use std::cell::Cell;
 
@@ -37,7 +37,7 @@ pub fn caption_bar(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
     }
 }
 
-/// The room sees nothing until the curtain is drawn again.
+/// A cover that blanks the screen during a presentation, if it is switched on.
 pub fn curtain(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
     if !shown.view.presenting.is_some_and(|presenting| presenting.curtain) {
         return html! {};
@@ -49,12 +49,12 @@ pub fn curtain(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
     }
 }
 
-/// Number of dots in the trail of the pointer: about a second of its way.
+/// Number of dots in the trail of the pointer: about a second of its movement.
 const TRAIL_DOTS: u32 = 14;
 /// Distance between two dots of the trail, px.
 const TRAIL_SPACING_PX: f64 = 18.0;
 
-/// Marks that show a room where the pointer is: a spotlight if it is on, a ring, and a trail of dots that fade.
+/// Marks that show the audience where the pointer is: a spotlight if it is on, a ring, and a trail of dots that fade.
 pub fn pointer_overlay(shown: &Shown, overlay_ref: &NodeRef) -> Html {
     let has_spotlight = shown.view.presenting.is_some_and(|presenting| presenting.spot);
     html! {
@@ -67,7 +67,7 @@ pub fn pointer_overlay(shown: &Shown, overlay_ref: &NodeRef) -> Html {
 }
 
 thread_local! {
-    /// The next dot of the trail, and where the last one lies.
+    /// Counter of the trail's next dot, and the x and y of the last one.
     static TRAIL_HEAD: Cell<(u32, f64, f64)> = const { Cell::new((0, 0.0, 0.0)) };
 }
 

@@ -1,4 +1,4 @@
-//! An opened property: a sentence, and the few numbered events that show why it is violated.
+//! Explanation of a property: a sentence, and the few numbered events that show why it is violated.
 
 use yew::prelude::*;
 

@@ -1,4 +1,4 @@
-//! A question among all tools: its words, its answers, and the way out stand above the pictures.
+//! A question in the workbench: its text, its answers and a button to leave it, above the pictures.
 
 use yew::prelude::*;
 
@@ -6,8 +6,7 @@ use super::header::on_click_send;
 use crate::session::{Density, Panel, QuestionMessage, Session, SessionMessage};
 use crate::ui::learn;
 
-/// Question above the pictures. It is empty in the calm view, which asks in its picture, and in a lesson, which has
-/// its own place for it.
+/// Question above the pictures. It is empty in the calm view and in a lesson, which show the question themselves.
 pub fn strip(session: &Session, dispatch: &Callback<SessionMessage>) -> Html {
     let is_shown_elsewhere = session.view.density == Density::Simple || session.beat_view().is_some();
     let Some(question) = session.visible().question_view().filter(|_| !is_shown_elsewhere) else { return html! {} };

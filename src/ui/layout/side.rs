@@ -55,7 +55,7 @@ fn narration(shown: &Shown) -> Html {
     html! {
         <section class="say" aria-label="What to look at">
             if headline.ends_with('?') {
-                // Whoever reads a question wants to think first.
+                // The advice gives away the answer to the headline, so it starts collapsed.
                 <h2>{ headline }</h2>
                 <details key={advice} class="told-on-demand"><summary>{ "What happens, and where to look" }</summary><p>{ advice }</p></details>
             } else {
@@ -79,7 +79,7 @@ fn inspector(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
         <section class="inspector" aria-label="Inspector">
             { process_picker(shown, dispatch) }
             <div class="sub"><h2>{ view.title.clone() }</h2><span class="label">{ view.step.clone() }</span></div>
-            // What can be done stands before what can be read: below the edge nobody would find it.
+            // The actions come first, so that they are visible without scrolling.
             { action_buttons(shown, &view.verbs, dispatch) }
             if !view.changes.is_empty() {
                 <ul class="changed">
@@ -119,7 +119,7 @@ fn inspector(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
     }
 }
 
-/// Button that shows or hides the layers below, if there are any.
+/// Button that shows or hides the lower protocol layers, if there are any.
 fn layers_toggle(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
     let layers = shown.layers();
     if layers.len() < 2 {
@@ -192,7 +192,7 @@ fn action_button_with_key(action: &QuickActionView, key: String, dispatch: &Call
     }
 }
 
-/// The name of the layer, where its variables begin.
+/// Heading row with the name of a protocol layer, if `variable` is the first of that layer.
 fn layer_heading(shown: &Shown, earlier_variables: &[VariableView], variable: &VariableView) -> Html {
     let starts_layer = variable.layer > earlier_variables.last().map_or(0, |last| last.layer);
     let name = shown.layers().get(usize::from(variable.layer)).copied().filter(|_| starts_layer);
@@ -203,7 +203,8 @@ fn code_lines(lines: &[&str]) -> Html {
     html! { <>for line in lines.iter() { <code>{ line.to_string() }</code> }</> }
 }
 
-/// A variable. Where its name can be pressed, it explains itself.
+/// Table row of a variable. With `dispatch`, its name is a button that unfolds its last change and its lines of
+/// pseudocode.
 fn variable_row(
     variable: &VariableView,
     dispatch: Option<&Callback<SessionMessage>>,
@@ -275,6 +276,7 @@ fn link_list(view: &InspectorView, process: ProcessId, dispatch: &Callback<Sessi
     }
 }
 
+/// The actions that can happen next, and those that are blocked.
 fn next_up_list(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
     let rows = shown.choices();
     let enabled_count = rows.iter().filter(|row| row.possible).count();

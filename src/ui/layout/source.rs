@@ -1,14 +1,15 @@
 //! Rust source of the algorithm that runs, beside the pictures.
 //!
-//! The files are the repository's own. They lie beside the page and are fetched when somebody wants to see them. A step
-//! of the pseudocode remembers where it is named in them (`#[track_caller]`), so no line is searched for.
+//! The files are copies from the repository, served beside the page and fetched on demand. Each step of the pseudocode
+//! records its source location (`#[track_caller]`), so no line has to be searched for.
 
 use yew::prelude::*;
 
 use crate::session::SourceView;
 use crate::ui::browser::{browser, texts};
 
-/// A component, so that a file is loaded once, and a step compares its lines only when others are lit.
+/// Listing of source files. It is a component, so that each file is loaded once and its lines are diffed only when the
+/// highlight changes.
 pub struct SourceFile {
     /// Loaded files, by path; `None`: the file could not be loaded.
     loaded: Vec<(&'static str, Option<String>)>,
@@ -116,7 +117,7 @@ impl SourceFile {
 
 /// The text of a file of the repository; `None` when the page's server does not give it.
 async fn fetch(file: &str) -> Option<String> {
-    // Whoever builds on Windows has other separators.
+    // Paths recorded in a Windows build have backslashes.
     let file = file.replace('\\', "/");
     let name = ["src/algorithms/", "src/sim/"].into_iter().find_map(|folder| file.strip_prefix(folder))?;
     texts::load_text(&format!("source/{name}")).await

@@ -1,4 +1,5 @@
-//! Under a thumb: what can be done with what was tapped, in one row of large buttons. Wide screens have it at the side.
+//! Touch bar for phones: the actions on the selection, as one row of large buttons. Wide screens have them in the
+//! sidebar.
 
 use yew::prelude::*;
 

@@ -1,4 +1,4 @@
-//! The fault script as tracks: one row a fault, from where it strikes to where it is put right, on the run's time axis.
+//! The fault script as tracks on the run's time axis: one row for each fault, from its start to its repair.
 //!
 //! Both ends are ordinary sliders, so the pointer, a finger and the keyboard move them alike.
 
@@ -86,7 +86,7 @@ fn track_row(shown: &Shown, dispatch: &Callback<SessionMessage>, track: &FaultTr
     }
 }
 
-/// An end with a time can be moved; one that waits for something cannot.
+/// Slider that moves a script entry in time. Empty for an entry that is triggered by a condition.
 fn slider(dispatch: &Callback<SessionMessage>, entry: &ScriptEntryView, last_event: u32) -> Html {
     let (Some(_), Some(event)) = (entry.at, entry.event) else { return html! {} };
     let (dispatch, entry_index) = (dispatch.clone(), entry.index());

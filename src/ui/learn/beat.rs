@@ -31,7 +31,7 @@ impl LessonFocus {
     }
 }
 
-/// `session`: the session itself, of which the pictures may show a part. Nothing without an open lesson.
+/// Strip with the current beat of the lesson; empty if no lesson is open.
 pub fn lesson_strip(session: &Session, dispatch: &Callback<SessionMessage>) -> Html {
     let Some(beat) = session.beat_view() else { return html! {} };
     // The calm view asks a question in its picture.
@@ -129,6 +129,8 @@ fn action_exercise(
     }
 }
 
+/// Table in which the learner moves a cut. `sum`: the name of the counted quantity, its amount in flight, and its
+/// total.
 fn cut_exercise(
     rows: &[CutRow],
     sum: Option<&(String, i64, i64)>,

@@ -1,4 +1,4 @@
-//! Lectures in the panel *Learn*: the list, and the steps of the one that is looked at.
+//! Lectures in the panel *Learn*: the list, and the steps of the selected one.
 
 use yew::html::Scope;
 use yew::prelude::*;
@@ -61,7 +61,7 @@ fn row(lecture: &LectureRow, dispatch: &Callback<SessionMessage>) -> Html {
     }
 }
 
-/// The steps of a lecture with the speaker's notes. Those of the person's own can be written and moved.
+/// The steps of a lecture with the speaker's notes. In the person's own lectures they can be edited and reordered.
 pub fn lecture_details(view: &LectureView, link: &Scope<App>, dispatch: &Callback<SessionMessage>) -> Html {
     let lecture = &view.lecture;
     let own_index = match view.id {

@@ -1,4 +1,4 @@
-//! Learn: lessons, challenges and lectures, the beat of the lesson that is open, and what somebody has handed in.
+//! Learn: lessons, challenges and lectures, the current step (beat) of a lesson, and submitted solutions.
 
 mod beat;
 mod challenges;

@@ -40,12 +40,12 @@ pub fn submissions(view: &ClassView, dispatch: &Callback<SessionMessage>) -> Htm
     }
 }
 
-/// Takes links from a teacher, as many as there are.
+/// Form into which a teacher pastes any number of submission links.
 pub fn paste_form(dispatch: &Callback<SessionMessage>) -> Html {
     let dispatch = dispatch.clone();
     let field = NodeRef::default();
     let text_area = field.clone();
-    // Not when the field is left: a teacher goes to the next mail and comes back.
+    // Grade on a click, not on blur: a teacher leaves the field to copy the next mail.
     let on_grade = Callback::from(move |_: MouseEvent| {
         let text = text_area.cast::<HtmlTextAreaElement>().map(|area| area.value()).unwrap_or_default();
         dispatch.emit(LessonMessage::Receive(text).into());

@@ -5,7 +5,8 @@ use yew::prelude::*;
 use crate::session::{CausalityMessage, Panel, PanelMessage, PlaybackMessage, SessionMessage, Shown};
 use crate::ui::layout::header::{on_click_send, text_button};
 
-/// Folded in the inspector: stamps, causes and effects of the event that is looked at, the pair, the cut.
+/// Collapsible section of the inspector: timestamps, causes and effects of the current event, its relation to the
+/// pinned event, and the cut.
 pub fn collapsible(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
     let open = shown.causality.pinned.is_some()
         || shown.causality.cut.is_some()
@@ -75,7 +76,7 @@ fn contents(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
                     { button_with_key(format!("Cut {} later", cut.handled), ">", CausalityMessage::Handle(1)) }
                     { button("Remove the cut", CausalityMessage::NoCut) }
                 }
-                // Cuts and slides are of the whole run.
+                // Sliding an event and the global states need the whole run, so a lens hides them.
                 if shown.lens.process.is_none() {
                 { button_with_key("Slide earlier".to_owned(), "(", CausalityMessage::Slide(-1)) }
                 { button_with_key("Slide later".to_owned(), ")", CausalityMessage::Slide(1)) }

@@ -29,7 +29,8 @@ fn select_field(
     }
 }
 
-/// Error in a typed value. It stands under the button, which must not move away from a pointer that is on it.
+/// Error in a typed value. It is shown below the button, so that its appearance does not move the button during a
+/// click.
 fn field_error(id: &'static str, error: Option<String>) -> Html {
     html! { if let Some(error) = error { <p class="wrong" {id}>{ error }</p> } }
 }

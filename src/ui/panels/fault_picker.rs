@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use crate::ui::browser::browser;
 
-/// A component, because what is typed here concerns nobody else.
+/// A search field and the list that it filters. It is a component, because the query is not part of the session.
 pub struct FaultPicker {
     query: String,
 }
@@ -41,7 +41,7 @@ impl Component for FaultPicker {
         for (group, names) in groups {
             let matches_query = |name: &String| {
                 let text = format!("{group} {name}").to_lowercase();
-                // A single letter is a process, and no part of a word.
+                // A single letter names a process, so it must match a whole word.
                 let contains_word = |word: &&str| match word.len() {
                     1 => text.split(|letter: char| !letter.is_alphanumeric()).any(|token| token == *word),
                     _ => text.contains(*word),
@@ -61,7 +61,7 @@ impl Component for FaultPicker {
                     <input class="field" type="search" placeholder="crash B, clock, split" value={self.query.clone()} {oninput} autocomplete="off" spellcheck="false" />
                 </label>
                 <label><span>{ "Do" }</span>
-                    // Another search begins with its first answer.
+                    // The key resets the selection to the first match whenever the query changes.
                     <select id={*id} key={self.query.clone()}>
                         if matching_groups.is_empty() { <option value="">{ "nothing has these words" }</option> }
                         for (group, matching) in matching_groups {

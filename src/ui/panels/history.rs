@@ -1,5 +1,5 @@
-//! The panel of a history: which one, whether its consistency allows it, its operations as bars with points that can be
-//! moved, and the same in words.
+//! The panel of a client history: its source, whether the chosen consistency model allows it, its operations as bars
+//! with movable linearization points, and the same as text.
 
 use std::rc::Rc;
 
@@ -59,6 +59,7 @@ fn send_and_focus(
     })
 }
 
+/// A button that disappears once pressed, and so hands the focus to the panel's first field.
 fn vanishing_button(dispatch: &Callback<SessionMessage>, message: HistoryMessage, name: &str) -> Html {
     html! { <button type="button" class="boxed" onclick={send_and_focus(dispatch, message, "panel-field")}>{ name.to_owned() }</button> }
 }
@@ -84,7 +85,7 @@ fn select_field(
     }
 }
 
-/// The field for what the object of a file holds at first, if that can be chosen.
+/// Field for the initial value of the object in a history from a file, if that can be chosen.
 fn initial_value_field(current: Option<String>, dispatch: &Callback<SessionMessage>) -> Html {
     let onchange = on_change(dispatch, HistoryMessage::Initial);
     html! {
@@ -181,7 +182,7 @@ fn verdict_line((status, text): (JudgementStatus, String), role: &'static str) -
     html! { <p class="history-standing" {role}>{ coloured_icon(glyph, hue) }<span>{ text }</span></p> }
 }
 
-/// Chosen operation, with its buttons and the verdict on the points.
+/// The chosen operation, with its buttons and the verdict on the linearization points.
 fn chosen_operation(history: &JudgedHistory, dispatch: &Callback<SessionMessage>) -> Html {
     let has_movable_points = history.points.is_some();
     html! {
@@ -391,7 +392,7 @@ impl Component for HistoryCanvas {
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
-        // Without a canvas there are still the words.
+        // If painting fails, the lists still show the history.
         let _ = self.paint(ctx.props());
     }
 }
@@ -428,7 +429,7 @@ impl HistoryCanvas {
     }
 }
 
-/// Room for text over the upper edge of the picture, and half a lane, px.
+/// Distance from the viewport's top within which a point counts as hidden: space for a label and half a lane, px.
 const TOP_MARGIN: f32 = 56.0;
 
 /// Scrolls a point of the picture into sight, if it is not.

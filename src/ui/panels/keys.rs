@@ -1,4 +1,4 @@
-//! The keyboard: what a key does, and the sheet on which each command can get another one.
+//! The keyboard: what a key does, and the panel in which commands are bound to other keys.
 
 use wasm_bindgen::JsCast;
 use web_sys::{Element, KeyboardEvent};
@@ -28,12 +28,12 @@ impl App {
         {
             return Some(SessionMessage::Keymap(KeymapMessage::Pressed { key, shift: event.shift_key() }));
         }
-        // A part of the page may have answered it.
+        // A component may have handled the key already.
         if event.default_prevented() || event.alt_key() || event.is_composing() {
             return None;
         }
         let has_command_key = event.ctrl_key() || event.meta_key();
-        // A remote control's keys cannot be switched off, and no slider takes them: it has no others.
+        // A presenter's remote has only these keys, so they work even on a slider or with single keys off.
         if let Some(message) = session.presenter_key(&key).filter(|_| !has_command_key) {
             return Some(message);
         }
@@ -62,10 +62,10 @@ impl App {
         if is_single_key && !self.uses_single_keys {
             return None;
         }
-        // What the browser calls Z while Control and Shift are held.
+        // Lower case, because the browser reports “Z” for Ctrl+Shift+Z.
         let key = if has_command_key { format!("Ctrl+{}", key.to_ascii_lowercase()) } else { key };
         if session.shows_loading() {
-            // Nobody acts on a run that is not shown.
+            // While the run is loading, only the keys of panels work.
             return session.key(&key, event.shift_key()).filter(|message| matches!(message, SessionMessage::Panel(_)));
         }
         match self.is_calm() {
@@ -83,7 +83,7 @@ pub fn key_cap(shown: &Shown, command: &Command) -> Html {
     }
 }
 
-/// All commands with their keys; those first that can do something now.
+/// The commands with their keys: those that can do something now, or with `shows_all` every one.
 pub fn panel(session: &Session, link: &Scope<App>, uses_single_keys: bool, shows_all: bool) -> Html {
     let dispatch = link.callback(AppMessage::Session);
     let all_commands = commands();

@@ -1,4 +1,4 @@
-//! Opening a run from files: what was understood of them, and the names of their fields.
+//! Opening a run from files: a preview of what was parsed, and the mapping of a log's field names.
 
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::html::Scope;
@@ -50,7 +50,7 @@ pub fn panel(session: &Session, link: &Scope<App>, dispatch: &Callback<SessionMe
     }
 }
 
-/// Which field of the lines means what.
+/// Selectors that map the fields of a log's lines to their meanings.
 fn field_mapping(session: &Session, dispatch: &Callback<SessionMessage>) -> Html {
     let panel = &session.workspace.reading;
     let field = |index: usize, meaning: &'static str| {

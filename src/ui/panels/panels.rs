@@ -76,11 +76,11 @@ pub fn panel(
             | Panel::Learn
             | Panel::Open
     );
-    // Nothing in it takes the keyboard, so that it can be scrolled only if it does so itself.
+    // The legend has nothing focusable, so its body must take the focus to be scrolled by keyboard.
     let needs_focus = session.view.panel == Panel::Legend;
     html! {
         <div class="veil" onclick={on_click_send(dispatch, PanelMessage::Close)}>
-            // Another panel begins at its top.
+            // The key resets the scroll position when another panel opens.
             <div key={session.view.panel as usize} class={classes!("panel", wide.then_some("is-wide"))} role="dialog" aria-modal="true" aria-label={name}
                 onclick={Callback::from(|event: MouseEvent| event.stop_propagation())}>
                 <div class="panel-head">

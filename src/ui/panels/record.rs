@@ -6,7 +6,7 @@ use crate::recorded::RecordedRun;
 use crate::session::{DrawMessage, ReadMessage, SessionMessage, Shown};
 use crate::ui::layout::header::text_button;
 
-/// Remarks that are listed.
+/// Greatest number of remarks that are listed.
 const MAX_REMARKS: usize = 100;
 
 pub fn panel(shown: &Shown, run: &RecordedRun, dispatch: &Callback<SessionMessage>) -> Html {

@@ -58,7 +58,7 @@ pub fn unmet_assumptions(shown: &Shown) -> Html {
     }
 }
 
-/// Links that are unlike the others: a table to choose one from, and what it does.
+/// Settings of single links: a table to choose a link from, and the fields of the chosen one.
 fn link_settings(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
     html! {
         <details class="fold">
@@ -123,7 +123,7 @@ fn number_field(
     }
 }
 
-/// The rules as switches: on is as the paper has it.
+/// A checkbox for each rule of the algorithm; ticked means as in the paper.
 pub fn rule_switches(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
     html! {
         <ul class="rules">

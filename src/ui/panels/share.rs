@@ -1,4 +1,4 @@
-//! Giving the run to others: a link, a QR code for a room, code for another page, a file; and taking one from them.
+//! Sharing a run as a link, a QR code, HTML to embed, or a file; and opening a shared run.
 
 use web_sys::HtmlInputElement;
 use yew::html::Scope;
@@ -77,7 +77,7 @@ fn link_description(session: &Session) -> &'static str {
 /// Read-only field with a text, and the button that copies it.
 fn copy_field(link: &Scope<App>, label: &'static str, button_label: &'static str, text: &str, is_long: bool) -> Html {
     let text_to_copy = text.to_owned();
-    // A short link leaves the room to what comes after it.
+    // The field is only as tall as its text needs.
     let rows = text.len().div_ceil(LINK_CHARS_PER_LINE).clamp(1, 4).to_string();
     html! {
         <>
@@ -95,7 +95,7 @@ fn copy_field(link: &Scope<App>, label: &'static str, button_label: &'static str
     }
 }
 
-/// The QR code of the run, else that of its scenario, with what is missing there.
+/// The QR code of the run or, if its link is too long, that of its unchanged scenario.
 fn qr_section(shown: &Shown, address: &str, link: &Scope<App>) -> Html {
     if let Some(code) = qr_for_text(address) {
         return html! { <figure class="share-code">{ code }<figcaption>{ "For a telephone. In front of a room, Y shows it large." }</figcaption></figure> };
@@ -119,7 +119,7 @@ fn qr_for_text(text: &str) -> Option<Html> {
     qr_code(text).as_ref().map(qr_svg)
 }
 
-/// A QR code as an element. It is dark on light in every theme: many readers find no other.
+/// A QR code as an element. It is dark on light in every theme, because many scanners cannot read an inverted one.
 pub fn qr_svg(code: &Code) -> Html {
     let side = code.side.to_string();
     html! {
@@ -137,14 +137,14 @@ pub fn share_url(session: &Session) -> String {
     format!("{}{view_query}{fragment}", base_url())
 }
 
-/// The run with its question, by name where that says all.
+/// Fragment of the run: the name of its question if that identifies it, else the encoded run.
 fn run_fragment(session: &Session) -> String {
     session
         .linkable_question()
         .map_or_else(|| session.fragment_to_share(), |question| address::question_fragment(&question))
 }
 
-/// The link for the phones of a room: whoever opens it at a question votes, and is told nothing before the others.
+/// The link for the audience's phones. At a question it opens in voting mode, which hides the outcome.
 pub fn audience_url(session: &Session) -> String {
     if let Some(drawing) = session.lecture_drawing_link() {
         return format!("{}{drawing}", base_url());
@@ -155,7 +155,7 @@ pub fn audience_url(session: &Session) -> String {
     }
 }
 
-/// The link of the scenario as everybody knows it, with the question that is asked.
+/// The link of the shipped scenario without the person's changes, with the current question.
 pub fn scenario_url(shown: &Shown) -> Option<String> {
     let fragment = question_fragment(shown).or_else(|| shown.scenario_fragment())?;
     let view_query = if is_calm(shown) && address::needs_view_parameter(&fragment) { "?view=watch" } else { "" };

@@ -11,7 +11,7 @@ use crate::scene::draw::theme::{Theme, Tone};
 use crate::session::{CausalityMessage, SessionMessage, Shown, StatesView};
 use crate::ui::browser::browser;
 
-/// The least radius of a node to point at, where there is room.
+/// Minimum radius of a node's hit area, px, unless the nodes are too small for it.
 const MIN_HIT_RADIUS: f32 = 12.0;
 
 /// The lattice, and what can be said of it.
@@ -36,13 +36,13 @@ struct Props {
 }
 
 impl PartialEq for Props {
-    /// The picture follows from the view; the callback is a new one each time, and does the same.
+    /// Ignores `picture`, which is derived from `view`, and `dispatch`, which is new on each render but does the same.
     fn eq(&self, other: &Props) -> bool {
         Rc::ptr_eq(&self.view, &other.view) && self.theme == other.theme
     }
 }
 
-/// Knows which node is pointed at, and paints the picture once.
+/// The lattice as an image that is rendered once, with a focusable circle on each node.
 struct LatticePicture {
     current_node: usize,
     image_url: AttrValue,
@@ -98,7 +98,7 @@ impl Component for LatticePicture {
                 }
                 if let Some(index) = ctx.props().view.lattice.neighbour(self.current_node, &key) {
                     event.prevent_default();
-                    // That the node has got the focus shows it.
+                    // The node's focus handler then makes it the current one.
                     browser::focus(&node_id(index));
                 }
                 false

@@ -21,7 +21,7 @@ pub fn panel(session: &Session, dispatch: &Callback<SessionMessage>) -> Html {
         let dispatch = dispatch.clone();
         Callback::from(move |event: Event| {
             let typed = browser::field_text(&event);
-            // What is no number is refused as none.
+            // Text that is not a number becomes 0, which the session refuses.
             dispatch.emit(SessionMessage::Sweep(SweepMessage::Seeds(typed.trim().parse().unwrap_or(0))));
         })
     };

@@ -1,4 +1,4 @@
-//! Under a run that is watched: playing, the marks of its story, and what else could have been.
+//! Footer of a watched run: playback controls, the timeline of its milestones, and the “What if…?” menu.
 
 use yew::prelude::*;
 
@@ -70,7 +70,7 @@ fn speed_button(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
     }
 }
 
-/// The marks of the story on a line. Those ahead of the playhead have no label.
+/// The milestones of the story on a line. Those ahead of the playhead have no label.
 pub fn story_timeline(view: &WatchView, dispatch: &Callback<SessionMessage>) -> Html {
     let original = view.original.as_ref();
     let milestone = |(index, milestone): (usize, &MilestoneView)| {
@@ -83,7 +83,7 @@ pub fn story_timeline(view: &WatchView, dispatch: &Callback<SessionMessage>) -> 
                     if milestone.is_past && !milestone.is_current && milestone.event > 0 { { sized_icon(milestone.glyph, 16, "") } } else { <i></i> }
                 </button>
                 <span aria-hidden="true">{ milestone.label.clone() }</span>
-                // The button back to the original run is at the last mark that both runs share.
+                // The button back to the original run is at the last milestone that both runs share.
                 if let Some(original) = original.filter(|original| original.last_shared_index == index) {
                     <button type="button" class="as-it-was" title="Show the run as it was"
                         onclick={on_click_send(dispatch, BranchMessage::Switch(original.branch))}>{ original.label.clone() }</button>

@@ -1,4 +1,5 @@
-//! “When was it too late?”: a strip under the run, first with the question and then with the curve.
+//! “When was it too late?”: a strip under the run. It asks from which event on a violation was likely, then plots that
+//! likelihood for each event.
 
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -87,7 +88,7 @@ impl Component for TooLateStrip {
     }
 }
 
-/// Gives the slider the focus, after a panel that has just closed has given it back.
+/// Focuses the slider in a later task, after a closing panel has restored the previous focus.
 fn focus_slider() {
     wasm_bindgen_futures::spawn_local(async { _ = browser::focus(SLIDER_ID) });
 }
@@ -107,7 +108,7 @@ fn key_message(view: &TooLateView, event: &KeyboardEvent, is_presenting: bool) -
     }
 }
 
-/// The curve with its scale. Its units are steps across and per cent down.
+/// Plot of the share of runs that end in a violation: events on the x axis, per cent on the y axis.
 fn violation_curve(view: &TooLateView) -> Html {
     let (first_event, last_event) = view.event_range;
     let points: String =

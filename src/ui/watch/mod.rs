@@ -1,4 +1,5 @@
-//! A run that is watched: one sentence for each step, the story under the picture, and choices for whatever is touched.
+//! A watched run: one sentence for each step, its milestones under the picture, and a menu of actions for the selected
+//! mark.
 
 mod foot;
 mod late;
@@ -45,7 +46,7 @@ fn heading(shown: &Shown, view: &WatchView, dispatch: &Callback<SessionMessage>)
             <p>
                 <button type="button" class="card-link" onclick={on_show_card}>{ shown.card().name.to_owned() }</button>
                 { match view.disabled_rules.as_slice() {
-                    // At the start of a program both say what is asked of it.
+                    // At the start of a program the context line would repeat the sentence.
                     [] if view.context_line == view.sentence => String::new(),
                     [] => format!(": {}", view.context_line),
                     [rule] => format!(" without the rule “{}”", rule.trim_end_matches('.')),
@@ -138,7 +139,7 @@ pub fn pseudocode_pane(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Ht
             <p><b>{ title }</b>
                 <button type="button" aria-label="Close the pseudocode" onclick={on_click_send(dispatch, ViewMessage::ToggleCode)}>{ icon(GlyphKind::IconClose) }</button>
             </p>
-            // Whoever has no pointer scrolls it with the arrow keys.
+            // Focusable, so that the arrow keys can scroll it.
             <div id="code-room" tabindex="0" role="group" aria-label="Lines">{ listing(shown) }</div>
             if equivalent_program(shown.run.entry.card.id).is_some() {
                 <p><button type="button" class="boxed" onclick={on_click_send(dispatch, WriteMessage::ChangeAlgorithm)}>{ "Change this algorithm" }</button></p>

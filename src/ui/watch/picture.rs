@@ -11,7 +11,7 @@ pub const TOUCH_MENU_ID: &str = "touched";
 
 /// Width of the buttons to the right of the playhead, px.
 const BUTTONS_WIDTH: f32 = 296.0;
-/// Media query for windows without room for buttons in the picture. `static/calm.css` has the same.
+/// Media query for windows without space for buttons in the picture. `static/calm.css` has the same.
 const SMALL_WINDOW_QUERY: &str = "(max-width: 900px)";
 /// Height of the buttons under the playhead on a phone, px.
 const PHONE_BUTTONS_HEIGHT: f32 = 84.0;

@@ -1,4 +1,4 @@
-//! The sentence over the picture. Terms of the field are dotted, and say what they mean while they have the focus.
+//! The sentence over the picture. Technical terms have a dotted underline, and show their definition while focused.
 
 use std::cell::Cell;
 
@@ -10,7 +10,7 @@ use crate::session::{SessionMessage, Shown};
 use crate::ui::explore::fetch_glossary;
 
 thread_local! {
-    /// Whether the glossary was asked for. Sentences do without one that does not come.
+    /// Whether the glossary was requested. A failed request is not repeated: sentences work without it.
     static GLOSSARY_REQUESTED: Cell<bool> = const { Cell::new(false) };
 }
 
@@ -30,7 +30,7 @@ pub fn sentence_heading(shown: &Shown, text: String, dispatch: &Callback<Session
 
 fn blur_on_escape(event: KeyboardEvent) {
     if let Some(term) = event.target_dyn_into::<HtmlElement>().filter(|_| event.key() == "Escape") {
-        // Else the meaning stays until the focus goes on.
+        // If this fails, the definition stays until the focus moves on.
         let _ = term.blur();
     }
 }

@@ -16,7 +16,7 @@ pub fn on_change<M: Into<SessionMessage>>(
     dispatch.reform(move |event: Event| message(browser::field_text(&event)).into())
 }
 
-/// A group that folds, with `extra_content` under its fields.
+/// A collapsible group, with `extra_content` under its fields.
 pub fn group(view: &GroupView, dispatch: &Callback<SessionMessage>, open: bool, extra_content: Html) -> Html {
     html! {
         <details class="fold" {open}>

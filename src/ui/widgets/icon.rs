@@ -83,7 +83,7 @@ pub fn inline_svg(list: &DisplayList) -> Html {
     }
 }
 
-/// The items up to the end of their group.
+/// Draws items until the `Pop` that ends the current group.
 fn draw_items(rest: &mut std::slice::Iter<'_, DrawItem>) -> Html {
     let mut drawn = Vec::new();
     while let Some(item) = rest.next() {
@@ -108,7 +108,7 @@ fn draw_items(rest: &mut std::slice::Iter<'_, DrawItem>) -> Html {
             DrawItem::Push(ItemGroup::Shift(offset)) => {
                 html! { <g transform={format!("translate({} {})", svg_number(offset.x), svg_number(offset.y))}>{ draw_items(rest) }</g> }
             }
-            // An element of its own shows nothing outside its box.
+            // A nested `<svg>` clips its content to its box.
             DrawItem::Push(ItemGroup::Clip(clip)) => {
                 let [x, y, width, height] = [clip.x, clip.y, clip.w, clip.h].map(svg_number);
                 let view_box = format!("{x} {y} {width} {height}");

@@ -25,7 +25,7 @@ pub struct Props {
     text_version: u32,
 }
 
-/// The session is the same one always, and the callback a new one each time that does the same.
+/// Ignores `session`, which is always the same pointer, and `dispatch`, which is new on each render but does the same.
 impl PartialEq for Props {
     fn eq(&self, other: &Props) -> bool {
         self.text_version == other.text_version

@@ -3,14 +3,14 @@
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, HtmlElement};
 
-/// Closes the menu in which this has happened. The keyboard goes back to its button.
+/// Closes the menu that contains the event's target, and returns the focus to the menu's button.
 pub fn close_enclosing(event: &Event) {
     let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
     let Some(menu) = target.and_then(|target| target.closest("details").ok().flatten()) else { return };
     // Fails only for a name that no attribute can have.
     let _ = menu.remove_attribute("open");
     if let Some(button) = menu.first_element_child().and_then(|button| button.dyn_into::<HtmlElement>().ok()) {
-        // One that is hidden takes no focus, and needs none.
+        // Has no effect on a hidden button, which needs no focus.
         let _ = button.focus();
     }
 }

@@ -1,4 +1,4 @@
-//! The list of many processes.
+//! Drop-down list of processes, for runs with too many to give each a button.
 
 use yew::prelude::*;
 
@@ -7,22 +7,22 @@ use crate::model::ProcessId;
 /// Greatest number of characters of all process names together that fit on buttons.
 const MAX_BUTTON_CHARS: usize = 28;
 
-/// Is there to be a list, because buttons for all processes would take too much room?
+/// Whether a list is needed, because buttons for all processes would take too much space.
 pub fn is_needed(process_count: u16, max_buttons: u16) -> bool {
     let name_length = |process: ProcessId| process.to_string().chars().count();
     process_count > max_buttons || ProcessId::all(process_count).map(name_length).sum::<usize>() > MAX_BUTTON_CHARS
 }
 
-/// A component, so that a step does not compare hundreds of options with themselves.
+/// The list, as a separate component so that a step does not diff hundreds of unchanged options.
 pub struct ProcessList;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub class: &'static str,
     pub name: &'static str,
-    /// Name of the choice of no process.
+    /// Label of the option that chooses no process.
     pub none: &'static str,
-    /// Number of the opened run, which names the processes.
+    /// Counter of opened runs: another run may have other process names.
     pub run: u32,
     pub count: u16,
     pub chosen: Option<ProcessId>,
@@ -37,7 +37,7 @@ impl Component for ProcessList {
         ProcessList
     }
 
-    /// The callback is a new one each time, and does the same.
+    /// Ignores `choose`, which is new on each render but does the same.
     fn changed(&mut self, ctx: &Context<Self>, old: &Props) -> bool {
         let new = ctx.props();
         (new.run, new.count, new.chosen) != (old.run, old.count, old.chosen)

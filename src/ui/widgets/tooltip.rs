@@ -10,7 +10,7 @@ const EDGE_MARGIN: f64 = 8.0;
 /// Offset from the pointer, px.
 const POINTER_OFFSET: (f64, f64) = (14.0, 18.0);
 
-/// Shows this text where the pointer is, or nothing at all: what is not shown is not there to be read either.
+/// Shows this text beside the pointer. Without a text or an event, hides the tooltip.
 pub fn show(tooltip: &HtmlElement, text: &str, event: Option<&MouseEvent>) {
     tooltip.set_text_content(Some(text));
     let style = tooltip.style();

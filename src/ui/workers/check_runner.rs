@@ -43,6 +43,7 @@ struct Search {
     task: String,
     dispatch: Callback<SessionMessage>,
     worker: RefCell<Option<WebWorker>>,
+    /// The search and the timer of its next slice, when it runs in the page's own thread.
     in_page: RefCell<(Option<RunningCheck>, Option<Timeout>)>,
     /// Time of the last report, when the page itself does the search.
     reported_at: Cell<f64>,
@@ -97,7 +98,8 @@ impl Search {
         }
     }
 
-    /// Starts again without a worker. It is dropped in a later task, because the caller may be its callback.
+    /// Restarts the search in the page's thread. The worker is dropped in a later task, because the caller may be its
+    /// callback.
     fn fall_back_to_page(self: &Rc<Self>) {
         self.defer(|search| {
             search.worker.borrow_mut().take();

@@ -1,5 +1,5 @@
 //! Background jobs of the page: the sweep and the search that the session wants, the run that is being opened, the
-//! files that are fetched, and the time after which a notice goes.
+//! files that are fetched, and the timer that dismisses a notice.
 
 use std::cell::Cell;
 use std::rc::Rc;
@@ -22,7 +22,7 @@ use crate::ui::tools;
 #[derive(Default)]
 pub struct BackgroundJobs {
     tool_jobs: ToolJobs,
-    /// The next slice of the run that is being opened, and how many milliseconds all of them have taken.
+    /// Timer for the next slice of replaying the run that is being opened.
     slice_timer: Option<Timeout>,
     replay_ms: Rc<Cell<f64>>,
     /// Text of the notice, and the timer that removes it.
@@ -35,13 +35,13 @@ pub struct BackgroundJobs {
 pub struct ToolJobs {
     sweep_runner: Option<SweepRunner>,
     check_runner: Option<CheckRunner>,
-    /// Number of changes to the person's programs and lectures that the browser has kept.
+    /// Revisions of the person's programs and lectures that were last written to the browser's storage.
     stored_revisions: (u32, u32),
-    /// The run is presented to a room.
+    /// Whether the run was being presented at the last sync.
     was_presenting: bool,
 }
 
-/// Time for which a notice stays, ms. A refusal stays until the next act.
+/// Time for which a notice stays, ms. A refusal stays until the next action.
 const NOTICE_MS: u32 = 8_000;
 /// Time spent between two frames on replaying a run that is being opened, ms.
 const SLICE_MS: f64 = 30.0;
@@ -86,7 +86,7 @@ impl BackgroundJobs {
     }
 }
 
-/// Loads whatever a lecture may need, and says whether the room's network matters from now on.
+/// Loads whatever a lecture may need, and shows a notice on whether the page now works offline.
 fn prefetch_for_lecture(dispatch: Callback<SessionMessage>) {
     wasm_bindgen_futures::spawn_local(async move {
         let notice = match texts::prefetch_all().await {

@@ -70,7 +70,7 @@ struct PoolWorker {
     batch_size: u32,
 }
 
-/// The page's own work.
+/// State of a sweep that runs in the page's own thread.
 #[derive(Default)]
 struct WorkInPage {
     /// Seeds that workers had finished before the workers failed.
@@ -149,7 +149,7 @@ impl Pool {
         let outcomes = rows.and_then(|rows| rows.iter().map(|row| RunOutcome::of_row(row)).collect::<Option<Vec<_>>>());
         let Some(outcomes) = outcomes.filter(|outcomes| !outcomes.is_empty()) else { return self.fall_back_to_page() };
         if let Some(member) = self.members.borrow_mut().get_mut(index) {
-            // Eight times as many at a time is as far as one measurement is trusted.
+            // A batch grows at most eightfold, because a single measurement is noisy.
             let ideal_size =
                 f64::from(member.batch_size) * (BATCH_MS / worked_ms.unwrap_or(BATCH_MS).max(0.1)).min(8.0);
             member.batch_size = (ideal_size as u32).clamp(1, MAX_BATCH_SIZE);

@@ -10,12 +10,13 @@ use crate::session::{HighlightKind, LineMapping, LineTone, LineView, SessionMess
 use crate::ui::browser::browser;
 use crate::ui::layout::header::on_click_send;
 
-/// Characters of a line and its value that are surely in sight. A value that needs more stands behind its line, not over it.
+/// Number of columns that are surely visible. If a line and its value need more, the value is put after the line, so
+/// that it does not cover it.
 const VISIBLE_COLUMNS: usize = 60;
 
-/// The text field.
+/// Id of the editor's text area.
 pub const EDITOR_ID: &str = "program";
-/// Time from the last keystroke until the text is read, ms.
+/// Time from the last keystroke until the text is sent to the session, ms.
 const SUBMIT_DELAY_MS: u32 = 400;
 /// Spaces of one level.
 const INDENT: &str = "    ";
@@ -26,7 +27,7 @@ pub struct Props {
     pub dispatch: Callback<SessionMessage>,
 }
 
-/// The callback is a new one each time that does the same.
+/// Ignores `dispatch`, which is new on each render but does the same.
 impl PartialEq for Props {
     fn eq(&self, other: &Props) -> bool {
         self.view == other.view
@@ -38,7 +39,7 @@ pub struct Editor {
     text_area: NodeRef,
     /// The text as it stands in the field.
     text: String,
-    /// What was typed waits to be read.
+    /// Debounce timer; `Some` while typed text has not been sent to the session.
     submit_timer: Option<Timeout>,
     /// Line that was brought into sight last.
     revealed_line: Option<u16>,
@@ -47,7 +48,7 @@ pub struct Editor {
 pub enum Message {
     Typed,
     Key(KeyboardEvent),
-    /// The text is read now.
+    /// Sends the typed text to the session now.
     Submit,
 }
 
@@ -68,7 +69,7 @@ impl Component for Editor {
 
     fn changed(&mut self, ctx: &Context<Self>, old_props: &Props) -> bool {
         let text = &ctx.props().view.text;
-        // What somebody types right now is newer.
+        // Text that is typed but not yet submitted is newer than the session's.
         if self.submit_timer.is_none() && *text != old_props.view.text {
             self.text.clone_from(text);
         }
@@ -203,7 +204,7 @@ impl Editor {
         let send = |message: WriteMessage| ctx.props().dispatch.emit(message.into());
         match event.key().as_str() {
             "Escape" => {
-                // Fails for no element that is on the page.
+                // Cannot fail for an element that is on the page.
                 let _ = area.blur();
                 send(WriteMessage::DeselectLine);
             }
@@ -248,7 +249,7 @@ fn utf16_prefix(text: &str, units: u32) -> &str {
     &text[..end.map_or(text.len(), |(end, _)| end)]
 }
 
-/// Writes in the place of what is selected, in a way that the browser can undo.
+/// Replaces the selection with `text`, so that the browser can undo it.
 fn replace_selection(area: &HtmlTextAreaElement, text: &str) {
     let page = area.owner_document();
     let command = if text.is_empty() { "delete" } else { "insertText" };
@@ -256,7 +257,7 @@ fn replace_selection(area: &HtmlTextAreaElement, text: &str) {
         browser::call_method(&page, "execCommand", &[&command.into(), &false.into(), &text.into()]).ok()
     });
     if result.and_then(|result| result.as_bool()) != Some(true) {
-        // Without that command the text changes all the same, and the field tells so itself.
+        // Without `execCommand`, set the text directly and fire the `input` event by hand.
         let _ = area.set_range_text(text);
         if let Ok(event) = web_sys::Event::new("input") {
             let target: &web_sys::EventTarget = area.unchecked_ref();

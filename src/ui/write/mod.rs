@@ -19,7 +19,7 @@ use editor::Editor;
 
 const STYLES: &str = include_str!("../../../static/write.css");
 
-/// The program with what acts on it; none while the page shows something else.
+/// The program's editor with its error strip and its buttons; `None` while the page shows something else.
 pub fn program_editor(app: &App, dispatch: &Callback<SessionMessage>) -> Option<Html> {
     let session = app.session.borrow();
     let view = run::visible_write_view(&session)?;
@@ -35,7 +35,7 @@ pub fn program_editor(app: &App, dispatch: &Callback<SessionMessage>) -> Option<
     })
 }
 
-/// The first mistake, under the program, with a button that mends it if it is known how.
+/// The first error, under the program, with a button that applies the correction if one is known.
 fn error_strip(error: &ProgramErrorView, dispatch: &Callback<SessionMessage>) -> Html {
     html! {
         <p>

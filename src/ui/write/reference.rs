@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 const MANUAL: &str = include_str!("../../../docs/language.md");
 
-/// Its rows are made only once somebody opens it.
+/// The language reference, opened by a button. Its rows are built only while it is open.
 #[function_component]
 pub fn Reference() -> Html {
     let is_open = use_state(|| false);

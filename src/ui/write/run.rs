@@ -1,4 +1,4 @@
-//! The run beside a program: that of the page for runs that are watched, with what the program adds to it.
+//! The run beside a program: the page of a watched run, with the program's properties and the search for bugs.
 
 use yew::prelude::*;
 
@@ -17,7 +17,7 @@ use crate::ui::layout::property::status_icon;
 use crate::ui::panels::check::format_thousands;
 use crate::ui::watch;
 
-/// Size of the button that asks something of a process, and its distance from the lane, px.
+/// Size of the button that sends a request to a process, and its distance from the lane, px.
 const BUTTON_WIDTH: f32 = 184.0;
 const BUTTON_HEIGHT: f32 = 36.0;
 const BUTTON_LANE_GAP: f32 = 18.0;
@@ -136,7 +136,7 @@ pub fn set_picture_options(shown: &Shown, options: &mut Options) {
     watch::set_picture_options(shown, options);
     if shown.recording().plan().program.is_some() {
         if let Some(panel) = options.now_panel.as_mut().filter(|_| options.screen == Screen::Laptop) {
-            // The button stands over its lane, and the values have all the room on it.
+            // The button is above its lane, so the values can use the lane's full width.
             panel.buttons_width = 0.0;
         }
         // Beside a program the picture is narrow: it is compressed to keep the story's events in sight.

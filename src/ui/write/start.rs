@@ -11,7 +11,7 @@ use crate::ui::browser::browser;
 use crate::ui::layout::header::on_click_send;
 use crate::ui::widgets::icon::{icon, inline_svg};
 
-/// Size of the small run, px. The row stretches it to its own width.
+/// Size of the run's thumbnail, px. The row stretches it to its own width.
 const PREVIEW_SIZE: (f32, f32) = (725.0, 112.0);
 
 pub fn program_list(session: &Session, dispatch: &Callback<SessionMessage>) -> Html {

@@ -5,7 +5,7 @@ use crate::sim::prelude::*;
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Message)]
 pub enum Message {
-    /// From a client: commit this.
+    /// From a client: commit `value` as its transaction `number`; with `both`, to x and y.
     #[message("WRITE", "WRIT", Ask)]
     Write { number: u32, value: u32, both: bool },
     #[message("PREPARE", "PREP", Ask)]
@@ -14,7 +14,7 @@ pub enum Message {
         transaction: TransactionId,
         value: u32,
     },
-    /// I have locked it, and it may have no smaller timestamp than this.
+    /// From the participant: it holds the lock, and the timestamp must be at least `at`.
     #[message("PREPARED", "PRPD", Answer)]
     Prepared {
         #[field(name = "transaction", with = transaction_value)]
@@ -29,7 +29,7 @@ pub enum Message {
         #[field(name = "timestamp", with = time_value)]
         at: u64,
     },
-    /// To a client: it is committed.
+    /// To a client: its transaction `number` is committed.
     #[message("DONE", "DONE", Answer)]
     Done {
         number: u32,

@@ -66,7 +66,9 @@ pub struct Options {
     no_wait: bool,
     /// Variant: timestamps come from the earliest possible time, not the latest.
     earliest: bool,
+    /// Variant: a read does not stop the shard from giving out timestamps up to that of the read.
     no_promise: bool,
+    /// Variant: a read does not wait for a pending write that may get an earlier timestamp.
     answer_at_once: bool,
 }
 

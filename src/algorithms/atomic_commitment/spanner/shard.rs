@@ -7,10 +7,11 @@ use crate::sim::prelude::*;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Shard {
     pub(super) versions: Versions,
-    /// No timestamp up to this one is given out any more.
+    /// Greatest timestamp given out or promised to a reader, in microseconds. New timestamps are greater.
     pub(super) last: u64,
-    /// The transaction that has the lock, and those that wait for it.
+    /// The transaction that holds the lock.
     pub(super) lock: Option<PendingWrite>,
+    /// Transactions that wait for the lock.
     pub(super) queue: Vec<PendingWrite>,
     /// Reads (client, number, timestamp) that wait until nothing can be written at their timestamp any more.
     pub(super) waiting_reads: Vec<(ProcessId, u32, u64)>,
@@ -26,7 +27,7 @@ pub struct PendingWrite {
     pub(super) id: TransactionId,
     pub(super) value: u32,
     pub(super) role: ShardRole,
-    /// The latest time that it could be when the request came.
+    /// Upper end of the TrueTime interval when the request arrived, in microseconds.
     requested_at: u64,
     /// Its timestamp, or the least that it may get; 0 before that is known.
     pub(super) timestamp: u64,
@@ -36,7 +37,7 @@ pub struct PendingWrite {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum ShardRole {
     Alone,
-    /// The other shard writes too, and this one decides when.
+    /// The other shard writes too, and this one chooses the timestamp.
     Coordinator,
     Participant,
 }
@@ -109,7 +110,7 @@ impl Shard {
         ctx.step("choose");
         write.timestamp = min_timestamp.max(write.requested_at).max(self.last + 1);
         self.last = write.timestamp;
-        // Until the earliest time that it can be is later.
+        // Wait until the lower end of the TrueTime interval has passed the timestamp.
         let wait_micros = (write.timestamp + 1 + ctx.options().epsilon).saturating_sub(ctx.now().0);
         if wait_micros == 0 || ctx.options().no_wait {
             return self.upon_wait_over(ctx);

@@ -1,11 +1,10 @@
 //! Three-phase commit: before anybody commits, everybody hears that all have voted yes.
 //!
-//! In two-phase commit a participant that has voted yes cannot tell whether another has committed or aborted. Here a
-//! state stands between doubt and commit. While somebody still waits for it, nobody has committed; once somebody has
-//! committed, everybody who is up is at least there. So whoever is left can read the outcome off its own state, and a
-//! crashed coordinator blocks nobody.
+//! In two-phase commit a participant that has voted yes cannot tell whether another has committed or aborted. Here the
+//! state `Prepared` lies between doubt and commit. While a live process has not reached it, nobody has committed. So
+//! the survivors can read the outcome off their own states, and a crashed coordinator blocks nobody.
 //!
-//! The price: all of it holds only where silence means a crash. A network that is cut in two looks the same.
+//! This holds only if silence means a crash. A partition looks like a crash, and can break agreement.
 //!
 //! The states are those of the paper: q, w, p, c and a.
 
@@ -47,9 +46,9 @@ pub enum Phase {
     Wait,
     /// p: all have voted yes, but not everybody may know that.
     Prepared,
-    /// c
+    /// c: has committed.
     Committed,
-    /// a
+    /// a: has aborted.
     Aborted,
     /// Outside the model: back after a crash, without a memory.
     Recovered,
@@ -91,10 +90,10 @@ pub enum Timer {
 /// Request of the layer above.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Request)]
 pub enum Request {
-    /// Of the coordinator: commit the transaction.
+    /// To the coordinator: commit the transaction.
     #[request("commit")]
     Commit,
-    /// Of a participant: vote no.
+    /// To a participant: vote no.
     #[request("refuse")]
     Refuse,
 }

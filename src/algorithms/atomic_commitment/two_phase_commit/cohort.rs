@@ -52,8 +52,8 @@ impl Cohort {
         ctx.send(COORDINATOR, Message::Vote { transaction, yes: false });
     }
 
-    /// From the coordinator, or from whoever answers an inquiry. A decision that is known already is acknowledged
-    /// again: the coordinator may have lost count in a crash.
+    /// Handles a decision from the coordinator, or from a process that answers an inquiry. A known decision is
+    /// acknowledged again: the coordinator may have lost the acknowledgements in a crash.
     pub(super) fn upon_decision(&mut self, transaction: Transaction, outcome: Outcome, ctx: &mut Ctx<'_>) {
         if self.log.outcome(transaction).is_none() {
             ctx.step("decision");

@@ -90,7 +90,8 @@ impl Coordinator {
     }
 
     pub(super) fn upon_ack(&mut self, from: ProcessId, transaction: Transaction, ctx: &mut Ctx<'_>) {
-        // Whoever was asked by a participant in doubt may have aborted before the votes were in.
+        // A participant that answered an inquiry may have aborted before all votes were in, so an ACK can precede the
+        // decision.
         let Some(missing) = self.unacked.get_mut(&transaction) else {
             let is_decided = self.log.outcome(transaction).is_some();
             return ctx.ignore(if is_decided { "ended already" } else { "not decided yet" });

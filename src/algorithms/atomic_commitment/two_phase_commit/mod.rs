@@ -60,10 +60,10 @@ pub type Transaction = u32;
 /// Stable storage: the outcome of each transaction at the coordinator, its phase at a participant.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Log {
-    /// The coordinator's: the number of the latest transaction, so that none is given out twice.
+    /// Coordinator only: number of the latest transaction, so that none is given out twice.
     latest_transaction: Transaction,
     records: Map<Transaction, Phase>,
-    /// The coordinator's: transactions that every participant has acknowledged.
+    /// Coordinator only: transactions that every participant has acknowledged.
     ended: Set<Transaction>,
 }
 
@@ -103,10 +103,10 @@ pub enum Timer {
 /// Request of the layer above.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Request)]
 pub enum Request {
-    /// Of the coordinator: begin the next transaction and commit it.
+    /// To the coordinator: begin the next transaction and commit it.
     #[request("commit")]
     Commit,
-    /// Of a participant: vote no next time.
+    /// To a participant: vote no next time.
     #[request("refuse")]
     Refuse,
 }
@@ -268,7 +268,7 @@ impl From<Outcome> for ReplyVerdict {
     }
 }
 
-/// A decision is not yes or no, but commit or abort.
+/// Label of a verdict: “commit” or “abort” on a DECISION, otherwise “yes” or “no”.
 fn verdict_word(kind: u16, verdict: ReplyVerdict) -> &'static str {
     let is_decision = <Message as sim::Message>::KINDS[usize::from(kind)].name == "DECISION";
     match verdict {

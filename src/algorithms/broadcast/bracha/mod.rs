@@ -1,9 +1,8 @@
 //! Byzantine reliable broadcast: one sender, and all correct processes deliver the same message or none, whoever lies.
 //!
-//! The sender may tell everybody something else, so nobody delivers what it heard from the sender alone. Everybody repeats what it
-//! was told. Only what a quorum repeats too can be the message: two different ones cannot both have a quorum. Then
-//! everybody says that it is ready to deliver it. Who hears that from more than could lie joins in, so if one correct process
-//! gets as far as to deliver, all do.
+//! The sender may tell each process something else, so nobody trusts the sender alone. Every process echoes the message
+//! it received; two different messages cannot both get a quorum of ECHOs. A process that sees such a quorum sends
+//! READY. So does one that has more than f READYs, so if one correct process delivers, all do.
 //!
 //! Up to f of N processes may lie, with N > 3f.
 
@@ -17,7 +16,7 @@ pub use scenarios::scenarios;
 
 use crate::sim::prelude::*;
 
-/// The process whose message it is.
+/// The only process that broadcasts.
 pub const SENDER: ProcessId = ProcessId(0);
 
 /// Content of the message that is broadcast.
@@ -38,7 +37,7 @@ pub struct Bracha {
     #[variable(name = "sentReady")]
     sent_ready: Option<Content>,
     delivered: Option<Content>,
-    /// What each process repeats.
+    /// Content of each process's ECHO.
     #[variable(with = appearance::contents_value)]
     echoes: Map<ProcessId, Content>,
     /// What each process is ready to deliver.
@@ -138,7 +137,7 @@ impl Algorithm for Bracha {
         properties::all()
     }
 
-    /// No name is compared with another, but that of the sender.
+    /// Only the sender's identity matters to the algorithm.
     fn is_interchangeable(_: &Options, process: ProcessId, _: bool) -> bool {
         process != SENDER
     }

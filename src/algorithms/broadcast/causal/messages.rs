@@ -13,7 +13,7 @@ pub struct Stamped {
 }
 
 impl Stamped {
-    /// Its name, if `j` has sent it.
+    /// Display name of the message, such as "A2", given its sender `j`.
     pub fn name(&self, j: ProcessId) -> String {
         broadcast_name((j, self.stamp[j.index()]))
     }

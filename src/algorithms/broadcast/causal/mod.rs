@@ -1,8 +1,8 @@
 //! FIFO and causal-order broadcast by holding back.
 //!
 //! Every message carries how many messages of each process its sender had delivered when it was broadcast. A receiver
-//! that has delivered fewer has missed something which the message may be an answer to, and lets it wait. It stands on
-//! reliable broadcast, which sees to it that what is missing comes.
+//! that has delivered fewer lacks a possible cause of the message, and buffers it. The reliable broadcast below ensures
+//! that the missing messages arrive.
 //!
 //! Source: Birman, Schiper, Stephenson 1991.
 
@@ -29,13 +29,13 @@ pub struct Causal {
     /// V: how many messages of each process were delivered.
     #[variable(name = "V")]
     v: PerProcess,
-    /// How many were received; only the variant `count-received` reads it.
+    /// Number of messages received from each process; only the variant `count-received` reads it.
     #[variable(skip)]
     received: PerProcess,
-    /// What came too early, with its sender.
+    /// Messages that are not deliverable yet, with their senders.
     #[variable(with = appearance::buffer_value)]
     buffer: Vec<(ProcessId, Stamped)>,
-    /// In the order of their delivery.
+    /// Delivered messages, in order.
     #[variable(with = super::values::id_list)]
     delivered: Vec<BroadcastId>,
     #[variable(used)]
@@ -53,6 +53,7 @@ pub struct Options {
     reliable: reliable::Options,
     no_check: bool,
     count_received: bool,
+    /// Variant: a message need not be the next one of its sender, only a later one.
     gaps: bool,
 }
 

@@ -85,8 +85,8 @@ fn order_violation(found: Option<(ProcessId, BroadcastId, BroadcastId)>) -> Opti
     Some(Violation { process: Some(process), variable: "delivered", sentence })
 }
 
-/// What a crashed sender has never brought to any correct process is not coming, and what waits for it need not be
-/// delivered by anybody.
+/// A message of a crashed sender that reached no correct process never arrives, so messages that depend on it need not
+/// be delivered.
 fn nothing_waits(view: &GlobalState<'_, Causal>) -> LivenessProgress {
     let correct = || view.live().filter(|(_, process)| !process.recovered);
     let will_arrive =

@@ -7,11 +7,11 @@ use crate::algorithms::failure_detection::heartbeat;
 use crate::sim;
 use crate::sim::prelude::*;
 
-/// What is broadcast: a number when the broadcast is run alone, something else when another algorithm stands on it.
+/// Content of a broadcast: a number when the broadcast runs alone, another type when an algorithm is built on it.
 pub trait Payload: Clone + Debug + Eq + Hash + 'static {
     fn value(&self) -> Value;
 
-    /// What the user's request with this number broadcasts, if the user can ask at all.
+    /// Payload for a user's request with this argument; `None` if users cannot request this type.
     fn from_number(number: u32) -> Option<Self> {
         let _ = number;
         None
@@ -28,7 +28,7 @@ impl Payload for u32 {
     }
 }
 
-/// The n-th broadcast of its origin.
+/// Origin of a broadcast, and its sequence number there.
 pub type BroadcastId = (ProcessId, u32);
 
 /// A broadcast message with its identifier.

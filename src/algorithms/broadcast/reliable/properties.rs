@@ -15,7 +15,7 @@ pub struct Deliveries {
 }
 
 impl Deliveries {
-    /// For algorithms whose senders do not deliver first.
+    /// Records a broadcast. Needed only by algorithms whose senders do not deliver their own message first.
     pub fn broadcast(&mut self, key: BroadcastId, digest: u64) {
         self.messages.insert(key, (digest, Set::new()));
     }
@@ -105,7 +105,7 @@ fn delivery_progress<P: super::Payload>(
     LivenessProgress::Reached
 }
 
-/// How long it takes at most after the last crash until all have what one has.
+/// Longest time from the last crash until agreement holds, in microseconds.
 fn agreement_bound<P: super::Payload>(view: &Global<'_, P>, delay: u64) -> u64 {
     let detection = match view.options().relays {
         RelayMode::Lazy => view.options().detector.detection_bound(delay),

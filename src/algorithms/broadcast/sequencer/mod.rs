@@ -37,7 +37,7 @@ pub struct TotalOrder {
     last_number: u32,
     /// The number of the message that it will deliver next.
     next: u32,
-    /// What has arrived and is not delivered.
+    /// Payloads of messages that have arrived and are not delivered yet.
     #[variable(with = appearance::received_value)]
     received: Map<BroadcastId, u32>,
     /// Which message has which number, from `next` on.
@@ -56,6 +56,7 @@ pub struct Options {
     #[option(name = "method", equals = 1)]
     sender_broadcasts: bool,
     deliver_on_arrival: bool,
+    /// Variant: a sender delivers its own message at once, before it has a number.
     own_first: bool,
     two_sequencers: bool,
 }
@@ -193,14 +194,14 @@ impl TotalOrder {
             self.order.remove(&number);
             self.received.remove(&data.key);
             self.next = self.next.max(number + 1);
-            // With the variant `own-first` it was delivered long ago.
+            // With the variant `own-first`, its own message was delivered when it was broadcast.
             if !(ctx.options().own_first && data.key.0 == self.id) {
                 self.deliver(&data, ctx);
             }
         }
     }
 
-    /// The message with the next number, once both are here.
+    /// Next sequence number with its message, once both have arrived.
     fn next_deliverable(&self, options: &Options) -> Option<(u32, Data<u32>)> {
         let mut numbered = self.order.iter();
         let (&number, key) = numbered.find(|&(&number, key)| {

@@ -5,7 +5,7 @@ use crate::algorithms::failure_detection::heartbeat;
 use crate::sim;
 use crate::sim::prelude::*;
 
-/// The message that is broadcast, as best-effort broadcast carries it: whose it is, and what it says.
+/// Payload of the best-effort broadcast below: the ID of the original broadcast, and its content (`number`).
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Original {
     pub key: BroadcastId,

@@ -180,13 +180,13 @@ impl Algorithm for Uniform {
 }
 
 impl Uniform {
-    /// The message whose copies the summary counts: the first that waits, else the last.
+    /// Message whose acknowledgements the summary counts: the first undelivered one, else the last.
     fn shown_message(&self) -> Option<BroadcastId> {
         let newest = || self.pending.keys().next_back().copied();
         self.undelivered().next().or_else(newest)
     }
 
-    /// Best-effort broadcast; the own copy arrives at once.
+    /// Relays the message by best-effort broadcast, which delivers the local copy at once.
     fn pass_on(&mut self, original: Original, ctx: &mut Ctx<'_>) {
         self.pending.insert(original.key, original.number);
         let ((), deliveries) = ctx.call(|ctx| self.best_effort.on_request(Broadcast(original), ctx));

@@ -65,7 +65,7 @@ fn held_by_correct(view: &Global<'_>) -> Option<Violation> {
     Some(Violation { process, variable: "pending", sentence })
 }
 
-/// Progress towards every correct process having delivered the messages for which `is_required` holds.
+/// Progress towards every correct process having delivered each message for which `is_required` holds.
 fn delivery_progress(
     view: &Global<'_>,
     is_required: fn((ProcessId, u32), &Set<ProcessId>, ProcessId) -> bool,

@@ -4,7 +4,7 @@
 //! the same number. The server remembers the number and the result of each client's last call, and answers a repeated one from
 //! there. One result for each client is enough, because a client calls again only when it has its answer.
 //!
-//! What the server does must not be harmless to repeat, or nobody would see the difference: it charges an account.
+//! The procedure charges an account. It is not idempotent, so a repeated execution shows.
 
 mod appearance;
 mod card;
@@ -34,11 +34,11 @@ pub struct RemoteCall {
 /// Stable storage.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Variables)]
 pub struct Stable {
-    /// Of a client: the number of its last call.
+    /// Client only: number of its last call.
     number: u32,
-    /// Of the server: what has been charged in all.
+    /// Server only: sum of all charges.
     total: u32,
-    /// Of the server: each client's last call.
+    /// Server only: each client's last call.
     #[variable(with = answered_value)]
     answered: Map<ProcessId, Answered>,
 }

@@ -68,7 +68,7 @@ impl Appearance for BenOr {
     }
 }
 
-/// Values heard, by round and process, for display.
+/// Received values, by round and process, for display.
 fn rounds_value<T>(received: &Map<u32, Map<ProcessId, T>>, to_text: impl Fn(&T) -> String) -> Value {
     let round_value = |(round, received): (&u32, &Map<ProcessId, T>)| {
         let entries: Vec<String> =

@@ -4,7 +4,7 @@ use crate::sim::prelude::*;
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Message)]
 pub enum Message {
-    /// This is my value.
+    /// The sender's current value.
     #[message("REPORT", "REP", Payload)]
     Report {
         #[field(name = "k")]

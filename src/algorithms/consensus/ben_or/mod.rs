@@ -1,10 +1,12 @@
 //! Ben-Or's consensus: where no order of messages can be excluded, processes that cannot agree toss coins.
 //!
-//! In each round everybody reports its value. Whoever sees the same value in more than half of all reports proposes it; there can
-//! be only one such value. A value that enough others propose is decided, and whoever hears of a single proposal takes over its
-//! value for the next round. Who hears of none tosses a coin. Sooner or later enough coins fall alike.
+//! In each round every process reports its value. One that sees the same value from more than half of all processes
+//! proposes it; there can be only one such value. A value with more than f proposals is decided. A process that sees
+//! fewer proposals adopts their value for the next round, and one that sees none tosses a coin. Eventually enough coins
+//! agree.
 //!
-//! No algorithm without chance can do this in an asynchronous system, if only one process may crash (Fischer, Lynch and Paterson).
+//! No deterministic algorithm solves consensus in an asynchronous system if even one process may crash (Fischer, Lynch
+//! and Paterson).
 
 mod appearance;
 mod card;
@@ -30,13 +32,13 @@ pub struct BenOr {
     value: u32,
     /// Whether it has made its proposal in this round.
     proposed: bool,
-    /// What it has heard in this round and in later ones, by round.
+    /// Reports received for this round and later ones, by round and sender.
     #[variable(with = appearance::reports_value)]
     reports: Map<u32, Map<ProcessId, u32>>,
     #[variable(with = appearance::proposals_value)]
     proposals: Map<u32, Map<ProcessId, Option<u32>>>,
     decided: Option<u32>,
-    /// The round of the decision. It takes part in one more.
+    /// Round in which it decided. It takes part in one more round, then halts.
     #[variable(skip)]
     decision_round: u32,
     #[variable(skip)]
@@ -50,11 +52,12 @@ pub struct Options {
     failures: usize,
     /// Number of processes, from the first on, that begin with 1. The others begin with 0.
     ones: u16,
-    /// It keeps its value where it should toss a coin.
+    /// Whether a process keeps its value instead of tossing a coin.
     #[option(name = "coin", equals = 0)]
     no_coin: bool,
     no_adopt: bool,
     decide_at_one: bool,
+    /// Variant: a majority of the received reports suffices for a proposal, instead of a majority of all processes.
     half_of_heard: bool,
 }
 

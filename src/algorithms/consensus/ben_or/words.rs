@@ -18,7 +18,7 @@ pub fn tell(step: &StepView<'_, BenOr>) -> Option<String> {
             format!("{from}’s message comes late: {me} has heard enough others already.")
         }
         Some(_) => format!("{from}’s message comes late: {me} has decided and stopped."),
-        // It has gone on by several rounds at once.
+        // The process has advanced several rounds in this step.
         None if after.round > before.round + 1 => return None,
         None if step.ran_line("halt") => {
             format!("{me} decided a round ago and has helped the others since: {me} stops.")
@@ -72,7 +72,7 @@ pub fn tell(step: &StepView<'_, BenOr>) -> Option<String> {
     })
 }
 
-/// Proposals of this round that the process has heard, with the message that has come and its own.
+/// Proposals that the process knows for the round it was in before the step, including the incoming one and its own.
 fn known_proposals(
     step: &StepView<'_, BenOr>,
     before: &BenOr,

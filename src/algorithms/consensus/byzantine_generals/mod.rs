@@ -22,7 +22,7 @@ use crate::sim::prelude::*;
 /// The general who gives the order.
 pub const COMMANDER: ProcessId = ProcessId(0);
 
-/// Through whom an order came, the commander first.
+/// Generals through whom an order has passed, the commander first.
 pub type Path = Vec<ProcessId>;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Label)]
@@ -71,6 +71,7 @@ pub struct Options {
     round: u64,
     #[option(with = commander_order)]
     order: Order,
+    /// Variant: a missing order is left out of the vote instead of counting as "retreat".
     no_default: bool,
 }
 
@@ -176,7 +177,7 @@ impl General {
         }
     }
 
-    /// Tells what every path of the last round said to everybody who is not on it.
+    /// Relays the order of each path of the previous round to every general who is not on that path.
     fn relay(&mut self, ctx: &mut Context<'_, Self>) {
         ctx.step("relay");
         for path in self.paths(usize::from(self.round) - 1) {

@@ -52,7 +52,7 @@ fn tell_decision(step: &StepView<'_, General>) -> Option<String> {
     if rounds <= 1 {
         return Some(format!("{me} asks nobody and does what {me} was told: {me} {verb}s."));
     }
-    // Silence may count as “retreat” or not at all. Numbers are told where both come to the same.
+    // Silence may count as “retreat” or not at all. Vote counts are given only if both readings yield the same votes.
     let votes = |no_default: bool| -> Vec<Order> {
         after.votes_under(&vec![COMMANDER], rounds, no_default).into_iter().filter_map(|(_, vote)| vote).collect()
     };

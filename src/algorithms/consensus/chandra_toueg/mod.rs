@@ -1,8 +1,8 @@
 //! Chandra and Toueg's consensus: a coordinator proposes, and whoever has waited too long for it goes on to the next one.
 //!
-//! Rounds have a coordinator each, in turn. All send it the value that they hold, with the number of the round in which they
-//! took it. The coordinator proposes the one with the greatest number. If a majority takes its proposal, it is decided: any later
-//! coordinator asks a majority too, so somebody tells it of that value, with the greatest number.
+//! The coordinator rotates from round to round. All send it their estimate, with the round in which they adopted it
+//! (`ts`). It proposes the estimate with the greatest `ts`. If a majority adopts the proposal, it is decided: any later
+//! coordinator asks a majority too, and so finds that value with the greatest `ts`.
 //!
 //! A process that waits in vain suspects the coordinator, rightly or not. Wrong suspicions cost rounds and never agreement. Since
 //! everybody waits longer in each round, some day a coordinator has the time that it needs.
@@ -27,7 +27,7 @@ pub struct ChandraToueg {
     #[variable(name = "r")]
     round: u32,
     x: Proposal,
-    /// The round in which it took `x` from a coordinator; 0 if it is its own.
+    /// Round in which it adopted `x` from a coordinator; 0 for its initial value.
     ts: u32,
     phase: Phase,
     decided: Option<Proposal>,
@@ -161,7 +161,7 @@ impl Algorithm for ChandraToueg {
     }
 }
 
-/// Each is the coordinator in turn, A in round 1.
+/// Coordinator of a round, in rotation: A in round 1.
 fn coordinator(round: u32, ctx: &Ctx<'_>) -> ProcessId {
     ProcessId(((round - 1) % u32::from(ctx.count())) as u16)
 }
@@ -178,7 +178,7 @@ impl ChandraToueg {
         self.replies.clear();
         let (estimate, coordinator) = (Estimate { ts: self.ts, x: self.x }, coordinator(round, ctx));
         if !ctx.options().no_suspicion {
-            // The coordinator waits longer, to hear from those who do not wait any more.
+            // The coordinator waits twice as long, so that it gets the replies of processes that have timed out.
             let timeout_factor = if coordinator == ctx.me() { 2 * round } else { round };
             ctx.set_timer(Timer::PatienceOver, u64::from(timeout_factor) * ctx.options().patience);
         }
@@ -198,7 +198,7 @@ impl ChandraToueg {
         if round > self.round {
             self.begin_round(round, ctx);
         }
-        // With half of them instead of a majority its own estimate may have been enough.
+        // With the variant `half`, its own estimate may have been a quorum already.
         if self.phase == Phase::Collecting {
             self.collect_estimate(from, estimate, ctx);
         }

@@ -5,8 +5,8 @@
 //! majority has to accept the union first. Any two majorities share a replica, so of two conflicting commands at least one depends
 //! on the other.
 //!
-//! This page is the commit protocol (figure 2 of the paper). `recovery.rs` finishes an instance whose leader is silent (figure 3),
-//! and `execution.rs` turns dependencies into an order.
+//! This file has the commit protocol (figure 2 of the paper). `recovery.rs` finishes an instance whose leader is silent
+//! (figure 3), and `execution.rs` turns dependencies into an order.
 
 mod appearance;
 mod card;

@@ -122,7 +122,7 @@ impl Attempt {
 }
 
 impl EPaxos {
-    /// Record of an instance, which the replica knows of from now on.
+    /// Record of an instance; an empty one is created if there is none.
     pub(super) fn record_mut(&mut self, instance: Instance) -> &mut Record {
         self.records.get_or_insert_with(instance, Record::default)
     }

@@ -57,7 +57,7 @@ impl HotStuff {
         if self.voted.view() > self.highest.view() { &self.voted } else { &self.highest }
     }
 
-    /// Chain of a block as boxes, each named by its view.
+    /// Chain of a block as cells for display, each labelled with its view.
     pub(super) fn cells(&self, block: &Block) -> Vec<HeldCell> {
         let cell = |entry: &Entry| match entry {
             _ if self.committed.chain.contains(entry) => HeldCell::new(entry.view, command_text(entry)),
@@ -69,7 +69,7 @@ impl HotStuff {
         block.chain.iter().map(cell).collect()
     }
 
-    /// What a leader counts in order to begin its view, and from whom it has it.
+    /// Label and senders of the votes or NEW-VIEW messages that a leader is collecting to begin its view.
     fn quorum_so_far(&self) -> Option<(&'static str, Vec<ProcessId>)> {
         (self.part == ReplicaRole::Collecting).then(|| match self.voted.view() + 1 == self.view {
             true => ("votes", self.voters(&self.voted)),

@@ -10,7 +10,7 @@ pub(super) struct Entry {
     pub command: Option<Command>,
 }
 
-/// Block with all its ancestors, which stand for its hash. The default is the genesis block, of view 0.
+/// Block, stored with all its ancestors instead of a parent hash. The default is the genesis block, of view 0.
 ///
 /// Each block carries the quorum certificate of its parent, so all ancestors are certified.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -18,7 +18,8 @@ pub struct Block {
     pub(super) chain: Vec<Entry>,
 }
 
-/// Quorum certificate, the paper's QC: proof that N − f replicas have voted for a block. The block stands for it.
+/// Quorum certificate, the paper's QC: proof that N − f replicas have voted for a block. It is modelled as that block,
+/// without signatures.
 pub type Certificate = Block;
 
 impl Block {
@@ -30,7 +31,7 @@ impl Block {
         self.chain.last()?.command
     }
 
-    /// Parent, the paper's `justify.node`. The genesis block is its own.
+    /// Parent, the paper's `justify.node`. The genesis block is its own parent.
     pub(super) fn parent(&self) -> Certificate {
         Block { chain: self.chain[..self.chain.len().saturating_sub(1)].to_vec() }
     }

@@ -42,7 +42,7 @@ pub struct HotStuff {
     /// Last committed block: b_exec.
     #[variable(with = appearance::chain_value)]
     committed: Block,
-    /// Certificate that committed it.
+    /// Certificate that completed the three-chain of `committed`.
     #[variable(with = appearance::block_name_value)]
     proof: Certificate,
     /// Commands that it knows and has not executed, oldest first.
@@ -91,7 +91,7 @@ fn quorum_size(replica_count: u16) -> u16 {
 }
 
 impl HotStuff {
-    /// Proposal of a leader that has its quorum. Empty blocks follow a command until it is committed.
+    /// Proposes a block if this replica leads and has its quorum. Empty blocks follow a command until it is committed.
     fn propose_if_due(&mut self, ctx: &mut Ctx<'_>) {
         if self.part != ReplicaRole::Leader || self.pending.is_empty() || self.highest.view() >= self.view {
             return;
@@ -124,7 +124,8 @@ impl HotStuff {
         block.extends(&self.locked) || block.parent().view() > self.locked.view() || options.ignore_lock
     }
 
-    /// Consequences of a certificate for its block, the parent and the grandparent: the paper's b″, b′ and b.
+    /// Applies a certificate: its block may become the highest, the parent is locked, and the grandparent committed
+    /// (the paper's b″, b′ and b).
     fn update(&mut self, certified: Certificate, ctx: &mut Ctx<'_>) {
         let parent = certified.parent();
         self.update_highest(&certified);
@@ -147,7 +148,7 @@ impl HotStuff {
         }
     }
 
-    /// Commit of a block, after those of its ancestors that are not committed yet.
+    /// Commits a block, after those of its ancestors that are not committed yet.
     fn commit(&mut self, block: Block, ctx: &mut Ctx<'_>) {
         ctx.step("commit");
         let common_length = block.chain.iter().zip(&self.committed.chain).take_while(|(new, old)| new == old).count();

@@ -79,7 +79,7 @@ impl HotStuff {
         }
     }
 
-    /// Start of a view at its leader, which has a quorum for it, unless it has left the view already.
+    /// Begins a view as its leader, which has a quorum for it, unless this replica has left the view already.
     pub(super) fn lead(&mut self, view: u32) {
         if view >= self.view {
             self.view = view;
@@ -100,7 +100,8 @@ impl HotStuff {
         }
     }
 
-    /// Timeout of the view. It doubles with each leader while a commit is overdue, so whoever is ahead waits for the others.
+    /// Restarts the view timer. The timeout doubles with each leader while a commit is overdue, so replicas that are
+    /// ahead wait for the others.
     pub(super) fn restart_timer(&self, ctx: &mut Ctx<'_>) {
         if self.pending.is_empty() {
             return ctx.cancel_timer(Timer::ViewOver);

@@ -44,8 +44,8 @@ fn is_correct(global: &Global<'_>, id: ProcessId) -> bool {
     global.is_correct(id) && global.process(id).is_some_and(|replica| replica.part != ReplicaRole::Gone)
 }
 
-/// The correct replica that has just moved, and one that has committed a conflicting block. A liar's commits count too, because
-/// only its messages are forged.
+/// The correct replica that handled the last event, and one that has committed a conflicting block. A liar's commits
+/// count too, because only its messages are forged.
 fn conflict<'a>(global: &Global<'a>) -> Option<[(ProcessId, &'a Block); 2]> {
     let (id, HotStuff { committed: own_block, .. }) = global.touched().filter(|(id, _)| global.is_correct(*id))?;
     let rivals =

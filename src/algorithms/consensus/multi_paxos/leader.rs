@@ -5,7 +5,7 @@ use crate::algorithms::consensus::paxos::Ballot;
 use crate::sim::prelude::*;
 
 impl MultiPaxos {
-    /// Upon no word from a leader: asks for promises in a ballot above all that it has heard of.
+    /// When the leader has timed out: asks for promises in a ballot above all that it has heard of.
     pub(super) fn prepare(&mut self, ctx: &mut Ctx<'_>) {
         ctx.step("prepare");
         let round = self.stable.promised.map_or(0, |promised| promised.round) + 1;
@@ -34,7 +34,7 @@ impl MultiPaxos {
         if promises.len() < usize::from(ctx.majority()) {
             return;
         }
-        // Of each place, what was accepted in the highest ballot.
+        // For each place (log index), adopt what was accepted in the highest ballot.
         let mut adopted = Slots::new();
         for (place, slot) in promises.values().flat_map(Map::iter) {
             let known = adopted.get_or_insert_with(*place, || *slot);
@@ -87,7 +87,7 @@ impl MultiPaxos {
         ctx.send_all(ctx.others(), &Message::Accept { ballot, place, command, committed: self.committed });
     }
 
-    /// An ACCEPT or its answer may have been lost.
+    /// Repeats each unanswered ACCEPT, because it or its answer may have been lost.
     pub(super) fn resend_accepts(&self, ctx: &mut Ctx<'_>) {
         let Leading::Yes { ballot, votes } = &self.leadership else { return };
         for (place, voters) in votes.iter() {
@@ -128,7 +128,7 @@ impl MultiPaxos {
         ctx.set_timer(Timer::HeartbeatDue, ctx.options().heartbeat);
     }
 
-    /// Upon a process that lacks what is chosen: sends it in its own ballot.
+    /// Sends a lagging process the chosen entries from `place` on, as ACCEPTs of the leader's ballot.
     pub(super) fn upon_missing(&mut self, from: ProcessId, place: u32, ctx: &mut Ctx<'_>) {
         let Leading::Yes { ballot, .. } = self.leadership else { return ctx.ignore("it does not lead") };
         ctx.step("repeat");

@@ -8,7 +8,7 @@ use crate::sim::prelude::*;
 pub enum Message {
     #[message("REQUEST", "REQ", Ask)]
     Request(#[field(each = Command::parts)] Command),
-    /// What have you accepted, from this place on?
+    /// Asks for a promise, and for all accepted entries from log index `from` on.
     #[message("PREPARE", "PREP", Ask)]
     Prepare {
         #[field(name = "b")]
@@ -37,17 +37,17 @@ pub enum Message {
         ballot: Ballot,
         place: u32,
     },
-    /// I have promised a higher ballot.
+    /// The sender has promised a higher ballot.
     #[message("NACK", "NACK", Special)]
     Nack { promised: Ballot },
-    /// Everything up to this place is chosen.
+    /// Everything up to log index `committed` is chosen.
     #[message("COMMIT", "COMM", Control)]
     Commit {
         #[field(name = "b")]
         ballot: Ballot,
         committed: u32,
     },
-    /// I lack what is chosen from this place on.
+    /// The sender lacks the chosen entries from log index `place` on.
     #[message("MISSING", "MISS", Ask)]
     Missing { place: u32 },
 }

@@ -39,7 +39,7 @@ pub struct MultiPaxos {
     stable: Stable,
     leader: Option<ProcessId>,
     leadership: Leading,
-    /// Everything up to this place is chosen, as far as it knows.
+    /// Place (log index) up to which it knows everything to be chosen.
     committed: u32,
     /// The commands that it has executed, in order, each once.
     executed: CommandLog,
@@ -62,7 +62,7 @@ pub enum Leading {
     No,
     /// It waits for promises.
     Preparing { ballot: Ballot, promises: Map<ProcessId, Slots> },
-    /// It asks for votes: who has accepted what is not chosen yet, by place.
+    /// It leads. `votes` has the acceptors of each place (log index) that is not chosen yet.
     Yes { ballot: Ballot, votes: Map<u32, Set<ProcessId>> },
 }
 
@@ -98,7 +98,7 @@ impl Algorithm for MultiPaxos {
         ..Hints::DEFAULT
     };
 
-    /// A leads first.
+    /// Process A is the first leader.
     fn on_start(ctx: &mut Ctx<'_>) -> Self {
         let mut process = MultiPaxos::default();
         if ctx.me() == A {
@@ -170,7 +170,7 @@ impl Algorithm for MultiPaxos {
 
 /// The client, and the execution of what is chosen.
 impl MultiPaxos {
-    /// Brings the client's command to the leader, and again until it is executed.
+    /// Sends the client's command to the leader, and sets the timer that repeats this until the command is executed.
     fn submit(&mut self, ctx: &mut Ctx<'_>) {
         let Some(command) = self.client.command(ctx.me()) else { return };
         ctx.set_timer(Timer::ResendDue, ctx.options().timeout);

@@ -9,7 +9,7 @@ use crate::sim::prelude::*;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Ghost {
     clients: AtomicityMonitor,
-    /// The command that was first considered chosen, by place.
+    /// The command that was first considered chosen, by place (log index).
     chosen: Map<u32, Option<Command>>,
     /// First process that considered another command chosen, with the place.
     conflict: Option<(ProcessId, u32)>,

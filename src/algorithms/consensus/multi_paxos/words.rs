@@ -107,7 +107,7 @@ pub fn tell(step: &StepView<'_, MultiPaxos>) -> Option<String> {
     })
 }
 
-/// Sentence for a leader that hears that a process has accepted this place.
+/// Sentence for a leader that hears that a process has accepted the entry at this place (log index).
 fn tell_vote(step: &StepView<'_, MultiPaxos>, from: ProcessId, place: u32) -> Option<String> {
     let (me, after, process_count) = (step.me, step.after, step.process_count);
     let Leading::Yes { votes, .. } = &step.before?.leadership else { return None };

@@ -95,7 +95,8 @@ impl Appearance for Paxos {
 }
 
 impl Paxos {
-    /// Value with the most votes that the process knows of, and its voters, while the fast ballot lasts. Of equals, its own.
+    /// Value with the most known votes, and its voters, while the fast ballot lasts. In a tie, the value that reached
+    /// this process first.
     fn most_voted_fast_value(&self) -> Option<(&u32, &Set<ProcessId>)> {
         let tally = self.fast.tally.iter();
         tally

@@ -26,7 +26,7 @@ pub(super) struct FastState {
     pub is_open: bool,
     /// Acceptor: the first value that was proposed to it.
     pub first: Option<u32>,
-    /// Learner and coordinator.
+    /// Learner and coordinator: the votes that it has received.
     pub tally: Tally,
 }
 
@@ -76,7 +76,7 @@ impl Paxos {
         self.accept_first(ctx);
     }
 
-    /// The one vote in the fast ballot: accepting sets `promised`, which survives a crash.
+    /// Casts its single vote in the fast ballot, if it may. Accepting sets `promised`, which survives a crash.
     fn accept_first(&mut self, ctx: &mut Context<'_, Self>) {
         if let (true, Some(value), None) = (self.fast.is_open, self.fast.first, self.stable.promised) {
             ctx.step("fast-accept");

@@ -72,7 +72,7 @@ pub struct Paxos {
 pub struct Stable {
     /// Proposer: the highest round it has used or heard of, so that no ballot is used twice.
     round: u32,
-    /// Acceptor.
+    /// Acceptor: the highest ballot that it has promised.
     promised: Option<Ballot>,
     accepted: Option<Vote>,
 }
@@ -99,6 +99,7 @@ pub struct Options {
     no_backoff: bool,
     promise_quorum: u16,
     vote_quorum: u16,
+    /// 1 for Fast Paxos, 0 for classic Paxos.
     fast: u8,
     majority_of_promises: bool,
     majority_of_votes: bool,

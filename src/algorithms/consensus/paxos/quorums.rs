@@ -21,7 +21,7 @@ pub(super) struct Quorums {
 }
 
 impl Quorums {
-    /// Sizes that the parameters ask for. One that they leave open is the smallest that is safe.
+    /// Sizes that the parameters ask for. A size of 0 stands for the smallest that is safe.
     fn configured(options: &Options, process_count: u16) -> Quorums {
         let (promises, votes) =
             match (options.promise_quorum.min(process_count), options.vote_quorum.min(process_count)) {
@@ -33,7 +33,8 @@ impl Quorums {
         Quorums { promises, votes, fast_votes: options.is_fast().then_some((2 * process_count - promises) / 2 + 1) }
     }
 
-    /// Sizes by which the properties call a value chosen. `half-quorum` only misleads the processes, and is not in them.
+    /// Sizes by which the properties call a value chosen. They ignore the variant `half-quorum`, which only misleads
+    /// the processes.
     pub fn for_properties(options: &Options, process_count: u16) -> Quorums {
         let Quorums { promises, votes, fast_votes } = Quorums::configured(options, process_count);
         let capped = |size: u16, is_capped| if is_capped { size.min(majority(process_count)) } else { size };
@@ -70,7 +71,7 @@ fn configured_quorums(settings: &PlanSettings<'_>) -> Quorums {
     Quorums::configured(&crate::sim::prelude::Options::from_settings(settings), settings.processes())
 }
 
-/// Assumption that sizes set by hand can miss.
+/// Reports configured quorum sizes that need not intersect.
 pub(super) fn unmet_assumption(settings: &PlanSettings<'_>) -> Option<&'static str> {
     (!configured_quorums(settings).intersect(settings.processes()))
         .then_some("assumes that “promise-quorum” and “vote-quorum” add up to more than the number of processes")

@@ -28,7 +28,7 @@ impl RequestingClient {
         }
     }
 
-    /// The primary may be down, or keep the request to itself.
+    /// Sends the request to all replicas, because the primary may be down or withhold it.
     pub(super) fn ask_all(&self, ctx: &mut Ctx<'_>) {
         let Some(command) = self.client.command(ctx.me()) else { return ctx.ignore("it has its answer") };
         ctx.step("ask-all");

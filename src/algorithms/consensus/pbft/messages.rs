@@ -4,7 +4,7 @@ use super::{Answer, Command, Request, SlotRequest};
 use crate::algorithms::replication::client::impl_service_indication;
 use crate::sim::prelude::*;
 
-/// The names are those of the paper. A request stands for its digest.
+/// Messages, named as in the paper. They carry the request itself where the paper has its digest.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Message)]
 pub enum Message {
     #[message("REQUEST", "REQ", Ask)]
@@ -53,7 +53,7 @@ pub enum Message {
         #[field(with = requests_value)]
         requests: Map<u32, SlotRequest>,
     },
-    /// What have you executed, from this number on?
+    /// Asks for the executed requests from this sequence number on.
     #[message("MISSING", "MISS", Ask)]
     Missing { number: u32 },
     #[message("EXECUTED", "EXEC", Answer)]
@@ -64,7 +64,7 @@ pub enum Message {
     },
 }
 
-/// A replica wants to go on to this view, and says what it has got.
+/// A replica's vote to move to `view`, with the requests that it has prepared.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct ViewChange {
     pub view: u32,
@@ -84,7 +84,7 @@ impl Message {
                 0,
                 Message::PrePrepare { number, .. } | Message::Prepare { number, .. } | Message::Commit { number, .. },
             ) => {
-                // 1 and 2 change places, 3 and 4, and so on.
+                // Swaps the sequence numbers 1 and 2, 3 and 4, and so on.
                 *number = ((*number - 1) ^ 1) + 1;
             }
             (1, Message::Reply { answer, .. }) => answer.value += 1,

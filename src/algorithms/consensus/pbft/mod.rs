@@ -1,11 +1,11 @@
 //! PBFT, practical Byzantine fault tolerance: replicas execute the same requests in the same order although some of them lie.
 //!
-//! One replica, the primary, gives each request a number. The others tell one another what they were told, and go on only when a quorum
-//! says the same, so two different requests cannot have the same number (prepared). Then they tell one another that they have got so
-//! far, and execute when enough have (committed): so the next primary will hear of it whatever happens.
+//! One replica, the primary, gives each request a sequence number. The others exchange PREPAREs and go on only when a
+//! quorum matches, so two requests cannot have the same number (prepared). Then they exchange COMMITs and execute once
+//! a quorum has prepared (committed), so the next primary is sure to hear of the request.
 //!
-//! If the primary is too slow or lies, the others go on to the next view, in which the next replica is primary. What may have been
-//! executed is proved to it by what they had prepared.
+//! If the primary is too slow or lies, the others move to the next view, in which the next replica is primary. Their
+//! prepared requests tell the new primary what may have been executed.
 //!
 //! Reading order: this file for state and messages, `normal_case.rs`, `view_change.rs`, `client.rs`.
 
@@ -52,20 +52,22 @@ pub struct Replica {
     is_primary: Unhashed<bool>,
     /// Whether it has left the view before and waits for the primary of this one.
     is_changing_view: bool,
-    /// The primary's: the last number that it has given out.
+    /// Primary only: the last sequence number that it has assigned.
     last_number: u32,
     /// Slot of each sequence number after the stable checkpoint.
     slots: Map<u32, Slot>,
     /// Senders of PREPARE and COMMIT with their requests, by view and number.
     prepares: Map<(u32, u32), Map<ProcessId, SlotRequest>>,
     commits: Map<(u32, u32), Map<ProcessId, SlotRequest>>,
-    /// Executed requests, by number from 1, and the commands among them, each once.
+    /// Executed requests, by sequence number from 1.
     executed: Vec<SlotRequest>,
+    /// Executed commands, without null requests and duplicates.
     log: CommandLog,
     /// Requests that it has heard of and not executed.
     pending: Vec<Command>,
     /// h: sequence number of the last stable checkpoint.
     stable_checkpoint: u32,
+    /// State digests of CHECKPOINT messages, by sequence number and sender.
     checkpoints: Map<u32, Map<ProcessId, u64>>,
     /// View changes, by new view and sender.
     view_changes: Map<u32, Map<ProcessId, ViewChange>>,
@@ -80,7 +82,7 @@ pub struct Replica {
 /// State of one sequence number at a replica.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Slot {
-    /// The view in which the primary has given it to this request.
+    /// View in which the primary assigned this sequence number to `request`.
     view: u32,
     request: SlotRequest,
     is_prepared: bool,

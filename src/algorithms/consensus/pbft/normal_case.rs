@@ -86,7 +86,7 @@ impl Replica {
     ) {
         let is_early = view > self.view || view == self.view && self.is_changing_view;
         if is_early && from == ctx.options().primary(view) && !ctx.options().forgets_early {
-            // It has overtaken the start of its view, and waits for it.
+            // The PRE-PREPARE has overtaken the NEW-VIEW of its view, so it is buffered until that arrives.
             ctx.buffer();
             self.early_pre_prepares.get_or_insert_with((view, number), || request);
             return;

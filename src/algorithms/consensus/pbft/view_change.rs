@@ -16,7 +16,7 @@ pub fn requests_of_new_view(changes: &Map<ProcessId, ViewChange>) -> Map<u32, Sl
     (first_number..=last_number).map(|number| (number, request(number))).collect()
 }
 
-/// min-s: the latest checkpoint that one of them knows to be stable.
+/// min-s: the latest stable checkpoint in any of the VIEW-CHANGEs.
 fn latest_checkpoint(changes: &Map<ProcessId, ViewChange>) -> u32 {
     changes.values().map(|change| change.stable).max().unwrap_or(0)
 }
@@ -53,7 +53,7 @@ impl Replica {
         }
         ctx.step("count-changes");
         self.view_changes.get_or_insert_with(view, Map::new).insert(from, change);
-        // One of f + 1 replicas is correct, so there is a reason to go on.
+        // Join a view change that f + 1 replicas ask for, because one of them is correct.
         let later_changes = || self.view_changes.iter().filter(|(other_view, _)| **other_view > self.view);
         let senders: Set<ProcessId> = later_changes().flat_map(|(_, by_sender)| by_sender.keys().copied()).collect();
         let next_view = later_changes().map(|(other_view, _)| *other_view).min();
@@ -66,7 +66,8 @@ impl Replica {
         }
     }
 
-    /// When enough want this view, its primary begins it, and the others wait for that.
+    /// Once a quorum has asked for the current view, its primary sends NEW-VIEW, and the backups set a timer for that
+    /// message.
     fn try_begin_view(&mut self, ctx: &mut Ctx<'_>) {
         let view = self.view;
         let Some(changes) =
@@ -78,7 +79,7 @@ impl Replica {
             return;
         }
         if ctx.options().primary(view) != ctx.me() {
-            // Twice as long after each view that has brought nothing.
+            // The timeout doubles with each view without progress.
             return ctx.set_timer(Timer::ProgressDue, ctx.options().timeout << self.failed_views.min(8));
         }
         ctx.step("new-view");

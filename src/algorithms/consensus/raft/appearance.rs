@@ -77,10 +77,11 @@ impl Appearance for Raft {
         vec![self.log.last_index(), self.commit_index]
     }
 
-    /// A vote for it, or an answer that the newest entry is stored.
+    /// Index of the progress row that the message adds to: a vote, or an acknowledgement of the newest entry.
     fn counts_for(&self, from: ProcessId, message: &Message) -> Option<u8> {
         let last_index = self.log.last_index();
-        // Votes have one row for each group, and so have copies. A member of both groups is shown in the first.
+        // There is one row of votes per group, then one row of acknowledgements per group. A member of both groups
+        // counts in the first.
         let (group, group_count) = match self.has_fixed_members() {
             true => (0, 1),
             false => (

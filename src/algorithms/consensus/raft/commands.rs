@@ -70,8 +70,8 @@ impl Raft {
         })
     }
 
-    /// Whether the client's write had taken effect before this entry. The table of clients would say so. Here the log does,
-    /// because each client writes another value.
+    /// Whether the write of `x` took effect before the entry at `index`. The log serves as the table of client
+    /// sessions, because each client writes a different value.
     pub(super) fn is_duplicate(&self, x: u32, index: u32) -> bool {
         self.has_write_between(x, *self.sessions_lost_up_to, index)
     }

@@ -6,15 +6,15 @@ use super::Raft;
 use super::membership::quorum_index;
 use crate::sim::prelude::*;
 
-/// The entries that a majority has stored in the term in which they were made (section 5.4). A copy that a later leader
-/// sends does not count: an entry that a majority holds only so can still be replaced (Figure 8).
+/// Entries that a majority has stored during the term in which they were created (section 5.4). Copies sent by a later
+/// leader do not count: an entry that reaches a majority only through those can still be replaced (Figure 8).
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Committed {
     /// Log of the server that completed the last majority. It may go on beyond what is committed.
     pub(super) log: Log,
     /// Number of committed entries.
     pub(super) last_index: u32,
-    /// In which term they were committed: (term, the first index), in order.
+    /// Each term in which entries were committed, with the first index committed in it, in order.
     pub(super) term_starts: Rc<Vec<(u32, u32)>>,
 }
 
@@ -35,7 +35,7 @@ impl Committed {
                 log_end(stable.current_term, &stable.log)
             }
         });
-        // This is asked whenever anybody writes, and mostly too few have stored anything new.
+        // Count first: this runs after every write to stable storage, and usually too few servers have new entries.
         let majority = usize::from(view.majority());
         let new_ends = log_ends.filter(|log_end| *log_end > self.last_index);
         if new_ends.clone().count() < majority { None } else { quorum_index(majority, new_ends) }
@@ -58,8 +58,8 @@ impl Committed {
     }
 }
 
-/// Number of the first `entry_count` entries that were committed before `term`. `term_starts` holds each term with the first
-/// index committed in it.
+/// How many of the first `entry_count` entries were committed before `term`. `term_starts` holds each term with the
+/// first index committed in it.
 pub(super) fn committed_before(term: u32, entry_count: u32, term_starts: &[(u32, u32)]) -> u32 {
     let later = term_starts.iter().rev().take_while(|&&(committed_in, _)| committed_in >= term).last();
     later.map_or(entry_count, |&(_, first_index)| first_index - 1)
@@ -69,7 +69,7 @@ pub(super) fn committed_before(term: u32, entry_count: u32, term_starts: &[(u32,
 mod tests {
     use super::*;
 
-    /// What is noted grows with the terms, and not with the entries.
+    /// `term_starts` grows with the number of terms, not of entries.
     #[test]
     fn term_starts_has_one_item_per_term() {
         let (mut committed, mut raft) = (Committed::default(), Raft { current_term: 1, ..Raft::default() });

@@ -74,7 +74,7 @@ impl Raft {
         }
     }
 
-    /// A question or its answer may have been lost (section 5.5).
+    /// Asks the silent servers again: a request or its answer may have been lost (section 5.5).
     pub(super) fn upon_retry_due(&mut self, ctx: &mut Context<'_, Self>) {
         ctx.step("ask-again");
         let silent = ctx.others().filter(|server| !self.votes.contains(server) && !self.refused.contains(server));
@@ -120,7 +120,7 @@ impl Raft {
         ctx.send(from, Message::Vote { term: self.current_term, granted });
     }
 
-    /// Upon the question whether it would vote. It commits itself to nothing.
+    /// Upon PreVote. The answer does not bind this server.
     pub(super) fn upon_pre_vote(
         &self,
         from: ProcessId,
@@ -147,7 +147,7 @@ impl Raft {
         }
     }
 
-    /// Upon the answer to the question whether it would vote.
+    /// Upon the answer to PreVote.
     pub(super) fn upon_pre_voted(
         &mut self,
         from: ProcessId,

@@ -14,7 +14,7 @@ pub struct Lease {
     withholds_vote: bool,
     /// As leader: the latest round of heartbeats that each server has answered.
     answered_rounds: Map<ProcessId, u32>,
-    /// As leader: the latest one that a majority has answered.
+    /// As leader: the latest round of heartbeats that a majority has answered.
     confirmed_round: Option<u32>,
     /// As leader: when it began each round that can still give a lease, by its own clock.
     round_starts: Added<Map<u32, Time>>,
@@ -47,7 +47,7 @@ impl Raft {
         is_leased && matches!(message, Message::RequestVote { .. } | Message::PreVote { .. })
     }
 
-    /// As leader, before a round of heartbeats.
+    /// As leader with leases: numbers the next round of heartbeats, and notes its start time.
     pub(super) fn begin_heartbeat_round(&mut self, ctx: &Context<'_, Self>) {
         if !ctx.options().lease {
             return;
@@ -59,7 +59,8 @@ impl Raft {
         }
     }
 
-    /// As leader, upon an answer to a heartbeat. Rounds count from 1: with 0 it answers an earlier term.
+    /// As leader, upon an answer to a heartbeat. Rounds count from 1; round 0 is an answer to a message of an earlier
+    /// term.
     pub(super) fn renew_lease(&mut self, from: ProcessId, round: u32, ctx: &Context<'_, Self>) {
         if !ctx.options().lease || round == 0 && !ctx.options().lease_in_rounds {
             return;

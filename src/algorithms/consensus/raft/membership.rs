@@ -73,7 +73,7 @@ impl Members {
         self.groups().map(group_quorum_index).min().unwrap_or(0)
     }
 
-    /// Outcome of a vote; `None` while it is open.
+    /// Outcome of a vote; `None` while it is undecided.
     pub fn outcome(&self, vote: impl Fn(ProcessId) -> Option<bool>) -> Option<bool> {
         let count =
             |group: Group, answer| group.servers().filter(|server| vote(*server) == Some(answer)).count() as u16;
@@ -145,7 +145,7 @@ impl Raft {
         }
     }
 
-    /// Leads no more.
+    /// Turns the leader into a follower.
     fn step_down(&mut self, ctx: &mut Context<'_, Self>) {
         self.become_follower(None, ctx);
         self.set_election_deadline(ctx);

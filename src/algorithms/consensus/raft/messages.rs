@@ -23,7 +23,7 @@ pub enum Message {
         prev_log_term: u32,
         entries: Vec<LogEntry>,
         leader_commit: u32,
-        /// Number of reads that the leader was asked for in this term.
+        /// The leader's count of reads in this term, and with leases of heartbeats too. The answer echoes it.
         round: Added<u32>,
     },
     /// With success, `index` is up to where the logs are the same; without, the previous index that did not fit.
@@ -45,7 +45,7 @@ pub enum Message {
         next_term: u32,
         granted: bool,
     },
-    /// In place of entries that the leader has no more.
+    /// Sent instead of entries that the leader has compacted.
     InstallSnapshot {
         term: u32,
         snapshot: Snapshot,
@@ -216,9 +216,9 @@ pub enum Indication {
         index: u32,
         entry: LogEntry,
         leading: bool,
-        /// The client that wrote it still waits here: its leader has not lost its office since.
+        /// Whether this answers the client: the server took the write as leader, and has led ever since.
         answers: Unhashed<bool>,
-        /// A client's write that was repeated, and had taken effect before.
+        /// Whether the entry repeats a write that has taken effect before.
         is_duplicate: Unhashed<bool>,
     },
     /// A client asks for `x`.

@@ -71,11 +71,11 @@ pub struct Raft {
     members: Added<Members>,
     /// Clients may repeat their writes.
     has_sessions: Added<bool>,
-    /// Index up to which it has forgotten which client made which write.
+    /// Log index up to which it has forgotten which client made which write.
     sessions_lost_up_to: Added<u32>,
-    /// For the checks: a write that took effect twice.
+    /// For the properties: the value of a write that took effect twice.
     executed_twice: Added<Option<u32>>,
-    /// For the checks: what the last handler has done.
+    /// For the properties: what the last handler has changed.
     last_change: Unhashed<StateChange>,
 }
 
@@ -146,7 +146,7 @@ impl Algorithm for Raft {
             self.upon_newer_term(message.term(), ctx);
         }
         match message {
-            // An answer of a newer term says no more than that.
+            // An answer from a newer term only updates the term, which has happened above.
             Message::Vote { .. } | Message::Appended { .. } | Message::PreVoted { .. } if is_newer_term => {}
             Message::RequestVote { term, last_log_index, last_log_term } => {
                 self.upon_request_vote(from, term, (last_log_term, last_log_index), ctx);
@@ -206,7 +206,7 @@ impl Algorithm for Raft {
         match request {
             Request::Write(x) => self.upon_write(Command::Write(x), ctx),
             Request::Read => self.upon_read(ctx),
-            // Where no leader has taken it yet, it is the first time.
+            // If the log lacks this write, the repetition counts as the original.
             Request::Repeat(x) if self.has_write_between(x, 0, self.log.last_index() + 1) => {
                 self.upon_write(Command::Repeat(x), ctx);
             }

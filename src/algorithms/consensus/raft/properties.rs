@@ -19,8 +19,9 @@ pub struct Ghost {
     votes: Rc<Map<ProcessId, (u32, ProcessId)>>,
     /// First process that voted twice in a term, the term, and both candidates.
     second_vote: Option<(ProcessId, u32, ProcessId, ProcessId)>,
-    /// What was applied at each index by the first process to do so, and who applied something else.
+    /// The entry that was first applied at each index, by any process.
     applied: Log,
+    /// First process that applied a different entry: the process, the index, the earlier entry and its own.
     apply_conflict: Option<(ProcessId, u32, LogEntry, LogEntry)>,
     /// In which term each entry was applied first: (term, the first index), in order.
     applied_terms: Rc<Vec<(u32, u32)>>,
@@ -33,8 +34,8 @@ pub struct Ghost {
 /// What clients read.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 struct Reads {
-    /// Of each read without an answer, by leader, term and round: how many entries had been applied somewhere when it was
-    /// asked for.
+    /// Unanswered reads by leader, term and round, each with the number of entries that had been applied anywhere when
+    /// it began.
     pending: Map<(ProcessId, u32, u32), u32>,
     /// First stale answer: the leader, the index that it read at, and the index that had been applied when it was
     /// asked.
@@ -57,7 +58,7 @@ impl Leaders {
     }
 }
 
-/// As one map of all terms.
+/// Hashes like one map of all terms, whatever the blocks.
 impl Hash for Leaders {
     fn hash<H: Hasher>(&self, state: &mut H) {
         self.blocks.values().map(|block| block.len()).sum::<usize>().hash(state);
@@ -286,7 +287,7 @@ fn votes_once(view: &GlobalState<'_, Raft>) -> Option<Violation> {
     Some(violation(id, "votedFor", format!("{id} voted for {first} and for {second} in term {term}")))
 }
 
-/// Why nothing can be promised just now: too few processes are up.
+/// `Blocked` while a group that must agree has no majority up.
 fn blocked_without_quorum(view: &GlobalState<'_, Raft>) -> Option<LivenessProgress> {
     let members = || view.live().map(|(_, raft)| *raft.members).max_by_key(|members| members.index);
     if view.options().members > 0

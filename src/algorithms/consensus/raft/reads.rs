@@ -7,7 +7,8 @@ use crate::sim::prelude::*;
 /// What a leader knows of the reads that it was asked for in its term.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Reads {
-    /// Number of reads so far. It goes with every AppendEntries and comes back with the answer.
+    /// Number of reads so far, and with leases of heartbeats too. Every AppendEntries carries it, and the answer echoes
+    /// it.
     pub(super) round: u32,
     /// Numbers of the unanswered reads, oldest first.
     waiting: Vec<u32>,
@@ -35,7 +36,8 @@ impl Raft {
         self.replicate(ctx);
     }
 
-    /// Upon any answer to AppendEntries in its own term: whoever answers takes it for the leader.
+    /// Upon any answer to AppendEntries of its own term, which confirms its leadership in that round. Answers the reads
+    /// that a quorum has confirmed.
     pub(super) fn confirm_read_round(&mut self, from: ProcessId, round: u32, ctx: &mut Context<'_, Self>) {
         if self.reads.waiting.is_empty() {
             return;

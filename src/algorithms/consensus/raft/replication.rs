@@ -67,7 +67,8 @@ impl Raft {
         ctx.step("follow");
         self.become_follower(Some(from), ctx);
         self.set_election_deadline(ctx);
-        // Both are 0 at the start of the log; beyond my end the term is 0, which no entry has. What is in the snapshot is committed.
+        // Index and term are both 0 at the start of the log. Beyond its end `term_at` gives 0, which no entry has. What
+        // the snapshot covers is committed, so it matches.
         let prev_matches = prev_log_index < *self.snapshot_index
             || self.log.term_at(prev_log_index) == prev_log_term
             || ctx.options().no_prev_check;
@@ -138,7 +139,7 @@ impl Raft {
             return ctx.ignore("answers an older question");
         }
         ctx.step("back-off");
-        // Less than it had confirmed: its disk has lost what was not synced when it crashed.
+        // The follower may have less than it had confirmed, if a crash has lost its unsynced writes.
         self.match_index[from.index()] = confirmed.min(index - 1);
         self.next_index[from.index()] = index;
         self.send_entries(from, ctx);

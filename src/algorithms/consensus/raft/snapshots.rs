@@ -40,7 +40,7 @@ impl Raft {
         self.store(ctx);
     }
 
-    /// For a follower that lacks entries which this leader has no more.
+    /// Sends the snapshot to a follower that lacks entries which this leader has compacted.
     pub(super) fn send_snapshot(&self, follower: ProcessId, ctx: &mut Context<'_, Self>) {
         ctx.step("send-snapshot");
         let round = Added(self.reads.round);
@@ -60,7 +60,7 @@ impl Raft {
         self.set_election_deadline(ctx);
         let index = snapshot.index;
         if index > self.commit_index {
-            // What follows an entry that it has itself may stay.
+            // If the log has the snapshot's last entry, the entries after it may stay.
             if self.log.term_at(index) != snapshot.term {
                 self.log = snapshot.entries;
             }
@@ -72,7 +72,7 @@ impl Raft {
         self.send_appended(from, true, index, round, ctx);
     }
 
-    /// Goes on from the state of a snapshot, its own or the leader's.
+    /// Rebuilds the client sessions and the membership, after a start or an installed snapshot.
     pub(super) fn restore_state(&mut self, ctx: &Context<'_, Self>) {
         self.has_sessions = Added(ctx.options().sessions);
         if ctx.options().sessions && ctx.options().no_sessions {

@@ -258,7 +258,8 @@ fn entry_text(server: &Raft, index: u32) -> String {
     }
 }
 
-/// Number of members in this set, and of all members. During a change of membership the new group counts.
+/// Number of members for which `is_counted` holds, and of all members. During a change of membership the new group
+/// counts.
 fn count_members(server: &Raft, process_count: u16, is_counted: impl Fn(ProcessId) -> bool) -> (usize, u16) {
     let group = if server.has_fixed_members() { Group::first(process_count) } else { server.members.new };
     (group.servers().filter(|server| is_counted(*server)).count(), group.size())

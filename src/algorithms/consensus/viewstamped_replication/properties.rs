@@ -9,7 +9,7 @@ pub struct Ghost {
     atomicity: AtomicityMonitor,
     /// The command that was first executed at each op-number, and in which view.
     committed: Vec<(Command, u32)>,
-    /// The first replica that executed another one, and the op-number.
+    /// First replica that executed a different command at an op-number, and that op-number.
     conflict: Option<(ProcessId, u32)>,
     /// The first command that got a second op-number, and who executed it.
     repeated: Option<(Command, ProcessId)>,

@@ -1,9 +1,9 @@
 //! Recovery without a disk (section 4.3 of the paper), with the crash vectors of Michael, Ports, Sharma and Szekeres.
 //!
-//! In the paper, a majority can leave a view one replica after the other, while each crashes and recovers into it again. Their
-//! late messages then start a new view beside the old one. Whoever helps a replica to recover knows of its crash, and any other
-//! majority has one of those. So messages name the crashes that their senders know of, and what a replica said before a crash
-//! does not count towards a majority.
+//! In the paper, a majority can leave a view one replica after the other, while each crashes and recovers into that
+//! view again. Their late messages then start a new view beside the old one. But the majority that helps a replica to
+//! recover knows of its crash, and overlaps every other majority. So messages list the crashes that their senders know
+//! of, and what a replica said before a crash does not count towards a majority.
 
 use super::*;
 
@@ -86,7 +86,7 @@ impl Replica {
         }
     }
 
-    /// Merges a crash vector into its own, and no longer counts those of whose crash it hears for the first time.
+    /// Merges a crash vector into its own, and removes from `heard` every other replica with a newly known crash.
     fn merge_crashes(&mut self, crashes: &CrashVector) {
         for &(replica, nonce) in crashes.0.iter() {
             if self.crashes.0.insert((replica, nonce)) && replica != self.me {

@@ -17,7 +17,7 @@ pub struct Replica {
     /// The latest view in which its status was normal.
     #[variable(name = "last normal")]
     pub(super) last_normal: u32,
-    /// Op-number of each client's latest executed request, at which the log has its number and its result.
+    /// Op-number of each client's latest executed request. The log has that request's number and result.
     #[variable(name = "client table", with = appearance::op_numbers_value)]
     client_table: Map<ProcessId, u32>,
     /// At the primary: the greatest op-number that each backup has acknowledged in this view.

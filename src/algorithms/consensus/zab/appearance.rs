@@ -43,7 +43,7 @@ impl Appearance for Zab {
         let cells = self.stable.history.iter().zip(1..).map(cell).collect();
         let mut summary = ProcessSummary { cells, first: 1, ..ProcessSummary::default() };
         let progress = match &self.phase {
-            // The count includes its own.
+            // The leader's own epoch is among them.
             Phase::Discovering { epoch: None, epochs, .. } => {
                 Some(("epochs", epochs.keys().copied().collect::<Vec<_>>(), process_count / 2 + 1))
             }

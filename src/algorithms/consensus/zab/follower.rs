@@ -23,7 +23,7 @@ impl Zab {
     }
 
     pub(super) fn upon_invitation(&mut self, from: ProcessId, ctx: &mut Ctx<'_>) {
-        // Of two that want to lead at once, the first by name does.
+        // If two processes want to lead at once, the one with the lower ID wins.
         let gives_way = match self.phase {
             Phase::Discovering { epoch: None, .. } => from < ctx.me(),
             // The process that it follows may have started over.
@@ -41,7 +41,7 @@ impl Zab {
         if !self.is_led_by(from) {
             return ctx.ignore("it does not follow that process");
         }
-        // The same epoch again is allowed to its own leader alone, after the link was broken.
+        // Only the leader of the accepted epoch may offer that epoch again, as it does after a broken link.
         if epoch <= self.stable.accepted_epoch.0 && self.stable.accepted_epoch != (epoch, Some(from)) {
             return ctx.ignore("it has agreed to that epoch, or to a later one");
         }
@@ -124,7 +124,7 @@ impl Zab {
         if !self.is_synced_with(from) || !is_current_epoch || (length > self.history_len() && !ctx.options().skip_gap) {
             ctx.step("rejoin");
             if epoch == self.stable.accepted_epoch.0 && self.stable.accepted_epoch.1 != Some(from) {
-                // Two wanted this epoch, and the other one has won a majority. So nobody else can.
+                // Two processes proposed this epoch, and the sender has won a majority for it, so the other one cannot.
                 self.stable.accepted_epoch.1 = Some(from);
                 self.store(ctx);
             }

@@ -4,7 +4,8 @@ use super::{Command, Ctx, Indication, Message, Phase, Timer, Transaction, Zab};
 use crate::sim::prelude::*;
 
 impl Zab {
-    /// Upon no word from a leader: wants to lead itself. This stands for the election, which the paper leaves open.
+    /// When the leader has timed out: invites the others to follow this process. Replaces the election, which the paper
+    /// leaves open.
     pub(super) fn invite(&mut self, ctx: &mut Ctx<'_>) {
         ctx.step("invite");
         let mut epochs = Map::new();
@@ -97,7 +98,7 @@ impl Zab {
         ctx.send_all(followers, &Message::NewLeader { epoch, history: self.stable.history.clone() });
     }
 
-    /// Upon ACK-LD, by which a follower joins, and ACK: what a majority has stored is committed.
+    /// Upon ACK-LD (`is_joining`) and ACK: commits what a majority has stored.
     pub(super) fn upon_ack(&mut self, from: ProcessId, epoch: u32, length: u32, is_joining: bool, ctx: &mut Ctx<'_>) {
         let own_length = self.history_len();
         let Phase::Leading { acked, established, heard_from: heard } = &mut self.phase else {
@@ -114,7 +115,7 @@ impl Zab {
         let mut lengths: Vec<u32> = acked.values().flatten().copied().chain([own_length]).collect();
         lengths.sort_unstable_by(|one, other| other.cmp(one));
         let majority_length = lengths.get(usize::from(ctx.majority()) - 1).copied();
-        // Before that, a majority must have the whole history, even if that is empty.
+        // The leader is established only once a majority has its whole history, even an empty one.
         let has_majority = *established || majority_length.is_some_and(|majority_length| majority_length == own_length);
         if !has_majority {
             return;
@@ -146,7 +147,7 @@ impl Zab {
         }
     }
 
-    /// Leads no more if it has no majority: its followers may be needed elsewhere.
+    /// Steps down if no majority has answered, so that its remaining followers can join another leader.
     pub(super) fn upon_majority_due(&mut self, ctx: &mut Ctx<'_>) {
         let Phase::Leading { heard_from: heard, .. } = &mut self.phase else { return ctx.ignore("it does not lead") };
         let follower_count = std::mem::take(&mut heard.0).len();

@@ -7,7 +7,7 @@ use crate::sim::prelude::*;
 /// The names are those of the paper.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Message)]
 pub enum Message {
-    /// Follow me. It stands for the election, which the paper leaves open.
+    /// Asks the receiver to follow the sender. Replaces the election, which the paper leaves open.
     #[message("INVITE", "INV", Ask)]
     Invite,
     #[message("CEPOCH", "CEP", Control)]
@@ -17,6 +17,7 @@ pub enum Message {
     #[message("ACK-E", "ACKE", Answer)]
     AckEpoch {
         epoch: u32,
+        /// The sender's current epoch, to which `history` belongs.
         current: u32,
         #[field(with = history_value)]
         history: Vec<Transaction>,

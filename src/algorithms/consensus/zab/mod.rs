@@ -44,7 +44,7 @@ pub struct Zab {
 /// Stable storage.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Stable {
-    /// The latest epoch that it has agreed to, and whose that is.
+    /// The latest epoch that it has agreed to, and the leader of that epoch.
     accepted_epoch: (u32, Option<ProcessId>),
     /// The latest epoch in which it has taken over the leader's history.
     current_epoch: u32,
@@ -66,9 +66,9 @@ pub enum Phase {
     Discovering {
         /// The epochs that others have agreed to.
         epochs: Map<ProcessId, u32>,
-        /// The new epoch, once a majority has said theirs.
+        /// The new epoch, once a majority has sent its accepted epochs.
         epoch: Option<u32>,
-        /// Histories of the other processes, each with its epoch.
+        /// Histories collected so far, its own included, each with its epoch.
         histories: Map<ProcessId, (u32, Vec<Transaction>)>,
     },
     /// Leads: phases 2 and 3.
@@ -123,7 +123,7 @@ impl Algorithm for Zab {
     const CORRECTIONS_SINCE_2: &'static [&'static str] =
         &["followers answer PING, and a leader that no majority answers gives up"];
 
-    /// A leads first.
+    /// Process A is the first leader.
     fn on_start(ctx: &mut Ctx<'_>) -> Self {
         let mut process = Zab::new(Stable::default());
         if ctx.me() == A {
@@ -210,7 +210,7 @@ impl Zab {
         ctx.set_timer(Timer::LeaderDue, wait);
     }
 
-    /// Brings the client's command to the leader, and again until it is delivered.
+    /// Sends the client's command to the leader, and sets the timer that repeats this until the command is delivered.
     fn submit(&mut self, ctx: &mut Ctx<'_>) {
         let Some(command) = self.client.command(ctx.me()) else { return };
         ctx.set_timer(Timer::ResendDue, ctx.options().timeout);

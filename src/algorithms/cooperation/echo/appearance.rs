@@ -22,7 +22,7 @@ impl Appearance for Echo {
         super::words::tell(step)
     }
 
-    /// The network, and in it the tree of the wave that the process which acted last shows.
+    /// The network with the spanning tree of one wave: the one shown at the process that handled the last event.
     fn shape(view: &GlobalState<'_, Self>) -> Option<Shape> {
         let touched_wave = view.touched().and_then(|(_, state)| state.shown_wave());
         let chosen_wave = touched_wave.or_else(|| view.live().find_map(|(_, state)| state.shown_wave()));

@@ -20,7 +20,7 @@ use std::rc::Rc;
 
 use crate::sim::prelude::*;
 
-/// State of a process: its part in each wave, by who started it.
+/// State of a process: its part in each wave, by initiator.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Echo {
     waves: Map<ProcessId, Wave>,
@@ -77,6 +77,7 @@ pub struct Options {
     #[option(with = graph)]
     graph: Rc<Vec<Vec<ProcessId>>>,
     first_echo: bool,
+    /// Variant: a process waits for a second message from its parent too.
     parent_too: bool,
 }
 

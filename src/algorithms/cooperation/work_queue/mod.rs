@@ -97,7 +97,7 @@ pub enum Timer {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Request)]
 pub enum Request {
-    /// Of the supervisor: take one more task.
+    /// To the supervisor: add a task to the queue.
     #[request("submit")]
     Submit,
 }
@@ -127,7 +127,7 @@ pub struct Options {
     /// Outputs stay on the disk of the worker that made them.
     #[option(equals = 1)]
     local_output: bool,
-    /// As in documents before version 3.
+    /// Whether the storage pays before it stores the output, as in documents before version 3.
     #[option(with = pays_before_storing)]
     pays_before_storing: bool,
     no_lease: bool,
@@ -231,7 +231,7 @@ impl Algorithm for WorkQueue {
         ghost.observe(indication);
     }
 
-    /// Whoever has waited longest gets the next task, whatever its name.
+    /// Workers are interchangeable: the one that has waited longest gets the next task, whatever its ID.
     fn is_interchangeable(_: &Options, process: ProcessId, _: bool) -> bool {
         process > STORAGE
     }
@@ -245,7 +245,7 @@ impl Lease {
     }
 }
 
-/// There is one timer for each task, so they cannot be listed.
+/// Written by hand, because there is one lease timer for each task.
 impl sim::Timer for Timer {
     fn key(self) -> u32 {
         match self {

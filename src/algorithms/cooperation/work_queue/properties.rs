@@ -8,7 +8,7 @@ use crate::sim::prelude::*;
 pub struct Ghost {
     /// Worker and token of the result that the supervisor has noted for each task.
     results: Map<TaskId, (ProcessId, u32)>,
-    /// The first task whose result was replaced.
+    /// First task whose result was replaced, with the old worker and the new one.
     replaced_result: Option<(TaskId, ProcessId, ProcessId)>,
     /// The greatest token with which an output was stored.
     max_tokens: Map<TaskId, u32>,
@@ -23,7 +23,7 @@ impl Ghost {
     pub(super) fn observe(&mut self, indication: &Indication) {
         match *indication {
             Indication::Submitted(_) => {}
-            // Its output is lost, or was never there.
+            // The output of an expired task is lost, or was never made.
             Indication::Expired(task) => _ = self.results.remove(&task),
             Indication::Done { lease: Lease { task, token }, by } => {
                 let before = self.results.insert(task, (by, token));

@@ -6,7 +6,7 @@ use crate::sim::prelude::*;
 /// The storage's variables.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Storage {
-    /// On stable storage as well.
+    /// Output of each task; a copy is on stable storage.
     pub(super) outputs: Map<TaskId, Output>,
 }
 

@@ -6,7 +6,7 @@ use crate::sim::prelude::*;
 /// The supervisor's variables.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Supervisor {
-    /// On stable storage as well.
+    /// All submitted tasks; a copy is on stable storage.
     pub(super) tasks: Map<TaskId, Task>,
     /// The workers that wait for a task, in the order in which they asked.
     pub(super) idle: Vec<ProcessId>,
@@ -23,7 +23,7 @@ pub struct Task {
 pub enum TaskState {
     Ready,
     Leased(ProcessId),
-    /// With the token of the lease under which it was done.
+    /// Done by this worker, under the lease with this token.
     Done(ProcessId, u32),
 }
 
@@ -39,7 +39,7 @@ impl Supervisor {
     }
 
     pub(super) fn upon_pull(&mut self, from: ProcessId, ctx: &mut Ctx<'_>) {
-        // Its task has not arrived, or it has crashed since.
+        // A worker that asks while it holds a lease has not received its task, or has crashed since.
         if let Some(lease) = self.lease_of(from) {
             ctx.step("again");
             return self.send_task(lease, from, ctx);
@@ -52,7 +52,7 @@ impl Supervisor {
         self.assign_tasks(ctx);
     }
 
-    /// Hands out tasks while there are some, and workers for them.
+    /// Leases ready tasks to idle workers, until either runs out.
     fn assign_tasks(&mut self, ctx: &mut Ctx<'_>) {
         while !self.idle.is_empty() {
             let mut tasks = self.tasks.iter_mut();
@@ -130,7 +130,7 @@ impl Supervisor {
         Supervisor { tasks, idle: Vec::new() }
     }
 
-    /// The task that this worker has, as far as is known here.
+    /// Current lease of this worker, as far as the supervisor knows.
     fn lease_of(&self, worker: ProcessId) -> Option<Lease> {
         let (&id, task) = self.tasks.iter().find(|(_, task)| task.state == TaskState::Leased(worker))?;
         Some(Lease { task: id, token: task.token })
@@ -146,7 +146,7 @@ impl Supervisor {
     }
 }
 
-/// The lease lasts from now on, also if it has begun before.
+/// Starts or restarts the timer at which the lease of this task expires.
 fn restart_lease_timer(task: TaskId, ctx: &mut Ctx<'_>) {
     if !ctx.options().no_lease {
         ctx.set_timer(Timer::LeaseDue(task), ctx.options().lease);

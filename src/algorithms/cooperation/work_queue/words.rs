@@ -16,7 +16,7 @@ pub fn tell(step: &StepView<'_, WorkQueue>) -> Option<String> {
 
 fn tell_supervisor(step: &StepView<'_, WorkQueue>, from: ProcessId) -> Option<String> {
     let me = step.me;
-    // Task that is lent in this step, and to whom.
+    // Task that is leased in this step, and to whom.
     let leased = step.sent().find_map(|(to, message)| match message {
         Message::Task(lease) => Some((lease.task, to)),
         _ => None,

@@ -26,7 +26,7 @@ impl Appearance for Merkle {
     }
 }
 
-/// The first four digits say enough to tell hashes apart.
+/// First four hexadecimal digits of a hash, for display.
 fn short_hash(hash: u64) -> String {
     format!("{:04x}", hash >> 48)
 }

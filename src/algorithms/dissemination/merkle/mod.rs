@@ -1,8 +1,8 @@
-//! Anti-entropy with Merkle trees: two copies find out where they differ by comparing a few hashes.
+//! Anti-entropy with Merkle trees: two replicas find out where they differ by comparing a few hashes.
 //!
-//! The keys are divided into ranges. Each range has a hash of all that is in it, and above them stands a tree in which each node
-//! has the hash of the two below it. If two copies have the same root, they are the same. Otherwise they compare the two nodes
-//! below, and so on, only where hashes differ. In the end only the entries of ranges that differ are sent.
+//! The keys are divided into ranges. The hashes of the ranges are the leaves of a tree, in which each inner node hashes
+//! its two children. Replicas with the same root hash are equal. Otherwise they descend into the children whose hashes
+//! differ. In the end only the entries of ranges that differ are sent.
 //!
 //! Each entry has a version, so that the newer one stays, whoever sends it.
 
@@ -22,7 +22,7 @@ use crate::sim::prelude::*;
 /// Version of an entry: the greater number wins, and on a tie the greater process.
 pub type Version = (u32, ProcessId);
 
-/// Entries by their keys. Only the versions are kept: to compare copies, the values do not matter.
+/// Entries by their keys. Only the versions are kept: to compare replicas, the values do not matter.
 pub type Store = Map<u32, Version>;
 
 /// State of a replica.
@@ -37,7 +37,7 @@ pub struct Merkle {
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Message)]
 pub enum Message {
-    /// These nodes of my tree have these hashes.
+    /// Nodes of the sender's tree, as (number, hash).
     #[message("NODES", "NODE", Ask)]
     Nodes(#[field(name = "nodes", with = appearance::nodes_value)] Vec<(u32, u64)>),
     /// All entries of a range that differs.
@@ -47,7 +47,7 @@ pub enum Message {
         #[field(with = appearance::entries_value)]
         entries: Store,
     },
-    /// Those that are newer here.
+    /// Answer to LEAF: the entries of that range that are newer at the sender.
     #[message("NEWER", "NEW", Answer)]
     Newer(#[field(name = "entries", with = appearance::entries_value)] Store),
     /// There is no difference.
@@ -166,7 +166,7 @@ impl Merkle {
         ctx.store_and_indicate(self.store.clone(), [Indication::Written(key)]);
     }
 
-    /// Begins to compare itself with another replica, in turn with each.
+    /// Starts a comparison with the next replica, round robin.
     fn compare(&mut self, ctx: &mut Ctx<'_>) {
         ctx.step("compare");
         let peer_count = u32::from(ctx.count()) - 1;

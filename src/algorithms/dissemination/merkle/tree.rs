@@ -19,7 +19,7 @@ impl Hashes {
         };
         let leaves: Vec<u64> = (0..range_count).map(range_hash).collect();
         let node_hash = |number: u32| {
-            // The leaves below this node: their number, and the first of them.
+            // The node covers `leaf_count` leaves, from `first_leaf` on.
             let level = number.ilog2();
             let leaf_count = 1 << (depth - level);
             let first_leaf = (number - (1 << level)) * leaf_count;

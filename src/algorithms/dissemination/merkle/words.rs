@@ -5,7 +5,7 @@ use super::*;
 /// Sentence for a step; `None` where the generic sentence is enough.
 pub fn tell(step: &StepView<'_, Merkle>) -> Option<String> {
     let (me, after, before) = (step.me, step.after, step.before?);
-    // Takes over an older entry: versions do not count here.
+    // Only the variant `no-versions` replaces an entry by an older one.
     let took_older =
         after.store.iter().any(|(key, version)| before.store.get(key).is_some_and(|known| known > version));
     Some(match &step.cause {

@@ -15,8 +15,8 @@ impl Appearance for Plumtree {
         super::words::tell(step)
     }
 
-    /// The network, rooted at the process that has broadcast most. A link is a branch as long as it is eager at one
-    /// end.
+    /// The network, rooted at the process that has broadcast most. A link belongs to the tree while it is eager at
+    /// either end.
     fn shape(view: &GlobalState<'_, Self>) -> Option<Shape> {
         let top_sender = view.live().filter(|(_, state)| state.sent > 0).max_by_key(|(_, state)| state.sent);
         let is_eager = |from, to| view.process(from).is_some_and(|state: &Self| state.eager.contains(&to));

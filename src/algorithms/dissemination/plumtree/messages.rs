@@ -14,17 +14,17 @@ pub enum Message {
         /// Over how many links the message has come.
         round: u32,
     },
-    /// I have this message. Do you need it?
+    /// Announces a message without its payload.
     #[message("IHAVE", "HAVE", Control)]
     IHave {
         #[field(name = "message", with = id_value)]
         key: BroadcastId,
         round: u32,
     },
-    /// I had it already: send me only word of the next ones.
+    /// Answer to a duplicate: makes the link lazy, so that later messages are only announced.
     #[message("PRUNE", "PRUN", Special)]
     Prune,
-    /// Send me this message, and all later ones whole.
+    /// Makes the link eager, and asks for the message `key`, if there is one.
     #[message("GRAFT", "GRFT", Ask)]
     Graft {
         #[field(name = "message", with = optional_id_value)]

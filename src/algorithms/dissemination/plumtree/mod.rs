@@ -1,9 +1,9 @@
-//! Plumtree: an epidemic broadcast that finds a tree by itself, and repairs it when a part falls out.
+//! Plumtree: an epidemic broadcast that builds a spanning tree, and repairs it after failures.
 //!
-//! At first everybody passes a message on to all neighbours. Whoever gets a copy that it has already tells the sender so, and from
-//! then on that link is lazy: over it goes only word that there is a message. What is left is a tree, over which messages go, and
-//! each arrives once. Whoever hears of a message and does not get it in time asks for it, and the link over which it comes belongs
-//! to the tree again.
+//! At first every process forwards each message to all neighbours. A process that gets a duplicate answers PRUNE, which
+//! makes that link lazy: it then carries only announcements. The remaining eager links form a tree, over which each
+//! message arrives once. If an announced message does not arrive in time, the process asks for it with GRAFT, which
+//! makes that link eager again.
 
 mod appearance;
 mod card;
@@ -26,7 +26,7 @@ use crate::sim::prelude::*;
 pub struct Plumtree {
     /// Neighbours that get each message at once.
     eager: Set<ProcessId>,
-    /// Neighbours that are only told of it.
+    /// Neighbours that get only announcements.
     lazy: Set<ProcessId>,
     /// Payload and hop count of each message received.
     #[variable(with = appearance::received_value)]
@@ -193,7 +193,7 @@ impl Plumtree {
         }
     }
 
-    /// Asks the first who has told of a message, and waits half as long before it asks the next.
+    /// Sends GRAFT to the first announcer of a missing message, and waits half of `patience` before it asks the next.
     fn upon_missing(&mut self, key: BroadcastId, ctx: &mut Ctx<'_>) {
         let announcers = self.missing.get_mut(&key).filter(|announcers| !announcers.is_empty());
         let Some(announcers) = announcers else {

@@ -5,8 +5,9 @@
 //! partner. Nobody knows who knows, nobody waits for anybody, and no loss or crash stops the others; the price is a
 //! small residue, left to chance, that never hears.
 //!
-//! A round is the paper's cycle: what counts is who needed a rumour when the round began. So whoever tells a partner that
-//! has heard it since then is told that it was news, and whoever is asked judges all who asked in a round together.
+//! A round is the paper's cycle: what counts is who needed a rumour when the round began. So a push counts as useful
+//! even if the partner heard the rumour earlier in the same round, and all pull requests of a round are evaluated
+//! together.
 //!
 //! Source: A. Demers et al., "Epidemic Algorithms for Replicated Database Maintenance", PODC 1987.
 
@@ -28,7 +29,7 @@ pub use scenarios::scenarios;
 /// State of a process.
 #[derive(Clone, PartialEq, Eq, Hash)]
 pub struct RumorMongering {
-    /// The rumours heard and how they stand: `st[r]` and `cnt[r]`. What is not here, the process is susceptible to.
+    /// State of each rumour that it has heard: `st[r]` and `cnt[r]`. It is susceptible to all other rumours.
     known: Map<u32, RumorState>,
     /// Rounds in a row in which nothing new was heard. Only pull counts them.
     quiet_rounds: u32,
@@ -47,7 +48,7 @@ struct RumorState {
     is_deleted: bool,
     /// `st[r]`: infective (`true`) or removed.
     is_infective: bool,
-    /// `cnt[r]`: how often in a row telling it was in vain.
+    /// `cnt[r]`: number of unnecessary contacts in a row.
     count: u32,
     this_round: Added<RoundFlags>,
 }
@@ -63,7 +64,7 @@ struct RoundFlags {
     unneeded: bool,
 }
 
-/// What is told: a rumour or, `dead`, its death certificate. A certificate is newer than its rumour.
+/// A rumour or, if `dead`, its death certificate. A certificate is newer than its rumour.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub struct Item {
     pub rumor: u32,
@@ -97,7 +98,9 @@ pub struct Options {
     pushes: bool,
     pulls: bool,
     fan_out: u16,
+    /// Whether only unnecessary contacts count towards losing interest; otherwise (blind) all do.
     feedback: bool,
+    /// Whether interest is lost with probability 1/k at each counted contact, instead of after k of them.
     coin: bool,
     k: u32,
     period: u64,
@@ -106,7 +109,9 @@ pub struct Options {
     /// As in documents of version 1: useful contacts do not count, and pull gives out whatever is known.
     version_1: bool,
     fixed_peer: bool,
+    /// Variant: a rumour is pushed in one round only.
     too_early: bool,
+    /// Variant: a deletion leaves no death certificate.
     resurrect: bool,
 }
 
@@ -249,8 +254,7 @@ impl RumorMongering {
         self.arm_round_timer(ctx);
     }
 
-    /// What others asked for in the round that ends counts once, however many they were: one who needed it makes up for
-    /// all who did not.
+    /// Evaluates the pull requests of the round as one contact per rumour, which was useful if any requester needed it.
     fn end_round(&mut self, ctx: &mut Ctx<'_>) {
         let mut in_vain = Vec::new();
         for (&rumor, state) in self.known.iter_mut() {

@@ -34,7 +34,7 @@ pub fn all() -> &'static [Property<Bully>] {
 
 type Global<'a> = GlobalState<'a, Bully>;
 
-/// Only the process that just moved can have come to lead.
+/// Checks only the process that took the last step: no other can have become leader.
 fn one_leader(view: &Global<'_>) -> Option<Violation> {
     let (id, _) = view.touched().filter(|(_, process)| process.is_leader())?;
     let (other, _) = view.live().find(|&(other, process)| other != id && process.is_leader())?;
@@ -70,7 +70,8 @@ fn everybody_follows_the_highest(view: &Global<'_>) -> LivenessProgress {
     })
 }
 
-/// At worst the process that has just answered crashes: the others wait for it in vain, and elect once more.
+/// Longest time an election takes, in microseconds. At worst the process that has just answered crashes: the others
+/// wait for it in vain, and elect once more.
 fn election_bound(view: &Global<'_>, delay: u64) -> u64 {
     let options = view.options();
     options.coordinator_timeout + options.answer_timeout + 4 * delay

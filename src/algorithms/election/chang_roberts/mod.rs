@@ -54,7 +54,7 @@ pub enum Indication {
     /// This process leads.
     #[indication("leader", Elected, "leads, with identifier {_0}")]
     Leads(u32),
-    /// Another one does.
+    /// Another process leads.
     #[indication("follower", Learn, "learns that {_0} leads")]
     Follows(u32),
 }

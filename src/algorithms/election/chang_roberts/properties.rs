@@ -103,7 +103,8 @@ fn everyone_knows_the_leader(view: &Global<'_>) -> LivenessProgress {
     LivenessProgress::NotYet(format!("{waiting_id} does not know yet who leads"))
 }
 
-/// An identifier needs at most N−1 hops to wake the greatest process, whose own needs N, and so does the announcement.
+/// Longest time an election takes, in microseconds: N−1 hops to wake the greatest process, N for its identifier, and N
+/// for the announcement.
 fn election_bound(view: &Global<'_>, delay: u64) -> u64 {
     (3 * u64::from(view.count()) - 1) * delay
 }

@@ -26,9 +26,9 @@ pub struct Heartbeat {
     period: u64,
     /// Pull: who has answered in this period.
     alive: Set<ProcessId>,
-    /// Push: how long each may be silent, in microseconds.
+    /// Push: how long each process may be silent, in microseconds.
     timeout: Map<ProcessId, u64>,
-    /// The highest number heard from each.
+    /// Highest sequence number received from each process.
     last: Map<ProcessId, u32>,
     /// Suspected processes, each with the period in which the suspicion began.
     suspected: Map<ProcessId, u32>,
@@ -132,7 +132,7 @@ impl Algorithm for Heartbeat {
         process
     }
 
-    /// Outside the assumptions: begins anew, with numbers above those from before the crash.
+    /// Restarts with sequence numbers above those from before the crash. Recovery is outside the assumptions.
     fn on_recover((): (), ctx: &mut Ctx<'_>) -> Self {
         let seq = (ctx.now().0 / MILLISECOND) as u32;
         Heartbeat { seq, has_recovered: true, ..Self::on_start(ctx) }

@@ -36,7 +36,7 @@ pub fn all() -> &'static [Property<Heartbeat>] {
 
 type Global<'a> = GlobalState<'a, Heartbeat>;
 
-/// Only the process that has just moved can have begun to suspect somebody.
+/// Checks only the process that took the last step: no other can have a new suspicion.
 fn strong_accuracy(view: &Global<'_>) -> Option<Violation> {
     let (id, process) = view.touched().filter(|_| !view.options().adaptive)?;
     let has_ever_crashed = |q: &ProcessId| view.process(*q).is_none_or(|other| other.has_recovered);

@@ -29,13 +29,13 @@ pub struct PhiAccrual {
     others: Map<ProcessId, Watched>,
 }
 
-/// What a process knows of another one.
+/// What a process knows of a peer that it monitors.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Watched {
     /// When its last heartbeat arrived, by the own clock.
     last_arrival: Option<Time>,
     window: Window,
-    /// Number of levels that φ has reached since then.
+    /// Number of levels that φ has reached since the last heartbeat.
     level: u32,
 }
 

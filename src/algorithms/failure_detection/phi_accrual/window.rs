@@ -30,14 +30,15 @@ impl Window {
         self.0.iter().sum::<u64>().checked_div(self.0.len() as u64)
     }
 
-    /// Mean square of their distance from the mean.
+    /// Variance of the intervals, in square microseconds.
     pub fn variance(&self) -> u64 {
         let mean = self.mean().unwrap_or(0);
         let squares = self.0.iter().map(|interval| interval.abs_diff(mean).pow(2));
         squares.sum::<u64>().checked_div(self.0.len() as u64).unwrap_or(0)
     }
 
-    /// How long after the last heartbeat φ reaches this value, in microseconds, if the intervals vary by at least `deviation`.
+    /// Time from the last heartbeat until φ reaches `phi`, in microseconds. The standard deviation counts as at least
+    /// `deviation`.
     pub fn time_of(&self, phi: u32, deviation: u64) -> u64 {
         let mean = self.mean().unwrap_or(0);
         let deviation = self.variance().isqrt().max(deviation);

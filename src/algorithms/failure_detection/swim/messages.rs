@@ -29,10 +29,10 @@ impl ToValue for Update {
     }
 }
 
-/// Every message carries updates along: no message is sent for them alone.
+/// Messages of the protocol. Membership updates are piggybacked on them, and never sent alone.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Message)]
 pub enum Message {
-    /// `asker` is another member, if that has asked the sender to ping.
+    /// `asker` is the member whose PING-REQ caused this ping; `None` for a direct ping.
     #[message("PING", "PING", Ask)]
     Ping { seq: u32, asker: Option<ProcessId>, updates: Vec<Update> },
     #[message("ACK", "ACK", Answer)]

@@ -68,6 +68,7 @@ pub struct Options {
     suspicion: u64,
     /// λ: each update is piggybacked λ · ⌈log₂(N + 1)⌉ times.
     lambda: u32,
+    /// Whether each target is drawn at random, instead of round-robin.
     #[option(name = "targets", equals = 1)]
     at_random: bool,
     /// Whether the links bring every answer within a period.
@@ -114,7 +115,8 @@ impl Algorithm for Swim {
         member
     }
 
-    /// Outside the assumptions: whoever was removed has to join under a new name.
+    /// Restarts with the stored incarnation. Recovery is outside the assumptions: a removed member has to join under a
+    /// new name.
     fn on_recover(stable: Stable, ctx: &mut Ctx<'_>) -> Self {
         Swim { incarnation: stable.incarnation, ..Self::on_start(ctx) }
     }
@@ -188,7 +190,8 @@ impl Swim {
         ctx.set_timer(Timer::Period, ctx.options().period);
     }
 
-    /// Goes through all members in a random order, and then through all again in another one.
+    /// Picks the next member to ping: round-robin, in an order that is reshuffled after each round, unless `at_random`
+    /// is set.
     fn next_target(&mut self, ctx: &mut Ctx<'_>) -> Option<ProcessId> {
         let members: Vec<ProcessId> = self.remaining_members().collect();
         if members.is_empty() {

@@ -34,7 +34,7 @@ pub fn all() -> &'static [Property<Swim>] {
 
 type Global<'a> = GlobalState<'a, Swim>;
 
-/// Only the member that has just moved can have removed somebody.
+/// Checks only the member that took the last step: no other can have removed somebody.
 fn accuracy(view: &Global<'_>) -> Option<Violation> {
     let (id, process) = view.touched().filter(|_| view.options().is_timely)?;
     let sentence = false_removal(view, id, process)?;

@@ -21,7 +21,7 @@ impl Appearance for Calvin {
         super::words::tell(step)
     }
 
-    /// The balance; and dashed, the transactions that are still to run, in their order.
+    /// The balance, and as dashed cells the transactions that are still to run, in their order.
     fn holdings(&self, _: &LocalEnv, _: &Options) -> Option<Holdings> {
         if self.placement.is_spare() {
             return Some(Holdings::state("spare"));

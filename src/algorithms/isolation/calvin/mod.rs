@@ -52,7 +52,7 @@ pub struct Calvin {
     /// Finished transactions, each with the balance after it.
     #[variable(skip)]
     finished: Vec<(Transaction, u32)>,
-    /// Messages that a node needs again when it recovers.
+    /// All messages sent so far, with their receivers: a node that recovers needs them again.
     #[variable(skip)]
     sent: Vec<(ProcessId, Message)>,
 }
@@ -257,7 +257,7 @@ impl Calvin {
         self.distribute(batch, ctx);
     }
 
-    /// Sends each scheduler its part, also an empty one: silence could be a batch that is late.
+    /// Sends each scheduler its part of the batch, even an empty one, because silence could mean a late batch.
     fn distribute(&mut self, batch: &Batch, ctx: &mut Context<'_, Self>) {
         let placement = self.placement;
         for partition in (0..placement.partition_count).filter(|&other| other != placement.partition) {
@@ -349,7 +349,7 @@ impl Calvin {
         self.remote_reads.iter().find(|(reader, _)| *reader == transaction).map(|&(_, balance)| balance)
     }
 
-    /// Runs the transaction that has the lock, and those behind it, until one waits for a remote read.
+    /// Runs the transactions of the lock queue in order, until one waits for a remote read.
     fn run_lock_queue(&mut self, ctx: &mut Context<'_, Self>) {
         let own_partition = self.placement.partition;
         while let Some(&transaction) = self.lock_queue.first() {

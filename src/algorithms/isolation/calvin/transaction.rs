@@ -16,7 +16,7 @@ pub enum Request {
     CopyNext,
 }
 
-/// A request with its name: A2 is the second that A has taken.
+/// A request with its identity: A2 is the second request that sequencer A has received.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Transaction {
     /// Partition whose sequencer took it.

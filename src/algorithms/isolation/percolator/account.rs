@@ -8,7 +8,7 @@ use crate::sim::prelude::*;
 pub struct Account {
     /// Written balances, by the start timestamp of the writer.
     pub(super) data: Map<Timestamp, u32>,
-    /// The start of the transaction that has locked the row.
+    /// Start timestamp of the transaction that has locked the row.
     pub(super) lock: Option<Timestamp>,
     /// Visible writes: the start timestamp of each, by its commit timestamp.
     pub(super) write: Map<Timestamp, Timestamp>,

@@ -28,7 +28,7 @@ pub enum Phase {
     Locking(ProcessId),
     /// It waits for its commit timestamp.
     AwaitingCommitTs,
-    /// It waits until its write is visible at the first account.
+    /// It waits until its write is visible at the first account; holds the commit timestamp.
     Committing(Timestamp),
 }
 

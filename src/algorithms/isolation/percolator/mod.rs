@@ -37,12 +37,13 @@ pub const SECONDARY: ProcessId = ProcessId(2);
 /// Initial balances of the two accounts.
 const OPENING_BALANCES: [u32; 2] = [10, 2];
 
-/// A point in the one order that the oracle makes.
+/// Logical time, issued by the oracle in increasing order.
 pub type Timestamp = u32;
 
 /// State of a process, by its role, which never changes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Percolator {
+    /// The timestamp oracle, with the last timestamp that it has issued.
     Oracle(Timestamp),
     Account(Account),
     Client(Client),
@@ -112,9 +113,9 @@ pub struct Options {
     /// How long a client leaves the lock of another one alone, in microseconds.
     #[option(ms)]
     patience: u64,
-    /// Variant: whoever finds an old lock in the other row undoes it.
+    /// Variant: a client that finds an old lock in the secondary row undoes it without asking the primary.
     skip_primary: bool,
-    /// Variant: a transaction becomes visible at the other row first.
+    /// Variant: a transaction becomes visible at the secondary row first.
     secondary_first: bool,
     /// Variant: a row can be locked whenever nobody else has locked it.
     no_conflict_check: bool,
@@ -198,7 +199,7 @@ impl Algorithm for Percolator {
         ghost.observe(process, indication);
     }
 
-    /// No name of a client is compared with another.
+    /// Clients are interchangeable, because their identifiers are never compared.
     fn is_interchangeable(_: &Options, process: ProcessId, _: bool) -> bool {
         process > SECONDARY
     }

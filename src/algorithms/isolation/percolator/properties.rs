@@ -7,7 +7,7 @@ use crate::sim::prelude::*;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Ghost {
     total_transferred: u32,
-    /// The first who read a wrong sum, and what it read.
+    /// The first client that read a wrong sum, with the two balances that it read.
     inconsistent_read: Option<(ProcessId, u32, u32)>,
 }
 

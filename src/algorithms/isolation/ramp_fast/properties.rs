@@ -25,7 +25,7 @@ pub fn all() -> &'static [Property<RampFast>] {
 
 type Global<'a> = GlobalState<'a, RampFast>;
 
-/// The observer's write sets, if a write has just begun.
+/// The ghost's write sets, extended by the write that has just begun; `None` if none has.
 pub fn with_new_write_set(view: &Global<'_>) -> Option<Map<Timestamp, Set<Item>>> {
     let (_, RampFast::Client(client)) = view.touched()? else { return None };
     (client.phase == Phase::Preparing && !view.ghost().contains_key(&client.timestamp)).then(|| {

@@ -109,12 +109,12 @@ pub fn item_name(partition: Item) -> &'static str {
     ["x", "y", "z", "w"][usize::from(partition.0) % 4]
 }
 
-/// “x and y”
+/// Names of the items as a phrase: “x and y”.
 pub fn item_names(partitions: &Set<Item>) -> String {
     join_with_and(&partitions.iter().map(|&partition| item_name(partition).to_owned()).collect::<Vec<_>>())
 }
 
-/// “x=1 and y=1”
+/// Items and values of the versions as a phrase: “x=1 and y=1”.
 pub fn values_text(versions: &[Version]) -> String {
     join_with_and(&versions.iter().map(ToString::to_string).collect::<Vec<_>>())
 }

@@ -45,11 +45,12 @@ pub struct Row {
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Doctor {
-    /// As far as the doctor knows.
+    /// Whether the doctor is on call, as far as the doctor knows.
     on_call: bool,
     transaction: Transaction,
 }
 
+/// Phase of a doctor's transaction. `on_call` is the value that it wants to write.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Transaction {
     None,
@@ -192,7 +193,7 @@ impl Algorithm for WriteSkew {
         properties::all()
     }
 
-    /// No name of a doctor is compared with another.
+    /// Doctors are interchangeable, because their identifiers are never compared.
     fn is_interchangeable(_: &Options, process: ProcessId, _: bool) -> bool {
         process != DATABASE
     }
@@ -201,7 +202,7 @@ impl Algorithm for WriteSkew {
 const IS_DATABASE: &str = "it is the database";
 
 impl Doctor {
-    /// Reads the rota, to decide by what it says.
+    /// Begins a transaction that wants to set the doctor's row to `on_call`, by reading the rota.
     fn begin(&mut self, on_call: bool, ctx: &mut Context<'_, WriteSkew>) {
         ctx.step("begin");
         self.transaction = Transaction::Reading { on_call };
@@ -266,7 +267,7 @@ impl Database {
         ctx.send(from, Message::Rows { snapshot: self.commits, on_call: self.doctors_on_call() });
     }
 
-    /// Every transaction has read all rows, and writes its own.
+    /// Validates a transaction, which has read all rows and writes its own, and commits or aborts it.
     fn upon_commit(
         &mut self,
         from: ProcessId,
@@ -287,7 +288,7 @@ impl Database {
     }
 }
 
-/// Only a REPLY has a verdict.
+/// Label of the verdict of a REPLY, the only message that has one.
 fn verdict_word(_: u16, verdict: ReplyVerdict) -> &'static str {
     match verdict {
         ReplyVerdict::Yes => "committed",

@@ -26,7 +26,8 @@ pub fn all() -> &'static [Property<WriteSkew>] {
 
 type Global<'a> = GlobalState<'a, WriteSkew>;
 
-/// A transaction is aborted only because another one has committed, so at worst they commit one after the other.
+/// Longest time to decide a request, in microseconds. A transaction is aborted only because another one has committed,
+/// so at worst they commit one after the other.
 fn decision_bound(view: &Global<'_>, delay: u64) -> u64 {
     u64::from(view.count()) * (view.options().think + 4 * delay)
 }

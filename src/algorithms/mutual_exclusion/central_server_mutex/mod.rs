@@ -136,7 +136,7 @@ impl Algorithm for CentralServerMutex {
 
 const NEVER_ENTERS: &str = "it is the server";
 
-/// At a client.
+/// A client asks the server for the critical section.
 fn upon_want(state: &mut State, ctx: &mut Context<'_, CentralServerMutex>) {
     if *state != State::Released {
         return ctx.ignore("it has asked already");

@@ -55,8 +55,8 @@ pub fn all() -> &'static [Property<CentralServerMutex>] {
 
 type Global<'a> = GlobalState<'a, CentralServerMutex>;
 
-/// A request reaches the server after one delay. Before it, each of the other clients is inside at most once, and each entry
-/// takes a GRANT and a RELEASE.
+/// Longest wait for the critical section, in microseconds. A request reaches the server after one delay. Each other
+/// client may enter once before it is granted, and each entry takes a GRANT and a RELEASE.
 fn entry_bound(view: &Global<'_>, delay: u64) -> u64 {
     u64::from(view.count()) * (view.options().section + 2 * delay) + delay
 }

@@ -195,7 +195,7 @@ impl LamportMutex {
         }
     }
 
-    /// Lamport's clock, before a message is sent.
+    /// Advances the Lamport clock for a send, and returns the new timestamp.
     fn tick(&mut self, ctx: &Context<'_, Self>) -> LamportTimestamp {
         self.clock += 1;
         LamportTimestamp { clock: self.clock, process: ctx.me() }

@@ -31,7 +31,8 @@ pub fn all() -> &'static [Property<LamportMutex>] {
 
 type Global<'a> = GlobalState<'a, LamportMutex>;
 
-/// A request is acknowledged after two delays. Before it, each of the others is inside at most once, and its RELEASE takes one.
+/// Longest wait for the critical section, in microseconds. A request is acknowledged after two delays. Each other
+/// process may enter once first, and its RELEASE takes one delay.
 fn entry_bound(view: &Global<'_>, delay: u64) -> u64 {
     u64::from(view.count()) * (view.options().section + delay) + 2 * delay
 }

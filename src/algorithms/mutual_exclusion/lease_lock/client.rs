@@ -41,7 +41,8 @@ impl Client {
         if self.state != ClientState::Asking {
             return ctx.ignore(NOT_ASKING);
         }
-        // The storage would take a second update with one token for a copy of the first, and confirm it without storing it.
+        // Each token is used once: the storage would confirm a second update with it as a duplicate, without storing
+        // it.
         if token <= self.last_token {
             return ctx.ignore(OLD_GRANT);
         }

@@ -200,7 +200,7 @@ impl Algorithm for LeaseLock {
         }
     }
 
-    /// Between the lending and the writing there are a GRANT, a READ, its answer and a WRITE.
+    /// Checks that a lease outlasts the work and four messages: GRANT, READ, its answer and WRITE.
     fn unmet_assumption(settings: &PlanSettings<'_>) -> Option<&'static str> {
         let (work, lease) = (settings.micros("work"), settings.micros("lease"));
         let is_short = work + 4 * settings.longest_delay().unwrap_or(0) >= lease;
@@ -219,7 +219,7 @@ impl Algorithm for LeaseLock {
         ghost.observe(indication);
     }
 
-    /// No name of a client is compared with another.
+    /// Clients are interchangeable, because their identifiers are never compared.
     fn is_interchangeable(_: &Options, process: ProcessId, _: bool) -> bool {
         process > STORAGE
     }

@@ -57,7 +57,8 @@ pub fn all() -> &'static [Property<LeaseLock>] {
 
 type Global<'a> = GlobalState<'a, LeaseLock>;
 
-/// At worst a lease has to run out before each client's update, and once more for one that has crashed.
+/// Longest time an update takes, in microseconds. At worst a lease has to expire before each client's update, and once
+/// more for a client that has crashed.
 fn update_bound(view: &Global<'_>, delay: u64) -> u64 {
     let options = view.options();
     u64::from(view.count() - 1) * (options.lease + options.work + 2 * options.retry + 8 * delay)

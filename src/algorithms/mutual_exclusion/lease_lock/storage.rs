@@ -9,7 +9,7 @@ pub struct Storage {
     /// Content of the file: how often 1 was added.
     #[variable(name = "file", durable)]
     pub(super) value: u32,
-    /// Greatest token that was shown here.
+    /// Greatest fencing token that a client has presented.
     #[variable(name = "greatest token", durable)]
     pub(super) greatest_token: Token,
     /// With which tokens the file was written: a repeated WRITE changes nothing.

@@ -30,7 +30,7 @@ fn mutual_exclusion(view: &Global<'_>) -> Option<Violation> {
     exclusion_violation(view, |process| process.state == State::Held)
 }
 
-/// Only the process that just moved can have learnt of a lock.
+/// Checks only the process that took the last step: no other can have received a LOCKED.
 fn one_lock(view: &Global<'_>) -> Option<Violation> {
     let (id, process) = view.touched()?;
     let others = || view.live().filter(|(other, _)| *other != id);

@@ -23,8 +23,8 @@ const QUORUMS_OF_13: [[u16; 4]; 13] = [
     [3, 4, 8, 12],
 ];
 
-/// Quorum of a process, itself included. Three processes ask one another round a ring; seven and thirteen have the lines
-/// of a plane. All others stand in a grid.
+/// Quorum of a process, itself included. Of three processes, each asks its successor; for seven and thirteen, quorums
+/// are the lines of a projective plane; otherwise they are a row and a column of a grid.
 pub fn quorum_of(process: ProcessId, process_count: u16) -> Set<ProcessId> {
     let me = process.0;
     match process_count {

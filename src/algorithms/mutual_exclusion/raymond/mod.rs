@@ -95,7 +95,8 @@ impl Algorithm for Raymond {
         Raymond { state: State::Released, holder, queue: Vec::new(), asked: false, me: ctx.me() }
     }
 
-    /// Outside the assumptions: the process begins anew. The root points to a child, so that it makes no second token.
+    /// Restarts the process, which is outside the assumptions. The root points to a child, so that it makes no second
+    /// token.
     fn on_recover((): (), ctx: &mut Ctx<'_>) -> Self {
         let mut process = Self::on_start(ctx);
         if process.has_token() {

@@ -44,7 +44,8 @@ fn mutual_exclusion(view: &Global<'_>) -> Option<Violation> {
     exclusion_violation(view, |process| process.state == State::Held)
 }
 
-/// Pointers in a tree end at a process that points to itself, or at two that point to each other, of whom the lower counts.
+/// Checks that all pointers lead to one sink: a process that points to itself, or the lower of two that point to each
+/// other.
 fn pointers_lead_to_the_token(view: &Global<'_>) -> Option<Violation> {
     let mut sinks = view.live().filter(|(id, process)| {
         *id <= process.holder && view.process(process.holder).is_some_and(|next| next.holder == *id)

@@ -96,7 +96,7 @@ impl Algorithm for SuzukiKasami {
         SuzukiKasami { state: State::Released, request_numbers: zeros, token }
     }
 
-    /// Outside the assumptions: the process begins anew, and never with a token.
+    /// Restarts the process without a token. Recovery is outside the assumptions.
     fn on_recover((): (), ctx: &mut Context<'_, Self>) -> Self {
         SuzukiKasami { token: None, ..Self::on_start(ctx) }
     }

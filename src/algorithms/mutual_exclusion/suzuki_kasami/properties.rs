@@ -4,7 +4,7 @@ use super::{Indication, State, SuzukiKasami};
 use crate::algorithms::mutual_exclusion::mutex_client::{exclusion_violation, token_wait_progress};
 use crate::sim::prelude::*;
 
-/// What the observer remembers: who has asked and not entered since, and the first who entered without.
+/// What the observer remembers: who has asked and not entered since, and the first process that entered without asking.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Ghost {
     waiting: Map<ProcessId, ()>,
@@ -53,8 +53,8 @@ pub fn all() -> &'static [Property<SuzukiKasami>] {
 
 type Global<'a> = GlobalState<'a, SuzukiKasami>;
 
-/// A request is known everywhere after one delay. Until it is served, each of the others is inside at most once, with a
-/// delay for the token before and one on the way when all began.
+/// Longest wait for the critical section, in microseconds. A request is known everywhere after one delay, and a token
+/// in transit takes another. Each other process may enter once first, with one delay to pass the token.
 fn entry_bound(view: &Global<'_>, delay: u64) -> u64 {
     u64::from(view.count()) * (view.options().section + delay) + 2 * delay
 }
@@ -63,7 +63,7 @@ fn mutual_exclusion(view: &Global<'_>) -> Option<Violation> {
     exclusion_violation(view, |process| process.state == State::Held)
 }
 
-/// Only the process that just moved can have got the token.
+/// Checks only the process that took the last step: no other can have received a token.
 fn one_token(view: &Global<'_>) -> Option<Violation> {
     let (id, _) = view.touched().filter(|(_, process)| process.token.is_some())?;
     let (other, _) = view.live().find(|(other, process)| *other != id && process.token.is_some())?;

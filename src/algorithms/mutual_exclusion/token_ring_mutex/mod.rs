@@ -35,7 +35,7 @@ pub enum Message {
 pub enum Timer {
     #[timer("critical section")]
     SectionDue,
-    /// Only with the variant `second-token`.
+    /// The token is overdue and taken for lost. Only with the variant `second-token`.
     #[timer("token")]
     TokenDue,
 }
@@ -91,7 +91,7 @@ impl Algorithm for TokenRingMutex {
         process
     }
 
-    /// Outside the assumptions: the process begins anew, and never with a token.
+    /// Restarts the process without a token. Recovery is outside the assumptions.
     fn on_recover((): (), _: &mut Context<'_, Self>) -> Self {
         TokenRingMutex { state: State::Released, token: false }
     }

@@ -25,7 +25,7 @@ pub fn all() -> &'static [Property<TokenRingMutex>] {
 
 type Global<'a> = GlobalState<'a, TokenRingMutex>;
 
-/// The token has to go round once, and each process may be inside when it comes by.
+/// Longest wait for the critical section, in microseconds: one lap of the token, with every process entering.
 fn entry_bound(view: &Global<'_>, delay: u64) -> u64 {
     u64::from(view.count()) * (view.options().section + delay)
 }

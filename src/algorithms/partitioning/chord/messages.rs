@@ -36,9 +36,10 @@ pub enum Message {
 /// Purpose of a lookup.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Purpose {
-    /// With the number of the lookup, so that a late answer is not taken for that of the next one.
+    /// A client's lookup, with its number, so that a late answer is not taken for that of the next lookup.
     Lookup(u32),
     Join,
+    /// Refreshing the finger with this index.
     Finger(u8),
 }
 

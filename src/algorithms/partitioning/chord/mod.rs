@@ -4,8 +4,9 @@
 //! knows its next few successors, and fingers: the owners of the places 1, 2, 4, 8 … further on. To find a key, it asks
 //! the closest preceding node that it knows; each step at least halves the remaining distance.
 //!
-//! Nodes come and go. So each asks its successor now and then who stands before it, and takes that one for its successor if it is
-//! nearer. These are the rules as corrected by P. Zave: with those of the first paper, the ring can fall apart for good.
+//! Nodes come and go. So each periodically asks its successor for its predecessor, and takes that node as its successor
+//! if it is nearer. These are the rules as corrected by P. Zave: with those of the first paper, the ring can fall apart
+//! for good.
 
 mod appearance;
 mod card;
@@ -264,7 +265,7 @@ impl Chord {
         }
     }
 
-    /// Enters the ring. The node that answers precedes this node's place.
+    /// Enters the ring after `from`, the node that has answered the join.
     fn enter_ring(&mut self, from: ProcessId, owner: ProcessId, successors: Vec<ProcessId>, ctx: &mut Ctx<'_>) {
         ctx.step("enter");
         ctx.cancel_timer(Timer::RetryDue);
@@ -294,7 +295,7 @@ impl Chord {
     fn stabilise(&mut self, ctx: &mut Ctx<'_>) {
         ctx.set_timer(Timer::StabiliseDue, ctx.options().period);
         self.refresh_finger(ctx);
-        // A question that is still open must be answered, or time out.
+        // A pending query must first be answered, or time out.
         if self.asked_node.is_none() {
             self.ask_successor(ctx);
         }
@@ -374,7 +375,8 @@ impl Chord {
         }
     }
 
-    /// Looks up one finger after the other. One that was not found is forgotten, because a node on the way to it may be down.
+    /// Looks up the next finger in turn. Clears the previous one if its lookup got no answer: a node on its path may be
+    /// down.
     fn refresh_finger(&mut self, ctx: &mut Ctx<'_>) {
         let bits = ctx.options().ring.bits();
         if !self.last_finger_found {

@@ -22,7 +22,7 @@ impl Ghost {
     }
 }
 
-/// Judges an answer, and notes which lookups the ring may mislead.
+/// Checks a new answer against the true owner, and records the lookups that run while a successor pointer is wrong.
 pub(super) fn watch(view: &Global<'_>) -> Option<Ghost> {
     let disturbed = &view.ghost().disturbed_lookups;
     if let Some((id, key, owner)) = view.ghost().answer {
@@ -82,7 +82,7 @@ pub fn all() -> &'static [Property<Chord>] {
 
 type Global<'a> = GlobalState<'a, Chord>;
 
-/// Long enough for each node to notice all that others have to tell it, and to look up all its fingers.
+/// Time for the ring to stabilise and for each node to refresh all its fingers, in microseconds.
 fn stabilisation_bound(view: &Global<'_>, delay: u64) -> u64 {
     let options = view.options();
     let rounds = 2 * u64::from(view.count()) + 2 * u64::from(options.ring.bits());
@@ -113,7 +113,7 @@ fn wrong_successor(view: &Global<'_>) -> Option<(ProcessId, ProcessId)> {
 }
 
 fn one_ring(view: &Global<'_>) -> Option<Violation> {
-    // A walk of as many steps as there are nodes ends on a ring.
+    // A walk of as many steps as there are nodes ends on a cycle.
     let walk_to_cycle = |from: ProcessId| (0..view.count()).fold(from, |at, _| live_successor(view, at));
     let (first, _) = members(view).next()?;
     let start = walk_to_cycle(first);

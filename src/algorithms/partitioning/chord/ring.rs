@@ -53,6 +53,7 @@ impl Ring {
         1 << self.bits
     }
 
+    /// Place of a node: its identifier, a position on the ring.
     pub fn place(self, node: ProcessId) -> u32 {
         self.places.get(node.index()).copied().unwrap_or(0)
     }

@@ -30,7 +30,7 @@ impl Appearance for ConsistentHashing {
         ProcessSummary { ring: Some(ring), notes, ..ProcessSummary::default() }
     }
 
-    /// The tokens as whoever acted last knows them, and all keys.
+    /// The ring with all keys, and with the tokens known to the node that took the last step.
     fn shape(view: &GlobalState<'_, Self>) -> Option<Shape> {
         let ring = &view.touched().or_else(|| view.live().next())?.1.ring;
         let node = |token: ring::Token| RingNode {

@@ -247,7 +247,7 @@ impl ConsistentHashing {
         }
     }
 
-    /// One message to each owner, with all of its keys.
+    /// Sends each owner its keys in one message, and returns the keys by owner.
     fn send_to_owners(&self, keys: Vec<u32>, ctx: &mut Ctx<'_>) -> Map<ProcessId, Set<u32>> {
         let mut keys_by_owner: Map<ProcessId, Set<u32>> = Map::new();
         for key in keys {

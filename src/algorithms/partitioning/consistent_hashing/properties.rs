@@ -4,7 +4,8 @@ use super::ring::Ring;
 use super::{ConsistentHashing, Indication};
 use crate::sim::prelude::*;
 
-/// What the observer remembers: every key that was put, and the first that moved although nobody new needed it.
+/// What the observer remembers: every key that was put, and the first handover at a join that did not go to the
+/// newcomer, as (from, to).
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Ghost {
     keys: Set<u32>,
@@ -54,7 +55,7 @@ fn only_to_the_newcomer(view: &Global<'_>) -> Option<Violation> {
     Some(Violation { process: Some(from), variable: "keys", sentence })
 }
 
-/// The ring as it is: each node knows best whether it is on it.
+/// The actual ring: all live nodes that count themselves as members.
 fn true_ring(view: &Global<'_>) -> Ring {
     let mut ring = Ring::default();
     for (node, _) in view.live().filter(|(node, process)| process.ring.nodes().contains(node)) {

@@ -90,13 +90,13 @@ pub fn tell(step: &StepView<'_, ConsistentHashing>) -> Option<String> {
     })
 }
 
-/// “key 60”, “keys 60 and 75”
+/// The keys as a phrase: “key 60”, “keys 60 and 75”.
 fn keys_text(keys: &Set<u32>) -> String {
     let numbers = join_with_and(&keys.iter().map(u32::to_string).collect::<Vec<_>>());
     format!("{} {numbers}", if keys.len() == 1 { "key" } else { "keys" })
 }
 
-/// A node is asked to put a key where it belongs.
+/// Sentence for a client's request to put a key.
 fn tell_put(step: &StepView<'_, ConsistentHashing>, key: u32) -> String {
     let (me, ring) = (step.me, &step.after.ring);
     let owner = step.sent().next().map_or(me, |(to, _)| to);

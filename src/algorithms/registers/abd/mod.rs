@@ -22,7 +22,7 @@ pub use scenarios::scenarios;
 
 use crate::sim::prelude::*;
 
-/// Ordered by number, then by writer.
+/// Timestamp of a write, ordered by number, then by writer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub struct Tag {
     pub number: u32,
@@ -54,7 +54,7 @@ pub struct Stable {
     /// What the replica holds: `ts` and `val`.
     #[variable(each = TaggedValue::fields)]
     pair: TaggedValue,
-    /// The number of the client's latest question.
+    /// Request identifier of the client's latest phase. Answers repeat it.
     rid: u32,
 }
 
@@ -68,7 +68,9 @@ struct Operation {
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 enum Phase {
+    /// Query phase: collects the tagged values of a read quorum.
     Ask { replies: Map<ProcessId, TaggedValue> },
+    /// Update phase: stores a tagged value at a write quorum.
     Spread { pair: TaggedValue, acks: Set<ProcessId> },
 }
 
@@ -217,7 +219,7 @@ impl Abd {
         ctx.step("spread");
         let quorum_size = ctx.options().write_quorum;
         self.operation = Some(Operation { request, phase: Phase::Spread { pair, acks: Set::new() }, quorum_size });
-        // Before anybody else hears of the tag, so that it is never given to two values, whatever crashes.
+        // Stored before it is sent, so that the tag is not reused for another value after a crash.
         self.adopt(pair, ctx);
         self.begin_phase(ctx);
         self.upon_ack(ctx.me(), self.stable.rid, ctx);
@@ -350,7 +352,7 @@ fn write_quorum(settings: &PlanSettings<'_>) -> u16 {
     quorum_parameter("write-quorum", settings)
 }
 
-/// A majority where the plan gives no number.
+/// Quorum size that the parameter `name` sets; a majority where the plan gives none.
 fn quorum_parameter(name: &str, settings: &PlanSettings<'_>) -> u16 {
     match u16::try_from(settings.number(name)) {
         Ok(number @ 1..) => number.min(settings.processes()),

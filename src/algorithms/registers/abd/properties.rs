@@ -7,9 +7,9 @@ use crate::sim::prelude::*;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Ghost {
     now: u32,
-    /// Since when each process's operation lasts, and the greatest tag of all that had ended by then.
+    /// Start time of each process's pending operation, and the greatest tag of the operations that had ended by then.
     pending_operations: Map<ProcessId, (u32, Tag)>,
-    /// Beginning and end of each write that has ended.
+    /// Start and end time of each write that has ended.
     writes: Map<Tag, (u32, u32)>,
     /// The greatest tag of an operation that has ended.
     greatest_tag: Tag,

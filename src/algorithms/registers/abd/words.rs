@@ -64,7 +64,7 @@ pub fn tell(step: &StepView<'_, Abd>) -> Option<String> {
     })
 }
 
-/// A copy has answered the process that reads or writes.
+/// Sentence for a replica's answer to the process that reads or writes.
 fn tell_answer(step: &StepView<'_, Abd>, from: ProcessId, value: Option<u32>, process_count: u16) -> Option<String> {
     let me = step.me;
     let Operation { request, phase, quorum_size } = step.before?.operation.as_ref()?;

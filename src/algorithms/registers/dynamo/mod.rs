@@ -36,7 +36,7 @@ pub struct Dynamo {
     context: VectorClock,
     #[variable(name = "client", with = appearance::pending_request_value)]
     pending_request: Option<PendingRequest>,
-    /// What it coordinates, by number.
+    /// Operations that this node coordinates, by number.
     #[variable(each = appearance::operation_variables)]
     operations: Map<u32, Operation>,
     #[variable(skip)]
@@ -61,11 +61,11 @@ pub struct Stable {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Hint {
     versions: Siblings,
-    /// The number under which all of them were last sent; 0 if that has not been done.
+    /// Operation number of the last HANDOFF that carried all these versions; 0 if there was none.
     handoff_number: u32,
 }
 
-/// Open request of the node's own client.
+/// Unanswered request of the node's own client.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 struct PendingRequest {
     request: Request,
@@ -254,7 +254,7 @@ const FIRST_REPLICA: ProcessId = ProcessId(0);
 
 /// The client's side.
 impl Dynamo {
-    /// A replica coordinates what its own client asks for. Any other node asks a replica to.
+    /// Passes the client's request to its coordinator, which is this node if it is a replica.
     fn ask_coordinator(&mut self, pending: PendingRequest, ctx: &mut Ctx<'_>) {
         let PendingRequest { request, number, coordinator } = pending;
         self.pending_request = Some(pending);
@@ -311,7 +311,7 @@ impl Dynamo {
         }
     }
 
-    /// The request that has come to its end, if the client still waits for it.
+    /// Removes and returns the pending request if it has this number; otherwise ignores the event.
     fn take_pending_request(&mut self, request: u32, ctx: &mut Ctx<'_>) -> Option<PendingRequest> {
         if self.pending_request.as_ref().is_none_or(|pending| pending.number != request) {
             ctx.ignore("the client does not wait for this any more");
@@ -382,7 +382,7 @@ impl Dynamo {
         Message::Write { operation, versions, hint }
     }
 
-    /// Counts what answers a READ or a WRITE.
+    /// Counts an answer to a READ or a WRITE.
     fn upon_answer(&mut self, from: ProcessId, number: u32, versions: Siblings, ctx: &mut Ctx<'_>) {
         let Some(mut operation) = self.operations.remove(&number) else {
             return ctx.ignore("the operation is over");
@@ -430,7 +430,7 @@ impl Dynamo {
         self.operations.insert(number, operation);
     }
 
-    /// All have answered, or the time is up.
+    /// Ends an operation when all have answered or its time is up: reports a failure, and runs read repair.
     fn finish_operation(&mut self, number: u32, operation: &Operation, ctx: &mut Ctx<'_>) {
         ctx.cancel_timer(Timer::AnswersDue(number));
         if !operation.has_replied {

@@ -71,7 +71,7 @@ impl Ghost {
         self.collected.iter().any(|tombstone| self.covers(*tombstone, version))
     }
 
-    /// Whether a version is this one, or was written by somebody who had read it.
+    /// Whether `version` is `other`, or was written by a client that had read `other`.
     fn covers(&self, version: Dot, other: Dot) -> bool {
         version == other || self.replaced.get(&version).is_some_and(|replaced| replaced.contains(&other))
     }

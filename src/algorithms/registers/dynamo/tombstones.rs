@@ -1,8 +1,8 @@
 //! Tombstones, and their collection after a grace period.
 //!
-//! A replica that has nothing looks like one that has missed a write, so read repair would bring a deleted value back from
-//! any replica that has missed the delete. A tombstone says that the value is gone on purpose. But it takes room, so real
-//! stores drop it after a grace period, and rely on every replica having heard of the delete by then.
+//! A replica that has nothing looks like one that has missed a write, so read repair would bring a deleted value back
+//! from any replica that has missed the delete. A tombstone says that the value is gone on purpose. But it takes space,
+//! so real stores drop it after a grace period, and rely on every replica having heard of the delete by then.
 
 use super::{Ctx, Dynamo, Indication, Siblings, Timer};
 

@@ -58,8 +58,8 @@ impl Siblings {
         self.0.is_empty()
     }
 
-    /// Adds versions, and drops those that another one replaces. With `by_clock`, a variant, the clocks are compared
-    /// as if each were all that there is to know of its version.
+    /// Adds versions, and drops those that another one replaces. With `by_clock`, a variant, a version replaces all
+    /// with a smaller vector clock, even those that its writer had not read.
     pub fn merge(&mut self, others: &Siblings, by_clock: bool) {
         let mut all = self.0.clone();
         all.extend(others.iter().filter(|version| self.iter().all(|own| own.dot != version.dot)).cloned());

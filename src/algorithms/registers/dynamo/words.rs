@@ -106,7 +106,7 @@ fn result_text(step: &StepView<'_, Dynamo>) -> Option<String> {
     })
 }
 
-/// A replica makes a version, and keeps those beside it that its writer had not read.
+/// Sentence for a write at its coordinator: which versions it replaces, and which stay as siblings.
 fn tell_put(step: &StepView<'_, Dynamo>) -> Option<String> {
     let (me, after, before) = (step.me, &step.after.stable.store, &step.before?.stable.store);
     let (client, new) = step.indications().find_map(|indication| match indication {
@@ -182,7 +182,7 @@ fn tell_message(step: &StepView<'_, Dynamo>, from: ProcessId, message: &Message)
     })
 }
 
-/// A copy has answered the node that coordinates the operation.
+/// Sentence for a replica's answer to the coordinator.
 fn tell_answer(step: &StepView<'_, Dynamo>, from: ProcessId, operation: &Operation) -> Option<String> {
     let (me, client, quorum_size) = (step.me, operation.client, operation.quorum_size);
     let answer_count = operation.answers.len() + usize::from(!operation.answers.contains_key(&from));
@@ -231,7 +231,7 @@ fn tell_answer(step: &StepView<'_, Dynamo>, from: ProcessId, operation: &Operati
     })
 }
 
-/// Nobody has answered in time, or a stand-in tries to hand something over.
+/// Sentence for a timeout, or for a stand-in's hinted handoff.
 fn tell_timer(step: &StepView<'_, Dynamo>, timer: Timer) -> Option<String> {
     let (me, state_before, waited) = (step.me, step.before?, timer_duration(step));
     let to: Vec<ProcessId> = step.sent().map(|(to, _)| to).collect();

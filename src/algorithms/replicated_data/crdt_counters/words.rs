@@ -85,7 +85,7 @@ fn tell_merge(step: &StepView<'_, CrdtCounters>, from: ProcessId, theirs: &Crdt)
     let (before, theirs, merged) = (cells(&state_before.crdt), cells(theirs), cells(&after.crdt));
     let was_summed =
         before.iter().zip(&theirs).zip(&merged).any(|((before, theirs), merged)| merged > before.max(theirs));
-    // All count in the first cell if somebody has counted and has nothing in a cell of its own.
+    // The variant `one-entry` is on if some replica has made updates while its own entries are 0.
     let process_count = usize::from(step.process_count);
     let is_empty = |replica: usize| merged.iter().skip(replica).step_by(process_count).all(|cell| *cell == 0);
     let shares_one_entry = (1..process_count)

@@ -47,12 +47,12 @@ pub fn tell(step: &StepView<'_, CrdtOrSet>) -> Option<String> {
     })
 }
 
-/// “A2”: the second tag of A
+/// Short text of a tag: “A2” is the second tag of A.
 fn tag_name((replica, number): (ProcessId, u32)) -> String {
     format!("{replica}{number}")
 }
 
-/// What changes when a replica takes over the set of another one.
+/// Sentence for what a merge has changed.
 fn tell_merge(step: &StepView<'_, CrdtOrSet>, from: ProcessId, before: &OrSet, theirs: &OrSet) -> String {
     let (me, after) = (step.me, &step.after.state.crdt);
     let difference = |one: &OrSet, other: &OrSet| -> Vec<Tagged> {

@@ -1,8 +1,8 @@
 //! The replicated growable array (RGA): a text that several replicas edit at once, without asking one another.
 //!
-//! Positions shift while others type, so an edit names letters by their Lamport timestamps. A new letter goes behind its
+//! Positions shift while others type, so an edit names letters by their Lamport timestamps. A new letter goes after its
 //! anchor, the letter after which it was typed, and of letters with the same anchor the greater timestamp comes first.
-//! A deleted letter stays as a tombstone, because an insertion that is still on its way may have it as anchor.
+//! A deleted letter stays as a tombstone, because an insertion that is still in transit may have it as anchor.
 
 mod appearance;
 mod card;

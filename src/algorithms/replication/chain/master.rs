@@ -6,7 +6,7 @@ use crate::sim::prelude::*;
 /// The master's variables.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Master {
-    /// From the head to the tail.
+    /// Servers of the chain, from the head to the tail.
     pub(super) chain: Vec<ProcessId>,
     /// Number of changes of the chain so far.
     pub(super) change_count: u32,

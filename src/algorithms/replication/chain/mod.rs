@@ -37,7 +37,7 @@ pub enum Chain {
         head: End,
         tail: End,
     },
-    /// Outside of the assumptions: it has crashed and come back.
+    /// A process that has crashed and recovered, which is outside the assumptions. It takes no part any more.
     Gone,
 }
 

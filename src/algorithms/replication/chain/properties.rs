@@ -50,7 +50,7 @@ fn operation_bound(view: &Global<'_>, delay: u64) -> u64 {
     options.timeout + options.period + (8 + 2 * u64::from(view.count())) * delay
 }
 
-/// Servers that the master counts on, from the head to the tail.
+/// Servers of the master's chain that are up, from the head to the tail.
 fn live_chain<'a>(view: &'a Global<'_>) -> Vec<(ProcessId, &'a Server)> {
     let Some(Chain::Master(master)) = view.process(view.options().parts.watcher()) else { return Vec::new() };
     let server = |id: &ProcessId| match view.process(*id) {

@@ -22,7 +22,7 @@ impl Appearance for Craq {
         super::words::tell(step)
     }
 
-    /// A dirty version is dashed.
+    /// A server's versions, with the dirty ones dashed; or a client's pending request.
     fn holdings(&self, _: &LocalEnv, _: &Options) -> Option<Holdings> {
         Some(match self {
             Self::Server(server) => Holdings::cells(server.versions.iter().map(|version| {

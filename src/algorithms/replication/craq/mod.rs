@@ -79,7 +79,7 @@ pub struct Options {
     keep_newest_only: bool,
 }
 
-/// There are at least two servers, however many clients the plan wants.
+/// Number of servers: at least two, however many clients the plan wants.
 fn server_count(settings: &PlanSettings<'_>) -> u16 {
     let client_count = u16::try_from(settings.number("clients")).unwrap_or(1);
     settings.processes().saturating_sub(client_count).max(2)

@@ -42,7 +42,8 @@ pub fn all() -> &'static [Property<Craq>] {
 
 type Global<'a> = GlobalState<'a, Craq>;
 
-/// An update goes through the chain, and a read takes four messages.
+/// Longest time an operation takes, in microseconds: an update passes through the chain, and a read takes four
+/// messages.
 fn operation_bound(view: &Global<'_>, delay: u64) -> u64 {
     (u64::from(view.options().servers) + 4) * delay
 }

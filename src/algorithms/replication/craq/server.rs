@@ -6,7 +6,7 @@ use crate::sim::prelude::*;
 /// A server's variables.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Server {
-    /// The oldest first; there is always one.
+    /// Versions that it keeps, the oldest first; never empty.
     pub(super) versions: Vec<Version>,
     /// Number of the newest version that is clean, as far as is known here. Newer ones are dirty.
     pub(super) clean: u32,

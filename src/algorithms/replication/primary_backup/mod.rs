@@ -251,7 +251,7 @@ fn upon_reply(client: &mut Client, answer: Answer, ctx: &mut Context<'_, Primary
 }
 
 impl View {
-    /// The first server leads all others.
+    /// The initial view: the first server is the primary, and all others are its backups.
     fn first(roles: Roles) -> View {
         View { number: 1, primary: ProcessId(0), backups: roles.servers().skip(1).collect() }
     }

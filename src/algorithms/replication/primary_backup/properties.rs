@@ -49,8 +49,8 @@ type Global<'a> = GlobalState<'a, PrimaryBackup>;
 /// Time that no run reaches, in microseconds.
 const NEVER: u64 = 1 << 50;
 
-/// The view service notices who is down, makes a view, and the client asks its primary. With a timeout that correct
-/// servers miss, views may change for ever.
+/// Time for the view service to notice a crash and make a view, and for the client to ask its primary, in microseconds.
+/// With a timeout that correct servers miss, views may change for ever.
 fn operation_bound(view: &Global<'_>, delay: u64) -> u64 {
     let options = view.options();
     if options.timeout <= options.period + delay {

@@ -37,7 +37,7 @@ impl Server {
         server
     }
 
-    /// A server that is in no view says JOIN until it is: the view service may have been down the last time.
+    /// Sends PING, or JOIN while the server is in no view: the view service may have missed the last JOIN.
     pub(super) fn upon_ping_due(&self, ctx: &mut Ctx<'_>) {
         let is_in_view = self.view.is_some();
         ctx.step(if is_in_view { "ping" } else { "join" });

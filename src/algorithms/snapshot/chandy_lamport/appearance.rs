@@ -69,7 +69,7 @@ impl Snapshot {
     }
 }
 
-/// Its part of the latest snapshot, as the inspector shows it.
+/// The process's part of the latest snapshot, as the inspector shows it.
 pub(super) fn snapshot_variables(snapshots: &Map<u32, Snapshot>) -> [(&'static str, Value); 4] {
     let (number, part) = latest_snapshot(snapshots).unzip();
     [

@@ -43,6 +43,7 @@ pub struct ChandyLamport {
 /// A process's part of a snapshot.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Snapshot {
+    /// Balance of the process when it recorded its state.
     recorded: u32,
     /// Recorded payments on each incoming channel; an empty channel is left out.
     channels: Map<ProcessId, Vec<u32>>,
@@ -225,7 +226,7 @@ impl ChandyLamport {
         self.schedule_payment(ctx);
     }
 
-    /// Decides when it pays by itself the next time, if it does.
+    /// Sets the timer for the next automatic payment, if any is left.
     fn schedule_payment(&mut self, ctx: &mut Context<'_, Self>) {
         if self.planned > 0 {
             let pace = ctx.options().pace;

@@ -59,7 +59,7 @@ pub fn tell(step: &StepView<'_, ChandyLamport>) -> Option<String> {
     })
 }
 
-/// A process that has noted its balance hears that another one has.
+/// Sentence for a marker that arrives after the process has recorded its state.
 fn tell_later_marker(
     step: &StepView<'_, ChandyLamport>,
     from: ProcessId,

@@ -1,9 +1,9 @@
 //! Chandy, Misra and Haas's detection of deadlocks: a process that waits sends a probe along the waits, and knows of a deadlock
 //! when it comes back.
 //!
-//! Each process knows only for whom it waits and who waits for it. A probe goes from whoever waits to whom it waits for, and on
-//! from there as long as that one waits too. If it reaches the process that sent it out, there is a circle of processes that
-//! wait for one another, and nobody on it will ever go on.
+//! Each process knows only for whom it waits and who waits for it. A probe follows the edges of this wait-for graph,
+//! and stops at a process that does not wait. If it returns to its initiator, the graph has a cycle, and no process on
+//! it will ever go on.
 //!
 //! This is the algorithm for the AND model: a process goes on when it has everything that it waits for.
 

@@ -3,7 +3,7 @@
 use super::ChandyMisraHaas;
 use crate::sim::prelude::*;
 
-/// What an observer knows who sees all waits at once.
+/// What the observer remembers of probes.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Ghost {
     /// Number of probes that each process has started.

@@ -48,7 +48,7 @@ impl sim::Request for Request {
 /// after the probe.
 const PROBE_INDEX: u8 = 6;
 
-/// For scripts: offer and argument.
+/// Encodes a request for fault scripts: the index of its kind, and its argument.
 impl From<Request> for (u8, u32) {
     fn from(request: Request) -> (u8, u32) {
         match request {

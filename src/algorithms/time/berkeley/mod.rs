@@ -227,7 +227,7 @@ impl Berkeley {
         }
     }
 
-    /// All have answered, or the others are too late.
+    /// Ends a round when all have answered or time is up: computes the mean, and sends each process its adjustment.
     fn finish_round(&mut self, ctx: &mut Context<'_, Self>) {
         ctx.step("adjust");
         self.polled_at = None;

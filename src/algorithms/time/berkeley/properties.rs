@@ -3,7 +3,7 @@
 use super::{Berkeley, Estimate, MASTER, Options, largest_agreeing_set, signed_duration};
 use crate::sim::prelude::*;
 
-/// Half of a round trip and the mean are cut off to whole microseconds, and so are the readings of two clocks.
+/// Allowance for rounding: half a round trip, the mean and two clock readings are each truncated to whole microseconds.
 const ROUNDING_MICROS: u64 = 4;
 
 pub fn all() -> &'static [Property<Berkeley>] {
@@ -42,7 +42,7 @@ fn master_after_round<'a>(view: &Global<'a>) -> Option<&'a Berkeley> {
     (is_round_over && master.estimates.keys().all(is_adjusted)).then_some(master)
 }
 
-/// Judged in the step in which the last of them was adjusted, before the clocks have drifted apart again.
+/// Checks the skew in the step in which the last clock of a round is adjusted, before the clocks drift apart again.
 fn precision(view: &Global<'_>) -> Option<Violation> {
     let (id, touched) = view.touched()?;
     let was_just_adjusted = touched.last_adjustment.is_some_and(|adjusted| adjusted.clock_after == view.clock(id));

@@ -28,7 +28,7 @@ pub struct Cristian {
     is_server: bool,
     /// The number of the last request.
     rid: u32,
-    /// When it was sent, by the own clock; nothing while no answer is awaited.
+    /// When the last request was sent, by the client's clock; `None` while no answer is awaited.
     t0: Option<Time>,
     /// The last answer that was accepted.
     reading: Option<Reading>,
@@ -46,7 +46,7 @@ pub struct Reading {
     pub target: Time,
     /// By how much the reading can be wrong, in microseconds.
     pub err: u64,
-    /// By how much the clock was set forward.
+    /// By how much the clock was set forward, in microseconds.
     pub stepped: i64,
 }
 

@@ -3,7 +3,7 @@
 use super::{Cristian, SERVER};
 use crate::sim::prelude::*;
 
-/// Readings of two clocks are cut off to whole microseconds, and so is half of RTT.
+/// Allowance for rounding: two clock readings and half of RTT are each truncated to whole microseconds.
 const ROUNDING_MICROS: u64 = 3;
 
 pub fn all() -> &'static [Property<Cristian>] {

@@ -30,7 +30,7 @@ pub struct HybridClock {
     others: Set<ProcessId>,
 }
 
-/// Compared by l, then by c.
+/// Hybrid timestamp, ordered by `l`, the latest known physical time, then by the counter `c`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub struct Stamp {
     pub l: Time,
@@ -139,7 +139,7 @@ impl Algorithm for HybridClock {
 }
 
 impl HybridClock {
-    /// A local event, or the sending of a message.
+    /// Advances the clock for a local event or a send.
     fn advance(&mut self, event: ClockEvent, ctx: &mut Context<'_, Self>) {
         let Stamp { l: old_l, c } = self.stamp;
         let l = old_l.max(ctx.now());

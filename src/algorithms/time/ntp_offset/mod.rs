@@ -38,6 +38,7 @@ pub struct NtpOffset {
     waiting: Vec<(ProcessId, Time, Time)>,
 }
 
+/// What the client knows of one server.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Server {
     asked_at: Option<Time>,
@@ -259,7 +260,7 @@ impl Server {
     }
 }
 
-/// Each of the two clocks may drift as far as the bound says.
+/// Greatest drift between two clocks, in parts per million: twice the bound of one.
 fn relative_drift_ppm(settings: &PlanSettings<'_>) -> u64 {
     2 * settings.number("drift-bound").unsigned_abs()
 }

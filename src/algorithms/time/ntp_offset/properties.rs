@@ -3,7 +3,7 @@
 use super::{CLIENT, NtpOffset, lead_micros};
 use crate::sim::prelude::*;
 
-/// The four times are cut off to whole microseconds, and so is θ.
+/// Allowance for rounding: the four times and θ are truncated to whole microseconds.
 const ROUNDING_MICROS: u64 = 3;
 
 /// A server whose clock is wrong by no more than this, in microseconds, tells the truth.

@@ -24,7 +24,7 @@ impl Interval {
         (self.low..=self.high).contains(&offset)
     }
 
-    /// The mean of their ends.
+    /// Interval from the mean of the lower ends to the mean of the upper ends; `None` for no intervals.
     pub fn mean(all: &[Interval]) -> Option<Interval> {
         let mean = |end: fn(&Interval) -> i64| all.iter().map(end).sum::<i64>().checked_div(all.len() as i64);
         Some(Interval { low: mean(|interval| interval.low)?, high: mean(|interval| interval.high)? })

@@ -136,7 +136,7 @@ impl VectorClocks {
         self.raised_entries.clear();
     }
 
-    /// The vector is the event's stamp.
+    /// Indicates the event, stamped with the current vector.
     fn stamp_event(&mut self, event: ClockEvent, ctx: &mut Context<'_, Self>) {
         ctx.indicate(Stamped { happening: event, stamp: self.vector.clone() });
     }
