@@ -120,7 +120,7 @@ fn part() -> Result<&'static Tools, SplitLoaderError> {
 /// A build that is not split has the tools from the start.
 #[cfg(not(feature = "parts"))]
 async fn part() -> Result<&'static Tools, std::convert::Infallible> {
-    Ok(all())
+    Ok(install())
 }
 
 fn install() -> &'static Tools {
