@@ -5,9 +5,11 @@ use crate::algorithms::failure_detection::heartbeat::Options;
 use crate::algorithms::mutual_exclusion::mutex_client::{Request, State};
 use crate::algorithms::partitioning::chord::Ring;
 use crate::algorithms::time::history::{ClockHistory, StampedEvent};
+use crate::model::LogEntry;
 use crate::model::ProcessId;
 
 impl Command {
+    renamed!(of => decode(entry: LogEntry) -> Command);
     renamed!(number => encode(self: Self) -> u32);
     renamed!(words => text(self: Self) -> String);
     renamed!(short => short_text(self: Self) -> String);

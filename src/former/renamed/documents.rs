@@ -6,6 +6,7 @@ use crate::document::{Document, DocumentError, DocumentReplay, ReplayedDocument}
 use crate::history::{History, LinearizationPoints};
 use crate::lesson::{Beat, Blanks, Grade, Lesson, LessonWork, Progress, Task, Work};
 use crate::model::Time;
+use crate::question::QuestionRef;
 use crate::question::{AnswerTarget, Change, Condition, ConditionEvidence, Question, Questions};
 use crate::recorded::{ClockRule, RecordedRun, StampGrade};
 use crate::trace::Recording;
@@ -45,6 +46,7 @@ impl Condition {
 }
 
 impl Questions {
+    renamed!(next => by_reference<'a>(self: &'a Self, algorithm: &str, next: &'a QuestionRef) -> Option<&'a Question>);
     renamed!(of => of_scenario<'a>(
         self: &'a Self, algorithm: &str, scenario: &'a str
     ) -> impl Iterator<Item = &'a Question> + 'a);

@@ -4,7 +4,9 @@ use crate::model::ProcessId;
 use crate::scene::arena::flight_path::FlightPath;
 use crate::scene::arena::layout::ArenaGeometry;
 use crate::scene::diagram::labels::{LabelKind, LabelLayout};
+use crate::scene::draw::path::Path;
 use crate::scene::draw::path::Point;
+use crate::scene::draw::path::Rect;
 use crate::scene::draw::text::Font;
 use crate::scene::draw::theme::Tone;
 use crate::scene::input::causal_overlay::CausalCone;
@@ -68,6 +70,7 @@ impl TimestampKind {
 }
 
 impl Layout {
+    renamed!(way_to => connector_end(self: &Self, button: &Rect) -> Point);
     renamed!(is_down => is_vertical(self: &Self) -> bool);
 }
 
@@ -77,4 +80,12 @@ impl Font {
 
 impl Tone {
     renamed!(stronger => high_contrast(self: Self) -> Tone);
+}
+
+impl Rect {
+    renamed!(part_of => clip_segment(self: &Self, a: Point, b: Point) -> Option<(f32, f32)>);
+}
+
+impl Path {
+    renamed!(open => polyline(points: &[Point]) -> Path);
 }

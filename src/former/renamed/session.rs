@@ -18,6 +18,9 @@ use crate::session::{
 use crate::sim::Action;
 
 impl Shown {
+    renamed!(preset_field => network_preset_field(self: &Self) -> FieldView);
+    renamed!(links_state => links_summary(self: &Self) -> String);
+    renamed!(toggle_variant => toggle_variant_message(self: &Self, id: &str) -> SessionMessage);
     renamed!(causal => causal_overlay_for(self: &Self, hover: Option<HitTarget>) -> Option<Rc<CausalOverlay>>);
     renamed!(told_of => tooltip_of(self: &Self, hit: HitTarget, label: String) -> String);
     renamed!(why => violation_causes(self: &Self) -> Vec<WhyView>);
@@ -51,6 +54,7 @@ impl CheckPanel {
 }
 
 impl JudgedHistory {
+    renamed!(is_open => is_chosen_unanswered(self: &Self) -> bool);
     renamed!(asked => chosen_indices(self: &Self) -> (usize, usize));
     renamed!(judged => points_verdict(self: &Self) -> Option<(JudgementStatus, String)>);
     renamed!(told => describe_chosen(self: &Self) -> Option<String>);
