@@ -161,28 +161,8 @@ pub fn check(options: &CheckArguments, out: &mut impl Write) -> Result<ExitOutco
     let new_check = if options.depth.is_some() { StagedCheck::with_strict_depth } else { StagedCheck::new };
     let mut staged_check = new_check(world.clone(), request);
     let max_seconds = options.seconds.unwrap_or(DEFAULT_MAX_SECONDS);
-    let mut progress = Progress::begin();
-    let mut timed_out = false;
-    let mut announced = String::new();
-    while !timed_out && !staged_check.run_for(STATES_PER_SLICE) {
-        timed_out = progress.elapsed() >= Duration::from_secs(max_seconds);
-        let found = found_so_far(&staged_check, property_infos, &goals);
-        if found != announced {
-            progress.announce(&format!(
-                "orrery: {found}; looking for a shorter way, for at most {max_seconds} s (--seconds)"
-            ));
-            announced = found;
-        }
-        progress.report_if_due(|| {
-            if announced.is_empty() {
-                progress_line(&staged_check)
-            } else {
-                format!("{announced}; {}", progress_line(&staged_check))
-            }
-        });
-    }
-    let seconds = progress.elapsed().as_secs_f64();
-    drop(progress);
+    let (seconds, timed_out) =
+        search_with_progress(&mut staged_check, max_seconds, |check| found_so_far(check, property_infos, &goals));
     let results: Vec<PropertyResult> = (0..goals.len()).map(|goal| staged_check.answer(goal)).collect();
     // The shortest counterexample. One that holds already where the search begins has no steps to show.
     let found = (0..goals.len()).filter_map(|index| match &results[index] {
@@ -238,6 +218,35 @@ pub fn check(options: &CheckArguments, out: &mut impl Write) -> Result<ExitOutco
     let found = results.iter().any(|answer| matches!(answer, PropertyResult::Found(_)));
     let violated = goal == SearchGoal::Violation && found;
     Ok(if violated { ExitOutcome::Violation } else { ExitOutcome::Success })
+}
+
+/// Searches for at most `max_seconds`, and reports on standard error meanwhile. Returns the seconds taken, and whether they ran out.
+fn search_with_progress(
+    staged_check: &mut StagedCheck,
+    max_seconds: u64,
+    describe_found: impl Fn(&StagedCheck) -> String,
+) -> (f64, bool) {
+    let mut progress = Progress::begin();
+    let mut timed_out = false;
+    let mut announced = String::new();
+    while !timed_out && !staged_check.run_for(STATES_PER_SLICE) {
+        timed_out = progress.elapsed() >= Duration::from_secs(max_seconds);
+        let found = describe_found(staged_check);
+        if found != announced {
+            progress.announce(&format!(
+                "orrery: {found}; looking for a shorter way, for at most {max_seconds} s (--seconds)"
+            ));
+            announced = found;
+        }
+        progress.report_if_due(|| {
+            if announced.is_empty() {
+                progress_line(staged_check)
+            } else {
+                format!("{announced}; {}", progress_line(staged_check))
+            }
+        });
+    }
+    (progress.elapsed().as_secs_f64(), timed_out)
 }
 
 /// Event and world at which the search starts: after `start_event`, or else after the script's initial faults.

@@ -63,9 +63,9 @@ pub fn read_spans(sources: &[Source<'_>]) -> Result<RecordedRun, RecordedError> 
     }
     let names = process_names(&spans);
     // Lanes are ordered by the start of their first span.
-    let mut first: Vec<usize> = (0..spans.len()).collect();
-    first.sort_by_key(|index| (spans[*index].start, ranks[*index]));
-    first.iter().for_each(|index| _ = builder.intern_process(&names[*index]));
+    let mut by_start: Vec<usize> = (0..spans.len()).collect();
+    by_start.sort_by_key(|index| (spans[*index].start, ranks[*index]));
+    by_start.iter().for_each(|index| _ = builder.intern_process(&names[*index]));
     if builder.run.processes.len() > MAX_PROCESSES {
         return Err(RecordedError::ManyProcesses { given: builder.run.processes.len() });
     }
@@ -73,33 +73,8 @@ pub fn read_spans(sources: &[Source<'_>]) -> Result<RecordedRun, RecordedError> 
         names.iter().map(|name| SpanEnds { process: builder.intern_process(name), ..SpanEnds::default() }).collect();
     let mut lanes: Vec<Vec<SpanEvent>> = (0..builder.run.processes.len()).map(|_| Vec::new()).collect();
     for (index, span) in spans.iter_mut().enumerate() {
-        let lane = &mut lanes[ends[index].process.index()];
-        let (first, end_rank) = ranks[index];
-        let span_event = |time, rank, description, fields| SpanEvent {
-            time,
-            rank,
-            description,
-            fields,
-            span_index: index,
-            role: EventRole::Within,
-        };
-        let fields = std::mem::take(&mut span.fields);
-        lane.push(SpanEvent {
-            role: EventRole::Start,
-            ..span_event(span.start, (first, 0), span.name.clone(), fields)
-        });
-        for (nth, (time, description, fields)) in (1..).zip(std::mem::take(&mut span.events)) {
-            lane.push(span_event(time, (first, nth), description, fields));
-        }
-        for Retry { server, time, .. } in retries.get(&index).into_iter().flatten() {
-            let retry_events = span_event(*time, (first, u32::MAX), format!("{} again", span.name), Fields::new());
-            lane.push(SpanEvent { role: EventRole::Retry(*server), ..retry_events });
-        }
-        let (description, fields) = describe_end(span);
-        lane.push(SpanEvent {
-            role: EventRole::End,
-            ..span_event(span.end.max(span.start), (end_rank, 0), description, fields)
-        });
+        let retries = retries.get(&index).map_or(&[][..], Vec::as_slice);
+        push_span_events(&mut lanes[ends[index].process.index()], span, index, ranks[index], retries);
     }
     // The client's retry event for each server span that is not the first attempt.
     let mut retry_events: BTreeMap<usize, u32> = BTreeMap::new();
@@ -165,6 +140,28 @@ pub fn read_spans(sources: &[Source<'_>]) -> Result<RecordedRun, RecordedError> 
         }
     }
     builder.build(false)
+}
+
+/// Adds the start, the logged events, the retries and the end of a span to its lane.
+fn push_span_events(
+    lane: &mut Vec<SpanEvent>,
+    span: &mut RequestSpan,
+    span_index: usize,
+    (start_rank, end_rank): (u32, u32),
+    retries: &[Retry],
+) {
+    let mut push = |role, time, rank, description, fields| {
+        lane.push(SpanEvent { time, rank, description, fields, span_index, role });
+    };
+    push(EventRole::Start, span.start, (start_rank, 0), span.name.clone(), std::mem::take(&mut span.fields));
+    for (nth, (time, description, fields)) in (1..).zip(std::mem::take(&mut span.events)) {
+        push(EventRole::Within, time, (start_rank, nth), description, fields);
+    }
+    for Retry { server, time, .. } in retries {
+        push(EventRole::Retry(*server), *time, (start_rank, u32::MAX), format!("{} again", span.name), Fields::new());
+    }
+    let (description, fields) = describe_end(span);
+    push(EventRole::End, span.end.max(span.start), (end_rank, 0), description, fields);
 }
 
 /// Description and fields of the last event of a span.
