@@ -190,11 +190,11 @@ impl<S: TransitionSystem> Search<S> {
 
     /// Whether every reachable state has been seen. Random walks never know.
     pub fn is_exhausted(&self) -> bool {
-        self.is_finished() && !self.has_deeper_states
+        self.is_complete_to_depth() && !self.has_deeper_states
     }
 
     /// Whether every state within the limit of depth has been seen.
-    pub fn is_finished(&self) -> bool {
+    pub fn is_complete_to_depth(&self) -> bool {
         self.is_over
             && self.queue.is_empty()
             && self.stack.is_empty()
@@ -203,7 +203,11 @@ impl<S: TransitionSystem> Search<S> {
 
     /// Limit that ended the search.
     pub fn stop_reason(&self) -> Option<StopReason> {
-        if self.is_finished() { self.has_deeper_states.then_some(StopReason::Depth) } else { self.limit_reached }
+        if self.is_complete_to_depth() {
+            self.has_deeper_states.then_some(StopReason::Depth)
+        } else {
+            self.limit_reached
+        }
     }
 
     /// Fingerprints of all states, in the order of finding.

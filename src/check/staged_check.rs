@@ -53,7 +53,7 @@ pub struct NothingPromised {
 pub struct StagedCheck {
     world: World,
     request: CheckRequest,
-    /// Least depth of a search by the clock.
+    /// Floor of the depth limit in a search that orders events by their times.
     min_clock_depth: u32,
     rounds: Vec<Round>,
     round_index: usize,
@@ -277,7 +277,7 @@ impl StagedCheck {
             let mut system = WorldSystem::new(self.world.clone(), query.clone());
             let path = system.choices_of_replay(&self.world, &steps);
             let Some(path) = system.minimise_path(&path) else { continue };
-            let path: Vec<SearchChoice> = path.iter().map(|on_link| on_link.choice).collect();
+            let path: Vec<SearchChoice> = path.iter().map(|choice_and_link| choice_and_link.choice).collect();
             let Some(schedule) = self.schedule_of_path(&query, &path, None) else { continue };
             let schedule = schedule.with_fewest_faults(&self.world, SchedulingMode::Free, property, search_goal);
             if self.min_clock_depth == 0 && schedule.choices.len() as u64 > u64::from(self.request.limits.depth) {
@@ -311,6 +311,7 @@ impl StagedCheck {
         let mut free_rounds = rounds
             .iter()
             .filter(|round| round.query.pace == SchedulingMode::Free && !seeks_cycles(world, round, request));
+        // `Time`: every round goes by the clock or looks for cycles, and neither can use symmetry.
         free_rounds.next().map_or(Some(SymmetryError::Time), |round| Symmetry::of(world, &round.query.requests).err())
     }
 
@@ -414,7 +415,7 @@ impl StagedCheck {
                 self.counterexamples[goal] =
                     Some(Counterexample { schedule, pace: query.pace, used, shortest, minimal: false });
                 self.is_settled[goal] = at_start || (finds_shortest && purpose == RoundPurpose::Search);
-            } else if self.search.is_finished()
+            } else if self.search.is_complete_to_depth()
                 && let Some(counterexample) = &mut self.counterexamples[goal]
             {
                 // No counterexample is shorter.
@@ -512,7 +513,7 @@ fn plan_rounds(world: &World, request: &CheckRequest) -> Vec<Round> {
     rounds_on_plan.into_iter().chain(without_faults).chain(with_faults).collect()
 }
 
-/// Whether a round looks for cycles: only liveness properties can be violated by one, and only where time stands still
+/// Whether a round looks for cycles: only liveness properties can be violated by one, and only under free scheduling
 /// can a run repeat itself.
 fn seeks_cycles(world: &World, round: &Round, request: &CheckRequest) -> bool {
     let has_liveness_goal = round.query.goals.iter().any(|goal| is_liveness_goal(world, *goal));
@@ -529,7 +530,7 @@ fn begin_round(
     max_depth: Option<u32>,
 ) -> Search<WorldSystem> {
     let mut limits = SearchLimits { states: max_states, ..request.limits };
-    // Where the clock decides there are few choices and many steps.
+    // Where the clock decides there are few choices and many steps, so sleep sets gain nothing.
     if round.query.pace == SchedulingMode::Clock {
         limits.depth = limits.depth.max(min_clock_depth);
         limits.sleep = false;

@@ -95,6 +95,6 @@ impl Draft {
     }
 
     pub fn arranged(mut self, strict: bool) -> Result<RecordedRun, RecordedError> {
-        self.as_builder(std::mem::take).build(strict)
+        self.as_builder(std::mem::take).finish(strict)
     }
 }

@@ -34,7 +34,7 @@ pub enum MoveKind {
     Import = b'b',
     /// Chooses the n-th consistency model.
     SetModel = b'm',
-    /// Shows the order that the n-th client sees. In the partition laboratory, toggles whether the client Ann writes.
+    /// Shows the order that the n-th client sees.
     SetView = b'o',
     /// Chooses which servers ask the other before they answer: none (0), B (1), A (2), both (3).
     SetPolicy = b'w',
@@ -49,6 +49,9 @@ pub enum MoveKind {
 }
 
 impl MoveKind {
+    /// Toggles whether the client Ann writes, in the partition laboratory, which has no other use for that letter.
+    pub(super) const TOGGLE_WRITE: MoveKind = MoveKind::SetView;
+
     const ALL: [MoveKind; 20] = {
         use MoveKind::*;
         [

@@ -37,7 +37,7 @@ impl Screen {
     pub fn searchable_actions(&self) -> Vec<(String, ButtonAction)> {
         let mut actions: Vec<(String, ButtonAction)> = Vec::new();
         for button in self.buttons().filter(|button| button.action != ButtonAction::Disabled) {
-            let name = button.search_name.as_ref().unwrap_or(&button.text);
+            let name = button.command_name.as_ref().unwrap_or(&button.text);
             if actions.iter().all(|(other, _)| other != name) {
                 actions.push((name.clone(), button.action.clone()));
             }
@@ -92,7 +92,7 @@ impl From<Option<Move>> for ButtonAction {
 pub struct Button {
     pub text: String,
     /// Name in the command search, for a button whose text is unclear out of context.
-    search_name: Option<String>,
+    command_name: Option<String>,
     /// Smaller lines, each with its class.
     pub notes: Vec<(&'static str, String)>,
     pub action: ButtonAction,
@@ -108,7 +108,7 @@ impl Button {
         let text = parts.next().unwrap_or_default();
         Button {
             text,
-            search_name: None,
+            command_name: None,
             notes: parts.map(|note| ("", note)).collect(),
             action: action.into(),
             class: "",
@@ -121,8 +121,8 @@ impl Button {
         Button { shortcut: Some(key), ..self }
     }
 
-    pub(super) fn search_name(self, name: String) -> Button {
-        Button { search_name: Some(name), ..self }
+    pub(super) fn command_name(self, name: String) -> Button {
+        Button { command_name: Some(name), ..self }
     }
 
     pub(super) fn class(self, class: &'static str) -> Button {

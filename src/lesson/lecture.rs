@@ -66,12 +66,14 @@ pub enum LectureItem {
     /// Question that ships: `algorithm/scenario/number`, the number from 1.
     Question(String),
     /// Turn of the shipped question with this path: the change of its run that gives another answer.
-    Change(String),
+    #[serde(rename = "change")]
+    QuestionTurn(String),
     Run(RunExcerpt),
     /// Part of a lesson: `lesson/number`.
     Lesson(String),
     /// The speaker's own run, drawing or question: a title and a share link.
-    Own {
+    #[serde(rename = "own")]
+    SharedLink {
         title: String,
         link: String,
     },
@@ -183,7 +185,7 @@ impl Lecture {
     /// The algorithms of its questions, by id.
     pub fn algorithms(&self) -> impl Iterator<Item = String> + '_ {
         self.steps.iter().filter_map(|step| match &step.show {
-            LectureItem::Question(path) | LectureItem::Change(path) => QuestionRef::parse(path)?.algorithm,
+            LectureItem::Question(path) | LectureItem::QuestionTurn(path) => QuestionRef::parse(path)?.algorithm,
             _ => None,
         })
     }

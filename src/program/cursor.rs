@@ -115,7 +115,7 @@ impl<'l, 'a> Cursor<'l, 'a> {
     }
 
     /// Calls `parse` one level deeper; fails beyond the limit of nesting.
-    pub fn parse_nested<T>(&mut self, parse: impl FnOnce(&mut Self) -> ParseResult<T>) -> ParseResult<T> {
+    pub fn with_depth_limit<T>(&mut self, parse: impl FnOnce(&mut Self) -> ParseResult<T>) -> ParseResult<T> {
         if self.nesting >= MAX_EXPR_DEPTH {
             return fail(self.location(), ErrorKind::NestedTooDeeply);
         }

@@ -8,9 +8,12 @@ use super::limits::MAX_POSTFIX_CHAIN;
 use super::mistake::{ErrorKind, fail};
 use super::syntax::{Expr, ExprKind};
 
+/// Index of a variable until its name is resolved.
+const UNRESOLVED_SLOT: u16 = u16::MAX;
+
 impl Cursor<'_, '_> {
     pub fn parse_expr(&mut self) -> ParseResult<Expr> {
-        self.parse_nested(|cursor| {
+        self.with_depth_limit(|cursor| {
             let value = cursor.parse_or()?;
             let location = cursor.location();
             if !cursor.eat("if") {
@@ -64,7 +67,7 @@ impl Cursor<'_, '_> {
     fn parse_not(&mut self) -> ParseResult<Expr> {
         let location = self.location();
         if self.eat("not") {
-            let inner = self.parse_nested(Self::parse_not)?;
+            let inner = self.with_depth_limit(Self::parse_not)?;
             return Ok(Expr { location, kind: ExprKind::Not(Box::new(inner)) });
         }
         self.parse_comparison()
@@ -115,7 +118,7 @@ impl Cursor<'_, '_> {
         if !self.eat("-") {
             return self.parse_postfix();
         }
-        let inner = self.parse_nested(Self::parse_unary_minus)?;
+        let inner = self.with_depth_limit(Self::parse_unary_minus)?;
         let kind = match inner.kind {
             ExprKind::Constant(Datum::Number(number)) => ExprKind::Constant(Datum::Number(-number)),
             _ => ExprKind::Negate(Box::new(inner)),
@@ -140,7 +143,10 @@ impl Cursor<'_, '_> {
                 value = if self.eat("(") {
                     self.parse_method_call(value, &name)?
                 } else {
-                    Expr { location: value.location, kind: ExprKind::ProcessVariable(Box::new(value), name, u16::MAX) }
+                    Expr {
+                        location: value.location,
+                        kind: ExprKind::ProcessVariable(Box::new(value), name, UNRESOLVED_SLOT),
+                    }
                 };
             } else {
                 return Ok(value);

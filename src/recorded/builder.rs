@@ -90,8 +90,17 @@ impl RunBuilder {
         self.run.remarks.push(Remark { line, text, event, is_mistake: false });
     }
 
-    /// Sorts the events causally and finishes the run. With `strict`, a causal cycle is a mistake, not just a remark.
-    pub fn build(mut self, strict: bool) -> Result<RecordedRun, RecordedError> {
+    /// Sorts the events causally and finishes the run. A causal cycle, which a log may have, becomes a remark.
+    pub fn build(self) -> Result<RecordedRun, RecordedError> {
+        self.finish(false)
+    }
+
+    /// Like [`RunBuilder::build`], but a causal cycle is an error, as it is in a drawing.
+    pub fn build_refusing_cycles(self) -> Result<RecordedRun, RecordedError> {
+        self.finish(true)
+    }
+
+    pub(crate) fn finish(mut self, strict: bool) -> Result<RecordedRun, RecordedError> {
         if self.run.events.len() > MAX_EVENTS {
             return Err(RecordedError::ManyEvents { given: self.run.events.len() });
         }

@@ -75,7 +75,7 @@ pub fn apply_edit(run: &RecordedRun, edit: &Edit) -> Result<String, String> {
     apply(&mut builder, run, edit)?;
     let comments: Vec<&str> =
         run.text.iter().flat_map(|text| text.lines()).filter(|line| line.trim_start().starts_with('#')).collect();
-    let edited_run = builder.build(true).map_err(|error| format!("{error}."))?;
+    let edited_run = builder.build_refusing_cycles().map_err(|error| format!("{error}."))?;
     if let Some(mistake) = edited_run.mistake() {
         return Err(mistake.text.clone());
     }

@@ -102,7 +102,7 @@ pub fn read_journal(sources: &[Source<'_>]) -> Result<RecordedRun, RecordedError
             }
         }
     }
-    builder.build(false)
+    builder.build()
 }
 
 /// Fields of a message body, except `type`.

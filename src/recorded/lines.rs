@@ -1,4 +1,4 @@
-//! JSON lines: one object a line, one line an event, as a program writes them.
+//! JSON lines: one object a line, one line an event, as an application logs them.
 
 use std::collections::BTreeMap;
 
@@ -9,9 +9,9 @@ use super::clocks::infer_messages;
 use super::fields::{FieldNames, field_names, sampled_prefix};
 use super::header::HeaderAnnotations;
 use super::members::JsonObject;
-use super::names::{EventLine, name_processes};
+use super::names::{EventLine, fill_missing_process_names};
 use super::objects::JsonObjects;
-use super::printed::{is_run_output, read_run_output};
+use super::printed::{is_orrery_run_output, read_run_output};
 use super::run::{EventDetails, Note, RecordedEvent, RecordedMessage, RecordedRun, Span, StatedClock};
 use super::source::{Source, value_text};
 use crate::model::{ProcessId, parse_timestamp};
@@ -19,7 +19,8 @@ use crate::model::{ProcessId, parse_timestamp};
 /// Whether a text is JSON lines of events: its first object names a process or an event, and other lines do not
 /// outnumber the objects.
 pub fn is_json_lines(text: &str) -> bool {
-    has_event_fields(text, &field_names(text, usize::MAX).0)
+    let (guessed_names, _all_keys) = field_names(text, usize::MAX);
+    has_event_fields(text, &guessed_names)
 }
 
 /// Whether the objects of a text name a process or an event under these field names.
@@ -46,7 +47,7 @@ fn take_field(fields: &mut JsonObject<'_, Value>, name: &str) -> Option<Value> {
 
 /// Reads the files of one run.
 pub fn read_lines(sources: &[Source<'_>], names: &FieldNames) -> Result<RecordedRun, RecordedError> {
-    if sources.first().is_some_and(|source| is_run_output(source.text)) {
+    if sources.first().is_some_and(|source| is_orrery_run_output(source.text)) {
         return read_run_output(sources);
     }
     let mut builder = RunBuilder::default();
@@ -82,7 +83,7 @@ pub fn read_lines(sources: &[Source<'_>], names: &FieldNames) -> Result<Recorded
             builder.add_remark(first_line, None, format!("{text} left out."));
         }
     }
-    name_processes(&mut lines, sources, names);
+    fill_missing_process_names(&mut lines, sources, names);
     merge_files_by_time(&mut lines, names)?;
     let mut matcher = IdMatcher::default();
     for line in lines {
@@ -96,7 +97,7 @@ pub fn read_lines(sources: &[Source<'_>], names: &FieldNames) -> Result<Recorded
         infer_messages(&mut builder);
     }
     annotations.add_to(&mut builder);
-    builder.build(false)
+    builder.build()
 }
 
 /// Puts the lines of a process that is in several files in the order of their times.

@@ -114,7 +114,7 @@ pub fn read_log(sources: &[Source<'_>]) -> Result<Vec<RecordedRun>, RecordedErro
     }
     let built_runs = builders.into_iter().map(|mut builder| {
         infer_messages(&mut builder);
-        builder.build(false)
+        builder.build()
     });
     built_runs.collect()
 }

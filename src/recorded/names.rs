@@ -24,7 +24,7 @@ pub(super) struct EventLine<'a> {
 }
 
 /// Names the processes of lines that name none.
-pub fn name_processes(lines: &mut [EventLine<'_>], sources: &[Source<'_>], names: &FieldNames) {
+pub fn fill_missing_process_names(lines: &mut [EventLine<'_>], sources: &[Source<'_>], names: &FieldNames) {
     let mut files: BTreeMap<String, BTreeSet<usize>> = BTreeMap::new();
     for line in lines.iter() {
         files.entry(line.process.clone()).or_default().insert(line.file_index);

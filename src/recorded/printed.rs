@@ -17,7 +17,7 @@ use crate::history::counted;
 use crate::model::ProcessId;
 
 /// Whether a text begins with an event as `orrery run --json` prints it.
-pub fn is_run_output(text: &str) -> bool {
+pub fn is_orrery_run_output(text: &str) -> bool {
     let first = JsonObjects::new(sampled_prefix(text)).next();
     first.is_some_and(|(_, event)| ["n", "at_us", "kind", "lamport"].iter().all(|name| event.get(name).is_some()))
 }
@@ -114,7 +114,7 @@ pub fn read_run_output(sources: &[Source<'_>]) -> Result<RecordedRun, RecordedEr
         );
         builder.add_remark(0, None, text);
     }
-    builder.build(false)
+    builder.build()
 }
 
 fn parse_event<'a>((line, fields): (u32, JsonObject<'a, Value>)) -> PrintedEvent<'a> {

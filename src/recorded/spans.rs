@@ -139,7 +139,7 @@ pub fn read_spans(sources: &[Source<'_>]) -> Result<RecordedRun, RecordedError> 
             add_span_message(&mut builder, (cause.process, cause.start), (span_ends.process, span_ends.start), "link");
         }
     }
-    builder.build(false)
+    builder.build()
 }
 
 /// Adds the start, the logged events, the retries and the end of a span to its lane.

@@ -37,7 +37,7 @@ pub fn read_text(text: &str) -> Result<RecordedRun, RecordedError> {
     }
     reader.add_messages();
     reader.add_notes_and_cuts();
-    reader.builder.build(true)
+    reader.builder.build_refusing_cycles()
 }
 
 /// End of an arrow.

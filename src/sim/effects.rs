@@ -51,8 +51,8 @@ pub enum Effect {
 }
 
 impl Effect {
-    /// Whether the effect outlasts a crash of its process: a send, a write or an indication. Only between these does the
-    /// moment of a crash matter.
+    /// Whether the effect outlasts a crash of its process: a send, a write or an indication of the top layer. Only
+    /// between these does the moment of a crash matter.
     pub(crate) fn outlasts_crash(&self) -> bool {
         matches!(self, Effect::Send { .. } | Effect::Store(_) | Effect::Amend(_) | Effect::Indicate { .. })
     }
@@ -77,7 +77,7 @@ pub struct ExecutedStep {
     pub layer: u8,
 }
 
-/// Reason why an event was dropped, with the layer that dropped it and the location in the Rust source.
+/// Reason why an event was ignored, with the layer that ignored it and the location in the Rust source.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct IgnoredEvent {
     pub reason: &'static str,
@@ -96,7 +96,7 @@ pub struct HandlerEffects {
     pub buffered: bool,
     /// In a recorded run: the event that has happened, by its number in the record.
     pub event: Option<u32>,
-    /// In a recorded run: whether this arrival is part of a later recorded event, and so is not an event of its own.
+    /// In a recorded run: whether the message only waits, as when one logged event receives several messages at once.
     pub joined: bool,
     /// Number of random numbers that the process has drawn so far.
     pub draws: u32,

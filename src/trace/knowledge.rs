@@ -134,21 +134,19 @@ impl Recording {
             |point: ProcessEvent| last_known_events[point.process.index()].is_some_and(|end| point.event <= end);
         let mut events = vec![0];
         events.extend((1..=last).filter(|event| causal_order.point(*event).is_some_and(is_known)));
-        let forced_events = self.forced_events_of(&causal_order, &events, &last_known_events, process);
+        let lens_events = self.forced_events_of(&causal_order, &events, &last_known_events, process);
         let common_len = earlier.and_then(|earlier| {
-            let old = earlier.recording.forced_events.as_ref()?;
+            let old = earlier.recording.lens_events.as_ref()?;
             let is_same_algorithm = Rc::ptr_eq(self.algorithm(), earlier.recording.algorithm());
-            is_same_algorithm.then(|| old.iter().zip(&forced_events).take_while(|(old, new)| old == new).count() as u32)
+            is_same_algorithm.then(|| old.iter().zip(&lens_events).take_while(|(old, new)| old == new).count() as u32)
         });
         let mut recording = match (earlier, common_len) {
-            (Some(earlier), Some(common_len)) => {
-                earlier.recording.with_forced_events(Rc::new(forced_events), common_len)
-            }
+            (Some(earlier), Some(common_len)) => earlier.recording.with_forced_events(Rc::new(lens_events), common_len),
             _ => {
                 // No process knows the script.
                 let plan = Plan { script: Vec::new(), ..(**self.plan()).clone() };
                 Recording::new(self.algorithm().clone(), Rc::new(plan), Vec::new())
-                    .with_forced_events(Rc::new(forced_events), 0)
+                    .with_forced_events(Rc::new(lens_events), 0)
             }
         };
         let is_complete = recording.record_to(events.len() as u32);
@@ -239,10 +237,10 @@ impl Recording {
     }
 
     /// This run up to event `common_len`, with another list of forced events, ready to be continued.
-    fn with_forced_events(&self, forced_events: Rc<Vec<ForcedEvent>>, common_len: u32) -> Recording {
+    fn with_forced_events(&self, lens_events: Rc<Vec<ForcedEvent>>, common_len: u32) -> Recording {
         let mut run = self.clone();
         run.truncate_after(common_len, self.world_at(common_len));
-        let is_first_time = run.forced_events.replace(forced_events).is_none();
+        let is_first_time = run.lens_events.replace(lens_events).is_none();
         for serial in 0..run.messages() {
             if let Some(row) =
                 run.messages.get_mut(serial as usize).filter(|row| is_first_time || row.forged || row.waited)
@@ -266,11 +264,9 @@ impl Recording {
     /// Records the next forced event. Returns false when it cannot happen, or there is none left.
     pub(super) fn record_forced(&mut self) -> bool {
         let mut step = std::mem::take(&mut self.scratch_step);
-        let forced_events = self.forced_events.clone();
-        let happened = forced_events
-            .as_ref()
-            .and_then(|forced_events| forced_events.get(self.last() as usize))
-            .is_some_and(|forced| {
+        let lens_events = self.lens_events.clone();
+        let happened =
+            lens_events.as_ref().and_then(|lens_events| lens_events.get(self.last() as usize)).is_some_and(|forced| {
                 for action in &forced.hidden_actions {
                     apply_hidden(Rc::make_mut(&mut self.head), forced.at, action, &mut step);
                     self.record_hidden_action(&step);

@@ -1,6 +1,6 @@
 //! Replay of any moment of a run, from the nearest keyframe.
 //!
-//! A keyframe is a clone of the world, a vector of shared pointers, every 256 events or more: rarer with many
+//! A keyframe is a clone of the world (mostly shared pointers), kept every 256 events or more: rarer with many
 //! processes, much in flight, or states that have grown large. So memory for each event stays bounded. The worlds that
 //! were asked for last are kept too.
 
@@ -135,7 +135,7 @@ impl Recording {
         }
     }
 
-    /// Replays one event, or the first whose past is not forgotten. Event 0, the start, has no world before it: its
+    /// Replays one event, clamped to those that are retained. Event 0, the start, has no world before it: its
     /// `before` is the world after it.
     pub fn replayed(&self, event: u32) -> ReplayedEvent {
         let event = event.min(self.last());
@@ -154,7 +154,7 @@ impl Recording {
 
     /// Replays event `at + 1` in a world that stands at event `at`.
     pub(super) fn replay(&self, world: &mut World, at: u32, step: &mut Step) {
-        if let Some(forced) = self.forced_events.as_ref().and_then(|forced_events| forced_events.get(at as usize)) {
+        if let Some(forced) = self.lens_events.as_ref().and_then(|lens_events| lens_events.get(at as usize)) {
             return replay_forced(world, forced, step);
         }
         match self.decisions.binary_search_by_key(&at, |decision| decision.after) {

@@ -20,7 +20,7 @@ impl Recording {
         for serial in unseen_losses {
             run.messages.get_mut(serial as usize).into_iter().for_each(reset_to_in_flight);
         }
-        run.forced_events = Some(Rc::default());
+        run.lens_events = Some(Rc::default());
         run
     }
 }

@@ -105,7 +105,7 @@ pub struct Recording {
     /// Happened-before relation, computed up to where it was needed. Forks share it until they grow.
     causal_order: RefCell<Rc<CausalOrder>>,
     /// Events that are replayed instead of chosen, in the run that a process knows.
-    pub(super) forced_events: Option<Rc<Vec<ForcedEvent>>>,
+    pub(super) lens_events: Option<Rc<Vec<ForcedEvent>>>,
     /// Evaluation steps that the algorithm has taken for the recorded events.
     fuel_used: u64,
     /// Density of events, computed up to where it was needed. Forks share it until they grow.
@@ -141,7 +141,7 @@ impl Recording {
             keyframe_spacing: spacing,
             state_size: StateSize::default(),
             retention_window: None,
-            forced_events: None,
+            lens_events: None,
             fuel_used: 0,
             scratch_step: scratch,
         };
@@ -187,7 +187,7 @@ impl Recording {
             self.add_keyframe();
             self.forget_before_window();
         }
-        if self.forced_events.is_some() {
+        if self.lens_events.is_some() {
             return self.record_forced();
         }
         let head = Rc::make_mut(&mut self.head);

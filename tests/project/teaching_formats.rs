@@ -89,7 +89,7 @@ fn the_lecture_shows_what_exists() {
     let (questions, lessons) = (Questions::shipped(), Lessons::shipped());
     for step in Lecture::read(&file("A lecture")).expect("the file opens").steps {
         let exists = match &step.show {
-            LectureItem::Question(name) | LectureItem::Change(name) => {
+            LectureItem::Question(name) | LectureItem::QuestionTurn(name) => {
                 let next = QuestionRef::parse(name).expect("the name of a question");
                 questions.by_reference(next.algorithm.as_deref().unwrap_or_default(), &next).is_some()
             }
@@ -99,7 +99,7 @@ fn the_lecture_shows_what_exists() {
                 .and_then(|(id, scenario)| orrery::catalog::find(id)?.scenario(scenario))
                 .is_some(),
             LectureItem::Lesson(name) => lessons.get(lesson::parse_lesson_step(name).0).is_some(),
-            LectureItem::Own { link, .. } => open_exercise(link).is_ok(),
+            LectureItem::SharedLink { link, .. } => open_exercise(link).is_ok(),
         };
         assert!(exists, "{:?}", step.show);
     }

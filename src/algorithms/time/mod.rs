@@ -13,7 +13,7 @@ mod words;
 use crate::model::{MILLISECOND, SECOND, Value};
 
 /// A difference of two times, in microseconds, as a person reads it: “+4.5 ms”, “−10 min”.
-fn signed_duration(micros: i64) -> Value {
+fn signed_duration_text(micros: i64) -> Value {
     const MINUTE: u64 = 60 * SECOND;
     let sign = match micros {
         0 => "",

@@ -58,7 +58,8 @@ impl<S: TransitionSystem> Search<S> {
     renamed!(found => found_path(self: &mut Self, property: usize) -> Option<FoundPath<S::Choice>>);
     renamed!(steps => path_length(self: &Self, property: usize) -> Option<usize>);
     renamed!(go => run_for(self: &mut Self, states: u32) -> bool);
-    renamed!(is_through => is_finished(self: &Self) -> bool);
+    renamed!(is_through => is_complete_to_depth(self: &Self) -> bool);
+    renamed!(is_finished => is_complete_to_depth(self: &Self) -> bool);
 }
 
 impl SearchCoverage {

@@ -24,9 +24,9 @@ enum Stage {
     Answered(usize),
     TryingPolicies,
     /// The learner claims that no policy works, but has not tried all.
-    ClaimedTooEarly,
+    ClaimedNoneWorksEarly,
     /// The learner claims that no policy works, after trying all four.
-    ClaimedImpossible,
+    ClaimedNoneWorks,
     /// The question about three replicas, with the learner's latest answer.
     LastQuestion(Option<usize>),
 }
@@ -86,18 +86,18 @@ impl LabState for PartitionLab {
                 (settings.is_partitioned, self.stage) = (!settings.is_partitioned, Stage::TryingPolicies)
             }
             (MoveKind::SetLatency, _) if number <= MAX_LATENCY_MS => settings.latency_ms = number,
-            (MoveKind::SetView, Stage::ClaimedImpossible) => settings.ann_writes ^= true,
-            (MoveKind::Next, Stage::ClaimedImpossible) => self.stage = Stage::LastQuestion(None),
+            (MoveKind::TOGGLE_WRITE, Stage::ClaimedNoneWorks) => settings.ann_writes ^= true,
+            (MoveKind::Next, Stage::ClaimedNoneWorks) => self.stage = Stage::LastQuestion(None),
             (MoveKind::Next, _) if settings.is_partitioned => {
                 self.stage = if self.tried_policies == ALL_POLICIES_MASK {
-                    Stage::ClaimedImpossible
+                    Stage::ClaimedNoneWorks
                 } else {
-                    Stage::ClaimedTooEarly
+                    Stage::ClaimedNoneWorksEarly
                 }
             }
             _ => return None,
         }
-        settings.ann_writes |= self.stage != Stage::ClaimedImpossible;
+        settings.ann_writes |= self.stage != Stage::ClaimedNoneWorks;
         self.tried_policies |= u8::from(settings.is_partitioned) << settings.policy.index();
         Some(())
     }

@@ -42,14 +42,22 @@ fn draw_partition(texts: &LabTexts, figure: &mut Figure, y: f32, end_x: f32) {
     figure.draw_text("l-note", (left, y + 18.0), &texts.get("cut"));
 }
 
-/// Draws a run. `hides_answer`: only until Ben's request reaches B.
+/// Whether the reading client's answer is drawn, or the run only until the request reaches server B.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Answer {
+    Shown,
+    Hidden,
+}
+
+/// Draws a run of two replicas on a time axis.
 pub fn draw_run(
     texts: &LabTexts,
     figure: &mut Figure,
     settings: StoreSettings,
     outcome: &StoreOutcome,
-    hides_answer: bool,
+    answer: Answer,
 ) {
+    let hides_answer = answer == Answer::Hidden;
     let (left, height, is_narrow) = (figure.axis_start_x(), figure.height, figure.is_narrow);
     let now_x = figure.width - if is_narrow { 28.0 } else { 190.0 };
     let duration_ms = if settings.is_partitioned {
@@ -67,7 +75,7 @@ pub fn draw_run(
             figure.draw_text(
                 "l-note",
                 (now_x + 22.0, lane_y(1 + side)),
-                texts.nth("policy", settings.policy.asks_peer(side).into()),
+                texts.nth("server-mode", settings.policy.asks_peer(side).into()),
             );
         }
     }

@@ -8,28 +8,34 @@ fn results_text(texts: &LabTexts, outcome: &StoreOutcome) -> String {
     outcome
         .operations
         .iter()
-        .map(|operation| outcome.result_label(texts, "result-in-table", operation).1)
+        .map(|operation| outcome.result_label(texts, "result-in-table", operation))
+        .map(|(_css_class, text)| text)
         .collect::<Vec<_>>()
         .join(". ")
 }
 
+/// Index of the guess that Ben gets no answer; the other two are the values that he may read.
+const GUESS_NO_ANSWER: usize = 2;
+
 impl PartitionLab {
     pub(super) fn show_first_question(&self, texts: &LabTexts, screen: &mut Screen) {
-        (screen.context_line, screen.headline) = (texts.get("copies"), texts.get("told"));
+        (screen.context_line, screen.headline) = (texts.get("two-replicas"), texts.get("first-question"));
         screen.add_choice_buttons(texts.answer_buttons("guess"));
-        picture::draw_run(texts, &mut screen.figure, self.settings, &self.settings.simulate(), true);
+        picture::draw_run(texts, &mut screen.figure, self.settings, &self.settings.simulate(), picture::Answer::Hidden);
     }
 
     pub(super) fn show_result(&self, texts: &LabTexts, screen: &mut Screen) {
         let (settings, outcome) = (self.settings, self.settings.simulate());
         let Some(bens_read) = outcome.operations.last() else { return };
-        picture::draw_run(texts, &mut screen.figure, settings, &outcome, false);
+        picture::draw_run(texts, &mut screen.figure, settings, &outcome, picture::Answer::Shown);
         let ann_waits =
             outcome.operations.iter().any(|operation| operation.is_write && operation.answered_at.is_none());
         let ben_waits = bens_read.answered_at.is_none();
         screen.headline = match self.stage {
-            Stage::ClaimedTooEarly => texts.fill_nth("untried", self.tried_policies.count_ones() as usize - 1, &[]),
-            Stage::ClaimedImpossible => texts.fill_nth("claimed", usize::from(settings.ann_writes), &[]),
+            Stage::ClaimedNoneWorksEarly => {
+                texts.fill_nth("untried", self.tried_policies.count_ones() as usize - 1, &[])
+            }
+            Stage::ClaimedNoneWorks => texts.fill_nth("claimed", usize::from(settings.ann_writes), &[]),
             _ if outcome.client_result(bens_read) == ClientResult::Stale => texts.fill("old", &[&bens_read.value]),
             _ if ann_waits && ben_waits => texts.get("both-wait"),
             _ if ann_waits => texts.fill("ann-waits", &[&bens_read.value]),
@@ -38,28 +44,32 @@ impl PartitionLab {
         };
         screen.context_line = match self.stage {
             Stage::Answered(guess) => {
-                let right_guess = bens_read.answered_at.map_or(2, |_| bens_read.value);
-                texts.fill_nth("said", usize::from(guess == right_guess), &[&texts.nth("guess", guess).to_lowercase()])
+                let right_guess = bens_read.answered_at.map_or(GUESS_NO_ANSWER, |_| bens_read.value);
+                texts.fill_nth(
+                    "guess-feedback",
+                    usize::from(guess == right_guess),
+                    &[&texts.nth("guess", guess).to_lowercase()],
+                )
             }
             _ => texts.fill_nth("network", usize::from(settings.is_partitioned), &[]),
         };
         screen.announcement = texts.fill(
             "tried",
             &[
-                &texts.nth("way", settings.policy.index()),
+                &texts.nth("policy", settings.policy.index()),
                 &results_text(texts, &outcome),
                 &self.tried_policies.count_ones(),
             ],
         );
         screen.instruction = texts.fill_nth(
-            "find",
-            usize::from(settings.is_partitioned) + usize::from(self.stage == Stage::ClaimedImpossible),
+            "policy-task",
+            usize::from(settings.is_partitioned) + usize::from(self.stage == Stage::ClaimedNoneWorks),
             &[],
         );
         self.show_policies(texts, screen);
-        if self.stage == Stage::ClaimedImpossible {
+        if self.stage == Stage::ClaimedNoneWorks {
             let no_write_button =
-                texts.button("unwritten", MoveKind::SetView.with_number(0)).pressed(!settings.ann_writes);
+                texts.button("unwritten", MoveKind::TOGGLE_WRITE.with_number(0)).pressed(!settings.ann_writes);
             screen.add_choice_buttons(vec![no_write_button, texts.button("last", MoveKind::Next.with_number(0))]);
         } else if settings.is_partitioned {
             screen.add_choice_buttons(vec![texts.button("claim", MoveKind::Next.with_number(0))]);
@@ -88,32 +98,31 @@ impl PartitionLab {
         let current = self.settings.policy;
         for server in 0..2 {
             let options = [false, true].map(|asks| {
-                let label = texts.nth("policy", asks.into());
+                let label = texts.nth("server-mode", asks.into());
                 Button::new(label, MoveKind::SetPolicy.with_number(current.with_asks_peer(server, asks).index()))
-                    .search_name(format!("{} {label}", texts.nth("server", server)))
+                    .command_name(format!("{} {label}", texts.nth("server", server)))
                     .pressed(asks == current.asks_peer(server))
             });
             screen.groups_below.push(ButtonGroup::new("switch", texts.fill_nth("server", server, &[]), options.into()));
         }
-        let cell = |policy: Policy| {
-            let mut cell =
-                Button::new(texts.nth("way", policy.index()), MoveKind::SetPolicy.with_number(policy.index()))
-                    .pressed(policy == current);
-            if self.settings.is_partitioned && self.tried_policies >> policy.index() & 1 == 0 {
-                return cell.note("", texts.get("not-tried")).class(if self.stage == Stage::ClaimedTooEarly {
-                    "l-lit"
-                } else {
-                    ""
-                });
-            }
-            let outcome = StoreSettings { policy, ann_writes: true, ..self.settings }.simulate();
-            cell.notes = outcome
-                .operations
-                .iter()
-                .map(|operation| outcome.result_label(texts, "result-in-table", operation))
-                .collect();
-            cell
-        };
+        let cell =
+            |policy: Policy| {
+                let mut cell =
+                    Button::new(texts.nth("policy", policy.index()), MoveKind::SetPolicy.with_number(policy.index()))
+                        .pressed(policy == current);
+                if self.settings.is_partitioned && self.tried_policies >> policy.index() & 1 == 0 {
+                    return cell
+                        .note("", texts.get("not-tried"))
+                        .class(if self.stage == Stage::ClaimedNoneWorksEarly { "l-lit" } else { "" });
+                }
+                let outcome = StoreSettings { policy, ann_writes: true, ..self.settings }.simulate();
+                cell.notes = outcome
+                    .operations
+                    .iter()
+                    .map(|operation| outcome.result_label(texts, "result-in-table", operation))
+                    .collect();
+                cell
+            };
         screen.side_groups.push(ButtonGroup::new("ways", texts.get("ways"), Policy::ALL.map(cell).into()));
         screen.extra_shortcuts.extend([
             ("ArrowRight", MoveKind::SetPolicy.with_number((current.index() + 1) % POLICY_COUNT)),
@@ -128,9 +137,9 @@ impl PartitionLab {
             None => (texts.get("three-rule"), texts.get("three-question")),
             Some(answer) => (texts.get("three-question"), texts.fill_nth("three-reply", answer, &[])),
         };
-        let Some(outcome) = outcome else { return screen.add_choice_buttons(texts.answer_buttons("served")) };
+        let Some(outcome) = outcome else { return screen.add_choice_buttons(texts.answer_buttons("three-answer")) };
         screen.announcement = results_text(texts, &outcome);
-        screen.instruction = texts.get("without");
+        screen.instruction = texts.get("three-takeaway");
         screen.add_choice_buttons(
             ["link-majority", "link-dynamo", "link-sequential"].map(|key| texts.link_button(key)).into(),
         );

@@ -41,7 +41,7 @@ impl HistoryEditor {
         screen.announcement = texts.get("first-bars");
         let answer_button = |value: usize| {
             Button::new(&value.to_string(), MoveKind::Answer.with_number(value))
-                .search_name(texts.fill("name-answer", &[&value]))
+                .command_name(texts.fill("name-answer", &[&value]))
                 .pressed(self.guessed_mask >> value & 1 == 1)
         };
         // The shortcut of each button is its value, because the usual numbering from 1 would give the value 0 the key
@@ -109,7 +109,7 @@ impl HistoryEditor {
                 let client = view.client? as usize;
                 Some(
                     Button::new(texts.nth("client", client), MoveKind::SetView.with_number(client))
-                        .search_name(texts.fill("name-order", &[&texts.nth("client", client)]))
+                        .command_name(texts.fill("name-order", &[&texts.nth("client", client)]))
                         .pressed(view == shown_view),
                 )
             });
@@ -191,11 +191,11 @@ impl HistoryEditor {
                     }
                 }
             }
-            let search_name = texts.fill("name-model", &[&model_button.text]);
-            let mut row = vec![model_button.search_name(search_name).note("unseen", verdict(allows))];
+            let command_name = texts.fill("name-model", &[&model_button.text]);
+            let mut row = vec![model_button.command_name(command_name).note("unseen", verdict(allows))];
             for value in self.offered_values() {
                 let button = Button::new(&value.to_string(), MoveKind::SetValue.with_number(value))
-                    .search_name(texts.fill("name-value", &[&value]))
+                    .command_name(texts.fill("name-value", &[&value]))
                     .pressed(value == operation.value);
                 let is_allowed = values.contains(&value);
                 row.push(button.class(if is_allowed { "" } else { "l-out" }).note("unseen", verdict(is_allowed)));
@@ -262,7 +262,7 @@ impl HistoryEditor {
         let guessed: Vec<usize> = (0..3).filter(|value| self.guessed_mask >> value & 1 == 1).collect();
         screen.context_line = if !guessed.is_empty() && self.operations == puzzles::initial_operations(0) {
             let is_right = guessed == HistoryEditor::for_puzzle(0).allowed_values(Model::Linearizable);
-            texts.fill_nth("said", usize::from(is_right), &[&alternatives_text(texts, &guessed)])
+            texts.fill_nth("guess-feedback", usize::from(is_right), &[&alternatives_text(texts, &guessed)])
         } else {
             texts.get("register")
         };
@@ -279,7 +279,7 @@ impl HistoryEditor {
             texts.fill_nth("puzzle", usize::from(is_solved), &[&self.puzzle, &texts.nth("goal", self.puzzle - 1)]);
         let puzzle_buttons = (1..=PUZZLE_COUNT).map(|puzzle| {
             let button = Button::new(&puzzle.to_string(), MoveKind::OpenPuzzle.with_number(puzzle))
-                .search_name(texts.fill("name-puzzle", &[&puzzle]))
+                .command_name(texts.fill("name-puzzle", &[&puzzle]))
                 .pressed(puzzle == self.puzzle);
             if screen.badges >> (puzzle - 1) & 1 == 1 {
                 button.class("l-yes").note("unseen", texts.get("done"))

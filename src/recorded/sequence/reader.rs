@@ -180,7 +180,7 @@ impl DiagramReader {
             };
             self.builder.add_remark(*first_line, None, remark);
         }
-        self.builder.build(false)
+        self.builder.build()
     }
 
     fn count_skipped(&mut self, construct: &'static str) {

@@ -39,7 +39,7 @@ pub(super) fn draw(list: &mut DisplayList, input: &SceneInput<'_>, geometry: &Ar
         let Some(progress) = summary.pips.last().filter(|_| !summary.quorum.is_empty()) else { continue };
         let label = format!("{}: {} of {}", progress.label, progress.have, progress.of);
         let edge = Stroke::new(Tone::Hue(hue), 2.0);
-        // The outline is solid once the quorum is reached.
+        // The outline is dashed like a slow process, and solid once the quorum is reached.
         let edge = if progress.have >= progress.enough { edge } else { edge.dash(Dash::Slow) };
         let hull = draw_area(list, input, geometry, &summary.quorum, (hatch, hue, edge));
         labels.push(QuorumLabel { text: label, hue, hull });
@@ -80,7 +80,7 @@ fn draw_area(
     hull
 }
 
-/// Label of a quorum's area: what is counted, and how many of all.
+/// Label of a quorum's area: what is counted, and the count, such as “3 of 5”.
 pub(super) struct QuorumLabel {
     text: String,
     hue: Hue,

@@ -107,7 +107,7 @@ pub fn record_without(
             });
         }
     }
-    builder.build(false)
+    builder.build()
 }
 
 /// Decides which events and messages a drawing includes.

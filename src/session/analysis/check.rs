@@ -18,8 +18,9 @@ use crate::sim::{Action, PropertyKind, PropertyStatus, ScriptEntry, Step, World}
 
 /// Beginning of a sentence for a property that is not violated but may never be reached; the reason follows.
 pub const MAY_WAIT: &str = "It may never come about all the same, as the assumptions allow";
+
 /// Reasons why the algorithm does not promise this property in the counterexample, each as a sentence without its full
-/// stop. The faults that the search has chosen count too.
+/// stop. The faults that the search has chosen count towards the number that the algorithm tolerates.
 pub fn reasons_not_promised(world: &World, counterexample: &Counterexample, property: u8) -> Vec<String> {
     let mut plan = (**world.plan()).clone();
     let faults = counterexample.schedule.acts().into_iter().filter(|(_, act)| matches!(act, Action::Fault(_)));
@@ -300,7 +301,7 @@ impl CheckTask {
                 states: self.states,
                 bytes: MAX_BYTES,
                 cycles: true,
-                sleep: false,
+                sleep: false, // Sleep sets do not apply to a search for cycles.
             },
         };
         Ok((from, world, request))
@@ -393,15 +394,16 @@ impl CheckJob {
         Some((document.with_fork(name, fork_point, acts, *events), *from))
     }
 
-    /// Counterexample with all rules kept: its steps as far as they are possible then, and nothing else.
+    /// Counterexample with all rules kept: those of its steps that are still possible, and nothing else.
     fn replay_with_all_rules(&self, goal: usize) -> Option<RunWithAllRules> {
         let PropertyReply::Found { from, acts, events, .. } = self.news.answers.get(goal)? else { return None };
         let name = self.names.get(goal)?;
         let mut document = document::open(&self.task.document).ok()?.document;
+        // An old document keeps the revision of the algorithm that it was made with.
         let rules_version = document.plan.rules_version();
         document.plan.variants.clear();
         document.plan.set_rules_version(rules_version);
-        document.origin = None;
+        document.origin = None; // It is no longer a shipped scenario.
         document.title = format!("{}, all rules kept", document.title);
         let replayed = document.replay().ok()?;
         let mut recording = replayed.branches.get(document.view.branch as usize).recording.clone();

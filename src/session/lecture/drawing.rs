@@ -13,13 +13,13 @@ const SLIDE_SIZE: (f32, f32) = (580.0, 340.0);
 impl Session {
     /// URL fragment of the drawing that the current step shows.
     pub fn lecture_drawing_link(&self) -> Option<&str> {
-        let LectureItem::Own { link, .. } = &self.lecture_step()?.show else { return None };
+        let LectureItem::SharedLink { link, .. } = &self.lecture_step()?.show else { return None };
         DrawingPanel::is_link(link).then_some(link)
     }
 
     /// Title and picture of the drawing that the current step shows. The picture is small, and is to be enlarged.
     pub fn lecture_drawing(&self) -> Option<(&str, DisplayList)> {
-        let LectureItem::Own { title, link } = &self.lecture_step()?.show else { return None };
+        let LectureItem::SharedLink { title, link } = &self.lecture_step()?.show else { return None };
         let panel = DrawingPanel::from_link(link)?;
         let (stamps, blanks) = (panel.sheet(false).stamps, panel.blanks);
         let options =
@@ -35,6 +35,6 @@ impl Session {
         }
         let link = panel.link().ok_or("This drawing is too large for a lecture: save it as a picture.")?;
         let title = if panel.run.title.is_empty() { "A drawing" } else { &panel.run.title };
-        Ok(LectureItem::Own { title: title.to_owned(), link })
+        Ok(LectureItem::SharedLink { title: title.to_owned(), link })
     }
 }

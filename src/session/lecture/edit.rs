@@ -132,7 +132,7 @@ impl Session {
             .filter(|active| active.turn_consequence.is_some() && !active.question.scenario.is_empty())
         {
             let (algorithm, scenario) = (self.run.entry.card.id, &active.question.scenario);
-            return Ok(LectureItem::Change(format!("{algorithm}/{scenario}/{}", active.index + 1)));
+            return Ok(LectureItem::QuestionTurn(format!("{algorithm}/{scenario}/{}", active.index + 1)));
         }
         if let Some(place) = self.linkable_question() {
             return Ok(LectureItem::Question(place.to_path()));
@@ -149,7 +149,7 @@ impl Session {
         };
         match link.is_empty() {
             true => Err("This run is too large for a lecture. Save it as a file, and open it beside."),
-            false => Ok(LectureItem::Own { title, link }),
+            false => Ok(LectureItem::SharedLink { title, link }),
         }
     }
 }

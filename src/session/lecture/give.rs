@@ -77,14 +77,14 @@ impl Session {
         self.view.density = Density::Simple;
         match &step.show {
             LectureItem::Question(path) => self.with_question(path, Session::open_question),
-            LectureItem::Change(path) => self.with_question(path, Session::show_question_turn),
+            LectureItem::QuestionTurn(path) => self.with_question(path, Session::show_question_turn),
             LectureItem::Run(excerpt) => self.show_excerpt(excerpt),
             LectureItem::Lesson(path) => {
                 let (id, beat) = parse_lesson_step(path);
                 self.update_lesson(LessonMessage::OpenAt(id.to_owned(), beat));
                 true
             }
-            LectureItem::Own { link, .. } if DrawingPanel::is_link(link) => {
+            LectureItem::SharedLink { link, .. } if DrawingPanel::is_link(link) => {
                 // The drawing covers the run, so digit keys must not answer the run's question.
                 (self.questions.active, self.playback.playing) = (None, false);
                 if DrawingPanel::from_link(link).is_none() {
@@ -92,7 +92,7 @@ impl Session {
                 }
                 true
             }
-            LectureItem::Own { link, .. } => {
+            LectureItem::SharedLink { link, .. } => {
                 self.open_text(link);
                 self.record_ahead();
                 self.view.density = Density::Simple;
@@ -183,7 +183,7 @@ impl Session {
         let from = match self.lecture_step().map(|step| &step.show) {
             Some(LectureItem::Run(excerpt)) => excerpt.from,
             Some(_) if self.lecture_drawing_link().is_some() => self.playback.event,
-            Some(LectureItem::Change(_)) => self.playback.event,
+            Some(LectureItem::QuestionTurn(_)) => self.playback.event,
             Some(_) => match &self.questions.active {
                 // Back before the answer, the question is open again.
                 Some(question) if question.phase == Phase::Open => self.playback.event,

@@ -118,7 +118,7 @@ impl Session {
         };
         let known_title = match &step.show {
             LectureItem::Question(path) => question(path).map(|question| question.ask).or_else(|| scenario_title(path)),
-            LectureItem::Change(path) => {
+            LectureItem::QuestionTurn(path) => {
                 let change = question(path).and_then(|question| Some(question.turn?.label));
                 change.or_else(|| scenario_title(path)).map(|label| format!("What if? {label}"))
             }
@@ -129,12 +129,12 @@ impl Session {
                 let beat = lesson.and_then(|lesson| lesson.beats.get(usize::from(part)));
                 beat.map(|beat| self.beat_prompt(beat)).filter(|ask| !ask.is_empty())
             }
-            LectureItem::Own { title, .. } => Some(title.clone()),
+            LectureItem::SharedLink { title, .. } => Some(title.clone()),
         };
         known_title.unwrap_or_else(|| match &step.show {
-            LectureItem::Question(path) | LectureItem::Change(path) | LectureItem::Lesson(path) => path.clone(),
+            LectureItem::Question(path) | LectureItem::QuestionTurn(path) | LectureItem::Lesson(path) => path.clone(),
             LectureItem::Run(excerpt) => excerpt.of.clone(),
-            LectureItem::Own { title, .. } => title.clone(),
+            LectureItem::SharedLink { title, .. } => title.clone(),
         })
     }
 }

@@ -118,11 +118,11 @@ fn step_row(
     let (last_index, number) = (view.lecture.steps.len() as u16 - 1, index + 1);
     let kind = match &step.show {
         LectureItem::Question(_) => "Question",
-        LectureItem::Change(_) => "Change",
+        LectureItem::QuestionTurn(_) => "Change",
         LectureItem::Run(_) => "Run",
         LectureItem::Lesson(_) => "Lesson",
-        LectureItem::Own { link, .. } if DrawingPanel::is_link(link) => "Drawing",
-        LectureItem::Own { .. } => "Your own",
+        LectureItem::SharedLink { link, .. } if DrawingPanel::is_link(link) => "Drawing",
+        LectureItem::SharedLink { .. } => "Your own",
     };
     if !is_own {
         let minutes = count_with_noun(step.minutes.into(), "minute");

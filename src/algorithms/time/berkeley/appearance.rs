@@ -43,7 +43,7 @@ impl Appearance for Berkeley {
             summary.notes.push(("mean of", Value::processes(&self.agreeing)));
         }
         if let Some(Adjustment { by, .. }) = self.last_adjustment {
-            summary.notes.push(("adjusted", signed_duration(by)));
+            summary.notes.push(("adjusted", signed_duration_text(by)));
         }
         summary
     }
@@ -57,11 +57,11 @@ impl Appearance for Berkeley {
 impl Variables for Berkeley {
     fn variables(&self) -> Vec<Variable> {
         let Self { is_master, round, polled_at, estimates, agreeing, last_adjustment: adjusted } = self;
-        let adjusted = adjusted.map_or(Value::Nothing, |adjusted| signed_duration(adjusted.by));
+        let adjusted = adjusted.map_or(Value::Nothing, |adjusted| signed_duration_text(adjusted.by));
         let mut variables = vec![Variable::volatile("round", *round), Variable::volatile("adjusted", adjusted)];
         if *is_master {
             let ahead = estimates.iter().map(|(process, estimate)| {
-                Value::text(format!("{process} {} ± {}", signed_duration(estimate.ahead), Time(estimate.err)))
+                Value::text(format!("{process} {} ± {}", signed_duration_text(estimate.ahead), Time(estimate.err)))
             });
             variables.push(Variable::volatile("polled", polled_at.map_or(Value::Nothing, Value::Time)));
             variables.push(Variable::volatile("ahead", Value::List(ahead.collect())));

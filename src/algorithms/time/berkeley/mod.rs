@@ -12,7 +12,7 @@ mod words;
 
 pub use scenarios::scenarios;
 
-use super::signed_duration;
+use super::signed_duration_text;
 use crate::sim;
 use crate::sim::prelude::*;
 
@@ -86,7 +86,7 @@ pub enum Request {
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Indication)]
 pub enum Indication {
-    #[indication("adjust", Learn, "changes its clock by {signed_duration(*_0)}")]
+    #[indication("adjust", Learn, "changes its clock by {signed_duration_text(*_0)}")]
     Adjusted(i64),
 }
 
@@ -306,7 +306,7 @@ impl sim::Message for Message {
         match *self {
             Message::Poll { round } => vec![("r", round.into())],
             Message::Time { round, clock } => vec![("r", round.into()), ("C", Value::Time(clock))],
-            Message::Adjust { round, by } => vec![("r", round.into()), ("δ", signed_duration(by))],
+            Message::Adjust { round, by } => vec![("r", round.into()), ("δ", signed_duration_text(by))],
             Message::Set { round, clock } => vec![("r", round.into()), ("avg", Value::Time(clock))],
         }
     }

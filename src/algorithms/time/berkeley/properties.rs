@@ -1,6 +1,6 @@
 //! What the Berkeley algorithm promises.
 
-use super::{Berkeley, Estimate, MASTER, Options, largest_agreeing_set, signed_duration};
+use super::{Berkeley, Estimate, MASTER, Options, largest_agreeing_set, signed_duration_text};
 use crate::sim::prelude::*;
 
 /// Allowance for rounding: half a round trip, the mean and two clock readings are each truncated to whole microseconds.
@@ -58,7 +58,7 @@ fn precision(view: &Global<'_>) -> Option<Violation> {
             if skew > first.err + err + slack {
                 let sentence = format!(
                     "{one} and {other} differ by {} after the round, and were read to ± {} and ± {} µs",
-                    signed_duration(skew.cast_signed()),
+                    signed_duration_text(skew.cast_signed()),
                     first.err,
                     err
                 );
@@ -79,7 +79,7 @@ fn outliers_do_not_count(view: &Global<'_>) -> Option<Violation> {
         .iter()
         .filter_map(|process| Some((*process, adjustment_of(process)?)))
         .find(|(_, by)| by.unsigned_abs() > tolerance + ROUNDING_MICROS)?;
-    let sentence = format!("{process} agrees with most, and was changed by {}", signed_duration(by));
+    let sentence = format!("{process} agrees with most, and was changed by {}", signed_duration_text(by));
     Some(Violation { process: Some(process), variable: "adjusted", sentence })
 }
 

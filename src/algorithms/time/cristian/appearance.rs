@@ -29,7 +29,7 @@ impl Appearance for Cristian {
     fn summary(&self, _: u16) -> ProcessSummary {
         let mut summary = ProcessSummary::default();
         if let Some(reading) = self.reading {
-            summary.notes.push(("was off by", signed_duration(-reading.gap())));
+            summary.notes.push(("was off by", signed_duration_text(-reading.gap())));
             summary.notes.push(("±", Value::Time(Time(reading.err))));
         }
         summary
@@ -49,7 +49,7 @@ impl Variables for Cristian {
             Variable::volatile("T1", from_reading(|reading| Value::Time(reading.t1))),
             Variable::volatile("RTT", from_reading(|reading| Value::Time(Time(reading.rtt)))),
             Variable::volatile("target", from_reading(|reading| Value::Time(reading.target))),
-            Variable::volatile("gap", from_reading(|reading| signed_duration(reading.gap()))),
+            Variable::volatile("gap", from_reading(|reading| signed_duration_text(reading.gap()))),
             Variable::volatile("err", from_reading(|reading| Value::Time(Time(reading.err)))),
             Variable::volatile("slewing", *slewing),
         ]

@@ -13,7 +13,7 @@ mod words;
 
 pub use scenarios::scenarios;
 
-use super::signed_duration;
+use super::signed_duration_text;
 use crate::sim::prelude::*;
 
 /// The time server.
@@ -83,7 +83,7 @@ pub enum Indication {
     #[indication(
         "reading",
         Learn,
-        "reads the server's clock as {_0.target} ± {Time(_0.err)}, {signed_duration(_0.gap())} from its own"
+        "reads the server's clock as {_0.target} ± {Time(_0.err)}, {signed_duration_text(_0.gap())} from its own"
     )]
     Accepted(Reading),
 }
@@ -99,7 +99,7 @@ pub struct Options {
     /// ρ, in parts per million.
     #[option(name = "drift-bound")]
     drift: u64,
-    /// Variant: the server's time is used as it came, though it was right when the answer left.
+    /// Variant: the server's time is used without adding half the round trip.
     use_server_time: bool,
     /// Variant: a clock that is ahead is set back at once.
     step_back: bool,

@@ -22,7 +22,7 @@ impl Appearance for NtpOffset {
 
     fn holdings(&self, _: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
         let newest = self.servers.iter().filter_map(|(id, server)| Some((id, server.samples.last()?)));
-        let cells = newest.map(|(id, sample)| HeldCell::new(id, signed_duration(sample.offset)));
+        let cells = newest.map(|(id, sample)| HeldCell::new(id, signed_duration_text(sample.offset)));
         Some(Holdings::cells(cells))
     }
 
@@ -30,7 +30,7 @@ impl Appearance for NtpOffset {
         let mut summary = ProcessSummary::default();
         let server_count = process_count - 1;
         if let Some(offset) = self.offset {
-            summary.notes.push(("θ", signed_duration(offset.middle())));
+            summary.notes.push(("θ", signed_duration_text(offset.middle())));
             summary.notes.push(("±", Value::Time(Time(offset.radius()))));
         }
         if self.is_client {
@@ -61,7 +61,7 @@ impl Variables for NtpOffset {
         let list = |server: &Server| Value::List(server.samples.iter().map(Sample::display_value).collect());
         let samples = servers.iter().map(|(id, server)| Value::text(format!("{id} {}", list(server))));
         vec![
-            Variable::volatile("θ", offset.map_or(Value::Nothing, |offset| signed_duration(offset.middle()))),
+            Variable::volatile("θ", offset.map_or(Value::Nothing, |offset| signed_duration_text(offset.middle()))),
             Variable::volatile("±", offset.map_or(Value::Nothing, |offset| Value::Time(Time(offset.radius())))),
             Variable::volatile("samples (θ, δ)", Value::List(samples.collect())),
         ]

@@ -15,7 +15,7 @@ mod words;
 pub use scenarios::scenarios;
 pub use select::{Interval, majority_interval};
 
-use super::signed_duration;
+use super::signed_duration_text;
 use crate::sim::prelude::*;
 
 #[doc(hidden)]
@@ -91,7 +91,11 @@ pub enum Request {
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Indication)]
 pub enum Indication {
-    #[indication("sample", Learn, "finds {_0} ahead by {signed_duration(_1.offset)}, with a delay of {Time(_1.delay)}")]
+    #[indication(
+        "sample",
+        Learn,
+        "finds {_0} ahead by {signed_duration_text(_1.offset)}, with a delay of {Time(_1.delay)}"
+    )]
     Sampled(ProcessId, Sample),
 }
 
@@ -272,6 +276,6 @@ fn lead_micros(one: Time, other: Time) -> i64 {
 
 impl Sample {
     fn display_value(&self) -> Value {
-        Value::text(format!("({}, {})", signed_duration(self.offset), Time(self.delay)))
+        Value::text(format!("({}, {})", signed_duration_text(self.offset), Time(self.delay)))
     }
 }
