@@ -1,7 +1,7 @@
 //! Cuts the page's program into what a first visit needs and the tools, which are loaded after the first picture.
 //!
-//! Trunk calls this after each build (`[[hooks]]` in Trunk.toml). The program must have been linked with `--emit-relocs`
-//! (.cargo/config.toml): what belongs to which part is read from its relocations. The cut itself is
+//! Trunk calls this after each build (`[[hooks]]` in Trunk.toml). The program must have been linked with
+//! `--emit-relocs` (.cargo/config.toml): what belongs to which part is read from its relocations. The cut itself is
 //! [`wasm_split_cli_support`]; where it goes through is said in `src/ui/tools.rs`.
 
 use std::collections::BTreeMap;
@@ -16,8 +16,8 @@ use wasm_split_cli_support::{Options, transform};
 /// How the names of the program's files begin, after its name in Cargo.toml.
 const PROGRAM: &str = "orrery-page";
 
-/// The page is small before it is fast. Functions in order of their names stand beside others that are made of the same generic
-/// one, where compression finds what repeats.
+/// The page is small before it is fast. Functions in order of their names stand beside others that are made of the same
+/// generic one, where compression finds what repeats.
 const SMALL: &[&str] = &["--low-memory-unused", "--flatten", "--rereloop", "-Oz", "--reorder-functions-by-name"];
 
 /// What rustc's programs use beyond the first version of WebAssembly. A part does not say so itself.
@@ -32,7 +32,8 @@ const FEATURES: &[&str] = &[
     "--enable-sign-ext",
 ];
 
-/// How the script of [`transform`] loads a part: it refuses one from a server that does not know the type of WebAssembly.
+/// How the script of [`transform`] loads a part: it refuses one from a server that does not know the type of
+/// WebAssembly.
 const STREAMING: &str = "WebAssembly.instantiateStreaming(src, imports)";
 const ANY_TYPE: &str =
     "src.then((answer) => answer.arrayBuffer()).then((bytes) => WebAssembly.instantiate(bytes, imports))";
@@ -93,7 +94,8 @@ fn main() -> Done {
     gather_texts(&staging)
 }
 
-/// Writes all texts beside the program into one file as well, and its name into the page: `src/ui/browser/texts.rs` says why.
+/// Writes all texts beside the program into one file as well, and its name into the page: `src/ui/browser/texts.rs`
+/// says why.
 fn gather_texts(staging: &Path) -> Done {
     let mut texts = BTreeMap::new();
     for folder in TEXTS {

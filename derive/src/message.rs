@@ -77,8 +77,8 @@ pub fn derive(input: &DeriveInput) -> Result<TokenStream> {
     })
 }
 
-/// What stands after `verdict =`: a field that makes a verdict, such as a `bool`; a verdict itself; or a call that gives one
-/// or none.
+/// What stands after `verdict =`: a field that makes a verdict, such as a `bool`; a verdict itself; or a call that
+/// gives one or none.
 fn verdict_of(variant: &Shape<'_>, verdict: Option<TokenStream>) -> TokenStream {
     let Some(verdict) = verdict else { return quote!(::std::option::Option::None) };
     let (prelude, word) = (quote!(::orrery::sim::prelude::ReplyVerdict), verdict.to_string());

@@ -1,8 +1,8 @@
 //! The atlas: one folder a family, and in it one folder an algorithm. The chapters are in `src/catalog/atlas.rs`.
 //!
 //! Inside an algorithm's folder: `mod.rs` is the page beside the textbook (state, messages, handlers), `card.rs` its
-//! card and pseudocode, `properties.rs` what it promises, `scenarios.rs` the runs that come with it, `appearance.rs` how the
-//! pictures show a process, `words.rs` the sentences that tell its steps.
+//! card and pseudocode, `properties.rs` what it promises, `scenarios.rs` the runs that come with it, `appearance.rs`
+//! how the pictures show a process, `words.rs` the sentences that tell its steps.
 
 pub mod atomic_commitment;
 pub mod broadcast;

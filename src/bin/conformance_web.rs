@@ -7,7 +7,8 @@ mod browser {
     use orrery::conformance::run;
     use wasm_bindgen::prelude::*;
 
-    /// Searches the model that these words name. The number of its states; an error if it could not be searched to the end.
+    /// Searches the model that these words name. The number of its states; an error if it could not be searched to the
+    /// end.
     #[wasm_bindgen]
     pub fn search(words: &str) -> Result<u32, String> {
         let report = run(&words.split(' ').collect::<Vec<_>>()).map_err(|refusal| refusal.to_string())?;

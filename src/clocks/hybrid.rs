@@ -14,8 +14,8 @@ pub struct HybridTimestamp {
 }
 
 impl HybridTimestamp {
-    /// Timestamp of the next event of a process whose last one had this timestamp. `physical_micros` is the time on its clock
-    /// in microseconds; `received` is the timestamp of the message, if the event receives one.
+    /// Timestamp of the next event of a process whose last one had this timestamp. `physical_micros` is the time on its
+    /// clock in microseconds; `received` is the timestamp of the message, if the event receives one.
     pub fn next(self, physical_micros: u64, received: Option<HybridTimestamp>) -> HybridTimestamp {
         let known = received.map_or(self, |received| self.max(received));
         match physical_micros > known.latest {

@@ -133,8 +133,8 @@ pub struct PlanArguments {
     /// A parameter of the algorithm; may be repeated.
     #[arg(long = "set", value_name = "NAME=VALUE", value_parser = values::parse_setting)]
     pub settings: Vec<(String, i64)>,
-    /// What happens when, beside what the scenario or file has: “300ms crash A”, “1s write x=7 at E”, or a file with such lines; may
-    /// be repeated.
+    /// What happens when, beside what the scenario or file has: “300ms crash A”, “1s write x=7 at E”, or a file with
+    /// such lines; may be repeated.
     #[arg(long = "script", value_name = "TIME WHAT | FILE", value_hint = ValueHint::FilePath)]
     pub script: Vec<String>,
     /// Runs a link or file of an earlier version by the algorithm's current rules.
@@ -177,11 +177,12 @@ pub struct RunArguments {
 /// Draws a run as an SVG, PNG or PDF picture.
 #[derive(Debug, clap::Args)]
 pub struct RenderArguments {
-    /// The event to show; otherwise where the scenario opens or the file was left, and with --until, --events or --from, or without a
-    /// scenario, the last one.
+    /// The event to show; otherwise where the scenario opens or the file was left, and with --until, --events or
+    /// --from, or without a scenario, the last one.
     #[arg(long, value_name = "N", value_parser = number_parser::<u32>(EXPECTED_EVENT))]
     pub at: Option<u32>,
-    /// The diagram begins with this event and ends with the last one: 0 for the whole run. Otherwise it shows what there is room for.
+    /// The diagram begins with this event and ends with the last one: 0 for the whole run. Otherwise it shows what
+    /// there is room for.
     #[arg(long, value_name = "N", value_parser = number_parser::<u32>(EXPECTED_EVENT))]
     pub from: Option<u32>,
     /// The diagram, the arena, both below each other, or the run as it is watched, with its sentence.
@@ -224,8 +225,8 @@ pub struct RenderArguments {
 /// Prints the share link of an algorithm or a file, or the file of a share link.
 #[derive(Debug, clap::Args)]
 pub struct LinkArguments {
-    /// The event at which it opens; otherwise where the scenario opens or the file was left, or else where a property is violated first,
-    /// or the last entry of the script happens.
+    /// The event at which it opens; otherwise where the scenario opens or the file was left, or else where a property
+    /// is violated first, or the last entry of the script happens.
     #[arg(long, value_name = "N", value_parser = number_parser::<u32>(EXPECTED_EVENT))]
     pub at: Option<u32>,
     /// Address of the page, which then stands before the link.
@@ -244,7 +245,8 @@ pub struct LinkArguments {
 /// Writes a run as a message diagram for a document, or as a worksheet.
 #[derive(Debug, clap::Args)]
 pub struct DrawArguments {
-    /// svg: a picture; tikz, mermaid, plantuml: for documents in these languages; text: as a person writes it; lines: JSON lines.
+    /// svg: a picture; tikz, mermaid, plantuml: for documents in these languages; text: as a person writes it; lines:
+    /// JSON lines.
     #[arg(long, value_name = "FORM", value_enum, default_value_t)]
     pub form: DrawingForm,
     /// Writes the timestamps of this clock at the events.
@@ -323,13 +325,13 @@ pub struct CheckArguments {
     /// Looks for a run in which what is promised eventually comes about.
     #[arg(long, overrides_with = "witness")]
     pub witness: bool,
-    /// free: any order, time stands still; clock: the plan's links, timers and script, from which the search departs within its
-    /// budget; otherwise what the property needs.
+    /// free: any order, time stands still; clock: the plan's links, timers and script, from which the search departs
+    /// within its budget; otherwise what the property needs.
     #[arg(long, value_parser = one_of([("free", SchedulingMode::Free), ("clock", SchedulingMode::Clock)]))]
     pub pace: Option<SchedulingMode>,
-    /// How often each may happen: crashes, recoveries, drops, duplicates, timers, requests, partitions, forgeries, early; a
-    /// number or any. What is not named does not happen: with crashes=1 alone and in any order no timer fires and nothing is
-    /// requested. Without a budget: first none, then as much as the script makes.
+    /// How often each may happen: crashes, recoveries, drops, duplicates, timers, requests, partitions, forgeries,
+    /// early; a number or any. What is not named does not happen: with crashes=1 alone and in any order no timer fires
+    /// and nothing is requested. Without a budget: first none, then as much as the script makes.
     #[arg(long, value_name = "NAME=N,…", value_parser = values::parse_budget)]
     pub budget: Option<Budget>,
     /// What links do with messages while they are searched.
@@ -338,8 +340,8 @@ pub struct CheckArguments {
     /// In which order the states are searched.
     #[arg(long, value_parser = one_of(values::SEARCH_ORDERS), default_value = "breadth")]
     pub order: SearchOrder,
-    /// sleep: leaves out orders of choices that commute; symmetry: counts states that differ only by renaming processes that
-    /// are treated alike once; all: both.
+    /// sleep: leaves out orders of choices that commute; symmetry: counts states that differ only by renaming processes
+    /// that are treated alike once; all: both.
     #[arg(long, value_name = "KIND", value_enum, default_value_t)]
     pub reduce: Reduction,
     /// Begins after this event; otherwise at the start.
@@ -450,8 +452,8 @@ fn second_subject(plan: &PlanArguments) -> Option<&str> {
     plan.files.first().filter(|_| is_algorithm_or_link).map(String::as_str)
 }
 
-/// The command line as Clap knows it. What follows an option that takes a value is its value, even if it begins with a hyphen:
-/// `--initial -5`.
+/// The command line as Clap knows it. What follows an option that takes a value is its value, even if it begins with a
+/// hyphen: `--initial -5`.
 pub fn clap_command() -> clap::Command {
     let takes_value = |arg: &Arg| !arg.is_positional() && arg.get_action().takes_values();
     let allow_hyphens = |arg: Arg| if takes_value(&arg) { arg.allow_hyphen_values(true) } else { arg };

@@ -69,7 +69,8 @@ struct PropertyReport {
     /// Reason why a liveness property may never be reached without being violated, as the assumptions allow.
     #[serde(skip_serializing_if = "Option::is_none")]
     waits: Option<String>,
-    /// If it is violated: assumptions without which it is not promised, and which the run or what was found does not meet.
+    /// If it is violated: assumptions without which it is not promised, and which the run or what was found does not
+    /// meet.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     not_promised: Vec<String>,
     /// Extent of the last round that searched for the property, if nothing was found.
@@ -220,7 +221,8 @@ pub fn check(options: &CheckArguments, out: &mut impl Write) -> Result<ExitOutco
     Ok(if violated { ExitOutcome::Violation } else { ExitOutcome::Success })
 }
 
-/// Searches for at most `max_seconds`, and reports on standard error meanwhile. Returns the seconds taken, and whether they ran out.
+/// Searches for at most `max_seconds`, and reports on standard error meanwhile. Returns the seconds taken, and whether
+/// they ran out.
 fn search_with_progress(
     staged_check: &mut StagedCheck,
     max_seconds: u64,

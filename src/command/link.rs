@@ -41,8 +41,8 @@ pub fn link(options: &LinkArguments, out: &mut impl Write) -> Result<(), Command
     Ok(())
 }
 
-/// Event at which something happens that is worth opening the run for: the first violation, or else the last entry of the script. 0 if
-/// there is neither.
+/// Event at which something happens that is worth opening the run for: the first violation, or else the last entry of
+/// the script. 0 if there is neither.
 fn opening_event(document: &Document, subject: &str) -> Result<u32, CommandError> {
     let mut replayed = source::replay(document, subject)?;
     let recording = &mut replayed.branches.get_mut(document.view.branch as usize).recording;

@@ -1,8 +1,8 @@
-//! The headless command: lists the algorithms, runs them, once or with many seeds, searches all that could happen, draws
-//! runs, checks histories, and turns files into links and back.
+//! The headless command: lists the algorithms, runs them, once or with many seeds, searches all that could happen,
+//! draws runs, checks histories, and turns files into links and back.
 //!
-//! Exit status: 0 all is well, 1 a property was violated or a history refused, 2 the input or the options are wrong, 3 a history
-//! is undecided.
+//! Exit status: 0 all is well, 1 a property was violated or a history refused, 2 the input or the options are wrong, 3
+//! a history is undecided.
 //!
 //! A package with algorithms of its own has the whole command for them, too:
 //!

@@ -4,8 +4,8 @@
 //! value that it writes or will return. It handles messages to itself at once. While it serves a request, other
 //! requests stay in the network.
 //!
-//! Source: H. Attiya, A. Bar-Noy, D. Dolev, "Sharing Memory Robustly in Message-Passing Systems", Journal of the ACM 42(1),
-//! 1995; with many writers: N. Lynch, A. Shvartsman, "Robust Emulation of Shared Memory", FTCS 1997.
+//! Source: H. Attiya, A. Bar-Noy, D. Dolev, "Sharing Memory Robustly in Message-Passing Systems", Journal of the ACM
+//! 42(1), 1995; with many writers: N. Lynch, A. Shvartsman, "Robust Emulation of Shared Memory", FTCS 1997.
 
 use super::register::{
     Envelope, FIRST_INTERNAL_KIND, GET, GET_OK, INITIAL_VALUE, Outbox, PUT, PUT_OK, Register, RegisterService,

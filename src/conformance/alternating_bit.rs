@@ -1,8 +1,8 @@
 //! The alternating-bit protocol between a sender and a receiver.
 //!
-//! Two links keep order and lose any of what they carry. The sender sends again, the receiver acknowledges, whenever they
-//! like. There are two values, and eight initial states: either bit, either value sent last, either received last. States in
-//! which a link carries more than two messages are not counted.
+//! Two links keep order and lose any of what they carry. The sender sends again, the receiver acknowledges, whenever
+//! they like. There are two values, and eight initial states: either bit, either value sent last, either received last.
+//! States in which a link carries more than two messages are not counted.
 //!
 //! Source: L. Lamport, "Specifying Systems", Addison-Wesley 2002, section 14.3.
 

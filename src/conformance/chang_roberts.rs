@@ -1,7 +1,7 @@
 //! Election on a ring where the smallest identifier wins.
 //!
-//! Any set of processes may be initiators; the others have lost from the beginning. A process first makes a step in which
-//! it sends its identifier, if it is an initiator; only then does it receive. Inboxes are sets.
+//! Any set of processes may be initiators; the others have lost from the beginning. A process first makes a step in
+//! which it sends its identifier, if it is an initiator; only then does it receive. Inboxes are sets.
 //!
 //! Source: E. Chang, R. Roberts, "An Improved Algorithm for Decentralized Extrema-Finding in Circular Configurations of
 //! Processes", Communications of the ACM 22(5), 1979.

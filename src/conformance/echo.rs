@@ -1,10 +1,10 @@
 //! The echo algorithm: one initiator, a spanning tree, everybody linked with everybody.
 //!
-//! Inboxes are sets of a kind and a sender. Each process makes a first step (the initiator's sends), receives one message from every
-//! neighbour, makes a step in which it stops receiving, and one that reports to its parent.
+//! Inboxes are sets of a kind and a sender. Each process makes a first step (the initiator's sends), receives one
+//! message from every neighbour, makes a step in which it stops receiving, and one that reports to its parent.
 //!
-//! Source: E. Chang, "Echo Algorithms: Depth Parallel Operations on General Graphs", IEEE Transactions on Software Engineering
-//! SE-8(4), 1982.
+//! Source: E. Chang, "Echo Algorithms: Depth Parallel Operations on General Graphs", IEEE Transactions on Software
+//! Engineering SE-8(4), 1982.
 
 use std::hash::Hash;
 

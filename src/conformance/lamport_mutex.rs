@@ -3,7 +3,8 @@
 //! A request is stamped with the current clock. Only the receipt of a request advances a clock; sending does not.
 //! States in which a clock is above the bound are not counted.
 //!
-//! Source: L. Lamport, "Time, Clocks, and the Ordering of Events in a Distributed System", Communications of the ACM 21(7), 1978.
+//! Source: L. Lamport, "Time, Clocks, and the Ordering of Events in a Distributed System", Communications of the ACM
+//! 21(7), 1978.
 
 use std::hash::Hash;
 

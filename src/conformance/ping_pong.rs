@@ -1,7 +1,7 @@
 //! Two processes that count in turns, over a network that duplicates and loses messages.
 //!
-//! What was sent can arrive again at any time, until it is lost. Which message arrived last is part of the state. A message
-//! that changes nothing does not arrive. States in which somebody has counted too far are not counted.
+//! What was sent can arrive again at any time, until it is lost. Which message arrived last is part of the state. A
+//! message that changes nothing does not arrive. States in which somebody has counted too far are not counted.
 
 use super::model::{Model, bit_indices};
 use crate::model::splitmix64;

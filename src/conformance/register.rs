@@ -137,7 +137,8 @@ pub struct Register<S, const SERVERS: usize, const CAPACITY: usize> {
 
 #[derive(Clone, Copy, Debug)]
 pub struct RegisterOptions {
-    /// A message that changes nothing and is not answered stays where it is, and that is no transition. Else it is consumed.
+    /// A message that changes nothing and is not answered stays where it is, and that is no transition. Else it is
+    /// consumed.
     pub skips_ignored: bool,
     /// A message that arrived can arrive again.
     pub redelivers: bool,

@@ -1,8 +1,8 @@
 //! Two-phase commit with spontaneous resource managers.
 //!
-//! Messages are a set that only grows. A resource manager prepares or gives up by itself; nobody asks it to. The transaction
-//! manager may give up as long as it is undecided, and does not look at what comes later. What it decides reaches the
-//! set in one step. Delivering a message again changes nothing and counts as a transition.
+//! Messages are a set that only grows. A resource manager prepares or gives up by itself; nobody asks it to. The
+//! transaction manager may give up as long as it is undecided, and does not look at what comes later. What it decides
+//! reaches the set in one step. Delivering a message again changes nothing and counts as a transition.
 //!
 //! Source: J. Gray and L. Lamport, "Consensus on Transaction Commit", ACM Transactions on Database Systems 31(1), 2006.
 

@@ -11,8 +11,8 @@ use super::shorthand;
 use crate::recorded::{MAX_RECORD_BYTES, Recorded};
 use crate::sim::Plan;
 
-/// Greatest size of a file in bytes, checked before anything is read. One that holds a record may be as large as the logs from which
-/// records are made: [`MAX_RECORD_BYTES`].
+/// Greatest size of a file in bytes, checked before anything is read. One that holds a record may be as large as the
+/// logs from which records are made: [`MAX_RECORD_BYTES`].
 pub const MAX_FILE_BYTES: usize = 8 << 20;
 
 /// Header of a file: all that is read when the version is not supported.

@@ -1,7 +1,7 @@
 //! Former plans of shipped scenarios, for links that were made before the scenario changed.
 //!
-//! A link to a shipped scenario carries only what differs from its plan. So a plan that a released version shipped stays here
-//! when the scenario gets another one.
+//! A link to a shipped scenario carries only what differs from its plan. So a plan that a released version shipped
+//! stays here when the scenario gets another one.
 
 use crate::sim::Plan;
 

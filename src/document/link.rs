@@ -2,8 +2,8 @@
 //!
 //! `#s=` and base64url of: the version (one byte), flags (one byte), a checksum (two bytes) and the body. The body is
 //! JSON with short names, deflated where that makes it shorter. A run that came from a shipped scenario names it and
-//! carries only what differs, together with a fingerprint of the scenario, by which the plan is found where the scenario has
-//! changed since.
+//! carries only what differs, together with a fingerprint of the scenario, by which the plan is found where the
+//! scenario has changed since.
 
 use std::sync::Arc;
 

@@ -1,7 +1,7 @@
 //! Replay of a document into recorded branches.
 //!
-//! A document holds no states, so it is run again when it is opened. That can be done in slices: a [`DocumentReplay`] tells its
-//! progress, can be dropped at any moment, and refuses what takes too long or too much memory.
+//! A document holds no states, so it is run again when it is opened. That can be done in slices: a [`DocumentReplay`]
+//! tells its progress, can be dropped at any moment, and refuses what takes too long or too much memory.
 
 use std::rc::Rc;
 use std::time::Duration;

@@ -14,8 +14,8 @@ use crate::links::{Network, PRESETS};
 use crate::model::strip_bom;
 use crate::sim::{DynAlgorithm, ParseActionError, Plan, ScriptEntry, read_action, read_script_entry};
 
-/// Reads entries of a fault script: a JSON list, an object with a `script`, or a line for each entry, of which several may stand in one
-/// line with semicolons between them. A `#` in place of an entry makes the rest of its line a comment.
+/// Reads entries of a fault script: a JSON list, an object with a `script`, or a line for each entry, of which several
+/// may stand in one line with semicolons between them. A `#` in place of an entry makes the rest of its line a comment.
 pub fn read_script(text: &str, algorithm: &dyn DynAlgorithm, plan: &Plan) -> Result<Vec<ScriptEntry>, String> {
     let text = strip_bom(text).trim();
     if !text.starts_with(['[', '{']) {

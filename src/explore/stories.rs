@@ -1,6 +1,7 @@
 //! Story of each shipped run, and the idea of each algorithm, in words for a first look.
 //!
-//! `texts/stories.tsv` has a line for each run, `texts/ideas.tsv` one for each algorithm; their first lines name the columns.
+//! `texts/stories.tsv` has a line for each run, `texts/ideas.tsv` one for each algorithm; their first lines name the
+//! columns.
 
 use std::cell::Cell;
 

@@ -191,8 +191,9 @@ pub fn build_history(entries: Vec<HistoryEntry>, skipped: u32) -> Result<History
 
 /// Sorts the entries into the order in which they happened. Also returns whether they were sorted by their times.
 ///
-/// Jepsen's order is that of `:index` and of the lines; its times are taken a moment before, and may be a little out of order.
-/// Where the lines have one client's operations after the other's, their times tell the order. Log viewers write the newest first.
+/// Jepsen's order is that of `:index` and of the lines; its times are taken a moment before, and may be a little out of
+/// order. Where the lines have one client's operations after the other's, their times tell the order. Log viewers write
+/// the newest first.
 fn sort_entries(mut entries: Vec<HistoryEntry>) -> Result<(Vec<HistoryEntry>, bool), HistoryError> {
     let indexes: Option<Vec<i128>> = entries.iter().map(|entry| entry.index.map(i128::from)).collect();
     let by_index = indexes.map(|indexes| sorted_indices(&indexes)).filter(|(_, unique)| *unique);

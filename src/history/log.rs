@@ -1,5 +1,5 @@
-//! Jepsen's logs: `jepsen.log`, what it prints on a console, and `history.txt`. However a line begins, an operation is the same
-//! columns: `PROCESS  :type  :f  value`, and sometimes an error.
+//! Jepsen's logs: `jepsen.log`, what it prints on a console, and `history.txt`. However a line begins, an operation is
+//! the same columns: `PROCESS  :type  :f  value`, and sometimes an error.
 
 use super::calls::{Callers, EntryType, HistoryEntry, build_history};
 use super::error::HistoryError;

@@ -1,10 +1,11 @@
 //! Histories of what clients asked and were told, and the question whether a consistency model allows them.
 //!
 //! A [`History`] is a list of operations, each with the moment of its call and, unless it is open to the end, of its
-//! answer. It is read from a file ([`read()`]) or put together ([`HistoryBuilder`]). [`check()`] asks whether there is an order of the
-//! operations that explains every answer: one order for all clients that keeps to real time (linearizability) or to
-//! each client's own order (sequential consistency), or an order for each client ([`SessionGuarantees`]: the session guarantees, and
-//! with them PRAM and causal consistency). The question is NP-complete, so the work is bounded and “undecided” is an answer.
+//! answer. It is read from a file ([`read()`]) or put together ([`HistoryBuilder`]). [`check()`] asks whether there is
+//! an order of the operations that explains every answer: one order for all clients that keeps to real time
+//! (linearizability) or to each client's own order (sequential consistency), or an order for each client
+//! ([`SessionGuarantees`]: the session guarantees, and with them PRAM and causal consistency). The question is
+//! NP-complete, so the work is bounded and “undecided” is an answer.
 
 mod datum;
 mod words;

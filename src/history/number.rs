@@ -1,5 +1,5 @@
-//! Numbers as files write them. What is no whole number in 64 bits is kept as text, always in the same form, so that equal
-//! numbers are equal values: `1.50` and `15e-1` are “1.5”, `2.0` is 2.
+//! Numbers as files write them. What is no whole number in 64 bits is kept as text, always in the same form, so that
+//! equal numbers are equal values: `1.50` and `15e-1` are “1.5”, `2.0` is 2.
 
 /// Number parsed from a history file.
 #[derive(Debug, PartialEq, Eq)]

@@ -1,4 +1,5 @@
-//! Histories from files: Jepsen's logs, Porcupine's key-value format, Jepsen's EDN, and our JSON. All of it is untrusted.
+//! Histories from files: Jepsen's logs, Porcupine's key-value format, Jepsen's EDN, and our JSON. All of it is
+//! untrusted.
 
 use std::borrow::Cow;
 
@@ -24,9 +25,9 @@ pub enum HistoryFormat {
     Porcupine,
     /// Maps as in Porcupine's, with or without `:key`, in a vector or not.
     Edn,
-    /// `{"operations": [{"process": "A", "function": "write", "argument": 1, "call": 0, "return": 5}, …]}`, or the list alone. A
-    /// list may also have an entry for each call and each answer, as in EDN: `{"process": 0, "type": "invoke", "f": "read"}`. Or
-    /// the entries alone, one after the other, as logs have them.
+    /// `{"operations": [{"process": "A", "function": "write", "argument": 1, "call": 0, "return": 5}, …]}`, or the list
+    /// alone. A list may also have an entry for each call and each answer, as in EDN:
+    /// `{"process": 0, "type": "invoke", "f": "read"}`. Or the entries alone, one after the other, as logs have them.
     Json,
 }
 

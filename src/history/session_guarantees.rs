@@ -1,14 +1,15 @@
 //! Session guarantees, and PRAM and causal consistency as combinations of them.
 //!
-//! A client's view is an order of its own operations and all updates of others, in which its own answers fit; those of others
-//! are not looked at, their updates do what the model makes of them there (Perrin, Mostéfaoui, Jard: "Causal
-//! consistency: beyond memory", 2016). A guarantee is a rule for the views (Terry and others: "Session guarantees for weakly consistent
-//! replicated data", 1994):
+//! A client's view is an order of its own operations and all updates of others, in which its own answers fit; those of
+//! others are not looked at, their updates do what the model makes of them there (Perrin, Mostéfaoui, Jard: "Causal
+//! consistency: beyond memory", 2016). A guarantee is a rule for the views (Terry and others: "Session guarantees for
+//! weakly consistent replicated data", 1994):
 //!
 //! * *read your writes*: an answer comes after the client's own earlier updates;
 //! * *monotonic reads*: answers come in the order in which the client got them;
 //! * *monotonic writes*: updates of any client come in the order in which it made them;
-//! * *writes follow reads*: an update comes after those that its client's earlier answers came from ([`super::reads_from`]).
+//! * *writes follow reads*: an update comes after those that its client's earlier answers came from
+//!   ([`super::reads_from`]).
 //!
 //! Even without any guarantee, no client reads its own later updates. The first three together are PRAM (Lipton,
 //! Sandberg 1988), all four are causal memory (Ahamad and others 1995): Brzeziński, Sobaniec, Wawrzyniak 2003 and 2004.

@@ -256,8 +256,8 @@ impl ObjectOperation {
         }
     }
 
-    /// Applies the operation: writes the state after it, and returns whether the answer fits. With `checks_answer` off the
-    /// answer is ignored.
+    /// Applies the operation: writes the state after it, and returns whether the answer fits. With `checks_answer` off
+    /// the answer is ignored.
     pub fn apply(
         &self,
         client: u32,

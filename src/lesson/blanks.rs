@@ -132,7 +132,8 @@ fn is_same_answer(expected: &str, given: &str) -> bool {
     !given.is_empty() && answer_words(expected) == given
 }
 
-/// Words and numbers of an answer, in lower case. A dash before a number is its sign, unless it joins two as in `2-0-1`.
+/// Words and numbers of an answer, in lower case. A dash before a number is its sign, unless it joins two as in
+/// `2-0-1`.
 fn answer_words(text: &str) -> Vec<String> {
     let text = text.to_lowercase().replace('−', "-");
     let mut words = Vec::new();

@@ -4,8 +4,8 @@
 //! reach by acting in a run. The run grades both, with the events and conditions of [`question`](crate::question). A
 //! [`Lecture`] puts runs, questions and steps of lessons in an order, for an audience.
 //!
-//! `docs/teaching-formats.md` describes their JSON. The published page has the files of `shipped/` in `lessons/`, and fetches
-//! them when they are first needed.
+//! `docs/teaching-formats.md` describes their JSON. The published page has the files of `shipped/` in `lessons/`, and
+//! fetches them when they are first needed.
 
 mod beat;
 mod challenge;

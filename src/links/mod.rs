@@ -1,7 +1,7 @@
 //! Links: delay, loss, duplication, corruption and order of messages, and timing models.
 //!
-//! Every answer is a pure function of the seed and the message's identity ([`keyed_random`]); there is no stream of random
-//! numbers that one message could use up before another.
+//! Every answer is a pure function of the seed and the message's identity ([`keyed_random`]); there is no stream of
+//! random numbers that one message could use up before another.
 
 mod random;
 mod delay;

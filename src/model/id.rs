@@ -13,8 +13,8 @@ use serde::{Deserialize, Serialize};
 use super::digest::PROCESS_MARKER;
 use super::is_default;
 
-/// Process, by its number. Shown as a letter (A to Z), beyond that as P27, P28 … or by the name that it has in a recorded run
-/// ([`name_processes`]).
+/// Process, by its number. Shown as a letter (A to Z), beyond that as P27, P28 … or by the name that it has in a
+/// recorded run ([`name_processes`]).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(transparent)]
 pub struct ProcessId(pub u16);
@@ -42,8 +42,8 @@ thread_local! {
     static PROCESS_NAMES: RefCell<Rc<[String]>> = RefCell::default();
 }
 
-/// Names the processes of the run that is shown, in their order; without names they are letters. Names are only ever written for
-/// people: nothing that decides a run reads them.
+/// Names the processes of the run that is shown, in their order; without names they are letters. Names are only ever
+/// written for people: nothing that decides a run reads them.
 pub fn name_processes(names: Rc<[String]>) {
     PROCESS_NAMES.set(names);
 }

@@ -1,9 +1,9 @@
 //! Replicated log that is cheap to copy.
 //!
 //! A recording keeps thousands of worlds, and every world holds the log of every process, so a copy must not cost the
-//! length of the log: chunks are shared until one of the owners appends. Every entry also carries the digest of the log up to and including
-//! itself, so that "are these two logs the same up to here?" is one comparison; the log-matching property asks it
-//! after every step.
+//! length of the log: chunks are shared until one of the owners appends. Every entry also carries the digest of the log
+//! up to and including itself, so that "are these two logs the same up to here?" is one comparison; the log-matching
+//! property asks it after every step.
 
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;

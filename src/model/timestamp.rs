@@ -1,7 +1,7 @@
 //! Parser for the timestamps of log files.
 
-/// Nanoseconds since 1970 of a time as in RFC 3339: `2026-12-23T22:44:03.5Z`, with a blank instead of the T, with a comma before
-/// the fraction, without seconds, or without an offset.
+/// Nanoseconds since 1970 of a time as in RFC 3339: `2026-12-23T22:44:03.5Z`, with a blank instead of the T, with a
+/// comma before the fraction, without seconds, or without an offset.
 pub fn parse_timestamp(text: &str) -> Option<i128> {
     let text = text.trim();
     let (date, time) = text.split_once(['T', 't', ' '])?;

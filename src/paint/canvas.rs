@@ -1,8 +1,8 @@
 //! A display list on a canvas of the page.
 //!
 //! Rasterising dominates, not the calls; so strokes of one style, and discs and boxes of one style, are collected into
-//! one path, but not too many of them: beyond a few hundred segments a path becomes slow again. Marks are paths that the
-//! browser parsed once. Setting a style costs a copied string, so a style is set only when it changes.
+//! one path, but not too many of them: beyond a few hundred segments a path becomes slow again. Marks are paths that
+//! the browser parsed once. Setting a style costs a copied string, so a style is set only when it changes.
 
 use super::colours::Colours;
 use super::{HALO_WIDTH, font_family, path_data};

@@ -1,7 +1,7 @@
 //! Painters: a display list on a canvas, as SVG, PNG or PDF.
 //!
-//! All walk the same list in the same order and decide nothing: geometry and colours come from the scene. The browser has a canvas for
-//! pixels and a printer for paper, so what writes PNG and PDF is no part of the page.
+//! All walk the same list in the same order and decide nothing: geometry and colours come from the scene. The browser
+//! has a canvas for pixels and a printer for paper, so what writes PNG and PDF is no part of the page.
 
 pub mod colours;
 pub mod qr;

@@ -6,8 +6,8 @@ use crate::scene::draw::path::{Path, Rect};
 
 /// Width of the light border, in modules. Scanners need it to find the code.
 const QUIET_ZONE: i32 = 4;
-/// The largest code that is made has 97 modules a side. Projected as in a presentation, a larger one has modules so small
-/// that the last row of a room cannot read it.
+/// The largest code that is made has 97 modules a side. Projected as in a presentation, a larger one has modules so
+/// small that the last row of a room cannot read it.
 const MAX_VERSION: u8 = 20;
 /// Largest version for a code that fills the screen: 137 modules, five pixels each on a projector of 720 lines.
 const MAX_FULL_SCREEN_VERSION: u8 = 30;

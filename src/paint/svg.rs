@@ -220,8 +220,8 @@ impl Painter<'_> {
         let _ = writeln!(self.body, "<use xlink:href=\"#{id}\" transform=\"{transform}\" color=\"{colour}\"/>");
     }
 
-    /// A text with a halo is written twice, first its outline and then its letters: programs that do not know `paint-order`,
-    /// such as LibreOffice, would paint the outline over the letters.
+    /// A text with a halo is written twice, first its outline and then its letters: programs that do not know
+    /// `paint-order`, such as LibreOffice, would paint the outline over the letters.
     fn write_text(&mut self, text: &Text) {
         let Text { text, at, face, tone, anchor, halo, strike } = text;
         let mut face = format!(

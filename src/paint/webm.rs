@@ -1,4 +1,5 @@
-//! A film as a WebM file: encoded pictures, each with its time (RFC 9559; the subset at webmproject.org/docs/container).
+//! A film as a WebM file: encoded pictures, each with its time (RFC 9559; the subset at
+//! webmproject.org/docs/container).
 
 /// Encoded picture.
 pub struct Frame {

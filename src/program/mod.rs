@@ -3,8 +3,8 @@
 //! [`parse_program`] turns a text into a [`Program`], or says all that is wrong with it. An [`Interpreter`] runs one
 //! event of one process and collects its effects. `docs/language.md` describes the language.
 //!
-//! Read in this order: what a program consists of (`syntax.rs`), how a text becomes one (`lexer.rs`, `parse_sections.rs`, `resolve.rs`),
-//! its values (`datum.rs`), and how it runs (`interpreter.rs`).
+//! Read in this order: what a program consists of (`syntax.rs`), how a text becomes one (`lexer.rs`,
+//! `parse_sections.rs`, `resolve.rs`), its values (`datum.rs`), and how it runs (`interpreter.rs`).
 //!
 //! **Invariant:** no text makes the parser or the interpreter panic, and both end within the limits of `limits.rs`.
 //!

@@ -146,7 +146,8 @@ pub fn start_location(line: &TokenLine<'_>) -> SourceLocation {
     line.tokens.first().map(|(_, location)| *location).unwrap_or_default()
 }
 
-/// Whether the line sets a variable, whatever its first word means elsewhere: `answer[0] = 1` does, `answer [0]` does not.
+/// Whether the line sets a variable, whatever its first word means elsewhere: `answer[0] = 1` does, `answer [0]` does
+/// not.
 fn is_assignment(cursor: &Cursor<'_, '_>) -> bool {
     const AFTER_TARGET: [&str; 8] = ["=", "+=", "-=", "*=", "|=", "&=", ".", ","];
     if matches!(cursor.peek(), Some(Token::Name(word)) if is_keyword(word)) {

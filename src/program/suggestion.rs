@@ -14,7 +14,8 @@ pub fn nearest_name<'a>(name: &str, known: impl IntoIterator<Item = &'a str>) ->
     near.min().map(|(_, known)| known.to_owned())
 }
 
-/// Number of letters that are added, removed, replaced, or swapped with their neighbour, to get from one word to the other.
+/// Number of letters that are added, removed, replaced, or swapped with their neighbour, to get from one word to the
+/// other.
 fn edit_distance(from: &str, to: &str) -> usize {
     let to: Vec<char> = to.chars().take(40).collect();
     let mut row_before_last = Vec::new();

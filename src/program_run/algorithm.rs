@@ -18,7 +18,8 @@ use crate::sim::{
     ProcessStepCause, with_link_layer,
 };
 
-/// Algorithm of this program, for the processes of this plan: with the plan's parameters, on the links that it asks for.
+/// Algorithm of this program, for the processes of this plan: with the plan's parameters, on the links that it asks
+/// for.
 pub fn algorithm(program: &Rc<Program>, plan: &Plan) -> Rc<dyn DynAlgorithm> {
     with_link_layer(Rc::new(ProgramAlgorithm::new(program.clone(), parameter_values(program, plan))), plan.stack)
 }

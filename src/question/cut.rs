@@ -53,8 +53,8 @@ impl Judge {
         ProcessId::all(lane_counts.len() as u16).all(is_zero_at)
     }
 
-    /// The cut in which these are the last events of their processes. Of a process that has none of them, only the start
-    /// is in it.
+    /// The cut in which these are the last events of their processes. Of a process that has none of them, only the
+    /// start is in it.
     pub(super) fn cut_through(&mut self, events: &[Event]) -> Option<Vec<u32>> {
         let mut lane_counts = vec![1; usize::from(self.run.plan().processes)];
         for event in events {

@@ -62,8 +62,8 @@ pub struct Pattern {
     /// Only events later than this one count.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub after: Option<Event>,
-    /// Only events earlier than this one count, and the `nth` is counted back from it. If it never happens, nothing is found.
-    /// Alone it names the event right before that one.
+    /// Only events earlier than this one count, and the `nth` is counted back from it. If it never happens, nothing is
+    /// found. Alone it names the event right before that one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub before: Option<Event>,
     /// Only events up to this one count, itself included. If it never happens, all do.

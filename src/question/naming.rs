@@ -6,8 +6,8 @@ use crate::sim::{NO_MESSAGE, NO_PROCESS};
 use crate::trace::Recording;
 
 impl Event {
-    /// Names an event of this run by what happens there, counted from the start of the run. The start itself has only its
-    /// number.
+    /// Names an event of this run by what happens there, counted from the start of the run. The start itself has only
+    /// its number.
     pub fn named(run: &Recording, event: u32) -> Event {
         let Some(row) = run.row(event).filter(|_| event > 0) else { return Event::Number(event) };
         let arriving_message = run.message(row.message).filter(|_| row.message != NO_MESSAGE);

@@ -1,7 +1,8 @@
 //! Recorded runs: what somebody drew or logged, in the forms in which it is read and written.
 //!
-//! Each form is read into the same [`RecordedRun`]: events of processes in an order that respects causality, and the messages between
-//! them. `sim` runs it like any other. [`read`] recognises a form by its content. `docs/recorded-runs.md` describes all of them.
+//! Each form is read into the same [`RecordedRun`]: events of processes in an order that respects causality, and the
+//! messages between them. `sim` runs it like any other. [`read`] recognises a form by its content.
+//! `docs/recorded-runs.md` describes all of them.
 //!
 //! **Invariant:** input is checked against size limits first. An inconsistency becomes a remark on its line, and is
 //! never hidden.
@@ -173,7 +174,8 @@ impl<'a> RecordInput<'a> {
     }
 }
 
-/// Reads a record, which may be in several files, one for each process. Only logs with vector clocks can hold several executions.
+/// Reads a record, which may be in several files, one for each process. Only logs with vector clocks can hold several
+/// executions.
 pub fn read(sources: &[Source<'_>]) -> Result<Vec<RecordedRun>, RecordedError> {
     read_inputs(&sources.iter().copied().map(RecordInput::new).collect::<Vec<_>>(), None)
 }

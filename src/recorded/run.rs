@@ -207,8 +207,8 @@ impl RecordedRun {
         format!("{}.{}", self.name_of(recorded.process), lane.partition_point(|other| *other <= event))
     }
 
-    /// Number of steps in which the run happens: an event takes one for each message that it receives, and a crash and a recovery
-    /// are steps too.
+    /// Number of steps in which the run happens: an event takes one for each message that it receives, and a crash and
+    /// a recovery are steps too.
     pub fn steps(&self) -> u32 {
         let steps_of_event = |event: &RecordedEvent| {
             let sent = event

@@ -235,7 +235,8 @@ fn remove_untimed(spans: &mut Vec<RequestSpan>) -> usize {
     original_count - spans.len()
 }
 
-/// Name of the process of each span: its service, and where that has several instances, the beginning of the instance's name.
+/// Name of the process of each span: its service, and where that has several instances, the beginning of the instance's
+/// name.
 fn process_names(spans: &[RequestSpan]) -> Vec<String> {
     let mut instances: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
     for span in spans {

@@ -1,11 +1,11 @@
 //! Logical timestamps of a recorded run, by the rules that textbooks teach, and the grading of a person's answers.
 //!
-//! Every timestamp is a list of numbers: one for Lamport's clock, one for each process in a vector, a row for each process in a
-//! matrix, and time and count in a hybrid clock.
+//! Every timestamp is a list of numbers: one for Lamport's clock, one for each process in a vector, a row for each
+//! process in a matrix, and time and count in a hybrid clock.
 //!
-//! Sources: L. Lamport, "Time, Clocks, and the Ordering of Events in a Distributed System", 1978; F. Mattern, "Virtual Time and Global
-//! States of Distributed Systems", 1989; C. Fidge, "Timestamps in Message-Passing Systems That Preserve the Partial Ordering", 1988;
-//! S. Kulkarni and others, "Logical Physical Clocks", 2014.
+//! Sources: L. Lamport, "Time, Clocks, and the Ordering of Events in a Distributed System", 1978; F. Mattern, "Virtual
+//! Time and Global States of Distributed Systems", 1989; C. Fidge, "Timestamps in Message-Passing Systems That Preserve
+//! the Partial Ordering", 1988; S. Kulkarni and others, "Logical Physical Clocks", 2014.
 
 use serde::{Deserialize, Serialize};
 
@@ -66,8 +66,8 @@ pub struct ClockRule {
 /// Timestamp as a list of numbers.
 pub type StampEntries = Vec<u64>;
 
-/// What an event knows before it happens: the timestamp of the event before it, and those of the messages that it receives, each with
-/// its sender.
+/// What an event knows before it happens: the timestamp of the event before it, and those of the messages that it
+/// receives, each with its sender.
 struct StampInputs {
     previous: StampEntries,
     received: Vec<(ProcessId, StampEntries)>,

@@ -1,7 +1,8 @@
 //! Parser for the text format in which people type a drawing of a run.
 //!
-//! A line is a lane or an arrow: `A: a1 a2` lists events of a process, `a1 -> b2` joins two of them, as exercises stand on paper.
-//! `docs/recorded-runs.md` has all that can be written. A line with a mistake is left out, with a remark, and the rest is read.
+//! A line is a lane or an arrow: `A: a1 a2` lists events of a process, `a1 -> b2` joins two of them, as exercises stand
+//! on paper. `docs/recorded-runs.md` has all that can be written. A line with a mistake is left out, with a remark, and
+//! the rest is read.
 
 use std::collections::BTreeMap;
 

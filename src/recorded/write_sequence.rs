@@ -1,8 +1,9 @@
 //! Writing a recorded run as a sequence diagram of Mermaid or PlantUML.
 //!
-//! Sequence diagrams show the sending and the receipt of a message at one height. So each lane is written in its order, and an event
-//! waits until the other end of its message is next. Where all wait, because messages cross or overtake each other, the earliest
-//! sending becomes a note, and its arrow stands at the receipt. Spans and cuts are notes where they begin and end.
+//! Sequence diagrams show the sending and the receipt of a message at one height. So each lane is written in its order,
+//! and an event waits until the other end of its message is next. Where all wait, because messages cross or overtake
+//! each other, the earliest sending becomes a note, and its arrow stands at the receipt. Spans and cuts are notes where
+//! they begin and end.
 
 use super::embedded_source;
 use super::run::RecordedRun;

@@ -1,7 +1,7 @@
 //! Responses: what a tool asks the session to do after handling a message.
 //!
-//! A tool, such as the search for bugs or the drawing of a run, sees what is shown and changes nothing but itself. Whatever
-//! else is to happen it returns.
+//! A tool, such as the search for bugs or the drawing of a run, sees what is shown and changes nothing but itself.
+//! Whatever else is to happen it returns.
 
 use crate::document::Density;
 use crate::scene::input::scene_input::Selection;

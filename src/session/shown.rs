@@ -253,8 +253,8 @@ impl Shown {
         self.recording().world_at(self.playback.event)
     }
 
-    /// The run at a moment, between two events while a step is animated, with all that the person has chosen to see of it.
-    /// `scale`: how much larger than on a laptop everything is drawn.
+    /// The run at a moment, between two events while a step is animated, with all that the person has chosen to see of
+    /// it. `scale`: how much larger than on a laptop everything is drawn.
     pub fn scene_input(&self, moment: f32, hover: Option<HitTarget>, scale: f32) -> SceneInput<'_> {
         let mut input = SceneInput::between(self.recording(), moment, &FontTable);
         input.hover = hover;

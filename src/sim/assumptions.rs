@@ -1,7 +1,7 @@
 //! Comparison of what a plan gives with what the algorithm's card assumes.
 //!
-//! To run an algorithm with less than it assumes is allowed, and often the point: each [`UnmetAssumption`] says so in one
-//! sentence. A plan that contradicts itself cannot be run at all: a [`PlanContradiction`] says why.
+//! To run an algorithm with less than it assumes is allowed, and often the point: each [`UnmetAssumption`] says so in
+//! one sentence. A plan that contradicts itself cannot be run at all: a [`PlanContradiction`] says why.
 //!
 //! **When is there a delay bound?** A timing model promises one. Without a model, the run is still synchronous if the
 //! delay distribution has a maximum and no message is lost, damaged, queued or stopped. Loss removes the bound whatever

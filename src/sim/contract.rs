@@ -252,8 +252,8 @@ pub trait Request: Clone + 'static {
     }
 
     /// Operation of a client that this request begins: its function and its argument. By default none.
-    /// [`OperationKind::Cas`] sets an object that has no value yet to the argument, and [`ClientResponse::Ends`] tells its
-    /// value after that.
+    /// [`OperationKind::Cas`] sets an object that has no value yet to the argument, and [`ClientResponse::Ends`] tells
+    /// its value after that.
     fn call(&self) -> Option<(OperationKind, Option<i64>)> {
         None
     }
@@ -371,8 +371,8 @@ impl PlanSettings<'_> {
         self.plan.seed
     }
 
-    /// Longest delay of a message in microseconds, which the links keep to from the start and without losses; `None` where
-    /// they promise none.
+    /// Longest delay of a message in microseconds, which the links keep to from the start and without losses; `None`
+    /// where they promise none.
     pub fn longest_delay(&self) -> Option<u64> {
         self.plan.bound().filter(|(from, _)| *from == Time::ZERO).map(|(_, delay)| delay)
     }
@@ -422,8 +422,8 @@ impl PlanSettings<'_> {
         failing
     }
 
-    /// Greatest difference between a clock and the true time, in microseconds; `None` if there is no such bound, because a
-    /// clock runs too fast or too slow.
+    /// Greatest difference between a clock and the true time, in microseconds; `None` if there is no such bound,
+    /// because a clock runs too fast or too slow.
     pub fn max_clock_error(&self) -> Option<u64> {
         let setting_of = |process| self.plan.clocks.iter().rev().find(|clock| clock.process == process).copied();
         let mut max_error = 0;

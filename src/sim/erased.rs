@@ -1,8 +1,8 @@
 //! Type erasure: [`DynAlgorithm`], an algorithm without its types, and the one adaptor that makes it.
 //!
 //! The simulator, the recording and the interface are compiled once; each further algorithm adds its own handlers and
-//! little else to the download. States, messages and stored records are `Rc<dyn DynValue>` and are copied only when they
-//! are shared.
+//! little else to the download. States, messages and stored records are `Rc<dyn DynValue>` and are copied only when
+//! they are shared.
 
 use std::any::Any;
 use std::marker::PhantomData;

@@ -14,8 +14,8 @@ use crate::recorded::RecordedRun;
 #[derive(Clone, Debug)]
 pub struct AlgorithmFacts<'a> {
     pub card: CardOf<'a>,
-    /// Cards of the algorithms and links that this one uses, from the top down. The pseudocode of layer n is on the n-th,
-    /// counted from 1.
+    /// Cards of the algorithms and links that this one uses, from the top down. The pseudocode of layer n is on the
+    /// n-th, counted from 1.
     pub uses: Vec<&'static Card>,
     /// Kinds of message, indexed by a message's `kind`.
     pub kinds: Vec<MessageKind<&'a str>>,

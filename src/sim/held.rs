@@ -1,4 +1,5 @@
-//! What a process holds, as typed data for the pictures: counts with their members, named values, and states in a few words.
+//! What a process holds, as typed data for the pictures: counts with their members, named values, and states in a few
+//! words.
 
 use super::contract::Algorithm;
 use super::property::GlobalState;

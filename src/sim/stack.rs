@@ -7,8 +7,9 @@
 //! implemented.
 //!
 //! Source: C. Cachin, R. Guerraoui, L. Rodrigues, "Introduction to Reliable and Secure Distributed Programming", 2011,
-//! sections 2.4.3 (stubborn links), 2.4.4 (perfect links) and 3.9 (FIFO order). There a perfect link stands on a stubborn
-//! one, which never stops; here an acknowledgement ends the sending, as section 2.4 remarks that a real system would.
+//! sections 2.4.3 (stubborn links), 2.4.4 (perfect links) and 3.9 (FIFO order). There a perfect link stands on a
+//! stubborn one, which never stops; here an acknowledgement ends the sending, as section 2.4 remarks that a real system
+//! would.
 
 use std::any::Any;
 use std::panic::Location;

@@ -45,7 +45,8 @@ pub enum Lateness {
     FromStart,
     /// The violation was likely from this event on.
     From(u32),
-    /// The violation was never likely before it happened. `max_violations` is the greatest number of violating runs at a point.
+    /// The violation was never likely before it happened. `max_violations` is the greatest number of violating runs at
+    /// a point.
     Never { max_violations: u32 },
 }
 

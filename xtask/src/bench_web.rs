@@ -1,4 +1,5 @@
-//! `cargo xtask bench-web`: figures of the published page in Chromium, and of the search on models of published specifications.
+//! `cargo xtask bench-web`: figures of the published page in Chromium, and of the search on models of published
+//! specifications.
 
 use crate::options::Options;
 use crate::{TaskResult, build, process, root, tools};

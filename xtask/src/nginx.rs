@@ -7,7 +7,8 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-/// The nginx that is installed, else Debian's, unpacked beside the other tools. Without one the test is skipped, and says so.
+/// The nginx that is installed, else Debian's, unpacked beside the other tools. Without one the test is skipped, and
+/// says so.
 pub fn nginx() -> Option<PathBuf> {
     let installed = find("nginx").or_else(|| Some(PathBuf::from("/usr/sbin/nginx"))).filter(|file| runs(file));
     if installed.is_some() {

@@ -13,7 +13,8 @@ use std::time::{Duration, Instant};
 /// Most files of browser tests that are run a second time. If more fail, something is wrong and not slow.
 const MOST_REPEATED: usize = 4;
 
-/// How long one file of browser tests may take, ms. One whose browser never answers must not use up the time of all others.
+/// How long one file of browser tests may take, ms. One whose browser never answers must not use up the time of all
+/// others.
 const LONGEST_FILE: u32 = 480_000;
 
 /// A stage has a name and something to do.
@@ -44,7 +45,8 @@ pub fn run(arguments: Vec<String>) -> TaskResult {
     let start = Instant::now();
     tools::wasm_target()?;
     if !native_only {
-        // Before the first stage, so that a missing tool shows at once. What the page needs is installed with its build.
+        // Before the first stage, so that a missing tool shows at once. What the page needs is installed with its
+        // build.
         tools::wasm_opt()?;
         tools::chromium()?;
     }
@@ -170,8 +172,8 @@ fn scripts() -> TaskResult {
     node(&["node_modules/typescript/bin/tsc", "--project", "."], "the type check of the scripts")
 }
 
-/// Runs the browser tests. On a machine that is busy with something else a browser may answer too late, so a file with a
-/// failed test is run once more, by itself; that it took two runs is said.
+/// Runs the browser tests. On a machine that is busy with something else a browser may answer too late, so a file with
+/// a failed test is run once more, by itself; that it took two runs is said.
 fn browser() -> TaskResult {
     let folder = root().join("tests/browser");
     let entries = folder.read_dir().map_err(|error| format!("{} cannot be read: {error}.", folder.display()))?;

@@ -8,7 +8,8 @@ use std::path::PathBuf;
 use std::process::{Command, Stdio};
 use std::time::Duration;
 
-/// What a test program is asked for beside its other arguments. Stable Rust knows it too, once `RUSTC_BOOTSTRAP` is set.
+/// What a test program is asked for beside its other arguments. Stable Rust knows it too, once `RUSTC_BOOTSTRAP` is
+/// set.
 const TIMED: [&str; 2] = ["-Zunstable-options", "--report-time"];
 
 /// Number of slowest tests that are printed.

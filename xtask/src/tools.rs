@@ -1,7 +1,7 @@
 //! Tools that the commands need beside Rust, and their installation.
 //!
-//! Compiled tools are kept in the user's cache, one folder a version, so that every checkout shares them. What comes from npm
-//! lies in the project's node_modules, as the lock file has it.
+//! Compiled tools are kept in the user's cache, one folder a version, so that every checkout shares them. What comes
+//! from npm lies in the project's node_modules, as the lock file has it.
 
 use crate::process::{answer, cannot_start, find, run as run_command, spoken};
 use crate::{Failure, TaskResult, engines, nginx::nginx, options::Options, root};
@@ -24,8 +24,8 @@ struct CargoTool {
     package: &'static str,
     version: String,
     purpose: &'static str,
-    /// Whether to build with the versions that its authors tested. wasm-bindgen must only equal the version in our lock file;
-    /// what it is itself made of may be newer.
+    /// Whether to build with the versions that its authors tested. wasm-bindgen must only equal the version in our lock
+    /// file; what it is itself made of may be newer.
     locked: bool,
     /// Whether a newer one will do if it is installed already.
     or_newer: bool,
@@ -62,7 +62,8 @@ fn cargo_tools() -> TaskResult<[CargoTool; 2]> {
     ])
 }
 
-/// The folder with `cargo deny`, if it is installed or can be fetched. To build it takes minutes, so that is left to whoever wants it.
+/// The folder with `cargo deny`, if it is installed or can be fetched. To build it takes minutes, so that is left to
+/// whoever wants it.
 pub fn cargo_deny() -> TaskResult<Option<PathBuf>> {
     let tool = CargoTool {
         program: "cargo-deny",
@@ -335,8 +336,8 @@ pub fn wasm_opt() -> TaskResult {
     Err(format!("wasm-opt in node_modules is not version {BINARYEN}; delete node_modules and try again.").into())
 }
 
-/// A Chromium for the tests: the one that CHROMIUM names, else one on the path, else Debian's headless shell, which opens a
-/// page with half the work of the whole browser.
+/// A Chromium for the tests: the one that CHROMIUM names, else one on the path, else Debian's headless shell, which
+/// opens a page with half the work of the whole browser.
 pub fn chromium() -> TaskResult<PathBuf> {
     if let Some(file) = std::env::var_os("CHROMIUM").map(PathBuf::from) {
         return if file.is_file() {

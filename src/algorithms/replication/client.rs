@@ -64,8 +64,8 @@ pub struct Answer {
     pub place: u32,
 }
 
-/// Implements the trait `Indication` for a service's enum that has the variants `Begins(Request)`, `Returns(Answer)` and
-/// `Written(Answer)`, so that all services report their clients alike. Each other variant is given as
+/// Implements the trait `Indication` for a service's enum that has the variants `Begins(Request)`, `Returns(Answer)`
+/// and `Written(Answer)`, so that all services report their clients alike. Each other variant is given as
 /// `pattern => (name, kind, sentence)`.
 ///
 /// The three are not an enum of their own inside the service's, because nesting them would change the digests of runs.

@@ -1,4 +1,5 @@
-//! The store: the ABD register of the atlas, with quorums of one (“at once”) or two (“asks first”). Times are milliseconds.
+//! The store: the ABD register of the atlas, with quorums of one (“at once”) or two (“asks first”). Times are
+//! milliseconds.
 
 use std::rc::Rc;
 

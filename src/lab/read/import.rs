@@ -4,7 +4,8 @@ use super::{ClientOperation, END_TIME, MAX_CLIENTS, MAX_OPERATIONS, MAX_VALUE};
 use crate::history::{Datum, History, OperationKind, OperationOutcome, SequentialSpec};
 use crate::lab::{Lab, LabKind, MoveKind};
 
-/// The laboratory with this history, if it is a small one of reads and writes of one register. The initial value becomes 0.
+/// The laboratory with this history, if it is a small one of reads and writes of one register. The initial value
+/// becomes 0.
 pub fn import_history(history: &History, spec: SequentialSpec) -> Option<Lab> {
     let is_register = matches!(spec, SequentialSpec::Register | SequentialSpec::CasRegister);
     let first = history.operations.first().filter(|_| is_register && history.operations.len() <= MAX_OPERATIONS)?;

@@ -46,7 +46,8 @@ impl Model {
     pub const ALL: [Model; 6] =
         [Model::Strict, Model::Linearizable, Model::Sequential, Model::Causal, Model::Session, Model::Eventual];
 
-    /// Orders that explain the history: one for all, one for each client, or none where none is needed. `None`: it is forbidden.
+    /// Orders that explain the history: one for all, one for each client, or none where none is needed. `None`: it is
+    /// forbidden.
     pub fn witness_orders(self, operations: &[ClientOperation]) -> Option<Vec<ClientView>> {
         match self {
             Model::Strict => {
@@ -115,7 +116,8 @@ pub(super) fn find_future_read(operations: &[ClientOperation]) -> Option<&Client
     operations.iter().find(|operation| !is_written_in_time(operations, operation, operation.value))
 }
 
-/// Calls (`true`) and answers in order of time, each with the index of its operation. Operations that only touch do not overlap.
+/// Calls (`true`) and answers in order of time, each with the index of its operation. Operations that only touch do not
+/// overlap.
 fn calls_and_answers(operations: &[ClientOperation]) -> Vec<(u32, ClientOperation, bool)> {
     let time = |(_, operation, is_call): &(u32, ClientOperation, bool)| {
         (if *is_call { Some(operation.called_at) } else { operation.answered_at }, *is_call)

@@ -211,7 +211,8 @@ impl HistoryEditor {
             .push(("m", MoveKind::SetModel.with_number((self.model as usize + 1) % Model::ALL.len())));
     }
 
-    /// Move that shifts the selected operation, or its answer, a little earlier or later, jumping over other operations.
+    /// Move that shifts the selected operation, or its answer, a little earlier or later, jumping over other
+    /// operations.
     fn nudge_move(&self, kind: MoveKind, is_later: bool) -> Option<Move> {
         let operation = self.selected_operation();
         let current_time = if kind == MoveKind::MoveAnswer { operation.answered_at? } else { operation.called_at };

@@ -1,4 +1,5 @@
-//! The arena: processes where the layout puts them, messages flying between them. It shows the same moment as the diagram.
+//! The arena: processes where the layout puts them, messages flying between them. It shows the same moment as the
+//! diagram.
 
 use super::changes;
 use super::layout::{ArenaGeometry, MAX_DETAILED_PROCESSES};

@@ -13,8 +13,8 @@ pub(super) const HEIGHT: f32 = 72.0;
 /// Greatest number of tokens that are labelled with their owner's name.
 const MAX_NAMED_TOKENS: usize = 9;
 
-/// Draws the ring as the process knows it: a stroke for each token, a thick arc where the process owns the keys, and a dot
-/// for each key that it has. Returns its width.
+/// Draws the ring as the process knows it: a stroke for each token, a thick arc where the process owns the keys, and a
+/// dot for each key that it has. Returns its width.
 pub(super) fn draw(
     list: &mut DisplayList,
     ring: &KeyRing,

@@ -213,7 +213,8 @@ fn draw_thin_message(
         }
         Some(_) => batch.token(1.0, tip, radius, family, tone),
     };
-    // Where steps stand too close for arrows, hundreds of lines would hide each other: only where messages are is shown.
+    // Where steps stand too close for arrows, hundreds of lines would hide each other: only where messages are is
+    // shown.
     let violates_cut = causal_emphasis == Some(ArrowEmphasis::Offending);
     let draws_lines = is_highlighted || violates_cut || geometry.view.per_step >= MIN_STEP_PX_FOR_LINES;
     let width = if is_highlighted || violates_cut { 2.0 } else { 0.75 };

@@ -82,7 +82,8 @@ impl HitShape {
         }
     }
 
-    /// Points at which the pointer may be on the shape: first those inside, from the middle outwards, then those near by.
+    /// Points at which the pointer may be on the shape: first those inside, from the middle outwards, then those near
+    /// by.
     fn probe_points(&self, min_size: f32) -> Vec<Point> {
         let fractions = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8, 0.1, 0.9, 0.0, 1.0];
         let area = self.bounds().inflate(self.slack(min_size));
@@ -141,7 +142,8 @@ pub fn nearest(hits: &[Hit], p: Point, min_size: f32) -> Option<&Hit> {
     nearest_among(false).or_else(|| nearest_among(true))
 }
 
-/// Each mark that the pointer can be on, with a point inside the area where it is. A mark that others cover is left out.
+/// Each mark that the pointer can be on, with a point inside the area where it is. A mark that others cover is left
+/// out.
 pub fn reachable_hits<'a>(hits: &'a [Hit], area: &Rect) -> Vec<(Point, &'a Hit)> {
     let mut found: Vec<(Point, &Hit)> = Vec::new();
     for hit in hits.iter().filter(|hit| !hit.id.is_ground()) {

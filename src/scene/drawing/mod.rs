@@ -1,4 +1,5 @@
-//! Drawing of a recorded run, as it stands on paper: lanes, events, messages, timestamps and cuts, and nothing that moves.
+//! Drawing of a recorded run, as it stands on paper: lanes, events, messages, timestamps and cuts, and nothing that
+//! moves.
 //!
 //! It is made from the record alone. Each event is in its column, so that concurrent events may be above each other. On
 //! a worksheet timestamps are empty boxes.

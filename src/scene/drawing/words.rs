@@ -53,7 +53,8 @@ impl<'a> DrawingLabels<'a> {
         list.text(Text::new(text, at, font, tone).middle().halo(Tone::Canvas));
     }
 
-    /// Writes the text of a span over it, or where another one is there already in a row above or below. It stays within the drawing.
+    /// Writes the text of a span over it, or where another one is there already in a row above or below. It stays
+    /// within the drawing.
     fn draw_span_label(&mut self, list: &mut DisplayList, text: &str, at: Point) {
         const Y_OFFSETS: [f32; 5] = [0.0, -17.0, 36.0, 53.0, -34.0];
         let width = self.measure.width(text, LABEL_FONT);

@@ -15,8 +15,8 @@ pub struct LaneOrder {
 }
 
 impl LaneOrder {
-    /// Order with these lanes of `process_count` processes. Numbers of no process and repeated ones are left out; if nothing is
-    /// left, the order is the usual one.
+    /// Order with these lanes of `process_count` processes. Numbers of no process and repeated ones are left out; if
+    /// nothing is left, the order is the usual one.
     pub fn of(shown: &[ProcessId], process_count: u16) -> LaneOrder {
         let mut order = LaneOrder::default();
         for process in shown.iter().filter(|process| process.0 < process_count) {

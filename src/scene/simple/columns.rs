@@ -82,8 +82,8 @@ pub fn position_columns(columns: &mut [Column], scale: ColumnScale) {
     }
 }
 
-/// Width of the step to this column: the first that keeps its message clear of other events, and apart from what its sender
-/// sent to others.
+/// Width of the step to this column: the first that keeps its message clear of other events, and apart from what its
+/// sender sent to others.
 fn step_width(before: &[Column], last: &Column, column: &Column, scale: ColumnScale) -> f32 {
     let shares_lane = |other: &&Column| other.lane == column.lane || other.lane.is_none() || column.lane.is_none();
     let min_width = before

@@ -71,7 +71,8 @@ impl HoldingsArea<'_> {
         Font::new(if self.layout.is_presenting() { (size * self.scale).max(22.0) } else { size * self.scale })
     }
 
-    /// Writes a line in the middle of the column of a phone, in two where one is too narrow. What does not fit is left out.
+    /// Writes a line in the middle of the column of a phone, in two where one is too narrow. What does not fit is left
+    /// out.
     pub fn draw_text_line(&mut self, list: &mut DisplayList, text: &str, tone: Tone) {
         let width = 2.0 * (self.max_x - self.cursor.x);
         let fits = |text: &str| self.input.measure.width(text, self.font) <= width;

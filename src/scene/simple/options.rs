@@ -78,8 +78,8 @@ pub struct NowPanelOptions {
     pub renderer: NowPanelRenderer,
 }
 
-/// Drawing functions of a watched run. Only [`NowPanelOptions`] refers to them, so the first part of the page's download, which
-/// asks a question, does not contain their code.
+/// Drawing functions of a watched run. Only [`NowPanelOptions`] refers to them, so the first part of the page's
+/// download, which asks a question, does not contain their code.
 #[derive(Clone, Copy)]
 pub struct NowPanelRenderer {
     /// Draws the process discs on the playhead, and the panel right of it.

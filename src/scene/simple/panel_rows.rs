@@ -1,7 +1,7 @@
 //! The now panel, right of the playhead: what each process still waits for, and what it holds.
 //!
-//! A timer is a line that shortens, on one scale for all, so that the shortest is seen at once. What a process holds is drawn
-//! in `holdings.rs`.
+//! A timer is a line that shortens, on one scale for all, so that the shortest is seen at once. What a process holds is
+//! drawn in `holdings.rs`.
 
 use super::holdings::{HoldingsArea, draw_holdings};
 use super::labels::split_in_two;

@@ -60,8 +60,8 @@ pub fn draw(list: &mut DisplayList, shape_area: &mut ShapeArea<'_>, shape: &Ring
     }
 }
 
-/// The largest ring that fits with its labels, and the discs on it. Where a name would be too small to read, every other disc
-/// stands outside of the ring, and there are no labels.
+/// The largest ring that fits with its labels, and the discs on it. Where a name would be too small to read, every
+/// other disc stands outside of the ring, and there are no labels.
 fn lay_out<'a>(shape_area: &ShapeArea<'_>, shape: &'a RingShape) -> (Ring<'a>, Vec<ProcessDisc>) {
     let mut nodes: Vec<&RingNode> = shape.nodes.iter().collect();
     nodes.sort_by_key(|node| (node.position, node.process));

@@ -157,7 +157,8 @@ pub(in crate::scene) fn sent_by<'a>(recording: &'a Recording, row: &EventRow) ->
 /// Greatest number of message kinds that a sentence names; with more, it counts the messages.
 const MAX_NAMED_KINDS: usize = 3;
 
-/// Messages that an event sent, in their order: "RequestVote to A, B", "VOTE: yes to D", "UPDATE to B, C and REPLY to E".
+/// Messages that an event sent, in their order: "RequestVote to A, B", "VOTE: yes to D", "UPDATE to B, C and REPLY to
+/// E".
 fn describe_sends(recording: &Recording, messages: &[&MessageRow]) -> String {
     let kinds: Vec<&[&MessageRow]> = messages.chunk_by(|a, b| a.kind == b.kind).collect();
     if (2..=MAX_NAMED_KINDS).contains(&kinds.len()) {

@@ -195,7 +195,8 @@ impl JudgedHistory {
         Ok(())
     }
 
-    /// Points that explain everything before the end of a refused prefix, and then the rest in the order of the answers.
+    /// Points that explain everything before the end of a refused prefix, and then the rest in the order of the
+    /// answers.
     fn best_effort_points(&self, prefix: u32, limits: HistoryLimits) -> Option<LinearizationPoints> {
         let last = prefix.checked_sub(1)?;
         let mut prefix_history = self.history.clone();

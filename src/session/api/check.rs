@@ -90,7 +90,8 @@ pub struct PropertyRecord {
     /// Number of events before the cycle that repeats for ever.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub round: Option<u32>,
-    /// If it is violated: assumptions without which it is not promised, and which the run or what was found does not meet.
+    /// If it is violated: assumptions without which it is not promised, and which the run or what was found does not
+    /// meet.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub not_promised: Vec<String>,
     /// Reason why a liveness property may never be reached though nothing violates it, as the assumptions allow.

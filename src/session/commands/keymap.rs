@@ -92,7 +92,8 @@ impl Keymap {
         found.map(|command| command.message.clone())
     }
 
-    /// Label of the current key of the command whose default key is `default_key`. Empty if another command has taken it.
+    /// Label of the current key of the command whose default key is `default_key`. Empty if another command has taken
+    /// it.
     pub fn key_label(&self, default_key: &str) -> String {
         let wanted = normalise_case(default_key);
         // Called for every quick action at every step, so skip the search when there are no custom keys.

@@ -38,7 +38,8 @@ impl DrawingPanel {
         Some(panel)
     }
 
-    /// The fragment that opens this worksheet, with no answer in it. `None`: nothing is blank, or it is too large for a link.
+    /// The fragment that opens this worksheet, with no answer in it. `None`: nothing is blank, or it is too large for a
+    /// link.
     pub fn worksheet_link(&self) -> Option<String> {
         self.clock.filter(|_| self.blanks != Blanks::None).and_then(|_| self.link())
     }

@@ -17,7 +17,8 @@ use crate::trace::Recording;
 
 /// Number of seeds that are tried to find a violation with varying delays.
 const SEEDS_TRIED: u64 = 100;
-/// The example: a lease so short that about one run in three loses an update, and a seed whose curve has one clear rise.
+/// The example: a lease so short that about one run in three loses an update, and a seed whose curve has one clear
+/// rise.
 const EXAMPLE_LEASE_MS: i64 = 60;
 const EXAMPLE_SEED: u64 = 142;
 const EXAMPLE_EVENTS: u32 = 30;

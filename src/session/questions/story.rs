@@ -1,7 +1,7 @@
 //! The steps of the story: what an audience is led through, one key press at a time.
 //!
-//! A run has hundreds of events and a story has a dozen. Its steps are the events that the question and the notes name, and
-//! decisions, changes of role, faults and violations. Heartbeats are passed over.
+//! A run has hundreds of events and a story has a dozen. Its steps are the events that the question and the notes name,
+//! and decisions, changes of role, faults and violations. Heartbeats are passed over.
 
 use std::rc::Rc;
 

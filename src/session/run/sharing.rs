@@ -53,8 +53,8 @@ impl Session {
         self.question_view()?.place.filter(|_| has_no_shared_fork && self.begins_as_shipped())
     }
 
-    /// The fragment that asks the shown question in the calm view, answered or not. It holds no other question, so that its QR code
-    /// is as coarse as can be.
+    /// The fragment that asks the shown question in the calm view, answered or not. It holds no other question, so that
+    /// its QR code is as coarse as can be.
     pub fn question_fragment(&self) -> Option<String> {
         let active = self.questions.active.as_ref()?;
         let scenario = active.question.scenario.clone();
@@ -67,8 +67,8 @@ impl Session {
         document.to_link_with(&Exercise { questions, asks, density: Some(Density::Simple), ..self.exercise() }).ok()
     }
 
-    /// The document as it is given to others: without forks that were undone, unless they are wanted, and open where its
-    /// first question is asked, not where the author is.
+    /// The document as it is given to others: without forks that were undone, unless they are wanted, and open where
+    /// its first question is asked, not where the author is.
     pub fn document_to_share(&self) -> Document {
         let mut document = self.document();
         let first = self.questions.exercise.questions.first();

@@ -36,7 +36,8 @@ fn font_size(export: &ExportOptions) -> f32 {
 }
 
 impl QuestionView {
-    /// Small line and large sentence of the heading: situation and question, and after the answer question and consequence.
+    /// Small line and large sentence of the heading: situation and question, and after the answer question and
+    /// consequence.
     pub fn heading(&self) -> (&str, &str) {
         match &self.consequence {
             Some(consequence) => (&self.ask, consequence),
@@ -155,7 +156,8 @@ impl Session {
         }
     }
 
-    /// The calm view at the playhead, with nothing of the future. Of the options, `views` and `legend` mean nothing here.
+    /// The calm view at the playhead, with nothing of the future. Of the options, `views` and `legend` mean nothing
+    /// here.
     pub fn calm_figure(&self, export: &ExportOptions) -> DisplayList {
         let (shown, width, font_px) = (self.calm_run(), export.width as f32, font_size(export));
         let mut options = self.calm_options(screen_for(export));

@@ -9,7 +9,8 @@ use crate::session::shown::Shown;
 use crate::session::{AnswerView, DrawnCut, Phase, QuestionView};
 
 impl Session {
-    /// The run that the calm picture draws: the whole one, of whose future it shows nothing, or what one process can know.
+    /// The run that the calm picture draws: the whole one, of whose future it shows nothing, or what one process can
+    /// know.
     pub fn calm_run(&self) -> &Shown {
         if self.lens.process.is_some() { self.visible() } else { self }
     }

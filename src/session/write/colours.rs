@@ -1,4 +1,5 @@
-//! Colours of a program: key words, quoted texts, messages and phases. A message has the hue of its arrow, a phase that of its ring.
+//! Colours of a program: key words, quoted texts, messages and phases. A message has the hue of its arrow, a phase that
+//! of its ring.
 
 use crate::model::Set;
 use crate::program::Program;

@@ -92,7 +92,8 @@ pub struct WriteView {
 }
 
 impl Shown {
-    /// Events that have numbers in the picture, from 1 on: those of the line that is looked at, or those that explain a violation.
+    /// Events that have numbers in the picture, from 1 on: those of the line that is looked at, or those that explain a
+    /// violation.
     pub fn numbered_events(&self) -> Rc<Vec<u32>> {
         let Some(line) = self.selection.program_line else { return self.explained_events() };
         let key = (self.run.branch, self.recording().len(), self.playback.event, line);

@@ -94,7 +94,8 @@ pub(in crate::ui) fn change_session<T>(mutate: impl FnOnce(&mut Session) -> Resu
 
 #[wasm_bindgen]
 impl Orrery {
-    /// Replaces the run by a link, a file's text, a document, or `{algorithm, scenario}`; without a scenario, by a run of your own.
+    /// Replaces the run by a link, a file's text, a document, or `{algorithm, scenario}`; without a scenario, by a run
+    /// of your own.
     pub fn load(&self, what: JsValue) -> Result<(), JsValue> {
         if let Some(text) = what.as_string() {
             return perform(SessionMessage::Run(RunMessage::Open(text)));
@@ -207,8 +208,8 @@ impl Orrery {
         with_session(|session, _| (tools::require()?.svg)(&session.borrow(), axis, &view, theme, size))
     }
 
-    /// A promise of the picture of this moment as a PNG (a `Blob`): `{view: "both" | "space-time" | "arena" | "watch", theme: "light" |
-    /// "dark" | "projector" | "greys", width, height, scale: 1 | 2 | 3, words, legend, clear}`.
+    /// A promise of the picture of this moment as a PNG (a `Blob`):
+    /// `{view: "both" | "space-time" | "arena" | "watch", theme: "light" | "dark" | "projector" | "greys", width, height, scale: 1 | 2 | 3, words, legend, clear}`.
     pub fn png(&self, options: JsValue) -> Result<js_sys::Promise, JsValue> {
         let known_options = ["view", "theme", "width", "height", "scale", "words", "legend", "clear"];
         let options = CallOptions::new("png", options, &known_options);

@@ -117,7 +117,8 @@ impl Address {
             browser::scroll_to_top();
         }
         if is_new_run && !self.is_navigating && !self.is_embedded {
-            // Back leads to the step at which the last run was left. A question, a lesson or a laboratory keeps its name.
+            // Back leads to the step at which the last run was left. A question, a lesson or a laboratory keeps its
+            // name.
             let old_fragment = browser::fragment();
             if !session.run.left.is_empty() && needs_view_parameter(&old_fragment) && !Attempt::is_link(&old_fragment) {
                 write_entry(HistoryEntry::Current, &session.run.left, None);
@@ -137,7 +138,8 @@ impl Address {
         }
     }
 
-    /// Does the scheduled write and returns the fragment. `None` while a run is being opened: the address names that one.
+    /// Does the scheduled write and returns the fragment. `None` while a run is being opened: the address names that
+    /// one.
     pub fn write_scheduled(&mut self, session: &Session, is_calm: bool) -> Option<String> {
         self.write_timer = None;
         session.run.opening.is_none().then(|| self.write(session, is_calm, HistoryEntry::Current))

@@ -1,5 +1,5 @@
-//! A panic must not leave a dead page. `static/rescue.js` shows what has happened and leads back; it needs nothing of this
-//! program, which may not even have the memory to say that it stops.
+//! A panic must not leave a dead page. `static/rescue.js` shows what has happened and leads back; it needs nothing of
+//! this program, which may not even have the memory to say that it stops.
 
 use wasm_bindgen::prelude::*;
 

@@ -52,7 +52,8 @@ impl PreferenceChanges {
             presentation::set_full_screen(is_presenting);
             browser::store_presenting(is_presenting);
         } else if is_presenting && self.advances_presentation && !browser::is_full_screen() {
-            // Escape, a reload and the window of the notes each take the full screen away, and only a press can ask for it again.
+            // Escape, a reload and the window of the notes each take the full screen away, and only a press can ask for
+            // it again.
             presentation::set_full_screen(true);
         }
     }

@@ -1,7 +1,7 @@
 //! Texts beside the program: questions, lessons, concepts, source files.
 //!
-//! Each is fetched when somebody wants it. One more file has all of them (`cut/src/main.rs` writes it); it is fetched once the
-//! page has been idle for a while, and from then on the page needs no connection.
+//! Each is fetched when somebody wants it. One more file has all of them (`cut/src/main.rs` writes it); it is fetched
+//! once the page has been idle for a while, and from then on the page needs no connection.
 
 use std::cell::RefCell;
 
@@ -29,8 +29,8 @@ pub async fn load_text(name: &str) -> Option<String> {
     }
 }
 
-/// Fetches all texts after a while, unless the person asked the browser to save data. Without them each is still fetched when it
-/// is wanted.
+/// Fetches all texts after a while, unless the person asked the browser to save data. Without them each is still
+/// fetched when it is wanted.
 pub fn prefetch_when_idle() {
     let window = web_sys::window();
     let connection = window.as_ref().and_then(|window| Reflect::get(&window.navigator(), &"connection".into()).ok());

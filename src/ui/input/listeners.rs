@@ -21,7 +21,8 @@ use crate::ui::tools;
 /// Listener to events of the browser, until it is dropped.
 pub type Listener = EventListener;
 
-/// Listeners on the document, the window and the system's preferences. They are dropped with the component, never before.
+/// Listeners on the document, the window and the system's preferences. They are dropped with the component, never
+/// before.
 pub fn add_listeners(link: &Scope<App>, session: &SharedSession) -> Vec<Listener> {
     let mut listeners = Vec::new();
     if let Some(document) = browser::document() {
@@ -124,7 +125,8 @@ impl App {
         }
     }
 
-    /// Attaches painters and a size observer to the canvases that the page has: those of the workbench, or that of the calm view.
+    /// Attaches painters and a size observer to the canvases that the page has: those of the workbench, or that of the
+    /// calm view.
     pub(in crate::ui) fn attach_canvases(&mut self, ctx: &Context<Self>) {
         if let Some((observer, _)) = self.size_observer.take() {
             // Its callback is dropped here, so it must not fire again.

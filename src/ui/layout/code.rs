@@ -1,5 +1,5 @@
-//! The pseudocode: folded in the inspector, docked beside the pictures, or in full on the card. Docked, the Rust source can
-//! take its place.
+//! The pseudocode: folded in the inspector, docked beside the pictures, or in full on the card. Docked, the Rust source
+//! can take its place.
 
 use yew::prelude::*;
 

@@ -71,8 +71,8 @@ thread_local! {
     static TRAIL_HEAD: Cell<(u32, f64, f64)> = const { Cell::new((0, 0.0, 0.0)) };
 }
 
-/// Moves the ring and the spotlight to the pointer, and leaves a dot when it has come far enough. The dots fade by themselves,
-/// so nothing moves when the pointer does not.
+/// Moves the ring and the spotlight to the pointer, and leaves a dot when it has come far enough. The dots fade by
+/// themselves, so nothing moves when the pointer does not.
 pub fn follow_pointer(overlay: &NodeRef, event: &PointerEvent) {
     let Some(overlay) = overlay.cast::<HtmlElement>() else { return };
     let (x, y) = (f64::from(event.client_x()), f64::from(event.client_y()));

@@ -1,4 +1,5 @@
-//! Runs a search in a worker that loads the same program as the page, or in the page itself in slices where there is none.
+//! Runs a search in a worker that loads the same program as the page, or in the page itself in slices where there is
+//! none.
 
 use std::cell::{Cell, RefCell};
 use std::rc::{Rc, Weak};

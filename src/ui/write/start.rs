@@ -1,4 +1,5 @@
-//! Programs to begin with: those of the person by name, then the examples by chapter. The one that is open shows its run.
+//! Programs to begin with: those of the person by name, then the examples by chapter. The one that is open shows its
+//! run.
 
 use yew::prelude::*;
 

@@ -1,9 +1,10 @@
-//! Spanner's commit wait: transactions get times from clocks that are not quite right, and still in the order in which they
-//! happened.
+//! Spanner's commit wait: transactions get times from clocks that are not quite right, and still in the order in which
+//! they happened.
 //!
-//! A clock here does not say what time it is, but between which two times it is. A transaction takes the later one as its
-//! timestamp, and nobody is told of it before that time has certainly passed. So whatever begins afterwards gets a greater
-//! timestamp, at whatever shard and by whatever clock. A reader can then take a time, and see all shards as they were then.
+//! A clock here does not say what time it is, but between which two times it is. A transaction takes the later one as
+//! its timestamp, and nobody is told of it before that time has certainly passed. So whatever begins afterwards gets a
+//! greater timestamp, at whatever shard and by whatever clock. A reader can then take a time, and see all shards as
+//! they were then.
 //!
 //! Reading order: this file for messages and clients, then [`Shard`].
 

@@ -94,7 +94,8 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
     ]
 }
 
-/// The clock of x's shard is 35 ms ahead, and that of y's shard as much behind. D begins when C's transaction has ended.
+/// The clock of x's shard is 35 ms ahead, and that of y's shard as much behind. D begins when C's transaction has
+/// ended.
 fn in_turn(plan: Plan) -> Plan {
     let plan = plan.set("epsilon", 40).clock(X, 35 * MS, 0).clock(Y, -35 * MS, 0);
     let committed = EventPattern::first(EventPatternKind::Indicated(IndicationKind::Decide));

@@ -1,8 +1,8 @@
 //! Two-phase commit: the coordinator asks everybody, decides, and tells everybody.
 //!
-//! A participant that votes yes gives up the right to abort alone: until it learns the decision it is uncertain and holds
-//! its locks. It may ask the others (cooperative termination), but if nobody who is up knows, it waits. That waiting is
-//! not a flaw of this page: no commitment protocol is free of it when processes may be slow or down.
+//! A participant that votes yes gives up the right to abort alone: until it learns the decision it is uncertain and
+//! holds its locks. It may ask the others (cooperative termination), but if nobody who is up knows, it waits. That
+//! waiting is not a flaw of this page: no commitment protocol is free of it when processes may be slow or down.
 //!
 //! The code calls a participant a cohort, as some of the sources do.
 //!

@@ -151,8 +151,8 @@ fn max_faulty(process_count: u16) -> u16 {
     (process_count - 1) / 3
 }
 
-/// Least number of processes that is more than (N + f) / 2: two different messages cannot both have this quorum of ECHOs, because
-/// then more than f processes would have sent both.
+/// Least number of processes that is more than (N + f) / 2: two different messages cannot both have this quorum of
+/// ECHOs, because then more than f processes would have sent both.
 fn echo_quorum(process_count: u16, options: &Options) -> u16 {
     if options.half_echo { process_count.div_ceil(2) } else { (process_count + max_faulty(process_count)) / 2 + 1 }
 }

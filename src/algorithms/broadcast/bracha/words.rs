@@ -1,5 +1,5 @@
-//! Steps of Byzantine reliable broadcast in words, for somebody who watches a run. Whether a process lies cannot be told from
-//! its own steps, so the words are true of liars too.
+//! Steps of Byzantine reliable broadcast in words, for somebody who watches a run. Whether a process lies cannot be
+//! told from its own steps, so the words are true of liars too.
 
 use super::*;
 

@@ -1,8 +1,8 @@
 //! Best-effort, lazy and eager reliable broadcast.
 //!
 //! Best-effort sends to everybody and hopes that the sender survives it. Eager relays every message at its first
-//! delivery, so that it reaches all who stay up even if the sender crashes after one send. Lazy relays only the messages
-//! of senders that have crashed, which a failure detector tells; it stands on the heartbeat detector.
+//! delivery, so that it reaches all who stay up even if the sender crashes after one send. Lazy relays only the
+//! messages of senders that have crashed, which a failure detector tells; it stands on the heartbeat detector.
 
 mod appearance;
 mod card;

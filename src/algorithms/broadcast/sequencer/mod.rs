@@ -1,9 +1,9 @@
 //! Total-order broadcast with a fixed sequencer: one process numbers all messages, and everybody delivers by number.
 //!
-//! Whatever order the messages arrive in, each waits until all smaller numbers have been delivered. There are two ways to
-//! bring a message and its number to everybody. Either the sender gives the message to the sequencer, which broadcasts it
-//! with its number (unicast, then broadcast). Or the sender broadcasts the message itself, and the sequencer broadcasts
-//! only the number (broadcast, then broadcast).
+//! Whatever order the messages arrive in, each waits until all smaller numbers have been delivered. There are two ways
+//! to bring a message and its number to everybody. Either the sender gives the message to the sequencer, which
+//! broadcasts it with its number (unicast, then broadcast). Or the sender broadcasts the message itself, and the
+//! sequencer broadcasts only the number (broadcast, then broadcast).
 //!
 //! Links need not keep order. Then the messages of one sender may be numbered the other way round: a total order is one
 //! order for all, not the order of sending.
@@ -223,7 +223,8 @@ impl TotalOrder {
     }
 }
 
-/// The process that numbers the messages of `sender`: always the same one, but for the variant, where two share the work.
+/// The process that numbers the messages of `sender`: always the same one, but for the variant, where two share the
+/// work.
 fn sequencer_of(sender: ProcessId, ctx: &Ctx<'_>) -> ProcessId {
     let uses_second = ctx.options().two_sequencers && sender.0 % 2 == 1;
     ProcessId(SEQUENCER.0 + u16::from(uses_second))

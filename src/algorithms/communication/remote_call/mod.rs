@@ -1,8 +1,10 @@
-//! Remote procedure call after Birrell and Nelson: a client asks again until it has an answer, and the server does each call once.
+//! Remote procedure call after Birrell and Nelson: a client asks again until it has an answer, and the server does each
+//! call once.
 //!
-//! Silence tells a client nothing: its call may be lost, or the answer, or the server may be slow. So it repeats the call under
-//! the same number. The server remembers the number and the result of each client's last call, and answers a repeated one from
-//! there. One result for each client is enough, because a client calls again only when it has its answer.
+//! Silence tells a client nothing: its call may be lost, or the answer, or the server may be slow. So it repeats the
+//! call under the same number. The server remembers the number and the result of each client's last call, and answers a
+//! repeated one from there. One result for each client is enough, because a client calls again only when it has its
+//! answer.
 //!
 //! The procedure charges an account. It is not idempotent, so a repeated execution shows.
 

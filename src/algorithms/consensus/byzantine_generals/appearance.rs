@@ -62,7 +62,8 @@ impl Appearance for General {
 }
 
 impl General {
-    /// Votes from the orders that have arrived. Silence is left out, so that an order on its way is not shown as "retreat".
+    /// Votes from the orders that have arrived. Silence is left out, so that an order on its way is not shown as
+    /// "retreat".
     fn votes(&self) -> Vec<(ProcessId, Order)> {
         let depth = self.orders.keys().map(Vec::len).max().unwrap_or(1);
         let votes = self.votes_under(&vec![COMMANDER], depth, true);

@@ -1,9 +1,9 @@
 //! Oral messages, OM(m): generals agree on an order although up to m of them are traitors.
 //!
-//! The commander sends his order to every lieutenant. Then, m times, everybody relays to everybody what he was told, and
-//! by whom: an order arrives along every path of generals. At the end each lieutenant folds the tree of what he heard
-//! from its leaves to its root by majority. With three times as many generals as traitors, and one more, the loyal ones
-//! cannot be split; with fewer, nobody can tell who lies.
+//! The commander sends his order to every lieutenant. Then, m times, everybody relays to everybody what he was told,
+//! and by whom: an order arrives along every path of generals. At the end each lieutenant folds the tree of what he
+//! heard from its leaves to its root by majority. With three times as many generals as traitors, and one more, the
+//! loyal ones cannot be split; with fewer, nobody can tell who lies.
 //!
 //! Time goes in rounds of a known length. What has not come by the end of its round will not come any more: silence is
 //! taken for "retreat".
@@ -132,8 +132,8 @@ impl Algorithm for General {
             .then_some("assumes at most m traitors; here there are more")
     }
 
-    /// With m = 1 a lieutenant has N − 1 votes. One that is silent makes a difference only where there can be a tie with it
-    /// and none without it: where N − 1 is even.
+    /// With m = 1 a lieutenant has N − 1 votes. One that is silent makes a difference only where there can be a tie
+    /// with it and none without it: where N − 1 is even.
     fn idle_variant(id: &str, settings: &PlanSettings<'_>) -> Option<&'static str> {
         match (id, settings.number("m")) {
             ("round-less", 0) => Some("with m = 0 nobody relays anyway"),

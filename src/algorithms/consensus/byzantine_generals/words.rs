@@ -1,5 +1,5 @@
-//! Steps of the Byzantine generals in words, for somebody who watches a run. Whether a general lies cannot be told from his
-//! own steps, so the words are true of traitors too.
+//! Steps of the Byzantine generals in words, for somebody who watches a run. Whether a general lies cannot be told from
+//! his own steps, so the words are true of traitors too.
 
 use super::*;
 

@@ -1,11 +1,12 @@
-//! Chandra and Toueg's consensus: a coordinator proposes, and whoever has waited too long for it goes on to the next one.
+//! Chandra and Toueg's consensus: a coordinator proposes, and whoever has waited too long for it goes on to the next
+//! one.
 //!
 //! The coordinator rotates from round to round. All send it their estimate, with the round in which they adopted it
 //! (`ts`). It proposes the estimate with the greatest `ts`. If a majority adopts the proposal, it is decided: any later
 //! coordinator asks a majority too, and so finds that value with the greatest `ts`.
 //!
-//! A process that waits in vain suspects the coordinator, rightly or not. Wrong suspicions cost rounds and never agreement. Since
-//! everybody waits longer in each round, some day a coordinator has the time that it needs.
+//! A process that waits in vain suspects the coordinator, rightly or not. Wrong suspicions cost rounds and never
+//! agreement. Since everybody waits longer in each round, some day a coordinator has the time that it needs.
 
 mod appearance;
 mod card;

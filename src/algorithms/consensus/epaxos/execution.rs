@@ -1,4 +1,5 @@
-//! Execution: strongly connected components of the dependency graph, dependencies first, and by sequence number inside each.
+//! Execution: strongly connected components of the dependency graph, dependencies first, and by sequence number inside
+//! each.
 
 use super::*;
 

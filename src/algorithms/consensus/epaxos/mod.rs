@@ -1,9 +1,9 @@
 //! Egalitarian Paxos: every replica leads its own commands, and only commands that conflict are put in order.
 //!
-//! Replicas agree on a command's dependencies, not on its place in a log. The command leader proposes the conflicting commands that
-//! it knows, and the others add theirs. If a fast quorum adds nothing, the command is committed after one round trip; otherwise a
-//! majority has to accept the union first. Any two majorities share a replica, so of two conflicting commands at least one depends
-//! on the other.
+//! Replicas agree on a command's dependencies, not on its place in a log. The command leader proposes the conflicting
+//! commands that it knows, and the others add theirs. If a fast quorum adds nothing, the command is committed after one
+//! round trip; otherwise a majority has to accept the union first. Any two majorities share a replica, so of two
+//! conflicting commands at least one depends on the other.
 //!
 //! This file has the commit protocol (figure 2 of the paper). `recovery.rs` finishes an instance whose leader is silent
 //! (figure 3), and `execution.rs` turns dependencies into an order.

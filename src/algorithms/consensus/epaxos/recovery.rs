@@ -1,6 +1,7 @@
 //! Recovery (the paper's Explicit Prepare): a replica finishes an instance in a higher ballot.
 //!
-//! The instance may be committed at a replica that is silent now, so whatever could have been committed has to be proposed again.
+//! The instance may be committed at a replica that is silent now, so whatever could have been committed has to be
+//! proposed again.
 
 use super::*;
 
@@ -83,8 +84,9 @@ impl EPaxos {
 
 /// Vote for what the command leader may have committed on the fast path.
 ///
-/// A fast quorum leaves out one replica, so ⌊N/2⌋ of any majority are in it. With the command leader these are a majority that has
-/// looked for conflicts, so the proposal is safe even if it was not committed. A command leader that replies has given its ballot up.
+/// A fast quorum leaves out one replica, so ⌊N/2⌋ of any majority are in it. With the command leader these are a
+/// majority that has looked for conflicts, so the proposal is safe even if it was not committed. A command leader that
+/// replies has given its ballot up.
 fn possible_fast_commit(attempt: &Attempt, replica_count: u16) -> Option<&Vote> {
     if attempt.replies.contains_key(&attempt.instance.leader) {
         return None;

@@ -100,7 +100,8 @@ fn answers_differ(plan: Plan) -> Plan {
     plan.at(ms(28)).partition(&[&[A, C], &[B]])
 }
 
-/// A recovers B.1 with C, and is cut off in turn. B's first ballot of recovery has reached nobody; its second reaches C.
+/// A recovers B.1 with C, and is cut off in turn. B's first ballot of recovery has reached nobody; its second reaches
+/// C.
 fn recovers_twice(plan: Plan) -> Plan {
     let plan = answers_differ(plan).at(ms(158)).drop(nth_message(A, C, 2)).at(ms(168)).heal_all();
     plan.at(ms(168)).partition(&[&[A], &[B, C]]).at(ms(175)).act(Action::Fire { process: B, timer: 0 })

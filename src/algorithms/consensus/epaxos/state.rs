@@ -61,7 +61,8 @@ pub struct Vote {
 }
 
 impl Vote {
-    /// Whether `command` has to depend on this vote's instance. A no-op may yet give way to the write that it has overwritten.
+    /// Whether `command` has to depend on this vote's instance. A no-op may yet give way to the write that it has
+    /// overwritten.
     pub(super) fn may_conflict_with(&self, command: Command) -> bool {
         match self.proposal.command {
             Command::NoOp => self.status != Status::Committed && command != Command::NoOp,

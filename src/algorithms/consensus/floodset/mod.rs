@@ -1,8 +1,8 @@
 //! FloodSet: consensus in rounds, for systems in which a round is long enough for every message.
 //!
-//! In each round everybody tells everybody all values that it has heard of. A process may crash in the middle of a round, so that
-//! only some have heard from it. But if at most f processes crash, then in f + 1 rounds there is one in which nobody does, and
-//! after that all who are up know the same values. So all can decide by the same rule.
+//! In each round everybody tells everybody all values that it has heard of. A process may crash in the middle of a
+//! round, so that only some have heard from it. But if at most f processes crash, then in f + 1 rounds there is one in
+//! which nobody does, and after that all who are up know the same values. So all can decide by the same rule.
 
 mod appearance;
 mod card;

@@ -62,7 +62,8 @@ fn half_heard(plan: Plan) -> Plan {
     plan.at(ms(1)).fault(Fault::CrashAfterSends { process: A, sends: 1, kind: None })
 }
 
-/// B's second round reaches C and nobody after it: its first three messages are those of the first round, the fourth goes to A.
+/// B's second round reaches C and nobody after it: its first three messages are those of the first round, the fourth
+/// goes to A.
 fn hidden_value(plan: Plan) -> Plan {
     let plan = half_heard(plan.set("failures", 2));
     plan.at(ms(2)).fault(Fault::CrashAfterSends { process: B, sends: 5, kind: None })

@@ -1,13 +1,14 @@
 //! Chained HotStuff: replicas agree on a chain of blocks although some of them lie, and send votes only to a leader.
 //!
-//! In each view a leader proposes a block, and the votes go to the leader of the next view. N − f of them are a quorum certificate,
-//! which the next block carries. So one round of votes is three phases at once: it certifies a block, locks its parent, and commits
-//! its grandparent, if the three are of consecutive views (a three-chain).
+//! In each view a leader proposes a block, and the votes go to the leader of the next view. N − f of them are a quorum
+//! certificate, which the next block carries. So one round of votes is three phases at once: it certifies a block,
+//! locks its parent, and commits its grandparent, if the three are of consecutive views (a three-chain).
 //!
-//! Once a block is committed anywhere, a quorum has locked it, so no rival gets a later certificate. Once it is locked anywhere, a
-//! quorum knows its certificate, so a new leader hears of it from any N − f.
+//! Once a block is committed anywhere, a quorum has locked it, so no rival gets a later certificate. Once it is locked
+//! anywhere, a quorum knows its certificate, so a new leader hears of it from any N − f.
 //!
-//! Reading order: `block.rs`, this file for safety (algorithm 4 of the paper on arXiv), `pacemaker.rs` for progress (algorithm 5).
+//! Reading order: `block.rs`, this file for safety (algorithm 4 of the paper on arXiv), `pacemaker.rs` for progress
+//! (algorithm 5).
 
 mod appearance;
 mod block;

@@ -1,10 +1,11 @@
 //! Multi-Paxos: one decision of Paxos for each place of a log, and one leader that prepares all of them at once.
 //!
-//! A leader asks a majority for promises only when it takes over. The answers tell it what may have been chosen already, place by
-//! place, and that it completes. After that, each command costs one round: the leader asks for votes, and a majority chooses. All
-//! processes execute the commands in the order of their places.
+//! A leader asks a majority for promises only when it takes over. The answers tell it what may have been chosen
+//! already, place by place, and that it completes. After that, each command costs one round: the leader asks for votes,
+//! and a majority chooses. All processes execute the commands in the order of their places.
 //!
-//! Each process has a client of its own here. Reading order: this file for state and messages, `leader.rs`, `acceptor.rs`.
+//! Each process has a client of its own here. Reading order: this file for state and messages, `leader.rs`,
+//! `acceptor.rs`.
 
 mod acceptor;
 mod appearance;

@@ -1,9 +1,9 @@
 //! Fast Paxos: in the lowest ballot proposers send their values straight to the acceptors.
 //!
 //! The coordinator lets each acceptor vote for the first value that reaches it, so a value can be learned two message
-//! delays after it was proposed. The price is a larger quorum, and collisions: different values get votes in one ballot.
-//! The coordinator then takes the votes as promises for the very next ballot, which is classic (coordinated recovery).
-//! Whatever else goes wrong, a proposer whose time is up goes on as in classic Paxos.
+//! delays after it was proposed. The price is a larger quorum, and collisions: different values get votes in one
+//! ballot. The coordinator then takes the votes as promises for the very next ballot, which is classic (coordinated
+//! recovery). Whatever else goes wrong, a proposer whose time is up goes on as in classic Paxos.
 
 use super::*;
 

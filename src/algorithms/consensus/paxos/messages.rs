@@ -39,8 +39,8 @@ pub enum Timer {
     RetryDue,
 }
 
-/// What the layer above asks for: that this value be chosen. To propose is to set a register that nobody has set yet, and to
-/// be told what it holds.
+/// What the layer above asks for: that this value be chosen. To propose is to set a register that nobody has set yet,
+/// and to be told what it holds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Request)]
 #[request("propose", call = Cas)]
 pub struct Propose(#[argument("value", 1..=99, default = 7)] pub u32);

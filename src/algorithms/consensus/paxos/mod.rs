@@ -1,8 +1,8 @@
 //! Paxos for one decision: proposers ask for promises, then for votes, and a majority of votes chooses.
 //!
-//! A ballot is a number with its proposer's name. An acceptor that promises a ballot will accept nothing in a lower one,
-//! and says what it has accepted so far. So a proposer with a majority of promises knows of any value that can have been
-//! chosen before: it is that of the highest ballot among them, and the proposer must ask for that one again.
+//! A ballot is a number with its proposer's name. An acceptor that promises a ballot will accept nothing in a lower
+//! one, and says what it has accepted so far. So a proposer with a majority of promises knows of any value that can
+//! have been chosen before: it is that of the highest ballot among them, and the proposer must ask for that one again.
 //!
 //! Safety needs no clock. Progress needs proposers that give way to one another: two that keep overtaking each other,
 //! each before the other's votes are in, choose nothing for ever (the variant `no-backoff`).

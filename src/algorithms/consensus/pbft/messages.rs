@@ -75,8 +75,8 @@ pub struct ViewChange {
 }
 
 impl Message {
-    /// This message as a lying process sends it. Nobody can sign for somebody else, so requests and the VIEW-CHANGEs of others stay
-    /// as they are.
+    /// This message as a lying process sends it. Nobody can sign for somebody else, so requests and the VIEW-CHANGEs of
+    /// others stay as they are.
     pub(super) fn forged(&self, forgery: u8) -> Option<Message> {
         let mut message = self.clone();
         match (forgery, &mut message) {

@@ -1,4 +1,5 @@
-//! PBFT, practical Byzantine fault tolerance: replicas execute the same requests in the same order although some of them lie.
+//! PBFT, practical Byzantine fault tolerance: replicas execute the same requests in the same order although some of
+//! them lie.
 //!
 //! One replica, the primary, gives each request a sequence number. The others exchange PREPAREs and go on only when a
 //! quorum matches, so two requests cannot have the same number (prepared). Then they exchange COMMITs and execute once
@@ -103,8 +104,8 @@ pub struct Options {
     execute_prepared: bool,
     forget_prepared: bool,
     first_reply: bool,
-    /// A PRE-PREPARE that comes before its NEW-VIEW is lost, and replicas relay what other replicas have relayed: only in
-    /// documents of versions 1 and 2.
+    /// A PRE-PREPARE that comes before its NEW-VIEW is lost, and replicas relay what other replicas have relayed: only
+    /// in documents of versions 1 and 2.
     #[option(with = has_former_rules)]
     forgets_early: bool,
 }

@@ -136,8 +136,8 @@ const COMMIT: u16 = 3;
 const REPLY: u16 = 4;
 const VIEW_CHANGE: u16 = 6;
 
-/// Of seven replicas A crashes before it tells the last one. B keeps its COMMITs to itself, so that nothing is executed, and begins its
-/// view with nothing.
+/// Of seven replicas A crashes before it tells the last one. B keeps its COMMITs to itself, so that nothing is
+/// executed, and begins its view with nothing.
 fn wrong_start() -> Plan {
     let plan = lies(stopped_after(Plan::new(&CARD).processes(8), 5), B, &[], NOTHING);
     lies_in(plan, 0, B, &[], COMMIT, ByzantineStrategy::Silent).at(0).request(H, Write(5))
@@ -155,7 +155,8 @@ fn wrong_answer(plan: Plan) -> Plan {
     lies_in(plan, 70, D, &[], REPLY, ANOTHER_VALUE).at(ms(80)).request(E, Read)
 }
 
-/// B does not hear of E's request, and C and B hear of D late. Then A keeps F's request to itself, and hides what it has prepared.
+/// B does not hear of E's request, and C and B hear of D late. Then A keeps F's request to itself, and hides what it
+/// has prepared.
 fn alone(plan: Plan) -> Plan {
     let plan = delayed(delayed(plan.processes(6).set("clients", 2), D, B, 2_000), D, C, 2_000);
     let plan = lies_in(plan, 0, A, &[B], PRE_PREPARE, ByzantineStrategy::Silent).at(0).request(E, Write(5));

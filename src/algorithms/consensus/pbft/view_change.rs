@@ -3,8 +3,8 @@
 use super::{Ctx, Indication, Message, Replica, SlotRequest, Timer, ViewChange};
 use crate::sim::prelude::*;
 
-/// What a new view begins with: for each number after the latest stable checkpoint, the request that was prepared in the latest view,
-/// and nothing where none was.
+/// What a new view begins with: for each number after the latest stable checkpoint, the request that was prepared in
+/// the latest view, and nothing where none was.
 pub fn requests_of_new_view(changes: &Map<ProcessId, ViewChange>) -> Map<u32, SlotRequest> {
     let first_number = latest_checkpoint(changes) + 1;
     let prepared = || changes.values().flat_map(|change| change.prepared.iter());

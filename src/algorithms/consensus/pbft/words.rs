@@ -1,5 +1,5 @@
-//! Steps of PBFT in words, for somebody who watches a run. Who lies cannot be told from a single step, so the words are true
-//! of liars too.
+//! Steps of PBFT in words, for somebody who watches a run. Who lies cannot be told from a single step, so the words are
+//! true of liars too.
 
 use super::*;
 use crate::algorithms::words::timer_duration;

@@ -1,7 +1,8 @@
 //! Reads that ask nobody, while no other leader can have been elected (Ongaro 2014, section 6.4.1).
 //!
-//! Whoever hears from a leader votes for nobody else for the shortest election timeout. So once a majority has answered a
-//! heartbeat, its sender leads alone until that long after it was sent. That holds only as long as all clocks run alike.
+//! Whoever hears from a leader votes for nobody else for the shortest election timeout. So once a majority has answered
+//! a heartbeat, its sender leads alone until that long after it was sent. That holds only as long as all clocks run
+//! alike.
 
 use super::card::ServerRole;
 use super::{Message, Raft, Timer};

@@ -4,7 +4,8 @@ use super::{Command, Snapshot};
 use crate::sim;
 use crate::sim::prelude::*;
 
-/// The two calls of the paper's Figure 2 and their answers, and those of a pre-vote. Candidate and leader are the sender.
+/// The two calls of the paper's Figure 2 and their answers, and those of a pre-vote. Candidate and leader are the
+/// sender.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Message {
     RequestVote {

@@ -6,11 +6,11 @@
 //! entries of its own term.
 //!
 //! Source: D. Ongaro, J. Ousterhout, "In Search of an Understandable Consensus Algorithm", USENIX ATC 2014, Figure 2;
-//! reads and pre-votes are from D. Ongaro's thesis, 2014, sections 6.4 and 9.6. Step labels are those of the pseudocode on
-//! the card.
+//! reads and pre-votes are from D. Ongaro's thesis, 2014, sections 6.4 and 9.6. Step labels are those of the pseudocode
+//! on the card.
 //!
-//! Reading order: this file for the state, `election.rs`, `replication.rs`; then, as you like, `reads.rs`, `lease.rs`, `commands.rs`
-//! (what entries do), `snapshots.rs`, `membership.rs`.
+//! Reading order: this file for the state, `election.rs`, `replication.rs`; then, as you like, `reads.rs`, `lease.rs`,
+//! `commands.rs` (what entries do), `snapshots.rs`, `membership.rs`.
 
 mod appearance;
 mod card;

@@ -211,8 +211,8 @@ pub(super) fn all() -> &'static [Property<Raft>] {
     }
 }
 
-/// Number of election timeouts in a row without a leader after which liveness counts as violated. Where timeouts differ, two
-/// in three elections are decided.
+/// Number of election timeouts in a row without a leader after which liveness counts as violated. Where timeouts
+/// differ, two in three elections are decided.
 const MAX_TIMEOUTS: u64 = 10;
 
 fn violation(process: ProcessId, variable: &'static str, sentence: String) -> Violation {

@@ -1,8 +1,8 @@
 //! The two generals: acknowledgements of acknowledgements, and why no number of them is enough.
 //!
 //! A and B must attack together or not at all, and any messenger may be caught. Whoever sends the last message of the
-//! handshake never learns whether it arrived, so it must act alike in both cases; the other must not. If the last message
-//! decides nothing, the protocol is the one without it, and so on down to a protocol without messages.
+//! handshake never learns whether it arrived, so it must act alike in both cases; the other must not. If the last
+//! message decides nothing, the protocol is the one without it, and so on down to a protocol without messages.
 //!
 //! What can be had: nobody attacks without a plan; both attack when nothing is lost; and with many copies of the last
 //! message disagreement becomes rare.

@@ -1,12 +1,12 @@
 //! Viewstamped Replication: a primary orders the operations, and the memory of a majority takes the place of a disk.
 //!
-//! Views have a primary each, in turn. An operation is committed when a majority has it in the log. The next primary collects the
-//! logs of a majority and takes the most recent one, which therefore has all that was committed. A replica that crashes forgets
-//! everything, and takes no part until the others have told it at least what it knew.
+//! Views have a primary each, in turn. An operation is committed when a majority has it in the log. The next primary
+//! collects the logs of a majority and takes the most recent one, which therefore has all that was committed. A replica
+//! that crashes forgets everything, and takes no part until the others have told it at least what it knew.
 //!
 //! The files follow “Viewstamped Replication Revisited”: `replica.rs` is normal operation (section 4.1), then come
-//! `view_change.rs` (4.2), `recovery.rs` (4.3) and `state_transfer.rs` (5.2). As printed, the last two can lose a committed
-//! operation. Both are corrected here, and the printed rules are variants.
+//! `view_change.rs` (4.2), `recovery.rs` (4.3) and `state_transfer.rs` (5.2). As printed, the last two can lose a
+//! committed operation. Both are corrected here, and the printed rules are variants.
 
 mod appearance;
 mod card;

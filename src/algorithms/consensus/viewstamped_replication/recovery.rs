@@ -7,7 +7,8 @@
 
 use super::*;
 
-/// Known crashes, each as the replica and the nonce of its recovery. Nonces, unlike counters, need neither disk nor clock.
+/// Known crashes, each as the replica and the nonce of its recovery. Nonces, unlike counters, need neither disk nor
+/// clock.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct CrashVector(Set<(ProcessId, u32)>);
 

@@ -72,7 +72,8 @@ impl Replica {
                 return ctx.send(client, Message::Reply { view: self.view, answer });
             }
         }
-        // Uncommitted requests stay out of the client table: a view change may drop them, and then they must be taken again.
+        // Uncommitted requests stay out of the client table: a view change may drop them, and then they must be taken
+        // again.
         let mut uncommitted = self.log.0.iter().skip(self.commit as usize);
         if uncommitted.any(|entry| entry.client == command.client && entry.number >= command.number) {
             return ctx.ignore("that request or a later one is in its log");
@@ -125,7 +126,8 @@ impl Replica {
         ctx.set_timer(Timer::PrimarySilent, ctx.options().timeout);
     }
 
-    /// Sends PREPARE for the last entry while it is uncommitted, else COMMIT. A backup that lacks earlier ones asks for them.
+    /// Sends PREPARE for the last entry while it is uncommitted, else COMMIT. A backup that lacks earlier ones asks for
+    /// them.
     fn inform_backups(&self, ctx: &mut Ctx<'_>) {
         let (view, op, commit) = (self.view, self.log.len(), self.commit);
         let message = match self.log.0.last() {

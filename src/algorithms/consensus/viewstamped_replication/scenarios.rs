@@ -109,7 +109,8 @@ fn transfer_is_cut_short() -> Plan {
         .crash(B)
 }
 
-/// B and C leave view 0 and recover into it, one at a time. What C sent in between reaches B after a write that B has missed.
+/// B and C leave view 0 and recover into it, one at a time. What C sent in between reaches B after a write that B has
+/// missed.
 fn view_change_is_forgotten() -> Plan {
     let mut plan = Plan::new(&CARD).set("heartbeat", 150);
     plan.network.fifo = false;

@@ -1,8 +1,8 @@
 //! State transfer, by which a replica that is behind catches up (section 5.2 of the paper).
 //!
-//! In the paper, a replica that hears of a later view cuts its log back to its commit number, and then asks for the rest. But
-//! entries may be committed without its knowledge, and a view change before the answer would miss them (Vanlightly 2022). So log
-//! and view stay as they are until NEWSTATE replaces both.
+//! In the paper, a replica that hears of a later view cuts its log back to its commit number, and then asks for the
+//! rest. But entries may be committed without its knowledge, and a view change before the answer would miss them
+//! (Vanlightly 2022). So log and view stay as they are until NEWSTATE replaces both.
 
 use super::*;
 
@@ -42,7 +42,8 @@ impl Replica {
         self.adopt_state(ReplicaState { log, ..state }, ctx);
     }
 
-    /// Number of its entries that the primary of this view certainly has too: a view change may replace uncommitted ones.
+    /// Number of its entries that the primary of this view certainly has too: a view change may replace uncommitted
+    /// ones.
     fn entries_valid_in(&self, view: u32) -> u32 {
         if self.is_normal_in(view) { self.log.len() } else { self.commit }
     }

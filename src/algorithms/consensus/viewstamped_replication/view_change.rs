@@ -1,7 +1,7 @@
 //! View change (section 4.2 of the paper).
 //!
-//! DOVIEWCHANGE is a promise to accept nothing of earlier views. No disk keeps it, so a replica gives it only when a majority has
-//! left those views: then it cannot recover into one of them. That is what STARTVIEWCHANGE is for.
+//! DOVIEWCHANGE is a promise to accept nothing of earlier views. No disk keeps it, so a replica gives it only when a
+//! majority has left those views: then it cannot recover into one of them. That is what STARTVIEWCHANGE is for.
 
 use super::*;
 
@@ -11,8 +11,8 @@ impl Replica {
         self.enter_view(view, Status::ViewChange, ctx);
         self.heard.insert(self.me);
         send_to_replicas(&Message::StartViewChange { view, crashes: self.crashes.clone() }, ctx);
-        // Each view gets more time to start, so that one does however slow the network is. Counting from the last normal view
-        // would not do: a primary is normal even in a view that all its backups have given up.
+        // Each view gets more time to start, so that one does however slow the network is. Counting from the last
+        // normal view would not do: a primary is normal even in a view that all its backups have given up.
         ctx.set_timer(Timer::PrimarySilent, u64::from(view) * ctx.options().timeout);
     }
 

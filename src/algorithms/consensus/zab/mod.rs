@@ -1,9 +1,9 @@
-//! Zab, the broadcast of ZooKeeper: one leader at a time puts changes in order, and a new leader takes over all that may be
-//! committed before it adds anything.
+//! Zab, the broadcast of ZooKeeper: one leader at a time puts changes in order, and a new leader takes over all that
+//! may be committed before it adds anything.
 //!
-//! Each leader has an epoch. Before it leads, it asks a majority what they have, takes the newest history, and brings everybody to
-//! that state. So the changes of one leader follow one another without a gap, and those of a later leader come after them: a change
-//! may depend on the one before it.
+//! Each leader has an epoch. Before it leads, it asks a majority what they have, takes the newest history, and brings
+//! everybody to that state. So the changes of one leader follow one another without a gap, and those of a later leader
+//! come after them: a change may depend on the one before it.
 //!
 //! Reading order: this file for state and messages, `leader.rs`, `follower.rs`. Links must keep order.
 

@@ -1,9 +1,9 @@
-//! Echo algorithm: a wave goes out over all links of a network and comes back, so that whoever started it knows that it has
-//! been everywhere.
+//! Echo algorithm: a wave goes out over all links of a network and comes back, so that whoever started it knows that it
+//! has been everywhere.
 //!
-//! Whoever hears of the wave for the first time notes from whom, its parent, and tells all its other neighbours. Once it has
-//! heard from each of them, it answers its parent. So the parents form a tree, answers pass up the tree and can be added up on
-//! the way, and over each link go exactly two messages.
+//! Whoever hears of the wave for the first time notes from whom, its parent, and tells all its other neighbours. Once
+//! it has heard from each of them, it answers its parent. So the parents form a tree, answers pass up the tree and can
+//! be added up on the way, and over each link go exactly two messages.
 //!
 //! It is also called propagation of information with feedback (PIF).
 

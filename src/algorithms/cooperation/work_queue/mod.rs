@@ -1,8 +1,8 @@
 //! A work queue with leases: a task that a worker does not finish in time is handed out again.
 //!
-//! A worker has its task on a lease, and extends the lease while it works. When a lease runs out, the worker has crashed or
-//! is only slow. The supervisor cannot tell which, and gives the task to another one. So each task is done at least once,
-//! and two workers may be at the same task.
+//! A worker has its task on a lease, and extends the lease while it works. When a lease runs out, the worker has
+//! crashed or is only slow. The supervisor cannot tell which, and gives the task to another one. So each task is done
+//! at least once, and two workers may be at the same task.
 //!
 //! Two rules of the storage make that harmless. Every lease of a task has a greater number than the one before, its
 //! fencing token, and an output never replaces one with a greater token. What cannot be replaced, such as a payment, is

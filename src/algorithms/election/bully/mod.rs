@@ -1,8 +1,8 @@
 //! The bully algorithm: ask all processes above you, and lead if none of them answers.
 //!
 //! Every process knows the identifiers of all others; a later letter is a higher identifier. Whoever notices that the
-//! leader is down asks the processes above itself. One that answers takes the election over, so each of them asks in its
-//! turn, until the highest process that is up hears nothing. It leads, and tells everybody below.
+//! leader is down asks the processes above itself. One that answers takes the election over, so each of them asks in
+//! its turn, until the highest process that is up hears nothing. It leads, and tells everybody below.
 //!
 //! Silence is the only sign of a crash, so all rests on the timeout: within it the slowest answer must arrive.
 

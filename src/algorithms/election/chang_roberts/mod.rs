@@ -1,11 +1,11 @@
 //! Chang and Roberts' election on a ring: send your identifier round, and let only a greater one overtake it.
 //!
-//! An identifier that meets a greater process dies there, so only the greatest comes back to its owner, who thereby knows
-//! that it has won and says so in a second lap. A process that is woken by a smaller identifier puts its own in its place
-//! instead of sending both; a participant has done so already and swallows it.
+//! An identifier that meets a greater process dies there, so only the greatest comes back to its owner, who thereby
+//! knows that it has won and says so in a second lap. A process that is woken by a smaller identifier puts its own in
+//! its place instead of sending both; a participant has done so already and swallows it.
 //!
-//! How the identifiers lie along the ring decides the cost: rising in the direction of the messages, each but the greatest
-//! dies at its first hop; falling, each travels all the way to the greatest.
+//! How the identifiers lie along the ring decides the cost: rising in the direction of the messages, each but the
+//! greatest dies at its first hop; falling, each travels all the way to the greatest.
 
 mod appearance;
 mod card;

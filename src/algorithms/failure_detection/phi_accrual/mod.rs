@@ -1,12 +1,13 @@
-//! The φ-accrual failure detector: it says how sure it is that a process has crashed, and leaves it to others what to do.
+//! The φ-accrual failure detector: it says how sure it is that a process has crashed, and leaves it to others what to
+//! do.
 //!
-//! Each process sends heartbeats, and notes how long it was between those of each other one. From the mean of these intervals and
-//! from how much they vary follows how likely it is that the next heartbeat is still to come. φ grows as that gets less likely:
-//! at φ = 1 one in ten would be so late, at φ = 3 one in a thousand. So the detector adapts to slow and to unsteady links by
-//! itself.
+//! Each process sends heartbeats, and notes how long it was between those of each other one. From the mean of these
+//! intervals and from how much they vary follows how likely it is that the next heartbeat is still to come. φ grows as
+//! that gets less likely: at φ = 1 one in ten would be so late, at φ = 3 one in a thousand. So the detector adapts to
+//! slow and to unsteady links by itself.
 //!
-//! Here an application reacts at three levels of φ. When each is reached follows from the last heartbeat, so there is a timer
-//! instead of a number that is computed again and again.
+//! Here an application reacts at three levels of φ. When each is reached follows from the last heartbeat, so there is a
+//! timer instead of a number that is computed again and again.
 
 mod appearance;
 mod card;

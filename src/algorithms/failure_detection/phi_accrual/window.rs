@@ -6,8 +6,8 @@ use crate::sim::prelude::*;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Window(Vec<u64>);
 
-/// By how many thousandths of a standard deviation a heartbeat is late when φ is 1, 2, 3 …: under a normal distribution, one in
-/// 10^φ is later than that.
+/// By how many thousandths of a standard deviation a heartbeat is late when φ is 1, 2, 3 …: under a normal
+/// distribution, one in 10^φ is later than that.
 const MILLI_SIGMAS_BY_PHI: [u64; 16] =
     [1_282, 2_326, 3_090, 3_719, 4_265, 4_753, 5_199, 5_612, 5_998, 6_361, 6_706, 7_034, 7_349, 7_651, 7_941, 8_222];
 

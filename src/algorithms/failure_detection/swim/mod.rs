@@ -1,9 +1,9 @@
 //! SWIM: a group of which each member pings one other a period, and of which all learn who has failed.
 //!
-//! Whoever gets no answer asks a few helpers to ping in its place: perhaps only the link between the two is at fault. If
-//! nobody gets an answer, the silent member is suspected, and has some time to hear of that and to refute it. For that it
-//! takes a new incarnation number, which no other member may do: so of an accusation and its refutation everybody can
-//! tell which is the newer one.
+//! Whoever gets no answer asks a few helpers to ping in its place: perhaps only the link between the two is at fault.
+//! If nobody gets an answer, the silent member is suspected, and has some time to hear of that and to refute it. For
+//! that it takes a new incarnation number, which no other member may do: so of an accusation and its refutation
+//! everybody can tell which is the newer one.
 //!
 //! The news of who is suspected, alive or failed travels on the pings and their answers, as an epidemic.
 

@@ -1,9 +1,9 @@
 //! Calvin: transactions get their order before they run, so that nobody has to vote on how they end.
 //!
-//! Every node is a sequencer, a scheduler and the store of one partition in one replica. Sequencers collect transactions in
-//! one batch for each epoch. Every scheduler puts the batches into the same order, and grants locks in that order. The
-//! participants of a transaction exchange what they have read, and each computes the same result. A crash is no reason to
-//! abort: the input is logged, and running it again gives the same again.
+//! Every node is a sequencer, a scheduler and the store of one partition in one replica. Sequencers collect
+//! transactions in one batch for each epoch. Every scheduler puts the batches into the same order, and grants locks in
+//! that order. The participants of a transaction exchange what they have read, and each computes the same result. A
+//! crash is no reason to abort: the input is logged, and running it again gives the same again.
 
 mod appearance;
 mod card;

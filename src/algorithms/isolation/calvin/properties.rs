@@ -43,7 +43,8 @@ fn replicas_agree(view: &Global<'_>) -> Option<Violation> {
     Some(Violation { process: Some(id), variable: "balance", sentence })
 }
 
-/// The serial run of the masters' logs, as far as it concerns one partition: each transaction with the balance after it.
+/// The serial run of the masters' logs, as far as it concerns one partition: each transaction with the balance after
+/// it.
 fn serial_run(view: &Global<'_>, placement: Placement) -> Vec<(Transaction, u32)> {
     let logs: Vec<InputLog> = ProcessId::all(placement.partition_count).map(|master| view.stable(master)).collect();
     let mut balances = vec![OPENING_BALANCE; logs.len()];

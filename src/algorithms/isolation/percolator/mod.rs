@@ -1,8 +1,9 @@
 //! Percolator: transactions over rows of several servers, in which nobody but the client is a coordinator.
 //!
 //! A client buffers its writes, locks all rows, and then makes them visible one after the other. One of the rows is the
-//! primary. The transaction has committed as soon as the lock there is exchanged for a write, and at no other moment. So whoever
-//! finds a lock that a crashed client has left asks the primary, and finishes or undoes the transaction itself.
+//! primary. The transaction has committed as soon as the lock there is exchanged for a write, and at no other moment.
+//! So whoever finds a lock that a crashed client has left asks the primary, and finishes or undoes the transaction
+//! itself.
 //!
 //! Timestamps come from an oracle. A client reads the latest that was committed before its start, whatever is written
 //! meanwhile: that is snapshot isolation.

@@ -1,8 +1,8 @@
 //! RAMP-Fast: a reader sees all writes of a transaction or none, and no client ever waits for another.
 //!
-//! A writer first prepares its versions at all partitions, and then commits them. Every version names its siblings: the other
-//! items that its transaction writes. A reader that comes between two commits learns from them what it has missed, and fetches
-//! that by its timestamp. It is there, because nothing is committed before everything is prepared.
+//! A writer first prepares its versions at all partitions, and then commits them. Every version names its siblings: the
+//! other items that its transaction writes. A reader that comes between two commits learns from them what it has
+//! missed, and fetches that by its timestamp. It is there, because nothing is committed before everything is prepared.
 
 mod appearance;
 mod card;

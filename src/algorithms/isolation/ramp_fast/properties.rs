@@ -52,7 +52,8 @@ fn read_atomicity(view: &Global<'_>) -> Option<Violation> {
     Some(Violation { process: Some(id), variable: "read", sentence })
 }
 
-/// Whether the writer still waits for PREPARED, or crashed while it sent PREPARE: then the observer never saw the write.
+/// Whether the writer still waits for PREPARED, or crashed while it sent PREPARE: then the observer never saw the
+/// write.
 fn is_being_prepared(view: &Global<'_>, timestamp: Timestamp) -> bool {
     let is_preparing = |client: &Client| (client.phase, client.timestamp) == (Phase::Preparing, timestamp);
     !view.ghost().contains_key(&timestamp)

@@ -1,9 +1,10 @@
-//! Write skew: two transactions read the same, each writes something else, and together they break what each has checked.
+//! Write skew: two transactions read the same, each writes something else, and together they break what each has
+//! checked.
 //!
-//! Two doctors are on call, and one of them must be. Each looks whether the other one is there, and signs off. Under snapshot
-//! isolation both may: a transaction sees the database as it was when it began, and is aborted only if somebody has
-//! changed what it writes. The two write different rows. A serializable database compares what a transaction has read, too,
-//! so it aborts the second one, which then begins again and finds itself alone.
+//! Two doctors are on call, and one of them must be. Each looks whether the other one is there, and signs off. Under
+//! snapshot isolation both may: a transaction sees the database as it was when it began, and is aborted only if
+//! somebody has changed what it writes. The two write different rows. A serializable database compares what a
+//! transaction has read, too, so it aborts the second one, which then begins again and finds itself alone.
 
 mod appearance;
 mod card;

@@ -1,8 +1,8 @@
 //! Mutual exclusion by a central server: ask the server, and enter when it grants the critical section.
 //!
-//! The server knows who is inside. It grants a request at once if nobody is, and queues it otherwise; whoever leaves tells
-//! the server, which grants the section to the first in the queue. So processes enter in the order in which their requests
-//! reach the server, which need not be the order in which they were sent.
+//! The server knows who is inside. It grants a request at once if nobody is, and queues it otherwise; whoever leaves
+//! tells the server, which grants the section to the first in the queue. So processes enter in the order in which their
+//! requests reach the server, which need not be the order in which they were sent.
 //!
 //! Links need not keep order: a REQUEST that overtakes the RELEASE before it waits in the queue until that arrives.
 

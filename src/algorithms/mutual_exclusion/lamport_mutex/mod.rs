@@ -1,11 +1,12 @@
 //! Lamport's mutual exclusion: everybody keeps the same queue of requests, and whoever is first in it enters.
 //!
-//! Every message carries a Lamport timestamp. A request is sent to all others, who put it into their queues and acknowledge it.
-//! Whoever asks enters when two things are so: its request is the first in its own queue, and it has received a later message
-//! from every other process. Links keep order, so after that no request can arrive that comes before its own.
+//! Every message carries a Lamport timestamp. A request is sent to all others, who put it into their queues and
+//! acknowledge it. Whoever asks enters when two things are so: its request is the first in its own queue, and it has
+//! received a later message from every other process. Links keep order, so after that no request can arrive that comes
+//! before its own.
 //!
-//! Without that order of the links two can enter at once: a RELEASE that arrives late removes the next request of its sender.
-//! Ricart and Agrawala's algorithm needs no such order, and fewer messages.
+//! Without that order of the links two can enter at once: a RELEASE that arrives late removes the next request of its
+//! sender. Ricart and Agrawala's algorithm needs no such order, and fewer messages.
 
 mod appearance;
 mod card;

@@ -1,12 +1,13 @@
 //! A lock with a lease: whoever has the lock has it for a limited time, so a client that crashes does not keep it.
 //!
-//! A client asks the lock service, reads a file, works on what it has read, and writes the file. When its lease runs out the
-//! service lends the lock to another one. It cannot know whether the first client has crashed or was only paused, and a
-//! paused client does not know that it was: it goes on as if no time had passed. So two clients may be at the same file.
+//! A client asks the lock service, reads a file, works on what it has read, and writes the file. When its lease runs
+//! out the service lends the lock to another one. It cannot know whether the first client has crashed or was only
+//! paused, and a paused client does not know that it was: it goes on as if no time had passed. So two clients may be at
+//! the same file.
 //!
-//! The storage makes that harmless. Each lease comes with a fencing token, a greater number than any before, and the client
-//! shows it whenever it reads or writes. Who comes with a smaller token than somebody before is refused. Tokens of readers
-//! count too: otherwise an old client could still write between the reading and the writing of a new one.
+//! The storage makes that harmless. Each lease comes with a fencing token, a greater number than any before, and the
+//! client shows it whenever it reads or writes. Who comes with a smaller token than somebody before is refused. Tokens
+//! of readers count too: otherwise an old client could still write between the reading and the writing of a new one.
 //!
 //! Reading order: this file for state and messages, then [`Service`], [`Client`] and [`Storage`].
 

@@ -1,8 +1,9 @@
 //! Maekawa's mutual exclusion: ask only the members of the own quorum, and enter when all of them are locked.
 //!
-//! Any two quorums have a member in common, and a member is locked for one request at a time, so two can never be inside. But
-//! members can be locked for different requests that wait for each other. So requests carry Lamport timestamps: a member that is
-//! locked for a later request inquires whether it can have the lock back. Whoever has failed to lock some other member yields.
+//! Any two quorums have a member in common, and a member is locked for one request at a time, so two can never be
+//! inside. But members can be locked for different requests that wait for each other. So requests carry Lamport
+//! timestamps: a member that is locked for a later request inquires whether it can have the lock back. Whoever has
+//! failed to lock some other member yields.
 //!
 //! A process is a member of its own quorum. It hears itself at once, without a message.
 

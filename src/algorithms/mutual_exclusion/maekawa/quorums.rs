@@ -2,8 +2,8 @@
 
 use crate::sim::prelude::*;
 
-/// Sets of the paper for seven processes, each with its owner: the lines of a projective plane, of which any two meet in one
-/// point.
+/// Sets of the paper for seven processes, each with its owner: the lines of a projective plane, of which any two meet
+/// in one point.
 const QUORUMS_OF_7: [[u16; 3]; 7] = [[0, 1, 2], [1, 3, 5], [2, 4, 5], [0, 3, 4], [1, 4, 6], [0, 5, 6], [2, 3, 6]];
 
 /// Sets for thirteen processes: the lines of the plane with four points on each.

@@ -78,7 +78,8 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
     ]
 }
 
-/// Three ask with equal clock values, the last in the order of the names first. The quorums of A and E have B and D in common.
+/// Three ask with equal clock values, the last in the order of the names first. The quorums of A and E have B and D in
+/// common.
 fn displaced(plan: Plan) -> Plan {
     with_enter_requests(plan.processes(9), &[(0, H), (1, E), (2, A)])
 }

@@ -1,9 +1,11 @@
 //! Raymond's mutual exclusion: requests and the one token travel along the edges of a tree.
 //!
-//! Nobody knows who has the token, only which neighbour is nearer to it. Requests follow these pointers, and the token comes
-//! back the same way and reverses each. A process asks once for all who wait behind it, so entries get cheaper under load.
+//! Nobody knows who has the token, only which neighbour is nearer to it. Requests follow these pointers, and the token
+//! comes back the same way and reverses each. A process asks once for all who wait behind it, so entries get cheaper
+//! under load.
 //!
-//! Every event ends with the two procedures of the paper, ASSIGN_PRIVILEGE and MAKE_REQUEST. Its “privilege” is the token.
+//! Every event ends with the two procedures of the paper, ASSIGN_PRIVILEGE and MAKE_REQUEST. Its “privilege” is the
+//! token.
 
 mod appearance;
 mod card;

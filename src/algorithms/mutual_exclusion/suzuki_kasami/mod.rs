@@ -1,8 +1,9 @@
 //! Suzuki and Kasami's mutual exclusion: ask everybody for the one token, and enter when it comes.
 //!
 //! Requests are numbered, process by process. Everybody keeps the greatest number that it has heard from each (RN); the
-//! token carries the number of each one's last request that was served (LN), and a queue. A request waits exactly if its
-//! number is one more than what was served, so one that arrives late, after it was served, is told apart from a new one.
+//! token carries the number of each one's last request that was served (LN), and a queue. A request waits exactly if
+//! its number is one more than what was served, so one that arrives late, after it was served, is told apart from a new
+//! one.
 //!
 //! Links need not keep order: of several requests the greatest number counts.
 

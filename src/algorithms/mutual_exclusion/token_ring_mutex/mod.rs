@@ -1,8 +1,8 @@
 //! Mutual exclusion by a token that goes round a ring: enter when it comes by.
 //!
-//! Each process sends the token to the next one, and the last to the first. Whoever wants to enter waits for the token, keeps it
-//! while inside, and passes it on after that. Nobody asks anybody. Processes enter in the order of the ring, not in the order
-//! in which they began to wait; each of the others goes first at most once.
+//! Each process sends the token to the next one, and the last to the first. Whoever wants to enter waits for the token,
+//! keeps it while inside, and passes it on after that. Nobody asks anybody. Processes enter in the order of the ring,
+//! not in the order in which they began to wait; each of the others goes first at most once.
 //!
 //! The token never rests, so an idle system sends messages too.
 

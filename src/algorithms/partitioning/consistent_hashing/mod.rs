@@ -1,11 +1,11 @@
 //! Consistent hashing: nodes and keys stand on one ring, and a key belongs to the next node clockwise.
 //!
 //! Everybody who knows the nodes finds the owner of any key, and asks nobody. When a node joins, it takes over the keys
-//! between the token before it and its own; when it leaves, they go to the next token. All other keys stay where they are,
-//! while with “hash modulo number of nodes” nearly all would move.
+//! between the token before it and its own; when it leaves, they go to the next token. All other keys stay where they
+//! are, while with “hash modulo number of nodes” nearly all would move.
 //!
-//! A node can have several tokens, as virtual nodes. Then the parts of the ring are more even, and a node that joins takes a
-//! little from many instead of much from one.
+//! A node can have several tokens, as virtual nodes. Then the parts of the ring are more even, and a node that joins
+//! takes a little from many instead of much from one.
 //!
 //! Sources: D. Karger et al., STOC 1997; G. DeCandia et al. (Dynamo), SOSP 2007, for tokens and the transfer of keys.
 

@@ -1,9 +1,9 @@
 //! The register of Attiya, Bar-Noy and Dolev: a variable that survives the crash of any minority.
 //!
-//! Every replica holds a value with a tag, a number and the name of its writer. A write makes a tag greater than all that a
-//! quorum knows and has a quorum store it; a read takes the greatest that a quorum knows. Any two quorums have a replica
-//! in common, so nothing that has ended is missed. A read also has a quorum store what it is about to return: without
-//! that, a second read after it could meet a quorum that has not heard of it yet (the variant `no-write-back`).
+//! Every replica holds a value with a tag, a number and the name of its writer. A write makes a tag greater than all
+//! that a quorum knows and has a quorum store it; a read takes the greatest that a quorum knows. Any two quorums have a
+//! replica in common, so nothing that has ended is missed. A read also has a quorum store what it is about to return:
+//! without that, a second read after it could meet a quorum that has not heard of it yet (the variant `no-write-back`).
 //!
 //! Links need not keep order: questions are numbered, and answers to earlier ones do not count.
 

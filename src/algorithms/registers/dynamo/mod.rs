@@ -1,9 +1,9 @@
 //! Dynamo's object: replicas without a leader, of which any W take a write and any R answer a read.
 //!
-//! Every node knows the object's preference list: its N replicas, and after them the nodes that stand in for one that does
-//! not answer. A replica that is asked coordinates the operation. It gives each write a version, which carries what its
-//! client had read before; so a version replaces those that its writer knew, and all others stay beside it as siblings,
-//! until a client that has read them writes one in their place.
+//! Every node knows the object's preference list: its N replicas, and after them the nodes that stand in for one that
+//! does not answer. A replica that is asked coordinates the operation. It gives each write a version, which carries
+//! what its client had read before; so a version replaces those that its writer knew, and all others stay beside it as
+//! siblings, until a client that has read them writes one in their place.
 //!
 //! Nobody waits for all: a replica that missed a write gets it from the next read (read repair), or from its stand-in
 //! (hinted handoff).

@@ -1,8 +1,9 @@
 //! Two counters and a register that merge: state-based convergent replicated data types.
 //!
-//! Every replica takes updates at once and asks nobody. From time to time it sends its whole state to another one, which
-//! merges it into its own. The states are ordered, updates only go up, and merge takes the least state that is above
-//! both. So it does not matter in which order states arrive, how often or how late: nothing is lost or counted twice.
+//! Every replica takes updates at once and asks nobody. From time to time it sends its whole state to another one,
+//! which merges it into its own. The states are ordered, updates only go up, and merge takes the least state that is
+//! above both. So it does not matter in which order states arrive, how often or how late: nothing is lost or counted
+//! twice.
 //!
 //! * The G-Counter has one entry for each replica, which nobody else increments. Merge takes the greater of each pair.
 //! * The PN-Counter is two of them: one for increments, one for decrements.

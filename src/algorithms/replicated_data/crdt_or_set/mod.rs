@@ -1,11 +1,12 @@
 //! The observed-remove set: whoever removes an element removes the adds that it has seen, and no others.
 //!
-//! Every add has a tag of its own, so that two adds of one element can be told apart. A remove takes away the tags that its
-//! replica knows. An add that was made at the same time elsewhere has another tag and stays: add wins. Because tags are
-//! never used twice, what was removed never comes back, in whatever order states arrive and however often.
+//! Every add has a tag of its own, so that two adds of one element can be told apart. A remove takes away the tags that
+//! its replica knows. An add that was made at the same time elsewhere has another tag and stays: add wins. Because tags
+//! are never used twice, what was removed never comes back, in whatever order states arrive and however often.
 //!
 //! Source: M. Shapiro, N. Preguiça, C. Baquero, M. Zawirski, “A comprehensive study of Convergent and Commutative
-//! Replicated Data Types”, 2011, specification 15, in its state-based form with removed tags (A. Bieniusa et al., 2012).
+//! Replicated Data Types”, 2011, specification 15, in its state-based form with removed tags (A. Bieniusa et al.,
+//! 2012).
 
 mod appearance;
 mod card;

@@ -1,8 +1,8 @@
 //! Chain replication: updates enter at the head and pass through all servers, and the tail answers.
 //!
-//! A server has at least what its successor has. So what the tail has is everywhere, and the tail alone can answer queries,
-//! without asking anybody. A server keeps in mind what it has passed on and what the tail has not acknowledged yet: that is
-//! sent again if its successor fails.
+//! A server has at least what its successor has. So what the tail has is everywhere, and the tail alone can answer
+//! queries, without asking anybody. A server keeps in mind what it has passed on and what the tail has not acknowledged
+//! yet: that is sent again if its successor fails.
 //!
 //! A master watches the servers and mends the chain around one that has stopped. It must never take a slow server for a
 //! stopped one: the old tail would go on answering queries.

@@ -1,12 +1,12 @@
 //! Chain replication in which every server answers queries.
 //!
-//! Updates go through the chain as in chain replication: from the head to the tail, and the tail answers. So a server may have
-//! versions that the tail does not have yet. They are dirty, and nobody may read them, because somebody who asks another
-//! server later would still read the old value. When the tail has a version it is clean, and word of that goes back through the
-//! chain.
+//! Updates go through the chain as in chain replication: from the head to the tail, and the tail answers. So a server
+//! may have versions that the tail does not have yet. They are dirty, and nobody may read them, because somebody who
+//! asks another server later would still read the old value. When the tail has a version it is clean, and word of that
+//! goes back through the chain.
 //!
-//! A server whose newest version is clean answers at once. Otherwise it asks the tail for the number of the version that counts
-//! now, and answers that one. It has it still, because it keeps a version until a newer one is clean.
+//! A server whose newest version is clean answers at once. Otherwise it asks the tail for the number of the version
+//! that counts now, and answers that one. It has it still, because it keeps a version until a newer one is clean.
 //!
 //! Links must keep order.
 

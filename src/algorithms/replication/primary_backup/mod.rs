@@ -1,12 +1,12 @@
 //! Primary-backup replication: one server decides the order of commands, and the others have them before anybody is
 //! answered.
 //!
-//! A view says who the primary is and who its backups are. The view service makes a new one when a server falls silent or
-//! comes back. It waits until the primary has acknowledged a view, because only then all backups have the whole state and
-//! may take over.
+//! A view says who the primary is and who its backups are. The view service makes a new one when a server falls silent
+//! or comes back. It waits until the primary has acknowledged a view, because only then all backups have the whole
+//! state and may take over.
 //!
-//! Silence is no proof of a crash, so an old primary may still be there. It can do no harm: it answers only what all its
-//! backups have acknowledged, and whoever knows a later view acknowledges nothing from an earlier one.
+//! Silence is no proof of a crash, so an old primary may still be there. It can do no harm: it answers only what all
+//! its backups have acknowledged, and whoever knows a later view acknowledges nothing from an earlier one.
 //!
 //! Links must keep order. Reading order: this file for state and messages, then [`Server`], then [`ViewService`].
 

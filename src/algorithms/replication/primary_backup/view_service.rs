@@ -10,8 +10,8 @@ pub struct ViewService {
     pub(super) view: Option<View>,
     /// Whether the primary has acknowledged the view: all its servers have the whole state.
     pub(super) acknowledged: bool,
-    /// Servers that have the whole state: they were in the last view that was acknowledged and in all since, and have not
-    /// crashed.
+    /// Servers that have the whole state: they were in the last view that was acknowledged and in all since, and have
+    /// not crashed.
     pub(super) complete: Set<ProcessId>,
     /// Whether a server of the view has come back empty, so that it must get the state again.
     member_restarted: bool,
@@ -103,8 +103,8 @@ impl ViewService {
         ctx.send_all(view.servers(), &Message::View(view.clone()));
     }
 
-    /// The primary stays as long as it has its state. Else the first of its backups that is up and has the whole state takes
-    /// over.
+    /// The primary stays as long as it has its state. Else the first of its backups that is up and has the whole state
+    /// takes over.
     fn next_primary(&self, promote_unsynced: bool) -> Option<ProcessId> {
         let Some(view) = &self.view else { return self.up.first().copied() };
         let can_lead = |server: &ProcessId| self.up.contains(server) && self.complete.contains(server);

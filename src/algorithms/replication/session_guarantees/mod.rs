@@ -1,11 +1,11 @@
 //! Session guarantees: a client that changes the server still finds what it has written and read.
 //!
-//! Servers take writes at once, and tell each other of them now and then. So a client that goes to another server may be ahead
-//! of it. The client therefore carries two version vectors: which writes it has made, and which it has read. A server
-//! answers only when it has what these vectors ask for. Nobody else has to wait for that.
+//! Servers take writes at once, and tell each other of them now and then. So a client that goes to another server may
+//! be ahead of it. The client therefore carries two version vectors: which writes it has made, and which it has read. A
+//! server answers only when it has what these vectors ask for. Nobody else has to wait for that.
 //!
-//! A write is no more than its server and its number there, so a vector with a number for each server says all that a server
-//! has.
+//! A write is no more than its server and its number there, so a vector with a number for each server says all that a
+//! server has.
 
 mod appearance;
 mod card;

@@ -1,4 +1,5 @@
-//! Chandy and Lamport's snapshot: record your state, and let a marker on each channel say so before anything sent later.
+//! Chandy and Lamport's snapshot: record your state, and let a marker on each channel say so before anything sent
+//! later.
 //!
 //! Whoever receives a marker for the first time records its own state at once. What arrives on a channel after that and
 //! before the channel's own marker was on its way when the snapshot was taken: it is the channel's state. Together the

@@ -1,5 +1,5 @@
-//! Chandy, Misra and Haas's detection of deadlocks: a process that waits sends a probe along the waits, and knows of a deadlock
-//! when it comes back.
+//! Chandy, Misra and Haas's detection of deadlocks: a process that waits sends a probe along the waits, and knows of a
+//! deadlock when it comes back.
 //!
 //! Each process knows only for whom it waits and who waits for it. A probe follows the edges of this wait-for graph,
 //! and stops at a process that does not wait. If it returns to its initiator, the graph has a cycle, and no process on

@@ -46,7 +46,8 @@ pub fn all() -> &'static [Property<ChandyMisraHaas>] {
 
 type Global<'a> = GlobalState<'a, ChandyMisraHaas>;
 
-/// Whether the process waits for itself, through others. A wait lasts from the arrival of the request until the grant is sent.
+/// Whether the process waits for itself, through others. A wait lasts from the arrival of the request until the grant
+/// is sent.
 fn is_deadlocked(view: &Global<'_>, id: ProcessId) -> bool {
     let waited_for_by = |from: ProcessId| {
         let process = view.process(from);

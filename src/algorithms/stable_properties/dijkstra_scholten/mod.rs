@@ -1,8 +1,9 @@
 //! Dijkstra and Scholten's detection of termination: a computation that spreads by messages knows when it is over.
 //!
-//! The first message that reaches an idle process makes the sender its parent. Every other message is answered with a signal at
-//! once; the first only when the process has nothing to do and has a signal for each message of its own. So the processes that
-//! take part are a tree, which grows and shrinks, and when its root may leave it, everything is over.
+//! The first message that reaches an idle process makes the sender its parent. Every other message is answered with a
+//! signal at once; the first only when the process has nothing to do and has a signal for each message of its own. So
+//! the processes that take part are a tree, which grows and shrinks, and when its root may leave it, everything is
+//! over.
 
 mod appearance;
 mod card;

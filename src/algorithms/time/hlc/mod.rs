@@ -1,8 +1,8 @@
 //! The hybrid logical clock: a logical clock that stays close to physical time.
 //!
 //! l is the latest physical time that the process has seen or heard of, c counts the events that know of no later one.
-//! The pair respects causality as Lamport's clock does, whatever the physical clocks say; and as long as those differ by
-//! at most ε, l is never more than ε ahead of the own clock, so that it can be read as a time.
+//! The pair respects causality as Lamport's clock does, whatever the physical clocks say; and as long as those differ
+//! by at most ε, l is never more than ε ahead of the own clock, so that it can be read as a time.
 
 mod appearance;
 mod card;
