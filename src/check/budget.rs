@@ -23,9 +23,8 @@ pub enum BudgetItem {
     Timers,
     /// Requests of the layer above.
     Requests,
-    /// Partitions of the processes into two groups. Healing is free. They matter also where any message may be late:
-    /// messages that are cut off are lost, which makes way for those behind them on links that keep order, and can go
-    /// on for ever.
+    /// Partitions of the processes into two groups; healing costs nothing. They matter even where any message may be
+    /// late: they lose messages, which unblocks later ones on FIFO links, and they can last for ever.
     Partitions,
     /// Messages of a byzantine process that are replaced by one of the algorithm's forgeries.
     Forgeries,
@@ -34,7 +33,7 @@ pub enum BudgetItem {
     Early,
 }
 
-/// Names of the budget's items, by their numbers.
+/// Names of the budget's items, in the order of [`BudgetItem`].
 pub const BUDGET_NAMES: [&str; 9] =
     ["crashes", "recoveries", "drops", "duplicates", "timers", "requests", "partitions", "forgeries", "early"];
 
@@ -86,8 +85,8 @@ impl Budget {
         self.remaining[kind as usize]
     }
 
-    pub fn set(mut self, kind: BudgetItem, number: u8) -> Budget {
-        self.remaining[kind as usize] = number;
+    pub fn set(mut self, kind: BudgetItem, count: u8) -> Budget {
+        self.remaining[kind as usize] = count;
         self
     }
 
@@ -97,9 +96,9 @@ impl Budget {
 
     /// Budget that is left after this item has happened once.
     pub fn after_spending(mut self, kind: BudgetItem) -> Budget {
-        let left = &mut self.remaining[kind as usize];
-        if *left != UNLIMITED {
-            *left = left.saturating_sub(1);
+        let remaining = &mut self.remaining[kind as usize];
+        if *remaining != UNLIMITED {
+            *remaining = remaining.saturating_sub(1);
         }
         self
     }
@@ -128,9 +127,9 @@ impl Budget {
     /// Text of the budget as [`Budget::read`] reads it, without items that are 0.
     pub fn write(&self) -> String {
         let mut text = String::new();
-        for (name, left) in BUDGET_NAMES.iter().zip(self.remaining).filter(|(_, left)| *left > 0) {
+        for (name, remaining) in BUDGET_NAMES.iter().zip(self.remaining).filter(|(_, remaining)| *remaining > 0) {
             let comma = if text.is_empty() { "" } else { "," };
-            let number = if left == UNLIMITED { "any".to_owned() } else { left.to_string() };
+            let number = if remaining == UNLIMITED { "any".to_owned() } else { remaining.to_string() };
             text += &format!("{comma}{name}={number}");
         }
         text

@@ -69,12 +69,12 @@ pub enum CommandError {
     /// A setting with a name that the algorithm does not have.
     #[error("{error}; it has {known}")]
     UnknownSetting { error: PlanError, known: String },
-    /// Entry of a fault script.
+    /// An invalid entry of a fault script.
     #[error("--script: {0}")]
     Script(String),
     #[error("{path}: {error}")]
     File { path: String, error: DocumentError },
-    /// Mistakes of a program, in lines.
+    /// Errors in a program, as lines to print.
     #[error("{}", .0.join("; "))]
     Program(Vec<String>),
     #[error("{0}")]
@@ -104,9 +104,9 @@ pub enum CommandError {
     #[error("{path}: it is larger than the limit of {limit} bytes")]
     FileTooLarge { path: String, limit: usize },
     #[error("{option}: event {at} is beyond the end: the last one here is {last}; --events or --until set another end")]
-    BeyondTheEnd { option: &'static str, at: u32, last: u32 },
+    EventBeyondLimit { option: &'static str, at: u32, last: u32 },
     #[error("{option}: event {at} is beyond the end: the last one here is {last}")]
-    BeyondTheRun { option: &'static str, at: u32, last: u32 },
+    EventBeyondRun { option: &'static str, at: u32, last: u32 },
     #[error("{option} ends one run; a search goes through many, and --max-depth, --max-states and --seconds end it")]
     RunLimitInCheck { option: String },
     #[error("{0}")]

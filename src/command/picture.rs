@@ -1,4 +1,4 @@
-//! Pictures as files: SVG, PNG or PDF, as the name of the file ends.
+//! Pictures as files: SVG, PNG or PDF, by the file's extension.
 
 use std::fs;
 use std::io::Write;
@@ -14,22 +14,22 @@ use crate::scene::draw::theme::Tone;
 use super::error::CommandError;
 use super::outcome::print_stderr;
 
-/// Pixels of a PNG to one of the picture, if nobody says otherwise.
+/// Default number of PNG pixels per pixel of the picture.
 pub const DEFAULT_PIXEL_RATIO: u32 = 2;
 
-/// Endings of pictures that are not written here.
+/// Extensions of image formats that cannot be written.
 const UNSUPPORTED_EXTENSIONS: [&str; 10] = ["jpg", "jpeg", "gif", "webp", "avif", "bmp", "tif", "tiff", "eps", "emf"];
 
 /// Picture that is ready to be written.
 pub struct FinishedPicture<'a> {
     pub list: &'a DisplayList,
     pub colours: &'a Colours,
-    /// Nothing: transparent.
+    /// `None`: transparent.
     pub background: Option<Tone>,
     pub title: &'a str,
-    /// Read out instead of the picture.
+    /// Text alternative for screen readers.
     pub description: &'a str,
-    /// Pixels of a PNG to one of the picture.
+    /// PNG pixels per pixel of the picture.
     pub pixel_ratio: u32,
 }
 
@@ -40,7 +40,7 @@ enum Format {
     Pdf,
 }
 
-/// Format of a file by its name. What has no ending that says otherwise is SVG.
+/// Format of a file by its extension; SVG if that is missing or unknown.
 fn format_of_path(path: &str) -> Result<Format, CommandError> {
     let extension = path.rsplit_once('.').map_or(String::new(), |(_, extension)| extension.to_lowercase());
     match extension.as_str() {
@@ -60,19 +60,19 @@ impl FinishedPicture<'_> {
         let bytes = match format {
             Format::Svg => self.svg().into_bytes(),
             Format::Png => {
-                let large =
+                let too_large_error =
                     || CommandError::Picture("the picture is too large for a PNG; take a lower --sharpness".to_owned());
-                png(self.list, self.colours, self.background, self.pixel_ratio).ok_or_else(large)?
+                png(self.list, self.colours, self.background, self.pixel_ratio).ok_or_else(too_large_error)?
             }
             Format::Pdf => pdf(self.list, self.colours, self.background, self.title),
         };
         let missing_letters = missing_letters(self.list);
         if format != Format::Svg && !missing_letters.is_empty() {
-            let named: Vec<String> = missing_letters.iter().take(5).map(char::to_string).collect();
-            let more = if missing_letters.len() > named.len() { " and others" } else { "" };
-            let named = named.join(", ");
+            let listed_letters: Vec<String> = missing_letters.iter().take(5).map(char::to_string).collect();
+            let more = if missing_letters.len() > listed_letters.len() { " and others" } else { "" };
+            let listed_letters = listed_letters.join(", ");
             print_stderr(&format!(
-                "orrery: the fonts of PNG and PDF lack {named}{more}, which are drawn as boxes; an SVG has them"
+                "orrery: the fonts of PNG and PDF lack {listed_letters}{more}, which are drawn as boxes; an SVG has them"
             ));
         }
         match path {
@@ -95,7 +95,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_name_of_a_file_says_what_is_written() {
+    fn the_extension_chooses_the_format() {
         let cases =
             [("a.png", Format::Png), ("a.b/C.PDF", Format::Pdf), ("a.svg", Format::Svg), ("/dev/stdout", Format::Svg)];
         for (path, expected) in cases {

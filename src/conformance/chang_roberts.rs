@@ -1,7 +1,7 @@
 //! Election on a ring where the smallest identifier wins.
 //!
-//! Any set of processes may be initiators; the others have lost from the beginning. A process first makes a step in which
-//! it sends its identifier, if it is an initiator; only then does it receive. Inboxes are sets.
+//! Any set of processes may be initiators; the others have lost from the beginning. A process first makes a step in
+//! which it sends its identifier, if it is an initiator; only then does it receive. Inboxes are sets.
 //!
 //! Source: E. Chang, R. Roberts, "An Improved Algorithm for Decentralized Extrema-Finding in Circular Configurations of
 //! Processes", Communications of the ACM 22(5), 1979.
@@ -13,17 +13,17 @@ pub const MAX_PROCESSES: u32 = 8;
 
 /// The identifiers are 0, 1 and so on along the ring.
 pub struct ChangRoberts {
-    pub processes: u8,
+    pub process_count: u8,
 }
 
-/// A bit for each process.
+/// Global state. The sets of processes are bit masks.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct State {
     initiators: u8,
     started: u8,
     lost: u8,
     won: u8,
-    /// By process: a bit for each identifier on its way to it.
+    /// By process: a bit for each identifier in flight to it.
     inboxes: [u8; MAX_PROCESSES as usize],
 }
 
@@ -36,7 +36,7 @@ pub enum Choice {
 
 impl ChangRoberts {
     fn successor(&self, process: u8) -> usize {
-        usize::from((process + 1) % self.processes)
+        usize::from((process + 1) % self.process_count)
     }
 }
 
@@ -45,8 +45,10 @@ impl Model for ChangRoberts {
     type Choice = Choice;
 
     fn starts(&self) -> Vec<State> {
-        let all = ((1u16 << self.processes) - 1) as u8;
-        (0..=all).map(|initiators| State { initiators, lost: all & !initiators, ..State::default() }).collect()
+        let all_processes = ((1u16 << self.process_count) - 1) as u8;
+        (0..=all_processes)
+            .map(|initiators| State { initiators, lost: all_processes & !initiators, ..State::default() })
+            .collect()
     }
 
     fn fingerprint(&self, state: &State) -> u64 {
@@ -55,7 +57,7 @@ impl Model for ChangRoberts {
     }
 
     fn choices(&self, state: &State, choices: &mut Vec<Choice>) {
-        for process in 0..self.processes {
+        for process in 0..self.process_count {
             if state.started >> process & 1 == 0 {
                 choices.push(Choice::Start(process));
             } else {
@@ -76,12 +78,12 @@ impl Model for ChangRoberts {
             }
             Choice::Receive(process, id) => {
                 next.inboxes[usize::from(process)] &= !(1 << id);
-                let me = 1 << process;
-                if state.lost & me != 0 || id < process {
-                    next.lost |= me;
+                let my_bit = 1 << process;
+                if state.lost & my_bit != 0 || id < process {
+                    next.lost |= my_bit;
                     next.inboxes[self.successor(process)] |= 1 << id;
                 } else if id == process {
-                    next.won |= me;
+                    next.won |= my_bit;
                 }
             }
         }

@@ -9,17 +9,17 @@ pub const MAX_SERVERS: usize = 4;
 pub type SingleCopyRegister = Register<SingleCopy, MAX_SERVERS, 64>;
 
 pub struct SingleCopy {
-    pub servers: u8,
+    pub server_count: u8,
 }
 
 impl RegisterService for SingleCopy {
-    /// The value.
+    /// The server's copy of the value.
     type Server = u8;
 
     fn upon_message(&self, me: u8, value: &mut u8, envelope: Envelope, out: &mut Outbox) {
         match envelope.kind() {
             PUT => {
-                *value = value_of_client(envelope.from(), self.servers);
+                *value = value_of_client(envelope.from(), self.server_count);
                 out.send(Envelope::new(me, envelope.from(), PUT_OK, 0));
             }
             GET => out.send(Envelope::new(me, envelope.from(), GET_OK, u32::from(*value))),

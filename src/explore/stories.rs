@@ -1,6 +1,7 @@
 //! Story of each shipped run, and the idea of each algorithm, in words for a first look.
 //!
-//! `texts/stories.tsv` has a line for each run, `texts/ideas.tsv` one for each algorithm; their first lines name the columns.
+//! `texts/stories.tsv` has a line for each run, `texts/ideas.tsv` one for each algorithm; their first lines name the
+//! columns.
 
 use std::cell::Cell;
 
@@ -9,12 +10,12 @@ const IDEAS: &str = include_str!("texts/ideas.tsv");
 
 thread_local! {
     /// Table of stories. It is large, so in the page it is empty until the second part of the program is loaded.
-    static LOADED: Cell<&'static str> = const { Cell::new(if cfg!(feature = "parts") { "" } else { STORIES }) };
+    static LOADED_STORIES: Cell<&'static str> = const { Cell::new(if cfg!(feature = "parts") { "" } else { STORIES }) };
 }
 
-/// Makes the stories available. The part of the program that calls this function carries them.
+/// Makes the stories available. Their text is linked into the WebAssembly file that calls this function.
 pub fn load_stories() {
-    LOADED.set(STORIES);
+    LOADED_STORIES.set(STORIES);
 }
 
 /// Story of a shipped run.
@@ -26,8 +27,8 @@ pub struct Story {
     pub situation: &'static str,
     /// What a reader wants to know.
     pub question: &'static str,
-    /// What has come of it.
-    pub end: &'static str,
+    /// How the run ends.
+    pub ending: &'static str,
 }
 
 /// Idea of an algorithm.
@@ -35,7 +36,7 @@ pub struct Story {
 pub struct Idea {
     /// What it is for.
     pub purpose: &'static str,
-    /// Who waits for what.
+    /// Central rule of the algorithm: who waits for what.
     pub rule: &'static str,
     /// Heading over what each process waits for or holds.
     pub heading: &'static str,
@@ -43,25 +44,25 @@ pub struct Idea {
 
 /// The story of this run.
 pub fn story(algorithm: &str, scenario: &str) -> Option<Story> {
-    let [ends_at, situation, question, end] = columns(LOADED.get(), &format!("{algorithm}\t{scenario}\t"))?;
-    Some(Story { ends_at: ends_at.parse().ok()?, situation, question, end })
+    let [ends_at, situation, question, end] = find_row(LOADED_STORIES.get(), &format!("{algorithm}\t{scenario}\t"))?;
+    Some(Story { ends_at: ends_at.parse().ok()?, situation, question, ending: end })
 }
 
 /// The idea of this algorithm.
 pub fn idea(algorithm: &str) -> Option<Idea> {
-    let [purpose, rule, heading] = columns(IDEAS, &format!("{algorithm}\t"))?;
+    let [purpose, rule, heading] = find_row(IDEAS, &format!("{algorithm}\t"))?;
     Some(Idea { purpose, rule, heading })
 }
 
 /// Remaining columns of the line that begins with `prefix`.
-fn columns<const N: usize>(table: &'static str, prefix: &str) -> Option<[&'static str; N]> {
+fn find_row<const N: usize>(table: &'static str, prefix: &str) -> Option<[&'static str; N]> {
     let rest = table.lines().find_map(|line| line.strip_prefix(prefix))?;
     let mut columns = rest.split('\t');
-    let mut found = [""; N];
-    for slot in &mut found {
+    let mut cells = [""; N];
+    for slot in &mut cells {
         *slot = columns.next()?;
     }
-    Some(found)
+    Some(cells)
 }
 
 #[cfg(test)]
@@ -70,7 +71,7 @@ mod tests {
     use crate::catalog;
 
     #[test]
-    fn every_shipped_run_has_a_story_that_fits() {
+    fn every_scenario_has_a_story_within_the_length_limits() {
         for entry in catalog::ALL {
             assert!(idea(entry.card.id).is_some(), "{} has no line in texts/ideas.tsv", entry.card.id);
             for shipped in (entry.scenarios)() {
@@ -78,7 +79,7 @@ mod tests {
                 let story =
                     story.unwrap_or_else(|| panic!("{} {}: no line in texts/stories.tsv", entry.card.id, shipped.id));
                 assert!(story.ends_at > 0, "{} {}", entry.card.id, shipped.id);
-                assert!(story.end.chars().count() <= 90 && story.question.chars().count() <= 60, "{}", shipped.id);
+                assert!(story.ending.chars().count() <= 90 && story.question.chars().count() <= 60, "{}", shipped.id);
             }
         }
     }

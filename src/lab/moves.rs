@@ -11,7 +11,7 @@ pub enum MoveKind {
     /// Goes on to the next stage.
     Next = b'n',
     /// Opens the n-th puzzle; 0 is a history without a goal.
-    Puzzle = b'p',
+    OpenPuzzle = b'p',
     /// Selects the n-th operation.
     Select = b's',
     /// Moves the selected operation to the free position nearest to time n.
@@ -27,19 +27,19 @@ pub enum MoveKind {
     /// Gives the selected operation to the n-th client.
     SetClient = b'k',
     /// Adds a read (0) or a write (1).
-    Add = b'i',
+    AddOperation = b'i',
     /// Removes the selected operation.
-    Remove = b'r',
+    RemoveOperation = b'r',
     /// Adds an operation of a recorded history.
     Import = b'b',
     /// Chooses the n-th consistency model.
-    Model = b'm',
-    /// Shows the order of the n-th client, or the run in which Ann does not write.
-    View = b'o',
+    SetModel = b'm',
+    /// Shows the order that the n-th client sees.
+    SetView = b'o',
     /// Chooses which servers ask the other before they answer: none (0), B (1), A (2), both (3).
     SetPolicy = b'w',
-    /// Heals the cut, or cuts again.
-    ToggleCut = b'h',
+    /// Heals the partition, or brings it back.
+    TogglePartition = b'h',
     /// Sets the delay between the servers, in milliseconds.
     SetLatency = b'd',
     /// Lets the message arrive (0) or delays it (1).
@@ -49,12 +49,15 @@ pub enum MoveKind {
 }
 
 impl MoveKind {
+    /// Toggles whether the client Ann writes, in the partition laboratory, which has no other use for that letter.
+    pub(super) const TOGGLE_WRITE: MoveKind = MoveKind::SetView;
+
     const ALL: [MoveKind; 20] = {
         use MoveKind::*;
         [
             Answer,
             Next,
-            Puzzle,
+            OpenPuzzle,
             Select,
             MoveOperation,
             MoveCall,
@@ -62,13 +65,13 @@ impl MoveKind {
             SetValue,
             ToggleAnswered,
             SetClient,
-            Add,
-            Remove,
+            AddOperation,
+            RemoveOperation,
             Import,
-            Model,
-            View,
+            SetModel,
+            SetView,
             SetPolicy,
-            ToggleCut,
+            TogglePartition,
             SetLatency,
             Delay,
             StartWithCoins,
@@ -76,7 +79,7 @@ impl MoveKind {
     };
 
     /// The move with this number.
-    pub fn with(self, number: usize) -> Move {
+    pub fn with_number(self, number: usize) -> Move {
         Move { kind: self, number }
     }
 
@@ -88,7 +91,7 @@ impl MoveKind {
                 | MoveKind::MoveOperation
                 | MoveKind::MoveCall
                 | MoveKind::MoveAnswer
-                | MoveKind::Model
+                | MoveKind::SetModel
                 | MoveKind::SetLatency
         )
     }
@@ -103,16 +106,16 @@ pub struct Move {
 }
 
 impl Move {
-    /// Moves as an address has them.
-    pub fn read_all(text: &str) -> Option<Vec<Move>> {
+    /// Parses the moves of a link, such as `a0w1`.
+    pub fn parse_all(text: &str) -> Option<Vec<Move>> {
         let mut moves: Vec<Move> = Vec::new();
         for byte in text.bytes() {
             if byte.is_ascii_digit() {
-                // Nine digits fit the numbers of every platform.
+                // At most nine digits, which fit into a 32-bit `usize`.
                 let last = moves.last_mut().filter(|last| last.number < 100_000_000)?;
                 last.number = last.number * 10 + usize::from(byte - b'0');
             } else {
-                moves.push(MoveKind::ALL.into_iter().find(|kind| *kind as u8 == byte)?.with(0));
+                moves.push(MoveKind::ALL.into_iter().find(|kind| *kind as u8 == byte)?.with_number(0));
             }
         }
         Some(moves)

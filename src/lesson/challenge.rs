@@ -5,7 +5,7 @@ use std::sync::OnceLock;
 use serde::{Deserialize, Serialize};
 
 use super::error::LessonError;
-use super::packed::{PackedError, pack, unpack_body};
+use super::packed::{PackedError, pack_link, unpack_body};
 use super::setup::Setup;
 use super::task::Task;
 use crate::trace::Decision;
@@ -19,7 +19,7 @@ const MAX_CHALLENGES: usize = 200;
 
 /// Beginning of the fragment that names a challenge.
 const LINK_PREFIX: &str = "#challenge=";
-/// Part of a link, behind the id, that switches off the rule which makes the challenge impossible.
+/// Link segment after the id, present if the rule that makes the challenge impossible is switched off.
 const RULE_OFF_SEGMENT: &str = "without";
 
 /// A challenge.
@@ -47,7 +47,7 @@ pub struct Impossibility {
     pub without: String,
 }
 
-/// What somebody did in a challenge. Whether it is a solution, the run decides.
+/// A person's decisions in a challenge. [`Challenge::is_met_by`] checks whether they solve it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Attempt {
     /// Id of the challenge.
@@ -68,10 +68,10 @@ impl Challenge {
         setup
     }
 
-    /// Makes the run anew, does in it what was done, and says whether that meets the challenge.
+    /// Whether an attempt solves the challenge, checked by replaying it in a fresh run.
     pub fn is_met_by(&self, attempt: &Attempt) -> bool {
-        let begun = self.setup(attempt.is_rule_off).begin().ok();
-        begun.and_then(|begun| self.task.is_solved_by(begun, &attempt.decisions)).unwrap_or(false)
+        let started = self.setup(attempt.is_rule_off).begin().ok();
+        started.and_then(|started| self.task.is_solved_by(started, &attempt.decisions)).unwrap_or(false)
     }
 }
 
@@ -81,8 +81,8 @@ impl Attempt {
         fragment.starts_with(LINK_PREFIX)
     }
 
-    /// The fragment that opens the challenge with what was done in it: `#challenge=lost-write/without/…`. `None`: it is too much
-    /// for one.
+    /// Link fragment that opens this attempt, such as `#challenge=lost-write/without/…`; `None` if it would be too
+    /// long.
     pub fn to_link(&self) -> Option<String> {
         let mut link = format!("{LINK_PREFIX}{}", self.challenge);
         if self.is_rule_off {
@@ -91,13 +91,13 @@ impl Attempt {
         if self.decisions.is_empty() {
             return Some(link);
         }
-        pack(&format!("{link}/"), &self.decisions)
+        pack_link(&format!("{link}/"), &self.decisions)
     }
 
-    /// Reads such a fragment.
+    /// Parses a fragment made by [`Attempt::to_link`].
     pub fn from_link(fragment: &str) -> Result<Attempt, PackedError> {
-        let named = fragment.strip_prefix(LINK_PREFIX).ok_or(PackedError::Damaged)?;
-        let (challenge, rest) = named.split_once('/').unwrap_or((named, ""));
+        let path = fragment.strip_prefix(LINK_PREFIX).ok_or(PackedError::Damaged)?;
+        let (challenge, rest) = path.split_once('/').unwrap_or((path, ""));
         let (is_rule_off, packed) = match rest.strip_prefix(RULE_OFF_SEGMENT) {
             Some("") => (true, ""),
             Some(packed) if packed.starts_with('/') => (true, &packed[1..]),
@@ -112,14 +112,14 @@ impl Attempt {
 }
 
 /// Goal sentences of these challenges. They are leaked, because the search index holds `&'static str`.
-pub fn goals_of(challenges: &[Challenge]) -> Vec<&'static str> {
+pub fn leak_goal_texts(challenges: &[Challenge]) -> Vec<&'static str> {
     challenges.iter().map(|challenge| &*challenge.task.ask.clone().leak()).collect()
 }
 
-/// The goals of those that are built in.
+/// Goal sentences of the built-in challenges.
 pub fn shipped_goals() -> &'static [&'static str] {
     static GOALS: OnceLock<Vec<&'static str>> = OnceLock::new();
-    GOALS.get_or_init(|| goals_of(&shipped_challenges()))
+    GOALS.get_or_init(|| leak_goal_texts(&shipped_challenges()))
 }
 
 /// Reads the file with all challenges, from easy to hard.
@@ -127,25 +127,25 @@ pub fn read_challenges(text: &str) -> Result<Vec<Challenge>, LessonError> {
     if text.len() > MAX_FILE_BYTES {
         return Err(LessonError::LongFile { limit: MAX_FILE_BYTES });
     }
-    let all: Vec<Challenge> =
+    let challenges: Vec<Challenge> =
         serde_json::from_str(text).map_err(|error| LessonError::Json { problem: error.to_string() })?;
-    if all.len() > MAX_CHALLENGES {
-        return Err(LessonError::ManyChallenges { given: all.len(), limit: MAX_CHALLENGES });
+    if challenges.len() > MAX_CHALLENGES {
+        return Err(LessonError::ManyChallenges { given: challenges.len(), limit: MAX_CHALLENGES });
     }
-    for (challenge, parsed) in (1..).zip(&all) {
+    for (challenge, parsed) in (1..).zip(&challenges) {
         parsed.check().map_err(|fault| LessonError::Challenge { challenge, fault })?;
     }
-    Ok(all)
+    Ok(challenges)
 }
 
-/// Those that are built in: all of them natively, none in the browser, where the page fetches their file.
+/// The built-in challenges: all in native builds, none in the browser, where the page fetches their file.
 pub fn shipped_challenges() -> Vec<Challenge> {
     #[cfg(target_arch = "wasm32")]
     return Vec::new();
     #[cfg(not(target_arch = "wasm32"))]
     {
-        let read = read_challenges(include_str!("shipped/challenges.json"));
-        debug_assert!(read.is_ok(), "{read:?}");
-        read.unwrap_or_default()
+        let parsed = read_challenges(include_str!("shipped/challenges.json"));
+        debug_assert!(parsed.is_ok(), "{parsed:?}");
+        parsed.unwrap_or_default()
     }
 }

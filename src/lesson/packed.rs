@@ -1,4 +1,4 @@
-//! Packed link: a value as deflated JSON in base64url, behind a prefix that says what it is.
+//! Packed link: a prefix that names the kind of value, then the value as deflated JSON in base64url.
 
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -22,20 +22,20 @@ pub enum PackedError {
     Damaged,
 }
 
-/// The fragment of the link. `None`: there is too much for one.
-pub fn pack(prefix: &str, value: &impl Serialize) -> Option<String> {
+/// Encodes a value as a link fragment after `prefix`; `None` if it exceeds the size limits.
+pub fn pack_link(prefix: &str, value: &impl Serialize) -> Option<String> {
     let text = serde_json::to_vec(value).ok()?;
     let link = format!("{prefix}{}", URL_SAFE_NO_PAD.encode(compress_to_vec(&text, BEST_COMPRESSION)));
     (text.len() <= MAX_INFLATED_BYTES && link.len() <= MAX_LINK_CHARS).then_some(link)
 }
 
 /// Reads a fragment or a whole link.
-pub fn unpack<T: DeserializeOwned>(prefix: &str, text: &str) -> Result<T, PackedError> {
+pub fn unpack_link<T: DeserializeOwned>(prefix: &str, text: &str) -> Result<T, PackedError> {
     let (_, body) = text.trim().split_once(prefix).ok_or(PackedError::Damaged)?;
     unpack_body(body)
 }
 
-/// Reads what stands behind the prefix.
+/// Decodes the part of a link after its prefix.
 pub fn unpack_body<T: DeserializeOwned>(body: &str) -> Result<T, PackedError> {
     if body.len() > MAX_LINK_CHARS {
         return Err(PackedError::Long);

@@ -14,10 +14,12 @@ pub enum RandomPurpose {
     Delay = 1,
     Loss = 2,
     Duplicate = 3,
+    /// A process's own random number.
     Draw = 4,
     Corrupt = 5,
     OmitSend = 16,
     OmitReceive = 17,
+    /// Choice of what a byzantine process sends.
     Lie = 18,
 }
 
@@ -53,7 +55,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn numbers_belong_to_identities() {
+    fn a_number_depends_on_seed_purpose_and_message() {
         let id = |nth| MessageId { from: ProcessId(0), to: ProcessId(1), nth, copy: 0 };
         assert_eq!(keyed_random(1, RandomPurpose::Delay, id(0)), keyed_random(1, RandomPurpose::Delay, id(0)));
         assert_ne!(keyed_random(1, RandomPurpose::Delay, id(0)), keyed_random(1, RandomPurpose::Delay, id(1)));

@@ -5,10 +5,9 @@ use serde::{Deserialize, Serialize};
 use super::delay::MAX_DELAY;
 use crate::model::{Synchrony, Time};
 
-/// Timing model of a run. Its promise is kept by force: a message that the distribution of delays would bring later
-/// arrives at the last moment that the model allows. The model binds the links alone: slow receivers, messages that are
-/// held or delayed by hand, and links that are cut are outside it. It says nothing of loss either: a message that is
-/// lost does not arrive at all.
+/// Timing model of a run. Its bound is enforced: a message whose sampled delay is too long arrives at the last moment
+/// that the model allows. The model applies to link delays only, not to slow receivers, messages that are held or
+/// delayed by hand, or cut links. It does not prevent loss.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case", deny_unknown_fields)]
 pub enum TimingModel {
@@ -59,9 +58,9 @@ impl TimingModel {
     }
 
     /// Delay in microseconds after the stretching before GST.
-    pub fn stretched_delay(&self, sent: Time, micros: u64) -> u64 {
+    pub fn stretched_delay(&self, sent_at: Time, micros: u64) -> u64 {
         match *self {
-            TimingModel::PartiallySynchronous { gst, before, .. } if sent < gst => {
+            TimingModel::PartiallySynchronous { gst, before, .. } if sent_at < gst => {
                 (micros * u64::from(before) / 100).min(MAX_DELAY)
             }
             _ => micros,
@@ -69,11 +68,11 @@ impl TimingModel {
     }
 
     /// Latest arrival of a message that is sent at this time; `None` if there is no bound.
-    pub fn latest_arrival(&self, sent: Time) -> Option<Time> {
+    pub fn latest_arrival(&self, sent_at: Time) -> Option<Time> {
         match *self {
             TimingModel::Asynchronous => None,
-            TimingModel::PartiallySynchronous { gst, bound, .. } => Some(sent.max(gst).after(bound)),
-            TimingModel::Synchronous { bound } => Some(sent.after(bound)),
+            TimingModel::PartiallySynchronous { gst, bound, .. } => Some(sent_at.max(gst).after(bound)),
+            TimingModel::Synchronous { bound } => Some(sent_at.after(bound)),
         }
     }
 }

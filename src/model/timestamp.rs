@@ -1,15 +1,16 @@
-//! Dates with times, as logs have them.
+//! Parser for the timestamps of log files.
 
-/// Nanoseconds since 1970 of a time as in RFC 3339: `2026-12-23T22:44:03.5Z`, with a blank instead of the T, with a comma before
-/// the fraction, without seconds, or without an offset.
+/// Nanoseconds since 1970 of a time as in RFC 3339: `2026-12-23T22:44:03.5Z`, with a blank instead of the T, with a
+/// comma before the fraction, without seconds, or without an offset.
 pub fn parse_timestamp(text: &str) -> Option<i128> {
     let text = text.trim();
     let (date, time) = text.split_once(['T', 't', ' '])?;
     let mut date = date.split('-').map(str::parse::<i64>);
     let (year, month, day) = (date.next()?.ok()?, date.next()?.ok()?, date.next()?.ok()?);
     let time = time.trim();
-    let end = time.find(|letter: char| !letter.is_ascii_digit() && !":.,".contains(letter)).unwrap_or(time.len());
-    let (clock, offset) = time.split_at(end);
+    let offset_start =
+        time.find(|character: char| !character.is_ascii_digit() && !":.,".contains(character)).unwrap_or(time.len());
+    let (clock, offset) = time.split_at(offset_start);
     let (clock, fraction) = clock.split_once(['.', ',']).unwrap_or((clock, ""));
     let mut clock = clock.split(':').map(str::parse::<i64>);
     let (hours, minutes) = (clock.next()?.ok()?, clock.next()?.ok()?);

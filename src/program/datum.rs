@@ -1,13 +1,13 @@
 //! Values of a running program.
 //!
-//! A value never changes once it is in a variable or a message: what changes a collection makes a new one, and shares what stays.
-//! Each collection knows how much it holds, so that none grows beyond the limits, however often it holds the same part.
+//! A value never changes once it is in a variable or a message: a mutation copies a shared collection first. Each
+//! collection caches its size, so that it stays within the limits even if it holds the same shared value many times.
 
 use std::cmp::Ordering;
 use std::rc::Rc;
 
 use super::limits::{MAX_VALUE_DEPTH, MAX_VALUE_SIZE};
-use super::mistake::Problem;
+use super::mistake::ErrorKind;
 use crate::model::{Map, ProcessId, Set, Value};
 
 /// Value of a program. Equal values have equal forms: an empty map is the empty set.
@@ -17,8 +17,9 @@ pub enum Datum {
     Bool(bool),
     Number(i64),
     Process(ProcessId),
-    /// Symbolic constant such as `idle`, by its index in [`Program::word_table`](super::Program::word_table).
-    Word(u16),
+    /// Symbolic constant such as `idle`, which the language calls a word, by its index in
+    /// [`Program::symbol_names`](super::Program::symbol_names).
+    Symbol(u16),
     List(Rc<Measured<Vec<Datum>>>),
     Set(Rc<Measured<Set<Datum>>>),
     Map(Rc<Measured<Map<Datum, Datum>>>),
@@ -30,32 +31,32 @@ pub struct Measured<T> {
     pub items: T,
     /// Number of plain values in it, and one for itself. A part that is shared counts as often as it is seen.
     size: u32,
-    /// Number of collections inside one another.
+    /// Nesting depth: 1 for a collection of plain values.
     depth: u8,
 }
 
 /// Size and depth of a collection of these values; an error if either exceeds its limit.
-fn measure<'a>(parts: impl Iterator<Item = &'a Datum>) -> Result<(u32, u8), Problem> {
+fn measure<'a>(parts: impl Iterator<Item = &'a Datum>) -> Result<(u32, u8), ErrorKind> {
     let (mut size, mut depth) = (1_u32, 1);
     for part in parts {
         let (size_of_part, depth_of_part) = part.size_and_depth();
         (size, depth) = (size.saturating_add(size_of_part), depth.max(depth_of_part + 1));
     }
-    if size > MAX_VALUE_SIZE || depth > MAX_VALUE_DEPTH { Err(Problem::ValueTooLarge) } else { Ok((size, depth)) }
+    if size > MAX_VALUE_SIZE || depth > MAX_VALUE_DEPTH { Err(ErrorKind::ValueTooLarge) } else { Ok((size, depth)) }
 }
 
 impl Datum {
-    pub fn list(items: Vec<Datum>) -> Result<Datum, Problem> {
+    pub fn list(items: Vec<Datum>) -> Result<Datum, ErrorKind> {
         let (size, depth) = measure(items.iter())?;
         Ok(Datum::List(Rc::new(Measured { items, size, depth })))
     }
 
-    pub fn set(items: Set<Datum>) -> Result<Datum, Problem> {
+    pub fn set(items: Set<Datum>) -> Result<Datum, ErrorKind> {
         let (size, depth) = measure(items.iter())?;
         Ok(Datum::Set(Rc::new(Measured { items, size, depth })))
     }
 
-    pub fn map(items: Map<Datum, Datum>) -> Result<Datum, Problem> {
+    pub fn map(items: Map<Datum, Datum>) -> Result<Datum, ErrorKind> {
         if items.is_empty() {
             return Datum::set(Set::new());
         }
@@ -69,15 +70,15 @@ impl Datum {
     }
 
     /// Set of processes. A run has too few of them to exceed the limit of size.
-    pub fn processes(processes: impl Iterator<Item = ProcessId>) -> Datum {
+    pub fn process_set(processes: impl Iterator<Item = ProcessId>) -> Datum {
         Datum::set(processes.map(Datum::Process).collect()).unwrap_or(Datum::Nothing)
     }
 
     /// Mutates a list in place, copying it first if it is shared. `None` if the value is no list.
     pub fn mutate_list<T>(
         &mut self,
-        change: impl FnOnce(&mut Vec<Datum>) -> Result<T, Problem>,
-    ) -> Option<Result<T, Problem>> {
+        change: impl FnOnce(&mut Vec<Datum>) -> Result<T, ErrorKind>,
+    ) -> Option<Result<T, ErrorKind>> {
         let Datum::List(list) = self else { return None };
         let list = Rc::make_mut(list);
         let result = change(&mut list.items);
@@ -90,8 +91,8 @@ impl Datum {
     /// Mutates a set in place, copying it first if it is shared. `None` if the value is no set.
     pub fn mutate_set<T>(
         &mut self,
-        change: impl FnOnce(&mut Set<Datum>) -> Result<T, Problem>,
-    ) -> Option<Result<T, Problem>> {
+        change: impl FnOnce(&mut Set<Datum>) -> Result<T, ErrorKind>,
+    ) -> Option<Result<T, ErrorKind>> {
         let Datum::Set(set) = self else { return None };
         let set = Rc::make_mut(set);
         let result = change(&mut set.items);
@@ -105,8 +106,8 @@ impl Datum {
     /// values.
     pub fn mutate_map<T>(
         &mut self,
-        change: impl FnOnce(&mut Map<Datum, Datum>) -> Result<T, Problem>,
-    ) -> Option<Result<T, Problem>> {
+        change: impl FnOnce(&mut Map<Datum, Datum>) -> Result<T, ErrorKind>,
+    ) -> Option<Result<T, ErrorKind>> {
         if matches!(self, Datum::Set(set) if set.items.is_empty()) {
             *self = Datum::Map(Rc::new(Measured { items: Map::new(), size: 1, depth: 1 }));
         }
@@ -137,7 +138,7 @@ impl Datum {
         self.size_and_depth().0
     }
 
-    /// Elements of a list or a set, keys of a map; `None` for what is no collection.
+    /// Elements of a list or a set, keys of a map; `None` for other values.
     pub fn elements(&self) -> Option<Vec<Datum>> {
         match self {
             Datum::List(list) => Some(list.items.clone()),
@@ -157,7 +158,7 @@ impl Datum {
         u32::try_from(len).ok()
     }
 
-    /// Whether an element or a key is in it; `None` for what is no collection.
+    /// Whether the collection has this element or key; `None` for other values.
     pub fn contains(&self, element: &Datum) -> Option<bool> {
         match self {
             Datum::List(list) => Some(list.items.contains(element)),
@@ -183,7 +184,7 @@ impl Datum {
         }
     }
 
-    /// Whether two values can be equal at all. What is compared with `None` can; a set and a number cannot.
+    /// Whether two values may be tested for equality: they are of the same type, or one is `None`.
     pub fn is_comparable(&self, other: &Datum) -> bool {
         let kind = |datum: &Datum| match datum {
             Datum::Map(_) => std::mem::discriminant(&Datum::empty()),
@@ -193,13 +194,13 @@ impl Datum {
     }
 
     /// The value in a sentence: “a number (1)”, “a set”.
-    pub fn describe(&self, word_table: &[String]) -> String {
+    pub fn describe(&self, symbol_names: &[String]) -> String {
         match self {
             Datum::Nothing => "None".to_owned(),
             Datum::Bool(truth) => if *truth { "True" } else { "False" }.to_owned(),
             Datum::Number(number) => format!("a number ({number})"),
             Datum::Process(process) => format!("a process ({})", process.letter()),
-            Datum::Word(_) => format!("a word ({})", self.to_source(word_table)),
+            Datum::Symbol(_) => format!("a word ({})", self.to_source(symbol_names)),
             Datum::List(_) => "a list".to_owned(),
             Datum::Set(_) => "a set".to_owned(),
             Datum::Map(_) => "a map".to_owned(),
@@ -207,26 +208,30 @@ impl Datum {
     }
 
     /// The value as a program writes it.
-    pub fn to_source(&self, word_table: &[String]) -> String {
+    pub fn to_source(&self, symbol_names: &[String]) -> String {
         let joined = |parts: &mut dyn Iterator<Item = String>| parts.collect::<Vec<_>>().join(", ");
         match self {
             Datum::Number(number) => number.to_string(),
             Datum::Process(process) => process.to_string(),
-            Datum::Word(word) => word_table.get(usize::from(*word)).cloned().unwrap_or_default(),
-            Datum::List(list) => format!("[{}]", joined(&mut list.items.iter().map(|item| item.to_source(word_table)))),
-            Datum::Set(set) => format!("{{{}}}", joined(&mut set.items.iter().map(|item| item.to_source(word_table)))),
+            Datum::Symbol(symbol) => symbol_names.get(usize::from(*symbol)).cloned().unwrap_or_default(),
+            Datum::List(list) => {
+                format!("[{}]", joined(&mut list.items.iter().map(|item| item.to_source(symbol_names))))
+            }
+            Datum::Set(set) => {
+                format!("{{{}}}", joined(&mut set.items.iter().map(|item| item.to_source(symbol_names))))
+            }
             Datum::Map(map) => {
                 let entry = |(key, value): (&Datum, &Datum)| {
-                    format!("{}: {}", key.to_source(word_table), value.to_source(word_table))
+                    format!("{}: {}", key.to_source(symbol_names), value.to_source(symbol_names))
                 };
                 format!("{{{}}}", joined(&mut map.items.iter().map(entry)))
             }
-            _ => self.describe(word_table),
+            _ => self.describe(symbol_names),
         }
     }
 
-    /// The value as the inspector and the pictures know it.
-    pub fn to_value(&self, word_table: &[String]) -> Value {
+    /// Converts the value to the form that the inspector and the pictures show.
+    pub fn to_value(&self, symbol_names: &[String]) -> Value {
         match self {
             Datum::Nothing => Value::Nothing,
             Datum::Bool(truth) => Value::Truth(*truth),
@@ -236,14 +241,14 @@ impl Datum {
                 &[Datum::Number(clock), Datum::Process(process)] if clock >= 0 => {
                     Value::Stamp { clock: clock.unsigned_abs(), process }
                 }
-                items => Value::List(items.iter().map(|item| item.to_value(word_table)).collect()),
+                items => Value::List(items.iter().map(|item| item.to_value(symbol_names)).collect()),
             },
             Datum::Set(set) => {
                 let process = |item: &Datum| if let Datum::Process(process) = item { Some(*process) } else { None };
                 let processes: Option<Vec<ProcessId>> = set.items.iter().map(process).collect();
-                processes.map_or_else(|| Value::text(self.to_source(word_table)), Value::Processes)
+                processes.map_or_else(|| Value::text(self.to_source(symbol_names)), Value::Processes)
             }
-            Datum::Word(_) | Datum::Map(_) => Value::text(self.to_source(word_table)),
+            Datum::Symbol(_) | Datum::Map(_) => Value::text(self.to_source(symbol_names)),
         }
     }
 }
@@ -263,7 +268,7 @@ mod tests {
 
     #[test]
     fn no_value_outgrows_the_limits_by_holding_itself() {
-        assert!(Datum::list(numbers(4_999)).is_ok() && Datum::list(numbers(5_000)) == Err(Problem::ValueTooLarge));
+        assert!(Datum::list(numbers(4_999)).is_ok() && Datum::list(numbers(5_000)) == Err(ErrorKind::ValueTooLarge));
         // Twice the same part, again and again: 4,096 numbers, then too many.
         let mut doubled = Datum::Number(1);
         let doublings = (0..99).take_while(|_| {

@@ -1,4 +1,4 @@
-//! Telling a program from the other texts that people open.
+//! Detection of whether an opened text is a program.
 
 /// Whether a text is meant as a program: its first line that is neither blank nor a comment begins a top-level section.
 pub fn is_program(text: &str) -> bool {
@@ -22,7 +22,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn programs_are_told_from_records() {
+    fn programs_are_distinguished_from_other_texts() {
         for program in
             ["# Mine\n\nalgorithm \"Lock\": \"One at a time.\"", "state:  # of each\n    n = 0", "on start:\n    pass"]
         {

@@ -1,4 +1,4 @@
-//! Mistakes in a program: where each is, and a sentence that says what to write.
+//! Errors in a program: the location of each, and a message that says how to correct it.
 
 use thiserror::Error;
 
@@ -10,47 +10,50 @@ pub struct SourceLocation {
     pub length: u16,
 }
 
-/// Mistake in a program.
+/// Error or warning in a program, with its source location.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Error)]
 #[error("line {}, column {}: {problem}", location.line, location.column)]
-pub struct Mistake {
+pub struct ProgramError {
     pub location: SourceLocation,
-    pub problem: Problem,
+    pub problem: ErrorKind,
 }
 
-/// Fails with a mistake, while a program is read or while it runs.
-pub fn fail<T>(location: SourceLocation, problem: Problem) -> Result<T, Box<Mistake>> {
-    Err(Box::new(Mistake { location, problem }))
+/// Returns an error at this location, during parsing or at run time.
+pub fn fail<T>(location: SourceLocation, problem: ErrorKind) -> Result<T, Box<ProgramError>> {
+    Err(Box::new(ProgramError { location, problem }))
 }
 
-/// Sorts mistakes by location, and keeps one for each location.
-pub fn sort_and_dedup(mistakes: &mut Vec<Mistake>) {
-    mistakes.sort_by_key(|mistake| mistake.location);
-    mistakes.dedup_by_key(|mistake| mistake.location);
+/// Sorts errors by location, and keeps one for each location.
+pub fn sort_and_dedup(errors: &mut Vec<ProgramError>) {
+    errors.sort_by_key(|error| error.location);
+    errors.dedup_by_key(|error| error.location);
 }
 
-impl Mistake {
-    /// Replacement for the text at the mistake's location, if one is known.
+impl ProgramError {
+    /// Replacement for the text at the error's location, if one is known.
     pub fn correction(&self) -> Option<&str> {
         match &self.problem {
-            Problem::UnknownName { near, .. } | Problem::NeverRead { near, .. } => near.as_deref(),
-            Problem::OneEqualsSign => Some("=="),
-            Problem::ForeignPunct { write, .. } => Some(write),
-            Problem::QuotedWord { word } => Some(word),
+            ErrorKind::UnknownName { near, .. } | ErrorKind::NeverRead { near, .. } => near.as_deref(),
+            ErrorKind::OneEqualsSign => Some("=="),
+            ErrorKind::ForeignPunct { write, .. } => Some(write),
+            ErrorKind::QuotedWord { word } => Some(word),
             _ => None,
         }
     }
 }
 
-/// “; did you mean …?”, if there is something near.
-fn did_you_mean(near: Option<&String>) -> String {
-    near.map_or_else(String::new, |near| format!("; did you mean “{near}”?"))
+/// “; did you mean …?”, if there is a suggestion; else empty.
+fn did_you_mean(suggestion: Option<&String>) -> String {
+    suggestion.map_or_else(String::new, |suggestion| format!("; did you mean “{suggestion}”?"))
 }
 
-/// Kind of a mistake. Its sentence says what to write.
+/// Kind of a [`ProgramError`]. Its message says how to correct it.
+///
+/// In the variants, `of` names the kind of thing concerned, `near` is a similar known name, `most` a limit, `sign` an
+/// operator or bracket, and `known` lists the valid alternatives.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Error)]
-pub enum Problem {
-    // The text.
+pub enum ErrorKind {
+    // Lexical errors.
     #[error("this program is in version {given} of the language, which is newer than this Orrery")]
     UnsupportedVersion { given: u8 },
     #[error("the text has more than {most} {of}; make it shorter")]
@@ -64,11 +67,11 @@ pub enum Problem {
     #[error("there are no fractions; write a whole number, such as 1500 ms for 1.5 s")]
     Fraction,
     #[error("this number is larger than 64 bits can hold")]
-    LargeNumber,
+    NumberTooLarge,
     #[error("a name cannot begin with a number")]
     NumberInName,
     #[error("indent with spaces, not with tabs")]
-    Tab,
+    TabIndent,
     #[error("this “{sign}” is never closed")]
     UnclosedBracket { sign: &'static str },
     #[error("this “{sign}” closes nothing")]
@@ -78,7 +81,7 @@ pub enum Problem {
     #[error("this line is indented less than its block, and more than the block around it")]
     UnevenIndent,
 
-    // The form of a line.
+    // Syntax errors.
     #[error("{wanted} is missing here")]
     Missing { wanted: String },
     #[error("{wanted} is missing before “{found}”")]
@@ -108,7 +111,7 @@ pub enum Problem {
     #[error("“{word}” stands inside a loop only")]
     OutsideLoop { word: &'static str },
     #[error("“return” with a value stands inside a function only")]
-    OutsideFunction,
+    ReturnOutsideFunction,
     #[error("a word needs no quotes; write {word}")]
     QuotedWord { word: String },
     #[error("only a variable can be set, or an entry of one")]
@@ -118,19 +121,19 @@ pub enum Problem {
     #[error("a range goes up: the first number is the smallest")]
     DescendingRange,
     #[error("a request takes a number from 0 to 4294967295")]
-    RequestRange,
+    InvalidRequestRange,
     #[error("the three numbers of a parameter have a unit, or none has")]
     MixedUnits,
     #[error("the value at first lies outside the range")]
-    OutOfRange,
+    DefaultOutOfRange,
     #[error("a program runs with 2 to 9 processes")]
-    ProcessCount,
+    InvalidProcessCount,
     #[error("“{phrase}” is no {of}; there are {known}")]
     UnknownPhrase { phrase: String, of: &'static str, known: String },
     #[error("a comprehension has at most two “for”")]
     TooManyLoops,
 
-    // Names.
+    // Errors of name resolution.
     #[error("“{name}” stands twice; the other one is in line {line}")]
     DuplicateName { name: String, line: u16 },
     #[error("there is no {of} “{name}”{}", did_you_mean(near.as_ref()))]
@@ -170,7 +173,7 @@ pub enum Problem {
     #[error("no line sends {name}")]
     NeverSent { name: String },
 
-    // While it runs.
+    // Run-time errors.
     #[error("this takes too long; is there a loop that never ends?")]
     OutOfFuel,
     #[error("functions call one another too deeply")]
@@ -194,17 +197,17 @@ pub enum Problem {
     #[error("nothing can be divided by 0")]
     DivisionByZero,
     #[error("the list has {length} elements, so there is none at [{index}]")]
-    NoElement { length: u64, index: i64 },
+    IndexOutOfRange { length: u64, index: i64 },
     #[error("there is no entry for {key}")]
     NoEntry { key: String },
     #[error("{key} cannot be removed, because it is not there")]
-    NotIn { key: String },
+    ElementNotFound { key: String },
     #[error("an empty collection has no {what}")]
     EmptyCollection { what: &'static str },
     #[error("“{name}” has no value yet")]
     UnsetVariable { name: String },
     #[error("a list of {wanted} values is needed here, not one of {given}")]
-    Unpacking { wanted: u64, given: u64 },
+    UnpackMismatch { wanted: u64, given: u64 },
     #[error("there is no process {process} in this run")]
     NoProcess { process: String },
     #[error("{process} is down")]

@@ -3,8 +3,8 @@
 //! [`parse_program`] turns a text into a [`Program`], or says all that is wrong with it. An [`Interpreter`] runs one
 //! event of one process and collects its effects. `docs/language.md` describes the language.
 //!
-//! Read in this order: what a program consists of (`syntax.rs`), how a text becomes one (`lexer.rs`, `parse_sections.rs`, `resolve.rs`),
-//! its values (`datum.rs`), and how it runs (`interpreter.rs`).
+//! Read in this order: what a program consists of (`syntax.rs`), how a text becomes one (`lexer.rs`,
+//! `parse_sections.rs`, `resolve.rs`), its values (`datum.rs`), and how it runs (`interpreter.rs`).
 //!
 //! **Invariant:** no text makes the parser or the interpreter panic, and both end within the limits of `limits.rs`.
 //!
@@ -40,9 +40,9 @@ mod tests;
 pub use datum::Datum;
 pub use detect::is_program;
 pub use interpreter::{Environment, EvalResult, Interpreter, LineTrace, ProgramEffect, TaggedValues};
-pub use keywords::ClientsObject;
+pub use keywords::ClientObjectKind;
 pub use limits::MAX_SOURCE_BYTES;
-pub use mistake::{Mistake, Problem, SourceLocation};
+pub use mistake::{ErrorKind, ProgramError, SourceLocation};
 pub use suggestion::nearest_name;
 pub use syntax::{
     Handler, MessageHandler, ParameterDeclaration, Program, PropertyDeclaration, RequestHandler, TemporalOperator,
@@ -51,10 +51,10 @@ pub use syntax::{
 
 use serde::{Deserialize, Serialize};
 
-/// Id of every algorithm that follows a program.
+/// Id that all algorithms defined by a program share.
 pub const ALGORITHM_ID: &str = "program";
 
-/// Version of the language. A later version knows more forms; what an earlier one knows means the same in it.
+/// Version of the language. Later versions only add syntax; existing programs keep their meaning.
 pub const LANGUAGE_VERSION: u8 = 1;
 
 /// Text of a program with the version of the language that it was written in, as a document keeps it.
@@ -71,19 +71,19 @@ impl ProgramText {
         ProgramText { language: LANGUAGE_VERSION, text: text.into() }
     }
 
-    /// Parses the program and resolves its names. The error lists the mistakes in source order, twenty at most.
-    pub fn parse(&self) -> Result<Program, Vec<Mistake>> {
+    /// Parses the program and resolves its names. Returns at most twenty errors, in source order.
+    pub fn parse(&self) -> Result<Program, Vec<ProgramError>> {
         if !(1..=LANGUAGE_VERSION).contains(&self.language) {
-            let problem = Problem::UnsupportedVersion { given: self.language };
-            return Err(vec![Mistake { location: SourceLocation::default(), problem }]);
+            let problem = ErrorKind::UnsupportedVersion { given: self.language };
+            return Err(vec![ProgramError { location: SourceLocation::default(), problem }]);
         }
         parse_program(&self.text)
     }
 }
 
-/// Parses a program in the current version of the language and resolves its names. The error lists the mistakes in
-/// source order, twenty at most.
-pub fn parse_program(text: &str) -> Result<Program, Vec<Mistake>> {
+/// Parses a program in the current version of the language and resolves its names. Returns at most twenty errors, in
+/// source order.
+pub fn parse_program(text: &str) -> Result<Program, Vec<ProgramError>> {
     let mut program = parse_sections::parse(text)?;
     resolve::resolve_names(&mut program)?;
     Ok(program)

@@ -5,12 +5,15 @@ use super::datum::Datum;
 use super::keywords::{COMPARISONS, Comparison, OPERATORS, foreign_word_hint, look_up};
 use super::lexer::Token;
 use super::limits::MAX_POSTFIX_CHAIN;
-use super::mistake::{Problem, fail};
+use super::mistake::{ErrorKind, fail};
 use super::syntax::{Expr, ExprKind};
+
+/// Index of a variable until its name is resolved.
+const UNRESOLVED_SLOT: u16 = u16::MAX;
 
 impl Cursor<'_, '_> {
     pub fn parse_expr(&mut self) -> ParseResult<Expr> {
-        self.parse_nested(|cursor| {
+        self.with_depth_limit(|cursor| {
             let value = cursor.parse_or()?;
             let location = cursor.location();
             if !cursor.eat("if") {
@@ -46,25 +49,25 @@ impl Cursor<'_, '_> {
 
     fn parse_chain(
         &mut self,
-        word: &str,
+        keyword: &str,
         parse_operand: fn(&mut Self) -> ParseResult<Expr>,
-        kind: fn(Vec<Expr>) -> ExprKind,
+        make_kind: fn(Vec<Expr>) -> ExprKind,
     ) -> ParseResult<Expr> {
         let first = parse_operand(self)?;
-        if self.peek() != Some(Token::Name(word)) {
+        if self.peek() != Some(Token::Name(keyword)) {
             return Ok(first);
         }
         let (location, mut parts) = (first.location, vec![first]);
-        while self.eat(word) {
+        while self.eat(keyword) {
             parts.push(parse_operand(self)?);
         }
-        Ok(Expr { location, kind: kind(parts) })
+        Ok(Expr { location, kind: make_kind(parts) })
     }
 
     fn parse_not(&mut self) -> ParseResult<Expr> {
         let location = self.location();
         if self.eat("not") {
-            let inner = self.parse_nested(Self::parse_not)?;
+            let inner = self.with_depth_limit(Self::parse_not)?;
             return Ok(Expr { location, kind: ExprKind::Not(Box::new(inner)) });
         }
         self.parse_comparison()
@@ -79,7 +82,7 @@ impl Cursor<'_, '_> {
                     self.next_index += 1;
                     Comparison::NotIn
                 }
-                (Some(Token::Name(sign) | Token::Punct(sign)), _) => match look_up(sign, COMPARISONS) {
+                (Some(Token::Name(symbol) | Token::Punct(symbol)), _) => match look_up(symbol, COMPARISONS) {
                     Ok(comparison) => comparison,
                     Err(_) => break,
                 },
@@ -99,8 +102,8 @@ impl Cursor<'_, '_> {
         let Some(operators) = OPERATORS.get(precedence) else { return self.parse_unary_minus() };
         let first = self.parse_binary(precedence + 1)?;
         let mut rest = Vec::new();
-        while let Some(Token::Punct(sign)) = self.peek() {
-            let Ok(operator) = look_up(sign, operators) else { break };
+        while let Some(Token::Punct(symbol)) = self.peek() {
+            let Ok(operator) = look_up(symbol, operators) else { break };
             self.next_index += 1;
             rest.push((operator, self.parse_binary(precedence + 1)?));
         }
@@ -115,7 +118,7 @@ impl Cursor<'_, '_> {
         if !self.eat("-") {
             return self.parse_postfix();
         }
-        let inner = self.parse_nested(Self::parse_unary_minus)?;
+        let inner = self.with_depth_limit(Self::parse_unary_minus)?;
         let kind = match inner.kind {
             ExprKind::Constant(Datum::Number(number)) => ExprKind::Constant(Datum::Number(-number)),
             _ => ExprKind::Negate(Box::new(inner)),
@@ -126,7 +129,7 @@ impl Cursor<'_, '_> {
     /// Parses an atom with its subscripts, field accesses and method calls.
     fn parse_postfix(&mut self) -> ParseResult<Expr> {
         let mut value = self.parse_atom()?;
-        let mut count = 0;
+        let mut postfix_count = 0;
         loop {
             let location = self.location();
             if self.eat("[") {
@@ -135,19 +138,22 @@ impl Cursor<'_, '_> {
                 let name = self.expect_name("the name of a variable or a method")?;
                 if matches!(&value.kind, ExprKind::Name(object) if object == "self") {
                     let instead = foreign_word_hint("self").unwrap_or_default();
-                    return fail(value.location, Problem::ForeignWord { word: "self".to_owned(), instead });
+                    return fail(value.location, ErrorKind::ForeignWord { word: "self".to_owned(), instead });
                 }
                 value = if self.eat("(") {
                     self.parse_method_call(value, &name)?
                 } else {
-                    Expr { location: value.location, kind: ExprKind::ProcessVariable(Box::new(value), name, u16::MAX) }
+                    Expr {
+                        location: value.location,
+                        kind: ExprKind::ProcessVariable(Box::new(value), name, UNRESOLVED_SLOT),
+                    }
                 };
             } else {
                 return Ok(value);
             }
-            count += 1;
-            if count > MAX_POSTFIX_CHAIN {
-                return fail(location, Problem::NestedTooDeeply);
+            postfix_count += 1;
+            if postfix_count > MAX_POSTFIX_CHAIN {
+                return fail(location, ErrorKind::NestedTooDeeply);
             }
         }
     }

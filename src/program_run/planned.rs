@@ -1,11 +1,11 @@
-//! Programs in plans: what the catalogue asks of an algorithm that came as a text.
+//! Entry points for the catalogue: parsing, validating and instantiating the program that a plan carries.
 
 use std::cell::RefCell;
 use std::rc::Rc;
 
 use super::algorithm::algorithm;
 use super::settings::validate;
-use crate::program::{Mistake, Program, ProgramText};
+use crate::program::{Program, ProgramError, ProgramText};
 use crate::sim::{DynAlgorithm, Plan, PlanError};
 
 thread_local! {
@@ -13,7 +13,7 @@ thread_local! {
     static CACHED_PROGRAM: RefCell<Option<(ProgramText, Rc<Program>)>> = const { RefCell::new(None) };
 }
 
-/// Program that a plan carries. The error names its first mistake.
+/// Parses the program that a plan carries, or takes it from the cache. On failure, reports the program's first error.
 pub fn program_of(plan: &Plan) -> Result<Rc<Program>, PlanError> {
     let text = plan.program.as_ref().ok_or(PlanError::NoProgram)?;
     let cached = CACHED_PROGRAM
@@ -21,8 +21,8 @@ pub fn program_of(plan: &Plan) -> Result<Rc<Program>, PlanError> {
     if let Some(program) = cached {
         return Ok(program);
     }
-    let first = |mistakes: Vec<Mistake>| mistakes.first().map_or_else(String::new, Mistake::to_string);
-    let program = Rc::new(text.parse().map_err(|mistakes| PlanError::Program { mistake: first(mistakes) })?);
+    let first_error_text = |errors: Vec<ProgramError>| errors.first().map_or_else(String::new, ProgramError::to_string);
+    let program = Rc::new(text.parse().map_err(|errors| PlanError::Program { mistake: first_error_text(errors) })?);
     CACHED_PROGRAM.set(Some((text.clone(), program.clone())));
     Ok(program)
 }

@@ -1,11 +1,11 @@
-//! State of a process that follows a program, and what a program can read around it.
+//! State of a process that runs a program, and the interpreter's environments for handlers and properties.
 
 use std::any::Any;
 use std::rc::Rc;
 
 use crate::links::process_random_below;
 use crate::model::{ProcessId, Time};
-use crate::program::{Datum, Environment, EvalResult, Interpreter, Mistake, Program, VariableDeclaration};
+use crate::program::{Datum, Environment, EvalResult, Interpreter, Program, ProgramError, VariableDeclaration};
 use crate::sim::{DynGlobalState, DynValue, HandlerEnv, Host};
 
 /// State of one process.
@@ -15,20 +15,20 @@ pub struct ProcessState {
     /// Number of processes.
     pub process_count: u16,
     pub variables: Vec<Datum>,
-    /// Mistake that has ended the process: it does nothing any more.
-    pub error: Option<Rc<Mistake>>,
+    /// Run-time error that has stopped the process, if any.
+    pub error: Option<Rc<ProgramError>>,
 }
 
 /// What the observer remembers.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct ObserverState {
     pub variables: Vec<Datum>,
-    /// Mistake that has ended the observer.
-    pub error: Option<Rc<Mistake>>,
+    /// Run-time error that has stopped the observer, if any.
+    pub error: Option<Rc<ProgramError>>,
 }
 
 impl ProcessState {
-    /// The state behind a value of the simulator; `None` if it belongs to another algorithm.
+    /// Downcasts a type-erased state, also inside a link layer; `None` if it belongs to another algorithm.
     pub fn downcast(state: &dyn DynValue) -> Option<&ProcessState> {
         state.as_any().downcast_ref().or_else(|| state.without_links().downcast_ref())
     }
@@ -49,15 +49,15 @@ fn time_as_number(time: Time) -> i64 {
     i64::try_from(time.0).unwrap_or(i64::MAX)
 }
 
-/// Surroundings of a process in one event.
-pub struct ProcessSurroundings<'a> {
+/// Interpreter environment for one event of a process.
+pub struct ProcessEnvironment<'a> {
     pub env: &'a HandlerEnv,
     pub parameters: &'a [i64],
     /// Number of random numbers that the process has drawn.
-    pub draws: u32,
+    pub draw_count: u32,
 }
 
-impl Environment for ProcessSurroundings<'_> {
+impl Environment for ProcessEnvironment<'_> {
     fn me(&self) -> Option<ProcessId> {
         Some(self.env.me)
     }
@@ -71,8 +71,8 @@ impl Environment for ProcessSurroundings<'_> {
     }
 
     fn random_below(&mut self, bound: u64) -> u64 {
-        let number = process_random_below(self.env.seed, self.env.me, self.draws, bound);
-        self.draws = self.draws.wrapping_add(1);
+        let number = process_random_below(self.env.seed, self.env.me, self.draw_count, bound);
+        self.draw_count = self.draw_count.wrapping_add(1);
         number
     }
 
@@ -85,13 +85,13 @@ impl Environment for ProcessSurroundings<'_> {
     }
 }
 
-/// Surroundings of a property: all processes at one moment.
-pub struct PropertySurroundings<'a> {
+/// Interpreter environment for a property: all processes at one moment.
+pub struct PropertyEnvironment<'a> {
     pub global: &'a DynGlobalState<'a>,
     pub parameters: &'a [i64],
 }
 
-impl Environment for PropertySurroundings<'_> {
+impl Environment for PropertyEnvironment<'_> {
     fn me(&self) -> Option<ProcessId> {
         None
     }
@@ -132,6 +132,6 @@ pub fn initial_values(
     me: ProcessId,
     count: u16,
 ) -> EvalResult<Vec<Datum>> {
-    let mut surroundings = ProcessSurroundings { env: &env_at_start(me, count), parameters, draws: 0 };
-    Interpreter::new(program, &mut surroundings, &mut Vec::new(), &mut Vec::new()).eval_initial_values(declarations)
+    let mut environment = ProcessEnvironment { env: &env_at_start(me, count), parameters, draw_count: 0 };
+    Interpreter::new(program, &mut environment, &mut Vec::new(), &mut Vec::new()).eval_initial_values(declarations)
 }

@@ -10,7 +10,7 @@ use super::measure::AnswerRule;
 use super::turn::Turn;
 use crate::model::ProcessId;
 
-/// Greatest number of answers on offer: each has a key, and they stand below one another.
+/// Greatest number of answers on offer: each needs a keyboard shortcut and a row on the screen.
 pub const MAX_ANSWERS: usize = 6;
 
 /// Greatest number of notes, and of acts of a turn.
@@ -23,18 +23,18 @@ const MAX_ANSWER_CHARS: usize = 80;
 /// Greatest size of a question as JSON, in bytes. It bounds what grading an answer can cost.
 const MAX_QUESTION_BYTES: usize = 8_000;
 
-/// A question that stands after an event of a run. [`crate::question`] describes the form.
+/// Question that is asked after an event of a run. [`crate::question`] describes the format.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Question {
     /// The id of the shipped scenario that asks it; empty in a person's own scene.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub scenario: String,
-    /// The small line above it: what has happened.
+    /// Line above the question that says what has happened so far.
     pub situation: String,
     /// The question itself, one sentence.
     pub ask: String,
-    /// Process on whose lane the answers stand.
+    /// Process on whose lane the answers are drawn.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub about: Option<ProcessId>,
     /// Process through whose lens the question opens, because the whole picture would give the answer away.
@@ -49,8 +49,9 @@ pub struct Question {
     /// The event up to which the run plays on where no single event shows what is right.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub decides: Option<Event>,
-    /// The sentence that replaces the question.
+    /// Sentence that is shown instead of the question once it is answered.
     pub consequence: String,
+    /// Change of the run that gives the question another answer.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub turn: Option<Turn>,
     /// The question that follows.
@@ -120,11 +121,11 @@ impl Question {
         check_text("situation", &self.situation, MAX_SENTENCE_CHARS)?;
         check_text("ask", &self.ask, MAX_SENTENCE_CHARS)?;
         check_text("consequence", &self.consequence, MAX_SENTENCE_CHARS)?;
-        let answers = self.answers.len();
-        if answers < 2 {
+        let answer_count = self.answers.len();
+        if answer_count < 2 {
             return Err(InvalidQuestion::FewAnswers);
         }
-        check_count("answers", answers, MAX_ANSWERS)?;
+        check_count("answers", answer_count, MAX_ANSWERS)?;
         for (index, answer) in self.answers.iter().enumerate() {
             check_text("the text of an answer", &answer.text, MAX_ANSWER_CHARS)?;
             answer
@@ -146,25 +147,25 @@ impl Question {
         }
         check_count("notes", self.notes.len(), MAX_LIST_ITEMS)?;
         self.notes.iter().try_for_each(|note| check_text("a note", &note.text, MAX_ANSWER_CHARS))?;
-        let given = serde_json::to_string(self).map_or(usize::MAX, |text| text.len());
-        if given > MAX_QUESTION_BYTES {
-            return Err(InvalidQuestion::Long { given, limit: MAX_QUESTION_BYTES });
+        let byte_count = serde_json::to_string(self).map_or(usize::MAX, |text| text.len());
+        if byte_count > MAX_QUESTION_BYTES {
+            return Err(InvalidQuestion::Long { given: byte_count, limit: MAX_QUESTION_BYTES });
         }
         Ok(())
     }
 }
 
-/// Checks that there are no more than the limit.
+/// Checks that the count `given` does not exceed `limit`.
 pub(crate) fn check_count(location: &'static str, given: usize, limit: usize) -> Result<(), InvalidQuestion> {
     if given > limit { Err(InvalidQuestion::Many { place: location, given, limit }) } else { Ok(()) }
 }
 
-/// Checks that it is one line of text with at least one and at most this many characters.
+/// Checks that `text` is a single line, not blank, of at most `limit` characters.
 pub(crate) fn check_text(location: &'static str, text: &str, limit: usize) -> Result<(), InvalidQuestion> {
-    let given = text.chars().count();
-    match given {
+    let char_count = text.chars().count();
+    match char_count {
         _ if text.trim().is_empty() => Err(InvalidQuestion::Empty { place: location }),
-        _ if given > limit => Err(InvalidQuestion::LongText { place: location, given, limit }),
+        _ if char_count > limit => Err(InvalidQuestion::LongText { place: location, given: char_count, limit }),
         _ if text.chars().any(char::is_control) => Err(InvalidQuestion::Control { place: location }),
         _ => Ok(()),
     }

@@ -3,8 +3,8 @@
 //! No right answer is written down anywhere. A question says how to find it in the run: whoever crashed a process
 //! before answering is graded by the run as it is now.
 //!
-//! `docs/teaching-formats.md` describes the JSON of a [`Question`]. `shipped/<algorithm>.json` is a list of them; the published
-//! page has these files as `questions/<algorithm>.json`, and fetches them after its first picture.
+//! `docs/teaching-formats.md` describes the JSON of a [`Question`]. `shipped/<algorithm>.json` is a list of them; the
+//! published page has these files as `questions/<algorithm>.json`, and fetches them after its first picture.
 
 mod grading;
 mod condition;
@@ -29,7 +29,7 @@ pub use event::{Event, Pattern};
 pub use form::{Answer, MAX_ANSWERS, Note, Question, QuestionRef};
 pub(crate) use form::{check_count, check_text};
 pub use grading::notes_in;
-pub use judge::ConditionResult;
+pub use judge::ConditionEvidence;
 pub use measure::{AnswerRule, Measure, Variable, VariableCondition};
 pub use naming::{indication_names, indication_names_in};
 pub use questions::Questions;

@@ -15,8 +15,8 @@ const MAX_QUESTIONS: usize = 500;
 pub struct Questions(Map<String, Vec<Question>>);
 
 impl Questions {
-    /// Those that are built in: all of them natively. In the browser only those of the first visit, because the first
-    /// download has no room for more; the page fetches the other files and hands them to [`Questions::add`].
+    /// The built-in questions. Native builds have all. To keep its download small, the browser build has only those of
+    /// the first algorithm; the page fetches the other files and passes them to [`Questions::add`].
     pub fn shipped() -> Questions {
         let mut questions = Questions::default();
         for (algorithm, text) in SHIPPED {
@@ -26,9 +26,9 @@ impl Questions {
         questions
     }
 
-    /// Reads the file of an algorithm, in place of what was known of it.
+    /// Parses the question file of an algorithm, replacing any questions loaded for it before.
     pub fn add(&mut self, algorithm: &str, text: &str) -> Result<(), QuestionError> {
-        self.0.insert(algorithm.to_owned(), read(text)?);
+        self.0.insert(algorithm.to_owned(), parse_questions(text)?);
         Ok(())
     }
 
@@ -48,14 +48,14 @@ impl Questions {
     }
 
     /// The question that a reference names. `algorithm` applies where the reference names none.
-    pub fn next<'a>(&'a self, algorithm: &str, next: &'a QuestionRef) -> Option<&'a Question> {
+    pub fn by_reference<'a>(&'a self, algorithm: &str, next: &'a QuestionRef) -> Option<&'a Question> {
         let algorithm = next.algorithm.as_deref().unwrap_or(algorithm);
         self.of_scenario(algorithm, &next.scenario).nth(usize::from(next.index))
     }
 }
 
 /// Reads a list of questions from outside, and checks each.
-pub(super) fn read(text: &str) -> Result<Vec<Question>, QuestionError> {
+pub(super) fn parse_questions(text: &str) -> Result<Vec<Question>, QuestionError> {
     if text.len() > MAX_FILE_BYTES {
         return Err(QuestionError::LongFile { limit: MAX_FILE_BYTES });
     }

@@ -14,7 +14,7 @@ use thiserror::Error;
 use super::run::{MAX_EVENTS, MAX_PROCESSES, RecordedEvent, RecordedMessage, RecordedProcess, RecordedRun, Remark};
 use crate::model::{MILLISECOND, ProcessId, SECOND, Time};
 
-/// Longest run in microseconds, about a year, which leaves room to add to its times.
+/// Greatest duration of a run in microseconds, about a year, so that adding to its times cannot overflow.
 const MAX_DURATION_MICROS: i64 = 32_000_000 * SECOND as i64;
 
 /// Reason why a record is not opened.
@@ -24,8 +24,10 @@ pub enum RecordedError {
     ManyEvents { given: usize },
     #[error("{given} processes are more than the limit of {MAX_PROCESSES}: choose a part")]
     ManyProcesses { given: usize },
+    /// The input has no events.
     #[error("there is no event in it")]
     Empty,
+    /// The input is malformed, too large or in an unknown format; the text says which.
     #[error("{0}")]
     Form(String),
 }
@@ -41,10 +43,10 @@ pub struct RunBuilder {
 }
 
 impl RunBuilder {
-    /// Builder that begins with what a run has.
+    /// Builder that continues an existing run.
     pub(super) fn from_run(run: RecordedRun) -> RunBuilder {
-        let names = (0..).zip(&run.processes).map(|(number, process)| (process.name.clone(), number)).collect();
-        RunBuilder { run, process_ids: names }
+        let process_ids = (0..).zip(&run.processes).map(|(number, process)| (process.name.clone(), number)).collect();
+        RunBuilder { run, process_ids }
     }
 
     /// Process with this name, made if there is none.
@@ -52,7 +54,7 @@ impl RunBuilder {
         if let Some(&known) = self.process_ids.get(name) {
             return ProcessId(known);
         }
-        // More than the limit are refused in the end; until then they only need to be told apart.
+        // `build` rejects a run with too many processes, so a saturated id never reaches a finished run.
         let number = u16::try_from(self.run.processes.len()).unwrap_or(u16::MAX);
         self.process_ids.insert(name.to_owned(), number);
         self.run.processes.push(RecordedProcess { name: name.to_owned(), role: String::new() });
@@ -69,7 +71,7 @@ impl RunBuilder {
         self.run.events.len() as u32 - 1
     }
 
-    /// Adds a message from one event to others of one process.
+    /// Adds a message, links it to its sending and receiving events, and returns its index.
     pub fn add_message(&mut self, message: RecordedMessage) -> u32 {
         let number = self.run.messages.len() as u32;
         if let Some(event) = message.sent.and_then(|event| self.run.events.get_mut(event as usize)) {
@@ -88,8 +90,17 @@ impl RunBuilder {
         self.run.remarks.push(Remark { line, text, event, is_mistake: false });
     }
 
-    /// Puts the events in order. `strict`: a receipt before its sending is a mistake of the person who typed it.
-    pub fn build(mut self, strict: bool) -> Result<RecordedRun, RecordedError> {
+    /// Sorts the events causally and finishes the run. A causal cycle, which a log may have, becomes a remark.
+    pub fn build(self) -> Result<RecordedRun, RecordedError> {
+        self.finish(false)
+    }
+
+    /// Like [`RunBuilder::build`], but a causal cycle is an error, as it is in a drawing.
+    pub fn build_refusing_cycles(self) -> Result<RecordedRun, RecordedError> {
+        self.finish(true)
+    }
+
+    pub(crate) fn finish(mut self, strict: bool) -> Result<RecordedRun, RecordedError> {
         if self.run.events.len() > MAX_EVENTS {
             return Err(RecordedError::ManyEvents { given: self.run.events.len() });
         }
@@ -117,43 +128,46 @@ impl RunBuilder {
     fn sort_causally(&mut self, lanes: &[Vec<u32>], timed: bool, strict: bool) -> Vec<u32> {
         let mut order = Vec::with_capacity(self.run.events.len());
         // How many events of each lane are in order.
-        let mut done = vec![0usize; lanes.len()];
-        let mut is_done = vec![false; self.run.events.len()];
+        let mut sorted_counts = vec![0usize; lanes.len()];
+        let mut is_sorted = vec![false; self.run.events.len()];
         let mut ready = BinaryHeap::new();
-        let count_awaited = |builder: &RunBuilder, is_done: &[bool], event: u32| {
+        let count_awaited = |builder: &RunBuilder, is_sorted: &[bool], event: u32| {
             let receives = &builder.run.events[event as usize].receives;
             let sent = receives.iter().filter_map(|message| builder.run.messages[*message as usize].sent);
-            sent.filter(|sent| !is_done[*sent as usize]).count()
+            sent.filter(|sent| !is_sorted[*sent as usize]).count()
         };
         // Queues the next event of a lane, unless it waits for a sending.
-        let enqueue_next =
-            |builder: &mut RunBuilder, ready: &mut BinaryHeap<_>, done: &[usize], is_done: &[bool], lane: usize| {
-                let Some(&event) = lanes[lane].get(done[lane]) else { return };
-                if count_awaited(builder, is_done, event) > 0 {
-                    return;
-                }
-                let column_of = |event: u32| builder.run.events[event as usize].place;
-                let before = done[lane].checked_sub(1).map_or(0, |before| column_of(lanes[lane][before]));
-                let recorded = &builder.run.events[event as usize];
-                let sent = recorded.receives.iter().filter_map(|message| builder.run.messages[*message as usize].sent);
-                let sent = sent.map(column_of).max().unwrap_or(0);
-                let column = (before + 1 + recorded.gap).max(sent + 1);
-                let key = if timed { recorded.time.unwrap_or(0) } else { i64::from(column) };
-                builder.run.events[event as usize].place = column;
-                ready.push(Reverse((key, lane, event)));
-            };
+        let enqueue_next = |builder: &mut RunBuilder,
+                            ready: &mut BinaryHeap<_>,
+                            sorted_counts: &[usize],
+                            is_sorted: &[bool],
+                            lane: usize| {
+            let Some(&event) = lanes[lane].get(sorted_counts[lane]) else { return };
+            if count_awaited(builder, is_sorted, event) > 0 {
+                return;
+            }
+            let column_of = |event: u32| builder.run.events[event as usize].place;
+            let previous = sorted_counts[lane].checked_sub(1).map_or(0, |previous| column_of(lanes[lane][previous]));
+            let recorded = &builder.run.events[event as usize];
+            let sent = recorded.receives.iter().filter_map(|message| builder.run.messages[*message as usize].sent);
+            let sent = sent.map(column_of).max().unwrap_or(0);
+            let column = (previous + 1 + recorded.gap).max(sent + 1);
+            let key = if timed { recorded.time.unwrap_or(0) } else { i64::from(column) };
+            builder.run.events[event as usize].place = column;
+            ready.push(Reverse((key, lane, event)));
+        };
         for lane in 0..lanes.len() {
-            enqueue_next(self, &mut ready, &done, &is_done, lane);
+            enqueue_next(self, &mut ready, &sorted_counts, &is_sorted, lane);
         }
         while order.len() < self.run.events.len() {
             let Some(Reverse((_, lane, event))) = ready.pop() else {
-                let lane = self.break_cycle(lanes, &done, &is_done, strict);
-                enqueue_next(self, &mut ready, &done, &is_done, lane);
+                let lane = self.break_cycle(lanes, &sorted_counts, &is_sorted, strict);
+                enqueue_next(self, &mut ready, &sorted_counts, &is_sorted, lane);
                 continue;
             };
             order.push(event);
-            done[lane] += 1;
-            is_done[event as usize] = true;
+            sorted_counts[lane] += 1;
+            is_sorted[event as usize] = true;
             let sends = self.run.events[event as usize].sends.clone();
             let mut receivers: Vec<usize> = Vec::new();
             for message in &sends {
@@ -163,16 +177,16 @@ impl RunBuilder {
             }
             receivers.sort_unstable();
             receivers.dedup();
-            enqueue_next(self, &mut ready, &done, &is_done, lane);
+            enqueue_next(self, &mut ready, &sorted_counts, &is_sorted, lane);
             for receiver in receivers.into_iter().filter(|receiver| *receiver != lane) {
                 // Only an event that has waited for this sending can follow now.
-                let next = lanes[receiver].get(done[receiver]);
-                let waited = next.is_some_and(|next| {
+                let next = lanes[receiver].get(sorted_counts[receiver]);
+                let was_waiting = next.is_some_and(|next| {
                     let receives = &self.run.events[*next as usize].receives;
                     receives.iter().any(|message| sends.contains(message))
                 });
-                if waited {
-                    enqueue_next(self, &mut ready, &done, &is_done, receiver);
+                if was_waiting {
+                    enqueue_next(self, &mut ready, &sorted_counts, &is_sorted, receiver);
                 }
             }
         }
@@ -180,13 +194,14 @@ impl RunBuilder {
     }
 
     /// Removes one receipt from a causal cycle, and returns the lane that can go on.
-    fn break_cycle(&mut self, lanes: &[Vec<u32>], done: &[usize], is_done: &[bool], strict: bool) -> usize {
-        let next_event = |lane: usize| lanes[lane].get(done[lane]).copied();
+    fn break_cycle(&mut self, lanes: &[Vec<u32>], sorted_counts: &[usize], is_sorted: &[bool], strict: bool) -> usize {
+        let next_event = |lane: usize| lanes[lane].get(sorted_counts[lane]).copied();
         let awaited_message = |event: u32| {
             let receives = self.run.events[event as usize].receives.iter();
-            let missing =
-                |message: &&u32| self.run.messages[**message as usize].sent.is_some_and(|sent| !is_done[sent as usize]);
-            receives.copied().find(|message| missing(&message))
+            let is_unsent = |message: &&u32| {
+                self.run.messages[**message as usize].sent.is_some_and(|sent| !is_sorted[sent as usize])
+            };
+            receives.copied().find(|message| is_unsent(&message))
         };
         // The next event of each lane waits for a sending in a lane that waits too, so following the waits leads into a
         // cycle.
@@ -203,12 +218,12 @@ impl RunBuilder {
             lane = self.run.events[sent as usize].process.index();
         }
         // The cycle is broken at the message that was written last.
-        let line = |message: u32| self.run.messages[message as usize].line;
-        let last = (0..cycle.len()).max_by_key(|index| line(cycle[*index].2)).unwrap_or(0);
-        cycle.rotate_left(last);
+        let source_line = |message: u32| self.run.messages[message as usize].line;
+        let last_written = (0..cycle.len()).max_by_key(|index| source_line(cycle[*index].2)).unwrap_or(0);
+        cycle.rotate_left(last_written);
         let Some(&(lane, event, message)) = cycle.first() else { return lane };
         let sent = self.run.messages[message as usize].sent.unwrap_or(event);
-        // From the receipt on, in the order in which things happened.
+        // The causal chain from the receipt to its own sending.
         let mut path = vec![event];
         for (_, received, message) in cycle.iter().skip(1).rev() {
             path.extend(self.run.messages[*message as usize].sent);
@@ -227,38 +242,38 @@ impl RunBuilder {
                 "this receipt would make the event of {name} happen before itself, so its message is not joined to it."
             )
         };
-        let line = if strict { line(message) } else { self.run.events[event as usize].line };
+        let source_line = if strict { source_line(message) } else { self.run.events[event as usize].line };
         let record = &mut self.run.messages[message as usize];
         record.received.retain(|received| *received != event);
         record.contradiction = Some(event);
         let receives = &mut self.run.events[event as usize].receives;
         receives.retain(|received| *received != message);
-        self.run.remarks.push(Remark { line, text, event: Some(event), is_mistake: strict });
+        self.run.remarks.push(Remark { line: source_line, text, event: Some(event), is_mistake: strict });
         lane
     }
 
     fn event_label(&self, lanes: &[Vec<u32>], event: u32) -> String {
-        self.run.label_in(&lanes[self.run.events[event as usize].process.index()], event)
+        self.run.label_in_lane(&lanes[self.run.events[event as usize].process.index()], event)
     }
 
-    /// Remarks where a receipt is earlier than its sending, by the clocks of the two: once for each pair of processes, with the largest
-    /// difference.
+    /// Adds a remark where the timestamp of a receipt is earlier than that of its sending: one for each pair of
+    /// processes, with the largest difference.
     fn report_clock_skew(&mut self) {
-        let mut worst: BTreeMap<(ProcessId, ProcessId), (i64, u32, u32)> = BTreeMap::new();
+        let mut max_skews: BTreeMap<(ProcessId, ProcessId), (i64, u32, u32)> = BTreeMap::new();
         for message in &self.run.messages {
             let Some(sent) = message.sent else { continue };
             for &received in &message.received {
                 let (from, to) = (&self.run.events[sent as usize], &self.run.events[received as usize]);
-                let (Some(left), Some(arrived)) = (from.time, to.time) else { continue };
-                let skew = left.saturating_sub(arrived);
-                let max_skew = worst.get(&(from.process, to.process)).map_or(0, |max_skew| max_skew.0);
+                let (Some(sent_at), Some(received_at)) = (from.time, to.time) else { continue };
+                let skew = sent_at.saturating_sub(received_at);
+                let max_skew = max_skews.get(&(from.process, to.process)).map_or(0, |max_skew| max_skew.0);
                 if skew > max_skew {
-                    worst.insert((from.process, to.process), (skew, sent, received));
+                    max_skews.insert((from.process, to.process), (skew, sent, received));
                 }
             }
         }
         let origin = self.run.events.iter().filter_map(|event| event.time).min().unwrap_or(0);
-        for &(skew, sent, received) in worst.values() {
+        for &(skew, sent, received) in max_skews.values() {
             let (from, to) = (&self.run.events[sent as usize], &self.run.events[received as usize]);
             let name = |event: &RecordedEvent| self.run.processes[event.process.index()].name.as_str();
             let time = |event: &RecordedEvent| format_duration(event.time.unwrap_or(0).saturating_sub(origin));

@@ -1,10 +1,10 @@
-//! Names of the fields in JSON lines. Programs that log for other readers call them otherwise.
+//! Field names of JSON lines, and the synonyms that common loggers use for them.
 
 use std::collections::BTreeSet;
 
 use super::objects::{EVENT_SYNONYMS, JsonObjects};
 
-/// By which name each field goes in a file.
+/// The key that a file uses for each field of [`FieldNames::ALL`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FieldNames {
     names: [String; FieldNames::ALL.len()],
@@ -27,7 +27,7 @@ impl Default for FieldNames {
 }
 
 impl FieldNames {
-    /// Fields by the names that they usually have.
+    /// Default names of all fields.
     pub const ALL: [&'static str; 6] = ["process", "event", "time", "sends", "receives", "clock"];
 
     /// Name of a field in the file.
@@ -66,8 +66,8 @@ pub fn field_names(text: &str, max_names: usize) -> (FieldNames, Vec<String>) {
     }
     for (index, synonyms) in SYNONYMS.iter().enumerate() {
         if !seen.contains(FieldNames::ALL[index]) {
-            let taken = |name: &str| names.names.iter().any(|known| known == name);
-            let found = synonyms.iter().find(|other| seen.contains(**other) && !taken(other));
+            let is_taken = |name: &str| names.names.iter().any(|known| known == name);
+            let found = synonyms.iter().find(|synonym| seen.contains(**synonym) && !is_taken(synonym));
             if let Some(found) = found {
                 names.set(index, (*found).to_owned());
             }

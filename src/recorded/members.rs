@@ -1,4 +1,4 @@
-//! Members of an object in JSON as a sorted list: most objects in logs have few, for which a tree is slower.
+//! JSON object as a sorted list of members, which is faster than a tree for the small objects of logs.
 
 use std::borrow::Cow;
 use std::fmt;
@@ -18,12 +18,12 @@ impl<T> Default for JsonObject<'_, T> {
 
 impl<T> JsonObject<'_, T> {
     pub fn get(&self, name: &str) -> Option<&T> {
-        self.0.iter().find(|(known, _)| known == name).map(|(_, value)| value)
+        self.0.iter().find(|(key, _)| key == name).map(|(_, value)| value)
     }
 
     /// Takes a member out.
     pub fn take(&mut self, name: &str) -> Option<T> {
-        let index = self.0.iter().position(|(known, _)| known == name)?;
+        let index = self.0.iter().position(|(key, _)| key == name)?;
         Some(self.0.remove(index).1)
     }
 }
@@ -52,7 +52,7 @@ impl<'de, T: Deserialize<'de>> Visitor<'de> for JsonObjectVisitor<T> {
         while let Some((Name(name), value)) = map.next_entry()? {
             members.push((name, value));
         }
-        // Of two members with one name the last one holds, as everywhere in JSON.
+        // If a key is duplicated, its last value wins.
         members.reverse();
         members.sort_by(|(a, _), (b, _)| a.cmp(b));
         members.dedup_by(|(later, _), (first, _)| later == first);

@@ -1,7 +1,8 @@
 //! Recorded runs: what somebody drew or logged, in the forms in which it is read and written.
 //!
-//! Each form is read into the same [`RecordedRun`]: events of processes in an order that respects causality, and the messages between
-//! them. `sim` runs it like any other. [`read`] recognises a form by its content. `docs/recorded-runs.md` describes all of them.
+//! Each form is read into the same [`RecordedRun`]: events of processes in an order that respects causality, and the
+//! messages between them. `sim` runs it like any other. [`read`] recognises a form by its content.
+//! `docs/recorded-runs.md` describes all of them.
 //!
 //! **Invariant:** input is checked against size limits first. An inconsistency becomes a remark on its line, and is
 //! never hidden.
@@ -65,7 +66,7 @@ pub use write_sequence::write_sequence;
 pub use write_text::{write_short_text, write_text};
 pub use write_tikz::write_tikz;
 
-/// Text of a file that may hold a record, however it was saved.
+/// Decodes a file to text: detects its encoding, strips ANSI codes, and converts a Fressian journal to JSON lines.
 pub fn file_text(bytes: Vec<u8>) -> Result<String, NotText> {
     if let Some(journal) = fressian::journal_text(&bytes) {
         return Ok(journal);
@@ -173,7 +174,8 @@ impl<'a> RecordInput<'a> {
     }
 }
 
-/// Reads a record, which may be in several files, one for each process. Only logs with vector clocks can hold several executions.
+/// Reads a record, which may be in several files, one for each process. Only logs with vector clocks can hold several
+/// executions.
 pub fn read(sources: &[Source<'_>]) -> Result<Vec<RecordedRun>, RecordedError> {
     read_inputs(&sources.iter().copied().map(RecordInput::new).collect::<Vec<_>>(), None)
 }
@@ -183,7 +185,7 @@ pub fn read_named(sources: &[Source<'_>], names: &FieldNames) -> Result<Vec<Reco
     read_inputs(&sources.iter().copied().map(RecordInput::new).collect::<Vec<_>>(), Some(names))
 }
 
-/// Reads a record. Without `names`, those of the fields are guessed from the first file.
+/// Reads a recorded run. Without `names`, the JSON field names are guessed from the first file.
 pub(crate) fn read_inputs(
     inputs: &[RecordInput<'_>],
     names: Option<&FieldNames>,
@@ -197,23 +199,23 @@ pub(crate) fn read_inputs(
     let names = &names.cloned().unwrap_or_else(|| field_names(first.source.text, usize::MAX).0);
     let forms: Vec<RecordedForm> =
         inputs.iter().map(|input| input.form().refine_by_fields(input.source.text, names)).collect();
-    // Other files may lie beside those of a run.
+    // Unrelated files may be among the inputs, so the first recognised format decides.
     let form = forms.iter().copied().find(|form| *form != RecordedForm::Text).unwrap_or(RecordedForm::Text);
-    let (mut kept, mut others) = (Vec::new(), Vec::new());
+    let (mut run_sources, mut skipped_names) = (Vec::new(), Vec::new());
     for (RecordInput { source, .. }, input_form) in inputs.iter().zip(&forms) {
-        let is_part = *input_form == form && (form.may_be_in_several_files() || kept.is_empty());
-        if is_part { kept.push(*source) } else { others.push(source.name) }
+        let belongs_to_run = *input_form == form && (form.may_be_in_several_files() || run_sources.is_empty());
+        if belongs_to_run { run_sources.push(*source) } else { skipped_names.push(source.name) }
     }
-    let mut runs = read_form(&kept, form, names, forms[0] != form)?;
-    if let Some(run) = runs.first_mut().filter(|_| !others.is_empty()) {
-        let text = format!("Left out, because only files of one form can be one run: {}.", others.join(", "));
+    let mut runs = read_as_form(&run_sources, form, names, forms[0] != form)?;
+    if let Some(run) = runs.first_mut().filter(|_| !skipped_names.is_empty()) {
+        let text = format!("Left out, because only files of one form can be one run: {}.", skipped_names.join(", "));
         run.remarks.insert(0, Remark { line: 0, text, event: None, is_mistake: false });
     }
     Ok(runs)
 }
 
 /// Reads files of one format. `guess_names`: `names` come from a file of another format, so they are guessed anew.
-fn read_form(
+fn read_as_form(
     sources: &[Source<'_>],
     form: RecordedForm,
     names: &FieldNames,

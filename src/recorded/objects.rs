@@ -15,17 +15,17 @@ fn is_event_field(name: &str) -> bool {
     name == "event" || EVENT_SYNONYMS.contains(&name)
 }
 
-/// Objects of a text with the numbers of their first lines, and what stands between them.
+/// Iterator over the JSON objects of a text, each with its first line number. It records the lines that it skips.
 pub struct JsonObjects<'a> {
     rest: &'a str,
     line: u32,
     /// Lines that are no objects: how many, and the first.
     pub unread_lines: (u32, u32),
-    /// Lines that break off.
+    /// Numbers of the lines at which an invalid or truncated object begins.
     pub malformed_lines: Vec<u32>,
 }
 
-/// Objects in which some programs keep what they log.
+/// Fields under which some loggers nest the logged data.
 const PAYLOAD_FIELDS: [&str; 2] = ["fields", "jsonPayload"];
 
 impl<'a> JsonObjects<'a> {
@@ -34,8 +34,8 @@ impl<'a> JsonObjects<'a> {
     }
 
     fn advance(&mut self, length: usize) {
-        let (before, rest) = self.rest.split_at(length);
-        self.line += before.bytes().filter(|byte| *byte == b'\n').count() as u32;
+        let (skipped, rest) = self.rest.split_at(length);
+        self.line += skipped.bytes().filter(|byte| *byte == b'\n').count() as u32;
         self.rest = rest;
     }
 
@@ -50,15 +50,15 @@ impl<'a> Iterator for JsonObjects<'a> {
 
     fn next(&mut self) -> Option<Self::Item> {
         loop {
-            let blank = self.rest.len() - self.rest.trim_start_matches([' ', '\t', '\r', '\n', ',']).len();
-            self.advance(blank);
-            let first = self.rest.chars().next()?;
-            let is_list = first == '[' && self.rest[1..].trim_start().starts_with(['{', ']']);
-            if is_list || first == ']' {
+            let separator_length = self.rest.len() - self.rest.trim_start_matches([' ', '\t', '\r', '\n', ',']).len();
+            self.advance(separator_length);
+            let first_char = self.rest.chars().next()?;
+            let is_list = first_char == '[' && self.rest[1..].trim_start().starts_with(['{', ']']);
+            if is_list || first_char == ']' {
                 self.advance(1);
                 continue;
             }
-            if first != '{' {
+            if first_char != '{' {
                 self.unread_lines =
                     (self.unread_lines.0 + 1, if self.unread_lines.0 == 0 { self.line } else { self.unread_lines.1 });
                 self.advance(self.line_length());

@@ -12,7 +12,7 @@ pub const MAX_PROCESSES: usize = 500;
 /// Greatest length of a name or of the description of an event, in characters.
 pub const MAX_LABEL_CHARS: usize = 2_000;
 
-/// Recorded run. Events stand in the order in which the run steps through them.
+/// Run that was drawn or logged. Its events are in the order of playback.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct RecordedRun {
     pub title: String,
@@ -22,7 +22,7 @@ pub struct RecordedRun {
     pub spans: Vec<Span>,
     pub notes: Vec<Note>,
     pub cuts: Vec<RecordedCut>,
-    /// What does not fit together, or was left out, in the order of the lines.
+    /// Diagnostics about inconsistent or skipped input, sorted by line.
     pub remarks: Vec<Remark>,
     /// Text as a person has typed it.
     pub text: Option<String>,
@@ -36,7 +36,7 @@ pub struct RecordedRun {
     pub(super) virtual_times: Vec<Time>,
 }
 
-/// Process by its name, with words for what it is.
+/// Name of a process, and a description of its role.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct RecordedProcess {
     pub name: String,
@@ -60,8 +60,9 @@ pub struct RecordedEvent {
     pub place: u32,
     /// Line in the source, from 1; 0 where there is none.
     pub line: u32,
-    /// Messages that it receives, and that it sends.
+    /// Indices of the messages that the event receives.
     pub receives: Vec<u32>,
+    /// Indices of the messages that the event sends.
     pub sends: Vec<u32>,
     /// Logged clock, variables and fields. Boxed, because few runs have them.
     pub details: Option<Box<EventDetails>>,
@@ -118,7 +119,7 @@ pub struct Span {
 }
 
 impl Span {
-    /// Whether the process is down in it.
+    /// Whether the span means that its process has crashed.
     pub fn is_down(&self) -> bool {
         ["down", "crashed"].contains(&self.words.as_str())
     }
@@ -194,11 +195,11 @@ impl RecordedRun {
 
     /// Name of an event: its own, or its process and its number in the lane, such as `A.3`.
     pub fn label(&self, event: u32) -> String {
-        self.event(event).map_or_else(String::new, |recorded| self.label_in(self.lane(recorded.process), event))
+        self.event(event).map_or_else(String::new, |recorded| self.label_in_lane(self.lane(recorded.process), event))
     }
 
     /// Name of an event of this lane, also while the run is being built and has no lanes of its own.
-    pub(super) fn label_in(&self, lane: &[u32], event: u32) -> String {
+    pub(super) fn label_in_lane(&self, lane: &[u32], event: u32) -> String {
         let recorded = &self.events[event as usize];
         if !recorded.name.is_empty() {
             return recorded.name.to_string();
@@ -206,21 +207,22 @@ impl RecordedRun {
         format!("{}.{}", self.name_of(recorded.process), lane.partition_point(|other| *other <= event))
     }
 
-    /// Number of steps in which the run happens: an event takes one for each message that it receives, and a crash and a recovery
-    /// are steps too.
+    /// Number of steps in which the run happens: an event takes one for each message that it receives, and a crash and
+    /// a recovery are steps too.
     pub fn steps(&self) -> u32 {
-        let arrivals = |event: &RecordedEvent| {
+        let steps_of_event = |event: &RecordedEvent| {
             let sent = event
                 .receives
                 .iter()
                 .filter(|message| self.message(**message).is_some_and(|recorded| recorded.sent.is_some()));
             sent.count().max(1) as u32
         };
-        let ends = self.spans.iter().filter(|span| span.is_down()).map(|span| 1 + u32::from(span.to.is_some()));
-        self.events.iter().map(arrivals).chain(ends).sum()
+        let downtime_steps =
+            self.spans.iter().filter(|span| span.is_down()).map(|span| 1 + u32::from(span.to.is_some()));
+        self.events.iter().map(steps_of_event).chain(downtime_steps).sum()
     }
 
-    /// What a program has logged beside an event: its own timestamp, and fields without a meaning here.
+    /// Extra fields that were logged with an event, and its logged clock, as names and values.
     pub fn logged_fields(&self, event: u32) -> Vec<(String, String)> {
         let details = self.event(event).and_then(|event| event.details.as_deref());
         let Some(EventDetails { clock, fields, .. }) = details else { return Vec::new() };

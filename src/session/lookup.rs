@@ -5,7 +5,7 @@ use crate::model::ProcessId;
 use crate::sim::{InFlight, PendingEvent, World};
 use crate::trace::Recording;
 
-/// Messages in flight, the one that arrives last first.
+/// Messages in flight, in reverse order of arrival.
 pub(super) fn messages_in_flight(world: &World) -> impl DoubleEndedIterator<Item = &InFlight> + Clone {
     world.pending().iter().filter_map(|pending| match &pending.what {
         PendingEvent::Message(message) => Some(message),
@@ -14,7 +14,7 @@ pub(super) fn messages_in_flight(world: &World) -> impl DoubleEndedIterator<Item
 }
 
 /// The first decision, change of role, fault or violation from this event on.
-pub(super) fn first_interesting(run: &Recording, from: u32) -> Option<u32> {
+pub(super) fn first_interesting_event(run: &Recording, from: u32) -> Option<u32> {
     let events = run.interesting();
     events.get(events.partition_point(|event| *event < from)).copied()
 }

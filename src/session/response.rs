@@ -1,7 +1,7 @@
-//! What a tool of the session wants to be done after a message to it.
+//! Responses: what a tool asks the session to do after handling a message.
 //!
-//! A tool, such as the search for bugs or the drawing of a run, sees what is shown and changes nothing but itself. Whatever
-//! else is to happen it returns.
+//! A tool, such as the search for bugs or the drawing of a run, sees what is shown and changes nothing but itself.
+//! Whatever else is to happen it returns.
 
 use crate::document::Density;
 use crate::scene::input::scene_input::Selection;
@@ -27,13 +27,13 @@ pub(super) enum SessionChange {
     /// Selects the event at the playhead, and shows what could have caused it.
     ShowCauses,
     Select(Selection),
-    /// Opens a run that was made.
+    /// Opens a run that the tool has built.
     OpenRun(Box<Shown>),
     /// Opens the text of a file or a drawing.
     OpenDocument(String),
     /// Shows these timestamps at the events of the recorded run that was opened.
-    Timestamps(TimestampKind),
-    Density(Density),
+    SetTimestamps(TimestampKind),
+    SetDensity(Density),
 }
 
 impl Response {
@@ -84,12 +84,12 @@ impl Session {
                 self.record_ahead();
                 self.view.panel = Panel::None;
             }
-            SessionChange::Timestamps(stamp) => {
+            SessionChange::SetTimestamps(stamp) => {
                 if self.run.opening.is_none() && self.recording().plan().recorded.is_some() {
                     self.view.looks.stamp = stamp;
                 }
             }
-            SessionChange::Density(density) => self.view.density = density,
+            SessionChange::SetDensity(density) => self.view.density = density,
         }
     }
 }

@@ -36,10 +36,10 @@ use crate::session::{Panel, ViewingHistory};
 use crate::sim::{BuiltinScenario, Plan, World};
 use crate::trace::{BranchTree, KnownRun, Recording};
 
-/// A run, the event at which one looks, and the way in which one looks at it.
+/// A run, its playhead, and the settings with which it is viewed.
 ///
-/// `up_to` and `known_to` give a shorter recording, looked at in the same way. Nothing
-/// else is in it: so a picture or a sentence that is made from it cannot tell more.
+/// `up_to` and `known_to` give a `Shown` with a shorter recording and the same settings. It holds nothing else, so a
+/// picture or a sentence made from it cannot reveal more.
 pub struct Shown {
     pub run: Run,
     pub playback: Playback,
@@ -53,7 +53,7 @@ pub struct Shown {
     pub(super) caches: Caches,
 }
 
-/// The way in which a person looks at runs: it outlives the run that is shown.
+/// View settings of the person. They outlive the run that is shown.
 #[derive(Clone)]
 pub struct View {
     /// Contents and style of the pictures.
@@ -64,7 +64,7 @@ pub struct View {
     /// Options of the exported picture.
     pub picture: ExportOptions,
     /// Whether exports show the view *All tools* even while the calm view is shown.
-    pub exports_tools: bool,
+    pub exports_tools_view: bool,
     /// The person's own keys.
     pub keymap: Keymap,
     /// State of the presentation mode; `None` outside it.
@@ -77,10 +77,10 @@ pub struct View {
     pub hides_future: bool,
     /// All questions that are known so far.
     pub questions: Rc<Questions>,
-    /// Meanings of the words on the page, as far as they have arrived.
+    /// Meanings of the terms on the page; empty until loaded.
     pub glossary: Glossary,
     /// Runs and questions that were seen to their end.
-    pub seen: ViewingHistory,
+    pub viewing_history: ViewingHistory,
 }
 
 impl Default for View {
@@ -90,7 +90,7 @@ impl Default for View {
             speed: DEFAULT_SPEED_INDEX,
             panel: Panel::default(),
             picture: ExportOptions::default(),
-            exports_tools: false,
+            exports_tools_view: false,
             keymap: Keymap::default(),
             presenting: None,
             is_voting: false,
@@ -98,7 +98,7 @@ impl Default for View {
             hides_future: false,
             questions: shipped_questions(),
             glossary: Glossary::shipped(),
-            seen: ViewingHistory::default(),
+            viewing_history: ViewingHistory::default(),
         }
     }
 }
@@ -108,17 +108,17 @@ impl Default for View {
 pub(super) struct Caches {
     /// Samples for the charts.
     pub charts: RefCell<ChartCache>,
-    /// Causal marks with the cone, with the event and the length of the recording that they were computed for.
-    pub cone: Cache<(u32, u32), CausalOverlay>,
+    /// Causal marks with the cone, keyed by focused event and length of the recording.
+    pub cone_overlay: Cache<(u32, u32), CausalOverlay>,
     /// Causal marks without the cone, for the event that is looked at.
-    pub causal: Cache<(u32, u32), CausalOverlay>,
+    pub causal_overlay: Cache<(u32, u32), CausalOverlay>,
     /// The events that show why a property is violated.
     pub evidence: EvidenceCache,
     /// Events that ran the selected line of the program, keyed by branch, its length and playhead.
     pub line_events: LineCache,
     /// Clock stamps and folded stretches of the pictures.
     pub diagram: DiagramCache,
-    /// The last global states that were asked for: at which event of which branch, and how long it was.
+    /// Lattice of global states, keyed by playhead, branch and length of the recording.
     pub global_states: StatesCache,
     /// Comparison of two branches.
     pub comparison: RefCell<Option<Rc<ComparisonCache>>>,
@@ -133,7 +133,7 @@ impl Shown {
         shown
     }
 
-    /// A run with this plan, recorded so far, with the playhead at this event.
+    /// A run of this plan, with `events` events recorded and the playhead at `open_at`.
     pub fn with_plan(entry: &'static CatalogEntry, plan: Plan, events: u32, open_at: u32) -> Shown {
         let algorithm = entry.algorithm(&plan);
         let mut recording = Recording::new(algorithm, Rc::new(plan), Vec::new());
@@ -168,7 +168,7 @@ impl Shown {
         }
     }
 
-    /// A run in which nobody asks for anything.
+    /// A run of the default plan, without a script.
     pub fn free_run(entry: &'static CatalogEntry) -> Shown {
         Shown::with_plan(entry, Plan::new(entry.card), RECORDED_AHEAD, 0)
     }
@@ -189,8 +189,8 @@ impl Shown {
         let mut shown = self.with_recording(known.recording.clone(), last);
         shown.run.title = format!("what {process} can know");
         shown.view.looks.tracks = false;
-        if let Some(asked) = &mut shown.questions.active {
-            asked.renumber_events(|event| known.known_event_number(event), last);
+        if let Some(active) = &mut shown.questions.active {
+            active.renumber_events(|event| known.known_event_number(event), last);
         }
         // A process has no clock but its own.
         if shown.view.looks.axis == TimeAxis::Real {
@@ -253,8 +253,8 @@ impl Shown {
         self.recording().world_at(self.playback.event)
     }
 
-    /// The run at a moment, between two events while a step is animated, with all that the person has chosen to see of it.
-    /// `scale`: how much larger than on a laptop everything is drawn.
+    /// The run at a moment, between two events while a step is animated, with all that the person has chosen to see of
+    /// it. `scale`: how much larger than on a laptop everything is drawn.
     pub fn scene_input(&self, moment: f32, hover: Option<HitTarget>, scale: f32) -> SceneInput<'_> {
         let mut input = SceneInput::between(self.recording(), moment, &FontTable);
         input.hover = hover;
@@ -264,7 +264,7 @@ impl Shown {
         };
         input.scale = scale;
         input.folded = self.view.looks.folded;
-        // At more than two events a second nobody could read it.
+        // At more than two events a second nobody could read the changes of state.
         input.changes = !self.playback.playing || SPEEDS[self.view.speed.min(SPEEDS.len() - 1)] <= 2.0;
         input.order = self.view.looks.lanes.clone();
         input.stamps = self.stamps();
@@ -284,7 +284,7 @@ impl Shown {
         }
     }
 
-    /// The sentence that says where we are.
+    /// Sentence about the event at the playhead, for screen readers.
     pub(super) fn playhead_sentence(&self) -> String {
         let mut spoken =
             format!("Step {}. {}", self.playback.event, sentence::event(self.recording(), self.playback.event));

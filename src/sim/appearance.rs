@@ -29,7 +29,7 @@ pub trait Appearance: Algorithm {
     /// opened.
     const CLOCK: Option<ClockKind> = None;
 
-    /// Lesson that a few runs teach: one sentence of at most 90 characters, true to the sources on the card.
+    /// Main insight from a few runs: one sentence of at most 90 characters, true to the sources on the card.
     const TAKEAWAY: &'static str = "";
 
     /// The id of the algorithm to look at next.
@@ -46,21 +46,21 @@ pub trait Appearance: Algorithm {
     }
 
     /// Summary of the process for the arena. By default its first three variables.
-    fn summary(&self, processes: u16) -> ProcessSummary {
-        let _ = processes;
-        let first = self.variables().into_iter().take(3).map(|variable| (variable.name, variable.value));
-        ProcessSummary { notes: first.collect(), ..ProcessSummary::default() }
+    fn summary(&self, process_count: u16) -> ProcessSummary {
+        let _ = process_count;
+        let first_variables = self.variables().into_iter().take(3).map(|variable| (variable.name, variable.value));
+        ProcessSummary { notes: first_variables.collect(), ..ProcessSummary::default() }
     }
 
     /// What the process holds or waits for, drawn to the right of the playhead in the calm view. By default the view
     /// shows its next timer, and its last quorum or the values of its summary.
-    fn holdings(&self, own: &LocalEnv, options: &Self::Options) -> Option<Holdings> {
-        let _ = (own, options);
+    fn holdings(&self, env: &LocalEnv, options: &Self::Options) -> Option<Holdings> {
+        let _ = (env, options);
         None
     }
 
-    /// Role by which processes are grouped and counted in a large run. Its name follows a number: “with the rumour”. By
-    /// default [`Appearance::role`].
+    /// Role by which processes are grouped and counted in a large run. The role's name is shown after the size of the
+    /// group, as in “12 with the rumour”. By default [`Appearance::role`].
     fn group_role(&self) -> Role {
         self.role()
     }
@@ -117,18 +117,18 @@ pub struct RingShape {
     pub position_count: u32,
     pub nodes: Vec<RingNode>,
     pub keys: Vec<RingKey>,
-    /// Processes to which the one that acted last has a link across the ring.
+    /// Processes to which the process that acted last has a link across the ring.
     pub fingers: Vec<ProcessId>,
     /// Whether each process sends only to the next one, clockwise.
     pub one_way: bool,
 }
 
 impl RingShape {
-    /// All processes in the order of their names, of whom each sends only to the next.
-    pub fn one_way(count: u16, label: impl Fn(ProcessId) -> String) -> RingShape {
+    /// One-way ring of all processes in order: each sends only to the next.
+    pub fn one_way(process_count: u16, label: impl Fn(ProcessId) -> String) -> RingShape {
         let node = |process: ProcessId| RingNode { process, position: u32::from(process.0), label: label(process) };
-        let nodes = ProcessId::all(count).map(node).collect();
-        RingShape { position_count: u32::from(count), nodes, one_way: true, ..RingShape::default() }
+        let nodes = ProcessId::all(process_count).map(node).collect();
+        RingShape { position_count: u32::from(process_count), nodes, one_way: true, ..RingShape::default() }
     }
 }
 
@@ -138,7 +138,7 @@ pub struct RingNode {
     pub process: ProcessId,
     /// From 0 to [`RingShape::position_count`].
     pub position: u32,
-    /// Text beside it, such as its identifier; may be empty.
+    /// Text beside the node, such as its identifier; may be empty.
     pub label: String,
 }
 
@@ -193,8 +193,8 @@ impl World {
     /// State of this process, as drawn to the right of the playhead.
     pub fn holdings(&self, process: ProcessId) -> Option<Holdings> {
         let state = self.host(process)?.state.as_ref()?;
-        let own = LocalEnv { me: process, processes: self.plan().processes, clock: self.clock(process)? };
-        self.algorithm().holdings(&**state, &own)
+        let env = LocalEnv { me: process, process_count: self.plan().processes, clock: self.clock(process)? };
+        self.algorithm().holdings(&**state, &env)
     }
 
     /// Evidence for a property that a step of this process has violated.

@@ -1,12 +1,11 @@
 //! Byzantine processes and omission: changes between a process's `send` and the link.
 //!
-//! A byzantine process runs its algorithm like all others, and its state stays that of a correct one. What it sends is
-//! changed by rules for receivers and kinds of message: nothing, one of the forgeries that the algorithm lists, a
-//! repetition, or any of these by keyed chance. Several processes with one rule collude. A message that is on its way
-//! can be forged by hand if its sender is byzantine; where the link is not authenticated it can also claim another
-//! sender.
+//! A byzantine process runs its algorithm like all others, and its state stays that of a correct one. Rules, by
+//! receiver and kind of message, replace what it sends with nothing, one of the algorithm's forgeries, a replay, or a
+//! random choice keyed by the message's id. Processes that share a rule collude. A message in flight can be forged by
+//! hand if its sender is byzantine; on an unauthenticated link it can also claim another sender.
 //!
-//! Omission loses a share of the messages that a process sends or receives, also by keyed chance.
+//! Omission loses a random fraction of the messages that a process sends or receives, also keyed by message id.
 
 use std::rc::Rc;
 
@@ -23,9 +22,9 @@ use crate::model::{Digest, Map, MessageId, ProcessId, ReplyVerdict, digest_of};
 /// Byzantine behaviour of a process: rules that change what its algorithm sends.
 #[derive(Clone, Default)]
 pub struct ByzantineRules {
-    /// Rules, the newest last. Of those that fit a message the newest counts.
+    /// Rules, the newest last. The newest rule that matches a message applies.
     rules: Vec<Rc<Rule>>,
-    /// Last message on each link, for repetitions.
+    /// Last message sent to each receiver, for replays.
     last_sent: Map<ProcessId, MessageContent>,
 }
 
@@ -50,10 +49,10 @@ struct MessageContent {
 
 impl ByzantineRules {
     fn strategy(&self, to: ProcessId, kind: u16) -> ByzantineStrategy {
-        let fits = |rule: &&Rc<Rule>| {
+        let applies = |rule: &&Rc<Rule>| {
             (rule.to.is_empty() || rule.to.contains(&to)) && rule.kind.is_none_or(|only| only == kind)
         };
-        self.rules.iter().rev().find(fits).map_or(ByzantineStrategy::Honest, |rule| rule.strategy)
+        self.rules.iter().rev().find(applies).map_or(ByzantineStrategy::Honest, |rule| rule.strategy)
     }
 
     /// Digest of the rules and of the messages that could be repeated.
@@ -107,7 +106,7 @@ impl World {
         if let Some(unknown) = unknown {
             return Some(Refusal::NoProcess(*unknown));
         }
-        let forgeries = self.algorithm.forgeries().len();
+        let forgery_count = self.algorithm.forgeries().len();
         let has_max_rules = |process: &&ProcessId| {
             let byzantine = self.hosts[process.index()].faults().and_then(|faults| faults.byzantine_rules());
             byzantine.is_some_and(|byzantine| byzantine.rules.len() >= MAX_RULES)
@@ -118,7 +117,7 @@ impl World {
         match strategy {
             _ if processes.is_empty() => Some(Refusal::Nobody),
             _ if kind.is_some_and(|kind| usize::from(kind) >= self.algorithm.kinds().len()) => Some(Refusal::NoKind),
-            ByzantineStrategy::Forge(forgery) if usize::from(forgery) >= forgeries => Some(Refusal::NoForgery),
+            ByzantineStrategy::Forge(forgery) if usize::from(forgery) >= forgery_count => Some(Refusal::NoForgery),
             _ => None,
         }
     }
@@ -167,12 +166,12 @@ impl World {
     pub(super) fn apply_send_faults(&mut self, mut message: InFlight, step: &mut Step) -> Option<InFlight> {
         let (id, seed) = (message.id, self.plan.seed);
         let Some(faults) = self.hosts[id.from.index()].faults() else { return Some(message) };
-        let omitted = is_hit_by_chance(seed, RandomPurpose::OmitSend, id, faults.omission.0);
+        let is_omitted = is_hit_by_chance(seed, RandomPurpose::OmitSend, id, faults.omission.0);
         let strategy = faults.byzantine_rules().map(|byzantine| byzantine.strategy(id.to, message.kind));
         let strategy = match strategy {
             Some(ByzantineStrategy::Arbitrary) => {
-                let forgeries = self.algorithm.forgeries().len() as u64;
-                match keyed_random_below(seed, RandomPurpose::Lie, id, forgeries + 2) {
+                let forgery_count = self.algorithm.forgeries().len() as u64;
+                match keyed_random_below(seed, RandomPurpose::Lie, id, forgery_count + 2) {
                     0 => ByzantineStrategy::Honest,
                     1 => ByzantineStrategy::Silent,
                     other => ByzantineStrategy::Forge((other - 2) as u8),
@@ -194,7 +193,7 @@ impl World {
             (message.payload, message.kind, message.sign) = (payload, kind, sign);
             self.digest.mix(message.payload.digest());
         }
-        if omitted || strategy == ByzantineStrategy::Silent {
+        if is_omitted || strategy == ByzantineStrategy::Silent {
             self.next_serial += 1;
             let InFlight { kind, sign, forged, .. } = message;
             step.sent.push(SentMessage { id, kind, sign, due: self.now, fate: DeliveryStatus::Omitted, forged });

@@ -1,4 +1,5 @@
-//! What a process holds, as typed data for the pictures: counts with their members, named values, and states in a few words.
+//! What a process holds, as typed data for the pictures: counts with their members, named values, and states in a few
+//! words.
 
 use super::contract::Algorithm;
 use super::property::GlobalState;
@@ -8,7 +9,7 @@ use crate::model::{ProcessId, ProcessSummary, QuorumProgress, Time};
 #[derive(Clone, Copy, Debug)]
 pub struct LocalEnv {
     pub me: ProcessId,
-    pub processes: u16,
+    pub process_count: u16,
     /// Time on its own clock.
     pub clock: Time,
 }
@@ -17,7 +18,7 @@ pub struct LocalEnv {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Holdings {
     pub cells: Vec<HeldCell>,
-    /// State in one or a few words, such as “in doubt”, or what leads to the result, such as “reads”.
+    /// State in a few words, such as “in doubt”, or the text before the result, such as “reads”.
     pub label: String,
     /// Result, shown after the label; empty where there is none.
     pub result: String,
@@ -57,8 +58,8 @@ impl Holdings {
         let cells: Vec<HeldCell> = if summary.vector.is_empty() { log.collect() } else { vector_cells.collect() };
         let count = HeldCount::from_summary(summary);
         let notes = summary.notes.iter().take(2).map(|(name, value)| format!("{name} {value}").trim().to_owned());
-        let has_more = !cells.is_empty() || count.is_some();
-        let label = if has_more { String::new() } else { notes.collect::<Vec<String>>().join(" · ") };
+        let has_cells_or_count = !cells.is_empty() || count.is_some();
+        let label = if has_cells_or_count { String::new() } else { notes.collect::<Vec<String>>().join(" · ") };
         Holdings { cells, label, count, ..Holdings::default() }
     }
 
@@ -89,7 +90,7 @@ impl Holdings {
     }
 }
 
-/// Value in a box.
+/// Value that is drawn in a box.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct HeldCell {
     /// Name of the value, or of its owner; may be empty.
@@ -158,8 +159,8 @@ impl HeldCount {
 pub struct Evidence {
     /// Property in a few words: “only one may lead a term”.
     pub label: &'static str,
-    /// Heading over the values to the right of the playhead: “who voted for each in term 1”. Empty where the usual
-    /// heading says it.
+    /// Heading over the values to the right of the playhead: “who voted for each in term 1”. Empty for the default
+    /// heading.
     pub heading: String,
     /// Processes that contradict each other; none where one process alone breaks the property.
     pub conflict: Option<(ProcessId, ProcessId)>,

@@ -21,16 +21,16 @@ impl World {
         self.plan.links.is_empty() && (network.loss == 1_000 || network.corrupt == 1_000)
     }
 
-    /// Reason why no liveness property can be held against the algorithm in this run: a clause. Links promise nothing
-    /// to a process that crashed, nor to others from it, so such losses excuse nothing.
+    /// Clause that says why a missed liveness property is not the algorithm's fault in this run, if so. Losses to or
+    /// from a crashed process do not count, because links promise nothing for them.
     pub(super) fn liveness_excuse(&self) -> Option<String> {
         let card = self.algorithm.card();
         let is_up = |process| self.host(process).is_some_and(|host| host.state.is_some());
-        let missed = self.loss_counts.iter().filter(|((from, to), _)| is_up(*from) && is_up(*to));
-        match missed.map(|(_, count)| *count).sum::<u32>() {
+        let relevant_losses = self.loss_counts.iter().filter(|((from, to), _)| is_up(*from) && is_up(*to));
+        match relevant_losses.map(|(_, count)| *count).sum::<u32>() {
             0 => {
-                let unfair = |unmet: &UnmetAssumption| matches!(unmet, UnmetAssumption::Unfair { .. });
-                let unmet = self.plan.unmet_assumptions(card).into_iter().find(unfair)?;
+                let is_unfair = |unmet: &UnmetAssumption| matches!(unmet, UnmetAssumption::Unfair { .. });
+                let unmet = self.plan.unmet_assumptions(card).into_iter().find(is_unfair)?;
                 Some(format!("{} {unmet}", card.name))
             }
             1 => Some(format!("a message was lost, and {} assumes that none is", card.name)),

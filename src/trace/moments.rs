@@ -1,6 +1,6 @@
 //! Replay of any moment of a run, from the nearest keyframe.
 //!
-//! A keyframe is a clone of the world, a vector of shared pointers, every 256 events or more: rarer with many
+//! A keyframe is a clone of the world (mostly shared pointers), kept every 256 events or more: rarer with many
 //! processes, much in flight, or states that have grown large. So memory for each event stays bounded. The worlds that
 //! were asked for last are kept too.
 
@@ -14,7 +14,7 @@ use crate::sim::{Cause, Step, World};
 /// grow with the square of its length.
 const KEYFRAME_BYTES_PER_EVENT: usize = 256;
 
-/// Greatest number of words of states that are read for each event to measure them.
+/// Amortised limit on the cost of measuring the states' size: 8-byte words hashed for each event.
 const MEASURED_WORDS_PER_EVENT: usize = 32;
 
 /// Keyframe: the world after one event, from which later ones are found by replay.
@@ -30,7 +30,7 @@ pub struct Keyframe {
 #[derive(Clone, Copy, Default)]
 pub struct StateSize {
     bytes: usize,
-    /// Event from which on they may be measured again.
+    /// First event at which the size may be measured again.
     remeasure_at: u32,
 }
 
@@ -79,8 +79,9 @@ impl Recording {
     pub(super) fn add_keyframe(&mut self) {
         let event = self.last();
         if event >= self.state_size.remeasure_at {
-            let (bytes, words) = self.head.state_size();
-            self.state_size = StateSize { bytes, remeasure_at: event + (words / MEASURED_WORDS_PER_EVENT) as u32 };
+            let (bytes, hashed_words) = self.head.state_size();
+            self.state_size =
+                StateSize { bytes, remeasure_at: event + (hashed_words / MEASURED_WORDS_PER_EVENT) as u32 };
         }
         self.keyframes.push(Keyframe { event, world: self.head.clone(), state_bytes: self.state_size.bytes });
     }
@@ -104,23 +105,24 @@ impl Recording {
             return self.head.clone();
         }
         let mut recent_worlds = self.recent_worlds.borrow_mut();
-        let (mut at, mut world) = match recent_worlds.latest_between(self.first(), event) {
-            Some((at, world)) if at == event => return world,
+        let (mut world_event, mut world) = match recent_worlds.latest_between(self.first(), event) {
+            Some((world_event, world)) if world_event == event => return world,
             found => {
-                let (at, world) = self.keyframe_before(event);
-                found.filter(|(cached, _)| *cached > at).unwrap_or((at, world.clone()))
+                let (world_event, world) = self.keyframe_before(event);
+                found.filter(|(cached, _)| *cached > world_event).unwrap_or((world_event, world.clone()))
             }
         };
         // A frame asks for many worlds that are close to each other, and must not begin at a far keyframe each time.
         let intermediate = event - event % self.keyframe_spacing;
-        if at < intermediate {
+        if world_event < intermediate {
             let mut intermediate_worlds = self.intermediate_worlds.borrow_mut();
-            (at, world) = intermediate_worlds.latest_between(at, intermediate).unwrap_or((at, world));
-            self.replay_to(&mut world, at, intermediate);
+            (world_event, world) =
+                intermediate_worlds.latest_between(world_event, intermediate).unwrap_or((world_event, world));
+            self.replay_to(&mut world, world_event, intermediate);
             intermediate_worlds.insert(intermediate, world.clone());
-            at = intermediate;
+            world_event = intermediate;
         }
-        self.replay_to(&mut world, at, event);
+        self.replay_to(&mut world, world_event, event);
         recent_worlds.insert(event, world.clone());
         world
     }
@@ -133,7 +135,7 @@ impl Recording {
         }
     }
 
-    /// Replays one event, or the first whose past is not forgotten. Event 0, the start, has no world before it: its
+    /// Replays one event, clamped to those that are retained. Event 0, the start, has no world before it: its
     /// `before` is the world after it.
     pub fn replayed(&self, event: u32) -> ReplayedEvent {
         let event = event.min(self.last());
@@ -152,17 +154,17 @@ impl Recording {
 
     /// Replays event `at + 1` in a world that stands at event `at`.
     pub(super) fn replay(&self, world: &mut World, at: u32, step: &mut Step) {
-        if let Some(forced) = self.forced_events.as_ref().and_then(|forced_events| forced_events.get(at as usize)) {
+        if let Some(forced) = self.lens_events.as_ref().and_then(|lens_events| lens_events.get(at as usize)) {
             return replay_forced(world, forced, step);
         }
         match self.decisions.binary_search_by_key(&at, |decision| decision.after) {
             Ok(index) => {
-                let redone = world.apply(&self.decisions[index].action, Cause::User, step);
-                debug_assert!(redone.is_ok(), "a recorded decision was refused: {redone:?}");
+                let result = world.apply(&self.decisions[index].action, Cause::User, step);
+                debug_assert!(result.is_ok(), "a recorded decision was refused: {result:?}");
             }
             Err(_) => {
-                let more = world.advance(step);
-                debug_assert!(more, "event {} was recorded and does not happen again", at + 1);
+                let has_advanced = world.advance(step);
+                debug_assert!(has_advanced, "event {} was recorded and does not happen again", at + 1);
             }
         }
     }

@@ -9,28 +9,29 @@ pub use crate::former::items::client::*;
 /// Roles of the processes: servers come first, then the process that watches them, and clients last.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Roles {
-    servers: u16,
-    processes: u16,
+    server_count: u16,
+    process_count: u16,
 }
 
 impl Roles {
-    /// There are at least two servers, however many clients the plan wants.
+    /// Roles under these settings. There are at least two servers, however many clients the plan wants.
     pub fn of(settings: &PlanSettings<'_>) -> Roles {
-        let count = settings.processes();
-        let clients = u16::try_from(settings.number("clients")).unwrap_or(1);
-        Roles { servers: count.saturating_sub(clients + 1).max(2), processes: count }
+        let process_count = settings.processes();
+        let client_count = u16::try_from(settings.number("clients")).unwrap_or(1);
+        Roles { server_count: process_count.saturating_sub(client_count + 1).max(2), process_count }
     }
 
     pub fn servers(self) -> impl DoubleEndedIterator<Item = ProcessId> + Clone {
-        ProcessId::all(self.servers)
+        ProcessId::all(self.server_count)
     }
 
+    /// The process that monitors the servers: the master, or the view service.
     pub fn watcher(self) -> ProcessId {
-        ProcessId(self.servers)
+        ProcessId(self.server_count)
     }
 
     pub fn clients(self) -> impl DoubleEndedIterator<Item = ProcessId> + Clone {
-        ProcessId::all(self.processes).filter(move |process| process.0 > self.servers)
+        ProcessId::all(self.process_count).filter(move |process| process.0 > self.server_count)
     }
 }
 
@@ -63,8 +64,8 @@ pub struct Answer {
     pub place: u32,
 }
 
-/// Implements the trait `Indication` for a service's enum that has the variants `Begins(Request)`, `Returns(Answer)` and
-/// `Written(Answer)`, so that all services report their clients alike. Each other variant is given as
+/// Implements the trait `Indication` for a service's enum that has the variants `Begins(Request)`, `Returns(Answer)`
+/// and `Written(Answer)`, so that all services report their clients alike. Each other variant is given as
 /// `pattern => (name, kind, sentence)`.
 ///
 /// The three are not an enum of their own inside the service's, because nesting them would change the digests of runs.
@@ -124,14 +125,14 @@ pub struct Client {
 pub const BUSY: &str = "its last operation has not ended";
 
 impl Client {
-    pub fn begin(&mut self, what: Request) {
+    pub fn begin(&mut self, request: Request) {
         self.number += 1;
-        self.open = Some(what);
+        self.open = Some(request);
     }
 
     /// The command that has not been answered.
     pub fn command(&self, me: ProcessId) -> Option<Command> {
-        self.open.map(|what| Command { client: me, number: self.number, what })
+        self.open.map(|request| Command { client: me, number: self.number, what: request })
     }
 
     /// Ends the open request and returns it; `None` if the answer is to another one.
@@ -178,7 +179,7 @@ impl CommandLog {
         other.0.starts_with(&self.0)
     }
 
-    /// One cell for each command. The first ones are settled.
+    /// One cell for each command; the first `settled` cells are shown as settled.
     pub fn cells(&self, settled: u32) -> Vec<LogCell> {
         let cell = |(command, seq): (&Command, u32)| LogCell {
             text: command.short(),
@@ -196,7 +197,7 @@ impl ToValue for CommandLog {
 }
 
 impl Command {
-    /// “E=5”: E writes 5; “E?”: E reads.
+    /// Short label of the command: “E=5” if E writes 5, “E?” if E reads.
     pub fn short(&self) -> String {
         match self.what {
             Request::Read => format!("{}?", self.client),
@@ -204,6 +205,7 @@ impl Command {
         }
     }
 
+    /// Fields of the command, as a message shows them.
     pub fn parts(&self) -> [(&'static str, Value); 2] {
         [("number", self.number.to_value()), ("command", Value::text(self.what.text()))]
     }
@@ -219,6 +221,7 @@ impl Request {
 }
 
 impl Answer {
+    /// Fields of the answer, as a message shows them.
     pub fn parts(&self) -> [(&'static str, Value); 2] {
         [("number", self.number.to_value()), ("value", self.value.to_value())]
     }
@@ -227,7 +230,7 @@ impl Answer {
 /// What the observer remembers of operations, to judge whether they could have happened one after the other.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct AtomicityMonitor {
-    /// For each client's open operation: `greatest_seq` when it began.
+    /// For each client's pending operation: `greatest_seq` when it began.
     seq_at_begin: Map<ProcessId, u32>,
     /// Greatest sequence number in the answer to an operation that has ended.
     greatest_seq: u32,
@@ -243,22 +246,25 @@ impl AtomicityMonitor {
         self.seq_at_begin.insert(client, self.greatest_seq);
     }
 
-    /// A write comes after all that had ended before it began, and a read misses none of it.
+    /// Records the end of an operation, and checks that a write is ordered after all operations that had ended before
+    /// it began, and that a read misses none of them.
     pub fn end(&mut self, client: ProcessId, answer: Answer, is_write: bool) {
-        let ended = self.seq_at_begin.remove(&client).unwrap_or(0);
-        let told = *self.values.get_or_insert_with(answer.place, || answer.value);
-        if answer.place < ended + u32::from(is_write) || told != answer.value {
-            self.wrong_answer.get_or_insert((client, answer, ended, told));
+        let prior_seq = self.seq_at_begin.remove(&client).unwrap_or(0);
+        let known_value = *self.values.get_or_insert_with(answer.place, || answer.value);
+        if answer.place < prior_seq + u32::from(is_write) || known_value != answer.value {
+            self.wrong_answer.get_or_insert((client, answer, prior_seq, known_value));
         }
         self.greatest_seq = self.greatest_seq.max(answer.place);
     }
 
     pub fn violation(&self) -> Option<Violation> {
-        let (client, Answer { value, place, .. }, ended, told) = self.wrong_answer?;
-        let sentence = if told == value {
-            format!("{client}'s answer is as of command {place}, and one that ended before is as of command {ended}")
+        let (client, Answer { value, place, .. }, prior_seq, known_value) = self.wrong_answer?;
+        let sentence = if known_value == value {
+            format!(
+                "{client}'s answer is as of command {place}, and one that ended before is as of command {prior_seq}"
+            )
         } else {
-            format!("{client} was told {value} as of command {place}, and somebody was told {told} before")
+            format!("{client} was told {value} as of command {place}, and somebody was told {known_value} before")
         };
         Some(Violation { process: Some(client), variable: "operation", sentence })
     }

@@ -13,21 +13,21 @@ mod words;
 use crate::model::{MILLISECOND, SECOND, Value};
 
 /// A difference of two times, in microseconds, as a person reads it: “+4.5 ms”, “−10 min”.
-fn signed_duration(micros: i64) -> Value {
+fn signed_duration_text(micros: i64) -> Value {
     const MINUTE: u64 = 60 * SECOND;
     let sign = match micros {
         0 => "",
         1.. => "+",
         _ => "−",
     };
-    let (unit, name) = match micros.unsigned_abs() {
+    let (unit, unit_name) = match micros.unsigned_abs() {
         0..SECOND => (MILLISECOND, "ms"),
         SECOND..MINUTE => (SECOND, "s"),
         _ => (MINUTE, "min"),
     };
     let (whole, thousandths) = (micros.unsigned_abs() / unit, micros.unsigned_abs() % unit * 1_000 / unit);
     Value::text(match thousandths {
-        0 => format!("{sign}{whole} {name}"),
-        _ => format!("{sign}{whole}.{thousandths:03} {name}"),
+        0 => format!("{sign}{whole} {unit_name}"),
+        _ => format!("{sign}{whole}.{thousandths:03} {unit_name}"),
     })
 }

@@ -6,7 +6,8 @@ use crate::document::{Document, DocumentError, DocumentReplay, ReplayedDocument}
 use crate::history::{History, LinearizationPoints};
 use crate::lesson::{Beat, Blanks, Grade, Lesson, LessonWork, Progress, Task, Work};
 use crate::model::Time;
-use crate::question::{AnswerTarget, Change, Condition, ConditionResult, Question, Questions};
+use crate::question::QuestionRef;
+use crate::question::{AnswerTarget, Change, Condition, ConditionEvidence, Question, Questions};
 use crate::recorded::{ClockRule, RecordedRun, StampGrade};
 use crate::trace::Recording;
 
@@ -41,10 +42,11 @@ impl Task {
 }
 
 impl Condition {
-    renamed!(shown_in => evaluate(self: &Self, run: &Recording, stop: u32, last: u32) -> Option<ConditionResult>);
+    renamed!(shown_in => evaluate(self: &Self, run: &Recording, stop: u32, last: u32) -> Option<ConditionEvidence>);
 }
 
 impl Questions {
+    renamed!(next => by_reference<'a>(self: &'a Self, algorithm: &str, next: &'a QuestionRef) -> Option<&'a Question>);
     renamed!(of => of_scenario<'a>(
         self: &'a Self, algorithm: &str, scenario: &'a str
     ) -> impl Iterator<Item = &'a Question> + 'a);

@@ -14,7 +14,7 @@ pub use crate::former::items::draw_glyph::*;
 /// The side of the box the outlines are drawn in.
 pub const GLYPH_SIZE: f32 = 16.0;
 
-/// Share of its way at which the cross of a lost message is drawn.
+/// Fraction of its path at which the cross of a lost message is drawn.
 pub(in crate::scene) const PROGRESS_AT_LOSS: f32 = 0.62;
 
 /// The colour of a layer.
@@ -32,10 +32,10 @@ pub enum GlyphInk {
 }
 
 impl GlyphInk {
-    pub fn tone(self, current: Tone, ground: Tone) -> Tone {
+    pub fn tone(self, current: Tone, background: Tone) -> Tone {
         match self {
             GlyphInk::Current => current,
-            GlyphInk::Ground => ground,
+            GlyphInk::Ground => background,
             GlyphInk::Ink0 => Tone::Ink0,
             GlyphInk::Green => Tone::Hue(Hue::Green),
             GlyphInk::Red => Tone::Hue(Hue::Red),
@@ -55,7 +55,7 @@ pub struct GlyphOutline {
     pub dashed: bool,
 }
 
-/// The dash of a dashed edge: an open question's ring.
+/// Dash and gap of a glyph's dashed outline, px.
 pub const EDGE_DASH: [f32; 2] = [2.4, 1.8];
 
 /// Filled or stroked outline.
@@ -67,29 +67,33 @@ pub struct GlyphLayer {
 }
 
 struct LayerSource {
-    data: &'static str,
+    path_data: &'static str,
     fill: Option<GlyphInk>,
     edge: Option<GlyphOutline>,
 }
 
 const fn fill(ink: GlyphInk, data: &'static str) -> LayerSource {
-    LayerSource { data, fill: Some(ink), edge: None }
+    LayerSource { path_data: data, fill: Some(ink), edge: None }
 }
 
 const fn line(ink: GlyphInk, width: f32, data: &'static str) -> LayerSource {
-    LayerSource { data, fill: None, edge: Some(GlyphOutline { ink, width, round: false, dashed: false }) }
+    LayerSource { path_data: data, fill: None, edge: Some(GlyphOutline { ink, width, round: false, dashed: false }) }
 }
 
 const fn round(ink: GlyphInk, width: f32, data: &'static str) -> LayerSource {
-    LayerSource { data, fill: None, edge: Some(GlyphOutline { ink, width, round: true, dashed: false }) }
+    LayerSource { path_data: data, fill: None, edge: Some(GlyphOutline { ink, width, round: true, dashed: false }) }
 }
 
 const fn dashed(ink: GlyphInk, width: f32, data: &'static str) -> LayerSource {
-    LayerSource { data, fill: None, edge: Some(GlyphOutline { ink, width, round: false, dashed: true }) }
+    LayerSource { path_data: data, fill: None, edge: Some(GlyphOutline { ink, width, round: false, dashed: true }) }
 }
 
 const fn outlined(inside: GlyphInk, ink: GlyphInk, width: f32, data: &'static str) -> LayerSource {
-    LayerSource { data, fill: Some(inside), edge: Some(GlyphOutline { ink, width, round: true, dashed: false }) }
+    LayerSource {
+        path_data: data,
+        fill: Some(inside),
+        edge: Some(GlyphOutline { ink, width, round: true, dashed: false }),
+    }
 }
 
 macro_rules! glyphs {
@@ -281,8 +285,9 @@ impl GlyphKind {
     /// Outline of the mark, for an event that is concurrent with the selection.
     pub fn hollow_layers(self) -> &'static [GlyphLayer] {
         static SHEET: OnceLock<Vec<Vec<GlyphLayer>>> = OnceLock::new();
-        let sheet = SHEET
-            .get_or_init(|| GlyphKind::ALL.iter().map(|kind| kind.layers().iter().map(hollow).collect()).collect());
+        let sheet = SHEET.get_or_init(|| {
+            GlyphKind::ALL.iter().map(|kind| kind.layers().iter().map(hollow_layer).collect()).collect()
+        });
         &sheet[self as usize]
     }
 
@@ -330,7 +335,7 @@ impl GlyphKind {
     }
 }
 
-fn hollow(layer: &GlyphLayer) -> GlyphLayer {
+fn hollow_layer(layer: &GlyphLayer) -> GlyphLayer {
     if layer.fill != Some(GlyphInk::Current) {
         return layer.clone();
     }
@@ -341,7 +346,7 @@ fn hollow(layer: &GlyphLayer) -> GlyphLayer {
 fn parse_layers(kind: GlyphKind) -> Vec<GlyphLayer> {
     let layer = |source: &LayerSource| GlyphLayer {
         // The data are our own and a test reads all of them: a failure here is our bug.
-        path: Path::parse(source.data).unwrap_or_else(|error| panic!("{kind:?}: {error}")),
+        path: Path::parse(source.path_data).unwrap_or_else(|error| panic!("{kind:?}: {error}")),
         fill: source.fill,
         edge: source.edge,
     };
@@ -358,8 +363,8 @@ mod tests {
             let bounds = kind.bounds();
             assert!(bounds.w > 1.0 || bounds.h > 1.0, "{kind:?} is empty");
             // A violation and a loop arrow may hang out a little: their box is 20.
-            let room = Rect::new(-9.0, -9.0, 18.0, 18.0);
-            let inside = bounds.x >= room.x && bounds.y >= room.y && bounds.right() <= 9.0 && bounds.bottom() <= 9.0;
+            let limit = Rect::new(-9.0, -9.0, 18.0, 18.0);
+            let inside = bounds.x >= limit.x && bounds.y >= limit.y && bounds.right() <= 9.0 && bounds.bottom() <= 9.0;
             assert!(inside, "{kind:?} leaves its box: {bounds:?}");
             assert!(!kind.meaning().is_empty());
         }
@@ -367,7 +372,7 @@ mod tests {
 
     #[test]
     fn no_two_marks_are_the_same_drawing() {
-        // Resume is play, and the cross of a control is the cross of a close button: the same idea twice.
+        // Icons are exempt: some repeat a mark on purpose, as play repeats resume.
         let marks: Vec<_> = GlyphKind::ALL.iter().filter(|kind| !kind.is_icon()).collect();
         for (i, a) in marks.iter().enumerate() {
             for b in &marks[i + 1..] {

@@ -1,7 +1,8 @@
-//! Drawing of a recorded run, as it stands on paper: lanes, events, messages, timestamps and cuts, and nothing that moves.
+//! Drawing of a recorded run, as it stands on paper: lanes, events, messages, timestamps and cuts, and nothing that
+//! moves.
 //!
-//! It is made from the record alone. An event stands at its place from left to right, so that concurrent events may stand above each
-//! other. On a worksheet timestamps are empty boxes.
+//! It is made from the record alone. Each event is in its column, so that concurrent events may be above each other. On
+//! a worksheet timestamps are empty boxes.
 
 mod conditions;
 mod layout;
@@ -43,12 +44,12 @@ impl Blanks {
 
     /// Whether the timestamp of this event is left blank.
     pub fn has(self, run: &RecordedRun, event: u32) -> bool {
-        let Some(known) = run.event(event) else { return false };
+        let Some(recorded) = run.event(event) else { return false };
         match self {
             Blanks::None => false,
             Blanks::All => true,
-            Blanks::AfterFirst => run.lane(known.process).first() != Some(&event),
-            Blanks::Receipts => !known.receives.is_empty(),
+            Blanks::AfterFirst => run.lane(recorded.process).first() != Some(&event),
+            Blanks::Receipts => !recorded.receives.is_empty(),
         }
     }
 }
@@ -59,7 +60,7 @@ pub struct DrawingOptions {
     /// Clock whose timestamps stand at the events.
     pub stamps: Option<ClockRule>,
     pub blanks: Blanks,
-    /// What a person has written into blanks, with its mark.
+    /// What a person has written into the blanks, by event, with its grade.
     pub answers: Map<u32, (String, Option<StampGrade>)>,
     /// Whether events without names have letters, so that questions can name them.
     pub letters: bool,
@@ -77,7 +78,7 @@ pub struct DrawingOptions {
     pub rule: String,
 }
 
-/// Draws a run in the given room; the picture may be wider or higher where the run needs it.
+/// Draws a run in the given `space`, px; the picture grows if the run needs more.
 pub fn drawing(
     run: &RecordedRun,
     options: &DrawingOptions,
@@ -86,17 +87,17 @@ pub fn drawing(
 ) -> (DisplayList, DrawingLayout) {
     let layout = DrawingLayout::new(run, options, measure, space);
     let mut list = DisplayList::new(layout.width, layout.height);
-    let mut words = words::DrawingLabels::new(measure, &layout);
-    words.draw_title(&mut list, options);
+    let mut labels = words::DrawingLabels::new(measure, &layout);
+    labels.draw_title(&mut list, options);
     marks::draw_lanes(&mut list, run, &layout, measure);
-    marks::draw_spans(&mut list, run, &layout, &mut words);
+    marks::draw_spans(&mut list, run, &layout, &mut labels);
     if options.cuts {
-        marks::draw_cuts(&mut list, run, &layout, options, &mut words);
+        marks::draw_cuts(&mut list, run, &layout, options, &mut labels);
     }
-    marks::draw_messages(&mut list, run, &layout, &mut words);
+    marks::draw_messages(&mut list, run, &layout, &mut labels);
     marks::draw_events(&mut list, run, &layout, options);
-    words.label_events(&mut list, run, options);
-    words.label_messages(&mut list, run);
-    words.draw_notes(&mut list, run);
+    labels.label_events(&mut list, run, options);
+    labels.label_messages(&mut list, run);
+    labels.draw_notes(&mut list, run);
     (list, layout)
 }

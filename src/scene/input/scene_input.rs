@@ -31,7 +31,7 @@ pub enum Selection {
 }
 
 impl Selection {
-    /// The mark that stands for it.
+    /// The hit target of what is selected.
     pub fn hit(self) -> Option<HitTarget> {
         Some(match self {
             Selection::Nothing => return None,
@@ -68,7 +68,7 @@ pub struct SceneInput<'a> {
     pub order: LaneOrder,
     /// Whether the changes of the newest step are written at its process in the arena.
     pub changes: bool,
-    /// Places of processes in the arena.
+    /// Layout of the processes in the arena.
     pub arrangement: ArenaArrangement,
     /// Causal marks, if they are wanted.
     pub causal: Option<Rc<CausalOverlay>>,
@@ -125,7 +125,7 @@ impl<'a> SceneInput<'a> {
         }
     }
 
-    /// Time scale of the diagram: the places of events.
+    /// Time scale of the diagram: the positions of events.
     pub fn time_scale(&self) -> &TimeScale<'a> {
         &self.ruler
     }
@@ -203,8 +203,8 @@ impl<'a> SceneInput<'a> {
         }
         if self.folded {
             let kinds = self.recording.algorithm().kinds();
-            let is_own = |row: &MessageRow| kinds.get(usize::from(row.kind)).is_none_or(|kind| kind.layer == 0);
-            serials.retain(|&serial| self.recording.message(serial).is_none_or(is_own));
+            let is_top_layer = |row: &MessageRow| kinds.get(usize::from(row.kind)).is_none_or(|kind| kind.layer == 0);
+            serials.retain(|&serial| self.recording.message(serial).is_none_or(is_top_layer));
         }
         serials
     }
@@ -219,8 +219,9 @@ impl<'a> SceneInput<'a> {
         let selected = self.selection.hit();
         [self.hover, selected].into_iter().flatten().any(|id| {
             let HitTarget::Message(other) = id else { return false };
-            let same = |other: &MessageRow| MessageId { copy: 0, ..other.id } == MessageId { copy: 0, ..row.id };
-            other != serial && self.recording.message(other).is_some_and(same)
+            let is_duplicate =
+                |other: &MessageRow| MessageId { copy: 0, ..other.id } == MessageId { copy: 0, ..row.id };
+            other != serial && self.recording.message(other).is_some_and(is_duplicate)
         })
     }
 
@@ -235,8 +236,8 @@ impl<'a> SceneInput<'a> {
     /// Emphasis of a message by causality. `None`: it is concurrent with the chosen event.
     pub fn message_emphasis(&self, row: &MessageRow) -> Option<ArrowEmphasis> {
         if self.tied.is_some() {
-            let tied = self.is_in_both_runs(row.sent) && (row.ended == NEVER || self.is_in_both_runs(row.ended));
-            return (!tied).then_some(ArrowEmphasis::None);
+            let is_shared = self.is_in_both_runs(row.sent) && (row.ended == NEVER || self.is_in_both_runs(row.ended));
+            return (!is_shared).then_some(ArrowEmphasis::None);
         }
         match self.causal.as_deref() {
             Some(causal) => causal.of_message(&self.recording.causal_order(), row),
@@ -246,8 +247,8 @@ impl<'a> SceneInput<'a> {
 
     /// Does the fork beside this one have this event too?
     pub fn is_in_both_runs(&self, event: u32) -> bool {
-        let Some((base, tied)) = &self.tied else { return false };
-        event <= *base || tied.get((event - base - 1) as usize).copied().unwrap_or(false)
+        let Some((base, is_shared)) = &self.tied else { return false };
+        event <= *base || is_shared.get((event - base - 1) as usize).copied().unwrap_or(false)
     }
 
     /// The event at which a message ends as far as the picture is concerned: when it ends, or when it would.
@@ -258,7 +259,7 @@ impl<'a> SceneInput<'a> {
                 row.sent as f32 + 3.0
             }
             DeliveryStatus::InFlight => {
-                // Behind the newest event, in the order in which they will arrive.
+                // After the newest event, in the order in which the messages will arrive.
                 let waiting = self.recording.head().pending().iter().rev().filter_map(|pending| match &pending.what {
                     crate::sim::PendingEvent::Message(message) => Some(message.serial),
                     crate::sim::PendingEvent::Timer { .. } => None,
@@ -280,17 +281,17 @@ impl<'a> SceneInput<'a> {
         row.ended != NEVER && row.ended as f32 <= self.moment
     }
 
-    /// Is this leader one whose time is over: does somebody lead in a later term?
+    /// Does this process lead while another one leads in a later term?
     pub fn is_superseded(&self, world: &World, process: ProcessId) -> bool {
         let leads = |other: ProcessId| world.style(other) == RoleStyle::Leader;
-        let badge = |of: ProcessId| {
-            let state = world.host(of)?.state.as_ref()?;
+        let badge = |owner: ProcessId| {
+            let state = world.host(owner)?.state.as_ref()?;
             world.algorithm().badge(&**state)
         };
-        let Some(own) = badge(process) else { return false };
+        let Some(own_badge) = badge(process) else { return false };
         leads(process)
             && ProcessId::all(self.process_count())
-                .any(|other| leads(other) && badge(other).is_some_and(|badge| badge.number > own.number))
+                .any(|other| leads(other) && badge(other).is_some_and(|badge| badge.number > own_badge.number))
     }
 }
 
@@ -307,7 +308,7 @@ impl TimeScale<'_> {
         self.progress_at(input.moment, input.last_step(serial, row), serial, row)
     }
 
-    /// End of the arrow of a message: the place where the message ended, or would end.
+    /// End of the arrow of a message: the position at which the message ended, or would end.
     pub fn end_of(&self, input: &SceneInput<'_>, serial: u32, row: &MessageRow) -> f32 {
         self.arrow_end(input.last_step(serial, row), serial, row)
     }

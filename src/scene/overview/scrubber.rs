@@ -9,7 +9,7 @@ use crate::scene::input::scene_input::SceneInput;
 use crate::sim::{EventKind, EventRow, flags};
 use crate::trace::Recording;
 
-/// Pixels before the first event. The slider over the line has the same.
+/// Margin before the first event, px. The slider over the line has the same margin.
 pub const MARGIN: f32 = 16.0;
 /// Distance of the first branch's line from the upper edge, and from one track to the next, px.
 pub const TOP: f32 = 16.0;
@@ -17,34 +17,34 @@ pub const PITCH: f32 = 24.0;
 /// Least distance between landmarks, px.
 const MIN_LANDMARK_GAP: f32 = 15.0;
 
-/// Run of the tree, each in a row of its own. The first row is the first branch.
+/// The track of one branch in the scrubber. Each has a row of its own, the first branch on top.
 #[derive(Clone, Copy)]
 pub struct BranchTrack<'a> {
     pub recording: &'a Recording,
     /// The row of the track from which it forks, and the last event that both share.
     pub leaves: Option<(usize, u32)>,
-    /// The run that is looked at.
+    /// Is this the branch that is shown?
     pub current: bool,
 }
 
 /// Pixels after the last event: with several tracks their names stand there.
-pub fn margin_after(tracks: usize, width: f32) -> f32 {
-    if tracks > 1 { (width * 0.3).min(190.0) } else { MARGIN }
+pub fn margin_after(track_count: usize, width: f32) -> f32 {
+    if track_count > 1 { (width * 0.3).min(190.0) } else { MARGIN }
 }
 
-/// The last event that has a place on the line.
+/// The last event of the longest track; at least 1.
 pub fn span<'a>(tracks: impl IntoIterator<Item = BranchTrack<'a>>) -> u32 {
     tracks.into_iter().map(|track| track.recording.last()).max().unwrap_or(0).max(1)
 }
 
-/// Places on the strip.
+/// Maps events to x on the strip.
 struct Scale {
-    per_step: f32,
+    px_per_step: f32,
 }
 
 impl Scale {
     fn x(&self, event: f32) -> f32 {
-        MARGIN + event * self.per_step
+        MARGIN + event * self.px_per_step
     }
 }
 
@@ -52,11 +52,11 @@ fn row_y(row: usize) -> f32 {
     TOP + PITCH * row as f32
 }
 
-/// Draws the strip. `tracks` has the run that is looked at.
+/// Draws the strip. `tracks` must include the branch that is shown.
 pub fn strip(input: &SceneInput<'_>, tracks: &[BranchTrack<'_>], width: f32, height: f32) -> DisplayList {
     let mut list = DisplayList::new(width, height);
     let span = span(tracks.iter().copied()) as f32;
-    let scale = Scale { per_step: ((width - MARGIN - margin_after(tracks.len(), width)) / span).max(0.0) };
+    let scale = Scale { px_per_step: ((width - MARGIN - margin_after(tracks.len(), width)) / span).max(0.0) };
     let segments = current_segments(tracks);
     for (row, track) in tracks.iter().enumerate() {
         let last = track.recording.last() as f32;
@@ -72,11 +72,11 @@ pub fn strip(input: &SceneInput<'_>, tracks: &[BranchTrack<'_>], width: f32, hei
         }
         let corner = if row > 0 { 6.0 } else { 0.0 };
         let at = |event: f32| pt(scale.x(event).max(scale.x(from) + corner), row_y(row));
-        let here = input.moment.max(start).min(end);
+        let playhead = input.moment.max(start).min(end);
         list.line(at(end), at(last), Stroke::new(Tone::Ink2, 1.5));
         if segment.is_some() {
-            list.line(at(here), at(end), Stroke::new(Tone::Ink2, 2.0).dash(Dash::Dots));
-            list.line(at(start), at(here), Stroke::new(Tone::Ink0, 3.0));
+            list.line(at(playhead), at(end), Stroke::new(Tone::Ink2, 2.0).dash(Dash::Dots));
+            list.line(at(start), at(playhead), Stroke::new(Tone::Ink0, 3.0));
             draw_ticks(&mut list, &scale, input.moment, (start, end), row_y(row));
         }
         draw_landmarks(&mut list, &scale, input.moment, track, row);
@@ -117,7 +117,7 @@ fn fork_path(scale: &Scale, tracks: &[BranchTrack<'_>], row: usize) -> Option<Pa
 }
 
 fn draw_ticks(list: &mut DisplayList, scale: &Scale, moment: f32, (start, end): (f32, f32), y: f32) {
-    if scale.per_step < 6.0 {
+    if scale.px_per_step < 6.0 {
         return;
     }
     for event in start as u32 + 1..end as u32 {
@@ -136,15 +136,15 @@ fn draw_landmarks(list: &mut DisplayList, scale: &Scale, moment: f32, track: &Br
     }
 }
 
-/// Landmarks of a run after an event, each at its event. The weightiest come first, so that the least important ones
-/// are left out if there is no room.
-pub fn landmarks_of(recording: &Recording, from: u32, place: impl Fn(f32) -> Point) -> Vec<(u32, Glyph)> {
+/// Landmarks of a run after event `from`, each with its event. The most important come first; those that would overlap
+/// them are left out.
+pub fn landmarks_of(recording: &Recording, from: u32, point_of: impl Fn(f32) -> Point) -> Vec<(u32, Glyph)> {
     let events = recording.interesting();
     let mut found: Vec<(u32, Glyph, u8)> = Vec::new();
     for &event in thin_out(&events[events.partition_point(|event| *event <= from)..]).iter() {
         let Some(row) = recording.row(event) else { continue };
         if let Some((glyph, weight)) = landmark(row) {
-            found.push((event, Glyph { centre: place(event as f32), ..glyph }, weight));
+            found.push((event, Glyph { centre: point_of(event as f32), ..glyph }, weight));
         }
     }
     let mut taken: Vec<(u32, Glyph)> = Vec::new();
@@ -157,7 +157,7 @@ pub fn landmarks_of(recording: &Recording, from: u32, place: impl Fn(f32) -> Poi
     taken
 }
 
-/// On the track to which the moment belongs.
+/// Draws the playhead on the track to which the moment belongs.
 fn draw_playhead(list: &mut DisplayList, scale: &Scale, moment: f32, segments: &[(usize, f32, f32)]) {
     let Some(&(row, ..)) = segments.iter().find(|(row, start, _)| *row == 0 || moment > *start) else { return };
     let thumb = pt(scale.x(moment), row_y(row));
@@ -170,12 +170,12 @@ fn draw_playhead(list: &mut DisplayList, scale: &Scale, moment: f32, segments: &
     list.circle(thumb, 7.0, Some(Fill::Solid(Tone::Panel)), Some(Stroke::new(Tone::Ink0, 3.0)));
 }
 
-/// The weight of a violation.
+/// The greatest importance of a landmark: that of a violation.
 const MAX_WEIGHT: u8 = 9;
-/// At most 2,000 of them, evenly.
+/// At most 2,000 of the events, evenly spread.
 fn thin_out(events: &[u32]) -> Vec<u32> {
-    let every = events.len() / 2_000 + 1;
-    events.iter().step_by(every).copied().collect()
+    let stride = events.len() / 2_000 + 1;
+    events.iter().step_by(stride).copied().collect()
 }
 
 fn landmark(row: &EventRow) -> Option<(Glyph, u8)> {
@@ -197,7 +197,7 @@ fn landmark(row: &EventRow) -> Option<(Glyph, u8)> {
         kind if kind == EventKind::Drop || kind.is_lost_arrival() => Some((GlyphKind::Lost, red, 4)),
         _ => None,
     };
-    let by_mark = row.mark.and_then(|mark| match mark {
+    let by_indication = row.mark.and_then(|indication| match indication {
         IndicationKind::Elected => Some((GlyphKind::Crown, Tone::Hue(Hue::Amber), 8)),
         IndicationKind::Decide => Some((GlyphKind::Star, Tone::Hue(Hue::Green), 6)),
         IndicationKind::Enter => Some((GlyphKind::Enter, Tone::Hue(Hue::Magenta), 6)),
@@ -208,5 +208,5 @@ fn landmark(row: &EventRow) -> Option<(Glyph, u8)> {
         IndicationKind::Abort => Some((GlyphKind::ReturnFail, Tone::Ink0, 6)),
         IndicationKind::Note => None,
     });
-    by_kind.or(by_mark).map(|(kind, tone, weight)| (glyph(kind, tone), weight))
+    by_kind.or(by_indication).map(|(kind, tone, weight)| (glyph(kind, tone), weight))
 }

@@ -6,8 +6,7 @@ use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::path::{Path, Point, pt};
 use crate::scene::draw::theme::{Hue, Tone};
 
-/// Draws the disc of a process with the ring of its role. A superseded leader is one whose time is over: somebody leads in
-/// a later term.
+/// Draws the disc of a process with the ring of its role. A leader is superseded if another one leads in a later term.
 pub(in crate::scene) fn draw_role_disc(
     list: &mut DisplayList,
     (at, radius): (Point, f32),
@@ -15,7 +14,7 @@ pub(in crate::scene) fn draw_role_disc(
     fill: Tone,
     scale: f32,
 ) {
-    let slate = Stroke::new(Tone::Ink0, 2.0);
+    let ink = Stroke::new(Tone::Ink0, 2.0);
     let hue = |hue| Stroke::new(Tone::Hue(hue), 2.0);
     let (edge, outer) = match style {
         RoleStyle::Leader if superseded => {
@@ -26,8 +25,8 @@ pub(in crate::scene) fn draw_role_disc(
         RoleStyle::Candidate => (hue(Hue::Magenta).dash(Dash::CandidateRing), None),
         RoleStyle::Holder => (hue(Hue::Magenta), Some(hue(Hue::Magenta))),
         RoleStyle::Informed => (hue(Hue::Green), None),
-        RoleStyle::Retired => (slate.dash(Dash::Dots), None),
-        RoleStyle::Plain | RoleStyle::Coordinator => (slate, None),
+        RoleStyle::Retired => (ink.dash(Dash::Dots), None),
+        RoleStyle::Plain | RoleStyle::Coordinator => (ink, None),
     };
     list.circle(at, radius, Some(Fill::Solid(fill)), Some(edge));
     if let Some(outer) = outer {

@@ -1,4 +1,4 @@
-//! The checker as the person sees it: what is asked, how far the search has come, what was found, and the way into it.
+//! Panel of the model checker: the options of a search, its progress, its results, and opening a counterexample.
 
 use serde::{Deserialize, Serialize};
 
@@ -18,11 +18,12 @@ use crate::sim::{Action, PropertyKind, PropertyStatus, ScriptEntry, Step, World}
 
 /// Beginning of a sentence for a property that is not violated but may never be reached; the reason follows.
 pub const MAY_WAIT: &str = "It may never come about all the same, as the assumptions allow";
+
 /// Reasons why the algorithm does not promise this property in the counterexample, each as a sentence without its full
-/// stop. The faults that the search has chosen count too.
-pub fn reasons_not_promised(world: &World, found: &Counterexample, property: u8) -> Vec<String> {
+/// stop. The faults that the search has chosen count towards the number that the algorithm tolerates.
+pub fn reasons_not_promised(world: &World, counterexample: &Counterexample, property: u8) -> Vec<String> {
     let mut plan = (**world.plan()).clone();
-    let faults = found.schedule.acts().into_iter().filter(|(_, act)| matches!(act, Action::Fault(_)));
+    let faults = counterexample.schedule.acts().into_iter().filter(|(_, act)| matches!(act, Action::Fault(_)));
     plan.script.extend(faults.map(|(_, act)| ScriptEntry { when: When::At(Time::ZERO), act }));
     let Some(entry) = catalog::find(world.algorithm().card().id) else { return Vec::new() };
     let algorithm = entry.algorithm(&plan);
@@ -33,7 +34,7 @@ pub fn reasons_not_promised(world: &World, found: &Counterexample, property: u8)
 /// Most states of a search in the page.
 const MAX_STATES: u32 = 5_000_000;
 /// Default limit of states, which takes about ten seconds.
-const DEFAULT_STATES: u32 = 500_000;
+const DEFAULT_MAX_STATES: u32 = 500_000;
 /// Most memory of a search in the page, in bytes.
 const MAX_BYTES: usize = 1 << 30;
 /// Most steps of a searched run.
@@ -44,18 +45,18 @@ const MAX_DEPTH: u32 = 1_000;
 pub enum CheckMessage {
     /// Index of the property to check. `None`: all of them.
     Property(Option<u8>),
-    /// From the event that is looked at, or from the start.
+    /// Whether the search begins at the playhead instead of at the start.
     Here(bool),
-    /// `None`: as each property needs it.
+    /// Scheduling mode. `None`: the one that each property needs.
     Pace(Option<SchedulingMode>),
     /// Budget as text: which faults may happen, and how often. Empty: the usual budget.
     Budget(String),
-    /// The most states, as text.
+    /// Limit on the number of states, as text.
     States(String),
     /// States that differ only by renaming processes that are alike count once.
     Symmetry(bool),
     Start,
-    /// Stops it; what was found stays.
+    /// Stops the search and keeps its results.
     Cancel,
     /// Progress of the search with this number.
     News(u32, CheckProgress),
@@ -67,7 +68,7 @@ pub enum CheckMessage {
     Restore(usize),
 }
 
-/// The checker of a session: what is asked next, and the last search.
+/// The checker of a session: the options of the next search, and the last search.
 #[derive(Clone)]
 pub struct CheckPanel {
     pub property: Option<u8>,
@@ -110,7 +111,7 @@ impl CheckPanel {
 impl Default for CheckPanel {
     fn default() -> Self {
         let (property, here, pace, budget) = (None, false, None, String::new());
-        let states = DEFAULT_STATES.to_string();
+        let states = DEFAULT_MAX_STATES.to_string();
         CheckPanel { property, here, pace, budget, states, symmetry: false, last: None, jobs_started: 0 }
     }
 }
@@ -123,8 +124,9 @@ pub struct CheckJob {
     pub task: CheckTask,
     /// Title of the run that is searched.
     pub title: String,
-    /// The algorithm of that run, and whether it breaks a rule.
+    /// Id of that run's algorithm.
     pub algorithm: &'static str,
+    /// Whether a variant turns off one of the algorithm's rules.
     pub breaks: bool,
     pub running: bool,
     pub failed: bool,
@@ -143,7 +145,7 @@ pub struct CheckTask {
     /// Event after which the search begins. `None`: at the start, after the script's initial faults.
     from: Option<u32>,
     properties: Vec<u8>,
-    /// Free, by the clock, or as each property needs it.
+    /// Whether events are ordered freely instead of by the clock. `None`: as each property needs.
     free: Option<bool>,
     budget: Option<String>,
     states: u32,
@@ -163,8 +165,9 @@ pub struct CheckProgress {
     pub bytes: usize,
     /// Time spent on the search, ms.
     pub millis: u64,
+    /// Whether the search has ended.
     pub over: bool,
-    /// Pace and budget of the round under way.
+    /// Whether the current round orders events freely instead of by the clock.
     pub free: bool,
     pub budget: String,
     /// Interchangeable processes: states that differ only by their names counted once.
@@ -179,7 +182,7 @@ pub struct CheckProgress {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum PropertyReply {
     Found {
-        /// The event after which it begins.
+        /// Event after which the counterexample begins.
         from: u32,
         /// Acts, each with the number of events before it.
         acts: Vec<(u32, Action)>,
@@ -199,7 +202,7 @@ pub enum PropertyReply {
     },
     /// Whole budget searched, no violation found.
     Nothing(CoverageReply),
-    /// The search ended before that, or before it came to this property at all.
+    /// The search ended before the whole budget was searched; with `None`, before it reached this property.
     Unknown(Option<CoverageReply>),
 }
 
@@ -232,9 +235,9 @@ fn limit_name(stop: Option<StopReason>) -> Option<String> {
 }
 
 impl From<SearchCoverage> for CoverageReply {
-    fn from(searched: SearchCoverage) -> CoverageReply {
-        let silent = searched.coverage_gaps().join(" and ");
-        let SearchCoverage { pace, budget, states, depth, whole, stop, .. } = searched;
+    fn from(coverage: SearchCoverage) -> CoverageReply {
+        let silent = coverage.coverage_gaps().join(" and ");
+        let SearchCoverage { pace, budget, states, depth, whole, stop, .. } = coverage;
         let (free, budget, limit, waits) =
             (pace == SchedulingMode::Free, budget.write(), limit_name(stop), String::new());
         CoverageReply { free, budget, states, depth, whole, limit, silent, waits }
@@ -243,11 +246,11 @@ impl From<SearchCoverage> for CoverageReply {
 
 /// A search under way, in a worker or in the page itself.
 pub struct RunningCheck {
-    from: u32,
+    start_event: u32,
     properties: Vec<u8>,
     world: World,
     check: StagedCheck,
-    millis: u64,
+    elapsed_ms: u64,
 }
 
 impl CheckTask {
@@ -255,12 +258,12 @@ impl CheckTask {
         serde_json::to_string(self).unwrap_or_default()
     }
 
-    /// Reads a task and begins it.
+    /// Parses a task from JSON and starts its search.
     pub fn begin(text: &str) -> Result<RunningCheck, String> {
         let task: CheckTask = serde_json::from_str(text).map_err(|error| error.to_string())?;
         let (from, world, request) = task.request()?;
         let check = StagedCheck::new(world.clone(), request);
-        Ok(RunningCheck { from, properties: task.properties, world, check, millis: 0 })
+        Ok(RunningCheck { start_event: from, properties: task.properties, world, check, elapsed_ms: 0 })
     }
 
     /// Reason why no round of the search can use symmetry reduction.
@@ -269,7 +272,7 @@ impl CheckTask {
         StagedCheck::symmetry_error(&world, &request)
     }
 
-    /// The event after which it begins, the world there, and what is searched for.
+    /// The event after which the search begins, the world at that event, and the request to the checker.
     fn request(&self) -> Result<(u32, World, CheckRequest), String> {
         let opened = document::open(&self.document).map_err(|error| error.to_string())?;
         let document = opened.document;
@@ -298,7 +301,7 @@ impl CheckTask {
                 states: self.states,
                 bytes: MAX_BYTES,
                 cycles: true,
-                sleep: false,
+                sleep: false, // Sleep sets do not apply to a search for cycles.
             },
         };
         Ok((from, world, request))
@@ -313,12 +316,12 @@ impl RunningCheck {
         while !over && now() - began < millis {
             over = self.check.run_for(200);
         }
-        self.millis += (now() - began) as u64;
+        self.elapsed_ms += (now() - began) as u64;
         let (states, transitions, depth, bytes) = self.check.totals();
         let (round, rounds) = self.check.round();
         let (waiting, stop) = (self.check.progress().waiting, self.check.stop());
         let answers = (0..self.properties.len()).map(|goal| self.reply(goal)).collect();
-        let question = self.check.query();
+        let query = self.check.query();
         CheckProgress {
             round,
             rounds,
@@ -327,11 +330,11 @@ impl RunningCheck {
             depth,
             waiting,
             bytes,
-            millis: self.millis,
+            millis: self.elapsed_ms,
             over,
-            free: question.pace == SchedulingMode::Free,
-            budget: question.budget.write(),
-            alike: question.symmetry.as_ref().map_or(Vec::new(), Symmetry::names),
+            free: query.pace == SchedulingMode::Free,
+            budget: query.budget.write(),
+            alike: query.symmetry.as_ref().map_or(Vec::new(), Symmetry::names),
             limit: limit_name(stop),
             answers,
         }
@@ -340,18 +343,18 @@ impl RunningCheck {
     fn reply(&mut self, goal: usize) -> PropertyReply {
         let answer = self.check.answer(goal);
         let waits = self.check.wait_reason(goal).unwrap_or_default().to_owned();
-        let extent = |searched: SearchCoverage| CoverageReply { waits, ..searched.into() };
+        let coverage_reply = |searched: SearchCoverage| CoverageReply { waits, ..searched.into() };
         match answer {
-            check::PropertyResult::Nothing(searched) => PropertyReply::Nothing(extent(searched)),
-            check::PropertyResult::Unknown(searched) => PropertyReply::Unknown(searched.map(extent)),
+            check::PropertyResult::Nothing(searched) => PropertyReply::Nothing(coverage_reply(searched)),
+            check::PropertyResult::Unknown(searched) => PropertyReply::Unknown(searched.map(coverage_reply)),
             check::PropertyResult::Found(found) => {
                 let not_promised = reasons_not_promised(&self.world, &found, self.properties[goal]);
                 let Counterexample { schedule, pace, shortest, minimal, .. } = found;
-                let events_before = |round: usize| {
-                    schedule.choices[..round].iter().map(|moves: &Vec<ReplayStep>| moves.len() as u32).sum()
+                let events_before = |cycle_start: usize| {
+                    schedule.choices[..cycle_start].iter().map(|moves: &Vec<ReplayStep>| moves.len() as u32).sum()
                 };
                 PropertyReply::Found {
-                    from: self.from,
+                    from: self.start_event,
                     acts: schedule.acts(),
                     events: schedule.moves().count() as u32,
                     steps: schedule.choices.len(),
@@ -391,15 +394,16 @@ impl CheckJob {
         Some((document.with_fork(name, fork_point, acts, *events), *from))
     }
 
-    /// Counterexample with all rules kept: its steps as far as they are possible then, and nothing else.
+    /// Counterexample with all rules kept: those of its steps that are still possible, and nothing else.
     fn replay_with_all_rules(&self, goal: usize) -> Option<RunWithAllRules> {
         let PropertyReply::Found { from, acts, events, .. } = self.news.answers.get(goal)? else { return None };
         let name = self.names.get(goal)?;
         let mut document = document::open(&self.task.document).ok()?.document;
-        let rules = document.plan.rules_version();
+        // An old document keeps the revision of the algorithm that it was made with.
+        let rules_version = document.plan.rules_version();
         document.plan.variants.clear();
-        document.plan.set_rules_version(rules);
-        document.origin = None;
+        document.plan.set_rules_version(rules_version);
+        document.origin = None; // It is no longer a shipped scenario.
         document.title = format!("{}, all rules kept", document.title);
         let replayed = document.replay().ok()?;
         let mut recording = replayed.branches.get(document.view.branch as usize).recording.clone();
@@ -574,7 +578,9 @@ impl CheckJob {
             CheckMessage::News(number, progress) if number == self.number && self.running => {
                 self.running = !progress.over;
                 let sentences = (0..progress.answers.len()).map(|goal| match self.news.answers.get(goal) {
-                    known if known == progress.answers.get(goal) => self.told.get(goal).cloned().unwrap_or_default(),
+                    previous if previous == progress.answers.get(goal) => {
+                        self.told.get(goal).cloned().unwrap_or_default()
+                    }
                     _ => self.counterexample_steps(&progress, goal),
                 });
                 self.told = sentences.collect();
@@ -586,7 +592,7 @@ impl CheckJob {
     }
 }
 
-/// Names that a budget can have, for a hint.
+/// The keys that a budget accepts, as a list for a hint.
 pub fn budget_words() -> String {
     BUDGET_NAMES.join(", ")
 }

@@ -90,7 +90,8 @@ pub struct PropertyRecord {
     /// Number of events before the cycle that repeats for ever.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub round: Option<u32>,
-    /// If it is violated: assumptions without which it is not promised, and which the run or what was found does not meet.
+    /// If it is violated: assumptions without which it is not promised, and which the run or what was found does not
+    /// meet.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub not_promised: Vec<String>,
     /// Reason why a liveness property may never be reached though nothing violates it, as the assumptions allow.
@@ -110,13 +111,14 @@ impl Shown {
     fn property_index(&self, name: &str) -> Result<u8, String> {
         let names = self.checkable_properties().into_iter().map(|(known, ..)| known).collect::<Vec<_>>();
         let index = names.iter().position(|known| *known == name);
-        let refused = || format!("property: there is no “{name}”; there are {}", names.join(", "));
-        index.map(|index| index as u8).ok_or_else(refused)
+        let error_text = || format!("property: there is no “{name}”; there are {}", names.join(", "));
+        index.map(|index| index as u8).ok_or_else(error_text)
     }
 }
 
 impl Session {
-    /// Starts the search that this JSON asks for, as the panel would. Its number, else the sentence with which it is refused.
+    /// Starts the search that this JSON describes, as the panel would. Returns the job's number, or the reason for
+    /// refusing it.
     pub fn start_check_for_script(&mut self, text: &str) -> Result<u32, String> {
         let options: CheckOptions = serde_json::from_str(text)
             .map_err(|error| format!("this is no question to the checker: {}", describe_json_error(&error)))?;
@@ -168,7 +170,8 @@ impl Session {
 impl CheckJob {
     pub fn progress(&self) -> ProgressRecord {
         let CheckProgress { states, transitions, depth, waiting, bytes, millis, round, rounds, .. } = self.news;
-        let count = |is: fn(&PropertyReply) -> bool| self.news.answers.iter().filter(|reply| is(reply)).count();
+        let count =
+            |predicate: fn(&PropertyReply) -> bool| self.news.answers.iter().filter(|reply| predicate(reply)).count();
         let found = count(|reply| matches!(reply, PropertyReply::Found { .. }));
         let shortest = count(|reply| matches!(reply, PropertyReply::Found { shortest: Some(_), .. }));
         ProgressRecord { states, transitions, depth, waiting, bytes, millis, round, rounds, found, shortest }

@@ -5,7 +5,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::draw::{DrawMessage, DrawingPanel};
-use crate::lesson::{pack, unpack};
+use crate::lesson::{pack_link, unpack_link};
 use crate::recorded::{CountingRule, LogicalClock, read_text};
 use crate::scene::drawing::Blanks;
 use crate::session::Panel;
@@ -29,16 +29,17 @@ impl DrawingPanel {
         text.contains(LINK_PREFIX)
     }
 
-    /// The drawing that a link holds, apart from the one that the person works on.
+    /// A new panel with the drawing that a link holds.
     pub(in crate::session) fn from_link(link: &str) -> Option<DrawingPanel> {
-        let Worksheet { text, clock, counting, blanks } = unpack(LINK_PREFIX, link).ok()?;
+        let Worksheet { text, clock, counting, blanks } = unpack_link(LINK_PREFIX, link).ok()?;
         let mut panel = DrawingPanel::default();
         panel.run = read_text(&text).ok()?.into();
         (panel.text, panel.clock, panel.counting, panel.blanks) = (text, clock, counting, blanks);
         Some(panel)
     }
 
-    /// The fragment that opens this worksheet, with no answer in it. `None`: nothing is blank, or it is too large for a link.
+    /// The fragment that opens this worksheet, with no answer in it. `None`: nothing is blank, or it is too large for a
+    /// link.
     pub fn worksheet_link(&self) -> Option<String> {
         self.clock.filter(|_| self.blanks != Blanks::None).and_then(|_| self.link())
     }
@@ -47,7 +48,7 @@ impl DrawingPanel {
     pub(in crate::session) fn link(&self) -> Option<String> {
         let sheet =
             Worksheet { text: self.text.clone(), clock: self.clock, counting: self.counting, blanks: self.blanks };
-        pack(LINK_PREFIX, &sheet)
+        pack_link(LINK_PREFIX, &sheet)
     }
 }
 
@@ -57,7 +58,7 @@ impl Session {
         if !DrawingPanel::is_link(link) {
             return false;
         }
-        let Ok(sheet) = unpack::<Worksheet>(LINK_PREFIX, link) else {
+        let Ok(sheet) = unpack_link::<Worksheet>(LINK_PREFIX, link) else {
             self.refuse("Not opened: the link to this worksheet is damaged; ask for it again.".to_owned());
             return true;
         };

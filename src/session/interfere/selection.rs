@@ -13,15 +13,15 @@ use crate::session::session::Session;
 #[derive(Clone, Debug, PartialEq)]
 pub enum SelectionMessage {
     Select(Selection),
-    /// To the neighbour of what is selected: the next (or previous) process or message in flight.
+    /// Selects the next (or previous) process or message in flight.
     Next(i32),
-    /// The next of the messages on their way from one process to another.
+    /// Selects the next message in flight from one process to another.
     OnLink(ProcessId, ProcessId),
     /// Shows or hides the explanation of the variable with this name.
     Term(&'static str),
     /// Puts a process into the group that is to be split off, or takes it out.
     ToggleGroup(ProcessId),
-    /// Shows what this fault would hit, or no longer.
+    /// Shows what this fault would hit. `None` ends the preview.
     Preview(Option<Fault>),
     /// Sets the argument of a request at the selected process: index of the request's kind, and the value.
     RequestValue(u8, u32),
@@ -36,9 +36,9 @@ pub struct SelectionState {
     /// Name of the variable whose explanation is shown.
     pub term: Option<&'static str>,
     /// Selected line of the program, from 1. All events that ran it are highlighted.
-    pub line: Option<u16>,
+    pub program_line: Option<u16>,
     /// Fault that the pointer or the keyboard is on.
-    pub preview: Option<Fault>,
+    pub previewed_fault: Option<Fault>,
     /// Kind of request for which a value was typed, and that value.
     pub request_value: Option<(u8, u32)>,
     /// Network split that is being prepared.
@@ -50,10 +50,10 @@ pub struct SelectionState {
 impl Session {
     pub(in crate::session) fn update_selection(&mut self, message: SelectionMessage) {
         if matches!(message, SelectionMessage::Select(_) | SelectionMessage::Next(_)) {
-            (self.selection.preview, self.selection.request_value) = (None, None);
+            (self.selection.previewed_fault, self.selection.request_value) = (None, None);
         }
         match message {
-            SelectionMessage::Preview(fault) => self.selection.preview = fault,
+            SelectionMessage::Preview(fault) => self.selection.previewed_fault = fault,
             SelectionMessage::RequestValue(offer, value) => self.selection.request_value = Some((offer, value)),
             SelectionMessage::Select(selection) => self.selection.selection = selection,
             SelectionMessage::Next(by) => self.select_next(by),

@@ -11,14 +11,14 @@ use crate::session::{Panel, PresentMessage, SessionMessage};
 /// Messages to the laboratories.
 #[derive(Clone, Debug, PartialEq)]
 pub enum LabMessage {
-    /// Shows a laboratory; the one that was open last, as it was left.
+    /// Shows a laboratory. The one that was open last keeps its state.
     Show(LabKind),
-    /// Opens the fragment of an address.
+    /// Opens the laboratory that a URL fragment names.
     Open(String),
     Play(Move),
     Undo,
     /// Begins or ends a presentation, and stays in the laboratory.
-    Present,
+    TogglePresentation,
     /// Opens the search, which finds these moves by their names as long as it is open.
     Search(Vec<(String, SessionMessage)>),
     /// Message to “When was it too late?”, which is shown below a run instead of covering it.
@@ -31,7 +31,8 @@ pub struct Labs {
     pub open: Option<Lab>,
     /// Badges that were earned in this session.
     pub badges: Badges,
-    /// Address of the open one. It is kept so that the code which writes it stays out of the first download.
+    /// URL fragment of the open laboratory. It is cached so that the code which writes it stays out of the first
+    /// download.
     link: String,
     pub(in crate::session) too_late: Option<late::TooLateQuestion>,
 }
@@ -44,7 +45,7 @@ impl Session {
             (LabMessage::Open(link), _) if link == TOO_LATE_LINK => {
                 return self.update_too_late(TooLateMessage::OpenExample);
             }
-            (LabMessage::Search(moves), _) => return self.search_with_moves(moves),
+            (LabMessage::Search(moves), _) => return self.open_lab_search(moves),
             (LabMessage::Show(kind), Some(lab)) if lab.kind == kind => {}
             (LabMessage::Show(kind), open) => *open = Some(Lab::new(kind)),
             (LabMessage::Open(link), open) => match Lab::from_link(&link) {
@@ -54,7 +55,7 @@ impl Session {
             (_, None) => return,
             (LabMessage::Play(lab_move), Some(lab)) => labs.badges |= lab.play(lab_move),
             (LabMessage::Undo, Some(lab)) => lab.undo(),
-            (LabMessage::Present, _) => self.update_presentation(PresentMessage::Toggle),
+            (LabMessage::TogglePresentation, _) => self.update_presentation(PresentMessage::Toggle),
         }
         self.workspace.labs.link = self.workspace.labs.open.as_ref().map(Lab::link).unwrap_or_default();
         (self.view.panel, self.playback.playing) = (Panel::Lab, false);

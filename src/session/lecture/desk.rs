@@ -17,13 +17,13 @@ pub enum LectureMessage {
     RestoreSaved(String),
     /// A lecture that somebody has sent, as a link or as the text of a file.
     Import(String),
-    /// Shows the steps of a lecture, or no longer.
+    /// Shows the steps of a lecture. `None` hides them.
     Select(Option<LectureId>),
     /// Presents a lecture from its beginning.
     Present(LectureId),
     /// Goes on where the last lecture was left.
     Resume,
-    /// A new one, with what is shown as its first step.
+    /// Creates a lecture, with what is shown as its first step.
     New,
     /// Copies a shipped lecture to the person's own.
     Copy(LectureId),
@@ -31,9 +31,9 @@ pub enum LectureMessage {
     Delete(u16),
     /// Restores the lecture that was deleted last.
     UndoDelete,
-    /// Adds what is shown to the lecture that is looked at, else to the newest; without any, it begins one.
-    Add,
-    /// Adds the drawing of *Draw* to the same lecture as `Add` would.
+    /// Adds what is shown as a step to the selected lecture, else to the newest, else to a new one.
+    AddShown,
+    /// Adds the drawing of *Draw* to the same lecture as `AddShown` would.
     AddDrawing,
     /// Removes the step with this index from the selected lecture.
     RemoveStep(u16),
@@ -59,7 +59,7 @@ pub enum LectureId {
 #[derive(Clone, Debug)]
 pub(in crate::session) struct OpenLecture {
     pub lecture: Rc<Lecture>,
-    /// 0: the question; then the steps, from 1.
+    /// 0 for the opening slide; the steps are numbered from 1.
     pub step_number: usize,
 }
 
@@ -70,17 +70,18 @@ pub struct LectureLibrary {
     /// Whether fetching the shipped lectures failed.
     pub(in crate::session) has_load_failed: bool,
     pub(in crate::session) own: Vec<Lecture>,
-    /// Number of changes, by which the page knows when to store them.
+    /// Number of changes to the person's own lectures, by which the page knows when to store them.
     pub revision: u32,
     pub(in crate::session) selected: Option<LectureId>,
     pub(in crate::session) open: Option<OpenLecture>,
     /// Lecture that was left before its end.
     pub(in crate::session) interrupted: Option<OpenLecture>,
-    pub(in crate::session) deleted: Option<(usize, Lecture)>,
+    /// The lecture that was deleted last and its index, for undo.
+    pub(in crate::session) last_deleted: Option<(usize, Lecture)>,
     pub(in crate::session) votes: Votes,
 }
 
-/// Lectures that are built in: natively all that ship. Read once.
+/// The shipped lectures, compiled into native builds and parsed on first use.
 #[cfg(not(target_arch = "wasm32"))]
 static BUILT_IN: std::sync::LazyLock<Vec<Lecture>> =
     std::sync::LazyLock::new(|| Lecture::read_all(include_str!("../../lesson/lectures.json")));
@@ -115,27 +116,27 @@ impl Session {
             }
             LectureMessage::RestoreSaved(text) => self.workspace.lectures.own = Lecture::read_all(&text),
             LectureMessage::Import(text) => self.import_lecture(&text),
-            LectureMessage::Select(name) => {
-                self.workspace.lectures.selected = name;
+            LectureMessage::Select(lecture_id) => {
+                self.workspace.lectures.selected = lecture_id;
                 self.view.panel = Panel::Learn;
             }
-            LectureMessage::Present(name) => match self.lecture(&name) {
+            LectureMessage::Present(lecture_id) => match self.lecture(&lecture_id) {
                 Some(lecture) => self.present_lecture(OpenLecture { lecture: Rc::new(lecture), step_number: 0 }),
                 None => self.refuse("This lecture is not here. Learn lists those that are.".to_owned()),
             },
             LectureMessage::Resume => match self.workspace.lectures.interrupted.take() {
-                Some(left) => self.present_lecture(left),
+                Some(interrupted) => self.present_lecture(interrupted),
                 None => self.refuse("No lecture was left before its end.".to_owned()),
             },
-            LectureMessage::AddVotes(answer, by) => self.count_votes(answer, by),
+            LectureMessage::AddVotes(answer, by) => self.add_votes(answer, by),
             LectureMessage::VoteAgain => self.vote_again(),
             message => self.edit_lecture(message),
         }
     }
 
-    pub(in crate::session) fn lecture(&self, name: &LectureId) -> Option<Lecture> {
+    pub(in crate::session) fn lecture(&self, lecture_id: &LectureId) -> Option<Lecture> {
         let library = &self.workspace.lectures;
-        match name {
+        match lecture_id {
             LectureId::Shipped(index) => library.shipped().get(usize::from(*index)).cloned(),
             LectureId::Own(index) => library.own.get(usize::from(*index)).cloned(),
             LectureId::Lesson(id) => self.workspace.learning.lessons().get(id).map(Lecture::of_lesson),
@@ -149,8 +150,8 @@ impl Session {
     }
 
     fn import_lecture(&mut self, text: &str) {
-        let read = if Lecture::is_link(text) { Lecture::from_link(text) } else { Lecture::read(text) };
-        match read {
+        let parsed = if Lecture::is_link(text) { Lecture::from_link(text) } else { Lecture::read(text) };
+        match parsed {
             Ok(lecture) => {
                 self.add_own_lecture(lecture);
                 self.notify("The lecture is among yours now.".to_owned());

@@ -1,5 +1,5 @@
-//! Opening a link or a file. Its run has to be made again, which may take long, so that happens in slices: between two of them the
-//! page says how far it is, and can be told to stop.
+//! Opening a link or a file. Its run has to be replayed, which may take long, so that happens in slices: between them
+//! the page shows the progress and can be told to stop.
 
 use std::time::Duration;
 
@@ -14,7 +14,7 @@ use crate::session::{LectureMessage, Zoom};
 /// Number of events that are replayed in one slice.
 const EVENTS_PER_SLICE: u32 = 5_000;
 
-/// A document whose run is being made again.
+/// A document whose run is being replayed.
 pub struct Opening {
     replay: DocumentReplay,
     warnings: Vec<Warning>,
@@ -31,7 +31,7 @@ impl Opening {
 /// Messages to a document that takes long to open.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum OpenMessage {
-    /// Begins with a link's fragment, a whole link or the text of a file. What is short is open at once.
+    /// Begins to open a link's fragment, a whole link or the text of a file. A short run opens at once.
     Begin(String),
     /// Replays one more slice. The number is the time spent so far, ms.
     Go(u32),
@@ -122,14 +122,14 @@ impl Session {
         let branch = document.view.branch as usize;
         let mut next = Shown::from_branches(entry, replayed.branches, branch, document.view.event);
         next.diagram.zoom = Zoom::from_link_value(document.view.zoom);
-        next.view.looks.read_document(&document.view, document.plan.processes);
+        next.view.looks.apply_document_view(&document.view, document.plan.processes);
         let lens = document.view.lens.as_deref();
         next.lens.process =
             ProcessId::all(next.recording().plan().processes).find(|process| Some(&*process_key(*process)) == lens);
         next.run.title = document.title.clone();
         next.run.shipped = document.origin.as_deref().and_then(|id| entry.scenario(id));
         next.record_futures();
-        *next.comparison.abandoned_branch_mut() = next.other_future();
+        *next.comparison.abandoned_branch_mut() = next.parent_or_newest_child();
         let is_first_program = self.recording().plan().program.is_none() && next.recording().plan().program.is_some();
         self.open_run(next);
         // Opening one of the person's saved programs sets this again afterwards.
@@ -156,8 +156,8 @@ impl Session {
 
     /// Records ahead of the playhead, far enough to show the future as a preview.
     pub(in crate::session) fn record_ahead(&mut self) {
-        let shipped = self.run.shipped.as_ref().map_or(0, |shipped| shipped.events);
-        let wanted = shipped.max(self.playback.event + RECORDED_AHEAD);
-        self.recording_mut().record_to(wanted);
+        let scenario_len = self.run.shipped.as_ref().map_or(0, |scenario_len| scenario_len.events);
+        let target_len = scenario_len.max(self.playback.event + RECORDED_AHEAD);
+        self.recording_mut().record_to(target_len);
     }
 }

@@ -4,7 +4,7 @@ use crate::faults::{ByzantineStrategy, Fault};
 use crate::model::{ProcessId, Set, Value, Variable, interned};
 use crate::scene::input::scene_input::Selection;
 use crate::scene::words::sentence;
-use crate::scene::words::telling::has_stored;
+use crate::scene::words::telling::has_stable_state;
 use crate::scene::words::{diff, forged, knowledge};
 use crate::session::message::SessionMessage;
 use crate::session::shown::Shown;
@@ -24,7 +24,7 @@ pub enum StatusTone {
     Broken,
 }
 
-/// Property and how it stands at the playhead.
+/// A property and its status at the playhead.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PropertyView {
     pub name: String,
@@ -36,7 +36,7 @@ pub struct PropertyView {
     pub event: Option<u32>,
 }
 
-/// A verb that can be done to what is selected.
+/// Button for an action on the selection.
 #[derive(Clone, Debug, PartialEq)]
 pub struct QuickActionView {
     pub name: String,
@@ -46,7 +46,7 @@ pub struct QuickActionView {
     pub refused: Option<String>,
 }
 
-/// Variable, and what it was before this step when that was something else.
+/// A variable with its value, and its previous value if this step changed it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct VariableView {
     pub name: &'static str,
@@ -93,12 +93,12 @@ impl Shown {
         }
         let world = self.world();
         let statuses = world.algorithm().properties().iter().zip(world.property_statuses());
-        let is_asked = self.reveal_limit().is_some();
+        let is_question_open = self.reveal_limit().is_some();
         statuses
             .map(|(info, status)| {
                 let (state, sentence, event) = match status {
                     // The status could reveal the answer.
-                    _ if is_asked => (StatusTone::Open, "Answer the question first.".to_owned(), None),
+                    _ if is_question_open => (StatusTone::Open, "Answer the question first.".to_owned(), None),
                     PropertyStatus::Holds => (StatusTone::Holds, "Holds up to here.".to_owned(), None),
                     PropertyStatus::Reached => (StatusTone::Reached, "Reached.".to_owned(), None),
                     PropertyStatus::Open(why) => (StatusTone::Open, format!("Not yet: {why}"), None),
@@ -170,7 +170,7 @@ impl Shown {
         if event_process == Some(process) && self.lens.viewpoint().is_none() {
             view.fields = self.logged_fields(&replayed.step.row);
         }
-        // Of a selected event, what it changed; else how things stand at the playhead.
+        // A selected event shows the state right after it; anything else, the state at the playhead.
         let world = match self.selection.selection {
             Selection::Event(_) => replayed.after.clone(),
             _ => self.world(),
@@ -181,11 +181,11 @@ impl Shown {
             return view;
         }
         let before = if event_process == Some(process) { replayed.before } else { world.clone() };
-        let earlier = self.visible_variables(&before, process);
-        let now = self.visible_variables(&world, process);
-        view.variables = changed_variables(&earlier, &now);
+        let old_variables = self.visible_variables(&before, process);
+        let new_variables = self.visible_variables(&world, process);
+        view.variables = variable_views(&old_variables, &new_variables);
         if world.host(process).is_some_and(|host| host.state.is_none()) {
-            let lost = earlier.iter().filter(|variable| !variable.durable);
+            let lost = old_variables.iter().filter(|variable| !variable.durable);
             view.variables.extend(lost.map(|variable| VariableView {
                 name: variable.name,
                 value: String::new(),
@@ -195,7 +195,7 @@ impl Shown {
                 lost: true,
             }));
         }
-        let changed = diff::changes(&earlier, &now);
+        let changed = diff::changes(&old_variables, &new_variables);
         view.changes.extend(changed.iter().map(|(name, change)| diff::sentence(name, change)));
         if self.lens.viewpoint().is_some() {
             return view;
@@ -299,22 +299,22 @@ impl Shown {
         let recording = self.recording();
         let Some(row) = recording.message(serial) else { return Vec::new() };
         let algorithm = recording.algorithm();
-        // It may have been forged on its way.
-        let last = recording.world_at(row.ended.saturating_sub(1).max(row.sent));
-        let now = self.world();
-        let flying = now.message(row.id).or_else(|| last.message(row.id));
-        let original = (row.forged && self.lens.viewpoint().is_none() || flying.is_none())
+        // Use the last world in which the message is in flight: it may have been forged after it was sent.
+        let last_world = recording.world_at(row.ended.saturating_sub(1).max(row.sent));
+        let world = self.world();
+        let in_flight = world.message(row.id).or_else(|| last_world.message(row.id));
+        let original = (row.forged && self.lens.viewpoint().is_none() || in_flight.is_none())
             .then(|| forged::original_message(recording, row));
         let original = original.flatten().map(|(message, _)| algorithm.fields(&*message));
-        let actual = flying.map(|message| algorithm.fields(&*message.payload));
-        let was = |field: &(&'static str, Value)| {
+        let actual = in_flight.map(|message| algorithm.fields(&*message.payload));
+        let original_value = |field: &(&'static str, Value)| {
             let before = original.iter().flatten().find(|before| before.0 == field.0 && before.1 != field.1);
             before.map(|before| abridged_text(&before.1))
         };
         let field = |field: &(&'static str, Value)| VariableView {
             name: field.0,
             value: field.1.to_phrase(),
-            was: was(field),
+            was: original_value(field),
             durable: false,
             layer: 0,
             lost: false,
@@ -342,7 +342,7 @@ impl Shown {
     fn process_buttons(&self, process: ProcessId) -> Vec<QuickActionView> {
         let world = self.world();
         let status = world.host(process).map_or(ProcessStatus::Up, |host| host.status());
-        let slow = world.host(process).is_some_and(|host| host.percent != 100);
+        let is_slowed = world.host(process).is_some_and(|host| host.percent != 100);
         let button = |name: &str, key, action| action_button(&world, name.to_owned(), key, action);
         let fault = |name: &str, key, fault| button(name, key, Action::Fault(fault));
         let mut buttons = Vec::new();
@@ -350,15 +350,15 @@ impl Shown {
             ProcessStatus::Crashed => buttons.push(fault("Recover", "R", Fault::Recover { process })),
             _ => buttons.push(fault("Crash", "X", Fault::Crash { process })),
         }
-        if status == ProcessStatus::Crashed && world.host(process).is_some_and(has_stored) {
+        if status == ProcessStatus::Crashed && world.host(process).is_some_and(has_stable_state) {
             buttons.push(fault("New disk", "F8", Fault::NewDisk { process }));
         }
         match status {
             ProcessStatus::Paused => buttons.push(fault("Resume", "H", Fault::Resume { process })),
             _ => buttons.push(fault("Pause", "H", Fault::Pause { process })),
         }
-        let percent = if slow { 100 } else { 200 };
-        let name = if slow { "Full speed" } else { "Half speed" };
+        let percent = if is_slowed { 100 } else { 200 };
+        let name = if is_slowed { "Full speed" } else { "Half speed" };
         buttons.push(fault(name, "L", Fault::Slow { process, percent }));
         let timers = world.host(process).map(|host| host.timers.clone()).unwrap_or_default();
         for armed in timers {
@@ -402,12 +402,12 @@ impl Shown {
         buttons
     }
 
-    /// Is this "break it" switch on?
+    /// Whether this variant is on, so that its rule is off.
     pub fn has_variant(&self, id: &str) -> bool {
         self.recording().plan().variants.contains(id)
     }
 
-    /// Reason why this "break it" switch changes nothing in this run.
+    /// Reason why this variant changes nothing in this run.
     pub fn idle_variant(&self, id: &str) -> Option<&'static str> {
         self.recording().algorithm().idle_variant(id, self.recording().plan())
     }
@@ -423,12 +423,12 @@ impl Shown {
         given.or(default.map(|parameter| parameter.default)).unwrap_or(0)
     }
 
-    /// The message that turns a "break it" switch.
-    pub fn toggle_variant(&self, id: &str) -> SessionMessage {
+    /// The message that toggles a variant.
+    pub fn toggle_variant_message(&self, id: &str) -> SessionMessage {
         SessionMessage::Run(RunMessage::Configure(SetupMessage::Variant(id.to_owned(), !self.has_variant(id))))
     }
 
-    /// The names of the layers from the top down: the algorithm's own, then those of what it stands on.
+    /// The names of the layers from the top down: the algorithm's own, then those of the algorithms that it uses.
     pub fn layers(&self) -> Vec<&str> {
         self.recording().algorithm().layers()
     }
@@ -466,7 +466,7 @@ pub(in crate::session) fn abridged_text(value: &Value) -> String {
     }
 }
 
-fn changed_variables(before: &[Variable], after: &[Variable]) -> Vec<VariableView> {
+fn variable_views(before: &[Variable], after: &[Variable]) -> Vec<VariableView> {
     let view = |variable: &Variable| {
         let earlier = before
             .iter()
@@ -502,9 +502,9 @@ mod tests {
     #[test]
     fn a_variable_that_changed_says_what_it_was() {
         let variable = |value: u32| vec![Variable::volatile("term", value)];
-        let same = &changed_variables(&variable(1), &variable(1))[0];
+        let same = &variable_views(&variable(1), &variable(1))[0];
         assert_eq!((same.value.as_str(), &same.was), ("1", &None));
-        let changed = &changed_variables(&variable(1), &variable(2))[0];
+        let changed = &variable_views(&variable(1), &variable(2))[0];
         assert_eq!((changed.value.as_str(), changed.was.as_deref()), ("2", Some("1")));
     }
 }

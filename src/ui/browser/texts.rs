@@ -1,7 +1,7 @@
 //! Texts beside the program: questions, lessons, concepts, source files.
 //!
-//! Each is fetched when somebody wants it. One more file has all of them (`cut/src/main.rs` writes it); it is fetched once the
-//! page has been idle for a while, and from then on the page needs no connection.
+//! Each is fetched when somebody wants it. One more file has all of them (`cut/src/main.rs` writes it); it is fetched
+//! once the page has been idle for a while, and from then on the page needs no connection.
 
 use std::cell::RefCell;
 
@@ -10,7 +10,7 @@ use js_sys::{JSON, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 
-/// Milliseconds between the last part of the program and the texts.
+/// Delay from the arrival of the tools until all texts are prefetched, ms.
 const PREFETCH_DELAY_MS: u32 = 3_000;
 /// The element that names the file with all texts.
 const TEXTS_META_SELECTOR: &str = "meta[name='orrery:texts']";
@@ -29,19 +29,19 @@ pub async fn load_text(name: &str) -> Option<String> {
     }
 }
 
-/// Fetches all texts after a while, unless the person asked the browser to save data. Without them each is still fetched when it
-/// is wanted.
+/// Fetches all texts after a while, unless the person asked the browser to save data. Without them each is still
+/// fetched when it is wanted.
 pub fn prefetch_when_idle() {
     let window = web_sys::window();
     let connection = window.as_ref().and_then(|window| Reflect::get(&window.navigator(), &"connection".into()).ok());
-    let saves = connection.and_then(|connection| Reflect::get(&connection, &"saveData".into()).ok());
-    if saves.is_some_and(|saves| saves.is_truthy()) {
+    let save_data = connection.and_then(|connection| Reflect::get(&connection, &"saveData".into()).ok());
+    if save_data.is_some_and(|save_data| save_data.is_truthy()) {
         return;
     }
     Timeout::new(PREFETCH_DELAY_MS, || spawn_local(async { _ = prefetch_all().await })).forget();
 }
 
-/// Fetches all texts now, unless they are here. Does the page need no connection any more?
+/// Fetches all texts now, unless they are cached. Returns whether the page has them, and so works offline.
 pub async fn prefetch_all() -> bool {
     if ALL_TEXTS.with_borrow(JsValue::is_object) {
         return true;
@@ -54,8 +54,8 @@ pub async fn prefetch_all() -> bool {
 }
 
 async fn fetch(address: &str) -> Option<String> {
-    let answer = web_sys::window()?.fetch_with_str(address);
-    let response: web_sys::Response = JsFuture::from(answer).await.ok()?.dyn_into().ok()?;
+    let promise = web_sys::window()?.fetch_with_str(address);
+    let response: web_sys::Response = JsFuture::from(promise).await.ok()?.dyn_into().ok()?;
     if !response.ok() {
         return None;
     }

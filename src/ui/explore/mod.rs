@@ -20,9 +20,9 @@ use super::app::SharedSession;
 use super::draw;
 use crate::explore::chapters;
 use crate::session::{ExploreMessage, ExplorePage, Panel, Session, SessionMessage};
-use crate::ui::layout::header::emit;
+use crate::ui::layout::header::on_click_send;
 
-/// The whole screen.
+/// The full-screen Explore page.
 pub struct Explore {
     /// Element that scrolls.
     viewport: NodeRef,
@@ -55,16 +55,16 @@ impl Component for Explore {
         Explore { viewport: NodeRef::default(), page: session.borrow().workspace.explore.page }
     }
 
-    fn rendered(&mut self, ctx: &Context<Self>, first: bool) {
-        search::reveal_chosen();
+    fn rendered(&mut self, ctx: &Context<Self>, is_first_render: bool) {
+        search::scroll_to_chosen();
         let session = ctx.props().session.borrow();
         let page = session.workspace.explore.page;
-        if first && session.view.panel == Panel::Explore {
+        if is_first_render && session.view.panel == Panel::Explore {
             match page {
                 // On a phone the keyboard would cover the cards.
                 ExplorePage::Course if session.view.looks.touched => keys::focus_first_item(),
                 ExplorePage::Course => keys::select_search_text(),
-                // Whoever comes back goes on from there.
+                // On returning to Explore, continue from the card of the current run.
                 _ => keys::focus_shown_run(),
             }
         }
@@ -72,7 +72,7 @@ impl Component for Explore {
             && let Some(viewport) = self.viewport.cast::<HtmlElement>()
         {
             viewport.set_scroll_top(0);
-            // What was pressed may be gone. Whoever uses the keyboard goes on at the new page.
+            // The focused button may be gone; keyboard users continue on the new page.
             if !keys::has_focus(&viewport) {
                 let _ = viewport.focus();
             }
@@ -99,17 +99,17 @@ impl Component for Explore {
     }
 }
 
-/// The chapters, and the three lists.
+/// Navigation: the chapters, then laboratories, concepts and commands.
 fn table_of_contents(session: &Session, dispatch: &Callback<SessionMessage>) -> Html {
     let page = session.workspace.explore.page;
-    let row = |number: String, title: &'static str, to: ExplorePage, is_here: bool| {
+    let row = |number: String, title: &'static str, target_page: ExplorePage, is_current: bool| {
         html! {
-            <li><button type="button" aria-current={is_here.then_some("true")} onclick={emit(dispatch, ExploreMessage::Show(to))}>
+            <li><button type="button" aria-current={is_current.then_some("true")} onclick={on_click_send(dispatch, ExploreMessage::Show(target_page))}>
                 <span aria-hidden="true">{ number }</span>{ title }
             </button></li>
         }
     };
-    let is_in = |index: usize, algorithms: &[&str]| match page {
+    let is_current_chapter = |index: usize, algorithms: &[&str]| match page {
         ExplorePage::Chapter(shown) => shown == index,
         ExplorePage::Algorithm(id) => algorithms.contains(&id),
         _ => false,
@@ -119,7 +119,7 @@ fn table_of_contents(session: &Session, dispatch: &Callback<SessionMessage>) -> 
             <ul>
                 { row(String::new(), "All chapters", ExplorePage::Course, page == ExplorePage::Course) }
                 for (index, chapter) in chapters().enumerate() {
-                    { row((index + 1).to_string(), chapter.title, ExplorePage::Chapter(index), is_in(index, chapter.algorithms)) }
+                    { row((index + 1).to_string(), chapter.title, ExplorePage::Chapter(index), is_current_chapter(index, chapter.algorithms)) }
                 }
                 { row(String::new(), "Laboratories", ExplorePage::Labs, page == ExplorePage::Labs) }
                 { row(String::new(), "Concepts", ExplorePage::Concepts, matches!(page, ExplorePage::Concepts | ExplorePage::Concept(_))) }

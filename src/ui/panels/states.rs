@@ -11,13 +11,13 @@ use crate::scene::draw::theme::{Theme, Tone};
 use crate::session::{CausalityMessage, SessionMessage, Shown, StatesView};
 use crate::ui::browser::browser;
 
-/// The least radius of a node to point at, where there is room.
+/// Minimum radius of a node's hit area, px, unless the nodes are too small for it.
 const MIN_HIT_RADIUS: f32 = 12.0;
 
 /// The lattice, and what can be said of it.
-pub fn panel(session: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
-    let view = session.states();
-    let picture = lattice(&session.recording().causal_order(), &view.lattice, &view.path, &view.broken);
+pub fn panel(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
+    let view = shown.states();
+    let picture = lattice(&shown.recording().causal_order(), &view.lattice, &view.path, &view.broken);
     html! {
         <>
             for sentence in view.sentences.iter() { <p>{ sentence.clone() }</p> }
@@ -36,13 +36,13 @@ struct Props {
 }
 
 impl PartialEq for Props {
-    /// The picture follows from the view; the callback is a new one each time, and does the same.
+    /// Ignores `picture`, which is derived from `view`, and `dispatch`, which is new on each render but does the same.
     fn eq(&self, other: &Props) -> bool {
         Rc::ptr_eq(&self.view, &other.view) && self.theme == other.theme
     }
 }
 
-/// Knows which node is pointed at, and paints the picture once.
+/// The lattice as an image that is rendered once, with a focusable circle on each node.
 struct LatticePicture {
     current_node: usize,
     image_url: AttrValue,
@@ -98,7 +98,7 @@ impl Component for LatticePicture {
                 }
                 if let Some(index) = ctx.props().view.lattice.neighbour(self.current_node, &key) {
                     event.prevent_default();
-                    // That the node has got the focus shows it.
+                    // The node's focus handler then makes it the current one.
                     browser::focus(&node_id(index));
                 }
                 false
@@ -127,13 +127,13 @@ impl Component for LatticePicture {
     }
 }
 
-fn node(index: usize, shape: &HitShape, label: String, shown: bool, link: &html::Scope<LatticePicture>) -> Html {
+fn node(index: usize, shape: &HitShape, label: String, is_current: bool, link: &html::Scope<LatticePicture>) -> Html {
     let HitShape::Circle(at, radius) = *shape else { return Html::default() };
-    let show = move |_| StatesMessage::PointAt(index);
+    let point_at = move |_| StatesMessage::PointAt(index);
     html! {
         <circle id={node_id(index)} class="state" cx={at.x.to_string()} cy={at.y.to_string()} r={radius.max(MIN_HIT_RADIUS).min(2.2 * radius).to_string()}
-            role="button" tabindex={if shown { "0" } else { "-1" }} aria-label={label}
-            onpointerenter={link.callback(move |_: PointerEvent| show(()))} onfocus={link.callback(move |_: FocusEvent| show(()))}
+            role="button" tabindex={if is_current { "0" } else { "-1" }} aria-label={label}
+            onpointerenter={link.callback(move |_: PointerEvent| point_at(()))} onfocus={link.callback(move |_: FocusEvent| point_at(()))}
             onclick={link.callback(move |_| StatesMessage::Choose(index))} />
     }
 }

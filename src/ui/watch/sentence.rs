@@ -1,4 +1,4 @@
-//! The sentence over the picture. Terms of the field are dotted, and say what they mean while they have the focus.
+//! The sentence over the picture. Technical terms have a dotted underline, and show their definition while focused.
 
 use std::cell::Cell;
 
@@ -10,27 +10,27 @@ use crate::session::{SessionMessage, Shown};
 use crate::ui::explore::fetch_glossary;
 
 thread_local! {
-    /// Whether the glossary was asked for. Sentences do without one that does not come.
+    /// Whether the glossary was requested. A failed request is not repeated: sentences work without it.
     static GLOSSARY_REQUESTED: Cell<bool> = const { Cell::new(false) };
 }
 
-pub fn sentence_heading(session: &Shown, text: String, dispatch: &Callback<SessionMessage>) -> Html {
-    let glossary = session.view.glossary;
+pub fn sentence_heading(shown: &Shown, text: String, dispatch: &Callback<SessionMessage>) -> Html {
+    let glossary = shown.view.glossary;
     if !GLOSSARY_REQUESTED.replace(true) && glossary.concepts().next().is_none() {
         fetch_glossary(dispatch.clone());
     }
-    let piece = |(words, concept): Piece<'_>| match concept.filter(|_| session.view.presenting.is_none()) {
+    let piece = |(piece_text, concept): Piece<'_>| match concept.filter(|_| shown.view.presenting.is_none()) {
         Some(concept) => html! {
-            <dfn tabindex="0" aria-description={concept.meaning} onkeydown={blur_on_escape}>{ words.to_owned() }</dfn>
+            <dfn tabindex="0" aria-description={concept.meaning} onkeydown={blur_on_escape}>{ piece_text.to_owned() }</dfn>
         },
-        None => html! { { words.to_owned() } },
+        None => html! { { piece_text.to_owned() } },
     };
     html! { <h1>{ for glossary.terms(&text).into_iter().map(piece) }</h1> }
 }
 
 fn blur_on_escape(event: KeyboardEvent) {
     if let Some(term) = event.target_dyn_into::<HtmlElement>().filter(|_| event.key() == "Escape") {
-        // Else the meaning stays until the focus goes on.
+        // If this fails, the definition stays until the focus moves on.
         let _ = term.blur();
     }
 }

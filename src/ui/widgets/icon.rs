@@ -24,7 +24,7 @@ pub fn coloured_icon(kind: GlyphKind, hue: Hue) -> Html {
 pub fn sized_icon(kind: GlyphKind, size: u32, class: &'static str) -> Html {
     // Every render needs some fifty icons, and they never change.
     ICON_CACHE
-        .with_borrow_mut(|drawn| drawn.get_or_insert_with((kind, size, class), || draw(kind, size, class)).clone())
+        .with_borrow_mut(|cache| cache.get_or_insert_with((kind, size, class), || draw(kind, size, class)).clone())
 }
 
 thread_local! {
@@ -83,13 +83,13 @@ pub fn inline_svg(list: &DisplayList) -> Html {
     }
 }
 
-/// The items up to the end of their group.
+/// Draws items until the `Pop` that ends the current group.
 fn draw_items(rest: &mut std::slice::Iter<'_, DrawItem>) -> Html {
     let mut drawn = Vec::new();
     while let Some(item) = rest.next() {
         drawn.push(match item {
-            DrawItem::Line { from, to, stroke } => draw_shape(&Path::open(&[*from, *to]), None, Some(stroke)),
-            DrawItem::Polyline { points, stroke } => draw_shape(&Path::open(points), None, Some(stroke)),
+            DrawItem::Line { from, to, stroke } => draw_shape(&Path::polyline(&[*from, *to]), None, Some(stroke)),
+            DrawItem::Polyline { points, stroke } => draw_shape(&Path::polyline(points), None, Some(stroke)),
             DrawItem::Path { path, fill, stroke } => draw_shape(path, *fill, stroke.as_ref()),
             DrawItem::Circle { centre, radius, fill, stroke } => {
                 draw_shape(&Path::circle(*centre, *radius), *fill, stroke.as_ref())
@@ -105,14 +105,14 @@ fn draw_items(rest: &mut std::slice::Iter<'_, DrawItem>) -> Html {
                     text-anchor="middle">{ text.text.clone() }</text>
             },
             DrawItem::Push(ItemGroup::Opacity(opacity)) => html! { <g opacity={svg_number(*opacity)}>{ draw_items(rest) }</g> },
-            DrawItem::Push(ItemGroup::Shift(by)) => {
-                html! { <g transform={format!("translate({} {})", svg_number(by.x), svg_number(by.y))}>{ draw_items(rest) }</g> }
+            DrawItem::Push(ItemGroup::Shift(offset)) => {
+                html! { <g transform={format!("translate({} {})", svg_number(offset.x), svg_number(offset.y))}>{ draw_items(rest) }</g> }
             }
-            // An element of its own shows nothing outside its box.
+            // A nested `<svg>` clips its content to its box.
             DrawItem::Push(ItemGroup::Clip(clip)) => {
                 let [x, y, width, height] = [clip.x, clip.y, clip.w, clip.h].map(svg_number);
-                let view = format!("{x} {y} {width} {height}");
-                html! { <svg {x} {y} {width} {height} viewBox={view}>{ draw_items(rest) }</svg> }
+                let view_box = format!("{x} {y} {width} {height}");
+                html! { <svg {x} {y} {width} {height} viewBox={view_box}>{ draw_items(rest) }</svg> }
             }
             DrawItem::Pop => break,
         });

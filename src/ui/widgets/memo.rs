@@ -25,7 +25,7 @@ pub struct Props {
     text_version: u32,
 }
 
-/// The session is the same one always, and the callback a new one each time that does the same.
+/// Ignores `session`, which is always the same pointer, and `dispatch`, which is new on each render but does the same.
 impl PartialEq for Props {
     fn eq(&self, other: &Props) -> bool {
         self.text_version == other.text_version
@@ -57,6 +57,6 @@ pub fn is_diagram_only(message: &SessionMessage) -> bool {
 }
 
 /// Whether the text may skip this frame. `elapsed_ms`: time since its last update.
-pub fn is_too_fast_to_read(session: &Shown, elapsed_ms: f64) -> bool {
-    session.playback.playing && SPEEDS[session.view.speed] > MAX_LEGIBLE_SPEED && elapsed_ms < TEXT_UPDATE_MS
+pub fn is_too_fast_to_read(shown: &Shown, elapsed_ms: f64) -> bool {
+    shown.playback.playing && SPEEDS[shown.view.speed] > MAX_LEGIBLE_SPEED && elapsed_ms < TEXT_UPDATE_MS
 }

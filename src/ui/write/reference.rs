@@ -4,15 +4,15 @@ use yew::prelude::*;
 
 const MANUAL: &str = include_str!("../../../docs/language.md");
 
-/// Its rows are made only once somebody opens it.
+/// The language reference, opened by a button. Its rows are built only while it is open.
 #[function_component]
 pub fn Reference() -> Html {
     let is_open = use_state(|| false);
-    let set = |open: bool| {
+    let setter_for = |open: bool| {
         let is_open = is_open.clone();
         move || is_open.set(open)
     };
-    let (toggle, close) = (set(!*is_open), set(false));
+    let (toggle, close) = (setter_for(!*is_open), setter_for(false));
     let onkeydown = move |event: KeyboardEvent| {
         if event.key() == "Escape" {
             close();

@@ -1,11 +1,10 @@
 //! Three-phase commit: before anybody commits, everybody hears that all have voted yes.
 //!
-//! In two-phase commit a participant that has voted yes cannot tell whether another has committed or aborted. Here a
-//! state stands between doubt and commit. While somebody still waits for it, nobody has committed; once somebody has
-//! committed, everybody who is up is at least there. So whoever is left can read the outcome off its own state, and a
-//! crashed coordinator blocks nobody.
+//! In two-phase commit a participant that has voted yes cannot tell whether another has committed or aborted. Here the
+//! state `Prepared` lies between doubt and commit. While a live process has not reached it, nobody has committed. So
+//! the survivors can read the outcome off their own states, and a crashed coordinator blocks nobody.
 //!
-//! The price: all of it holds only where silence means a crash. A network that is cut in two looks the same.
+//! This holds only if silence means a crash. A partition looks like a crash, and can break agreement.
 //!
 //! The states are those of the paper: q, w, p, c and a.
 
@@ -47,9 +46,9 @@ pub enum Phase {
     Wait,
     /// p: all have voted yes, but not everybody may know that.
     Prepared,
-    /// c
+    /// c: has committed.
     Committed,
-    /// a
+    /// a: has aborted.
     Aborted,
     /// Outside the model: back after a crash, without a memory.
     Recovered,
@@ -91,10 +90,10 @@ pub enum Timer {
 /// Request of the layer above.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Request)]
 pub enum Request {
-    /// Of the coordinator: commit the transaction.
+    /// To the coordinator: commit the transaction.
     #[request("commit")]
     Commit,
-    /// Of a participant: vote no.
+    /// To a participant: vote no.
     #[request("refuse")]
     Refuse,
 }
@@ -189,20 +188,21 @@ impl Algorithm for ThreePhaseCommit {
     }
 
     fn idle_variant(id: &str, settings: &PlanSettings<'_>) -> Option<&'static str> {
-        let two = settings.processes() == 2 && ["decide-alone", "skip-first-phase"].contains(&id);
-        two.then_some("a single participant has nobody to ask or to tell")
+        let is_idle = settings.processes() == 2 && ["decide-alone", "skip-first-phase"].contains(&id);
+        is_idle.then_some("a single participant has nobody to ask or to tell")
     }
 
     fn unmet_assumption(settings: &PlanSettings<'_>) -> Option<&'static str> {
-        let (answer, coordinator) = (settings.micros("answer-timeout"), settings.micros("coordinator-timeout"));
-        let is_short = |delay: u64| answer < 2 * delay || coordinator < answer + 2 * delay;
+        let (answer_timeout, coordinator_timeout) =
+            (settings.micros("answer-timeout"), settings.micros("coordinator-timeout"));
+        let is_short = |delay: u64| answer_timeout < 2 * delay || coordinator_timeout < answer_timeout + 2 * delay;
         if settings.longest_delay().is_some_and(is_short) {
             return Some(
                 "assumes that whoever is silent has crashed; here a timeout is too short for that: the coordinator must wait two \
                  message delays, and the others two message delays more",
             );
         }
-        (!settings.clocks_run_alike())
+        (!settings.clocks_have_same_rate())
             .then_some("assumes that whoever is silent has crashed; here the clocks do not run alike, and a timeout may be too short")
     }
 
@@ -366,14 +366,14 @@ impl ThreePhaseCommit {
         ctx.step("take-over");
         self.coordinator = self.id;
         ctx.cancel_timer(Timer::CoordinatorDue);
-        let prepared = self.state == Phase::Prepared;
-        if !prepared {
+        let is_prepared = self.state == Phase::Prepared;
+        if !is_prepared {
             self.state = Phase::Wait; // Also where it has not been asked for its vote.
         }
         if ctx.options().skip_first_phase || self.followers(ctx).next().is_none() {
             return self.decide(ctx);
         }
-        self.ask_followers(if prepared { &Message::PreCommit } else { &Message::Wait }, ctx);
+        self.ask_followers(if is_prepared { &Message::PreCommit } else { &Message::Wait }, ctx);
     }
 
     fn send_outcome(&self, to: ProcessId, ctx: &mut Ctx<'_>) {

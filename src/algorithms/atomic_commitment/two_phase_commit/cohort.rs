@@ -52,8 +52,8 @@ impl Cohort {
         ctx.send(COORDINATOR, Message::Vote { transaction, yes: false });
     }
 
-    /// From the coordinator, or from whoever answers an inquiry. A decision that is known already is acknowledged
-    /// again: the coordinator may have lost count in a crash.
+    /// Handles a decision from the coordinator, or from a process that answers an inquiry. A known decision is
+    /// acknowledged again: the coordinator may have lost the acknowledgements in a crash.
     pub(super) fn upon_decision(&mut self, transaction: Transaction, outcome: Outcome, ctx: &mut Ctx<'_>) {
         if self.log.outcome(transaction).is_none() {
             ctx.step("decision");
@@ -152,14 +152,14 @@ impl Cohort {
     }
 
     pub(super) fn variables(&self) -> Vec<Variable> {
-        let Self { log, will_vote_no: refusing } = self;
+        let Self { log, will_vote_no } = self;
         let mut variables = log.variables();
-        variables.push(Variable::volatile("will vote no", *refusing));
+        variables.push(Variable::volatile("will vote no", *will_vote_no));
         variables
     }
 
     /// Phase of the latest transaction that it has heard of, for display.
-    pub(super) fn held(&self) -> Holdings {
+    pub(super) fn holdings(&self) -> Holdings {
         match self.log.phase(self.latest_transaction()) {
             Phase::Init => Holdings::default(),
             Phase::Prepared => Holdings::state("in doubt"),

@@ -1,8 +1,8 @@
 //! Two-phase commit: the coordinator asks everybody, decides, and tells everybody.
 //!
-//! A participant that votes yes gives up the right to abort alone: until it learns the decision it is uncertain and holds
-//! its locks. It may ask the others (cooperative termination), but if nobody who is up knows, it waits. That waiting is
-//! not a flaw of this page: no commitment protocol is free of it when processes may be slow or down.
+//! A participant that votes yes gives up the right to abort alone: until it learns the decision it is uncertain and
+//! holds its locks. It may ask the others (cooperative termination), but if nobody who is up knows, it waits. That
+//! waiting is not a flaw of this page: no commitment protocol is free of it when processes may be slow or down.
 //!
 //! The code calls a participant a cohort, as some of the sources do.
 //!
@@ -60,10 +60,10 @@ pub type Transaction = u32;
 /// Stable storage: the outcome of each transaction at the coordinator, its phase at a participant.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Log {
-    /// The coordinator's: the number of the latest transaction, so that none is given out twice.
+    /// Coordinator only: number of the latest transaction, so that none is given out twice.
     latest_transaction: Transaction,
     records: Map<Transaction, Phase>,
-    /// The coordinator's: transactions that every participant has acknowledged.
+    /// Coordinator only: transactions that every participant has acknowledged.
     ended: Set<Transaction>,
 }
 
@@ -103,10 +103,10 @@ pub enum Timer {
 /// Request of the layer above.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Request)]
 pub enum Request {
-    /// Of the coordinator: begin the next transaction and commit it.
+    /// To the coordinator: begin the next transaction and commit it.
     #[request("commit")]
     Commit,
-    /// Of a participant: vote no next time.
+    /// To a participant: vote no next time.
     #[request("refuse")]
     Refuse,
 }
@@ -268,12 +268,12 @@ impl From<Outcome> for ReplyVerdict {
     }
 }
 
-/// A decision is not yes or no, but commit or abort.
+/// Label of a verdict: “commit” or “abort” on a DECISION, otherwise “yes” or “no”.
 fn verdict_word(kind: u16, verdict: ReplyVerdict) -> &'static str {
-    let decides = <Message as sim::Message>::KINDS[usize::from(kind)].name == "DECISION";
+    let is_decision = <Message as sim::Message>::KINDS[usize::from(kind)].name == "DECISION";
     match verdict {
-        ReplyVerdict::Yes if decides => Outcome::Commit.label(),
-        ReplyVerdict::No if decides => Outcome::Abort.label(),
+        ReplyVerdict::Yes if is_decision => Outcome::Commit.label(),
+        ReplyVerdict::No if is_decision => Outcome::Abort.label(),
         _ => verdict.word(),
     }
 }

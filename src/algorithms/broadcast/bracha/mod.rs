@@ -1,9 +1,8 @@
 //! Byzantine reliable broadcast: one sender, and all correct processes deliver the same message or none, whoever lies.
 //!
-//! The sender may tell everybody something else, so nobody delivers what it heard from the sender alone. Everybody repeats what it
-//! was told. Only what a quorum repeats too can be the message: two different ones cannot both have a quorum. Then
-//! everybody says that it is ready to deliver it. Who hears that from more than could lie joins in, so if one correct process
-//! gets as far as to deliver, all do.
+//! The sender may tell each process something else, so nobody trusts the sender alone. Every process echoes the message
+//! it received; two different messages cannot both get a quorum of ECHOs. A process that sees such a quorum sends
+//! READY. So does one that has more than f READYs, so if one correct process delivers, all do.
 //!
 //! Up to f of N processes may lie, with N > 3f.
 
@@ -17,7 +16,7 @@ pub use scenarios::scenarios;
 
 use crate::sim::prelude::*;
 
-/// The process whose message it is.
+/// The only process that broadcasts.
 pub const SENDER: ProcessId = ProcessId(0);
 
 /// Content of the message that is broadcast.
@@ -38,7 +37,7 @@ pub struct Bracha {
     #[variable(name = "sentReady")]
     sent_ready: Option<Content>,
     delivered: Option<Content>,
-    /// What each process repeats.
+    /// Content of each process's ECHO.
     #[variable(with = appearance::contents_value)]
     echoes: Map<ProcessId, Content>,
     /// What each process is ready to deliver.
@@ -138,7 +137,7 @@ impl Algorithm for Bracha {
         properties::all()
     }
 
-    /// No name is compared with another, but that of the sender.
+    /// Only the sender's identity matters to the algorithm.
     fn is_interchangeable(_: &Options, process: ProcessId, _: bool) -> bool {
         process != SENDER
     }
@@ -148,19 +147,19 @@ const NOT_SENDER: &str = "only the sender broadcasts";
 const SENT_ALREADY: &str = "it has sent its message already";
 
 /// Greatest f with N > 3f.
-fn max_faulty(processes: u16) -> u16 {
-    (processes - 1) / 3
+fn max_faulty(process_count: u16) -> u16 {
+    (process_count - 1) / 3
 }
 
-/// Least number of processes that is more than (N + f) / 2: two different messages cannot both have this quorum of ECHOs, because
-/// then more than f processes would have sent both.
-fn echo_quorum(processes: u16, options: &Options) -> u16 {
-    if options.half_echo { processes.div_ceil(2) } else { (processes + max_faulty(processes)) / 2 + 1 }
+/// Least number of processes that is more than (N + f) / 2: two different messages cannot both have this quorum of
+/// ECHOs, because then more than f processes would have sent both.
+fn echo_quorum(process_count: u16, options: &Options) -> u16 {
+    if options.half_echo { process_count.div_ceil(2) } else { (process_count + max_faulty(process_count)) / 2 + 1 }
 }
 
 /// Number of processes that have sent `m`.
-fn count_senders(said: &Map<ProcessId, Content>, m: Content) -> u16 {
-    said.values().filter(|other| **other == m).count() as u16
+fn count_senders(by_sender: &Map<ProcessId, Content>, m: Content) -> u16 {
+    by_sender.values().filter(|other| **other == m).count() as u16
 }
 
 impl Bracha {
@@ -207,12 +206,12 @@ impl Bracha {
         }
         ctx.step("count ready");
         self.readies.insert(from, m);
-        let liars = max_faulty(ctx.count());
-        if count_senders(&self.readies, m) > liars && self.sent_ready.is_none() && !ctx.options().no_amplification {
+        let max_liars = max_faulty(ctx.count());
+        if count_senders(&self.readies, m) > max_liars && self.sent_ready.is_none() && !ctx.options().no_amplification {
             ctx.step("join");
             self.send_ready(m, ctx);
         }
-        if count_senders(&self.readies, m) > 2 * liars {
+        if count_senders(&self.readies, m) > 2 * max_liars {
             self.deliver(m, ctx);
         }
     }

@@ -15,15 +15,15 @@ pub struct Deliveries {
 }
 
 impl Deliveries {
-    /// For algorithms whose senders do not deliver first.
+    /// Records a broadcast. Needed only by algorithms whose senders do not deliver their own message first.
     pub fn broadcast(&mut self, key: BroadcastId, digest: u64) {
         self.messages.insert(key, (digest, Set::new()));
     }
 
     pub fn deliver(&mut self, process: ProcessId, key: BroadcastId, digest: u64) {
-        let new = !self.messages.contains_key(&key);
-        let (sent, delivered_by) = self.messages.get_or_insert_with(key, || (digest, Set::new()));
-        if (new && process != key.0) || *sent != digest {
+        let is_new = !self.messages.contains_key(&key);
+        let (sent_digest, delivered_by) = self.messages.get_or_insert_with(key, || (digest, Set::new()));
+        if (is_new && process != key.0) || *sent_digest != digest {
             self.first_invented = self.first_invented.or(Some((process, key)));
         }
         if !delivered_by.insert(process) {
@@ -105,7 +105,7 @@ fn delivery_progress<P: super::Payload>(
     LivenessProgress::Reached
 }
 
-/// How long it takes at most after the last crash until all have what one has.
+/// Longest time from the last crash until agreement holds, in microseconds.
 fn agreement_bound<P: super::Payload>(view: &Global<'_, P>, delay: u64) -> u64 {
     let detection = match view.options().relays {
         RelayMode::Lazy => view.options().detector.detection_bound(delay),

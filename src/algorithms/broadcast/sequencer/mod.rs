@@ -1,9 +1,9 @@
 //! Total-order broadcast with a fixed sequencer: one process numbers all messages, and everybody delivers by number.
 //!
-//! Whatever order the messages arrive in, each waits until all smaller numbers have been delivered. There are two ways to
-//! bring a message and its number to everybody. Either the sender gives the message to the sequencer, which broadcasts it
-//! with its number (unicast, then broadcast). Or the sender broadcasts the message itself, and the sequencer broadcasts
-//! only the number (broadcast, then broadcast).
+//! Whatever order the messages arrive in, each waits until all smaller numbers have been delivered. There are two ways
+//! to bring a message and its number to everybody. Either the sender gives the message to the sequencer, which
+//! broadcasts it with its number (unicast, then broadcast). Or the sender broadcasts the message itself, and the
+//! sequencer broadcasts only the number (broadcast, then broadcast).
 //!
 //! Links need not keep order. Then the messages of one sender may be numbered the other way round: a total order is one
 //! order for all, not the order of sending.
@@ -37,7 +37,7 @@ pub struct TotalOrder {
     last_number: u32,
     /// The number of the message that it will deliver next.
     next: u32,
-    /// What has arrived and is not delivered.
+    /// Payloads of messages that have arrived and are not delivered yet.
     #[variable(with = appearance::received_value)]
     received: Map<BroadcastId, u32>,
     /// Which message has which number, from `next` on.
@@ -56,6 +56,7 @@ pub struct Options {
     #[option(name = "method", equals = 1)]
     sender_broadcasts: bool,
     deliver_on_arrival: bool,
+    /// Variant: a sender delivers its own message at once, before it has a number.
     own_first: bool,
     two_sequencers: bool,
 }
@@ -161,7 +162,7 @@ impl TotalOrder {
         self.order.insert(number, data.key);
         self.received.insert(data.key, data.payload);
         self.deliver_in_order(ctx);
-        self.note_waiting(number, ctx);
+        self.report_if_buffered(number, ctx);
     }
 
     fn upon_data(&mut self, data: Data<u32>, ctx: &mut Ctx<'_>) {
@@ -184,7 +185,7 @@ impl TotalOrder {
         ctx.step("ordered");
         self.order.insert(number, key);
         self.deliver_in_order(ctx);
-        self.note_waiting(number, ctx);
+        self.report_if_buffered(number, ctx);
     }
 
     fn deliver_in_order(&mut self, ctx: &mut Ctx<'_>) {
@@ -193,14 +194,14 @@ impl TotalOrder {
             self.order.remove(&number);
             self.received.remove(&data.key);
             self.next = self.next.max(number + 1);
-            // With the variant `own-first` it was delivered long ago.
+            // With the variant `own-first`, its own message was delivered when it was broadcast.
             if !(ctx.options().own_first && data.key.0 == self.id) {
                 self.deliver(&data, ctx);
             }
         }
     }
 
-    /// The message with the next number, once both are here.
+    /// Next sequence number with its message, once both have arrived.
     fn next_deliverable(&self, options: &Options) -> Option<(u32, Data<u32>)> {
         let mut numbered = self.order.iter();
         let (&number, key) = numbered.find(|&(&number, key)| {
@@ -209,7 +210,7 @@ impl TotalOrder {
         Some((number, Data { key: *key, payload: *self.received.get(key)? }))
     }
 
-    fn note_waiting(&self, number: u32, ctx: &mut Ctx<'_>) {
+    fn report_if_buffered(&self, number: u32, ctx: &mut Ctx<'_>) {
         if self.order.contains_key(&number) {
             ctx.step("hold");
             ctx.buffer();
@@ -222,8 +223,9 @@ impl TotalOrder {
     }
 }
 
-/// The process that numbers the messages of `sender`: always the same one, but for the variant, where two share the work.
+/// The process that numbers the messages of `sender`: always the same one, but for the variant, where two share the
+/// work.
 fn sequencer_of(sender: ProcessId, ctx: &Ctx<'_>) -> ProcessId {
-    let second = ctx.options().two_sequencers && sender.0 % 2 == 1;
-    ProcessId(SEQUENCER.0 + u16::from(second))
+    let uses_second = ctx.options().two_sequencers && sender.0 % 2 == 1;
+    ProcessId(SEQUENCER.0 + u16::from(uses_second))
 }

@@ -1,10 +1,12 @@
-//! Remote procedure call after Birrell and Nelson: a client asks again until it has an answer, and the server does each call once.
+//! Remote procedure call after Birrell and Nelson: a client asks again until it has an answer, and the server does each
+//! call once.
 //!
-//! Silence tells a client nothing: its call may be lost, or the answer, or the server may be slow. So it repeats the call under
-//! the same number. The server remembers the number and the result of each client's last call, and answers a repeated one from
-//! there. One result for each client is enough, because a client calls again only when it has its answer.
+//! Silence tells a client nothing: its call may be lost, or the answer, or the server may be slow. So it repeats the
+//! call under the same number. The server remembers the number and the result of each client's last call, and answers a
+//! repeated one from there. One result for each client is enough, because a client calls again only when it has its
+//! answer.
 //!
-//! What the server does must not be harmless to repeat, or nobody would see the difference: it charges an account.
+//! The procedure charges an account. It is not idempotent, so a repeated execution shows.
 
 mod appearance;
 mod card;
@@ -34,11 +36,11 @@ pub struct RemoteCall {
 /// Stable storage.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Variables)]
 pub struct Stable {
-    /// Of a client: the number of its last call.
+    /// Client only: number of its last call.
     number: u32,
-    /// Of the server: what has been charged in all.
+    /// Server only: sum of all charges.
     total: u32,
-    /// Of the server: each client's last call.
+    /// Server only: each client's last call.
     #[variable(with = answered_value)]
     answered: Map<ProcessId, Answered>,
 }
@@ -163,8 +165,8 @@ impl Algorithm for RemoteCall {
         ghost.observe(process, indication);
     }
 
-    fn is_interchangeable(_: &Options, process: ProcessId, asked: bool) -> bool {
-        process != SERVER && !asked
+    fn is_interchangeable(_: &Options, process: ProcessId, gets_requests: bool) -> bool {
+        process != SERVER && !gets_requests
     }
 }
 
@@ -206,6 +208,6 @@ impl RemoteCall {
 /// Each client's last call as the inspector shows it.
 fn answered_value(answered: &Map<ProcessId, Answered>) -> Value {
     let last = |(client, last): (&ProcessId, &Answered)| format!("{client}: call {} → {}", last.number, last.result);
-    let all: Vec<String> = answered.iter().map(last).collect();
-    if all.is_empty() { Value::Nothing } else { Value::text(all.join(", ")) }
+    let texts: Vec<String> = answered.iter().map(last).collect();
+    if texts.is_empty() { Value::Nothing } else { Value::text(texts.join(", ")) }
 }

@@ -1,10 +1,12 @@
 //! Ben-Or's consensus: where no order of messages can be excluded, processes that cannot agree toss coins.
 //!
-//! In each round everybody reports its value. Whoever sees the same value in more than half of all reports proposes it; there can
-//! be only one such value. A value that enough others propose is decided, and whoever hears of a single proposal takes over its
-//! value for the next round. Who hears of none tosses a coin. Sooner or later enough coins fall alike.
+//! In each round every process reports its value. One that sees the same value from more than half of all processes
+//! proposes it; there can be only one such value. A value with more than f proposals is decided. A process that sees
+//! fewer proposals adopts their value for the next round, and one that sees none tosses a coin. Eventually enough coins
+//! agree.
 //!
-//! No algorithm without chance can do this in an asynchronous system, if only one process may crash (Fischer, Lynch and Paterson).
+//! No deterministic algorithm solves consensus in an asynchronous system if even one process may crash (Fischer, Lynch
+//! and Paterson).
 
 mod appearance;
 mod card;
@@ -30,13 +32,13 @@ pub struct BenOr {
     value: u32,
     /// Whether it has made its proposal in this round.
     proposed: bool,
-    /// What it has heard in this round and in later ones, by round.
+    /// Reports received for this round and later ones, by round and sender.
     #[variable(with = appearance::reports_value)]
     reports: Map<u32, Map<ProcessId, u32>>,
     #[variable(with = appearance::proposals_value)]
     proposals: Map<u32, Map<ProcessId, Option<u32>>>,
     decided: Option<u32>,
-    /// The round of the decision. It takes part in one more.
+    /// Round in which it decided. It takes part in one more round, then halts.
     #[variable(skip)]
     decision_round: u32,
     #[variable(skip)]
@@ -50,11 +52,12 @@ pub struct Options {
     failures: usize,
     /// Number of processes, from the first on, that begin with 1. The others begin with 0.
     ones: u16,
-    /// It keeps its value where it should toss a coin.
+    /// Whether a process keeps its value instead of tossing a coin.
     #[option(name = "coin", equals = 0)]
     no_coin: bool,
     no_adopt: bool,
     decide_at_one: bool,
+    /// Variant: a majority of the received reports suffices for a proposal, instead of a majority of all processes.
     half_of_heard: bool,
 }
 
@@ -114,14 +117,14 @@ impl Algorithm for BenOr {
     }
 
     fn idle_variant(id: &str, settings: &PlanSettings<'_>) -> Option<&'static str> {
-        let never = settings.number("coin") == 0 && 2 * settings.number("ones") == i64::from(settings.processes());
+        let stays_tied = settings.number("coin") == 0 && 2 * settings.number("ones") == i64::from(settings.processes());
         match id {
             "no-adopt" if settings.number("coin") == 0 => Some("without a coin, a process keeps its value"),
             "no-adopt" | "decide-at-one" if max_failures(settings) == 0 => {
                 Some("where no crash is borne, one proposal is enough")
             }
             "half-of-heard" if max_failures(settings) == 0 => Some("where no crash is borne, everybody is heard"),
-            "decide-at-one" if never => Some("without a coin, no value is ever that of more than half"),
+            "decide-at-one" if stays_tied => Some("without a coin, no value is ever that of more than half"),
             _ => None,
         }
     }
@@ -157,18 +160,18 @@ impl BenOr {
     fn try_advance(&mut self, ctx: &mut Ctx<'_>) -> bool {
         let quorum = usize::from(ctx.count()) - ctx.options().failures;
         if self.proposed {
-            let heard = self.proposals.get(&self.round).filter(|heard| heard.len() >= quorum).cloned();
-            heard.is_some_and(|heard| self.end_round(&heard, ctx))
+            let received = self.proposals.get(&self.round).filter(|received| received.len() >= quorum).cloned();
+            received.is_some_and(|received| self.end_round(&received, ctx))
         } else {
-            let heard = self.reports.get(&self.round).filter(|heard| heard.len() >= quorum).cloned();
-            heard.is_some_and(|heard| self.propose(&heard, ctx))
+            let received = self.reports.get(&self.round).filter(|received| received.len() >= quorum).cloned();
+            received.is_some_and(|received| self.propose(&received, ctx))
         }
     }
 
-    fn propose(&mut self, heard: &Map<ProcessId, u32>, ctx: &mut Ctx<'_>) -> bool {
+    fn propose(&mut self, received: &Map<ProcessId, u32>, ctx: &mut Ctx<'_>) -> bool {
         ctx.step("propose");
-        let all = if ctx.options().half_of_heard { heard.len() } else { usize::from(ctx.count()) };
-        let has_majority = |value: &u32| 2 * heard.values().filter(|other| *other == value).count() > all;
+        let total = if ctx.options().half_of_heard { received.len() } else { usize::from(ctx.count()) };
+        let has_majority = |value: &u32| 2 * received.values().filter(|other| *other == value).count() > total;
         let (round, value) = (self.round, [0, 1].into_iter().find(has_majority));
         self.proposed = true;
         self.proposals.get_or_insert_with(round, Map::new).insert(ctx.me(), value);
@@ -179,17 +182,17 @@ impl BenOr {
         true
     }
 
-    fn end_round(&mut self, heard: &Map<ProcessId, Option<u32>>, ctx: &mut Ctx<'_>) -> bool {
+    fn end_round(&mut self, received: &Map<ProcessId, Option<u32>>, ctx: &mut Ctx<'_>) -> bool {
         let Options { failures, no_coin, no_adopt, decide_at_one, .. } = *ctx.options();
-        let proposed = heard.values().flatten().next().copied();
-        let votes = heard.values().flatten().count();
+        let proposed = received.values().flatten().next().copied();
+        let vote_count = received.values().flatten().count();
         if self.decided.is_some() && self.round > self.decision_round {
             ctx.step("halt");
             self.halted = true;
             return false;
         }
         match proposed {
-            Some(value) if votes > failures || decide_at_one => {
+            Some(value) if vote_count > failures || decide_at_one => {
                 ctx.step("decide");
                 (self.value, self.decided, self.decision_round) = (value, Some(value), self.round);
                 ctx.indicate(Indication::Decided(value));

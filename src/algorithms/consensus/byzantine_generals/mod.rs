@@ -1,9 +1,9 @@
 //! Oral messages, OM(m): generals agree on an order although up to m of them are traitors.
 //!
-//! The commander sends his order to every lieutenant. Then, m times, everybody relays to everybody what he was told, and
-//! by whom: an order arrives along every path of generals. At the end each lieutenant folds the tree of what he heard
-//! from its leaves to its root by majority. With three times as many generals as traitors, and one more, the loyal ones
-//! cannot be split; with fewer, nobody can tell who lies.
+//! The commander sends his order to every lieutenant. Then, m times, everybody relays to everybody what he was told,
+//! and by whom: an order arrives along every path of generals. At the end each lieutenant folds the tree of what he
+//! heard from its leaves to its root by majority. With three times as many generals as traitors, and one more, the
+//! loyal ones cannot be split; with fewer, nobody can tell who lies.
 //!
 //! Time goes in rounds of a known length. What has not come by the end of its round will not come any more: silence is
 //! taken for "retreat".
@@ -22,7 +22,7 @@ use crate::sim::prelude::*;
 /// The general who gives the order.
 pub const COMMANDER: ProcessId = ProcessId(0);
 
-/// Through whom an order came, the commander first.
+/// Generals through whom an order has passed, the commander first.
 pub type Path = Vec<ProcessId>;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Label)]
@@ -71,6 +71,7 @@ pub struct Options {
     round: u64,
     #[option(with = commander_order)]
     order: Order,
+    /// Variant: a missing order is left out of the vote instead of counting as "retreat".
     no_default: bool,
 }
 
@@ -116,23 +117,23 @@ impl Algorithm for General {
     }
 
     fn unmet_assumption(settings: &PlanSettings<'_>) -> Option<&'static str> {
-        let traitors = settings.number("m");
-        if i64::from(settings.processes()) <= 3 * traitors {
+        let max_traitors = settings.number("m");
+        if i64::from(settings.processes()) <= 3 * max_traitors {
             return Some("assumes more than three times as many generals as traitors, N > 3m");
         }
-        let round = settings.micros("round");
-        if settings.longest_delay().is_some_and(|delay| delay >= round) {
+        let round_micros = settings.micros("round");
+        if settings.longest_delay().is_some_and(|delay| delay >= round_micros) {
             return Some("assumes that a round is longer than any message takes; here a message may take longer");
         }
-        if !settings.clocks_run_alike() {
+        if !settings.clocks_have_same_rate() {
             return Some("assumes that all begin a round at the same time; here the clocks do not run alike");
         }
-        (settings.faulty_processes().len() as i64 > traitors)
+        (settings.faulty_processes().len() as i64 > max_traitors)
             .then_some("assumes at most m traitors; here there are more")
     }
 
-    /// With m = 1 a lieutenant has N − 1 votes. One that is silent makes a difference only where there can be a tie with it
-    /// and none without it: where N − 1 is even.
+    /// With m = 1 a lieutenant has N − 1 votes. One that is silent makes a difference only where there can be a tie
+    /// with it and none without it: where N − 1 is even.
     fn idle_variant(id: &str, settings: &PlanSettings<'_>) -> Option<&'static str> {
         match (id, settings.number("m")) {
             ("round-less", 0) => Some("with m = 0 nobody relays anyway"),
@@ -176,7 +177,7 @@ impl General {
         }
     }
 
-    /// Tells what every path of the last round said to everybody who is not on it.
+    /// Relays the order of each path of the previous round to every general who is not on that path.
     fn relay(&mut self, ctx: &mut Context<'_, Self>) {
         ctx.step("relay");
         for path in self.paths(usize::from(self.round) - 1) {
@@ -204,10 +205,10 @@ impl General {
         if path.len() >= rounds {
             return self.received_order(path, no_default);
         }
-        let branches = self.votes_under(path, rounds, no_default);
-        let votes = || branches.iter().filter_map(|(_, vote)| *vote);
-        let attack = votes().filter(|vote| *vote == Order::Attack).count();
-        Some(if 2 * attack > votes().count() { Order::Attack } else { Order::Retreat })
+        let child_votes = self.votes_under(path, rounds, no_default);
+        let votes = || child_votes.iter().filter_map(|(_, vote)| *vote);
+        let attack_count = votes().filter(|vote| *vote == Order::Attack).count();
+        Some(if 2 * attack_count > votes().count() { Order::Attack } else { Order::Retreat })
     }
 
     /// The votes under a path, each with the general it came from; the own one is what this process heard itself.
@@ -228,11 +229,11 @@ impl General {
     fn paths(&self, length: usize) -> Vec<Path> {
         let mut paths = vec![vec![COMMANDER]];
         for _ in 1..length {
-            let longer = |path: Path| {
+            let extensions = |path: Path| {
                 let next = ProcessId::all(self.general_count).filter(|next| *next != self.me && !path.contains(next));
                 next.map(|next| extended_path(&path, next)).collect::<Vec<Path>>()
             };
-            paths = paths.into_iter().flat_map(longer).collect();
+            paths = paths.into_iter().flat_map(extensions).collect();
         }
         paths
     }

@@ -61,7 +61,8 @@ pub struct Vote {
 }
 
 impl Vote {
-    /// Whether `command` has to depend on this vote's instance. A no-op may yet give way to the write that it has overwritten.
+    /// Whether `command` has to depend on this vote's instance. A no-op may yet give way to the write that it has
+    /// overwritten.
     pub(super) fn may_conflict_with(&self, command: Command) -> bool {
         match self.proposal.command {
             Command::NoOp => self.status != Status::Committed && command != Command::NoOp,
@@ -122,7 +123,7 @@ impl Attempt {
 }
 
 impl EPaxos {
-    /// Record of an instance, which the replica knows of from now on.
+    /// Record of an instance; an empty one is created if there is none.
     pub(super) fn record_mut(&mut self, instance: Instance) -> &mut Record {
         self.records.get_or_insert_with(instance, Record::default)
     }
@@ -181,15 +182,15 @@ impl EPaxos {
     }
 
     pub(super) fn stop_leading(&mut self, instance: Instance, ctx: &mut Ctx<'_>) {
-        let has_waited = self.awaiting_fast_quorum(ctx).is_some();
+        let was_waiting = self.awaiting_fast_quorum(ctx).is_some();
         self.leading.retain(|attempt| attempt.instance != instance);
-        if has_waited && self.awaiting_fast_quorum(ctx).is_none() {
+        if was_waiting && self.awaiting_fast_quorum(ctx).is_none() {
             ctx.cancel_timer(Timer::SlowPathDue);
         }
     }
 
     /// Counts a reply, and returns the attempt if a majority has replied.
-    pub(super) fn count_to_majority(
+    pub(super) fn count_reply(
         &mut self,
         from: ProcessId,
         instance: Instance,

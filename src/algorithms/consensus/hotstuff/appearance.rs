@@ -26,16 +26,16 @@ impl Appearance for HotStuff {
         (self.part != ReplicaRole::Gone).then_some(Badge { letter: 'V', number: self.view })
     }
 
-    fn holdings(&self, own: &LocalEnv, _: &Options) -> Option<Holdings> {
+    fn holdings(&self, env: &LocalEnv, _: &Options) -> Option<Holdings> {
         if self.part == ReplicaRole::Gone {
             return Some(Holdings::state("has forgotten everything"));
         }
-        let enough = (quorum(own.processes), own.processes);
-        let count = self.quorum_so_far().map(|(label, members)| HeldCount::new(label, &members, enough));
+        let quorum_and_total = (quorum_size(env.process_count), env.process_count);
+        let count = self.quorum_so_far().map(|(label, members)| HeldCount::new(label, &members, quorum_and_total));
         Some(Holdings::cells(self.cells(self.tip())).with_count(count))
     }
 
-    fn summary(&self, processes: u16) -> ProcessSummary {
+    fn summary(&self, process_count: u16) -> ProcessSummary {
         let mut summary = ProcessSummary { first: 1, ..ProcessSummary::default() };
         for entry in &self.tip().chain {
             let settled = self.committed.chain.contains(entry);
@@ -43,7 +43,7 @@ impl Appearance for HotStuff {
         }
         if let Some((label, members)) = self.quorum_so_far() {
             let (label, have) = (label.to_owned(), members.len() as u16);
-            summary.pips.push(QuorumProgress { label, have, of: processes, enough: quorum(processes) });
+            summary.pips.push(QuorumProgress { label, have, of: process_count, enough: quorum_size(process_count) });
             summary.quorum = members;
         }
         summary.notes.extend((self.locked.view() > 0).then(|| ("locked", block_name_value(&self.locked))));
@@ -57,7 +57,7 @@ impl HotStuff {
         if self.voted.view() > self.highest.view() { &self.voted } else { &self.highest }
     }
 
-    /// Chain of a block as boxes, each named by its view.
+    /// Chain of a block as cells for display, each labelled with its view.
     pub(super) fn cells(&self, block: &Block) -> Vec<HeldCell> {
         let cell = |entry: &Entry| match entry {
             _ if self.committed.chain.contains(entry) => HeldCell::new(entry.view, command_text(entry)),
@@ -69,7 +69,7 @@ impl HotStuff {
         block.chain.iter().map(cell).collect()
     }
 
-    /// What a leader counts in order to begin its view, and from whom it has it.
+    /// Label and senders of the votes or NEW-VIEW messages that a leader is collecting to begin its view.
     fn quorum_so_far(&self) -> Option<(&'static str, Vec<ProcessId>)> {
         (self.part == ReplicaRole::Collecting).then(|| match self.voted.view() + 1 == self.view {
             true => ("votes", self.voters(&self.voted)),

@@ -1,13 +1,14 @@
 //! Chained HotStuff: replicas agree on a chain of blocks although some of them lie, and send votes only to a leader.
 //!
-//! In each view a leader proposes a block, and the votes go to the leader of the next view. N − f of them are a quorum certificate,
-//! which the next block carries. So one round of votes is three phases at once: it certifies a block, locks its parent, and commits
-//! its grandparent, if the three are of consecutive views (a three-chain).
+//! In each view a leader proposes a block, and the votes go to the leader of the next view. N − f of them are a quorum
+//! certificate, which the next block carries. So one round of votes is three phases at once: it certifies a block,
+//! locks its parent, and commits its grandparent, if the three are of consecutive views (a three-chain).
 //!
-//! Once a block is committed anywhere, a quorum has locked it, so no rival gets a later certificate. Once it is locked anywhere, a
-//! quorum knows its certificate, so a new leader hears of it from any N − f.
+//! Once a block is committed anywhere, a quorum has locked it, so no rival gets a later certificate. Once it is locked
+//! anywhere, a quorum knows its certificate, so a new leader hears of it from any N − f.
 //!
-//! Reading order: `block.rs`, this file for safety (algorithm 4 of the paper on arXiv), `pacemaker.rs` for progress (algorithm 5).
+//! Reading order: `block.rs`, this file for safety (algorithm 4 of the paper on arXiv), `pacemaker.rs` for progress
+//! (algorithm 5).
 
 mod appearance;
 mod block;
@@ -42,7 +43,7 @@ pub struct HotStuff {
     /// Last committed block: b_exec.
     #[variable(with = appearance::chain_value)]
     committed: Block,
-    /// Certificate that committed it.
+    /// Certificate that completed the three-chain of `committed`.
     #[variable(with = appearance::block_name_value)]
     proof: Certificate,
     /// Commands that it knows and has not executed, oldest first.
@@ -86,12 +87,12 @@ type Ctx<'a> = Context<'a, HotStuff>;
 const HAS_CRASHED: &str = "it has crashed, and takes no part any more";
 
 /// Size of a quorum, N − f: any two have a correct replica in common.
-fn quorum(replicas: u16) -> u16 {
-    replicas - (replicas - 1) / 3
+fn quorum_size(replica_count: u16) -> u16 {
+    replica_count - (replica_count - 1) / 3
 }
 
 impl HotStuff {
-    /// Proposal of a leader that has its quorum. Empty blocks follow a command until it is committed.
+    /// Proposes a block if this replica leads and has its quorum. Empty blocks follow a command until it is committed.
     fn propose_if_due(&mut self, ctx: &mut Ctx<'_>) {
         if self.part != ReplicaRole::Leader || self.pending.is_empty() || self.highest.view() >= self.view {
             return;
@@ -124,7 +125,8 @@ impl HotStuff {
         block.extends(&self.locked) || block.parent().view() > self.locked.view() || options.ignore_lock
     }
 
-    /// Consequences of a certificate for its block, the parent and the grandparent: the paper's b″, b′ and b.
+    /// Applies a certificate: its block may become the highest, the parent is locked, and the grandparent committed
+    /// (the paper's b″, b′ and b).
     fn update(&mut self, certified: Certificate, ctx: &mut Ctx<'_>) {
         let parent = certified.parent();
         self.update_highest(&certified);
@@ -132,11 +134,11 @@ impl HotStuff {
             ctx.step("lock");
             self.locked = parent.clone();
         }
-        let (first, distance) = if ctx.options().commit_locked { (parent, 1) } else { (parent.parent(), 2) };
-        let is_consecutive = first.view() + distance == certified.view();
-        if (is_consecutive || ctx.options().allow_gaps) && first.view() > self.committed.view() {
+        let (to_commit, view_distance) = if ctx.options().commit_locked { (parent, 1) } else { (parent.parent(), 2) };
+        let is_consecutive = to_commit.view() + view_distance == certified.view();
+        if (is_consecutive || ctx.options().allow_gaps) && to_commit.view() > self.committed.view() {
             self.proof = certified;
-            self.commit(first, ctx);
+            self.commit(to_commit, ctx);
         }
     }
 
@@ -147,12 +149,12 @@ impl HotStuff {
         }
     }
 
-    /// Commit of a block, after those of its ancestors that are not committed yet.
+    /// Commits a block, after those of its ancestors that are not committed yet.
     fn commit(&mut self, block: Block, ctx: &mut Ctx<'_>) {
         ctx.step("commit");
-        let done = block.chain.iter().zip(&self.committed.chain).take_while(|(new, old)| new == old).count();
-        for last in done..block.chain.len() {
-            ctx.indicate(Indication::Commits(Block { chain: block.chain[..=last].to_vec() }));
+        let common_length = block.chain.iter().zip(&self.committed.chain).take_while(|(new, old)| new == old).count();
+        for last_index in common_length..block.chain.len() {
+            ctx.indicate(Indication::Commits(Block { chain: block.chain[..=last_index].to_vec() }));
         }
         self.pending.retain(|&command| !block.includes(command));
         self.committed = block;
@@ -169,7 +171,7 @@ impl HotStuff {
         }
         ctx.step("count");
         self.votes.insert(from, block.clone());
-        if self.voters(&block).len() >= usize::from(quorum(ctx.count())) {
+        if self.voters(&block).len() >= usize::from(quorum_size(ctx.count())) {
             ctx.step("certify");
             self.update_highest(&block);
             self.lead(block.view() + 1);
@@ -241,7 +243,7 @@ impl Algorithm for HotStuff {
     }
 
     fn unmet_assumption(settings: &PlanSettings<'_>) -> Option<&'static str> {
-        (settings.faulty_processes().len() > usize::from(settings.processes() - quorum(settings.processes())))
+        (settings.faulty_processes().len() > usize::from(settings.processes() - quorum_size(settings.processes())))
             .then_some("assumes that at most f replicas of 3f + 1 fail; in the script there are more")
     }
 

@@ -1,10 +1,11 @@
 //! Multi-Paxos: one decision of Paxos for each place of a log, and one leader that prepares all of them at once.
 //!
-//! A leader asks a majority for promises only when it takes over. The answers tell it what may have been chosen already, place by
-//! place, and that it completes. After that, each command costs one round: the leader asks for votes, and a majority chooses. All
-//! processes execute the commands in the order of their places.
+//! A leader asks a majority for promises only when it takes over. The answers tell it what may have been chosen
+//! already, place by place, and that it completes. After that, each command costs one round: the leader asks for votes,
+//! and a majority chooses. All processes execute the commands in the order of their places.
 //!
-//! Each process has a client of its own here. Reading order: this file for state and messages, `leader.rs`, `acceptor.rs`.
+//! Each process has a client of its own here. Reading order: this file for state and messages, `leader.rs`,
+//! `acceptor.rs`.
 
 mod acceptor;
 mod appearance;
@@ -38,8 +39,8 @@ pub type Slots = Map<u32, Slot>;
 pub struct MultiPaxos {
     stable: Stable,
     leader: Option<ProcessId>,
-    leading: Leading,
-    /// Everything up to this place is chosen, as far as it knows.
+    leadership: Leading,
+    /// Place (log index) up to which it knows everything to be chosen.
     committed: u32,
     /// The commands that it has executed, in order, each once.
     executed: CommandLog,
@@ -62,7 +63,7 @@ pub enum Leading {
     No,
     /// It waits for promises.
     Preparing { ballot: Ballot, promises: Map<ProcessId, Slots> },
-    /// It asks for votes: who has accepted what is not chosen yet, by place.
+    /// It leads. `votes` has the acceptors of each place (log index) that is not chosen yet.
     Yes { ballot: Ballot, votes: Map<u32, Set<ProcessId>> },
 }
 
@@ -98,13 +99,13 @@ impl Algorithm for MultiPaxos {
         ..Hints::DEFAULT
     };
 
-    /// A leads first.
+    /// Process A is the first leader.
     fn on_start(ctx: &mut Ctx<'_>) -> Self {
         let mut process = MultiPaxos::default();
         if ctx.me() == A {
             process.prepare(ctx);
         } else {
-            process.wait_for_leader(ctx);
+            process.restart_leader_timer(ctx);
         }
         process
     }
@@ -113,14 +114,14 @@ impl Algorithm for MultiPaxos {
         ctx.step("recover");
         let client = Client { number: stable.client_number, open: None };
         let process = MultiPaxos { stable, client, ..MultiPaxos::default() };
-        process.wait_for_leader(ctx);
+        process.restart_leader_timer(ctx);
         process
     }
 
     fn on_message(&mut self, from: ProcessId, message: Message, ctx: &mut Ctx<'_>) {
         match message {
             Message::Request(command) => self.upon_command(command, ctx),
-            Message::Prepare { ballot, from: first } => self.upon_prepare(from, ballot, first, ctx),
+            Message::Prepare { ballot, from: first_place } => self.upon_prepare(from, ballot, first_place, ctx),
             Message::Promise { ballot, accepted } => self.upon_promise(from, ballot, accepted, ctx),
             Message::Accept { ballot, place, command, committed } => {
                 self.upon_accept(from, ballot, place, command, committed, ctx);
@@ -170,7 +171,7 @@ impl Algorithm for MultiPaxos {
 
 /// The client, and the execution of what is chosen.
 impl MultiPaxos {
-    /// Brings the client's command to the leader, and again until it is executed.
+    /// Sends the client's command to the leader, and sets the timer that repeats this until the command is executed.
     fn submit(&mut self, ctx: &mut Ctx<'_>) {
         let Some(command) = self.client.command(ctx.me()) else { return };
         ctx.set_timer(Timer::ResendDue, ctx.options().timeout);
@@ -182,12 +183,16 @@ impl MultiPaxos {
     }
 
     /// Marks everything up to this place as chosen, and executes it.
-    fn commit(&mut self, until: u32, ctx: &mut Ctx<'_>) {
-        while self.committed < until {
+    fn commit(&mut self, last_place: u32, ctx: &mut Ctx<'_>) {
+        while self.committed < last_place {
             let Some(slot) = self.stable.log.get(&(self.committed + 1)).copied() else { return };
             self.committed += 1;
-            let leads = matches!(self.leading, Leading::Yes { .. });
-            ctx.indicate(Indication::Chosen { place: self.committed, command: slot.command, leads: Unhashed(leads) });
+            let is_leader = matches!(self.leadership, Leading::Yes { .. });
+            ctx.indicate(Indication::Chosen {
+                place: self.committed,
+                command: slot.command,
+                leads: Unhashed(is_leader),
+            });
             if let Some(command) = slot.command {
                 self.execute(command, ctx);
             }

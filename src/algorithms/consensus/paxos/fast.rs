@@ -1,9 +1,9 @@
 //! Fast Paxos: in the lowest ballot proposers send their values straight to the acceptors.
 //!
 //! The coordinator lets each acceptor vote for the first value that reaches it, so a value can be learned two message
-//! delays after it was proposed. The price is a larger quorum, and collisions: different values get votes in one ballot.
-//! The coordinator then takes the votes as promises for the very next ballot, which is classic (coordinated recovery).
-//! Whatever else goes wrong, a proposer whose time is up goes on as in classic Paxos.
+//! delays after it was proposed. The price is a larger quorum, and collisions: different values get votes in one
+//! ballot. The coordinator then takes the votes as promises for the very next ballot, which is classic (coordinated
+//! recovery). Whatever else goes wrong, a proposer whose time is up goes on as in classic Paxos.
 
 use super::*;
 
@@ -26,7 +26,7 @@ pub(super) struct FastState {
     pub is_open: bool,
     /// Acceptor: the first value that was proposed to it.
     pub first: Option<u32>,
-    /// Learner and coordinator.
+    /// Learner and coordinator: the votes that it has received.
     pub tally: Tally,
 }
 
@@ -76,7 +76,7 @@ impl Paxos {
         self.accept_first(ctx);
     }
 
-    /// The one vote in the fast ballot: accepting sets `promised`, which survives a crash.
+    /// Casts its single vote in the fast ballot, if it may. Accepting sets `promised`, which survives a crash.
     fn accept_first(&mut self, ctx: &mut Context<'_, Self>) {
         if let (true, Some(value), None) = (self.fast.is_open, self.fast.first, self.stable.promised) {
             ctx.step("fast-accept");
@@ -91,7 +91,7 @@ impl Paxos {
         ctx.step("fast-vote");
         let voters = self.fast.tally.get_or_insert_with(vote.value, Set::new);
         voters.insert(from);
-        if Quorums::for_processes(ctx).fast_votes.is_some_and(|enough| voters.len() >= usize::from(enough)) {
+        if Quorums::for_processes(ctx).fast_votes.is_some_and(|fast_quorum| voters.len() >= usize::from(fast_quorum)) {
             ctx.step("fast-chosen");
             self.learn(vote, ctx);
         } else if ctx.me() == COORDINATOR && self.knows_no_classic_ballot() && self.fast.tally.len() > 1 {

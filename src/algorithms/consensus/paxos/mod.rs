@@ -1,8 +1,8 @@
 //! Paxos for one decision: proposers ask for promises, then for votes, and a majority of votes chooses.
 //!
-//! A ballot is a number with its proposer's name. An acceptor that promises a ballot will accept nothing in a lower one,
-//! and says what it has accepted so far. So a proposer with a majority of promises knows of any value that can have been
-//! chosen before: it is that of the highest ballot among them, and the proposer must ask for that one again.
+//! A ballot is a number with its proposer's name. An acceptor that promises a ballot will accept nothing in a lower
+//! one, and says what it has accepted so far. So a proposer with a majority of promises knows of any value that can
+//! have been chosen before: it is that of the highest ballot among them, and the proposer must ask for that one again.
 //!
 //! Safety needs no clock. Progress needs proposers that give way to one another: two that keep overtaking each other,
 //! each before the other's votes are in, choose nothing for ever (the variant `no-backoff`).
@@ -72,7 +72,7 @@ pub struct Paxos {
 pub struct Stable {
     /// Proposer: the highest round it has used or heard of, so that no ballot is used twice.
     round: u32,
-    /// Acceptor.
+    /// Acceptor: the highest ballot that it has promised.
     promised: Option<Ballot>,
     accepted: Option<Vote>,
 }
@@ -99,6 +99,7 @@ pub struct Options {
     no_backoff: bool,
     promise_quorum: u16,
     vote_quorum: u16,
+    /// 1 for Fast Paxos, 0 for classic Paxos.
     fast: u8,
     majority_of_promises: bool,
     majority_of_votes: bool,
@@ -198,8 +199,8 @@ impl Algorithm for Paxos {
 
     /// Proposers are not interchangeable, because ballots are ordered by proposer too. Nor is the coordinator of Fast
     /// Paxos.
-    fn is_interchangeable(options: &Options, process: ProcessId, asked: bool) -> bool {
-        !(asked || options.is_fast() && process == COORDINATOR)
+    fn is_interchangeable(options: &Options, process: ProcessId, gets_requests: bool) -> bool {
+        !(gets_requests || options.is_fast() && process == COORDINATOR)
     }
 }
 
@@ -225,8 +226,8 @@ impl Paxos {
     }
 
     fn upon_promise(&mut self, from: ProcessId, ballot: Ballot, accepted: Option<Vote>, ctx: &mut Context<'_, Self>) {
-        let current = |attempt: &&mut Attempt| attempt.ballot == ballot && attempt.value.is_none();
-        let Some(attempt) = self.attempt.as_mut().filter(current) else {
+        let is_current = |attempt: &&mut Attempt| attempt.ballot == ballot && attempt.value.is_none();
+        let Some(attempt) = self.attempt.as_mut().filter(is_current) else {
             return ctx.ignore("no promise is missing, or it is for an earlier ballot");
         };
         ctx.step("count");
@@ -313,8 +314,8 @@ impl Paxos {
     }
 
     fn store(&self, ctx: &mut Context<'_, Self>) {
-        let forgetful = Stable { round: self.stable.round, ..Stable::default() };
-        ctx.store(if ctx.options().volatile_acceptor { forgetful } else { self.stable });
+        let round_only = Stable { round: self.stable.round, ..Stable::default() };
+        ctx.store(if ctx.options().volatile_acceptor { round_only } else { self.stable });
     }
 }
 

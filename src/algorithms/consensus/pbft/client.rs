@@ -28,7 +28,7 @@ impl RequestingClient {
         }
     }
 
-    /// The primary may be down, or keep the request to itself.
+    /// Sends the request to all replicas, because the primary may be down or withhold it.
     pub(super) fn ask_all(&self, ctx: &mut Ctx<'_>) {
         let Some(command) = self.client.command(ctx.me()) else { return ctx.ignore("it has its answer") };
         ctx.step("ask-all");
@@ -42,8 +42,8 @@ impl RequestingClient {
         }
         ctx.step("compare");
         self.replies.insert(from, answer);
-        let equal = self.replies.values().filter(|other| **other == answer).count();
-        if equal <= ctx.options().max_faulty() && !ctx.options().first_reply {
+        let matching_count = self.replies.values().filter(|other| **other == answer).count();
+        if matching_count <= ctx.options().max_faulty() && !ctx.options().first_reply {
             return;
         }
         ctx.step("believe");

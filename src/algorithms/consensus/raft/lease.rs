@@ -1,7 +1,8 @@
 //! Reads that ask nobody, while no other leader can have been elected (Ongaro 2014, section 6.4.1).
 //!
-//! Whoever hears from a leader votes for nobody else for the shortest election timeout. So once a majority has answered a
-//! heartbeat, its sender leads alone until that long after it was sent. That holds only as long as all clocks run alike.
+//! Whoever hears from a leader votes for nobody else for the shortest election timeout. So once a majority has answered
+//! a heartbeat, its sender leads alone until that long after it was sent. That holds only as long as all clocks run
+//! alike.
 
 use super::card::ServerRole;
 use super::{Message, Raft, Timer};
@@ -14,7 +15,7 @@ pub struct Lease {
     withholds_vote: bool,
     /// As leader: the latest round of heartbeats that each server has answered.
     answered_rounds: Map<ProcessId, u32>,
-    /// As leader: the latest one that a majority has answered.
+    /// As leader: the latest round of heartbeats that a majority has answered.
     confirmed_round: Option<u32>,
     /// As leader: when it began each round that can still give a lease, by its own clock.
     round_starts: Added<Map<u32, Time>>,
@@ -47,19 +48,20 @@ impl Raft {
         is_leased && matches!(message, Message::RequestVote { .. } | Message::PreVote { .. })
     }
 
-    /// As leader, before a round of heartbeats.
-    pub(super) fn begin_round(&mut self, ctx: &Context<'_, Self>) {
+    /// As leader with leases: numbers the next round of heartbeats, and notes its start time.
+    pub(super) fn begin_heartbeat_round(&mut self, ctx: &Context<'_, Self>) {
         if !ctx.options().lease {
             return;
         }
         self.reads.round += 1;
         if !ctx.options().lease_in_rounds {
-            self.lease.round_starts.retain(|_, began| gives_lease(*began, ctx));
+            self.lease.round_starts.retain(|_, started_at| gives_lease(*started_at, ctx));
             self.lease.round_starts.insert(self.reads.round, ctx.now());
         }
     }
 
-    /// As leader, upon an answer to a heartbeat. Rounds count from 1: with 0 it answers an earlier term.
+    /// As leader, upon an answer to a heartbeat. Rounds count from 1; round 0 is an answer to a message of an earlier
+    /// term.
     pub(super) fn renew_lease(&mut self, from: ProcessId, round: u32, ctx: &Context<'_, Self>) {
         if !ctx.options().lease || round == 0 && !ctx.options().lease_in_rounds {
             return;
@@ -67,8 +69,9 @@ impl Raft {
         let latest = self.lease.answered_rounds.get_or_insert_with(from, || 0);
         *latest = round.max(*latest);
         let answered = &self.lease.answered_rounds;
-        let has = |server: ProcessId, round| answered.get(&server).is_some_and(|latest| *latest >= round);
-        let is_confirmed = |round: &u32| self.is_quorum(|server| server == ctx.me() || has(server, *round), ctx);
+        let has_answered = |server: ProcessId, round| answered.get(&server).is_some_and(|latest| *latest >= round);
+        let is_confirmed =
+            |round: &u32| self.is_quorum(|server| server == ctx.me() || has_answered(server, *round), ctx);
         let confirmed = answered.values().copied().filter(is_confirmed).max();
         self.lease.confirmed_round = confirmed.max(self.lease.confirmed_round);
     }
@@ -81,13 +84,18 @@ impl Raft {
             return rounds * ctx.options().heartbeat <= ctx.options().election_timeout;
         }
         // A read counts as a round too, but has no start time: that of the round before is a safe lower bound.
-        let began =
-            self.lease.round_starts.iter().filter(|(round, _)| **round <= confirmed).map(|(_, began)| *began).max();
-        began.is_some_and(|began| gives_lease(began, ctx))
+        let started_at = self
+            .lease
+            .round_starts
+            .iter()
+            .filter(|(round, _)| **round <= confirmed)
+            .map(|(_, started_at)| *started_at)
+            .max();
+        started_at.is_some_and(|started_at| gives_lease(started_at, ctx))
     }
 }
 
 /// Whether a round of heartbeats that began at this time of the own clock keeps others from leading.
-fn gives_lease(began: Time, ctx: &Context<'_, Raft>) -> bool {
-    ctx.now() < began.after(ctx.options().election_timeout)
+fn gives_lease(started_at: Time, ctx: &Context<'_, Raft>) -> bool {
+    ctx.now() < started_at.after(ctx.options().election_timeout)
 }

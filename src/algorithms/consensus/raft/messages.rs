@@ -4,7 +4,8 @@ use super::{Command, Snapshot};
 use crate::sim;
 use crate::sim::prelude::*;
 
-/// The two calls of the paper's Figure 2 and their answers, and those of a pre-vote. Candidate and leader are the sender.
+/// The two calls of the paper's Figure 2 and their answers, and those of a pre-vote. Candidate and leader are the
+/// sender.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Message {
     RequestVote {
@@ -23,7 +24,7 @@ pub enum Message {
         prev_log_term: u32,
         entries: Vec<LogEntry>,
         leader_commit: u32,
-        /// Number of reads that the leader was asked for in this term.
+        /// The leader's count of reads in this term, and with leases of heartbeats too. The answer echoes it.
         round: Added<u32>,
     },
     /// With success, `index` is up to where the logs are the same; without, the previous index that did not fit.
@@ -45,7 +46,7 @@ pub enum Message {
         next_term: u32,
         granted: bool,
     },
-    /// In place of entries that the leader has no more.
+    /// Sent instead of entries that the leader has compacted.
     InstallSnapshot {
         term: u32,
         snapshot: Snapshot,
@@ -162,7 +163,7 @@ impl sim::Message for Message {
 
 /// An entry as a person reads it.
 pub(super) fn entry_value(entry: &LogEntry) -> Value {
-    Value::text(format!("{} (T{})", Command::of(*entry).text(), entry.term))
+    Value::text(format!("{} (T{})", Command::decode(*entry).text(), entry.term))
 }
 
 /// Timers of a process.
@@ -216,10 +217,10 @@ pub enum Indication {
         index: u32,
         entry: LogEntry,
         leading: bool,
-        /// The client that wrote it still waits here: its leader has not lost its office since.
+        /// Whether this answers the client: the server took the write as leader, and has led ever since.
         answers: Unhashed<bool>,
-        /// A client's write that was repeated, and had taken effect before.
-        is_done: Unhashed<bool>,
+        /// Whether the entry repeats a write that has taken effect before.
+        is_duplicate: Unhashed<bool>,
     },
     /// A client asks for `x`.
     Asked {
@@ -262,19 +263,21 @@ impl sim::Indication for Indication {
         match self {
             Indication::Voted { term, candidate } => format!("votes for {candidate} in term {term}"),
             Indication::Elected { term } => format!("leads term {term}"),
-            Indication::Written { index, entry } => format!("takes {} as entry {index}", Command::of(*entry).text()),
-            Indication::Applied { index, entry, leading, is_done: Unhashed(true), .. } => {
+            Indication::Written { index, entry } => {
+                format!("takes {} as entry {index}", Command::decode(*entry).text())
+            }
+            Indication::Applied { index, entry, leading, is_duplicate: Unhashed(true), .. } => {
                 let verb = if *leading { "commits" } else { "applies" };
                 format!(
                     "{verb} entry {index}, {}, which changes nothing: it was done before",
-                    Command::of(*entry).text()
+                    Command::decode(*entry).text()
                 )
             }
             Indication::Applied { index, entry, leading: true, .. } => {
-                format!("commits entry {index} and applies it: {}", Command::of(*entry).text())
+                format!("commits entry {index} and applies it: {}", Command::decode(*entry).text())
             }
             Indication::Applied { index, entry, leading: false, .. } => {
-                format!("applies entry {index}: {}", Command::of(*entry).text())
+                format!("applies entry {index}: {}", Command::decode(*entry).text())
             }
             Indication::Asked { .. } => "begins to read x".to_owned(),
             Indication::Told { index: 0, .. } => "has read x=0, which nobody has written yet".to_owned(),
@@ -293,7 +296,7 @@ impl sim::Indication for Indication {
     fn operation(&self) -> Option<u64> {
         match self {
             Indication::Written { index, entry } | Indication::Applied { index, entry, .. } => {
-                matches!(Command::of(*entry), Command::Write(_)).then(|| digest_of(&(entry.term, *index)))
+                matches!(Command::decode(*entry), Command::Write(_)).then(|| digest_of(&(entry.term, *index)))
             }
             Indication::Asked { term, round } | Indication::Told { term, round, .. } => {
                 Some(digest_of(&(*term, *round, Request::Read)))

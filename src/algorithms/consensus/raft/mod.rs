@@ -6,11 +6,11 @@
 //! entries of its own term.
 //!
 //! Source: D. Ongaro, J. Ousterhout, "In Search of an Understandable Consensus Algorithm", USENIX ATC 2014, Figure 2;
-//! reads and pre-votes are from D. Ongaro's thesis, 2014, sections 6.4 and 9.6. Step labels are those of the pseudocode on
-//! the card.
+//! reads and pre-votes are from D. Ongaro's thesis, 2014, sections 6.4 and 9.6. Step labels are those of the pseudocode
+//! on the card.
 //!
-//! Reading order: this file for the state, `election.rs`, `replication.rs`; then, as you like, `reads.rs`, `lease.rs`, `commands.rs`
-//! (what entries do), `snapshots.rs`, `membership.rs`.
+//! Reading order: this file for the state, `election.rs`, `replication.rs`; then, as you like, `reads.rs`, `lease.rs`,
+//! `commands.rs` (what entries do), `snapshots.rs`, `membership.rs`.
 
 mod appearance;
 mod card;
@@ -71,11 +71,11 @@ pub struct Raft {
     members: Added<Members>,
     /// Clients may repeat their writes.
     has_sessions: Added<bool>,
-    /// Index up to which it has forgotten which client made which write.
-    forgotten_up_to: Added<u32>,
-    /// For the checks: a write that took effect twice.
+    /// Log index up to which it has forgotten which client made which write.
+    sessions_lost_up_to: Added<u32>,
+    /// For the properties: the value of a write that took effect twice.
     executed_twice: Added<Option<u32>>,
-    /// For the checks: what the last handler has done.
+    /// For the properties: what the last handler has changed.
     last_change: Unhashed<StateChange>,
 }
 
@@ -87,7 +87,7 @@ enum StateChange {
     /// Applied an entry, or begun to lead.
     Progress,
     /// Written to stable storage, where the log is.
-    Written,
+    Stored,
 }
 
 /// Stable storage.
@@ -141,13 +141,13 @@ impl Algorithm for Raft {
             ctx.step("loyal");
             return;
         }
-        let newer = message.term() > self.current_term;
-        if newer {
+        let is_newer_term = message.term() > self.current_term;
+        if is_newer_term {
             self.upon_newer_term(message.term(), ctx);
         }
         match message {
-            // An answer of a newer term says no more than that.
-            Message::Vote { .. } | Message::Appended { .. } | Message::PreVoted { .. } if newer => {}
+            // An answer from a newer term only updates the term, which has happened above.
+            Message::Vote { .. } | Message::Appended { .. } | Message::PreVoted { .. } if is_newer_term => {}
             Message::RequestVote { term, last_log_index, last_log_term } => {
                 self.upon_request_vote(from, term, (last_log_term, last_log_index), ctx);
             }
@@ -181,7 +181,7 @@ impl Algorithm for Raft {
                     self.upon_mismatch(from, index, ctx);
                 }
                 self.renew_lease(from, *round, ctx);
-                self.upon_round(from, *round, ctx);
+                self.confirm_read_round(from, *round, ctx);
             }
         }
     }
@@ -206,7 +206,7 @@ impl Algorithm for Raft {
         match request {
             Request::Write(x) => self.upon_write(Command::Write(x), ctx),
             Request::Read => self.upon_read(ctx),
-            // Where no leader has taken it yet, it is the first time.
+            // If the log lacks this write, the repetition counts as the original.
             Request::Repeat(x) if self.has_write_between(x, 0, self.log.last_index() + 1) => {
                 self.upon_write(Command::Repeat(x), ctx);
             }
@@ -251,7 +251,7 @@ impl Algorithm for Raft {
     }
 
     fn unmet_assumption(settings: &PlanSettings<'_>) -> Option<&'static str> {
-        (settings.number("lease") == 1 && !settings.clocks_run_alike())
+        (settings.number("lease") == 1 && !settings.clocks_have_same_rate())
             .then_some("assumes that all clocks run alike, because “lease” is 1; here they do not")
     }
 

@@ -27,20 +27,20 @@ impl Raft {
     /// Upon a commit: replaces the applied entries by a snapshot, once there are enough of them.
     pub(super) fn compact(&mut self, ctx: &mut Context<'_, Self>) {
         let options = *ctx.options();
-        let until = if options.trim_uncommitted { self.log.last_index() } else { self.last_applied };
-        if options.snapshot_after == 0 || until < *self.snapshot_index + options.snapshot_after {
+        let last_included = if options.trim_uncommitted { self.log.last_index() } else { self.last_applied };
+        if options.snapshot_after == 0 || last_included < *self.snapshot_index + options.snapshot_after {
             return;
         }
         ctx.step("snapshot");
         if options.trim_uncommitted {
-            self.commit_index = until;
+            self.commit_index = last_included;
             self.apply(ctx);
         }
         self.snapshot_index = Added(self.last_applied);
         self.store(ctx);
     }
 
-    /// For a follower that lacks entries which this leader has no more.
+    /// Sends the snapshot to a follower that lacks entries which this leader has compacted.
     pub(super) fn send_snapshot(&self, follower: ProcessId, ctx: &mut Context<'_, Self>) {
         ctx.step("send-snapshot");
         let round = Added(self.reads.round);
@@ -60,7 +60,7 @@ impl Raft {
         self.set_election_deadline(ctx);
         let index = snapshot.index;
         if index > self.commit_index {
-            // What follows an entry that it has itself may stay.
+            // If the log has the snapshot's last entry, the entries after it may stay.
             if self.log.term_at(index) != snapshot.term {
                 self.log = snapshot.entries;
             }
@@ -72,13 +72,13 @@ impl Raft {
         self.send_appended(from, true, index, round, ctx);
     }
 
-    /// Goes on from the state of a snapshot, its own or the leader's.
+    /// Rebuilds the client sessions and the membership, after a start or an installed snapshot.
     pub(super) fn restore_state(&mut self, ctx: &Context<'_, Self>) {
         self.has_sessions = Added(ctx.options().sessions);
         if ctx.options().sessions && ctx.options().no_sessions {
-            self.forgotten_up_to = Added(u32::MAX);
+            self.sessions_lost_up_to = Added(u32::MAX);
         } else if ctx.options().forget_clients {
-            self.forgotten_up_to = self.snapshot_index;
+            self.sessions_lost_up_to = self.snapshot_index;
         }
         self.reload_members(ctx);
     }

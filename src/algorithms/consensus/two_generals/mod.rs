@@ -1,8 +1,8 @@
 //! The two generals: acknowledgements of acknowledgements, and why no number of them is enough.
 //!
 //! A and B must attack together or not at all, and any messenger may be caught. Whoever sends the last message of the
-//! handshake never learns whether it arrived, so it must act alike in both cases; the other must not. If the last message
-//! decides nothing, the protocol is the one without it, and so on down to a protocol without messages.
+//! handshake never learns whether it arrived, so it must act alike in both cases; the other must not. If the last
+//! message decides nothing, the protocol is the one without it, and so on down to a protocol without messages.
 //!
 //! What can be had: nobody attacks without a plan; both attack when nothing is lost; and with many copies of the last
 //! message disagreement becomes rare.
@@ -130,16 +130,16 @@ impl Algorithm for TwoGenerals {
     }
 
     fn idle_variant(id: &str, settings: &PlanSettings<'_>) -> Option<&'static str> {
-        let one = id == "one-is-enough" && settings.number("length") == 1;
-        one.then_some("with one message, whoever knows of the plan has every message")
+        let is_idle = id == "one-is-enough" && settings.number("length") == 1;
+        is_idle.then_some("with one message, whoever knows of the plan has every message")
     }
 
     fn properties() -> &'static [Property<Self>] {
         properties::all()
     }
 
-    fn observe(proposed: &mut bool, _: ProcessId, _: &Self, indication: &Indication) {
-        *proposed |= matches!(indication, Indication::Proposed(_));
+    fn observe(was_proposed: &mut bool, _: ProcessId, _: &Self, indication: &Indication) {
+        *was_proposed |= matches!(indication, Indication::Proposed(_));
     }
 }
 

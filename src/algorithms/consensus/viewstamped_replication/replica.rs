@@ -17,7 +17,7 @@ pub struct Replica {
     /// The latest view in which its status was normal.
     #[variable(name = "last normal")]
     pub(super) last_normal: u32,
-    /// Op-number of each client's latest executed request, at which the log has its number and its result.
+    /// Op-number of each client's latest executed request. The log has that request's number and result.
     #[variable(name = "client table", with = appearance::op_numbers_value)]
     client_table: Map<ProcessId, u32>,
     /// At the primary: the greatest op-number that each backup has acknowledged in this view.
@@ -72,7 +72,8 @@ impl Replica {
                 return ctx.send(client, Message::Reply { view: self.view, answer });
             }
         }
-        // Uncommitted requests stay out of the client table: a view change may drop them, and then they must be taken again.
+        // Uncommitted requests stay out of the client table: a view change may drop them, and then they must be taken
+        // again.
         let mut uncommitted = self.log.0.iter().skip(self.commit as usize);
         if uncommitted.any(|entry| entry.client == command.client && entry.number >= command.number) {
             return ctx.ignore("that request or a later one is in its log");
@@ -125,7 +126,8 @@ impl Replica {
         ctx.set_timer(Timer::PrimarySilent, ctx.options().timeout);
     }
 
-    /// Sends PREPARE for the last entry while it is uncommitted, else COMMIT. A backup that lacks earlier ones asks for them.
+    /// Sends PREPARE for the last entry while it is uncommitted, else COMMIT. A backup that lacks earlier ones asks for
+    /// them.
     fn inform_backups(&self, ctx: &mut Ctx<'_>) {
         let (view, op, commit) = (self.view, self.log.len(), self.commit);
         let message = match self.log.0.last() {

@@ -13,7 +13,7 @@ impl Zab {
             }
         }
         self.phase = Phase::Looking;
-        self.wait_for_leader(ctx);
+        self.restart_leader_timer(ctx);
     }
 
     fn follow(&mut self, leader: ProcessId, ctx: &mut Ctx<'_>) {
@@ -23,7 +23,7 @@ impl Zab {
     }
 
     pub(super) fn upon_invitation(&mut self, from: ProcessId, ctx: &mut Ctx<'_>) {
-        // Of two that want to lead at once, the first by name does.
+        // If two processes want to lead at once, the one with the lower ID wins.
         let gives_way = match self.phase {
             Phase::Discovering { epoch: None, .. } => from < ctx.me(),
             // The process that it follows may have started over.
@@ -41,15 +41,15 @@ impl Zab {
         if !self.is_led_by(from) {
             return ctx.ignore("it does not follow that process");
         }
-        // The same epoch again is allowed to its own leader alone, after the link was broken.
+        // Only the leader of the accepted epoch may offer that epoch again, as it does after a broken link.
         if epoch <= self.stable.accepted_epoch.0 && self.stable.accepted_epoch != (epoch, Some(from)) {
             return ctx.ignore("it has agreed to that epoch, or to a later one");
         }
         ctx.step("agree");
         self.stable.accepted_epoch = (epoch, Some(from));
         self.store(ctx);
-        let Stable { current_epoch: current, history, .. } = self.stable.clone();
-        ctx.send(from, Message::AckEpoch { epoch, current, history });
+        let Stable { current_epoch, history, .. } = self.stable.clone();
+        ctx.send(from, Message::AckEpoch { epoch, current: current_epoch, history });
     }
 
     fn is_led_by(&self, process: ProcessId) -> bool {
@@ -74,7 +74,7 @@ impl Zab {
         }
         self.stable.history = history;
         self.store(ctx);
-        self.wait_for_leader(ctx);
+        self.restart_leader_timer(ctx);
         ctx.send(from, Message::AckLeader { epoch, length: self.history_len() });
     }
 
@@ -94,7 +94,7 @@ impl Zab {
         ctx.step("store");
         self.stable.history.push(transaction);
         self.store(ctx);
-        self.wait_for_leader(ctx);
+        self.restart_leader_timer(ctx);
         ctx.send(from, Message::Ack { epoch: transaction.epoch, length: index });
     }
 
@@ -102,7 +102,7 @@ impl Zab {
         if !self.is_synced_with(from) || epoch != self.stable.current_epoch {
             return ctx.ignore("it must take over the leader's history first");
         }
-        self.wait_for_leader(ctx);
+        self.restart_leader_timer(ctx);
         self.deliver(committed, ctx);
         self.submit_if_new(ctx);
     }
@@ -120,18 +120,18 @@ impl Zab {
             ctx.step("newer-epoch");
             return ctx.send(from, Message::FollowerEpoch { epoch: self.stable.accepted_epoch.0 });
         }
-        let is_of_epoch = epoch == self.stable.current_epoch;
-        if !self.is_synced_with(from) || !is_of_epoch || (length > self.history_len() && !ctx.options().skip_gap) {
+        let is_current_epoch = epoch == self.stable.current_epoch;
+        if !self.is_synced_with(from) || !is_current_epoch || (length > self.history_len() && !ctx.options().skip_gap) {
             ctx.step("rejoin");
             if epoch == self.stable.accepted_epoch.0 && self.stable.accepted_epoch.1 != Some(from) {
-                // Two wanted this epoch, and the other one has won a majority. So nobody else can.
+                // Two processes proposed this epoch, and the sender has won a majority for it, so the other one cannot.
                 self.stable.accepted_epoch.1 = Some(from);
                 self.store(ctx);
             }
             return self.follow(from, ctx);
         }
         ctx.step("heard");
-        self.wait_for_leader(ctx);
+        self.restart_leader_timer(ctx);
         self.deliver(committed, ctx);
         if ctx.options().gives_up {
             ctx.send(from, Message::Ack { epoch, length: self.history_len() });

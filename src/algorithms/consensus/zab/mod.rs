@@ -1,9 +1,9 @@
-//! Zab, the broadcast of ZooKeeper: one leader at a time puts changes in order, and a new leader takes over all that may be
-//! committed before it adds anything.
+//! Zab, the broadcast of ZooKeeper: one leader at a time puts changes in order, and a new leader takes over all that
+//! may be committed before it adds anything.
 //!
-//! Each leader has an epoch. Before it leads, it asks a majority what they have, takes the newest history, and brings everybody to
-//! that state. So the changes of one leader follow one another without a gap, and those of a later leader come after them: a change
-//! may depend on the one before it.
+//! Each leader has an epoch. Before it leads, it asks a majority what they have, takes the newest history, and brings
+//! everybody to that state. So the changes of one leader follow one another without a gap, and those of a later leader
+//! come after them: a change may depend on the one before it.
 //!
 //! Reading order: this file for state and messages, `leader.rs`, `follower.rs`. Links must keep order.
 
@@ -44,7 +44,7 @@ pub struct Zab {
 /// Stable storage.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Stable {
-    /// The latest epoch that it has agreed to, and whose that is.
+    /// The latest epoch that it has agreed to, and the leader of that epoch.
     accepted_epoch: (u32, Option<ProcessId>),
     /// The latest epoch in which it has taken over the leader's history.
     current_epoch: u32,
@@ -66,9 +66,9 @@ pub enum Phase {
     Discovering {
         /// The epochs that others have agreed to.
         epochs: Map<ProcessId, u32>,
-        /// The new epoch, once a majority has said theirs.
+        /// The new epoch, once a majority has sent its accepted epochs.
         epoch: Option<u32>,
-        /// Histories of the other processes, each with its epoch.
+        /// Histories collected so far, its own included, each with its epoch.
         histories: Map<ProcessId, (u32, Vec<Transaction>)>,
     },
     /// Leads: phases 2 and 3.
@@ -78,7 +78,7 @@ pub enum Phase {
         /// A majority has the history, so that new changes may follow.
         established: bool,
         /// Followers that have answered since the leader last checked its majority.
-        heard: Added<Set<ProcessId>>,
+        heard_from: Added<Set<ProcessId>>,
     },
 }
 
@@ -94,11 +94,11 @@ pub struct Options {
     skip_gap: bool,
     epoch_first: bool,
     /// A leader that no majority answers any more gives up: not in documents of versions 1 and 2.
-    #[option(with = is_corrected)]
+    #[option(with = has_corrected_rules)]
     gives_up: bool,
 }
 
-fn is_corrected(settings: &PlanSettings<'_>) -> bool {
+fn has_corrected_rules(settings: &PlanSettings<'_>) -> bool {
     settings.rules_version() > 2
 }
 
@@ -123,13 +123,13 @@ impl Algorithm for Zab {
     const CORRECTIONS_SINCE_2: &'static [&'static str] =
         &["followers answer PING, and a leader that no majority answers gives up"];
 
-    /// A leads first.
+    /// Process A is the first leader.
     fn on_start(ctx: &mut Ctx<'_>) -> Self {
         let mut process = Zab::new(Stable::default());
         if ctx.me() == A {
             process.invite(ctx);
         } else {
-            process.wait_for_leader(ctx);
+            process.restart_leader_timer(ctx);
         }
         process
     }
@@ -137,7 +137,7 @@ impl Algorithm for Zab {
     fn on_recover(stable: Stable, ctx: &mut Ctx<'_>) -> Self {
         ctx.step("recover");
         let process = Zab::new(stable);
-        process.wait_for_leader(ctx);
+        process.restart_leader_timer(ctx);
         process
     }
 
@@ -205,12 +205,12 @@ impl Zab {
         self.stable.history.len() as u32
     }
 
-    fn wait_for_leader(&self, ctx: &mut Ctx<'_>) {
+    fn restart_leader_timer(&self, ctx: &mut Ctx<'_>) {
         let wait = ctx.options().timeout + ctx.random_below(ctx.options().spread + 1);
         ctx.set_timer(Timer::LeaderDue, wait);
     }
 
-    /// Brings the client's command to the leader, and again until it is delivered.
+    /// Sends the client's command to the leader, and sets the timer that repeats this until the command is delivered.
     fn submit(&mut self, ctx: &mut Ctx<'_>) {
         let Some(command) = self.client.command(ctx.me()) else { return };
         ctx.set_timer(Timer::ResendDue, ctx.options().timeout);
@@ -222,13 +222,13 @@ impl Zab {
     }
 
     /// Delivers the history up to this index, and executes it.
-    fn deliver(&mut self, until: u32, ctx: &mut Ctx<'_>) {
-        while self.delivered < until.min(self.history_len()) {
+    fn deliver(&mut self, last_index: u32, ctx: &mut Ctx<'_>) {
+        while self.delivered < last_index.min(self.history_len()) {
             ctx.step("deliver");
             let transaction = self.stable.history[self.delivered as usize];
             self.delivered += 1;
-            let leads = Unhashed(matches!(self.phase, Phase::Leading { .. }));
-            ctx.indicate(Indication::Delivered { place: self.delivered, transaction, leads });
+            let is_leader = Unhashed(matches!(self.phase, Phase::Leading { .. }));
+            ctx.indicate(Indication::Delivered { place: self.delivered, transaction, leads: is_leader });
             if transaction.command.client != ctx.me() {
                 continue;
             }

@@ -1,9 +1,9 @@
-//! Echo algorithm: a wave goes out over all links of a network and comes back, so that whoever started it knows that it has
-//! been everywhere.
+//! Echo algorithm: a wave goes out over all links of a network and comes back, so that whoever started it knows that it
+//! has been everywhere.
 //!
-//! Whoever hears of the wave for the first time notes from whom, its parent, and tells all its other neighbours. Once it has
-//! heard from each of them, it answers its parent. So the parents form a tree, answers pass up the tree and can be added up on
-//! the way, and over each link go exactly two messages.
+//! Whoever hears of the wave for the first time notes from whom, its parent, and tells all its other neighbours. Once
+//! it has heard from each of them, it answers its parent. So the parents form a tree, answers pass up the tree and can
+//! be added up on the way, and over each link go exactly two messages.
 //!
 //! It is also called propagation of information with feedback (PIF).
 
@@ -20,7 +20,7 @@ use std::rc::Rc;
 
 use crate::sim::prelude::*;
 
-/// State of a process: its part in each wave, by who started it.
+/// State of a process: its part in each wave, by initiator.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Echo {
     waves: Map<ProcessId, Wave>,
@@ -77,6 +77,7 @@ pub struct Options {
     #[option(with = graph)]
     graph: Rc<Vec<Vec<ProcessId>>>,
     first_echo: bool,
+    /// Variant: a process waits for a second message from its parent too.
     parent_too: bool,
 }
 
@@ -111,7 +112,7 @@ impl Algorithm for Echo {
         }
         ctx.step("start");
         ctx.indicate(Indication::Started);
-        self.tell_neighbours(ctx.me(), None, ctx);
+        self.spread_wave(ctx.me(), None, ctx);
         self.answer_if_complete(ctx.me(), ctx);
     }
 
@@ -133,7 +134,7 @@ impl Algorithm for Echo {
 }
 
 impl Echo {
-    fn tell_neighbours(&mut self, initiator: ProcessId, parent: Option<ProcessId>, ctx: &mut Ctx<'_>) {
+    fn spread_wave(&mut self, initiator: ProcessId, parent: Option<ProcessId>, ctx: &mut Ctx<'_>) {
         let neighbours = &ctx.options().graph[ctx.me().index()];
         let missing = neighbours.iter().copied().collect();
         self.waves.insert(initiator, Wave { parent, missing, total: 1, is_over: false });
@@ -149,7 +150,7 @@ impl Echo {
         if is_new {
             ctx.step("join");
             ctx.indicate(Indication::Joined { initiator, from });
-            self.tell_neighbours(initiator, Some(from), ctx);
+            self.spread_wave(initiator, Some(from), ctx);
         }
         let Some(wave) = self.waves.get_mut(&initiator) else { return };
         ctx.step("hear");
@@ -162,9 +163,9 @@ impl Echo {
 
     fn answer_if_complete(&mut self, initiator: ProcessId, ctx: &mut Ctx<'_>) {
         let Some(wave) = self.waves.get_mut(&initiator) else { return };
-        let neighbours = ctx.options().graph[ctx.me().index()].len();
-        let first = ctx.options().first_echo && wave.parent.is_none() && wave.missing.len() < neighbours;
-        if !wave.missing.is_empty() && !first {
+        let neighbour_count = ctx.options().graph[ctx.me().index()].len();
+        let decides_early = ctx.options().first_echo && wave.parent.is_none() && wave.missing.len() < neighbour_count;
+        if !wave.missing.is_empty() && !decides_early {
             return;
         }
         wave.is_over = true;

@@ -1,8 +1,8 @@
 //! A work queue with leases: a task that a worker does not finish in time is handed out again.
 //!
-//! A worker has its task on a lease, and extends the lease while it works. When a lease runs out, the worker has crashed or
-//! is only slow. The supervisor cannot tell which, and gives the task to another one. So each task is done at least once,
-//! and two workers may be at the same task.
+//! A worker has its task on a lease, and extends the lease while it works. When a lease runs out, the worker has
+//! crashed or is only slow. The supervisor cannot tell which, and gives the task to another one. So each task is done
+//! at least once, and two workers may be at the same task.
 //!
 //! Two rules of the storage make that harmless. Every lease of a task has a greater number than the one before, its
 //! fencing token, and an output never replaces one with a greater token. What cannot be replaced, such as a payment, is
@@ -97,7 +97,7 @@ pub enum Timer {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Request)]
 pub enum Request {
-    /// Of the supervisor: take one more task.
+    /// To the supervisor: add a task to the queue.
     #[request("submit")]
     Submit,
 }
@@ -127,7 +127,7 @@ pub struct Options {
     /// Outputs stay on the disk of the worker that made them.
     #[option(equals = 1)]
     local_output: bool,
-    /// As in documents before version 3.
+    /// Whether the storage pays before it stores the output, as in documents before version 3.
     #[option(with = pays_before_storing)]
     pays_before_storing: bool,
     no_lease: bool,
@@ -209,8 +209,9 @@ impl Algorithm for WorkQueue {
 
     /// The first EXTEND comes after a third of the lease and two messages.
     fn unmet_assumption(settings: &PlanSettings<'_>) -> Option<&'static str> {
-        let extends = settings.number("local-output") == 1 && !settings.variant("no-lease");
-        let is_late = extends && settings.longest_delay().is_none_or(|delay| 3 * delay >= settings.micros("lease"));
+        let relies_on_extension = settings.number("local-output") == 1 && !settings.variant("no-lease");
+        let is_late =
+            relies_on_extension && settings.longest_delay().is_none_or(|delay| 3 * delay >= settings.micros("lease"));
         is_late.then_some(
             "assumes that no message is lost or takes a third of a lease, where outputs stay with the workers: they are \
              kept only while their leases are extended in time",
@@ -218,8 +219,8 @@ impl Algorithm for WorkQueue {
     }
 
     fn idle_variant(id: &str, settings: &PlanSettings<'_>) -> Option<&'static str> {
-        let unused = ["no-fencing", "no-idempotency-key"].contains(&id) && settings.number("local-output") == 1;
-        unused.then_some("outputs stay with the workers, so the storage is not used")
+        let is_idle = ["no-fencing", "no-idempotency-key"].contains(&id) && settings.number("local-output") == 1;
+        is_idle.then_some("outputs stay with the workers, so the storage is not used")
     }
 
     fn properties() -> &'static [Property<Self>] {
@@ -230,7 +231,7 @@ impl Algorithm for WorkQueue {
         ghost.observe(indication);
     }
 
-    /// Whoever has waited longest gets the next task, whatever its name.
+    /// Workers are interchangeable: the one that has waited longest gets the next task, whatever its ID.
     fn is_interchangeable(_: &Options, process: ProcessId, _: bool) -> bool {
         process > STORAGE
     }
@@ -244,7 +245,7 @@ impl Lease {
     }
 }
 
-/// There is one timer for each task, so they cannot be listed.
+/// Written by hand, because there is one lease timer for each task.
 impl sim::Timer for Timer {
     fn key(self) -> u32 {
         match self {

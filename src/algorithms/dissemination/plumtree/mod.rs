@@ -1,9 +1,9 @@
-//! Plumtree: an epidemic broadcast that finds a tree by itself, and repairs it when a part falls out.
+//! Plumtree: an epidemic broadcast that builds a spanning tree, and repairs it after failures.
 //!
-//! At first everybody passes a message on to all neighbours. Whoever gets a copy that it has already tells the sender so, and from
-//! then on that link is lazy: over it goes only word that there is a message. What is left is a tree, over which messages go, and
-//! each arrives once. Whoever hears of a message and does not get it in time asks for it, and the link over which it comes belongs
-//! to the tree again.
+//! At first every process forwards each message to all neighbours. A process that gets a duplicate answers PRUNE, which
+//! makes that link lazy: it then carries only announcements. The remaining eager links form a tree, over which each
+//! message arrives once. If an announced message does not arrive in time, the process asks for it with GRAFT, which
+//! makes that link eager again.
 
 mod appearance;
 mod card;
@@ -26,7 +26,7 @@ use crate::sim::prelude::*;
 pub struct Plumtree {
     /// Neighbours that get each message at once.
     eager: Set<ProcessId>,
-    /// Neighbours that are only told of it.
+    /// Neighbours that get only announcements.
     lazy: Set<ProcessId>,
     /// Payload and hop count of each message received.
     #[variable(with = appearance::received_value)]
@@ -112,8 +112,8 @@ impl Algorithm for Plumtree {
     }
 
     fn idle_variant(_: &str, settings: &PlanSettings<'_>) -> Option<&'static str> {
-        let ends: usize = settings.graph().iter().map(Vec::len).sum();
-        let is_tree = ends < 2 * usize::from(settings.processes());
+        let degree_sum: usize = settings.graph().iter().map(Vec::len).sum();
+        let is_tree = degree_sum < 2 * usize::from(settings.processes());
         is_tree.then_some("the network is a tree, so that no link is left out")
     }
 
@@ -158,19 +158,20 @@ impl Plumtree {
     fn deliver(&mut self, data: &Data<u32>, round: u32, from: Option<ProcessId>, ctx: &mut Ctx<'_>) {
         self.received.insert(data.key, (data.payload, round));
         ctx.indicate(Indication::Deliver(data.clone()));
-        let others = |neighbours: &Set<ProcessId>| -> Vec<ProcessId> {
+        let except_sender = |neighbours: &Set<ProcessId>| -> Vec<ProcessId> {
             neighbours.iter().copied().filter(|neighbour| Some(*neighbour) != from).collect()
         };
-        ctx.send_all(others(&self.eager), &Message::Gossip { data: data.clone(), round: round + 1 });
+        ctx.send_all(except_sender(&self.eager), &Message::Gossip { data: data.clone(), round: round + 1 });
         if !ctx.options().no_announcements {
-            ctx.send_all(others(&self.lazy), &Message::IHave { key: data.key, round: round + 1 });
+            ctx.send_all(except_sender(&self.lazy), &Message::IHave { key: data.key, round: round + 1 });
         }
     }
 
     /// Takes a lazy link into the tree in place of the one over which the message came, if that path is much shorter.
     fn shorten_path(&mut self, from: ProcessId, round: u32, announced: &[(ProcessId, u32)], ctx: &mut Ctx<'_>) {
         let threshold = ctx.options().threshold;
-        let shorter = announced.iter().find(|(_, other)| threshold > 0 && round >= other + threshold);
+        let shorter =
+            announced.iter().find(|(_, announced_round)| threshold > 0 && round >= announced_round + threshold);
         if let Some(&(neighbour, _)) = shorter {
             ctx.step("shorten");
             self.make_eager(neighbour);
@@ -192,7 +193,7 @@ impl Plumtree {
         }
     }
 
-    /// Asks the first who has told of a message, and waits half as long before it asks the next.
+    /// Sends GRAFT to the first announcer of a missing message, and waits half of `patience` before it asks the next.
     fn upon_missing(&mut self, key: BroadcastId, ctx: &mut Ctx<'_>) {
         let announcers = self.missing.get_mut(&key).filter(|announcers| !announcers.is_empty());
         let Some(announcers) = announcers else {

@@ -6,8 +6,8 @@ use crate::sim::prelude::*;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Window(Vec<u64>);
 
-/// By how many thousandths of a standard deviation a heartbeat is late when φ is 1, 2, 3 …: under a normal distribution, one in
-/// 10^φ is later than that.
+/// By how many thousandths of a standard deviation a heartbeat is late when φ is 1, 2, 3 …: under a normal
+/// distribution, one in 10^φ is later than that.
 const MILLI_SIGMAS_BY_PHI: [u64; 16] =
     [1_282, 2_326, 3_090, 3_719, 4_265, 4_753, 5_199, 5_612, 5_998, 6_361, 6_706, 7_034, 7_349, 7_651, 7_941, 8_222];
 
@@ -30,14 +30,15 @@ impl Window {
         self.0.iter().sum::<u64>().checked_div(self.0.len() as u64)
     }
 
-    /// Mean square of their distance from the mean.
+    /// Variance of the intervals, in square microseconds.
     pub fn variance(&self) -> u64 {
         let mean = self.mean().unwrap_or(0);
         let squares = self.0.iter().map(|interval| interval.abs_diff(mean).pow(2));
         squares.sum::<u64>().checked_div(self.0.len() as u64).unwrap_or(0)
     }
 
-    /// How long after the last heartbeat φ reaches this value, in microseconds, if the intervals vary by at least `deviation`.
+    /// Time from the last heartbeat until φ reaches `phi`, in microseconds. The standard deviation counts as at least
+    /// `deviation`.
     pub fn time_of(&self, phi: u32, deviation: u64) -> u64 {
         let mean = self.mean().unwrap_or(0);
         let deviation = self.variance().isqrt().max(deviation);

@@ -8,31 +8,31 @@ pub fn tell(step: &StepView<'_, PhiAccrual>) -> Option<String> {
     let (me, after) = (step.me, step.after);
     Some(match step.cause {
         StepCause::Start => format!("{me} tells all others that it is up, and will do so again and again."),
-        StepCause::Timer { timer: Timer::Beat, early: false, .. } => {
+        StepCause::Timer { timer: Timer::Beat, is_early: false, .. } => {
             format!("Every {} {me} tells all others that it is up.", timer_duration(step))
         }
         StepCause::Timer { timer: Timer::Level(p), .. } if step.ignore_reason().is_some() => {
             format!("{me} believes already that {p} is down: nothing changes.")
         }
-        StepCause::Timer { timer: Timer::Level(p), waited, early: false } => {
+        StepCause::Timer { timer: Timer::Level(p), waited_micros: waited, is_early: false } => {
             let watched = step.before?.others.get(&p)?;
             let phi = step.indications().find_map(|indication| match indication {
                 Indication::Doubts { phi, .. } => Some(*phi),
                 _ => None,
             });
             // Where the mean alone counts, all levels are reached at once.
-            let at_mean = match watched.level {
+            let is_due_at_mean = match watched.level {
                 0 => watched.window.mean().is_some_and(|mean| waited <= mean),
                 _ => waited == 0,
             };
             match phi {
-                None if at_mean => {
+                None if is_due_at_mean => {
                     format!(
                         "{me} has waited longer than the mean, and here that is enough: {me} believes that {p} is down."
                     )
                 }
                 None => format!("No heartbeat from {p} for far longer than usual: {me} believes that {p} is down."),
-                Some(_) if at_mean => {
+                Some(_) if is_due_at_mean => {
                     format!("{me} has waited longer than the mean for {p}: {me} doubts that {p} is up.")
                 }
                 Some(1) => {
@@ -55,8 +55,8 @@ pub fn tell(step: &StepView<'_, PhiAccrual>) -> Option<String> {
                 Some(_) if step.indications().next().is_some() => {
                     format!("{from} is up after all: {me} trusts {from} again, but now counts long silence as usual.")
                 }
-                Some(last) => {
-                    let gap = Time(after.last_arrival?.since(last));
+                Some(last_arrival) => {
+                    let gap = Time(after.last_arrival?.since(last_arrival));
                     format!("{me} hears from {from} after {gap}, and learns how long {from} usually takes.")
                 }
             }

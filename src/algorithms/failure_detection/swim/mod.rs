@@ -1,9 +1,9 @@
 //! SWIM: a group of which each member pings one other a period, and of which all learn who has failed.
 //!
-//! Whoever gets no answer asks a few helpers to ping in its place: perhaps only the link between the two is at fault. If
-//! nobody gets an answer, the silent member is suspected, and has some time to hear of that and to refute it. For that it
-//! takes a new incarnation number, which no other member may do: so of an accusation and its refutation everybody can
-//! tell which is the newer one.
+//! Whoever gets no answer asks a few helpers to ping in its place: perhaps only the link between the two is at fault.
+//! If nobody gets an answer, the silent member is suspected, and has some time to hear of that and to refute it. For
+//! that it takes a new incarnation number, which no other member may do: so of an accusation and its refutation
+//! everybody can tell which is the newer one.
 //!
 //! The news of who is suspected, alive or failed travels on the pings and their answers, as an epidemic.
 
@@ -33,7 +33,7 @@ pub struct Swim {
     /// Updates to piggyback: the latest about each member, and how often it has been sent.
     gossip_buffer: Map<ProcessId, (Update, u32)>,
     /// Whether it has heard that the others have removed it.
-    removed: bool,
+    is_removed: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -47,7 +47,7 @@ struct Probe {
     target: ProcessId,
     answered: bool,
     /// Helpers have been asked.
-    indirect: bool,
+    has_asked_helpers: bool,
 }
 
 /// Stable storage.
@@ -68,6 +68,7 @@ pub struct Options {
     suspicion: u64,
     /// λ: each update is piggybacked λ · ⌈log₂(N + 1)⌉ times.
     lambda: u32,
+    /// Whether each target is drawn at random, instead of round-robin.
     #[option(name = "targets", equals = 1)]
     at_random: bool,
     /// Whether the links bring every answer within a period.
@@ -108,19 +109,20 @@ impl Algorithm for Swim {
             probe: None,
             seq: 0,
             gossip_buffer: Map::new(),
-            removed: false,
+            is_removed: false,
         };
         member.upon_period(ctx);
         member
     }
 
-    /// Outside the assumptions: whoever was removed has to join under a new name.
+    /// Restarts with the stored incarnation. Recovery is outside the assumptions: a removed member has to join under a
+    /// new name.
     fn on_recover(stable: Stable, ctx: &mut Ctx<'_>) -> Self {
         Swim { incarnation: stable.incarnation, ..Self::on_start(ctx) }
     }
 
     fn on_message(&mut self, from: ProcessId, message: Message, ctx: &mut Ctx<'_>) {
-        if self.removed {
+        if self.is_removed {
             return ctx.ignore("it is no member any more");
         }
         match message {
@@ -180,7 +182,7 @@ impl Swim {
         if let Some(target) = self.next_target(ctx) {
             ctx.step("ping");
             self.seq += 1;
-            self.probe = Some(Probe { target, answered: false, indirect: false });
+            self.probe = Some(Probe { target, answered: false, has_asked_helpers: false });
             let updates = self.updates_for(target, ctx);
             ctx.send(target, Message::Ping { seq: self.seq, asker: None, updates });
             ctx.set_timer(Timer::AnswerDue, ctx.options().timeout);
@@ -188,7 +190,8 @@ impl Swim {
         ctx.set_timer(Timer::Period, ctx.options().period);
     }
 
-    /// Goes through all members in a random order, and then through all again in another one.
+    /// Picks the next member to ping: round-robin, in an order that is reshuffled after each round, unless `at_random`
+    /// is set.
     fn next_target(&mut self, ctx: &mut Ctx<'_>) -> Option<ProcessId> {
         let members: Vec<ProcessId> = self.remaining_members().collect();
         if members.is_empty() {
@@ -214,7 +217,7 @@ impl Swim {
             return ctx.ignore("the ping has been answered");
         };
         ctx.step("indirect");
-        probe.indirect = true;
+        probe.has_asked_helpers = true;
         let target = probe.target;
         let others = self.remaining_members().filter(|member| *member != target).collect();
         for helper in shuffled(others, ctx).into_iter().take(usize::from(ctx.options().helpers)) {
@@ -297,10 +300,10 @@ impl Swim {
                 self.gossip_buffer.insert(ctx.me(), (update, 0));
                 ctx.indicate(Indication::Refute);
             }
-            Status::Failed if self.removed => {}
+            Status::Failed if self.is_removed => {}
             Status::Failed => {
                 ctx.step("leave");
-                self.removed = true;
+                self.is_removed = true;
                 self.probe = None;
                 ctx.cancel_timer(Timer::Period);
                 ctx.cancel_timer(Timer::AnswerDue);
@@ -318,15 +321,15 @@ impl Swim {
         let accusation =
             adverse_belief.map(|belief| Update { member: to, status: belief.status, incarnation: belief.incarnation });
         let mut candidates: Vec<(u32, ProcessId)> =
-            self.gossip_buffer.iter().map(|(member, (_, sent))| (*sent, *member)).collect();
-        candidates.retain(|(sent, member)| *sent < max_sends && *member != to);
+            self.gossip_buffer.iter().map(|(member, (_, send_count))| (*send_count, *member)).collect();
+        candidates.retain(|(send_count, member)| *send_count < max_sends && *member != to);
         candidates.sort_unstable();
         candidates.truncate(MAX_UPDATES);
         let mut updates: Vec<Update> = accusation.into_iter().collect();
         for (_, member) in candidates {
-            if let Some((update, sent)) = self.gossip_buffer.get_mut(&member) {
+            if let Some((update, send_count)) = self.gossip_buffer.get_mut(&member) {
                 updates.push(*update);
-                *sent += 1;
+                *send_count += 1;
             }
         }
         updates

@@ -25,7 +25,7 @@ pub fn all() -> &'static [Property<RampFast>] {
 
 type Global<'a> = GlobalState<'a, RampFast>;
 
-/// The observer's write sets, if a write has just begun.
+/// The ghost's write sets, extended by the write that has just begun; `None` if none has.
 pub fn with_new_write_set(view: &Global<'_>) -> Option<Map<Timestamp, Set<Item>>> {
     let (_, RampFast::Client(client)) = view.touched()? else { return None };
     (client.phase == Phase::Preparing && !view.ghost().contains_key(&client.timestamp)).then(|| {
@@ -52,11 +52,12 @@ fn read_atomicity(view: &Global<'_>) -> Option<Violation> {
     Some(Violation { process: Some(id), variable: "read", sentence })
 }
 
-/// Whether the writer still waits for PREPARED, or crashed while it sent PREPARE: then the observer never saw the write.
+/// Whether the writer still waits for PREPARED, or crashed while it sent PREPARE: then the observer never saw the
+/// write.
 fn is_being_prepared(view: &Global<'_>, timestamp: Timestamp) -> bool {
-    let prepares = |client: &Client| (client.phase, client.timestamp) == (Phase::Preparing, timestamp);
+    let is_preparing = |client: &Client| (client.phase, client.timestamp) == (Phase::Preparing, timestamp);
     !view.ghost().contains_key(&timestamp)
-        || view.live().any(|(_, process)| matches!(process, RampFast::Client(client) if prepares(client)))
+        || view.live().any(|(_, process)| matches!(process, RampFast::Client(client) if is_preparing(client)))
 }
 
 fn every_transaction_ends(view: &Global<'_>) -> LivenessProgress {

@@ -1,9 +1,10 @@
-//! Write skew: two transactions read the same, each writes something else, and together they break what each has checked.
+//! Write skew: two transactions read the same, each writes something else, and together they break what each has
+//! checked.
 //!
-//! Two doctors are on call, and one of them must be. Each looks whether the other one is there, and signs off. Under snapshot
-//! isolation both may: a transaction sees the database as it was when it began, and is aborted only if somebody has
-//! changed what it writes. The two write different rows. A serializable database compares what a transaction has read, too,
-//! so it aborts the second one, which then begins again and finds itself alone.
+//! Two doctors are on call, and one of them must be. Each looks whether the other one is there, and signs off. Under
+//! snapshot isolation both may: a transaction sees the database as it was when it began, and is aborted only if
+//! somebody has changed what it writes. The two write different rows. A serializable database compares what a
+//! transaction has read, too, so it aborts the second one, which then begins again and finds itself alone.
 
 mod appearance;
 mod card;
@@ -19,7 +20,7 @@ use crate::sim::prelude::*;
 pub const DATABASE: ProcessId = ProcessId(0);
 
 /// Number of a commit, from 1.
-pub type Commit = u32;
+pub type CommitNumber = u32;
 
 /// State of a process.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -31,7 +32,7 @@ pub enum WriteSkew {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Database {
     /// Number of committed transactions.
-    commits: Commit,
+    commits: CommitNumber,
     /// One row for each doctor.
     rows: Map<ProcessId, Row>,
 }
@@ -40,16 +41,17 @@ pub struct Database {
 pub struct Row {
     on_call: bool,
     /// The commit that wrote it; 0 for none.
-    written_at: Commit,
+    written_at: CommitNumber,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Doctor {
-    /// As far as the doctor knows.
+    /// Whether the doctor is on call, as far as the doctor knows.
     on_call: bool,
     transaction: Transaction,
 }
 
+/// Phase of a doctor's transaction. `on_call` is the value that it wants to write.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Transaction {
     None,
@@ -59,11 +61,11 @@ pub enum Transaction {
     /// The database is seen as it was after the commit `snapshot`.
     Thinking {
         on_call: bool,
-        snapshot: Commit,
+        snapshot: CommitNumber,
     },
     Committing {
         on_call: bool,
-        snapshot: Commit,
+        snapshot: CommitNumber,
     },
 }
 
@@ -74,14 +76,14 @@ pub enum Message {
     Read,
     #[message("ROWS", "ROWS", Answer)]
     Rows {
-        snapshot: Commit,
+        snapshot: CommitNumber,
         #[field(name = "on call")]
         on_call: Set<ProcessId>,
     },
     /// Writes the sender's own row.
     #[message("COMMIT", "COM", Payload)]
     Commit {
-        snapshot: Commit,
+        snapshot: CommitNumber,
         #[field(name = "on call")]
         on_call: bool,
     },
@@ -192,7 +194,7 @@ impl Algorithm for WriteSkew {
         properties::all()
     }
 
-    /// No name of a doctor is compared with another.
+    /// Doctors are interchangeable, because their identifiers are never compared.
     fn is_interchangeable(_: &Options, process: ProcessId, _: bool) -> bool {
         process != DATABASE
     }
@@ -201,16 +203,21 @@ impl Algorithm for WriteSkew {
 const IS_DATABASE: &str = "it is the database";
 
 impl Doctor {
-    /// Reads the rota, to decide by what it says.
+    /// Begins a transaction that wants to set the doctor's row to `on_call`, by reading the rota.
     fn begin(&mut self, on_call: bool, ctx: &mut Context<'_, WriteSkew>) {
         ctx.step("begin");
         self.transaction = Transaction::Reading { on_call };
         ctx.send(DATABASE, Message::Read);
     }
 
-    fn upon_rows(&mut self, snapshot: Commit, others: &Set<ProcessId>, ctx: &mut Context<'_, WriteSkew>) {
+    fn upon_rows(
+        &mut self,
+        snapshot: CommitNumber,
+        doctors_on_call: &Set<ProcessId>,
+        ctx: &mut Context<'_, WriteSkew>,
+    ) {
         let Transaction::Reading { on_call } = self.transaction else { return ctx.ignore("it has not asked") };
-        if !on_call && others.iter().all(|doctor| *doctor == ctx.me()) {
+        if !on_call && doctors_on_call.iter().all(|doctor| *doctor == ctx.me()) {
             ctx.step("stay");
             self.transaction = Transaction::None;
             return ctx.indicate(Indication::Stay);
@@ -225,10 +232,10 @@ impl Doctor {
             return ctx.ignore("nothing is to be decided");
         };
         ctx.step("write");
-        self.commit(on_call, snapshot, ctx);
+        self.send_commit(on_call, snapshot, ctx);
     }
 
-    fn commit(&mut self, on_call: bool, snapshot: Commit, ctx: &mut Context<'_, WriteSkew>) {
+    fn send_commit(&mut self, on_call: bool, snapshot: CommitNumber, ctx: &mut Context<'_, WriteSkew>) {
         self.transaction = Transaction::Committing { on_call, snapshot };
         ctx.send(DATABASE, Message::Commit { snapshot, on_call });
     }
@@ -245,27 +252,33 @@ impl Doctor {
         ctx.step("again");
         ctx.indicate(Indication::Aborted);
         if ctx.options().keep_snapshot {
-            return self.commit(on_call, snapshot, ctx);
+            return self.send_commit(on_call, snapshot, ctx);
         }
         self.begin(on_call, ctx);
     }
 }
 
 impl Database {
-    fn on_call(&self) -> Set<ProcessId> {
+    fn doctors_on_call(&self) -> Set<ProcessId> {
         self.rows.iter().filter(|(_, row)| row.on_call).map(|(&doctor, _)| doctor).collect()
     }
 
     fn upon_read(&self, from: ProcessId, ctx: &mut Context<'_, WriteSkew>) {
         ctx.step("read");
-        ctx.send(from, Message::Rows { snapshot: self.commits, on_call: self.on_call() });
+        ctx.send(from, Message::Rows { snapshot: self.commits, on_call: self.doctors_on_call() });
     }
 
-    /// Every transaction has read all rows, and writes its own.
-    fn upon_commit(&mut self, from: ProcessId, snapshot: Commit, on_call: bool, ctx: &mut Context<'_, WriteSkew>) {
-        let only_written = ctx.options().snapshot_isolation;
-        let compared = |doctor: ProcessId| doctor == from || !only_written;
-        if self.rows.iter().any(|(&doctor, row)| compared(doctor) && row.written_at > snapshot) {
+    /// Validates a transaction, which has read all rows and writes its own, and commits or aborts it.
+    fn upon_commit(
+        &mut self,
+        from: ProcessId,
+        snapshot: CommitNumber,
+        on_call: bool,
+        ctx: &mut Context<'_, WriteSkew>,
+    ) {
+        let checks_writes_only = ctx.options().snapshot_isolation;
+        let is_validated = |doctor: ProcessId| doctor == from || !checks_writes_only;
+        if self.rows.iter().any(|(&doctor, row)| is_validated(doctor) && row.written_at > snapshot) {
             ctx.step("abort");
             return ctx.send(from, Message::Reply { committed: false });
         }
@@ -276,7 +289,7 @@ impl Database {
     }
 }
 
-/// Only a REPLY has a verdict.
+/// Label of the verdict of a REPLY, the only message that has one.
 fn verdict_word(_: u16, verdict: ReplyVerdict) -> &'static str {
     match verdict {
         ReplyVerdict::Yes => "committed",

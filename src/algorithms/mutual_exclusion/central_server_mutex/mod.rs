@@ -1,8 +1,8 @@
 //! Mutual exclusion by a central server: ask the server, and enter when it grants the critical section.
 //!
-//! The server knows who is inside. It grants a request at once if nobody is, and queues it otherwise; whoever leaves tells
-//! the server, which grants the section to the first in the queue. So processes enter in the order in which their requests
-//! reach the server, which need not be the order in which they were sent.
+//! The server knows who is inside. It grants a request at once if nobody is, and queues it otherwise; whoever leaves
+//! tells the server, which grants the section to the first in the queue. So processes enter in the order in which their
+//! requests reach the server, which need not be the order in which they were sent.
 //!
 //! Links need not keep order: a REQUEST that overtakes the RELEASE before it waits in the queue until that arrives.
 
@@ -129,14 +129,14 @@ impl Algorithm for CentralServerMutex {
     }
 
     /// Clients that never ask to enter are interchangeable: the only identifier that matters is the server's.
-    fn is_interchangeable(_: &Options, process: ProcessId, asked: bool) -> bool {
-        process != SERVER && !asked
+    fn is_interchangeable(_: &Options, process: ProcessId, gets_requests: bool) -> bool {
+        process != SERVER && !gets_requests
     }
 }
 
 const NEVER_ENTERS: &str = "it is the server";
 
-/// At a client.
+/// A client asks the server for the critical section.
 fn upon_want(state: &mut State, ctx: &mut Context<'_, CentralServerMutex>) {
     if *state != State::Released {
         return ctx.ignore("it has asked already");

@@ -8,23 +8,23 @@ use crate::sim::prelude::*;
 /// granted, client passed over).
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Ghost {
-    arrived: Vec<ProcessId>,
+    arrival_order: Vec<ProcessId>,
     passed_over: Option<(ProcessId, ProcessId)>,
 }
 
 /// Compares the server's queue with the order in which requests arrived.
 pub(super) fn watch(view: &Global<'_>) -> Option<Ghost> {
     let (_, CentralServerMutex::Server(server)) = view.touched()? else { return None };
-    if server.queue == view.ghost().arrived {
+    if server.queue == view.ghost().arrival_order {
         return None;
     }
     let mut ghost = view.ghost().clone();
-    ghost.arrived.extend(server.queue.iter().filter(|process| !view.ghost().arrived.contains(process)));
-    let granted = ghost.arrived.iter().position(|process| !server.queue.contains(process));
-    if let Some(index) = granted.filter(|index| *index > 0) {
-        ghost.passed_over = ghost.passed_over.or(Some((ghost.arrived[index], ghost.arrived[0])));
+    ghost.arrival_order.extend(server.queue.iter().filter(|process| !view.ghost().arrival_order.contains(process)));
+    let granted_index = ghost.arrival_order.iter().position(|process| !server.queue.contains(process));
+    if let Some(index) = granted_index.filter(|index| *index > 0) {
+        ghost.passed_over = ghost.passed_over.or(Some((ghost.arrival_order[index], ghost.arrival_order[0])));
     }
-    ghost.arrived.retain(|process| server.queue.contains(process));
+    ghost.arrival_order.retain(|process| server.queue.contains(process));
     Some(ghost)
 }
 
@@ -55,8 +55,8 @@ pub fn all() -> &'static [Property<CentralServerMutex>] {
 
 type Global<'a> = GlobalState<'a, CentralServerMutex>;
 
-/// A request reaches the server after one delay. Before it, each of the other clients is inside at most once, and each entry
-/// takes a GRANT and a RELEASE.
+/// Longest wait for the critical section, in microseconds. A request reaches the server after one delay. Each other
+/// client may enter once before it is granted, and each entry takes a GRANT and a RELEASE.
 fn entry_bound(view: &Global<'_>, delay: u64) -> u64 {
     u64::from(view.count()) * (view.options().section + 2 * delay) + delay
 }

@@ -41,7 +41,8 @@ impl Client {
         if self.state != ClientState::Asking {
             return ctx.ignore(NOT_ASKING);
         }
-        // The storage would take a second update with one token for a copy of the first, and confirm it without storing it.
+        // Each token is used once: the storage would confirm a second update with it as a duplicate, without storing
+        // it.
         if token <= self.last_token {
             return ctx.ignore(OLD_GRANT);
         }
@@ -97,7 +98,7 @@ impl Client {
         }
     }
 
-    pub(super) fn upon_again_due(&mut self, ctx: &mut Ctx<'_>) {
+    pub(super) fn upon_retry_due(&mut self, ctx: &mut Ctx<'_>) {
         ctx.step("again");
         self.enter_state(self.state, ctx);
     }

@@ -1,12 +1,13 @@
 //! A lock with a lease: whoever has the lock has it for a limited time, so a client that crashes does not keep it.
 //!
-//! A client asks the lock service, reads a file, works on what it has read, and writes the file. When its lease runs out the
-//! service lends the lock to another one. It cannot know whether the first client has crashed or was only paused, and a
-//! paused client does not know that it was: it goes on as if no time had passed. So two clients may be at the same file.
+//! A client asks the lock service, reads a file, works on what it has read, and writes the file. When its lease runs
+//! out the service lends the lock to another one. It cannot know whether the first client has crashed or was only
+//! paused, and a paused client does not know that it was: it goes on as if no time had passed. So two clients may be at
+//! the same file.
 //!
-//! The storage makes that harmless. Each lease comes with a fencing token, a greater number than any before, and the client
-//! shows it whenever it reads or writes. Who comes with a smaller token than somebody before is refused. Tokens of readers
-//! count too: otherwise an old client could still write between the reading and the writing of a new one.
+//! The storage makes that harmless. Each lease comes with a fencing token, a greater number than any before, and the
+//! client shows it whenever it reads or writes. Who comes with a smaller token than somebody before is refused. Tokens
+//! of readers count too: otherwise an old client could still write between the reading and the writing of a new one.
 //!
 //! Reading order: this file for state and messages, then [`Service`], [`Client`] and [`Storage`].
 
@@ -181,7 +182,7 @@ impl Algorithm for LeaseLock {
         match (self, timer) {
             (Self::Service(service), Timer::LeaseDue) => service.upon_lease_due(ctx),
             (Self::Client(client), Timer::WorkDue) => client.upon_work_due(ctx),
-            (Self::Client(client), Timer::AgainDue) => client.upon_again_due(ctx),
+            (Self::Client(client), Timer::AgainDue) => client.upon_retry_due(ctx),
             _ => ctx.ignore("it is meant for another part"),
         }
     }
@@ -200,7 +201,7 @@ impl Algorithm for LeaseLock {
         }
     }
 
-    /// Between the lending and the writing there are a GRANT, a READ, its answer and a WRITE.
+    /// Checks that a lease outlasts the work and four messages: GRANT, READ, its answer and WRITE.
     fn unmet_assumption(settings: &PlanSettings<'_>) -> Option<&'static str> {
         let (work, lease) = (settings.micros("work"), settings.micros("lease"));
         let is_short = work + 4 * settings.longest_delay().unwrap_or(0) >= lease;
@@ -219,7 +220,7 @@ impl Algorithm for LeaseLock {
         ghost.observe(indication);
     }
 
-    /// No name of a client is compared with another.
+    /// Clients are interchangeable, because their identifiers are never compared.
     fn is_interchangeable(_: &Options, process: ProcessId, _: bool) -> bool {
         process > STORAGE
     }

@@ -1,9 +1,11 @@
 //! Raymond's mutual exclusion: requests and the one token travel along the edges of a tree.
 //!
-//! Nobody knows who has the token, only which neighbour is nearer to it. Requests follow these pointers, and the token comes
-//! back the same way and reverses each. A process asks once for all who wait behind it, so entries get cheaper under load.
+//! Nobody knows who has the token, only which neighbour is nearer to it. Requests follow these pointers, and the token
+//! comes back the same way and reverses each. A process asks once for all who wait behind it, so entries get cheaper
+//! under load.
 //!
-//! Every event ends with the two procedures of the paper, ASSIGN_PRIVILEGE and MAKE_REQUEST. Its “privilege” is the token.
+//! Every event ends with the two procedures of the paper, ASSIGN_PRIVILEGE and MAKE_REQUEST. Its “privilege” is the
+//! token.
 
 mod appearance;
 mod card;
@@ -95,7 +97,8 @@ impl Algorithm for Raymond {
         Raymond { state: State::Released, holder, queue: Vec::new(), asked: false, me: ctx.me() }
     }
 
-    /// Outside the assumptions: the process begins anew. The root points to a child, so that it makes no second token.
+    /// Restarts the process, which is outside the assumptions. The root points to a child, so that it makes no second
+    /// token.
     fn on_recover((): (), ctx: &mut Ctx<'_>) -> Self {
         let mut process = Self::on_start(ctx);
         if process.has_token() {

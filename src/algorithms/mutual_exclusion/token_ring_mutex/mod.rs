@@ -1,8 +1,8 @@
 //! Mutual exclusion by a token that goes round a ring: enter when it comes by.
 //!
-//! Each process sends the token to the next one, and the last to the first. Whoever wants to enter waits for the token, keeps it
-//! while inside, and passes it on after that. Nobody asks anybody. Processes enter in the order of the ring, not in the order
-//! in which they began to wait; each of the others goes first at most once.
+//! Each process sends the token to the next one, and the last to the first. Whoever wants to enter waits for the token,
+//! keeps it while inside, and passes it on after that. Nobody asks anybody. Processes enter in the order of the ring,
+//! not in the order in which they began to wait; each of the others goes first at most once.
 //!
 //! The token never rests, so an idle system sends messages too.
 
@@ -35,7 +35,7 @@ pub enum Message {
 pub enum Timer {
     #[timer("critical section")]
     SectionDue,
-    /// Only with the variant `second-token`.
+    /// The token is overdue and taken for lost. Only with the variant `second-token`.
     #[timer("token")]
     TokenDue,
 }
@@ -91,7 +91,7 @@ impl Algorithm for TokenRingMutex {
         process
     }
 
-    /// Outside the assumptions: the process begins anew, and never with a token.
+    /// Restarts the process without a token. Recovery is outside the assumptions.
     fn on_recover((): (), _: &mut Context<'_, Self>) -> Self {
         TokenRingMutex { state: State::Released, token: false }
     }
@@ -147,7 +147,7 @@ impl TokenRingMutex {
             self.enter(ctx);
         } else if !ctx.options().keep_while_idle {
             ctx.step("pass");
-            self.pass_on(ctx);
+            self.pass_token(ctx);
         }
     }
 
@@ -157,7 +157,7 @@ impl TokenRingMutex {
         ctx.indicate(Indication::Enter);
         ctx.set_timer(Timer::SectionDue, ctx.options().section);
         if ctx.options().pass_while_inside {
-            self.pass_on(ctx);
+            self.pass_token(ctx);
         }
     }
 
@@ -170,11 +170,11 @@ impl TokenRingMutex {
         ctx.cancel_timer(Timer::SectionDue);
         ctx.indicate(Indication::Leave);
         if self.token {
-            self.pass_on(ctx);
+            self.pass_token(ctx);
         }
     }
 
-    fn pass_on(&mut self, ctx: &mut Context<'_, Self>) {
+    fn pass_token(&mut self, ctx: &mut Context<'_, Self>) {
         self.token = false;
         let next = ProcessId((ctx.me().0 + 1) % ctx.count());
         ctx.send(next, Message::Token);

@@ -7,7 +7,7 @@ use crate::algorithms::words::timer_duration;
 /// Sentence that describes a step; `None` where the generic description is enough.
 pub fn tell(step: &StepView<'_, TokenRingMutex>) -> Option<String> {
     let (me, has_token) = (step.me, step.after.token);
-    let next = ProcessId((me.0 + 1) % step.processes);
+    let next = ProcessId((me.0 + 1) % step.process_count);
     match step.ignore_reason() {
         Some("it has a token already") => {
             return Some(format!("{me} has a token already: the second one, which comes now, ends here."));
@@ -25,11 +25,11 @@ pub fn tell(step: &StepView<'_, TokenRingMutex>) -> Option<String> {
         }
         StepCause::Request(Request::Enter) => format!("{me} wants to enter, and waits for the token."),
         StepCause::Timer { timer: Timer::TokenDue, .. } => {
-            let makes = format!("No token has come for {}: {me} makes a new one", timer_duration(step));
+            let opening = format!("No token has come for {}: {me} makes a new one", timer_duration(step));
             match (step.ran_line("enter"), has_token) {
-                (true, _) => format!("{makes}, and enters."),
-                (false, true) => format!("{makes}, and keeps it."),
-                (false, false) => format!("{makes}, and passes it on to {next}."),
+                (true, _) => format!("{opening}, and enters."),
+                (false, true) => format!("{opening}, and keeps it."),
+                (false, false) => format!("{opening}, and passes it on to {next}."),
             }
         }
         StepCause::Message { .. } => match (step.ran_line("enter"), has_token) {

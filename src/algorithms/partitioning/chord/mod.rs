@@ -4,8 +4,9 @@
 //! knows its next few successors, and fingers: the owners of the places 1, 2, 4, 8 … further on. To find a key, it asks
 //! the closest preceding node that it knows; each step at least halves the remaining distance.
 //!
-//! Nodes come and go. So each asks its successor now and then who stands before it, and takes that one for its successor if it is
-//! nearer. These are the rules as corrected by P. Zave: with those of the first paper, the ring can fall apart for good.
+//! Nodes come and go. So each periodically asks its successor for its predecessor, and takes that node as its successor
+//! if it is nearer. These are the rules as corrected by P. Zave: with those of the first paper, the ring can fall apart
+//! for good.
 
 mod appearance;
 mod card;
@@ -82,14 +83,14 @@ impl Algorithm for Chord {
 
     fn on_start(ctx: &mut Ctx<'_>) -> Self {
         let Options { ring, members, .. } = *ctx.options();
-        let count = members.min(ctx.count());
-        if ctx.me().0 >= count {
+        let member_count = members.min(ctx.count());
+        if ctx.me().0 >= member_count {
             return Chord::default();
         }
         ctx.set_timer(Timer::StabiliseDue, ctx.options().period);
         ctx.set_timer(Timer::PredecessorSilent, 3 * ctx.options().period);
-        let clockwise = ring.clockwise_from(ctx.me(), ProcessId::all(count));
-        let owner = |place| ring.owner(place, ProcessId::all(count));
+        let clockwise = ring.clockwise_from(ctx.me(), ProcessId::all(member_count));
+        let owner = |place| ring.owner(place, ProcessId::all(member_count));
         Chord {
             is_member: true,
             predecessor: clockwise.last().copied(),
@@ -264,7 +265,7 @@ impl Chord {
         }
     }
 
-    /// Enters the ring. The node that answers precedes this node's place.
+    /// Enters the ring after `from`, the node that has answered the join.
     fn enter_ring(&mut self, from: ProcessId, owner: ProcessId, successors: Vec<ProcessId>, ctx: &mut Ctx<'_>) {
         ctx.step("enter");
         ctx.cancel_timer(Timer::RetryDue);
@@ -276,14 +277,14 @@ impl Chord {
         } else {
             self.predecessor = Some(from);
             ctx.set_timer(Timer::PredecessorSilent, 3 * ctx.options().period);
-            self.take_successors(owner, &successors, ctx);
+            self.set_successors(owner, &successors, ctx);
         }
         ctx.indicate(Indication::Joined);
         self.stabilise(ctx);
     }
 
     /// Sets the successor list to `first`, followed by its successors `rest`.
-    fn take_successors(&mut self, first: ProcessId, rest: &[ProcessId], ctx: &Ctx<'_>) {
+    fn set_successors(&mut self, first: ProcessId, rest: &[ProcessId], ctx: &Ctx<'_>) {
         let mut list: Vec<ProcessId> = vec![first];
         list.extend(rest.iter().copied().filter(|node| *node != first));
         list.retain(|node| *node != ctx.me());
@@ -294,7 +295,7 @@ impl Chord {
     fn stabilise(&mut self, ctx: &mut Ctx<'_>) {
         ctx.set_timer(Timer::StabiliseDue, ctx.options().period);
         self.refresh_finger(ctx);
-        // A question that is still open must be answered, or time out.
+        // A pending query must first be answered, or time out.
         if self.asked_node.is_none() {
             self.ask_successor(ctx);
         }
@@ -323,7 +324,7 @@ impl Chord {
             return ctx.ignore("it has not asked for that, or no longer");
         }
         ctx.step("adopt");
-        self.take_successors(from, &successors, ctx);
+        self.set_successors(from, &successors, ctx);
         let ring = ctx.options().ring;
         let nearer = predecessor.filter(|node| *node != ctx.me() && ring.is_before(ctx.me(), *node, ring.place(from)));
         match nearer {
@@ -374,7 +375,8 @@ impl Chord {
         }
     }
 
-    /// Looks up one finger after the other. One that was not found is forgotten, because a node on the way to it may be down.
+    /// Looks up the next finger in turn. Clears the previous one if its lookup got no answer: a node on its path may be
+    /// down.
     fn refresh_finger(&mut self, ctx: &mut Ctx<'_>) {
         let bits = ctx.options().ring.bits();
         if !self.last_finger_found {

@@ -42,7 +42,7 @@ impl Ring {
     /// Whether two of the first `nodes` nodes have the same place.
     pub fn has_collision(self, nodes: u16) -> bool {
         let nodes = &self.places[..usize::from(nodes).min(MAX_NODES)];
-        nodes.iter().enumerate().any(|(at, place)| nodes[..at].contains(place))
+        nodes.iter().enumerate().any(|(index, place)| nodes[..index].contains(place))
     }
 
     pub fn bits(self) -> u32 {
@@ -53,6 +53,7 @@ impl Ring {
         1 << self.bits
     }
 
+    /// Place of a node: its identifier, a position on the ring.
     pub fn place(self, node: ProcessId) -> u32 {
         self.places.get(node.index()).copied().unwrap_or(0)
     }

@@ -1,17 +1,17 @@
 //! Tombstones, and their collection after a grace period.
 //!
-//! A replica that has nothing looks like one that has missed a write, so read repair would bring a deleted value back from
-//! any replica that has missed the delete. A tombstone says that the value is gone on purpose. But it takes room, so real
-//! stores drop it after a grace period, and rely on every replica having heard of the delete by then.
+//! A replica that has nothing looks like one that has missed a write, so read repair would bring a deleted value back
+//! from any replica that has missed the delete. A tombstone says that the value is gone on purpose. But it takes space,
+//! so real stores drop it after a grace period, and rely on every replica having heard of the delete by then.
 
 use super::{Ctx, Dynamo, Indication, Siblings, Timer};
 
 impl Dynamo {
     /// Merges versions into the replica's copy. A tombstone that is new here begins the grace period anew.
     pub(super) fn merge_into_store(&mut self, versions: &Siblings, ctx: &mut Ctx<'_>) {
-        let before = self.stable.store.tombstones();
+        let old_tombstones = self.stable.store.tombstones();
         self.stable.store.merge(versions, ctx.options().compare_clocks);
-        if self.stable.store.tombstones().iter().all(|dot| before.contains(dot)) {
+        if self.stable.store.tombstones().iter().all(|dot| old_tombstones.contains(dot)) {
             return;
         }
         if ctx.options().no_tombstone {

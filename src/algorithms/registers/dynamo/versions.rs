@@ -58,24 +58,24 @@ impl Siblings {
         self.0.is_empty()
     }
 
-    /// Adds versions, and drops those that another one replaces. With `by_clock`, a variant, the clocks are compared
-    /// as if each were all that there is to know of its version.
+    /// Adds versions, and drops those that another one replaces. With `by_clock`, a variant, a version replaces all
+    /// with a smaller vector clock, even those that its writer had not read.
     pub fn merge(&mut self, others: &Siblings, by_clock: bool) {
         let mut all = self.0.clone();
         all.extend(others.iter().filter(|version| self.iter().all(|own| own.dot != version.dot)).cloned());
         all.sort_by_key(|version| version.dot);
-        let replaced = |version: &Version| {
+        let is_replaced = |version: &Version| {
             all.iter().any(|other| match by_clock {
                 true => version.clock() < other.clock(),
                 false => version.is_replaced_by(other),
             })
         };
-        self.0 = all.iter().filter(|version| !replaced(version)).cloned().collect();
+        self.0 = all.iter().filter(|version| !is_replaced(version)).cloned().collect();
     }
 
     /// What a client that has read these versions has seen: their clocks, joined.
-    pub fn context(&self, processes: u16) -> VectorClock {
-        let mut context = VectorClock::new(processes);
+    pub fn context(&self, process_count: u16) -> VectorClock {
+        let mut context = VectorClock::new(process_count);
         self.iter().for_each(|version| context.merge(&version.clock()));
         context
     }

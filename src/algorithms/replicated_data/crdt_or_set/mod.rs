@@ -1,11 +1,12 @@
 //! The observed-remove set: whoever removes an element removes the adds that it has seen, and no others.
 //!
-//! Every add has a tag of its own, so that two adds of one element can be told apart. A remove takes away the tags that its
-//! replica knows. An add that was made at the same time elsewhere has another tag and stays: add wins. Because tags are
-//! never used twice, what was removed never comes back, in whatever order states arrive and however often.
+//! Every add has a tag of its own, so that two adds of one element can be told apart. A remove takes away the tags that
+//! its replica knows. An add that was made at the same time elsewhere has another tag and stays: add wins. Because tags
+//! are never used twice, what was removed never comes back, in whatever order states arrive and however often.
 //!
 //! Source: M. Shapiro, N. Preguiça, C. Baquero, M. Zawirski, “A comprehensive study of Convergent and Commutative
-//! Replicated Data Types”, 2011, specification 15, in its state-based form with removed tags (A. Bieniusa et al., 2012).
+//! Replicated Data Types”, 2011, specification 15, in its state-based form with removed tags (A. Bieniusa et al.,
+//! 2012).
 
 mod appearance;
 mod card;
@@ -207,11 +208,11 @@ impl CrdtOrSet {
 
     fn upon_state(&mut self, theirs: &State, ctx: &mut Ctx<'_>) {
         ctx.step("merge");
-        let before = self.state.crdt.elements();
+        let elements_before = self.state.crdt.elements();
         self.state.crdt.merge(&theirs.crdt, ctx.options());
         merge_entries(&mut self.state.update_counts, &theirs.update_counts);
         let elements = self.state.crdt.elements();
-        self.store((elements != before).then_some(Indication::Merge { elements }), ctx);
+        self.store((elements != elements_before).then_some(Indication::Merge { elements }), ctx);
     }
 
     fn store(&self, indication: Option<Indication>, ctx: &mut Ctx<'_>) {
@@ -238,7 +239,7 @@ impl OrSet {
     }
 
     fn elements(&self) -> Elements {
-        Elements(self.present.iter().fold(0, |all, pair| all | 1 << pair.element))
+        Elements(self.present.iter().fold(0, |bits, pair| bits | 1 << pair.element))
     }
 }
 

@@ -1,8 +1,8 @@
 //! The replicated growable array (RGA): a text that several replicas edit at once, without asking one another.
 //!
-//! Positions shift while others type, so an edit names letters by their Lamport timestamps. A new letter goes behind its
+//! Positions shift while others type, so an edit names letters by their Lamport timestamps. A new letter goes after its
 //! anchor, the letter after which it was typed, and of letters with the same anchor the greater timestamp comes first.
-//! A deleted letter stays as a tombstone, because an insertion that is still on its way may have it as anchor.
+//! A deleted letter stays as a tombstone, because an insertion that is still in transit may have it as anchor.
 
 mod appearance;
 mod card;
@@ -114,7 +114,7 @@ impl Algorithm for CrdtRga {
         if let Some(reason) = self.refusal(&request) {
             return ctx.ignore(reason);
         }
-        let length = self.visible().count() as u32;
+        let length = self.visible_elements().count() as u32;
         match request {
             Request::Insert(position) => self.upon_insert(position.clamp(1, length + 1), ctx),
             Request::Delete(position) => self.upon_delete(position.clamp(1, length), ctx),
@@ -198,10 +198,10 @@ impl CrdtRga {
             self.clock = self.clock.max(new.id.clock);
         }
         let mut index = anchor.and_then(|id| self.index_of(id)).map_or(0, |index| index + 1);
-        let greater = self.list[index..].iter().take_while(|element| element.id > new.id).count();
-        if greater > 0 && !ctx.options().no_skip {
+        let greater_count = self.list[index..].iter().take_while(|element| element.id > new.id).count();
+        if greater_count > 0 && !ctx.options().no_skip {
             ctx.step("skip");
-            index += greater;
+            index += greater_count;
         }
         self.list.insert(index, new);
     }
@@ -218,12 +218,12 @@ impl CrdtRga {
         self.list.iter().position(|element| element.id == id)
     }
 
-    fn visible(&self) -> impl Iterator<Item = &Element> {
+    fn visible_elements(&self) -> impl Iterator<Item = &Element> {
         self.list.iter().filter(|element| !element.deleted)
     }
 
     /// Letter at a position of the visible text, counted from 1.
     fn visible_at(&self, position: u32) -> Option<&Element> {
-        self.visible().nth(position.checked_sub(1)? as usize)
+        self.visible_elements().nth(position.checked_sub(1)? as usize)
     }
 }

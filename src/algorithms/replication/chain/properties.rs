@@ -50,7 +50,7 @@ fn operation_bound(view: &Global<'_>, delay: u64) -> u64 {
     options.timeout + options.period + (8 + 2 * u64::from(view.count())) * delay
 }
 
-/// Servers that the master counts on, from the head to the tail.
+/// Servers of the master's chain that are up, from the head to the tail.
 fn live_chain<'a>(view: &'a Global<'_>) -> Vec<(ProcessId, &'a Server)> {
     let Some(Chain::Master(master)) = view.process(view.options().parts.watcher()) else { return Vec::new() };
     let server = |id: &ProcessId| match view.process(*id) {
@@ -64,10 +64,12 @@ fn update_propagation(view: &Global<'_>) -> Option<Violation> {
     let (_, Chain::Server(_)) = view.touched()? else { return None };
     let chain = live_chain(view);
     let pairs = chain.iter().zip(chain.iter().skip(1));
-    let mut diverged = pairs.filter(|((_, before), (_, after))| !after.history.is_prefix_of(&before.history));
-    let ((before, _), (after, _)) = diverged.next()?;
-    let sentence = format!("the updates of {after} are not a beginning of those of {before}, which comes before it");
-    Some(Violation { process: Some(*after), variable: "Hist", sentence })
+    let mut diverged =
+        pairs.filter(|((_, predecessor), (_, successor))| !successor.history.is_prefix_of(&predecessor.history));
+    let ((predecessor, _), (successor, _)) = diverged.next()?;
+    let sentence =
+        format!("the updates of {successor} are not a beginning of those of {predecessor}, which comes before it");
+    Some(Violation { process: Some(*successor), variable: "Hist", sentence })
 }
 
 fn every_operation_ends(view: &Global<'_>) -> LivenessProgress {

@@ -1,12 +1,12 @@
 //! Chain replication in which every server answers queries.
 //!
-//! Updates go through the chain as in chain replication: from the head to the tail, and the tail answers. So a server may have
-//! versions that the tail does not have yet. They are dirty, and nobody may read them, because somebody who asks another
-//! server later would still read the old value. When the tail has a version it is clean, and word of that goes back through the
-//! chain.
+//! Updates go through the chain as in chain replication: from the head to the tail, and the tail answers. So a server
+//! may have versions that the tail does not have yet. They are dirty, and nobody may read them, because somebody who
+//! asks another server later would still read the old value. When the tail has a version it is clean, and word of that
+//! goes back through the chain.
 //!
-//! A server whose newest version is clean answers at once. Otherwise it asks the tail for the number of the version that counts
-//! now, and answers that one. It has it still, because it keeps a version until a newer one is clean.
+//! A server whose newest version is clean answers at once. Otherwise it asks the tail for the number of the version
+//! that counts now, and answers that one. It has it still, because it keeps a version until a newer one is clean.
 //!
 //! Links must keep order.
 
@@ -69,7 +69,7 @@ impl_service_indication!(Indication {});
 
 #[derive(Clone, Copy, Debug, Options)]
 pub struct Options {
-    #[option(with = servers)]
+    #[option(with = server_count)]
     servers: u16,
     /// Variant: a server answers with the newest version that it has.
     answer_dirty: bool,
@@ -79,10 +79,10 @@ pub struct Options {
     keep_newest_only: bool,
 }
 
-/// There are at least two servers, however many clients the plan wants.
-fn servers(settings: &PlanSettings<'_>) -> u16 {
-    let clients = u16::try_from(settings.number("clients")).unwrap_or(1);
-    settings.processes().saturating_sub(clients).max(2)
+/// Number of servers: at least two, however many clients the plan wants.
+fn server_count(settings: &PlanSettings<'_>) -> u16 {
+    let client_count = u16::try_from(settings.number("clients")).unwrap_or(1);
+    settings.processes().saturating_sub(client_count).max(2)
 }
 
 impl Options {
@@ -168,7 +168,7 @@ impl Algorithm for Craq {
 }
 
 fn upon_reply(client: &mut Client, answer: Answer, ctx: &mut Context<'_, Craq>) {
-    let Some(what) = client.end(answer) else { return ctx.ignore("it has that answer already") };
+    let Some(request) = client.end(answer) else { return ctx.ignore("it has that answer already") };
     ctx.step("end");
-    ctx.indicate(if what == Request::Read { Indication::Returns(answer) } else { Indication::Written(answer) });
+    ctx.indicate(if request == Request::Read { Indication::Returns(answer) } else { Indication::Written(answer) });
 }

@@ -1,12 +1,12 @@
 //! Primary-backup replication: one server decides the order of commands, and the others have them before anybody is
 //! answered.
 //!
-//! A view says who the primary is and who its backups are. The view service makes a new one when a server falls silent or
-//! comes back. It waits until the primary has acknowledged a view, because only then all backups have the whole state and
-//! may take over.
+//! A view says who the primary is and who its backups are. The view service makes a new one when a server falls silent
+//! or comes back. It waits until the primary has acknowledged a view, because only then all backups have the whole
+//! state and may take over.
 //!
-//! Silence is no proof of a crash, so an old primary may still be there. It can do no harm: it answers only what all its
-//! backups have acknowledged, and whoever knows a later view acknowledges nothing from an earlier one.
+//! Silence is no proof of a crash, so an old primary may still be there. It can do no harm: it answers only what all
+//! its backups have acknowledged, and whoever knows a later view acknowledges nothing from an earlier one.
 //!
 //! Links must keep order. Reading order: this file for state and messages, then [`Server`], then [`ViewService`].
 
@@ -192,7 +192,7 @@ impl Algorithm for PrimaryBackup {
                 client.begin(request);
                 ctx.store(Stable { command_number: client.number, ..Stable::default() });
                 ctx.indicate(Indication::Begins(request));
-                send_open_command(client, view.as_ref(), ctx);
+                send_pending_command(client, view.as_ref(), ctx);
             }
             Self::Client { .. } => ctx.ignore(BUSY),
             Self::Server(_) | Self::ViewService(_) => ctx.ignore(ONLY_CLIENTS),
@@ -224,7 +224,7 @@ const ONLY_CLIENTS: &str = "only clients read and write";
 
 /// Sends the command that has not been answered to the primary, or to all servers where the client knows no view. Only
 /// the primary takes it.
-fn send_open_command(client: &Client, view: Option<&View>, ctx: &mut Context<'_, PrimaryBackup>) {
+fn send_pending_command(client: &Client, view: Option<&View>, ctx: &mut Context<'_, PrimaryBackup>) {
     let Some(command) = client.command(ctx.me()) else { return };
     match view {
         Some(view) => ctx.send(view.primary, Message::Request(command)),
@@ -238,7 +238,7 @@ fn upon_new_primary(client: &Client, view: &mut Option<View>, new: View, ctx: &m
     }
     ctx.step("ask-again");
     *view = Some(new);
-    send_open_command(client, view.as_ref(), ctx);
+    send_pending_command(client, view.as_ref(), ctx);
 }
 
 fn upon_reply(client: &mut Client, answer: Answer, ctx: &mut Context<'_, PrimaryBackup>) {
@@ -251,7 +251,7 @@ fn upon_reply(client: &mut Client, answer: Answer, ctx: &mut Context<'_, Primary
 }
 
 impl View {
-    /// The first server leads all others.
+    /// The initial view: the first server is the primary, and all others are its backups.
     fn first(roles: Roles) -> View {
         View { number: 1, primary: ProcessId(0), backups: roles.servers().skip(1).collect() }
     }

@@ -10,8 +10,8 @@ pub struct ViewService {
     pub(super) view: Option<View>,
     /// Whether the primary has acknowledged the view: all its servers have the whole state.
     pub(super) acknowledged: bool,
-    /// Servers that have the whole state: they were in the last view that was acknowledged and in all since, and have not
-    /// crashed.
+    /// Servers that have the whole state: they were in the last view that was acknowledged and in all since, and have
+    /// not crashed.
     pub(super) complete: Set<ProcessId>,
     /// Whether a server of the view has come back empty, so that it must get the state again.
     member_restarted: bool,
@@ -55,10 +55,10 @@ impl ViewService {
         self.change_view(ctx);
     }
 
-    pub(super) fn upon_ping(&mut self, from: ProcessId, number: u32, ctx: &mut Ctx<'_>) {
+    pub(super) fn upon_ping(&mut self, from: ProcessId, view_number: u32, ctx: &mut Ctx<'_>) {
         ctx.step("heard");
         self.note_alive(from, ctx);
-        let acknowledges = |view: &&View| (view.primary, view.number) == (from, number);
+        let acknowledges = |view: &&View| (view.primary, view.number) == (from, view_number);
         if let Some(view) = self.view.as_ref().filter(acknowledges).filter(|_| !self.acknowledged) {
             ctx.step("acknowledged");
             self.acknowledged = true;
@@ -77,12 +77,12 @@ impl ViewService {
     /// Makes a new view if another one fits those that are up, and if there is a primary for it.
     fn change_view(&mut self, ctx: &mut Ctx<'_>) {
         let Some(primary) = self.next_primary(ctx.options().promote_unsynced) else { return };
-        let kept = |server: &ProcessId| {
+        let belongs_in_view = |server: &ProcessId| {
             let is_backup = self.view.as_ref().is_some_and(|view| view.backups.contains(server));
             self.up.contains(server) || ctx.options().only_primary_watched && is_backup
         };
         let backups: Vec<ProcessId> =
-            ctx.options().parts.servers().filter(|server| *server != primary && kept(server)).collect();
+            ctx.options().parts.servers().filter(|server| *server != primary && belongs_in_view(server)).collect();
         let number = self.view.as_ref().map_or(0, |view| view.number);
         if !self.member_restarted
             && self.view.as_ref().is_some_and(|view| (view.primary, &view.backups) == (primary, &backups))
@@ -103,13 +103,13 @@ impl ViewService {
         ctx.send_all(view.servers(), &Message::View(view.clone()));
     }
 
-    /// The primary stays as long as it has its state. Else the first of its backups that is up and has the whole state takes
-    /// over.
+    /// The primary stays as long as it has its state. Else the first of its backups that is up and has the whole state
+    /// takes over.
     fn next_primary(&self, promote_unsynced: bool) -> Option<ProcessId> {
         let Some(view) = &self.view else { return self.up.first().copied() };
         let can_lead = |server: &ProcessId| self.up.contains(server) && self.complete.contains(server);
-        let is_up = |server: &ProcessId| self.up.contains(server) && promote_unsynced;
-        view.servers().find(can_lead).or_else(|| view.servers().find(is_up))
+        let can_lead_unsynced = |server: &ProcessId| self.up.contains(server) && promote_unsynced;
+        view.servers().find(can_lead).or_else(|| view.servers().find(can_lead_unsynced))
     }
 
     fn store(&self, ctx: &mut Ctx<'_>) {

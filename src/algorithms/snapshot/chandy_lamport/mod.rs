@@ -1,4 +1,5 @@
-//! Chandy and Lamport's snapshot: record your state, and let a marker on each channel say so before anything sent later.
+//! Chandy and Lamport's snapshot: record your state, and let a marker on each channel say so before anything sent
+//! later.
 //!
 //! Whoever receives a marker for the first time records its own state at once. What arrives on a channel after that and
 //! before the channel's own marker was on its way when the snapshot was taken: it is the channel's state. Together the
@@ -43,6 +44,7 @@ pub struct ChandyLamport {
 /// A process's part of a snapshot.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Snapshot {
+    /// Balance of the process when it recorded its state.
     recorded: u32,
     /// Recorded payments on each incoming channel; an empty channel is left out.
     channels: Map<ProcessId, Vec<u32>>,
@@ -55,7 +57,7 @@ pub struct Options {
     /// What a process has at first.
     money: u32,
     /// Number of processes that have money at first, from A on.
-    #[option(with = holders)]
+    #[option(with = holder_count)]
     holders: u16,
     /// How many times each process pays by itself.
     payments: u32,
@@ -85,15 +87,15 @@ impl Algorithm for ChandyLamport {
 
     fn on_start(ctx: &mut Context<'_, Self>) -> Self {
         let Options { money, holders, payments, ring, .. } = *ctx.options();
-        let (me, count) = (ctx.me().0, ctx.count());
-        let process_ahead = |steps: u16| ProcessId((me + steps) % count);
-        let furthest = if ring { 1 } else { count - 1 };
+        let (me, process_count) = (ctx.me().0, ctx.count());
+        let process_ahead = |steps: u16| ProcessId((me + steps) % process_count);
+        let channel_count = if ring { 1 } else { process_count - 1 };
         let mut process = ChandyLamport {
             balance: if me < holders { money } else { 0 },
             paid: 0,
             planned: payments,
-            incoming: (1..=furthest).map(|steps| process_ahead(count - steps)).collect(),
-            outgoing: (1..=furthest).map(process_ahead).collect(),
+            incoming: (1..=channel_count).map(|steps| process_ahead(process_count - steps)).collect(),
+            outgoing: (1..=channel_count).map(process_ahead).collect(),
             snapshots: Map::new(),
         };
         process.schedule_payment(ctx);
@@ -202,8 +204,8 @@ impl ChandyLamport {
 
     fn upon_payment(&mut self, from: ProcessId, number: u32, amount: u32, ctx: &mut Context<'_, Self>) {
         ctx.step("receive");
-        let open = |part: &Snapshot| part.open.contains(&from) && !ctx.options().no_channel_recording;
-        let recording = self.snapshots.iter_mut().map(|(_, part)| part).filter(|part| open(part));
+        let is_recording = |part: &Snapshot| part.open.contains(&from) && !ctx.options().no_channel_recording;
+        let recording = self.snapshots.iter_mut().map(|(_, part)| part).filter(|part| is_recording(part));
         let in_transit =
             recording.map(|part| part.channels.get_or_insert_with(from, Vec::new).push(amount)).count() > 0;
         if in_transit {
@@ -225,7 +227,7 @@ impl ChandyLamport {
         self.schedule_payment(ctx);
     }
 
-    /// Decides when it pays by itself the next time, if it does.
+    /// Sets the timer for the next automatic payment, if any is left.
     fn schedule_payment(&mut self, ctx: &mut Context<'_, Self>) {
         if self.planned > 0 {
             let pace = ctx.options().pace;
@@ -236,7 +238,7 @@ impl ChandyLamport {
 }
 
 /// Number of processes that have money at first.
-fn holders(settings: &PlanSettings<'_>) -> u16 {
+fn holder_count(settings: &PlanSettings<'_>) -> u16 {
     match settings.number("holders") {
         0 => settings.processes(),
         holders => settings.processes().min(holders as u16),

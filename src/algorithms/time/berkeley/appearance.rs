@@ -22,28 +22,28 @@ impl Appearance for Berkeley {
         super::words::tell(step)
     }
 
-    fn holdings(&self, own: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
-        let polls = self.is_master && self.polled_at.is_some();
-        let all = (own.processes, own.processes);
-        let read = polls.then(|| HeldCount::new("clocks read", self.estimates.keys(), all));
-        Some(Holdings::result("", own.clock).with_count(read))
+    fn holdings(&self, env: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
+        let is_polling = self.is_master && self.polled_at.is_some();
+        let needed_and_total = (env.process_count, env.process_count);
+        let clocks_read = is_polling.then(|| HeldCount::new("clocks read", self.estimates.keys(), needed_and_total));
+        Some(Holdings::result("", env.clock).with_count(clocks_read))
     }
 
-    fn summary(&self, processes: u16) -> ProcessSummary {
+    fn summary(&self, process_count: u16) -> ProcessSummary {
         let mut summary = ProcessSummary::default();
         if self.is_master && self.polled_at.is_some() {
             let have = self.estimates.len() as u16;
             summary.pips.push(QuorumProgress {
                 label: "clocks read".to_owned(),
                 have,
-                of: processes,
-                enough: processes,
+                of: process_count,
+                enough: process_count,
             });
         } else if self.is_master && !self.agreeing.is_empty() {
             summary.notes.push(("mean of", Value::processes(&self.agreeing)));
         }
         if let Some(Adjustment { by, .. }) = self.last_adjustment {
-            summary.notes.push(("adjusted", signed_duration(by)));
+            summary.notes.push(("adjusted", signed_duration_text(by)));
         }
         summary
     }
@@ -57,11 +57,11 @@ impl Appearance for Berkeley {
 impl Variables for Berkeley {
     fn variables(&self) -> Vec<Variable> {
         let Self { is_master, round, polled_at, estimates, agreeing, last_adjustment: adjusted } = self;
-        let adjusted = adjusted.map_or(Value::Nothing, |adjusted| signed_duration(adjusted.by));
+        let adjusted = adjusted.map_or(Value::Nothing, |adjusted| signed_duration_text(adjusted.by));
         let mut variables = vec![Variable::volatile("round", *round), Variable::volatile("adjusted", adjusted)];
         if *is_master {
             let ahead = estimates.iter().map(|(process, estimate)| {
-                Value::text(format!("{process} {} ± {}", signed_duration(estimate.ahead), Time(estimate.err)))
+                Value::text(format!("{process} {} ± {}", signed_duration_text(estimate.ahead), Time(estimate.err)))
             });
             variables.push(Variable::volatile("polled", polled_at.map_or(Value::Nothing, Value::Time)));
             variables.push(Variable::volatile("ahead", Value::List(ahead.collect())));

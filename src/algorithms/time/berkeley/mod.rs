@@ -12,7 +12,7 @@ mod words;
 
 pub use scenarios::scenarios;
 
-use super::signed_duration;
+use super::signed_duration_text;
 use crate::sim;
 use crate::sim::prelude::*;
 
@@ -86,7 +86,7 @@ pub enum Request {
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Indication)]
 pub enum Indication {
-    #[indication("adjust", Learn, "changes its clock by {signed_duration(*_0)}")]
+    #[indication("adjust", Learn, "changes its clock by {signed_duration_text(*_0)}")]
     Adjusted(i64),
 }
 
@@ -219,22 +219,22 @@ impl Berkeley {
         ctx.step("estimate");
         let Options { min_delay, no_rtt, .. } = *ctx.options();
         let one_way_delay = ctx.now().since(polled_at) / 2;
-        let now_there = if no_rtt { clock } else { clock.after(one_way_delay) };
-        let ahead = now_there.0.cast_signed() - ctx.now().0.cast_signed();
+        let remote_now = if no_rtt { clock } else { clock.after(one_way_delay) };
+        let ahead = remote_now.0.cast_signed() - ctx.now().0.cast_signed();
         self.estimates.insert(from, Estimate { ahead, err: one_way_delay.saturating_sub(min_delay) });
         if self.estimates.len() == usize::from(ctx.count()) {
             self.finish_round(ctx);
         }
     }
 
-    /// All have answered, or the others are too late.
+    /// Ends a round when all have answered or time is up: computes the mean, and sends each process its adjustment.
     fn finish_round(&mut self, ctx: &mut Context<'_, Self>) {
         ctx.step("adjust");
         self.polled_at = None;
         ctx.cancel_timer(Timer::AnswersLate);
         let Options { tolerance, mean_of_all, send_absolute, .. } = *ctx.options();
         let tolerance = if mean_of_all { u64::MAX } else { tolerance };
-        self.agreeing = largest_agreeing(&self.estimates, tolerance);
+        self.agreeing = largest_agreeing_set(&self.estimates, tolerance);
         let sum: i64 = self.agreeing.iter().filter_map(|process| Some(self.estimates.get(process)?.ahead)).sum();
         let mean = sum / self.agreeing.len() as i64;
         for (&process, estimate) in &self.estimates {
@@ -248,19 +248,19 @@ impl Berkeley {
         self.adjust(mean, ctx);
     }
 
-    fn upon_adjust(&mut self, round: u32, by: i64, ctx: &mut Context<'_, Self>) {
+    fn upon_adjust(&mut self, round: u32, delta_micros: i64, ctx: &mut Context<'_, Self>) {
         if round != self.round {
             return ctx.ignore("it belongs to an earlier round");
         }
         ctx.step("obey");
-        self.adjust(by, ctx);
+        self.adjust(delta_micros, ctx);
     }
 
-    fn adjust(&mut self, by: i64, ctx: &mut Context<'_, Self>) {
-        let clock_after = Time(ctx.now().0.saturating_add_signed(by));
-        self.last_adjustment = Some(Adjustment { round: self.round, by, clock_after });
-        ctx.adjust_clock(by);
-        ctx.indicate(Indication::Adjusted(by));
+    fn adjust(&mut self, delta_micros: i64, ctx: &mut Context<'_, Self>) {
+        let clock_after = Time(ctx.now().0.saturating_add_signed(delta_micros));
+        self.last_adjustment = Some(Adjustment { round: self.round, by: delta_micros, clock_after });
+        ctx.adjust_clock(delta_micros);
+        ctx.indicate(Indication::Adjusted(delta_micros));
     }
 
     pub fn adjusted(&self) -> Option<Adjustment> {
@@ -274,7 +274,7 @@ impl Berkeley {
 
 /// The largest set of clocks of which no two differ by more than `tolerance`; of several the one that is furthest
 /// behind. Such a set is all clocks from some clock on, up to `tolerance` ahead of it.
-fn largest_agreeing(estimates: &Map<ProcessId, Estimate>, tolerance: u64) -> Set<ProcessId> {
+fn largest_agreeing_set(estimates: &Map<ProcessId, Estimate>, tolerance: u64) -> Set<ProcessId> {
     let mut largest = Set::new();
     let mut best_lowest = i64::MAX;
     for lowest in estimates.values().map(|estimate| estimate.ahead) {
@@ -306,7 +306,7 @@ impl sim::Message for Message {
         match *self {
             Message::Poll { round } => vec![("r", round.into())],
             Message::Time { round, clock } => vec![("r", round.into()), ("C", Value::Time(clock))],
-            Message::Adjust { round, by } => vec![("r", round.into()), ("δ", signed_duration(by))],
+            Message::Adjust { round, by } => vec![("r", round.into()), ("δ", signed_duration_text(by))],
             Message::Set { round, clock } => vec![("r", round.into()), ("avg", Value::Time(clock))],
         }
     }

@@ -1,8 +1,8 @@
 //! The hybrid logical clock: a logical clock that stays close to physical time.
 //!
 //! l is the latest physical time that the process has seen or heard of, c counts the events that know of no later one.
-//! The pair respects causality as Lamport's clock does, whatever the physical clocks say; and as long as those differ by
-//! at most ε, l is never more than ε ahead of the own clock, so that it can be read as a time.
+//! The pair respects causality as Lamport's clock does, whatever the physical clocks say; and as long as those differ
+//! by at most ε, l is never more than ε ahead of the own clock, so that it can be read as a time.
 
 mod appearance;
 mod card;
@@ -30,7 +30,7 @@ pub struct HybridClock {
     others: Set<ProcessId>,
 }
 
-/// Compared by l, then by c.
+/// Hybrid timestamp, ordered by `l`, the latest known physical time, then by the counter `c`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub struct Stamp {
     pub l: Time,
@@ -97,9 +97,9 @@ impl Algorithm for HybridClock {
             return ctx.ignore("its time is further ahead than clocks can differ");
         }
         ctx.step("receive");
-        let Stamp { l: before, c } = self.stamp;
-        let l = before.max(theirs.l).max(ctx.now());
-        let c = match (l == before, l == theirs.l) {
+        let Stamp { l: old_l, c } = self.stamp;
+        let l = old_l.max(theirs.l).max(ctx.now());
+        let c = match (l == old_l, l == theirs.l) {
             (true, true) => c.max(theirs.c) + 1,
             (true, false) => c + 1,
             (false, true) => theirs.c + 1,
@@ -139,11 +139,11 @@ impl Algorithm for HybridClock {
 }
 
 impl HybridClock {
-    /// A local event, or the sending of a message.
+    /// Advances the clock for a local event or a send.
     fn advance(&mut self, event: ClockEvent, ctx: &mut Context<'_, Self>) {
-        let Stamp { l: before, c } = self.stamp;
-        let l = before.max(ctx.now());
-        let c = if l == before { c + 1 } else { self.counter_for_new_time(ctx) };
+        let Stamp { l: old_l, c } = self.stamp;
+        let l = old_l.max(ctx.now());
+        let c = if l == old_l { c + 1 } else { self.counter_for_new_time(ctx) };
         self.stamp_event(Stamp { l, c }, event, ctx);
     }
 

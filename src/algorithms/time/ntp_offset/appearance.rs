@@ -22,20 +22,25 @@ impl Appearance for NtpOffset {
 
     fn holdings(&self, _: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
         let newest = self.servers.iter().filter_map(|(id, server)| Some((id, server.samples.last()?)));
-        let cells = newest.map(|(id, sample)| HeldCell::new(id, signed_duration(sample.offset)));
+        let cells = newest.map(|(id, sample)| HeldCell::new(id, signed_duration_text(sample.offset)));
         Some(Holdings::cells(cells))
     }
 
-    fn summary(&self, processes: u16) -> ProcessSummary {
+    fn summary(&self, process_count: u16) -> ProcessSummary {
         let mut summary = ProcessSummary::default();
-        let of = processes - 1;
+        let server_count = process_count - 1;
         if let Some(offset) = self.offset {
-            summary.notes.push(("θ", signed_duration(offset.middle())));
+            summary.notes.push(("θ", signed_duration_text(offset.middle())));
             summary.notes.push(("±", Value::Time(Time(offset.radius()))));
         }
         if self.is_client {
-            let have = self.servers.values().filter(|server| !server.samples.is_empty()).count() as u16;
-            summary.pips.push(QuorumProgress { label: "servers heard".to_owned(), have, of, enough: of / 2 + 1 });
+            let heard_count = self.servers.values().filter(|server| !server.samples.is_empty()).count() as u16;
+            summary.pips.push(QuorumProgress {
+                label: "servers heard".to_owned(),
+                have: heard_count,
+                of: server_count,
+                enough: server_count / 2 + 1,
+            });
         }
         summary
     }
@@ -56,7 +61,7 @@ impl Variables for NtpOffset {
         let list = |server: &Server| Value::List(server.samples.iter().map(Sample::display_value).collect());
         let samples = servers.iter().map(|(id, server)| Value::text(format!("{id} {}", list(server))));
         vec![
-            Variable::volatile("θ", offset.map_or(Value::Nothing, |offset| signed_duration(offset.middle()))),
+            Variable::volatile("θ", offset.map_or(Value::Nothing, |offset| signed_duration_text(offset.middle()))),
             Variable::volatile("±", offset.map_or(Value::Nothing, |offset| Value::Time(Time(offset.radius())))),
             Variable::volatile("samples (θ, δ)", Value::List(samples.collect())),
         ]

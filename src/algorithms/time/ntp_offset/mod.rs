@@ -15,7 +15,7 @@ mod words;
 pub use scenarios::scenarios;
 pub use select::{Interval, majority_interval};
 
-use super::signed_duration;
+use super::signed_duration_text;
 use crate::sim::prelude::*;
 
 #[doc(hidden)]
@@ -38,6 +38,7 @@ pub struct NtpOffset {
     waiting: Vec<(ProcessId, Time, Time)>,
 }
 
+/// What the client knows of one server.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Server {
     asked_at: Option<Time>,
@@ -90,7 +91,11 @@ pub enum Request {
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Indication)]
 pub enum Indication {
-    #[indication("sample", Learn, "finds {_0} ahead by {signed_duration(_1.offset)}, with a delay of {Time(_1.delay)}")]
+    #[indication(
+        "sample",
+        Learn,
+        "finds {_0} ahead by {signed_duration_text(_1.offset)}, with a delay of {Time(_1.delay)}"
+    )]
     Sampled(ProcessId, Sample),
 }
 
@@ -138,7 +143,7 @@ impl Algorithm for NtpOffset {
                 ctx.step("question");
                 self.waiting.push((from, t1, ctx.now()));
                 match ctx.options().turnaround {
-                    0 => self.answer(ctx),
+                    0 => self.send_replies(ctx),
                     micros => ctx.set_timer(Timer::AnswerReady, micros),
                 }
             }
@@ -152,7 +157,7 @@ impl Algorithm for NtpOffset {
                 self.poll(ctx);
                 self.schedule_poll(ctx);
             }
-            Timer::AnswerReady => self.answer(ctx),
+            Timer::AnswerReady => self.send_replies(ctx),
         }
     }
 
@@ -202,7 +207,7 @@ impl NtpOffset {
         ctx.send_all(ctx.others(), &Message::Ntp { t1 });
     }
 
-    fn answer(&mut self, ctx: &mut Context<'_, Self>) {
+    fn send_replies(&mut self, ctx: &mut Context<'_, Self>) {
         ctx.step("answer");
         for (client, t1, t2) in std::mem::take(&mut self.waiting) {
             ctx.send(client, Message::NtpReply { t1, t2, t3: ctx.now() });
@@ -224,11 +229,11 @@ impl NtpOffset {
         }
         server.samples.push(sample);
         ctx.indicate(Indication::Sampled(from, sample));
-        self.select(ctx);
+        self.select_offset(ctx);
     }
 
     /// Takes the best sample of each server, and finds the interval on which most agree.
-    fn select(&mut self, ctx: &mut Context<'_, Self>) {
+    fn select_offset(&mut self, ctx: &mut Context<'_, Self>) {
         let options = ctx.options();
         let intervals: Vec<Interval> =
             self.servers.values().filter_map(|server| server.offset_interval(ctx.now(), options)).collect();
@@ -254,12 +259,12 @@ impl Server {
         let sum: i64 = self.samples.iter().map(|sample| sample.offset).sum();
         let mean = sum.div_euclid(self.samples.len() as i64);
         let middle = if options.average { mean } else { best.offset };
-        let drifted = options.drift * now.since(best.t1) / 1_000_000;
-        Some(Interval::around(middle, best.delay.div_ceil(2) + drifted))
+        let max_drift = options.drift * now.since(best.t1) / 1_000_000;
+        Some(Interval::around(middle, best.delay.div_ceil(2) + max_drift))
     }
 }
 
-/// Each of the two clocks may drift as far as the bound says.
+/// Greatest drift between two clocks, in parts per million: twice the bound of one.
 fn relative_drift_ppm(settings: &PlanSettings<'_>) -> u64 {
     2 * settings.number("drift-bound").unsigned_abs()
 }
@@ -271,6 +276,6 @@ fn lead_micros(one: Time, other: Time) -> i64 {
 
 impl Sample {
     fn display_value(&self) -> Value {
-        Value::text(format!("({}, {})", signed_duration(self.offset), Time(self.delay)))
+        Value::text(format!("({}, {})", signed_duration_text(self.offset), Time(self.delay)))
     }
 }
