@@ -22,7 +22,7 @@ const FONT_FILES: [&[u8]; 6] = [
     include_bytes!("fonts/jetbrains-mono-600.ttf"),
 ];
 
-/// Index of the font's file in [`FONT_FILES`].
+/// Index of the font's file in `FONT_FILES`.
 pub fn font_file_index(font: Font) -> usize {
     match (font.mono, font.weight.value()) {
         (false, weight) => usize::from(weight / 100).clamp(4, 7) - 4,
