@@ -67,7 +67,7 @@ pub enum ExportField {
     Pace,
 }
 
-const VIEW_LABELS: [&str; 3] = ["network and diagram", "diagram", "arena"];
+const VIEW_LABELS: [&str; 3] = ["network and diagram", "diagram", "network"];
 /// First choice while the calm view is shown.
 const AS_SHOWN_LABEL: &str = "as shown";
 const COLOUR_LABELS: [&str; 4] = ["light", "dark", "projector", "greys, for print"];
