@@ -184,3 +184,19 @@ fn only_the_library_gives_a_type_members() {
         assert_eq!(index_of_block(path, "impl Planet").has("Planet::orbit"), counts, "{path}");
     }
 }
+
+#[test]
+fn what_the_tutorial_calls_is_a_function() {
+    let page = read("docs/adding-an-algorithm.md");
+    let offered = sources(&["src/sim", "src/model", "src/links", "src/catalog", "tests/support"]);
+    let is_defined = |name: &str| {
+        offered.iter().any(|source| ['(', '<'].iter().any(|next| source.text.contains(&format!("fn {name}{next}"))))
+    };
+    let prose: String = page.split("```").step_by(2).collect();
+    let quoted = prose.split('`').skip(1).step_by(2);
+    let called = quoted.filter_map(|code| words(code.split_once('(')?.0).last());
+    let functions: Vec<&str> = called.filter(|name| name.starts_with(char::is_lowercase)).collect();
+    assert!(functions.len() > 40, "only {} calls were found", functions.len());
+    let missing: Vec<_> = functions.iter().filter(|name| !is_defined(name)).collect();
+    assert!(missing.is_empty(), "the tutorial calls what the source does not define: {missing:?}");
+}
