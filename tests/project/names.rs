@@ -111,10 +111,15 @@ fn is_module(owner: &str, last: &str) -> bool {
     folder.is_dir() && named.into_iter().any(|source| words(&source.text).any(|word| word == last))
 }
 
+/// Texts between single backticks, outside blocks of code.
+fn inline_code(text: &str) -> Vec<String> {
+    let prose: String = text.split("```").step_by(2).collect();
+    prose.split('`').skip(1).step_by(2).map(str::to_owned).collect()
+}
+
 /// The names of code between backticks: `Type`, `Type::function`, `function()`, `a_function`.
 fn names(text: &str) -> Vec<String> {
-    let without_blocks: String = text.split("```").step_by(2).collect();
-    let quoted = without_blocks.split('`').skip(1).step_by(2).map(|name| name.trim_end_matches("()").to_owned());
+    let quoted = inline_code(text).into_iter().map(|name| name.trim_end_matches("()").to_owned());
     let is_name =
         |name: &String| name.chars().all(|c| c.is_alphanumeric() || matches!(c, '_' | ':')) && !name.is_empty();
     let is_code = |name: &String| name.contains("::") || name.contains('_') || name.starts_with(char::is_uppercase);
@@ -192,9 +197,8 @@ fn what_the_tutorial_calls_is_a_function() {
     let is_defined = |name: &str| {
         offered.iter().any(|source| ['(', '<'].iter().any(|next| source.text.contains(&format!("fn {name}{next}"))))
     };
-    let prose: String = page.split("```").step_by(2).collect();
-    let quoted = prose.split('`').skip(1).step_by(2);
-    let called = quoted.filter_map(|code| words(code.split_once('(')?.0).last());
+    let quoted = inline_code(&page);
+    let called = quoted.iter().filter_map(|code| words(code.split_once('(')?.0).last());
     let functions: Vec<&str> = called.filter(|name| name.starts_with(char::is_lowercase)).collect();
     assert!(functions.len() > 40, "only {} calls were found", functions.len());
     let missing: Vec<_> = functions.iter().filter(|name| !is_defined(name)).collect();
