@@ -10,10 +10,15 @@ use orrery::catalog;
 use orrery::document::{self, Document, OpenedDocument, Warning, open};
 use orrery::sim::{CURRENT_RULES, Plan};
 
-/// Links by the version that wrote them. Columns: algorithm, scenario, events, digest, link. The first two files hold runs with
-/// branches, the last every scenario that version 1 shipped, as it opened.
-const LINKS: [(u8, &str); 3] =
-    [(2, "version-2-branches.tsv"), (1, "version-1-branches.tsv"), (1, "version-1-scenarios.tsv")];
+/// Links by the version that wrote them. Columns: algorithm, scenario, events, digest, link. The `branches` files hold
+/// runs with forks, and the `scenarios` files hold every scenario that the version shipped.
+const LINKS: [(u8, &str); 5] = [
+    (3, "version-3-branches.tsv"),
+    (3, "version-3-scenarios.tsv"),
+    (2, "version-2-branches.tsv"),
+    (1, "version-1-branches.tsv"),
+    (1, "version-1-scenarios.tsv"),
+];
 
 fn data(name: &str) -> String {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/data/released").join(name);
@@ -74,7 +79,7 @@ fn an_earlier_run_stays_as_it_is_when_it_is_saved_again() {
 /// Where a shipped scenario has another plan now, `src/document/former.jsonl` has the one that links refer to.
 #[test]
 fn plans_that_links_refer_to_are_kept() {
-    let plans = data("version-1-plans.tsv") + &data("version-2-plans.tsv");
+    let plans = ["version-1-plans.tsv", "version-2-plans.tsv", "version-3-plans.tsv"].map(data).concat();
     let mut former = BTreeMap::new();
     for line in plans.lines() {
         let columns: Vec<&str> = line.splitn(4, '\t').collect();

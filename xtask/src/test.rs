@@ -28,6 +28,7 @@ const NATIVE: &[Stage] = &[
             "clippy --package orrery --lib --bins --features parts --target wasm32-unknown-unknown --locked -- -D warnings",
         )
     }),
+    ("released API", || cargo("check --package orrery-released-api --locked")),
     ("documentation", documentation),
     ("licences and origins", packages),
     // These compile the whole library once more, and play few runs: optimizing takes longer than it saves.
@@ -141,8 +142,8 @@ fn cargo_command(line: &str) -> Command {
 
 /// Runs these native tests. Cargo starts each test program through `cargo xtask run-tests`, which notes the times.
 fn native(targets: &str) -> TaskResult {
-    // What cuts the page is tested by the page.
-    let line = format!("test --workspace --exclude orrery-cut --locked {targets}");
+    // What cuts the page is tested by the page, and the released API only has to compile.
+    let line = format!("test --workspace --exclude orrery-cut --exclude orrery-released-api --locked {targets}");
     let mut command = cargo_command(&line);
     let runner = format!("target.'cfg(all())'.runner = ['{}', 'run-tests']", this_program()?.display());
     run_command(command.args(["--config", &runner]), &format!("`cargo {line}`"))

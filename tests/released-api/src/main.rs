@@ -1,0 +1,9 @@
+//! Uses the Rust API of earlier releases. If this package stops compiling, so would somebody's program.
+//!
+//! `cargo xtask test` checks it on every run. Never edit a released file to make it compile: fix the library instead.
+
+#[rustfmt::skip]
+#[allow(clippy::all)]
+mod release_0_1_2;
+
+fn main() {}
