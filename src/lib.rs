@@ -6,37 +6,21 @@
 // What a derive writes names this package as other packages do.
 extern crate self as orrery;
 
-pub mod model;
-pub mod program;
+#[doc(inline)]
+pub use orrery_atlas::{algorithms, catalog};
+#[doc(inline)]
+pub use orrery_core::{
+    causality, check, clocks, conformance, faults, history, links, model, program, program_run, recorded, sim, trace,
+};
+#[doc(inline)]
+pub use orrery_scene::{paint, scene};
 
-pub mod history;
-pub mod recorded;
-
-pub mod clocks;
-pub mod faults;
-pub mod links;
-
-pub mod sim;
-pub mod program_run;
-
-pub mod check;
-pub mod conformance;
-
-pub mod algorithms;
-
-pub mod causality;
-pub mod trace;
-
-pub mod catalog;
 pub mod explore;
 pub mod question;
 pub mod lesson;
 pub mod lab;
 pub mod document;
 pub mod sweep;
-
-pub mod scene;
-pub mod paint;
 
 pub mod session;
 

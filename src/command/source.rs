@@ -1,5 +1,7 @@
 //! Sources of a run: the catalogue, a file, or a link.
 
+use orrery_core::internal::RecordInput;
+
 use crate::catalog::{self, CatalogEntry};
 use crate::document::{
     DEFAULT_EVENT_LIMIT, Document, DocumentError, DocumentReplay, Exercise, MAX_EVENTS, OpenedDocument,
@@ -8,7 +10,7 @@ use crate::document::{
 use crate::links::{Network, PRESETS};
 use crate::model::{name_processes, strip_bom};
 use crate::program::{ProgramError, SourceLocation, is_program};
-use crate::recorded::{RecordInput, RecordedError, UNKNOWN_FORMAT_ERROR};
+use crate::recorded::{RecordedError, UNKNOWN_FORMAT_ERROR};
 use crate::sim::{CURRENT_RULES, Plan, PlanError};
 use crate::trace::Recording;
 

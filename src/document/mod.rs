@@ -37,9 +37,11 @@ pub use shorthand::{enable_shorthand, read_script};
 
 use std::sync::Arc;
 
+use orrery_core::internal::{RecordInput, read_inputs};
+
 use crate::model::strip_bom;
 use crate::program::is_program;
-use crate::recorded::{self, FieldNames, RecordInput, RecordedError, RecordedForm, RecordedRun, Source};
+use crate::recorded::{self, FieldNames, RecordedError, RecordedForm, RecordedRun, Source};
 
 /// Reads a link, a link's fragment (`#s=…` or `#json=…`), or the text of a file. An exercise is ignored.
 pub fn open(text: &str) -> Result<OpenedDocument, DocumentError> {
@@ -100,7 +102,7 @@ pub(crate) fn open_inputs(
     inputs: &[RecordInput<'_>],
     names: Option<&FieldNames>,
 ) -> Result<OpenedDocument, DocumentError> {
-    open_executions(recorded::read_inputs(inputs, names)?)
+    open_executions(read_inputs(inputs, names)?)
 }
 
 /// Makes a document of the first execution, with the remaining ones in its `others`.

@@ -9,7 +9,7 @@ let site;
 before(async () => (site = await start()));
 after(() => site?.close());
 
-const SOURCE = "src/algorithms/mutual_exclusion/ricart_agrawala/mod.rs";
+const SOURCE = "crates/atlas/src/algorithms/mutual_exclusion/ricart_agrawala/mod.rs";
 const pane = (page) => page.getByRole("region", { name: "Code" });
 const lit = (page) => pane(page).locator(".is-source .is-lit");
 

@@ -8,6 +8,12 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use table::{Folders, Table};
 
+/// The folders that hold the layers.
+pub const LIBRARY: [&str; 4] = ["crates/core/src", "crates/atlas/src", "crates/scene/src", "src"];
+
+/// The folders with all the Rust code of the project.
+const EVERYTHING: [&str; 5] = ["crates", "src", "tests", "xtask/src", "benches"];
+
 /// A file that is longer holds more than one idea.
 const LONGEST_FILE: usize = 600;
 
@@ -27,14 +33,14 @@ pub struct Source {
 #[test]
 fn every_layer_uses_only_what_its_row_allows() {
     let table = Table::parse(&read("ARCHITECTURE.md")).expect("ARCHITECTURE.md has a table of layers");
-    let faults: Vec<String> = sources(&["src"]).iter().flat_map(|source| layering_faults(&table, source)).collect();
+    let faults: Vec<String> = sources(&LIBRARY).iter().flat_map(|source| layering_faults(&table, source)).collect();
     assert!(faults.is_empty(), "\n{}\n", faults.join("\n"));
 }
 
 #[test]
 fn every_folder_uses_only_what_its_row_allows() {
     let folders = Folders::parse(&read("ARCHITECTURE.md")).expect("ARCHITECTURE.md has a table of folders");
-    let faults: Vec<String> = sources(&["src"]).iter().flat_map(|source| folder_faults(&folders, source)).collect();
+    let faults: Vec<String> = sources(&LIBRARY).iter().flat_map(|source| folder_faults(&folders, source)).collect();
     assert!(faults.is_empty(), "\n{}\n", faults.join("\n"));
 }
 
@@ -59,7 +65,7 @@ fn tools_of_the_session_see_what_is_shown_and_change_nothing_but_themselves() {
 
 #[test]
 fn the_native_build_has_no_browser_crate() {
-    let manifest = read("Cargo.toml");
+    let manifest = LIBRARY.map(|folder| read(&folder.replace("src", "Cargo.toml"))).concat();
     let mut section = "";
     for line in manifest.lines() {
         if line.starts_with('[') {
@@ -76,14 +82,14 @@ fn the_native_build_has_no_browser_crate() {
 
 #[test]
 fn every_file_says_what_it_is_for() {
-    for Source { path, text } in sources(&["src", "tests", "xtask/src", "benches"]) {
+    for Source { path, text } in sources(&EVERYTHING) {
         assert!(text.starts_with("//!"), "{path} does not begin with `//!` and a sentence that says what it is for");
     }
 }
 
 #[test]
 fn no_file_is_too_long() {
-    for Source { path, text } in sources(&["src"]) {
+    for Source { path, text } in sources(&LIBRARY) {
         let lines = text.lines().count();
         assert!(
             lines <= LONGEST_FILE,
@@ -94,7 +100,7 @@ fn no_file_is_too_long() {
 
 #[test]
 fn nothing_is_left_unfinished() {
-    for Source { path, text } in sources(&["src", "tests", "xtask/src", "benches"]) {
+    for Source { path, text } in sources(&EVERYTHING) {
         for (number, line) in text.lines().enumerate() {
             let word = UNFINISHED.iter().find(|word| line.contains(*word));
             assert!(word.is_none(), "{path}:{}: `{}` marks unfinished work", number + 1, word.unwrap());
@@ -138,7 +144,7 @@ fn layering_faults(table: &Table, source: &Source) -> Vec<String> {
 fn folder_faults(folders: &Folders, Source { path, text }: &Source) -> Vec<String> {
     let Some(place) = Place::of(path).filter(|place| folders.has(place.layer())) else { return Vec::new() };
     // The layer's own `mod.rs` names all of them, and its other files are for all of them.
-    let is_file = |name: &str| top().join(format!("src/{}/{name}.rs", place.layer())).exists();
+    let is_file = |name: &str| in_library(&format!("{}/{name}.rs", place.layer())).is_some();
     let Some(folder) = place.folder().filter(|name| !is_file(name)) else { return Vec::new() };
     let Some(may_use) = folders.row(place.layer(), folder) else {
         return vec![format!("{path}: `{}/{folder}` has no row in ARCHITECTURE.md", place.layer())];
@@ -148,6 +154,11 @@ fn folder_faults(folders: &Folders, Source { path, text }: &Source) -> Vec<Strin
     let used = inner_paths(text, &place).into_iter().filter(|used| is_folder(&used.name) && !is_allowed(&used.name));
     let fault = |name: &str, line| format!("{path}:{line}: `{folder}` may not use `{name}` (ARCHITECTURE.md)");
     used.map(|used| fault(&used.name, used.line)).collect()
+}
+
+/// The file or folder with this path below one of the [`LIBRARY`] folders, if there is one.
+pub fn in_library(path: &str) -> Option<PathBuf> {
+    LIBRARY.iter().map(|folder| top().join(folder).join(path)).find(|path| path.exists())
 }
 
 fn top() -> PathBuf {

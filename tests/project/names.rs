@@ -1,9 +1,8 @@
 //! Names of code and paths in ARCHITECTURE.md, docs/library.md and the tutorial are in the source.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::path::Path;
 
-use super::architecture::{Source, sources};
+use super::architecture::{LIBRARY, Source, in_library, sources};
 use super::readme::{read, top};
 
 /// Words that come before the name of something that is defined there.
@@ -44,13 +43,15 @@ fn block_owner(line: &str) -> Option<String> {
 
 impl Index {
     fn new() -> Index {
-        Index::of(&sources(&["src", "tests", "xtask/src"]))
+        Index::of(&sources(&[&LIBRARY[..], &["tests", "xtask/src"]].concat()))
     }
 
     fn of(sources: &[Source]) -> Index {
         let mut index = Index::default();
         // Former names are for programs that were written with them, and this file names what is not there.
-        let counts = |source: &Source| source.path != THIS_FILE && !source.path.starts_with("src/former/");
+        let counts = |source: &Source| {
+            source.path != THIS_FILE && !["src/former/", "released-api/"].iter().any(|old| source.path.contains(old))
+        };
         sources.iter().filter(|source| counts(source)).for_each(|source| index.read(source));
         index
     }
@@ -72,7 +73,9 @@ impl Index {
                     let members = self.members.entry(owner.clone()).or_default();
                     members.extend(defined.iter().chain(first).map(|name| (*name).to_owned()));
                 }
-                None if path.starts_with("src/") => block = block_owner(line).map(|owner| (owner, indentation)),
+                None if LIBRARY.iter().any(|folder| path.starts_with(folder)) => {
+                    block = block_owner(line).map(|owner| (owner, indentation))
+                }
                 None => {}
             }
         }
@@ -99,16 +102,14 @@ fn is_variant(name: &str) -> bool {
 
 /// Whether the path is that of a file or a folder, as `scene::words::sentence`.
 fn is_file(parts: &[&str]) -> bool {
-    let path = top().join("src").join(parts.join("/"));
-    path.is_dir() || path.with_extension("rs").is_file()
+    let path = parts.join("/");
+    in_library(&path).or_else(|| in_library(&format!("{path}.rs"))).is_some()
 }
 
 /// Whether the path leads through modules, as `trace::Recording`.
 fn is_module(owner: &str, last: &str) -> bool {
-    let folder = top().join("src").join(owner);
-    let named =
-        sources(&["src"]).into_iter().filter(|source| Path::new(&source.path).starts_with(format!("src/{owner}")));
-    folder.is_dir() && named.into_iter().any(|source| words(&source.text).any(|word| word == last))
+    let folders = LIBRARY.map(|folder| format!("{folder}/{owner}"));
+    sources(&folders.each_ref().map(String::as_str)).iter().any(|source| words(&source.text).any(|word| word == last))
 }
 
 /// Texts between single backticks, outside blocks of code.
@@ -144,7 +145,7 @@ fn what_the_pages_name_is_in_the_source() {
         found += names.len();
         let missing: Vec<&String> = names.iter().filter(|name| !index.has(name)).collect();
         assert!(missing.is_empty(), "{page} names what the source does not have: {missing:?}");
-        let is_there = |path: &&String| top().join(path).exists() || top().join("src").join(path).exists();
+        let is_there = |path: &&String| top().join(path).exists() || in_library(path).is_some();
         let missing: Vec<String> = paths(&text).iter().filter(|path| !is_there(path)).cloned().collect();
         assert!(missing.is_empty(), "{page} names files that are not there: {missing:?}");
     }
@@ -193,7 +194,13 @@ fn only_the_library_gives_a_type_members() {
 #[test]
 fn what_the_tutorial_calls_is_a_function() {
     let page = read("docs/adding-an-algorithm.md");
-    let offered = sources(&["src/sim", "src/model", "src/links", "src/catalog", "tests/support"]);
+    let offered = sources(&[
+        "crates/core/src/sim",
+        "crates/core/src/model",
+        "crates/core/src/links",
+        "crates/atlas/src/catalog",
+        "tests/support",
+    ]);
     let is_defined = |name: &str| {
         offered.iter().any(|source| ['(', '<'].iter().any(|next| source.text.contains(&format!("fn {name}{next}"))))
     };

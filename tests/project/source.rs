@@ -6,7 +6,7 @@ use orrery::catalog::ALL;
 use orrery::session::{PlaybackMessage, Session, ViewMessage};
 
 /// Where the page keeps what it can load: see `index.html`.
-const SERVED: [&str; 2] = ["src/algorithms/", "src/sim/stack.rs"];
+const SERVED: [&str; 2] = ["crates/atlas/src/algorithms/", "crates/core/src/sim/stack.rs"];
 
 #[test]
 fn every_step_of_every_algorithm_lights_the_line_that_names_it() {

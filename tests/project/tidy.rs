@@ -2,7 +2,7 @@
 
 use super::architecture::{Source, sources};
 
-const FOLDERS: [&str; 4] = ["src", "cut/src", "derive/src", "xtask/src"];
+const FOLDERS: [&str; 3] = ["crates", "src", "xtask/src"];
 
 /// Most lines of a function, from its name to its closing brace.
 const LONGEST_FUNCTION: usize = 110;

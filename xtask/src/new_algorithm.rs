@@ -17,7 +17,7 @@ const FILES: [(&str, &str); 5] = [
     ("tests.rs", include_str!("../template/tests.rs")),
 ];
 
-const CATALOGUE: &str = "src/catalog/atlas.rs";
+const CATALOGUE: &str = "crates/atlas/src/catalog/atlas.rs";
 /// Folder of an algorithm if no other is named.
 const DEFAULT_FOLDER: &str = "own";
 
@@ -32,7 +32,7 @@ pub fn run(arguments: Vec<String>) -> TaskResult {
     }
     write(&root(), &name, &folder)?;
     println!(
-        "src/algorithms/{folder}/{file}/ is written, and the page lists it: `cargo xtask serve` shows it.\n\
+        "crates/atlas/src/algorithms/{folder}/{file}/ is written, and the page lists it: `cargo xtask serve` shows it.\n\
          `cargo test --test all catalog::` names what is missing until it is complete; docs/adding-an-algorithm.md explains it.\n\
          When its runs are as you want them, `UPDATE_GOLDEN=1 cargo test --test all simulator::digests` keeps them so.",
         file = name.file
@@ -86,7 +86,7 @@ fn is_words(text: &str, joint: char) -> bool {
 
 /// Writes nothing before it is clear that all can be written.
 fn write(root: &Path, name: &Name, folder: &str) -> TaskResult {
-    let family = root.join("src/algorithms").join(folder);
+    let family = root.join("crates/atlas/src/algorithms").join(folder);
     let home = family.join(&name.file);
     let read = |path: &str| {
         fs::read_to_string(root.join(path)).map_err(|error| Failure(format!("{path} cannot be read: {error}.")))
@@ -96,17 +96,20 @@ fn write(root: &Path, name: &Name, folder: &str) -> TaskResult {
         return Err(format!("there is an algorithm `{}` already.", name.id).into());
     }
     let mut changed = Vec::new();
-    let family_file = format!("src/algorithms/{folder}/mod.rs");
+    let family_file = format!("crates/atlas/src/algorithms/{folder}/mod.rs");
     if family.exists() {
         changed.push((family_file.clone(), with_module(&read(&family_file)?, &name.file)));
     } else {
         changed.push((family_file, format!("//! Algorithms of this project's own.\n\npub mod {};\n", name.file)));
-        changed.push(("src/algorithms/mod.rs".to_owned(), with_module(&read("src/algorithms/mod.rs")?, folder)));
+        changed.push((
+            "crates/atlas/src/algorithms/mod.rs".to_owned(),
+            with_module(&read("crates/atlas/src/algorithms/mod.rs")?, folder),
+        ));
     }
     changed.push((CATALOGUE.to_owned(), listed(&catalogue, name, folder)?));
     for (file, template) in FILES {
         let text = name.fill_in(template).replace("use orrery::", "use crate::");
-        changed.push((format!("src/algorithms/{folder}/{}/{file}", name.file), text));
+        changed.push((format!("crates/atlas/src/algorithms/{folder}/{}/{file}", name.file), text));
     }
     fs::create_dir_all(&home).map_err(|error| format!("{} cannot be made: {error}.", home.display()))?;
     for (path, text) in changed {

@@ -1,22 +1,17 @@
-//! Deprecated names of methods of records, documents, questions and lessons.
+//! Deprecated names of methods of documents, questions and lessons.
 
 use std::time::Duration;
 
+use orrery_core::renamed;
+
 use crate::document::{Document, DocumentError, DocumentReplay, ReplayedDocument};
-use crate::history::{History, LinearizationPoints};
 use crate::lesson::{Beat, Blanks, Grade, Lesson, LessonWork, Progress, Task, Work};
-use crate::model::Time;
 use crate::question::QuestionRef;
 use crate::question::{AnswerTarget, Change, Condition, ConditionEvidence, Question, Questions};
-use crate::recorded::{ClockRule, RecordedRun, StampGrade};
 use crate::trace::Recording;
 
 impl DocumentReplay {
     renamed!(go => advance(self: &mut Self, events: u32, spent: Duration) -> Result<bool, DocumentError>);
-}
-
-impl LinearizationPoints {
-    renamed!(pass => move_past_neighbour(self: &mut Self, history: &History, operation: u32, later: bool) -> bool);
 }
 
 impl Blanks {
@@ -58,18 +53,6 @@ impl Question {
 
 impl Change {
     renamed!(made_in => apply_to(self: &Self, run: &Recording) -> Option<Recording>);
-}
-
-impl RecordedRun {
-    renamed!(at => event_time(self: &Self, event: u32) -> Time);
-    renamed!(logged => logged_fields(self: &Self, event: u32) -> Vec<(String, String)>);
-}
-
-impl ClockRule {
-    renamed!(written => format_stamp(self: Self, stamp: &[u64], processes: usize) -> String);
-    renamed!(mark => grade(
-        self: Self, run: &RecordedRun, event: u32, answer: &str, answers: impl Fn(u32) -> Option<String>
-    ) -> StampGrade);
 }
 
 impl Document {

@@ -2,6 +2,8 @@
 
 use std::rc::Rc;
 
+use orrery_core::renamed;
+
 use crate::document::{Document, Exercise};
 use crate::explore::SearchTarget;
 use crate::model::ProcessId;

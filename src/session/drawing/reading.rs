@@ -1,10 +1,12 @@
 //! Opening a run that a program has recorded: what was understood of its files, before they are opened.
 
+use orrery_core::internal::RecordInput;
+
 use crate::document::{Exercise, OpenedDocument, UNTITLED, open_inputs, open_native_input};
 use crate::history::{self, counted};
 use crate::lesson::{Lecture, LessonWork};
 use crate::program::is_program;
-use crate::recorded::{FieldNames, RecordInput, RecordedForm, Source, field_names};
+use crate::recorded::{FieldNames, RecordedForm, Source, field_names};
 use crate::session::session::Session;
 use crate::session::{HistoryMessage, Panel};
 
@@ -74,7 +76,7 @@ impl ReadingPanel {
             self.parsed = Some(native);
             return;
         }
-        let form = first.form().refine_by_fields(first.source.text, &self.names);
+        let form = first.form_with(&self.names);
         let may_be_history = matches!(form, RecordedForm::Lines | RecordedForm::Log | RecordedForm::Text);
         if self.files.len() == 1
             && may_be_history

@@ -4,7 +4,6 @@ use crate::faults::{ByzantineStrategy, Fault};
 use crate::model::{ProcessId, Set, Value, Variable, interned};
 use crate::scene::input::scene_input::Selection;
 use crate::scene::words::sentence;
-use crate::scene::words::telling::has_stable_state;
 use crate::scene::words::{diff, forged, knowledge};
 use crate::session::message::SessionMessage;
 use crate::session::shown::Shown;
@@ -350,7 +349,7 @@ impl Shown {
             ProcessStatus::Crashed => buttons.push(fault("Recover", "R", Fault::Recover { process })),
             _ => buttons.push(fault("Crash", "X", Fault::Crash { process })),
         }
-        if status == ProcessStatus::Crashed && world.host(process).is_some_and(has_stable_state) {
+        if status == ProcessStatus::Crashed && world.host(process).is_some_and(|host| host.stable.is_some()) {
             buttons.push(fault("New disk", "F8", Fault::NewDisk { process }));
         }
         match status {

@@ -8,7 +8,6 @@ use crate::scene::draw::display_list::HitTarget;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::input::scene_input::Selection;
 use crate::scene::words::sentence;
-use crate::scene::words::telling::has_stable_state;
 use crate::session::lookup::messages_in_flight;
 use crate::session::message::SessionMessage;
 use crate::session::shown::Shown;
@@ -136,7 +135,7 @@ impl Shown {
             ProcessStatus::Crashed => {
                 let recover =
                     fault(format!("Let {process} come back"), GlyphKind::Recover, "r", Fault::Recover { process });
-                let new_disk = world.host(process).is_some_and(has_stable_state).then(|| {
+                let new_disk = world.host(process).is_some_and(|host| host.stable.is_some()).then(|| {
                     fault(format!("Give {process} a new disk"), GlyphKind::Recover, "F8", Fault::NewDisk { process })
                         .with_effect(Some(format!("{process} would come back with nothing that it has stored.")))
                 });

@@ -119,6 +119,6 @@ impl SourceFile {
 async fn fetch(file: &str) -> Option<String> {
     // Paths recorded in a Windows build have backslashes.
     let file = file.replace('\\', "/");
-    let name = ["src/algorithms/", "src/sim/"].into_iter().find_map(|folder| file.strip_prefix(folder))?;
+    let (_, name) = ["src/algorithms/", "src/sim/"].into_iter().find_map(|folder| file.rsplit_once(folder))?;
     texts::load_text(&format!("source/{name}")).await
 }

@@ -4,8 +4,8 @@
 const BROWSER_CRATES: [&str; 7] =
     ["gloo*", "js_sys", "serde_wasm_bindgen", "wasm_bindgen", "wasm_bindgen_futures", "web_sys", "yew*"];
 
-/// Files and folders of `src` outside the layers: they may use everything.
-const DOORS: [&str; 4] = ["src/lib.rs", "src/main.rs", "src/bin/", "src/former/"];
+/// Files and folders of a crate's `src` outside the layers: they may use everything.
+const DOORS: [&str; 5] = ["lib.rs", "internal.rs", "main.rs", "bin/", "former/"];
 
 /// A name in a file.
 #[derive(Debug, PartialEq, Eq)]
@@ -24,10 +24,10 @@ pub struct Place {
 impl Place {
     /// None for the files outside the layers.
     pub fn of(path: &str) -> Option<Self> {
-        if DOORS.iter().any(|door| path.starts_with(door)) {
+        let (_, inside) = path.split_once("src/")?;
+        if DOORS.iter().any(|door| inside.starts_with(door)) {
             return None;
         }
-        let inside = path.strip_prefix("src/")?;
         let modules = inside.strip_suffix(".rs")?;
         let modules = modules.strip_suffix("/mod").unwrap_or(modules).split('/').map(str::to_owned).collect();
         let file = inside.split_once('/').map_or(inside, |(_, file)| file).to_owned();

@@ -1,0 +1,25 @@
+//! The atlas: one folder a family, and in it one folder an algorithm. The chapters are in `crates/atlas/src/catalog/atlas.rs`.
+//!
+//! Inside an algorithm's folder: `mod.rs` is the page beside the textbook (state, messages, handlers), `card.rs` its
+//! card and pseudocode, `properties.rs` what it promises, `scenarios.rs` the runs that come with it, `appearance.rs`
+//! how the pictures show a process, `words.rs` the sentences that tell its steps.
+
+pub mod atomic_commitment;
+pub mod broadcast;
+pub mod communication;
+pub mod consensus;
+pub mod cooperation;
+pub mod dissemination;
+pub mod election;
+pub mod failure_detection;
+pub mod isolation;
+pub mod mutual_exclusion;
+pub mod partitioning;
+pub mod registers;
+pub mod replicated_data;
+pub mod replication;
+mod script;
+pub mod snapshot;
+pub mod stable_properties;
+pub mod time;
+mod words;

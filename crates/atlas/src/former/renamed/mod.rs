@@ -1,0 +1,3 @@
+//! Deprecated names of methods, each of which calls the method by its name of today.
+
+mod algorithms;

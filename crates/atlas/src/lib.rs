@@ -1,0 +1,13 @@
+//! The algorithms that come with Orrery, one folder each, and the catalog that lists them.
+//!
+//! This crate is an implementation detail with no stable API. Depend on `orrery`, which re-exports it.
+
+// The derives write paths that begin with `::orrery`.
+extern crate orrery_core as orrery;
+
+use orrery_core::{clocks, faults, links, model, program_run, sim};
+
+pub mod algorithms;
+pub mod catalog;
+
+mod former;

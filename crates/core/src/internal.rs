@@ -1,0 +1,8 @@
+//! Items that Orrery's other crates need, but that are not part of the public API.
+//!
+//! `orrery` re-exports whole layers, so anything that a layer exports is public and promised. An item that only Orrery
+//! needs is declared `pub` in a `pub(crate)` module and listed here instead.
+
+pub use crate::former::contract::HasBehaviour;
+pub use crate::recorded::input::{RecordInput, read_inputs};
+pub use crate::sim::stored::{StoredItem, versions_value};

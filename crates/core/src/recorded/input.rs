@@ -1,0 +1,93 @@
+//! Reads the files of a recorded run, each with the reader for its format.
+
+use std::cell::OnceCell;
+
+use super::sequence::Dialect;
+use super::{
+    FieldNames, MAX_RECORD_BYTES, RecordedError, RecordedForm, RecordedRun, Remark, Source, drawing, embedded_source,
+    field_names, journal, logs, read_lines, read_text, sequence, spans,
+};
+use crate::model::strip_bom;
+
+/// File that remembers its form, because recognising a form takes several passes over the text.
+pub struct RecordInput<'a> {
+    pub source: Source<'a>,
+    form: OnceCell<RecordedForm>,
+}
+
+impl<'a> RecordInput<'a> {
+    pub fn new(source: Source<'a>) -> RecordInput<'a> {
+        RecordInput { source, form: OnceCell::new() }
+    }
+
+    /// File without a byte order mark and without blanks at its ends.
+    pub fn trimmed(name: &'a str, text: &'a str) -> RecordInput<'a> {
+        RecordInput::new(Source { name, text: strip_bom(text).trim() })
+    }
+
+    /// Form of the text, recognised at the first call.
+    pub fn form(&self) -> RecordedForm {
+        *self.form.get_or_init(|| RecordedForm::of(self.source.text))
+    }
+
+    /// Form of the text, if its JSON fields have these names.
+    pub fn form_with(&self, names: &FieldNames) -> RecordedForm {
+        self.form().refine_by_fields(self.source.text, names)
+    }
+}
+
+/// Reads a recorded run. Without `names`, the JSON field names are guessed from the first file.
+pub fn read_inputs(inputs: &[RecordInput<'_>], names: Option<&FieldNames>) -> Result<Vec<RecordedRun>, RecordedError> {
+    let size: usize = inputs.iter().map(|input| input.source.text.len()).sum();
+    if size > MAX_RECORD_BYTES {
+        let text = format!("{} MB are more than the limit of {} MB: choose a part", size >> 20, MAX_RECORD_BYTES >> 20);
+        return Err(RecordedError::Form(text));
+    }
+    let first = inputs.first().ok_or(RecordedError::Empty)?;
+    let names = &names.cloned().unwrap_or_else(|| field_names(first.source.text, usize::MAX).0);
+    let forms: Vec<RecordedForm> = inputs.iter().map(|input| input.form_with(names)).collect();
+    // Unrelated files may be among the inputs, so the first recognised format decides.
+    let form = forms.iter().copied().find(|form| *form != RecordedForm::Text).unwrap_or(RecordedForm::Text);
+    let (mut run_sources, mut skipped_names) = (Vec::new(), Vec::new());
+    for (RecordInput { source, .. }, input_form) in inputs.iter().zip(&forms) {
+        let belongs_to_run = *input_form == form && (form.may_be_in_several_files() || run_sources.is_empty());
+        if belongs_to_run { run_sources.push(*source) } else { skipped_names.push(source.name) }
+    }
+    let mut runs = read_as_form(&run_sources, form, names, forms[0] != form)?;
+    if let Some(run) = runs.first_mut().filter(|_| !skipped_names.is_empty()) {
+        let text = format!("Left out, because only files of one form can be one run: {}.", skipped_names.join(", "));
+        run.remarks.insert(0, Remark { line: 0, text, event: None, is_mistake: false });
+    }
+    Ok(runs)
+}
+
+/// Reads files of one format. `guess_names`: `names` come from a file of another format, so they are guessed anew.
+fn read_as_form(
+    sources: &[Source<'_>],
+    form: RecordedForm,
+    names: &FieldNames,
+    guess_names: bool,
+) -> Result<Vec<RecordedRun>, RecordedError> {
+    let Some(first) = sources.first() else { return Err(RecordedError::Empty) };
+    let guessed_names = guess_names.then(|| field_names(first.text, usize::MAX).0);
+    let names = guessed_names.as_ref().unwrap_or(names);
+    let run = match form {
+        RecordedForm::Spans => spans::read_spans(sources),
+        RecordedForm::Journal => journal::read_journal(sources),
+        RecordedForm::Sequence(_) => sequence::read_first_diagram(first.text),
+        RecordedForm::WebSequence if sequence::find_diagrams(first.text).is_empty() => {
+            sequence::read_sequence(first.text, 1, Dialect::Web)
+        }
+        RecordedForm::WebSequence => sequence::read_first_diagram(first.text),
+        RecordedForm::Tikz => match embedded_source::extract_source(first.text) {
+            Some(text) => read_text(&text),
+            None => {
+                Err(RecordedError::Form("only TikZ that Orrery wrote, and nobody has changed, can be read".to_owned()))
+            }
+        },
+        RecordedForm::Log => return logs::read_log(sources),
+        RecordedForm::Lines => read_lines(sources, names),
+        RecordedForm::Text => drawing::read_drawing(first.text),
+    }?;
+    if run.events.is_empty() { Err(RecordedError::Empty) } else { Ok(vec![run]) }
+}

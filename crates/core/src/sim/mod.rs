@@ -1,0 +1,80 @@
+//! Simulator: the [`World`], its one transition function, and the contract of an algorithm.
+//!
+//! A run is a list of choices. [`World::enabled`] lists what can happen next, [`World::apply`] makes one choice happen,
+//! and [`World::advance`] makes the choice that the clock would make. Nothing else changes a world. Algorithms are
+//! written with [`prelude`]; [`AlgorithmAdapter`] erases their types.
+//!
+//! **Invariant:** the same plan and decisions give the same run on every machine. Time is a whole number of
+//! microseconds. Nothing that decides a step reads a clock, a global random generator, the order of a hash map or an
+//! address.
+//!
+//! **Invariant:** an action that is refused changes nothing, and no input can make the simulator panic.
+
+pub mod prelude;
+
+mod act_words;
+mod action;
+mod appearance;
+mod assumptions;
+mod byzantine;
+mod compose;
+mod context;
+mod contract;
+mod effects;
+mod enabled;
+mod dyn_value;
+mod erased;
+mod facts;
+mod fault;
+mod fingerprint;
+mod held;
+mod losses;
+mod moment;
+mod parts;
+mod plan;
+mod property;
+pub mod recorded;
+mod redo;
+mod script;
+mod running;
+mod stack;
+mod stack_cards;
+mod step;
+pub(crate) mod stored;
+mod telling;
+mod transit;
+mod variables;
+mod world;
+
+#[doc(hidden)]
+pub use crate::former::sim::*;
+pub use act_words::{ParseActionError, read_action, read_script_entry, read_time};
+pub use action::{Action, Refusal};
+pub use appearance::{RingKey, RingNode, RingShape, Shape, TreeLink, TreeLinkKind, TreeShape};
+pub use assumptions::{AffectedLinks, PlanContradiction, UnmetAssumption};
+pub use byzantine::ByzantineRules;
+pub use compose::{StableUpdate, Uses};
+pub use context::Context;
+pub use contract::{
+    ClientResponse, Indication, Message, NoRequest, NoTimer, PlanSettings, Request, RequestArgument, RequestKind, Timer,
+};
+pub use dyn_value::DynValue;
+pub use effects::{Effect, ExecutedStep, HandlerEffects, IgnoredEvent, LayeredEffect};
+pub use enabled::NextAction;
+pub use erased::{AlgorithmAdapter, DynAlgorithm, ForgedMessage};
+pub use facts::AlgorithmFacts;
+pub use held::{Evidence, FindEvidence, HeldCell, HeldCount, Holdings, LocalEnv};
+pub use parts::{
+    ArmedCrash, ArmedTimer, FaultState, HandlerEnv, Host, InFlight, Pending, PendingEvent, ProcessStatus, UnsyncedWrite,
+};
+pub use plan::{BuiltinScenario, CURRENT_RULES, ExpectedOutcome, Plan, PlanError, ScriptEntry, VERSION_1, seed};
+pub use property::{
+    DynGlobalState, FirstViolation, GlobalState, LivenessProgress, Property, PropertyCheck, PropertyInfo, PropertyKind,
+    PropertyStatus, Unless, Violation,
+};
+pub use script::ScriptEntryStatus;
+pub use stack::with_link_layer;
+pub use step::{Cause, DeliveryStatus, EventKind, EventRow, NO_MESSAGE, NO_PROCESS, SentMessage, Step, flags};
+pub use telling::{ProcessStep, ProcessStepCause, StepCause, StepView};
+pub use transit::MAX_PENDING;
+pub use world::World;

@@ -1,0 +1,10 @@
+//! Turns a moment of a run into a picture made of data, and paints that picture on a canvas or as SVG, PNG, or PDF.
+//!
+//! This crate is an implementation detail with no stable API. Depend on `orrery`, which re-exports it.
+
+use orrery_core::{causality, clocks, faults, history, links, model, recorded, sim, trace};
+
+pub mod scene;
+pub mod paint;
+
+mod former;
