@@ -6,8 +6,21 @@ use std::fs;
 use std::process::Command;
 
 pub fn run(arguments: Vec<String>) -> TaskResult {
-    Options::new(arguments).end()?;
-    page()
+    let mut options = Options::new(arguments);
+    let is_quick = options.flag("--quick");
+    options.end()?;
+    if is_quick { quick_page() } else { page() }
+}
+
+/// Builds the page as `cargo xtask serve` does, whole and unoptimized, so that a browser test can follow an edit.
+fn quick_page() -> TaskResult {
+    process::run(tools::trunk()?.args(["build", "--public-url", "./"]), "trunk build")
+}
+
+/// Makes Trunk build the page as it is published: optimized, and cut in two by `crates/cut`.
+pub fn as_published(trunk: &mut Command) -> &mut Command {
+    trunk.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS", "-Clink-args=--emit-relocs");
+    trunk.env("ORRERY_CUT", "1").args(["--release", "--features", "parts"])
 }
 
 /// Builds the page and refuses one that has become too large to open quickly.
@@ -15,8 +28,8 @@ pub fn page() -> TaskResult {
     tools::wasm_opt()?;
     let mut trunk = tools::trunk()?;
     // Relative addresses, so that the folder can be published at any place of any site.
-    trunk.args(["build", "--release", "--locked", "--public-url", "./"]);
-    process::run(&mut trunk, "trunk build")?;
+    trunk.args(["build", "--locked", "--public-url", "./"]);
+    process::run(as_published(&mut trunk), "trunk build")?;
     minify()?;
     size::check()
 }

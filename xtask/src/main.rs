@@ -23,7 +23,8 @@ const HELP: &str = "\
 Usage: cargo xtask <command> [options]
 
   serve [--no-open] [--port N] [--release]   build the page, open it, build it again after every change
-  build                                      build the page for publication into dist/ and check its size
+  build [--quick]                            build the page for publication into dist/ and check its size;
+                                             --quick leaves it unoptimized and whole, for a browser test
   test [--native]                            run every test there is; --native leaves out the page and the browser
   new-algorithm NAME [--in FOLDER]           write an algorithm that runs, in crates/atlas/src/algorithms
   bench-web [--runs N] [--only MEASURE]      measure the published page in Chromium

@@ -1,7 +1,7 @@
 //! `cargo xtask serve`: the page on this machine, built again after every change.
 
 use crate::options::Options;
-use crate::{TaskResult, process, tools};
+use crate::{TaskResult, build, process, tools};
 use std::net::{Ipv4Addr, TcpListener};
 
 const FIRST_PORT: u16 = 8080;
@@ -23,7 +23,7 @@ pub fn run(arguments: Vec<String>) -> TaskResult {
     }
     if release {
         tools::wasm_opt()?;
-        trunk.arg("--release");
+        build::as_published(&mut trunk);
     }
     println!("The page will be at http://127.0.0.1:{port}/ and follows every change to the source. Ctrl-C ends it.");
     println!("The first build takes a few minutes, later ones seconds.");

@@ -1,8 +1,9 @@
 //! Cuts the page's program into what a first visit needs and the tools, which are loaded after the first picture.
 //!
-//! Trunk calls this after each build (`[[hooks]]` in Trunk.toml). The program must have been linked with
-//! `--emit-relocs` (.cargo/config.toml): what belongs to which part is read from its relocations. The cut itself is
-//! [`wasm_split_cli_support`]; where it goes through is said in `src/ui/tools.rs`.
+//! Trunk calls this after each build (`[[hooks]]` in Trunk.toml), but only the published page is cut: while you edit,
+//! the program stays whole. A program to be cut must have been linked with `--emit-relocs`, because its relocations
+//! tell what belongs to which part. The cut itself is [`wasm_split_cli_support`], and `src/ui/tools.rs` says where it
+//! goes.
 
 use std::collections::BTreeMap;
 use std::error::Error;
@@ -15,6 +16,9 @@ use wasm_split_cli_support::{Options, transform};
 
 /// How the names of the program's files begin, after its name in Cargo.toml.
 const PROGRAM: &str = "orrery-page";
+
+/// The environment variable that `cargo xtask build` sets when it has compiled the program with the feature `parts`.
+const CUT_VARIABLE: &str = "ORRERY_CUT";
 
 /// The page is small before it is fast. Functions in order of their names stand beside others that are made of the same
 /// generic one, where compression finds what repeats.
@@ -48,12 +52,24 @@ fn main() -> Done {
         |name: &str| env::var_os(name).map(PathBuf::from).ok_or(format!("{name} is not set: Trunk calls this program"));
     let (source, staging) = (folder("TRUNK_SOURCE_DIR")?, folder("TRUNK_STAGING_DIR")?);
     let release = env::var("TRUNK_PROFILE").is_ok_and(|profile| profile == "release");
+    let script = script(&staging)?;
+    let mut programs = vec![staging.join(format!("{script}_bg.wasm"))];
+    if env::var_os(CUT_VARIABLE).is_some() {
+        programs.extend(cut(&source, &staging, &script, release)?);
+    }
+    if release {
+        optimize(&programs)?;
+    }
+    gather_texts(&staging)
+}
+
+/// Replaces the staged program with its first part, and returns the files of the other parts.
+fn cut(source: &Path, staging: &Path, script: &str, release: bool) -> Done<Vec<PathBuf>> {
     let target = env::var_os("CARGO_TARGET_DIR").map_or(source.join("target"), PathBuf::from);
     let built = target.join("wasm32-unknown-unknown").join(if release { "page" } else { "debug" });
     let program = built.join(PROGRAM).with_extension("wasm");
     let whole = fs::read(&program).map_err(|error| format!("{} cannot be read: {error}", program.display()))?;
 
-    let script = script(&staging)?;
     let out = target.join("cut").join(if release { "release" } else { "debug" });
     // Parts of another build must not be left beside these.
     let _ = fs::remove_dir_all(&out);
@@ -61,15 +77,15 @@ fn main() -> Done {
     let digest = digest(&whole);
     let loader = format!("parts-{digest}.js");
     let (main, module, link) =
-        (out.join(&script).with_extension("wasm"), format!("./{script}.js"), format!("./{loader}"));
+        (out.join(script).with_extension("wasm"), format!("./{script}.js"), format!("./{loader}"));
     let mut options = Options::new(&whole);
     (options.output_dir, options.main_out_path, options.main_module, options.link_name) = (&out, &main, &module, &link);
     let parts = transform(options)?.split_modules;
 
     let mut bindgen = Command::new("wasm-bindgen");
-    bindgen.args(["--target", "web", "--no-typescript", "--keep-lld-exports", "--no-demangle", "--out-name", &script]);
-    run(bindgen.arg("--out-dir").arg(&staging).arg(&main))?;
-    let mut programs = vec![staging.join(format!("{script}_bg.wasm"))];
+    bindgen.args(["--target", "web", "--no-typescript", "--keep-lld-exports", "--no-demangle", "--out-name", script]);
+    run(bindgen.arg("--out-dir").arg(staging).arg(&main))?;
+    let mut programs = Vec::new();
     let mut text = fs::read_to_string(out.join(&loader))?;
     if !text.contains(STREAMING) {
         return Err(
@@ -84,14 +100,11 @@ fn main() -> Done {
         text = text.replace(&format!("\"./{name}\""), &format!("\"./{named}\""));
         fs::copy(&part, staging.join(&named))?;
         // For `static/title.js`, which asks for it early.
-        name_in_page(&staging, "part", &named)?;
+        name_in_page(staging, "part", &named)?;
         programs.push(staging.join(named));
     }
-    if release {
-        optimize(&programs)?;
-    }
     fs::write(staging.join(loader), text)?;
-    gather_texts(&staging)
+    Ok(programs)
 }
 
 /// Writes all texts beside the program into one file as well, and its name into the page: `src/ui/browser/texts.rs`
