@@ -3,7 +3,7 @@
 use std::ops::{Deref, DerefMut};
 
 use crate::check::{Symmetry, SymmetryError};
-use crate::session::{Session, Shown, View, Workspace};
+use crate::session::{Panel, Session, Shown, View, Workspace};
 
 pub use crate::session::FORM_ACTIONS as DEEDS;
 pub use crate::session::{
@@ -41,4 +41,14 @@ impl Session {
     pub fn symmetry(&self) -> Result<Symmetry, SymmetryError> {
         self.workspace.checks.symmetry_of(self)
     }
+}
+
+/// Constants can be used in patterns too, so they stand in for variants without fields.
+#[doc(hidden)]
+#[allow(non_upper_case_globals)]
+impl Panel {
+    #[deprecated(note = "use `Panel::Explore`")]
+    pub const Gallery: Panel = Panel::Explore;
+    #[deprecated(note = "use `Panel::Search`")]
+    pub const Palette: Panel = Panel::Search;
 }

@@ -2,6 +2,8 @@
 //!
 //! `cargo xtask test` checks it on every run. Never edit a released file to make it compile: fix the library instead.
 
+#[allow(dead_code, deprecated)]
+mod release_0_1_0;
 #[rustfmt::skip]
 #[allow(clippy::all)]
 mod release_0_1_2;

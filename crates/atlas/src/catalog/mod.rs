@@ -24,8 +24,6 @@ pub struct CatalogEntry {
     #[doc(hidden)]
     pub behaviour: fn(&Plan) -> Rc<dyn DynAlgorithm>,
     pub scenarios: fn() -> Vec<BuiltinScenario>,
-    /// See [`CatalogEntry::validate`].
-    validate_plan: fn(&Plan) -> Result<(), PlanError>,
 }
 
 impl CatalogEntry {
@@ -41,7 +39,10 @@ impl CatalogEntry {
 
     /// Checks that a plan fits the algorithm, with the program that the plan may carry.
     pub fn validate(&self, plan: &Plan) -> Result<(), PlanError> {
-        (self.validate_plan)(plan)
+        match LOADED_UNLISTED.get() {
+            Some(unlisted) if self.card.id == program_run::CARD.id => (unlisted.validate_program)(plan),
+            _ => plan.validate(self.card),
+        }
     }
 }
 
@@ -51,45 +52,33 @@ where
     A::Options: Options,
     A::Stable: Variables,
 {
-    CatalogEntry {
-        card: &A::CARD,
-        behaviour: AlgorithmAdapter::<A>::from_plan,
-        scenarios,
-        validate_plan: validate_plan::<A>,
-    }
-}
-
-fn validate_plan<A: Appearance>(plan: &Plan) -> Result<(), PlanError> {
-    plan.validate(&A::CARD)
+    CatalogEntry { card: &A::CARD, behaviour: AlgorithmAdapter::<A>::from_plan, scenarios }
 }
 
 /// Entry for recorded runs. They have no algorithm, so the entry is not listed.
-const RECORDED: CatalogEntry = CatalogEntry {
-    card: &recorded::CARD,
-    behaviour: recorded::algorithm,
-    scenarios: Vec::new,
-    validate_plan: |plan| plan.validate(&recorded::CARD),
-};
+const RECORDED: CatalogEntry =
+    CatalogEntry { card: &recorded::CARD, behaviour: recorded::algorithm, scenarios: Vec::new };
 
 /// Entry for programs, whose text the plan carries. Its card is a placeholder: the algorithm built from a program has
 /// its own.
-const PROGRAM: CatalogEntry = CatalogEntry {
-    card: &program_run::CARD,
-    behaviour: program_run::algorithm_of,
-    scenarios: Vec::new,
-    validate_plan: program_run::validate_plan,
-};
+const PROGRAM: CatalogEntry =
+    CatalogEntry { card: &program_run::CARD, behaviour: program_run::algorithm_of, scenarios: Vec::new };
 
-/// Entries that are in no list.
-const UNLISTED: &[CatalogEntry] = &[RECORDED, PROGRAM];
+/// The entries that are in no list, and the code that only they need. The page downloads both after its first picture.
+struct Unlisted {
+    entries: [CatalogEntry; 2],
+    validate_program: fn(&Plan) -> Result<(), PlanError>,
+}
+
+static UNLISTED: Unlisted = Unlisted { entries: [RECORDED, PROGRAM], validate_program: program_run::validate_plan };
 
 /// Algorithm of a first visit. It is in the page's first download; the others follow in the second.
 const PRELOADED: &[CatalogEntry] = &[entry::<TwoPhaseCommit>(two_phase_commit::scenarios)];
 
 thread_local! {
     static LOADED: Cell<&'static [CatalogEntry]> = const { Cell::new(if cfg!(feature = "parts") { PRELOADED } else { ALL }) };
-    /// Entries of `UNLISTED` that are loaded.
-    static LOADED_UNLISTED: Cell<&'static [CatalogEntry]> = const { Cell::new(if cfg!(feature = "parts") { &[] } else { UNLISTED }) };
+    /// `UNLISTED`, once it is loaded.
+    static LOADED_UNLISTED: Cell<Option<&'static Unlisted>> = const { Cell::new(if cfg!(feature = "parts") { None } else { Some(&UNLISTED) }) };
 }
 
 /// Algorithms that are loaded: [`ALL`], except in a page whose second download has not arrived yet.
@@ -101,7 +90,7 @@ pub fn loaded() -> &'static [CatalogEntry] {
 /// calls this function.
 pub fn load_all() {
     LOADED.set(ALL);
-    LOADED_UNLISTED.set(UNLISTED);
+    LOADED_UNLISTED.set(Some(&UNLISTED));
 }
 
 /// Algorithms registered by the application that uses this library.
@@ -120,5 +109,6 @@ pub fn listed() -> impl Iterator<Item = &'static CatalogEntry> + Clone {
 
 /// Algorithm with this id, if it is loaded.
 pub fn find(id: &str) -> Option<&'static CatalogEntry> {
-    listed().chain(LOADED_UNLISTED.get()).find(|entry| entry.card.id == id)
+    let unlisted = LOADED_UNLISTED.get().into_iter().flat_map(|unlisted| &unlisted.entries);
+    listed().chain(unlisted).find(|entry| entry.card.id == id)
 }
