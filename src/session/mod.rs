@@ -11,6 +11,9 @@ mod commands;
 mod drawing;
 mod explore;
 mod field;
+// Outside the browser, only tests send these messages.
+#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
+mod input;
 mod interfere;
 mod lab;
 mod lecture;
@@ -58,6 +61,8 @@ pub use explore::cards::{CardView, ShelfView};
 pub use explore::found::{FoundGroupView, FoundView};
 pub use explore::page::{Explore, ExploreMessage, ExplorePage};
 pub use field::{FieldControl, FieldId, FieldView, GroupView, LinkField};
+#[cfg(target_arch = "wasm32")]
+pub(crate) use input::Input;
 pub use interfere::act::ActMessage;
 pub use interfere::fault_form::{FORM_ACTIONS, FaultForm, FormAction};
 pub use interfere::next_up::{NextUpKind, NextUpRow};

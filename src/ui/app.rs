@@ -32,9 +32,9 @@ use crate::question::QuestionRef;
 use crate::scene::draw::path::Point;
 use crate::scene::draw::theme::Theme;
 use crate::session::{
-    CheckMessage, Density, ExploreMessage, Keymap, LectureMessage, LessonMessage, OpenMessage, Panel, PanelMessage,
-    PlaybackMessage, PresentMessage, QuestionMessage, RunMessage, Session, SessionMessage, SweepMessage, ViewMessage,
-    WriteMessage, has_algorithm,
+    CheckMessage, Density, ExploreMessage, Input, Keymap, LectureMessage, LessonMessage, OpenMessage, Panel,
+    PanelMessage, PlaybackMessage, PresentMessage, QuestionMessage, RunMessage, Session, SessionMessage, SweepMessage,
+    ViewMessage, WriteMessage, has_algorithm,
 };
 
 /// The session, shared with the frame loop and the page's JavaScript interface.
@@ -89,7 +89,7 @@ pub struct App {
     /// Counter that goes up whenever the text beside the pictures may have changed.
     pub(super) text_version: u32,
     /// What waits until the tools have loaded: the last message, and what was typed after it.
-    pub(super) waiting_for_tools: Vec<SessionMessage>,
+    pub(super) waiting_for_tools: Vec<Input>,
     jobs: BackgroundJobs,
     /// Listeners on the document; dropped with the component, never before.
     _listeners: Vec<Listener>,
@@ -107,7 +107,7 @@ pub fn is_first_visit() -> bool {
 }
 
 /// Messages that bring back the lessons, programs and lectures which the browser has stored.
-fn restore_messages() -> [SessionMessage; 3] {
+fn restore_messages() -> [Input; 3] {
     [
         LessonMessage::Recall(browser::stored_lessons()).into(),
         WriteMessage::RestoreSaved(browser::stored_programs()).into(),
@@ -133,7 +133,7 @@ impl Component for App {
     fn create(ctx: &Context<Self>) -> Self {
         let mut session = Session::landing();
         if tools::loaded().is_some() {
-            restore_messages().into_iter().for_each(|message| session.update(message));
+            restore_messages().into_iter().for_each(|message| session.handle(message));
         }
         session.view.is_voting = browser::query_parameter("vote").as_deref() == Some("1");
         let run = browser::run_in_address();
@@ -246,7 +246,7 @@ impl Component for App {
         }
         match message {
             AppMessage::Session(message) => {
-                let is_tick = matches!(message, SessionMessage::Playback(PlaybackMessage::Tick(_)));
+                let is_tick = matches!(message.released(), Some(SessionMessage::Playback(PlaybackMessage::Tick(_))));
                 self.perform(ctx, message);
                 if is_tick && memo::is_too_fast_to_read(&self.session.borrow(), browser::now_ms() - self.rendered_at) {
                     // Repaint only the canvases: the text changes too fast to be read.
@@ -339,7 +339,10 @@ impl Component for App {
         let session = full_session.visible();
         let shared = self.session.clone();
         // Events of the visible run have other numbers in the whole run.
-        let dispatch = ctx.link().callback(move |message| AppMessage::Session(shared.borrow().to_whole_run(message)));
+        let dispatch = ctx.link().callback(move |input: Input| {
+            let renumbered = input.released().map(|message| shared.borrow().to_whole_run(message.clone()));
+            AppMessage::Session(renumbered.map_or(input, Input::Released))
+        });
         let link = ctx.link();
         let is_presenting = session.view.presenting.is_some();
         let is_loading = full_session.shows_loading();
@@ -397,43 +400,47 @@ impl App {
     }
 
     /// Applies a message to the session, then updates the stored preferences, the address and the background jobs.
-    pub(super) fn perform(&mut self, ctx: &Context<Self>, message: SessionMessage) {
-        if self.embed.is_some_and(|embed| !embed.allows(&message)) {
+    pub(super) fn perform(&mut self, ctx: &Context<Self>, input: Input) {
+        if self.embed.is_some_and(|embed| input.released().is_none_or(|message| !embed.allows(message))) {
             return;
         }
-        if message.needs_tools() && tools::loaded().is_none() {
-            if !matches!(message, SessionMessage::Explore(ExploreMessage::Type(_))) {
+        if input.released().is_none_or(SessionMessage::needs_tools) && tools::loaded().is_none() {
+            if !matches!(input.released(), Some(SessionMessage::Explore(ExploreMessage::Type(_)))) {
                 self.waiting_for_tools.clear();
             }
-            self.waiting_for_tools.push(message);
+            self.waiting_for_tools.push(input);
             return self.load_tools(ctx);
         }
-        self.text_version = self.text_version.wrapping_add(u32::from(!memo::is_diagram_only(&message)));
-        let message = match message {
-            SessionMessage::Run(RunMessage::Open(text)) => {
-                SessionMessage::Run(RunMessage::Opening(OpenMessage::Begin(text)))
+        let input = match input {
+            Input::Released(SessionMessage::Run(RunMessage::Open(text))) => {
+                RunMessage::Opening(OpenMessage::Begin(text)).into()
             }
             other => other,
         };
-        let preferences = PreferenceChanges::before(&message, &self.session.borrow());
+        let message = input.released();
+        self.text_version = self.text_version.wrapping_add(u32::from(!message.is_some_and(memo::is_diagram_only)));
+        let preferences = PreferenceChanges::before(message, &self.session.borrow());
         // Beside a question there is no space for the pseudocode.
-        let wants_code = matches!(message, SessionMessage::View(ViewMessage::ToggleCode));
-        let needs_workbench = calm::needs_workbench(&message) || wants_code && !self.session.borrow().is_watched();
+        let wants_code = matches!(message, Some(SessionMessage::View(ViewMessage::ToggleCode)));
+        let needs_workbench =
+            message.is_some_and(calm::needs_workbench) || wants_code && !self.session.borrow().is_watched();
         if self.is_calm() && needs_workbench {
             self.session.borrow_mut().update(QuestionMessage::SetDensity(Density::Tools));
         }
         // Progress of sweeps and searches, and files that have loaded, do not change the address.
         let changes_address = !matches!(
             message,
-            SessionMessage::Sweep(SweepMessage::Came { .. })
-                | SessionMessage::Check(CheckMessage::News(..))
-                | SessionMessage::Question(QuestionMessage::Loaded(..))
-                | SessionMessage::Explore(ExploreMessage::Learn(_))
+            Some(
+                SessionMessage::Sweep(SweepMessage::Came { .. })
+                    | SessionMessage::Check(CheckMessage::News(..))
+                    | SessionMessage::Question(QuestionMessage::Loaded(..))
+                    | SessionMessage::Explore(ExploreMessage::Learn(_))
+            )
         );
-        let keeps_tooltip = tooltip::stays_after(&message);
+        let keeps_tooltip = message.is_some_and(tooltip::stays_after);
         let was_code_docked = self.session.borrow().view.looks.code;
         self.focus.remember_focused();
-        self.session.borrow_mut().update(message);
+        self.session.borrow_mut().handle(input);
         preferences.store_changed(&self.session.borrow());
         if self.session.borrow().view.looks.code != was_code_docked {
             browser::set_code_docked(!was_code_docked);
@@ -464,7 +471,7 @@ impl App {
             self.address.is_navigating = true;
             // A phone opens the QR code of the next question in the same tab.
             self.session.borrow_mut().view.is_voting = browser::query_parameter("vote").as_deref() == Some("1");
-            self.perform(ctx, address::open_message(run));
+            self.perform(ctx, address::open_message(run).into());
         }
     }
 
@@ -531,7 +538,7 @@ impl App {
     fn handle_key(&mut self, ctx: &Context<Self>, event: &KeyboardEvent) -> bool {
         let Some(message) = self.key_message(event) else { return false };
         event.prevent_default();
-        self.perform(ctx, message);
+        self.perform(ctx, message.into());
         true
     }
 }

@@ -4,11 +4,11 @@ use web_sys::{KeyboardEvent, MouseEvent, PointerEvent, WheelEvent};
 
 use super::canvas::canvases::CanvasId;
 use super::canvas::export::ExportCommand;
-use crate::session::SessionMessage;
+use crate::session::Input;
 
 /// Messages to the root component.
 pub enum AppMessage {
-    Session(SessionMessage),
+    Session(Input),
     /// A script has changed the session.
     ChangedByScript,
     Key(KeyboardEvent),

@@ -29,7 +29,7 @@ use crate::scene::draw::theme::Theme;
 use crate::scene::input::time_scale::TimeAxis;
 use crate::scene::simple::{Layout, Options};
 use crate::session;
-use crate::session::{ExportOptions, Session, SessionMessage, Shown};
+use crate::session::{ExportOptions, Input, Session, Shown};
 
 /// Function that draws the view with this name, on this axis or that of the page, in a size in pixels, as SVG.
 type SvgFn = fn(&Shown, Option<TimeAxis>, &str, Theme, (f32, f32)) -> Result<String, String>;
@@ -37,18 +37,18 @@ type SvgFn = fn(&Shown, Option<TimeAxis>, &str, Theme, (f32, f32)) -> Result<Str
 /// Functions of the tools, for the rest of the page.
 pub struct Tools {
     /// Strip above the page.
-    pub top_strip: fn(&App, &Callback<SessionMessage>) -> Html,
-    pub workbench: fn(&App, &Context<App>, &Callback<SessionMessage>) -> Html,
+    pub top_strip: fn(&App, &Callback<Input>) -> Html,
+    pub workbench: fn(&App, &Context<App>, &Callback<Input>) -> Html,
     /// Presenter's controls over the pictures.
-    pub presenter_overlay: fn(&App, &Callback<SessionMessage>) -> Html,
+    pub presenter_overlay: fn(&App, &Callback<Input>) -> Html,
     /// Panels over everything.
-    pub overlays: fn(&App, &Context<App>, &Callback<SessionMessage>) -> Html,
+    pub overlays: fn(&App, &Context<App>, &Callback<Input>) -> Html,
     /// Editor of the person's program, beside its run.
-    pub program_editor: fn(&App, &Callback<SessionMessage>) -> Option<Html>,
+    pub program_editor: fn(&App, &Callback<Input>) -> Option<Html>,
     /// Parts of the page for a run that is watched.
-    pub watch_parts: fn(&Session, &Callback<SessionMessage>) -> Option<WatchParts>,
+    pub watch_parts: fn(&Session, &Callback<Input>) -> Option<WatchParts>,
     /// Heading over the picture, in which technical terms unfold their definitions.
-    pub sentence_heading: fn(&Shown, String, &Callback<SessionMessage>) -> Html,
+    pub sentence_heading: fn(&Shown, String, &Callback<Input>) -> Html,
     /// What happened in the step that is shown.
     pub step_sentence: fn(&Shown) -> String,
     /// Sets the picture options for a watched run.
@@ -60,7 +60,7 @@ pub struct Tools {
     /// whether another frame is needed.
     pub tick: fn(&mut Canvases, &Session, f64) -> (u32, bool),
     /// Starts and stops searches and sweeps as the session wants.
-    pub sync_jobs: fn(&mut ToolJobs, &SharedSession, &Callback<SessionMessage>),
+    pub sync_jobs: fn(&mut ToolJobs, &SharedSession, &Callback<Input>),
     pub fill_print_sheet: fn(&Session) -> Option<()>,
     /// Pictures for scripts.
     pub svg: SvgFn,

@@ -17,13 +17,13 @@ use super::panels::panels;
 use super::widgets::memo;
 use crate::scene::draw::hit::HitTarget;
 use crate::scene::input::scene_input::Selection;
-use crate::session::{ActMessage, PanelMessage, SelectionMessage, SessionMessage, Shown};
+use crate::session::{ActMessage, Input, PanelMessage, SelectionMessage, Shown};
 
 /// Time between two updates of a film's progress bar, ms.
 const PROGRESS_INTERVAL_MS: f64 = 200.0;
 
 /// Strip above the page: the current lesson, or the question in the workbench.
-pub fn top_strip(app: &App, dispatch: &Callback<SessionMessage>) -> Html {
+pub fn top_strip(app: &App, dispatch: &Callback<Input>) -> Html {
     let full_session = app.session.borrow();
     if full_session.view.presenting.is_some() || app.embed.is_some() {
         return html! {};
@@ -32,7 +32,7 @@ pub fn top_strip(app: &App, dispatch: &Callback<SessionMessage>) -> Html {
 }
 
 /// The workbench's pictures and tools, in tab order; or a placeholder while the run loads.
-pub fn page(app: &App, ctx: &Context<App>, dispatch: &Callback<SessionMessage>) -> Html {
+pub fn page(app: &App, ctx: &Context<App>, dispatch: &Callback<Input>) -> Html {
     let full_session = app.session.borrow();
     if let Some(view) = full_session.loading_view() {
         return coming::loading_page(&full_session, &view, app.embed.is_none(), dispatch);
@@ -107,7 +107,7 @@ pub fn page(app: &App, ctx: &Context<App>, dispatch: &Callback<SessionMessage>) 
 }
 
 /// Presenter's controls over the pictures.
-pub fn presenter_overlay(app: &App, dispatch: &Callback<SessionMessage>) -> Html {
+pub fn presenter_overlay(app: &App, dispatch: &Callback<Input>) -> Html {
     let full_session = app.session.borrow();
     let session = full_session.visible();
     if session.view.presenting.is_none() {
@@ -123,7 +123,7 @@ pub fn presenter_overlay(app: &App, dispatch: &Callback<SessionMessage>) -> Html
 }
 
 /// Overlays of the page: panels, and the run that is being opened.
-pub fn overlays(app: &App, ctx: &Context<App>, dispatch: &Callback<SessionMessage>) -> Html {
+pub fn overlays(app: &App, ctx: &Context<App>, dispatch: &Callback<Input>) -> Html {
     let full_session = app.session.borrow();
     let (key_settings, canvas_inputs) =
         ((app.uses_single_keys, app.shows_all_keys), (&app.session, &app.palette.colours));
@@ -150,14 +150,14 @@ pub fn update(app: &mut App, ctx: &Context<App>, message: AppMessage) -> bool {
             (app.is_scrubbing, app.handle_drag, app.process_drag, app.split_start) = (false, None, None, None);
             let is_background_click = app.gesture.release(event.pointer_id());
             if is_background_click {
-                app.perform(ctx, SessionMessage::Select(SelectionMessage::Select(Selection::Nothing)));
+                app.perform(ctx, SelectionMessage::Select(Selection::Nothing).into());
             }
             is_background_click
         }
         AppMessage::DoubleClick(canvas_id, event) => {
             let hit = app.hit_test(canvas_id, f64::from(event.offset_x()), f64::from(event.offset_y()), false);
             if let Some((HitTarget::Message(_) | HitTarget::Process(_), _)) = hit {
-                app.perform(ctx, SessionMessage::Act(ActMessage::Primary));
+                app.perform(ctx, ActMessage::Primary.into());
             }
             true
         }
@@ -166,7 +166,7 @@ pub fn update(app: &mut App, ctx: &Context<App>, message: AppMessage) -> bool {
             let axis_position = |at| app.canvases.borrow().as_ref().map(|canvases| canvases.axis_position(at).1);
             let message =
                 gesture::wheel_message(&event, app.diagram.cast::<web_sys::Element>().as_ref(), axis_position);
-            app.perform(ctx, message);
+            app.perform(ctx, message.into());
             true
         }
         AppMessage::ShowAllKeys(on) => {
@@ -179,7 +179,7 @@ pub fn update(app: &mut App, ctx: &Context<App>, message: AppMessage) -> bool {
                 || browser::now_ms() - app.rendered_at > PROGRESS_INTERVAL_MS;
             let notice = export::perform(command, &app.session, &mut app.film, ctx.link());
             if let Some(notice) = notice {
-                app.perform(ctx, SessionMessage::Panel(PanelMessage::Say(notice)));
+                app.perform(ctx, PanelMessage::Say(notice).into());
             }
             needs_render
         }
@@ -196,7 +196,7 @@ pub fn update(app: &mut App, ctx: &Context<App>, message: AppMessage) -> bool {
                 } else {
                     "The browser did not allow copying; select the text and copy it."
                 };
-                link.send_message(AppMessage::Session(SessionMessage::Panel(PanelMessage::Say(notice.to_owned()))));
+                link.send_message(AppMessage::Session(PanelMessage::Say(notice.to_owned()).into()));
             });
             false
         }
@@ -213,7 +213,7 @@ pub fn update(app: &mut App, ctx: &Context<App>, message: AppMessage) -> bool {
         AppMessage::SaveRun => {
             let notice = export::save_file(&app.session.borrow());
             if let Some(notice) = notice {
-                app.perform(ctx, SessionMessage::Panel(PanelMessage::Say(notice)));
+                app.perform(ctx, PanelMessage::Say(notice).into());
             }
             true
         }

@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use crate::paint::qr::full_screen_qr_code;
 use crate::scene::draw::glyph::GlyphKind;
-use crate::session::{LectureMessage, PresentMessage, Session, SessionMessage, Shown, VotesView};
+use crate::session::{Input, LectureMessage, PresentMessage, Session, SessionMessage, Shown, VotesView};
 use crate::ui::calm::WatchParts;
 use crate::ui::layout::header::{button, on_click_send};
 use crate::ui::panels::share;
@@ -20,7 +20,7 @@ const MAX_SMALL_QR_MODULES: u16 = 49;
 
 /// Overlay of the calm view while presenting. It takes the full session because the QR code links to the whole run, of
 /// which the audience sees only the past.
-pub fn calm_overlay(session: &Session, dispatch: &Callback<SessionMessage>) -> Html {
+pub fn calm_overlay(session: &Session, dispatch: &Callback<Input>) -> Html {
     let Some(presenting) = session.view.presenting else { return html! {} };
     let lecture = session.lecture_progress();
     let (number, count) = lecture.unwrap_or_else(|| session.question_progress());
@@ -98,7 +98,7 @@ fn qr_figure(session: &Session) -> Html {
 }
 
 /// Counter with which the speaker records the raised hands for each answer, in the last vote and in the one before.
-fn vote_counter(view: &VotesView, dispatch: &Callback<SessionMessage>) -> Html {
+fn vote_counter(view: &VotesView, dispatch: &Callback<Input>) -> Html {
     let answer_row = |(index, (text, votes)): (u16, &(String, Vec<u16>))| {
         let latest_count = votes.last().copied().unwrap_or(0);
         let count_button = |by: i16, sign: &'static str, description: &'static str| {
@@ -127,7 +127,7 @@ fn vote_counter(view: &VotesView, dispatch: &Callback<SessionMessage>) -> Html {
 }
 
 /// Buttons of the presenter. They appear when the pointer comes near.
-fn presenter_buttons(dispatch: &Callback<SessionMessage>) -> Html {
+fn presenter_buttons(dispatch: &Callback<Input>) -> Html {
     let control_button = |message: PresentMessage, title: &'static str, glyph: GlyphKind| {
         button(dispatch, SessionMessage::Present(message), "", title, icon(glyph))
     };

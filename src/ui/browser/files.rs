@@ -3,7 +3,7 @@
 use yew::Callback;
 
 use super::texts;
-use crate::session::{LectureMessage, LessonMessage, QuestionMessage, Session, SessionMessage};
+use crate::session::{Input, LectureMessage, LessonMessage, QuestionMessage, Session};
 
 /// The file with all lectures, beside those of the lessons.
 const LECTURES_FILE_ID: &str = "lectures";
@@ -15,7 +15,7 @@ pub struct PendingFiles(Vec<String>);
 impl PendingFiles {
     /// Fetches the files that the session wants and that are not pending. A failed fetch is retried when the file is
     /// wanted again.
-    pub fn fetch_wanted(&mut self, session: &Session, dispatch: &Callback<SessionMessage>) {
+    pub fn fetch_wanted(&mut self, session: &Session, dispatch: &Callback<Input>) {
         let questions = session.wanted_questions().into_iter().map(|algorithm| ("questions", algorithm));
         let lessons = session.wanted_lessons().into_iter().map(|lesson| ("lessons", lesson.to_owned()));
         let lectures = session.wants_lectures().then(|| ("lessons", LECTURES_FILE_ID.to_owned()));

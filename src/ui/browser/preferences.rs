@@ -18,15 +18,15 @@ pub struct PreferenceChanges {
 }
 
 impl PreferenceChanges {
-    pub fn before(message: &SessionMessage, session: &Session) -> PreferenceChanges {
+    pub fn before(message: Option<&SessionMessage>, session: &Session) -> PreferenceChanges {
         PreferenceChanges {
             sets_theme: matches!(
                 message,
-                SessionMessage::View(ViewMessage::SetTheme(_)) | SessionMessage::View(ViewMessage::NextTheme)
+                Some(SessionMessage::View(ViewMessage::SetTheme(_) | ViewMessage::NextTheme))
             ),
-            sets_keys: matches!(message, SessionMessage::Keymap(_)),
+            sets_keys: matches!(message, Some(SessionMessage::Keymap(_))),
             was_presenting: session.view.presenting.is_some(),
-            advances_presentation: matches!(message, SessionMessage::Present(PresentMessage::On)),
+            advances_presentation: matches!(message, Some(SessionMessage::Present(PresentMessage::On))),
             lesson_changes: session.workspace.learning.noted,
             was_calm: calm::is_calm(session),
         }

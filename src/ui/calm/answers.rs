@@ -6,7 +6,7 @@ use super::picture::{CUT_BUTTON_ID, TURN_BUTTON_ID, answer_id, cut_handle_id};
 use crate::model::ProcessId;
 use crate::question::GivenAnswer;
 use crate::scene::draw::glyph::GlyphKind;
-use crate::session::{AnswerView, DrawnCut, Phase, QuestionMessage, QuestionView, SessionMessage};
+use crate::session::{AnswerView, DrawnCut, Input, Phase, QuestionMessage, QuestionView};
 use crate::ui::browser::browser;
 use crate::ui::layout::header::on_click_send;
 use crate::ui::widgets::icon::{icon, sized_icon};
@@ -16,7 +16,7 @@ const LONG_ANSWER_CHARS: usize = 18;
 const VERY_LONG_ANSWER_CHARS: usize = 36;
 
 /// Buttons of the answers. With `is_vote` a chosen answer is only shown, not graded.
-pub fn answer_buttons(question: &QuestionView, is_vote: bool, dispatch: &Callback<SessionMessage>) -> Html {
+pub fn answer_buttons(question: &QuestionView, is_vote: bool, dispatch: &Callback<Input>) -> Html {
     let list = question.answers.iter().enumerate().map(|(index, answer)| {
         let id = answer_id(index);
         let message = match is_vote {
@@ -55,7 +55,7 @@ fn answer_button(id: &str, index: usize, answer: &AnswerView, onclick: Callback<
 }
 
 /// The cut that is drawn: a handle on each lane for the keyboard, and the answer itself.
-fn cut_answer(cut: &DrawnCut, question: &QuestionView, dispatch: &Callback<SessionMessage>) -> Html {
+fn cut_answer(cut: &DrawnCut, question: &QuestionView, dispatch: &Callback<Input>) -> Html {
     if question.phase != Phase::Open {
         let (class, label) = match question.is_right {
             Some(true) => ("came", "right"),

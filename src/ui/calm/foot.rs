@@ -4,16 +4,14 @@ use yew::prelude::*;
 
 use super::picture;
 use crate::scene::draw::glyph::GlyphKind;
-use crate::session::{
-    LensMessage, PanelMessage, Phase, PlaybackMessage, QuestionMessage, QuestionView, SessionMessage, Shown,
-};
+use crate::session::{Input, LensMessage, PanelMessage, Phase, PlaybackMessage, QuestionMessage, QuestionView, Shown};
 use crate::ui::layout::header::on_click_send;
 use crate::ui::widgets::icon::{icon, sized_icon};
 
 /// Id of the button that leads to the next question.
 pub const NEXT_BUTTON_ID: &str = "next-question";
 
-pub fn footer(shown: &Shown, question: Option<&QuestionView>, dispatch: &Callback<SessionMessage>) -> Html {
+pub fn footer(shown: &Shown, question: Option<&QuestionView>, dispatch: &Callback<Input>) -> Html {
     html! {
         <footer class="foot">
             // In the order of the Tab key this follows the answers.
@@ -38,7 +36,7 @@ pub fn footer(shown: &Shown, question: Option<&QuestionView>, dispatch: &Callbac
 
 /// A playback button that shows an icon instead of its label.
 pub fn playback_button(
-    dispatch: &Callback<SessionMessage>,
+    dispatch: &Callback<Input>,
     message: PlaybackMessage,
     class: &'static str,
     label: &'static str,
@@ -50,7 +48,7 @@ pub fn playback_button(
     }
 }
 
-fn playback_controls(shown: &Shown, question: Option<&QuestionView>, dispatch: &Callback<SessionMessage>) -> Html {
+fn playback_controls(shown: &Shown, question: Option<&QuestionView>, dispatch: &Callback<Input>) -> Html {
     let playing = shown.playback.playing;
     // Playback stops at an open question.
     let is_blocked =
@@ -83,7 +81,7 @@ fn hint(shown: &Shown, question: Option<&QuestionView>) -> &'static str {
 }
 
 /// Button that limits the picture to what the process in question knows.
-fn lens_button(shown: &Shown, question: &QuestionView, dispatch: &Callback<SessionMessage>) -> Html {
+fn lens_button(shown: &Shown, question: &QuestionView, dispatch: &Callback<Input>) -> Html {
     let lens_process = shown.lens.process;
     let Some(process) = lens_process.or(question.about.filter(|_| question.phase == Phase::Open)) else {
         return html! {};
@@ -91,9 +89,9 @@ fn lens_button(shown: &Shown, question: &QuestionView, dispatch: &Callback<Sessi
     let (dispatch, message) =
         (dispatch.clone(), LensMessage::SeeAs(if lens_process.is_some() { None } else { Some(process) }));
     let on_toggle = Callback::from(move |_: MouseEvent| {
-        dispatch.emit(SessionMessage::Lens(message.clone()));
+        dispatch.emit(message.clone().into());
         // Dismiss the notice about the lens: the button shows its state.
-        dispatch.emit(SessionMessage::Panel(PanelMessage::Dismiss));
+        dispatch.emit(PanelMessage::Dismiss.into());
     });
     html! {
         <button key="eyes" type="button" class="wide" aria-pressed={lens_process.is_some().to_string()} onclick={on_toggle}>

@@ -2,11 +2,11 @@
 
 use yew::prelude::*;
 
-use crate::session::{QuestionView, SessionMessage, Shown};
+use crate::session::{Input, QuestionView, Shown};
 use crate::ui::tools;
 
 /// Heading of the question; at any other step of its run, the sentence of that step.
-pub fn heading(shown: &Shown, question: Option<&QuestionView>, dispatch: &Callback<SessionMessage>) -> Html {
+pub fn heading(shown: &Shown, question: Option<&QuestionView>, dispatch: &Callback<Input>) -> Html {
     let algorithm_name = shown.card().name.to_owned();
     let Some(question) = question else {
         return html! { <div class="ask"><p>{ algorithm_name }</p><h1>{ shown.run.title.clone() }</h1></div> };

@@ -21,7 +21,7 @@ use crate::question::QuestionRef;
 use crate::scene::draw::display_list::HitTarget;
 use crate::scene::input::scene_input::Selection;
 use crate::session::{
-    ActMessage, BranchMessage, Density, Phase, PlaybackMessage, QuestionMessage, QuestionView, SelectionMessage,
+    ActMessage, BranchMessage, Density, Input, Phase, PlaybackMessage, QuestionMessage, QuestionView, SelectionMessage,
     Session, SessionMessage, Shown, ViewMessage,
 };
 use crate::ui::app::{App, AppMessage};
@@ -48,7 +48,7 @@ pub fn page(
     shown: &Shown,
     (canvas, tooltip): (&NodeRef, &NodeRef),
     link: &Scope<App>,
-    dispatch: &Callback<SessionMessage>,
+    dispatch: &Callback<Input>,
     watch_parts: Option<&WatchParts>,
 ) -> Html {
     let question = shown.question_view();

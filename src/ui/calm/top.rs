@@ -4,14 +4,12 @@ use yew::prelude::*;
 
 use super::first_question_message;
 use crate::scene::draw::glyph::GlyphKind;
-use crate::session::{
-    DrawMessage, Panel, PanelMessage, PresentMessage, QuestionMessage, SessionMessage, Shown, WriteMessage,
-};
+use crate::session::{DrawMessage, Input, Panel, PanelMessage, PresentMessage, QuestionMessage, Shown, WriteMessage};
 use crate::ui::layout::header::{on_click_send, theme_button};
 use crate::ui::widgets::icon::{icon, sized_icon};
 use crate::ui::widgets::menu;
 
-pub fn top_bar(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
+pub fn top_bar(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     let search = on_click_send(dispatch, PanelMessage::Show(Panel::Search));
     html! {
         <header class="top">
@@ -30,7 +28,7 @@ pub fn top_bar(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
     }
 }
 
-fn navigation_buttons(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
+fn navigation_buttons(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     let has_program = shown.recording().plan().program.is_some();
     html! {
         <>
@@ -44,7 +42,7 @@ fn navigation_buttons(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Htm
 }
 
 /// Buttons that give the run to others.
-fn share_and_present(dispatch: &Callback<SessionMessage>) -> Html {
+fn share_and_present(dispatch: &Callback<Input>) -> Html {
     html! {
         <>
             <button type="button" onclick={on_click_send(dispatch, PanelMessage::Show(Panel::Share))}>{ icon(GlyphKind::IconShare) }{ "Share" }</button>
@@ -53,6 +51,6 @@ fn share_and_present(dispatch: &Callback<SessionMessage>) -> Html {
     }
 }
 
-fn all_tools_button(dispatch: &Callback<SessionMessage>) -> Html {
+fn all_tools_button(dispatch: &Callback<Input>) -> Html {
     html! { <button type="button" class="boxed" onclick={on_click_send(dispatch, QuestionMessage::ToggleDensity)}>{ "All tools" }</button> }
 }

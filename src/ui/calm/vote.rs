@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use crate::question::GivenAnswer;
-use crate::session::{QuestionMessage, QuestionView, SessionMessage};
+use crate::session::{Input, QuestionMessage, QuestionView};
 use crate::ui::layout::header::on_click_send;
 
 /// Number of background patterns for vote cards; each has its own colour.
@@ -11,7 +11,7 @@ const PATTERN_COUNT: u16 = 4;
 
 /// Card with the vote that was cast; `None` before voting. The outcome stays hidden until the voter presses “It was
 /// shown”.
-pub fn vote_card(question: &QuestionView, dispatch: &Callback<SessionMessage>) -> Option<Html> {
+pub fn vote_card(question: &QuestionView, dispatch: &Callback<Input>) -> Option<Html> {
     let index = question.vote?;
     let answer = question.answers.get(usize::from(index))?;
     let class = format!("vote is-{}", index % PATTERN_COUNT + 1);

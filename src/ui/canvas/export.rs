@@ -17,7 +17,9 @@ use crate::scene::draw::display_list::DisplayList;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::theme::Tone;
 use crate::scene::words::sentence;
-use crate::session::{Density, ExportColours, ExportOptions, Panel, PanelMessage, Session, SessionMessage, Shown};
+use crate::session::{
+    Density, ExportColours, ExportOptions, Input, Panel, PanelMessage, Session, SessionMessage, Shown,
+};
 use crate::ui::app::{App, AppMessage, SharedSession};
 use crate::ui::browser::browser;
 use crate::ui::draw;
@@ -223,9 +225,7 @@ pub fn perform(
                     let blob = wasm_bindgen_futures::JsFuture::from(promise).await.ok();
                     let saved = blob.and_then(|blob| browser::download_blob(&file_name, blob.unchecked_ref()));
                     if saved.is_none() {
-                        link.send_message(AppMessage::Session(SessionMessage::Panel(PanelMessage::Say(
-                            download_error.to_owned(),
-                        ))));
+                        link.send_message(AppMessage::Session(PanelMessage::Say(download_error.to_owned()).into()));
                     }
                 });
                 None
@@ -297,7 +297,7 @@ pub fn panel(shown: &Shown, link: &Scope<App>, film_progress: Option<f64>) -> Ht
 }
 
 /// Button that opens this panel, for other panels.
-pub fn panel_button(dispatch: &Callback<SessionMessage>) -> Html {
+pub fn panel_button(dispatch: &Callback<Input>) -> Html {
     text_button(
         dispatch,
         SessionMessage::Panel(PanelMessage::Show(Panel::Picture)),

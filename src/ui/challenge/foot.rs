@@ -5,7 +5,7 @@ use yew::prelude::*;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::words::sentence::capital;
 use crate::session::{
-    ActGroup, ActMessage, BranchMessage, ChallengeMessage, ChallengeView, PanelMessage, Phase, Session, SessionMessage,
+    ActGroup, ActMessage, BranchMessage, ChallengeMessage, ChallengeView, Input, PanelMessage, Phase, Session,
     WatchView,
 };
 use crate::ui::browser::browser;
@@ -13,7 +13,7 @@ use crate::ui::layout::header::on_click_send;
 use crate::ui::watch;
 use crate::ui::widgets::icon::icon;
 
-pub fn footer(session: &Session, view: &ChallengeView, watch: &WatchView, dispatch: &Callback<SessionMessage>) -> Html {
+pub fn footer(session: &Session, view: &ChallengeView, watch: &WatchView, dispatch: &Callback<Input>) -> Html {
     let button = |key: &'static str, is_primary: bool, message: ChallengeMessage| {
         let class = if is_primary { "wide primary" } else { "wide boxed" };
         html! { <button {key} type="button" {class} onclick={on_click_send(dispatch, message)}>{ key }</button> }
@@ -61,7 +61,7 @@ pub fn footer(session: &Session, view: &ChallengeView, watch: &WatchView, dispat
 }
 
 /// Menu of all actions that are possible now.
-fn action_menu(view: &ChallengeView, dispatch: &Callback<SessionMessage>) -> Html {
+fn action_menu(view: &ChallengeView, dispatch: &Callback<Input>) -> Html {
     let group = |group: &ActGroup| {
         let phrase = group.verb.phrase();
         let choices = group.acts.iter().map(|(target_label, action)| {
@@ -83,7 +83,7 @@ fn action_menu(view: &ChallengeView, dispatch: &Callback<SessionMessage>) -> Htm
 }
 
 /// Copies a link that holds what was done.
-fn share_button(session: &Session, dispatch: &Callback<SessionMessage>) -> Html {
+fn share_button(session: &Session, dispatch: &Callback<Input>) -> Html {
     let Some(link) = session.challenge_link().map(|fragment| format!("{}{fragment}", browser::address())) else {
         return html! {};
     };

@@ -2,10 +2,10 @@
 
 use yew::prelude::*;
 
-use crate::session::{ChallengeView, Panel, PanelMessage, Phase, SessionMessage, Shown, WatchView};
+use crate::session::{ChallengeView, Input, Panel, PanelMessage, Phase, Shown, WatchView};
 use crate::ui::layout::header::on_click_send;
 
-pub fn heading(shown: &Shown, view: &ChallengeView, watch: &WatchView, dispatch: &Callback<SessionMessage>) -> Html {
+pub fn heading(shown: &Shown, view: &ChallengeView, watch: &WatchView, dispatch: &Callback<Input>) -> Html {
     let on_show_card = on_click_send(dispatch, PanelMessage::Show(Panel::Card));
     let lead_in = match (&view.explanation, &view.situation) {
         (Some(_), _) => &view.goal,

@@ -10,13 +10,13 @@ use yew::prelude::*;
 use super::browser::sheets;
 use super::calm::WatchParts;
 use super::{audience, watch, write};
-use crate::session::{ChallengeView, Phase, Session, SessionMessage};
+use crate::session::{ChallengeView, Input, Phase, Session};
 
 /// The styles of challenges and of their list.
 pub const STYLES: &str = include_str!("../../../static/challenge.css");
 
 /// The parts of the page for a run that is watched: that of a challenge if one is open.
-pub fn watch_parts(session: &Session, dispatch: &Callback<SessionMessage>) -> Option<WatchParts> {
+pub fn watch_parts(session: &Session, dispatch: &Callback<Input>) -> Option<WatchParts> {
     let Some(view) = session.challenge_view().filter(|_| session.view.presenting.is_none()) else {
         return audience::exercise_parts(session).or_else(|| write::watch_parts(session, dispatch));
     };

@@ -15,18 +15,14 @@ use crate::paint::colours::Colours;
 use crate::recorded::Edit;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::drawing::Blanks;
-use crate::session::{DrawMessage, DrawingPanel, Panel, PanelMessage, Session, SessionMessage, WriteMessage};
+use crate::session::{DrawMessage, DrawingPanel, Input, Panel, PanelMessage, Session, SessionMessage, WriteMessage};
 use crate::ui::app::SharedSession;
 use crate::ui::layout::header::{on_click_send, text_button};
 use crate::ui::widgets::icon::{icon, sized_icon};
 use picture::DrawingCanvas;
 
 /// The whole screen.
-pub fn page(
-    session: &Session,
-    (shared, colours): (&SharedSession, &Rc<Colours>),
-    dispatch: &Callback<SessionMessage>,
-) -> Html {
+pub fn page(session: &Session, (shared, colours): (&SharedSession, &Rc<Colours>), dispatch: &Callback<Input>) -> Html {
     let panel = &session.workspace.drawing;
     let title = if panel.run.title.is_empty() { "A drawing without a title" } else { &panel.run.title };
     let hint = match (panel.blanks, panel.begun) {
@@ -55,7 +51,7 @@ pub fn page(
 }
 
 /// Navigation bar, in which the tab of `current_panel` is highlighted.
-pub fn navigation_bar(dispatch: &Callback<SessionMessage>, current_panel: Panel) -> Html {
+pub fn navigation_bar(dispatch: &Callback<Input>, current_panel: Panel) -> Html {
     let tab = |panel: Panel, name: &'static str| {
         let current = (panel == current_panel).then_some("page");
         let message = if panel == Panel::Draw {
@@ -82,12 +78,12 @@ pub fn navigation_bar(dispatch: &Callback<SessionMessage>, current_panel: Panel)
     }
 }
 
-fn button(dispatch: &Callback<SessionMessage>, message: DrawMessage, name: &'static str, is_enabled: bool) -> Html {
+fn button(dispatch: &Callback<Input>, message: DrawMessage, name: &'static str, is_enabled: bool) -> Html {
     html! { <button type="button" class="boxed" disabled={!is_enabled} onclick={on_click_send(dispatch, message)}>{ name }</button> }
 }
 
 /// Buttons for every edit of the picture, so that none needs dragging.
-fn edit_buttons(panel: &DrawingPanel, dispatch: &Callback<SessionMessage>) -> Html {
+fn edit_buttons(panel: &DrawingPanel, dispatch: &Callback<Input>) -> Html {
     if panel.blanks != Blanks::None {
         let back = button(dispatch, DrawMessage::Blanks(Blanks::None), "Show the timestamps, and draw on", true);
         return html! { <div key="fill" class="verbs draw-verbs">{ back }</div> };
@@ -115,7 +111,7 @@ fn edit_buttons(panel: &DrawingPanel, dispatch: &Callback<SessionMessage>) -> Ht
 }
 
 /// Editor for the drawing as text, with a list of its errors. Typing redraws the picture.
-fn text_editor(panel: &DrawingPanel, dispatch: &Callback<SessionMessage>) -> Html {
+fn text_editor(panel: &DrawingPanel, dispatch: &Callback<Input>) -> Html {
     /// Greatest number of errors that are listed.
     const MAX_REMARKS: usize = 4;
     let dispatch = dispatch.clone();

@@ -12,7 +12,7 @@ use crate::paint::svg::{SvgOptions, svg_in};
 use crate::scene::draw::display_list::DisplayList;
 use crate::scene::draw::theme::{Theme, Tone};
 use crate::scene::drawing::Blanks;
-use crate::session::{DrawingForm, DrawingPanel, PanelMessage, SessionMessage};
+use crate::session::{DrawingForm, DrawingPanel, Input, PanelMessage};
 use crate::ui::app::SharedSession;
 use crate::ui::browser::browser;
 use crate::ui::canvas::export::{png_blob, svg_node};
@@ -61,7 +61,7 @@ fn download_png(list: &DisplayList, colours: &Rc<Colours>) -> Option<()> {
 }
 
 /// Copies the link to the worksheet, and says so.
-pub fn copy_link_callback(shared: &SharedSession, dispatch: &Callback<SessionMessage>) -> Callback<MouseEvent> {
+pub fn copy_link_callback(shared: &SharedSession, dispatch: &Callback<Input>) -> Callback<MouseEvent> {
     let (shared, dispatch) = (shared.clone(), dispatch.clone());
     Callback::from(move |_: MouseEvent| {
         let link = shared.borrow().workspace.drawing.worksheet_link();

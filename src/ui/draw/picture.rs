@@ -30,7 +30,7 @@ const ANSWER_FIELD_ID: &str = "draw-answer";
 pub struct Props {
     pub session: SharedSession,
     pub colours: Rc<Colours>,
-    pub dispatch: Callback<crate::session::SessionMessage>,
+    pub dispatch: Callback<crate::session::Input>,
 }
 
 /// Never equal: the session changes behind its shared pointer.

@@ -9,7 +9,7 @@ use super::paper;
 use crate::paint::colours::Colours;
 use crate::recorded::{CountingRule, Edit, LogicalClock};
 use crate::scene::drawing::Blanks;
-use crate::session::{DrawMessage, DrawingForm, DrawingPanel, SessionMessage};
+use crate::session::{DrawMessage, DrawingForm, DrawingPanel, Input};
 use crate::ui::app::SharedSession;
 use crate::ui::browser::browser;
 use crate::ui::layout::header::text_button;
@@ -31,7 +31,7 @@ pub fn sidebar(
     panel: &DrawingPanel,
     shared: &SharedSession,
     colours: &Rc<Colours>,
-    dispatch: &Callback<SessionMessage>,
+    dispatch: &Callback<Input>,
 ) -> Html {
     let clock_choice = CLOCKS.iter().position(|(clock_choice, _)| *clock_choice == panel.clock).unwrap_or(0);
     let counting_choice = CountingRule::ALL.iter().position(|rule| *rule == panel.counting).unwrap_or(0);
@@ -77,7 +77,7 @@ pub fn sidebar(
 }
 
 fn select_field(
-    dispatch: &Callback<SessionMessage>,
+    dispatch: &Callback<Input>,
     name: &'static str,
     option_labels: &[&'static str],
     selected_index: usize,
@@ -105,7 +105,7 @@ pub fn answer_label(panel: &DrawingPanel) -> Option<String> {
 }
 
 /// Details of the chosen event: its description or, on a worksheet, the verdict on its timestamp.
-fn chosen_event_details(panel: &DrawingPanel, dispatch: &Callback<SessionMessage>) -> Html {
+fn chosen_event_details(panel: &DrawingPanel, dispatch: &Callback<Input>) -> Html {
     let Some(event) = panel.chosen() else {
         return html! { <p class="hint">{ panel.spoken() }</p> };
     };
@@ -151,7 +151,7 @@ fn causality_questions(panel: &DrawingPanel, name: &str) -> Html {
     }
 }
 
-fn score(panel: &DrawingPanel, dispatch: &Callback<SessionMessage>) -> Html {
+fn score(panel: &DrawingPanel, dispatch: &Callback<Input>) -> Html {
     let (correct_count, blank_count) = panel.score();
     html! {
         <div class="draw-score">

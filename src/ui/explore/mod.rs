@@ -19,7 +19,7 @@ use shelves::Shelves;
 use super::app::SharedSession;
 use super::draw;
 use crate::explore::chapters;
-use crate::session::{ExploreMessage, ExplorePage, Panel, Session, SessionMessage};
+use crate::session::{ExploreMessage, ExplorePage, Input, Panel, Session};
 use crate::ui::layout::header::on_click_send;
 
 /// The full-screen Explore page.
@@ -33,7 +33,7 @@ pub struct Explore {
 #[derive(Properties)]
 pub struct Props {
     pub session: SharedSession,
-    pub dispatch: Callback<SessionMessage>,
+    pub dispatch: Callback<Input>,
 }
 
 /// The session changes behind its shared pointer, so it never counts as equal.
@@ -100,7 +100,7 @@ impl Component for Explore {
 }
 
 /// Navigation: the chapters, then laboratories, concepts and commands.
-fn table_of_contents(session: &Session, dispatch: &Callback<SessionMessage>) -> Html {
+fn table_of_contents(session: &Session, dispatch: &Callback<Input>) -> Html {
     let page = session.workspace.explore.page;
     let row = |number: String, title: &'static str, target_page: ExplorePage, is_current: bool| {
         html! {

@@ -6,7 +6,7 @@ use yew::prelude::*;
 use super::keys;
 use crate::explore::SearchTarget;
 use crate::scene::draw::glyph::GlyphKind;
-use crate::session::{ExploreMessage, FoundView, Panel, Session, SessionMessage};
+use crate::session::{ExploreMessage, FoundView, Input, Panel, Session};
 use crate::ui::app::SharedSession;
 use crate::ui::browser::browser;
 use crate::ui::widgets::icon::{icon, sized_icon};
@@ -14,7 +14,7 @@ use crate::ui::widgets::icon::{icon, sized_icon};
 /// Id of the chosen result's element.
 const CHOSEN_RESULT_ID: &str = "chosen-found";
 
-pub fn field(session: &Session, shared: &SharedSession, dispatch: &Callback<SessionMessage>) -> Html {
+pub fn field(session: &Session, shared: &SharedSession, dispatch: &Callback<Input>) -> Html {
     let query = session.workspace.explore.query.clone();
     let is_searching = !query.trim().is_empty();
     let groups = if is_searching { session.found_groups() } else { Vec::new() };
@@ -70,7 +70,7 @@ pub fn field(session: &Session, shared: &SharedSession, dispatch: &Callback<Sess
     }
 }
 
-fn result_row(result: FoundView, shared: &SharedSession, dispatch: &Callback<SessionMessage>) -> Html {
+fn result_row(result: FoundView, shared: &SharedSession, dispatch: &Callback<Input>) -> Html {
     let glyph = match result.thing {
         SearchTarget::Algorithm(_) => GlyphKind::IconOrrery,
         SearchTarget::Scenario(..) => GlyphKind::IconPlay,
@@ -90,10 +90,10 @@ fn result_row(result: FoundView, shared: &SharedSession, dispatch: &Callback<Ses
 }
 
 /// Sends the messages that open a search result, in order.
-pub fn open_result(shared: &SharedSession, dispatch: &Callback<SessionMessage>, target: SearchTarget) {
+pub fn open_result(shared: &SharedSession, dispatch: &Callback<Input>, target: SearchTarget) {
     let messages = shared.borrow().messages_to_open(target);
     for message in messages {
-        dispatch.emit(message);
+        dispatch.emit(message.into());
     }
 }
 

@@ -8,9 +8,7 @@ use super::search;
 use super::thumbnail::Thumbnail;
 use crate::explore::SearchTarget;
 use crate::question::Questions;
-use crate::session::{
-    CardView, ExploreMessage, ExplorePage, RunMessage, Session, SessionMessage, ShelfView, Shown, commands,
-};
+use crate::session::{CardView, ExploreMessage, ExplorePage, Input, RunMessage, Session, ShelfView, Shown, commands};
 use crate::ui::app::SharedSession;
 use crate::ui::lab;
 use crate::ui::layout::header::on_click_send;
@@ -22,7 +20,7 @@ pub struct Shelves;
 #[derive(Properties)]
 pub struct Props {
     pub session: SharedSession,
-    pub dispatch: Callback<SessionMessage>,
+    pub dispatch: Callback<Input>,
     pub page: ExplorePage,
     /// The questions loaded so far. The `Rc` is replaced whenever those of another algorithm arrive.
     pub questions: Rc<Questions>,
@@ -51,7 +49,7 @@ impl Component for Shelves {
 }
 
 /// The page of Explore that the session shows.
-fn page(session: &Session, shared: &SharedSession, dispatch: &Callback<SessionMessage>) -> Html {
+fn page(session: &Session, shared: &SharedSession, dispatch: &Callback<Input>) -> Html {
     match session.workspace.explore.page {
         ExplorePage::Concepts => concepts(session, dispatch),
         ExplorePage::Labs => lab::cards(dispatch),
@@ -60,7 +58,7 @@ fn page(session: &Session, shared: &SharedSession, dispatch: &Callback<SessionMe
     }
 }
 
-fn draw_shelf(shelf: ShelfView, shared: &SharedSession, dispatch: &Callback<SessionMessage>) -> Html {
+fn draw_shelf(shelf: ShelfView, shared: &SharedSession, dispatch: &Callback<Input>) -> Html {
     let on_show_page = |page| on_click_send(dispatch, ExploreMessage::Show(page));
     html! {
         <section key={shelf.title} aria-label={shelf.title}>
@@ -79,7 +77,7 @@ fn draw_shelf(shelf: ShelfView, shared: &SharedSession, dispatch: &Callback<Sess
     }
 }
 
-fn draw_card(card: CardView, shared: &SharedSession, dispatch: &Callback<SessionMessage>) -> Html {
+fn draw_card(card: CardView, shared: &SharedSession, dispatch: &Callback<Input>) -> Html {
     let onclick = match card.scenario {
         Some(scenario) => {
             let (shared, dispatch, target) =
@@ -101,7 +99,7 @@ fn draw_card(card: CardView, shared: &SharedSession, dispatch: &Callback<Session
     }
 }
 
-fn concepts(session: &Session, dispatch: &Callback<SessionMessage>) -> Html {
+fn concepts(session: &Session, dispatch: &Callback<Input>) -> Html {
     let all_concepts = session.workspace.explore.concepts();
     html! {
         <section aria-label="Concepts">
@@ -118,7 +116,7 @@ fn concepts(session: &Session, dispatch: &Callback<SessionMessage>) -> Html {
     }
 }
 
-fn all_commands(shown: &Shown, shared: &SharedSession, dispatch: &Callback<SessionMessage>) -> Html {
+fn all_commands(shown: &Shown, shared: &SharedSession, dispatch: &Callback<Input>) -> Html {
     let row = |(number, command): (u16, crate::session::Command)| {
         let (shared, dispatch) = (shared.clone(), dispatch.clone());
         let onclick =

@@ -4,10 +4,10 @@ use yew::prelude::*;
 
 use super::texts;
 use crate::explore::Glossary;
-use crate::session::{SessionMessage, Shown};
+use crate::session::{Input, Shown};
 
 /// The text as a block of its own.
-pub fn text_with_terms(shown: &Shown, dispatch: &Callback<SessionMessage>, text: &str) -> Html {
+pub fn text_with_terms(shown: &Shown, dispatch: &Callback<Input>, text: &str) -> Html {
     html! { <TextWithTerms text={text.to_owned()} glossary={shown.view.glossary} dispatch={dispatch.clone()} /> }
 }
 
@@ -15,7 +15,7 @@ pub fn text_with_terms(shown: &Shown, dispatch: &Callback<SessionMessage>, text:
 struct Props {
     text: String,
     glossary: Glossary,
-    dispatch: Callback<SessionMessage>,
+    dispatch: Callback<Input>,
 }
 
 struct TextWithTerms;

@@ -5,7 +5,7 @@ use std::cell::Cell;
 use yew::Callback;
 
 use crate::explore::Glossary;
-use crate::session::{ExploreMessage, SessionMessage};
+use crate::session::{ExploreMessage, Input};
 use crate::ui::browser::texts;
 
 thread_local! {
@@ -14,7 +14,7 @@ thread_local! {
 }
 
 /// Fetches the glossary and hands it to the session. If that fails, only the concepts are missing.
-pub fn fetch(dispatch: Callback<SessionMessage>) {
+pub fn fetch(dispatch: Callback<Input>) {
     if FETCHING.replace(true) {
         return;
     }

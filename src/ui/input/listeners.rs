@@ -109,7 +109,7 @@ impl App {
             if skips_to_question {
                 dispatch.emit(QuestionMessage::Arrive.into());
             } else if events_due > 0 {
-                dispatch.emit(SessionMessage::Playback(PlaybackMessage::Tick(events_due)));
+                dispatch.emit(PlaybackMessage::Tick(events_due).into());
             }
             needs_frame
         }));
@@ -165,7 +165,7 @@ impl App {
                 total_bytes as u64 >> 20,
                 MAX_RECORD_BYTES >> 20
             );
-            return self.perform(ctx, SessionMessage::Panel(PanelMessage::Say(notice)));
+            return self.perform(ctx, PanelMessage::Say(notice).into());
         }
         let dispatch = ctx.link().callback(AppMessage::Session);
         wasm_bindgen_futures::spawn_local(async move {
@@ -192,14 +192,17 @@ impl App {
                 "Not opened: a file of {} bytes is larger than the limit of {MAX_RECORD_BYTES}.",
                 file.size() as u64
             );
-            return self.perform(ctx, SessionMessage::Panel(PanelMessage::Say(notice)));
+            return self.perform(ctx, PanelMessage::Say(notice).into());
         }
         let dispatch = ctx.link().callback(AppMessage::Session);
         browser::read_file(&file, move |text| {
-            dispatch.emit(text.map_or_else(
-                |error| SessionMessage::Panel(PanelMessage::Say(format!("Not opened: {error}."))),
-                |text| SessionMessage::Run(RunMessage::Open(text)),
-            ));
+            dispatch.emit(
+                text.map_or_else(
+                    |error| SessionMessage::Panel(PanelMessage::Say(format!("Not opened: {error}."))),
+                    |text| SessionMessage::Run(RunMessage::Open(text)),
+                )
+                .into(),
+            );
         });
     }
 }

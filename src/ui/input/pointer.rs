@@ -51,13 +51,15 @@ impl App {
                 .as_ref()
                 .map_or((0.0, 0), |canvases| (canvases.axis_position(at).1, canvases.lane_at(at)));
             let drag_message = handle_drag.drag_to(&self.session.borrow(), position);
-            return drag_message.into_iter().for_each(|message| ctx.link().send_message(AppMessage::Session(message)));
+            return drag_message
+                .into_iter()
+                .for_each(|message| ctx.link().send_message(AppMessage::Session(message.into())));
         }
         if self.is_scrubbing && canvas_id == CanvasId::Diagram {
             let step = self.step_at(x, y);
             if let Some(step) = step.filter(|step| *step != self.session.borrow().visible().playback.event) {
                 let message = self.session.borrow().to_whole_run(SessionMessage::Playback(PlaybackMessage::Seek(step)));
-                ctx.link().send_message(AppMessage::Session(message));
+                ctx.link().send_message(AppMessage::Session(message.into()));
             }
             return;
         }
@@ -71,20 +73,22 @@ impl App {
                     .as_ref()
                     .map_or(Vec::new(), |canvases| canvases.processes_on_side(session.visible(), [from, to]));
                 let message = SessionMessage::Split(SplitMessage::Line([from, to], processes_on_side));
-                return ctx.link().send_message(AppMessage::Session(message));
+                return ctx.link().send_message(AppMessage::Session(message.into()));
             }
         }
         if let (Some(process_drag), CanvasId::Arena) = (&mut self.process_drag, canvas_id) {
             let message = process_drag.follow_pointer(event, self.canvases.borrow().as_ref(), &self.session.borrow());
             if let Some(message) = message {
-                return ctx.link().send_message(AppMessage::Session(message));
+                return ctx.link().send_message(AppMessage::Session(message.into()));
             }
         }
         if self.gesture.is_active() && canvas_id == CanvasId::Diagram {
             let axis_position =
                 |at| self.canvases.borrow().as_ref().map_or((0.0, 0.0), |canvases| canvases.axis_position(at));
             let messages = self.gesture.move_finger(event.pointer_id(), pt(x as f32, y as f32), axis_position);
-            return messages.into_iter().for_each(|message| ctx.link().send_message(AppMessage::Session(message)));
+            return messages
+                .into_iter()
+                .for_each(|message| ctx.link().send_message(AppMessage::Session(message.into())));
         }
         let hit = self.hit_test(canvas_id, x, y, event.pointer_type() == "touch");
         self.set_hover(hit, Some(event));
@@ -134,7 +138,7 @@ impl App {
         }
         let is_answer = matches!(message, Some(SessionMessage::Question(_)));
         if let Some(message) = message {
-            self.perform(ctx, message);
+            self.perform(ctx, message.into());
         }
         // A finger cannot hover, so a tap shows the tooltip, unless it answers or opens a menu.
         self.show_mark_tooltip(mark.filter(|_| !is_answer && !opens_touch_menu), event);
@@ -177,7 +181,7 @@ impl App {
         let move_message =
             drag_process::click_message(hit, event, self.canvases.borrow().as_ref(), &self.session.borrow());
         if let (Some(message), CanvasId::Arena) = (move_message, canvas_id) {
-            return self.perform(ctx, message);
+            return self.perform(ctx, message.into());
         }
         self.process_drag = ProcessDrag::start(canvas_id, hit, event);
         // A press between the processes starts a line that partitions the network.
@@ -230,6 +234,6 @@ impl App {
             _ => SessionMessage::Select(SelectionMessage::Select(Selection::Nothing)),
         };
         let message = self.session.borrow().to_whole_run(message);
-        self.perform(ctx, message);
+        self.perform(ctx, message.into());
     }
 }

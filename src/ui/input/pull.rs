@@ -64,7 +64,7 @@ impl App {
             let seek = session.to_whole_run(SessionMessage::Playback(PlaybackMessage::Seek(target_event)));
             (target_event != shown.playback.event).then_some(seek)
         };
-        seek.into_iter().for_each(|seek| ctx.link().send_message(AppMessage::Session(seek)));
+        seek.into_iter().for_each(|seek| ctx.link().send_message(AppMessage::Session(seek.into())));
         drag.has_moved
     }
 

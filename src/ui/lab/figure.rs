@@ -7,7 +7,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use crate::lab::{DragHandle, Figure, Move, MoveKind, Shape};
-use crate::session::{LabMessage, SessionMessage};
+use crate::session::{Input, LabMessage, SessionMessage};
 use crate::ui::layout::header::on_click_send;
 
 /// Drag in the figure.
@@ -19,7 +19,7 @@ pub struct Drag {
     held_grip: Cell<Option<(Move, i32, usize)>>,
 }
 
-fn shapes(figure: &Figure, dispatch: &Callback<SessionMessage>) -> Html {
+fn shapes(figure: &Figure, dispatch: &Callback<Input>) -> Html {
     let shape = |shape: &Shape| match shape {
         Shape::Path { class, outline, on_press: press } => {
             html! { <path class={*class} d={outline.clone()} onclick={press.map(|lab_move| on_click_send(dispatch, LabMessage::Play(lab_move)))} /> }
@@ -36,12 +36,12 @@ fn view_box(figure: &Figure) -> String {
 }
 
 /// The figure on a card.
-pub fn thumbnail(figure: &Figure, dispatch: &Callback<SessionMessage>) -> Html {
+pub fn thumbnail(figure: &Figure, dispatch: &Callback<Input>) -> Html {
     html! { <svg class="lab-figure" viewBox={view_box(figure)} aria-hidden="true">{ shapes(figure, dispatch) }</svg> }
 }
 
 /// The figure on the page.
-pub fn figure(figure: &Figure, label: String, drag: &Rc<Drag>, dispatch: &Callback<SessionMessage>) -> Html {
+pub fn figure(figure: &Figure, label: String, drag: &Rc<Drag>, dispatch: &Callback<Input>) -> Html {
     let onpointermove = {
         let (drag, dispatch, Figure { width, height, drag_step, .. }) = (drag.clone(), dispatch.clone(), figure);
         let (width, height, drag_step) = (*width, *height, *drag_step);
@@ -73,7 +73,7 @@ pub fn figure(figure: &Figure, label: String, drag: &Rc<Drag>, dispatch: &Callba
     }
 }
 
-fn drag_handle(index: usize, handle: &DragHandle, drag: &Rc<Drag>, dispatch: &Callback<SessionMessage>) -> Html {
+fn drag_handle(index: usize, handle: &DragHandle, drag: &Rc<Drag>, dispatch: &Callback<Input>) -> Html {
     let select = move || SessionMessage::from(LabMessage::Play(MoveKind::Select.with_number(index)));
     let grip = |(outline, lab_move): &(String, Move)| {
         let (drag, dispatch, lab_move) = (drag.clone(), dispatch.clone(), *lab_move);
@@ -85,13 +85,13 @@ fn drag_handle(index: usize, handle: &DragHandle, drag: &Rc<Drag>, dispatch: &Ca
                     .cast::<Element>()
                     .is_some_and(|figure| figure.set_pointer_capture(event.pointer_id()).is_ok());
             drag.held_grip.set(is_held.then_some((lab_move, event.client_x(), lab_move.number)));
-            dispatch.emit(select());
+            dispatch.emit(select().into());
         });
         html! { <path d={outline.clone()} {onpointerdown} /> }
     };
     html! {
         <g key={index} role="button" tabindex="0" aria-label={handle.label.clone()} aria-pressed={handle.is_selected.to_string()}
-            onfocusin={dispatch.reform(move |_: FocusEvent| select())}>
+            onfocusin={dispatch.reform(move |_: FocusEvent| select().into())}>
             { for handle.grips.iter().map(grip) }
         </g>
     }

@@ -14,7 +14,7 @@ use super::app::SharedSession;
 use super::browser::{browser, sheets, texts};
 use super::layout::header::on_click_send;
 use crate::lab::{Lab, LabKind, LabTexts, TOO_LATE_BADGE};
-use crate::session::{LabMessage, Panel, PanelMessage, SessionMessage, TooLateMessage};
+use crate::session::{Input, LabMessage, Panel, PanelMessage, TooLateMessage};
 
 thread_local! {
     /// The laboratories' texts, once they and the styles have arrived.
@@ -25,12 +25,12 @@ thread_local! {
 const NARROW_WINDOW_QUERY: &str = "(max-width: 600px)";
 
 /// Cards of all laboratories.
-pub fn cards(dispatch: &Callback<SessionMessage>) -> Html {
+pub fn cards(dispatch: &Callback<Input>) -> Html {
     html! { <Laboratories session={None::<SharedSession>} dispatch={dispatch.clone()} /> }
 }
 
 /// The open laboratory, over the whole page.
-pub fn page(session: &SharedSession, dispatch: &Callback<SessionMessage>) -> Html {
+pub fn page(session: &SharedSession, dispatch: &Callback<Input>) -> Html {
     html! { <div key="lab" class="veil is-whole"><Laboratories session={Some(session.clone())} dispatch={dispatch.clone()} /></div> }
 }
 
@@ -44,7 +44,7 @@ struct Laboratories {
 struct Props {
     /// Without a session it shows the cards.
     session: Option<SharedSession>,
-    dispatch: Callback<SessionMessage>,
+    dispatch: Callback<Input>,
 }
 
 /// The session changes behind its shared pointer, so it never counts as equal.
@@ -118,7 +118,7 @@ fn understood_badge(lab_texts: &LabTexts, is_understood: bool) -> Html {
 }
 
 /// Cards of all laboratories, each with its first figure.
-fn card_list(lab_texts: &LabTexts, dispatch: &Callback<SessionMessage>) -> Html {
+fn card_list(lab_texts: &LabTexts, dispatch: &Callback<Input>) -> Html {
     let badges = browser::stored_lab_badges();
     let card = |id: &str, picture: Html, open_message: LabMessage, is_understood: bool| {
         let text = |index| lab_texts.nth(id, index);

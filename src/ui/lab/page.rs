@@ -8,13 +8,13 @@ use yew::prelude::*;
 use super::figure::{Drag, figure};
 use super::{NARROW_WINDOW_QUERY, understood_badge};
 use crate::lab::{Button, ButtonAction, ButtonGroup, LabTexts, Screen, Slider};
-use crate::session::{HistoryMessage, LabMessage, Panel, PanelMessage, Session, SessionMessage};
+use crate::session::{HistoryMessage, Input, LabMessage, Panel, PanelMessage, Session, SessionMessage};
 use crate::ui::browser::{address, browser};
 use crate::ui::draw;
 use crate::ui::layout::header::{on_click_send, theme_button};
 
 /// The open laboratory.
-pub fn page(session: &Session, texts: &LabTexts, drag: &Rc<Drag>, dispatch: &Callback<SessionMessage>) -> Html {
+pub fn page(session: &Session, texts: &LabTexts, drag: &Rc<Drag>, dispatch: &Callback<Input>) -> Html {
     let Some(lab) = &session.workspace.labs.open else { return html! {} };
     let badges = browser::stored_lab_badges() | session.workspace.labs.badges;
     let screen = Rc::new(lab.screen(texts, badges, browser::matches_media(NARROW_WINDOW_QUERY)));
@@ -24,7 +24,7 @@ pub fn page(session: &Session, texts: &LabTexts, drag: &Rc<Drag>, dispatch: &Cal
         Callback::from(move |event: KeyboardEvent| {
             if let Some(message) = key_message(&screen, &event, is_presenting) {
                 event.prevent_default();
-                dispatch.emit(message);
+                dispatch.emit(message.into());
             }
         })
     };
@@ -57,7 +57,7 @@ pub fn page(session: &Session, texts: &LabTexts, drag: &Rc<Drag>, dispatch: &Cal
     }
 }
 
-fn copy_link_callback(link: String, texts: &LabTexts, dispatch: &Callback<SessionMessage>) -> Callback<MouseEvent> {
+fn copy_link_callback(link: String, texts: &LabTexts, dispatch: &Callback<Input>) -> Callback<MouseEvent> {
     let (dispatch, copied_notice, refused_notice) =
         (dispatch.clone(), texts.nth("copied", 0), texts.nth("copy-refused", 0));
     Callback::from(move |_| {
@@ -106,7 +106,7 @@ fn key_message(screen: &Screen, event: &KeyboardEvent, is_presenting: bool) -> O
     action_message(screen.action_for_key(&name)?)
 }
 
-fn button_group(index: usize, group: &ButtonGroup, dispatch: &Callback<SessionMessage>) -> Html {
+fn button_group(index: usize, group: &ButtonGroup, dispatch: &Callback<Input>) -> Html {
     html! {
         <div key={index} class={format!("lab-group lab-{}", group.class)}>
             if !group.title.is_empty() { <p>{ group.title.clone() }</p> }
@@ -116,7 +116,7 @@ fn button_group(index: usize, group: &ButtonGroup, dispatch: &Callback<SessionMe
 }
 
 /// Buttons, keyed by their text, so that a focused element is never reused for a different button.
-fn buttons(buttons: &[Button], dispatch: &Callback<SessionMessage>) -> Html {
+fn buttons(buttons: &[Button], dispatch: &Callback<Input>) -> Html {
     let button = |button: &Button| {
         let onclick = action_message(button.action.clone()).map(|message| on_click_send(dispatch, message));
         html! {
@@ -131,7 +131,7 @@ fn buttons(buttons: &[Button], dispatch: &Callback<SessionMessage>) -> Html {
     buttons.iter().map(button).collect()
 }
 
-fn slider(slider: &Slider, dispatch: &Callback<SessionMessage>) -> Html {
+fn slider(slider: &Slider, dispatch: &Callback<Input>) -> Html {
     let current_move = slider.current_move;
     let oninput = dispatch.reform(move |event: InputEvent| {
         let number = browser::field_number(&event);

@@ -9,7 +9,8 @@ use crate::scene::draw::path::pt;
 use crate::scene::draw::theme::{Hue, Tone};
 use crate::scene::overview::scrubber::{PITCH, TOP, landmarks_of, span};
 use crate::session::{
-    BranchMessage, BranchTrackView, BranchView, CompareMessage, Panel, PanelMessage, Session, SessionMessage, Shown,
+    BranchMessage, BranchTrackView, BranchView, CompareMessage, Input, Panel, PanelMessage, Session, SessionMessage,
+    Shown,
 };
 use crate::trace::Recording;
 use crate::ui::browser::browser;
@@ -25,7 +26,7 @@ pub fn strip_classes(shown: &Shown) -> Classes {
 }
 
 /// Overlay of the forks' tracks, with their names. A click on a track or a name switches to that fork.
-pub fn track_labels(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
+pub fn track_labels(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     let forks = shown.forks();
     if forks.len() < 2 {
         return html! {};
@@ -75,7 +76,7 @@ fn capture_pointer(event: PointerEvent) {
 }
 
 /// Handler that compares this fork with the one on whose name it is dropped.
-fn compare_on_drop(dispatch: &Callback<SessionMessage>, fork: usize) -> Callback<PointerEvent> {
+fn compare_on_drop(dispatch: &Callback<Input>, fork: usize) -> Callback<PointerEvent> {
     let dispatch = dispatch.clone();
     Callback::from(move |event: PointerEvent| {
         let page = browser::document();
@@ -84,13 +85,13 @@ fn compare_on_drop(dispatch: &Callback<SessionMessage>, fork: usize) -> Callback
         let name = drop_target.and_then(|drop_target| drop_target.closest("[data-fork]").ok().flatten());
         let other = name.and_then(|name| name.get_attribute("data-fork")).and_then(|number| number.parse().ok());
         if let Some(other) = other.filter(|other| *other != fork) {
-            dispatch.emit(SessionMessage::Compare(CompareMessage::Pair(fork, other)));
+            dispatch.emit(CompareMessage::Pair(fork, other).into());
         }
     })
 }
 
 /// Button that opens the list of all forks; it says how many have no track.
-pub fn panel_button(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
+pub fn panel_button(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     let (fork_count, track_count) = (shown.run.branches.list().len(), shown.fork_tracks().len());
     if fork_count < 2 {
         return html! {};
@@ -112,7 +113,7 @@ fn description(fork: &BranchView) -> String {
 }
 
 /// Every fork, with what can be done with it.
-pub fn panel(session: &Session, dispatch: &Callback<SessionMessage>) -> Html {
+pub fn panel(session: &Session, dispatch: &Callback<Input>) -> Html {
     let forks = session.forks();
     let branch_message = |message| SessionMessage::Branch(message);
     let max_events = forks.iter().map(|fork| fork.events).max().unwrap_or(0).max(1);
@@ -120,7 +121,7 @@ pub fn panel(session: &Session, dispatch: &Callback<SessionMessage>) -> Html {
         let rename_dispatch = dispatch.clone();
         let onchange = Callback::from(move |event: Event| {
             if let Some(input) = event.target_dyn_into::<HtmlInputElement>() {
-                rename_dispatch.emit(SessionMessage::Branch(BranchMessage::Rename(index, input.value())));
+                rename_dispatch.emit(BranchMessage::Rename(index, input.value()).into());
             }
         });
         let switch_label = if fork.current { "Here" } else { "Go" };

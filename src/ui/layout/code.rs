@@ -6,7 +6,7 @@ use yew::prelude::*;
 use super::header::{button, on_click_send};
 use super::source::SourceFile;
 use crate::scene::draw::glyph::GlyphKind;
-use crate::session::{CodeLineView, SessionMessage, Shown, ViewMessage};
+use crate::session::{CodeLineView, Input, SessionMessage, Shown, ViewMessage};
 use crate::ui::widgets::icon::icon;
 
 /// Collapsed pseudocode, whose summary lists the labels of the lines that the current event executed.
@@ -29,7 +29,7 @@ pub fn collapsible(shown: &Shown) -> Html {
 }
 
 /// Docked pane with the whole pseudocode, or the source.
-pub fn pane(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
+pub fn pane(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     let event = shown.event_for_code();
     let event_process = shown.recording().row(event).and_then(|row| row.at_process());
     let step_label = event_process.map_or(format!("step {event}"), |process| format!("{process}, step {event}"));

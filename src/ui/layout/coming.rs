@@ -3,11 +3,11 @@
 use yew::prelude::*;
 
 use super::header::on_click_send;
-use crate::session::{LoadingView, QuestionMessage, SessionMessage, Shown};
+use crate::session::{Input, LoadingView, QuestionMessage, Shown};
 use crate::ui::calm;
 
 /// The title that the run will have, over an empty picture.
-pub fn loading_page(shown: &Shown, view: &LoadingView, has_top_bar: bool, dispatch: &Callback<SessionMessage>) -> Html {
+pub fn loading_page(shown: &Shown, view: &LoadingView, has_top_bar: bool, dispatch: &Callback<Input>) -> Html {
     let LoadingView { category, title, has_failed, can_show_run: has_run } = view;
     html! {
         <>

@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use super::header::{button, on_click_send, text_button};
 use crate::scene::draw::glyph::GlyphKind;
-use crate::session::{CompareMessage, CompareView, SessionMessage, Shown};
+use crate::session::{CompareMessage, CompareView, Input, SessionMessage, Shown};
 use crate::trace::Alignment;
 use crate::ui::browser::browser;
 use crate::ui::widgets::icon::icon;
@@ -17,7 +17,7 @@ const LEGEND: &str = "Pale: in both, and its process cannot tell them apart (≡
     ≠: in both, but it comes out differently. =: it leads to the same state again. Dotted strip: what they share.";
 
 /// The column at the side while forks are compared.
-pub fn sidebar(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
+pub fn sidebar(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     let Some(view) = shown.comparison() else { return html! {} };
     let compare_message = |message| SessionMessage::Compare(message);
     html! {
@@ -78,11 +78,11 @@ pub fn diagram_label(shown: &Shown) -> String {
     }
 }
 
-fn fork_picker(shown: &Shown, view: &CompareView, dispatch: &Callback<SessionMessage>) -> Html {
+fn fork_picker(shown: &Shown, view: &CompareView, dispatch: &Callback<Input>) -> Html {
     let dispatch = dispatch.clone();
     let onchange = Callback::from(move |event: Event| {
         if let Some(other) = browser::field_number(&event) {
-            dispatch.emit(SessionMessage::Compare(CompareMessage::With(other)));
+            dispatch.emit(CompareMessage::With(other).into());
         }
     });
     html! {
@@ -114,7 +114,7 @@ fn differences_table(view: &CompareView) -> Html {
 }
 
 /// For each process, whether it can distinguish the two runs.
-fn distinguishability_list(view: &CompareView, dispatch: &Callback<SessionMessage>) -> Html {
+fn distinguishability_list(view: &CompareView, dispatch: &Callback<Input>) -> Html {
     let tie_lanes_message = |process| SessionMessage::Compare(CompareMessage::Twin(Some(process)));
     html! {
         <>

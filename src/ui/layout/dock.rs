@@ -7,17 +7,17 @@ use super::header::{button, on_click_send, text_button};
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::overview::scrubber::span;
 use crate::session::{
-    DiagramMessage, Panel, PanelMessage, PlaybackMessage, SPEEDS, SessionMessage, Shown, ViewMessage, Zoom,
+    DiagramMessage, Input, Panel, PanelMessage, PlaybackMessage, SPEEDS, SessionMessage, Shown, ViewMessage, Zoom,
 };
 use crate::ui::browser::browser;
 use crate::ui::widgets::icon::{icon, sized_icon};
 
 /// The playhead as an ordinary slider over the strip's line.
-pub fn scrubber(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
+pub fn scrubber(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     let dispatch = dispatch.clone();
     let oninput = Callback::from(move |event: InputEvent| {
         if let Some(event) = browser::field_number(&event) {
-            dispatch.emit(SessionMessage::Playback(PlaybackMessage::Seek(event)));
+            dispatch.emit(PlaybackMessage::Seek(event).into());
         }
     });
     let (last_event, span) = (shown.recording().last(), span(shown.strip_tracks()));
@@ -28,13 +28,13 @@ pub fn scrubber(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
 }
 
 /// The part of the run that the diagram shows, as a slider over the minimap.
-pub fn minimap(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
+pub fn minimap(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     let ((from, to), last_event, span) =
         (shown.visible_event_range(), shown.recording().last(), span(shown.strip_tracks()));
     let input_dispatch = dispatch.clone();
     let oninput = Callback::from(move |event: InputEvent| {
         if let Some(event) = browser::field_number(&event) {
-            input_dispatch.emit(SessionMessage::Diagram(DiagramMessage::Centre(event)));
+            input_dispatch.emit(DiagramMessage::Centre(event).into());
         }
     });
     let key_dispatch = dispatch.clone();
@@ -50,7 +50,7 @@ pub fn minimap(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
             _ => return,
         };
         event.prevent_default();
-        key_dispatch.emit(message);
+        key_dispatch.emit(message.into());
     });
     html! {
         <input type="range" class="minimap" min="0" max={span.to_string()} value={from.midpoint(to).to_string()} {oninput} {onkeydown}
@@ -58,13 +58,13 @@ pub fn minimap(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
     }
 }
 
-pub fn playback_controls(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
+pub fn playback_controls(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     let last_event = shown.recording().last();
     let play = if shown.playback.playing { (GlyphKind::IconPause, "Pause") } else { (GlyphKind::IconPlay, "Play") };
     let speed_dispatch = dispatch.clone();
     let onchange = Callback::from(move |event: Event| {
         if let Some(speed) = browser::field_number(&event) {
-            speed_dispatch.emit(SessionMessage::Playback(PlaybackMessage::SetSpeed(speed)));
+            speed_dispatch.emit(PlaybackMessage::SetSpeed(speed).into());
         }
     });
     let clock_text = shown.clock_text();

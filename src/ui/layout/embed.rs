@@ -5,7 +5,7 @@ use yew::prelude::*;
 use super::dock;
 use super::header::button;
 use crate::scene::draw::glyph::GlyphKind;
-use crate::session::{PanelMessage, PlaybackMessage, PresentMessage, SessionMessage, Shown, ViewMessage};
+use crate::session::{Input, PanelMessage, PlaybackMessage, PresentMessage, SessionMessage, Shown, ViewMessage};
 use crate::ui::browser::browser;
 use crate::ui::widgets::icon::{icon, sized_icon};
 
@@ -57,7 +57,7 @@ impl Embed {
 }
 
 /// Row of controls. `fragment` is the last that was written to the address.
-pub fn controls(shown: &Shown, dispatch: &Callback<SessionMessage>, fragment: &str) -> Html {
+pub fn controls(shown: &Shown, dispatch: &Callback<Input>, fragment: &str) -> Html {
     let play = if shown.playback.playing { (GlyphKind::IconPause, "Pause") } else { (GlyphKind::IconPlay, "Play") };
     let full_page_url = format!("{}{fragment}", browser::address().split('?').next().unwrap_or_default());
     html! {

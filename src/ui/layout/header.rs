@@ -8,14 +8,14 @@ use super::property::status_icon;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::theme::{Hue, Theme};
 use crate::session::{
-    CausalityMessage, HistoryMessage, Panel, PanelMessage, PresentMessage, PropertyView, QuestionMessage, RunMessage,
-    Session, SessionMessage, Shown, StatusTone, ViewMessage,
+    CausalityMessage, HistoryMessage, Input, Panel, PanelMessage, PresentMessage, PropertyView, QuestionMessage,
+    RunMessage, Session, SessionMessage, Shown, StatusTone, ViewMessage,
 };
 use crate::ui::widgets::icon::{coloured_icon, icon, sized_icon};
 
 /// A button that sends `message`. `label` is its tooltip and its accessible name.
 pub fn button(
-    dispatch: &Callback<SessionMessage>,
+    dispatch: &Callback<Input>,
     message: SessionMessage,
     class: &'static str,
     label: &str,
@@ -26,17 +26,12 @@ pub fn button(
 }
 
 /// A button that sends `message`, and whose visible text is its accessible name.
-pub fn text_button(
-    dispatch: &Callback<SessionMessage>,
-    message: SessionMessage,
-    class: &'static str,
-    content: Html,
-) -> Html {
+pub fn text_button(dispatch: &Callback<Input>, message: SessionMessage, class: &'static str, content: Html) -> Html {
     let onclick = on_click_send(dispatch, message);
     html! { <button type="button" {class} {onclick}>{ content }</button> }
 }
 
-pub fn header(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
+pub fn header(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     let plan = shown.recording().plan();
     let unmet_assumptions = shown.unmet_assumptions();
     let variants = shown.run.entry.card.variants.iter();
@@ -88,7 +83,7 @@ pub fn header(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
 }
 
 /// Button that switches to the next theme.
-pub fn theme_button(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
+pub fn theme_button(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     let (glyph, name) = match shown.view.looks.theme {
         Theme::Light => (GlyphKind::IconSun, "Light theme; switch to dark"),
         Theme::Dark => (GlyphKind::IconMoon, "Dark theme; switch to projector"),
@@ -98,7 +93,7 @@ pub fn theme_button(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html 
 }
 
 /// Row with the status of each property, and the buttons of the checker and of histories.
-pub fn properties_row(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
+pub fn properties_row(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     html! {
         <div key={shown.run.opened} class="property-row">
             // The row may be wider than the screen; whoever has no pointer scrolls it with the arrow keys.
@@ -122,12 +117,12 @@ pub fn properties_row(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Htm
 }
 
 /// Click handler that sends this message.
-pub fn on_click_send(dispatch: &Callback<SessionMessage>, message: impl Into<SessionMessage>) -> Callback<MouseEvent> {
+pub fn on_click_send(dispatch: &Callback<Input>, message: impl Into<Input>) -> Callback<MouseEvent> {
     let (dispatch, message) = (dispatch.clone(), message.into());
     Callback::from(move |_: MouseEvent| dispatch.emit(message.clone()))
 }
 
-fn property_status(shown: &Shown, index: u8, view: &PropertyView, dispatch: &Callback<SessionMessage>) -> Html {
+fn property_status(shown: &Shown, index: u8, view: &PropertyView, dispatch: &Callback<Input>) -> Html {
     let status_text = match view.state {
         StatusTone::Holds => "holds",
         StatusTone::Reached => "reached",
@@ -149,7 +144,7 @@ fn property_status(shown: &Shown, index: u8, view: &PropertyView, dispatch: &Cal
 }
 
 /// The notice of what was refused or what changed. Hidden while the history panel shows it.
-pub fn notice(session: &Session, dispatch: &Callback<SessionMessage>) -> Html {
+pub fn notice(session: &Session, dispatch: &Callback<Input>) -> Html {
     let Some(notice) = session
         .feedback
         .notice

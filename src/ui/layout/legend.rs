@@ -8,7 +8,7 @@ use super::header::button;
 use crate::model::Map;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::overview::legend::LegendMark;
-use crate::session::{Panel, PanelMessage, SessionMessage, Shown};
+use crate::session::{Input, Panel, PanelMessage, SessionMessage, Shown};
 use crate::ui::widgets::icon::{icon, inline_svg};
 
 /// Greatest number of marks beside the strip.
@@ -25,7 +25,7 @@ fn entry(mark: LegendMark, label: String) -> Html {
 }
 
 /// Legend of the marks on this screen.
-pub fn legend(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
+pub fn legend(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     html! {
         <section class="legend" aria-label="On this screen">
             <div class="sub">

@@ -4,17 +4,17 @@ use yew::prelude::*;
 
 use super::header::on_click_send;
 use crate::model::ProcessId;
-use crate::session::{LensMessage, Panel, QuestionMessage, SessionMessage, Shown};
+use crate::session::{Input, LensMessage, Panel, QuestionMessage, Shown};
 use crate::ui::widgets::process_list::{self, ProcessList};
 
 /// Greatest number of processes that get a button each; more get a list.
 const MAX_BUTTONS: u16 = 9;
 
 /// "See as" in the header.
-pub fn process_picker(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
+pub fn process_picker(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     let count = shown.recording().plan().processes;
     if process_list::is_needed(count, MAX_BUTTONS) {
-        let choose = dispatch.reform(|process| SessionMessage::Lens(LensMessage::SeeAs(process)));
+        let choose = dispatch.reform(|process| LensMessage::SeeAs(process).into());
         return html! { <ProcessList class="lens" name="See as" none="All" run={shown.run.opened} {count} chosen={shown.lens.process} {choose} /> };
     }
     let view = shown.lenses();
@@ -52,7 +52,7 @@ pub fn no_verdict_note(process: ProcessId) -> Html {
 }
 
 /// Notice in place of a panel that tells more than the process knows.
-pub fn hidden_notice(shown: &Shown, panel: Panel, dispatch: &Callback<SessionMessage>) -> Option<Html> {
+pub fn hidden_notice(shown: &Shown, panel: Panel, dispatch: &Callback<Input>) -> Option<Html> {
     if !shown.is_hidden_by_lens(panel) {
         return None;
     }

@@ -3,11 +3,11 @@
 use yew::prelude::*;
 
 use super::header::text_button;
-use crate::session::{OpenMessage, RunMessage, Session, SessionMessage};
+use crate::session::{Input, OpenMessage, RunMessage, Session, SessionMessage};
 
 /// Progress of the run that is being opened; empty if there is none. Screen readers do not announce the numbers: the
 /// bar tells them on request.
-pub fn progress_notice(session: &Session, dispatch: &Callback<SessionMessage>) -> Html {
+pub fn progress_notice(session: &Session, dispatch: &Callback<Input>) -> Html {
     let Some(opening) = &session.run.opening else { return html! {} };
     let (replayed_events, total_events) = opening.progress();
     html! {

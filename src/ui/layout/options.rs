@@ -4,10 +4,10 @@ use yew::prelude::*;
 
 use super::header::{button, on_click_send};
 use crate::scene::draw::glyph::GlyphKind;
-use crate::session::{OptionView, SessionMessage, Shown, ViewMessage};
+use crate::session::{Input, OptionView, SessionMessage, Shown, ViewMessage};
 use crate::ui::widgets::icon::icon;
 
-pub fn view_options(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
+pub fn view_options(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     let option_button = |option: &OptionView| {
         let onclick = (!option.chosen).then(|| on_click_send(dispatch, option.message.clone()));
         html! { <button type="button" aria-pressed={option.chosen.to_string()} {onclick}>{ option.name.clone() }</button> }

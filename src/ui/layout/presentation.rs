@@ -9,12 +9,12 @@ use yew::prelude::*;
 use super::dock;
 use super::header::button;
 use crate::scene::draw::glyph::GlyphKind;
-use crate::session::{PlaybackMessage, PresentMessage, SessionMessage, Shown};
+use crate::session::{Input, PlaybackMessage, PresentMessage, SessionMessage, Shown};
 use crate::ui::browser::browser;
 use crate::ui::widgets::icon::icon;
 
 /// Band under the pictures, with the caption.
-pub fn caption_bar(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
+pub fn caption_bar(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     let caption = shown.caption();
     let last_event = shown.recording().last();
     html! {
@@ -38,14 +38,14 @@ pub fn caption_bar(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
 }
 
 /// A cover that blanks the screen during a presentation, if it is switched on.
-pub fn curtain(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
+pub fn curtain(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     if !shown.view.presenting.is_some_and(|presenting| presenting.curtain) {
         return html! {};
     }
     let dispatch = dispatch.clone();
     html! {
         <button type="button" class="curtain" aria-label="Curtain; press B to show the run again"
-            onclick={Callback::from(move |_: MouseEvent| dispatch.emit(SessionMessage::Present(PresentMessage::Curtain)))}></button>
+            onclick={Callback::from(move |_: MouseEvent| dispatch.emit(PresentMessage::Curtain.into()))}></button>
     }
 }
 

@@ -5,10 +5,10 @@ use yew::prelude::*;
 use super::header::{button, on_click_send, text_button};
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::theme::Hue;
-use crate::session::{ExplanationView, Panel, PanelMessage, PlaybackMessage, SessionMessage, StatusTone};
+use crate::session::{ExplanationView, Input, Panel, PanelMessage, PlaybackMessage, SessionMessage, StatusTone};
 use crate::ui::widgets::icon::{coloured_icon, icon};
 
-pub fn explanation(view: &ExplanationView, dispatch: &Callback<SessionMessage>) -> Html {
+pub fn explanation(view: &ExplanationView, dispatch: &Callback<Input>) -> Html {
     let property = &view.property;
     let is_violated = property.state == StatusTone::Broken;
     let count = view.events.len();

@@ -3,11 +3,11 @@
 use yew::prelude::*;
 
 use super::header::on_click_send;
-use crate::session::{Density, Panel, QuestionMessage, Session, SessionMessage};
+use crate::session::{Density, Input, Panel, QuestionMessage, Session};
 use crate::ui::learn;
 
 /// Question above the pictures. It is empty in the calm view and in a lesson, which show the question themselves.
-pub fn strip(session: &Session, dispatch: &Callback<SessionMessage>) -> Html {
+pub fn strip(session: &Session, dispatch: &Callback<Input>) -> Html {
     let is_shown_elsewhere = session.view.density == Density::Simple || session.beat_view().is_some();
     let Some(question) = session.visible().question_view().filter(|_| !is_shown_elsewhere) else { return html! {} };
     let (lead_in, sentence) = question.heading();

@@ -11,14 +11,14 @@ use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::theme::Hue;
 use crate::scene::input::scene_input::Selection;
 use crate::session::{
-    ActMessage, InspectorView, NextUpKind, NextUpRow, PlaybackMessage, QuickAction, QuickActionView, SelectionMessage,
-    SessionMessage, Shown, TermView, VariableView, ViewMessage,
+    ActMessage, Input, InspectorView, NextUpKind, NextUpRow, PlaybackMessage, QuickAction, QuickActionView,
+    SelectionMessage, SessionMessage, Shown, TermView, VariableView, ViewMessage,
 };
 use crate::ui::panels::causality;
 use crate::ui::widgets::icon::{coloured_icon, icon};
 use crate::ui::widgets::process_list::{self, ProcessList};
 
-pub fn sidebar(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
+pub fn sidebar(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     html! {
         // The key resets scrolling and open sections when another run is opened.
         <aside key={shown.run.opened} class="side" aria-label="Details">
@@ -70,7 +70,7 @@ fn narration(shown: &Shown) -> Html {
     }
 }
 
-fn inspector(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
+fn inspector(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     let view = shown.inspector();
     let has_durable = view.variables.iter().any(|variable| variable.durable);
     let expanded_variable = view.process.and_then(|process| shown.explained_variable(process));
@@ -120,7 +120,7 @@ fn inspector(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
 }
 
 /// Button that shows or hides the lower protocol layers, if there are any.
-fn layers_toggle(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
+fn layers_toggle(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     let layers = shown.layers();
     if layers.len() < 2 {
         return Html::default();
@@ -132,7 +132,7 @@ fn layers_toggle(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
 }
 
 /// One button for each process, or a list when there are many.
-fn process_picker(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
+fn process_picker(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     let count = shown.recording().plan().processes;
     let chosen = match shown.selection.selection {
         Selection::Process(process) => Some(process),
@@ -140,7 +140,7 @@ fn process_picker(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
     };
     if process_list::is_needed(count, 10) {
         let select = |process: Option<ProcessId>| process.map_or(Selection::Nothing, Selection::Process);
-        let choose = dispatch.reform(move |process| SessionMessage::Select(SelectionMessage::Select(select(process))));
+        let choose = dispatch.reform(move |process| SelectionMessage::Select(select(process)).into());
         return html! { <ProcessList class="pick" name="Process" none="follow the run" run={shown.run.opened} {count} {chosen} {choose} /> };
     }
     html! {
@@ -158,7 +158,7 @@ fn process_picker(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
 }
 
 /// Buttons of the quick actions. Those without a key are folded away.
-fn action_buttons(shown: &Shown, actions: &[QuickActionView], dispatch: &Callback<SessionMessage>) -> Html {
+fn action_buttons(shown: &Shown, actions: &[QuickActionView], dispatch: &Callback<Input>) -> Html {
     if actions.is_empty() {
         return html! {};
     }
@@ -178,11 +178,11 @@ fn action_buttons(shown: &Shown, actions: &[QuickActionView], dispatch: &Callbac
     }
 }
 
-pub fn action_button(action: &QuickActionView, dispatch: &Callback<SessionMessage>) -> Html {
+pub fn action_button(action: &QuickActionView, dispatch: &Callback<Input>) -> Html {
     action_button_with_key(action, String::new(), dispatch)
 }
 
-fn action_button_with_key(action: &QuickActionView, key: String, dispatch: &Callback<SessionMessage>) -> Html {
+fn action_button_with_key(action: &QuickActionView, key: String, dispatch: &Callback<Input>) -> Html {
     let title = action.refused.clone().map_or_else(|| action.name.clone(), |why| format!("{}: {why}", action.name));
     html! {
         <button type="button" class="boxed" {title} disabled={action.refused.is_some()} onclick={on_click_send(dispatch, action.message.clone())}>
@@ -207,7 +207,7 @@ fn code_lines(lines: &[&str]) -> Html {
 /// pseudocode.
 fn variable_row(
     variable: &VariableView,
-    dispatch: Option<&Callback<SessionMessage>>,
+    dispatch: Option<&Callback<Input>>,
     expanded_variable: Option<&(&'static str, TermView<'_>)>,
 ) -> Html {
     let expanded_variable = expanded_variable.filter(|(name, _)| *name == variable.name).map(|(_, term)| term);
@@ -249,7 +249,7 @@ fn variable_row(
     }
 }
 
-fn link_list(view: &InspectorView, process: ProcessId, dispatch: &Callback<SessionMessage>) -> Html {
+fn link_list(view: &InspectorView, process: ProcessId, dispatch: &Callback<Input>) -> Html {
     if view.links.is_empty() {
         return html! {};
     }
@@ -277,7 +277,7 @@ fn link_list(view: &InspectorView, process: ProcessId, dispatch: &Callback<Sessi
 }
 
 /// The actions that can happen next, and those that are blocked.
-fn next_up_list(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
+fn next_up_list(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     let rows = shown.choices();
     let enabled_count = rows.iter().filter(|row| row.possible).count();
     let overflow_suffix =
@@ -303,7 +303,7 @@ fn next_up_list(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
     }
 }
 
-fn choice_row(index: usize, row: &NextUpRow, shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
+fn choice_row(index: usize, row: &NextUpRow, shown: &Shown, dispatch: &Callback<Input>) -> Html {
     let selected = row.message.is_some()
         && shown.selection.selection == row.message.map_or(Selection::Nothing, Selection::Message);
     if !row.possible {
@@ -322,8 +322,8 @@ fn choice_row(index: usize, row: &NextUpRow, shown: &Shown, dispatch: &Callback<
     let fault_button = |key: &'static str, name: &'static str, glyph: GlyphKind, fault: QuickAction, serial: u32| {
         let dispatch = dispatch.clone();
         let onclick = Callback::from(move |_: MouseEvent| {
-            dispatch.emit(SessionMessage::Select(SelectionMessage::Select(Selection::Message(serial))));
-            dispatch.emit(SessionMessage::Act(ActMessage::Quick(fault)));
+            dispatch.emit(SelectionMessage::Select(Selection::Message(serial)).into());
+            dispatch.emit(ActMessage::Quick(fault).into());
         });
         html! { <button type="button" class="verb" title={format!("{name} ({key})")} aria-label={name} {onclick}>{ icon(glyph) }</button> }
     };

@@ -4,10 +4,10 @@ use yew::prelude::*;
 
 use super::header::{button, on_click_send};
 use crate::scene::draw::glyph::GlyphKind;
-use crate::session::{SessionMessage, Shown, SplitMessage};
+use crate::session::{Input, SessionMessage, Shown, SplitMessage};
 use crate::ui::widgets::icon::icon;
 
-pub fn split_controls(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
+pub fn split_controls(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     if shown.view.presenting.is_some() || shown.comparison.compare.is_some() {
         return html! {};
     }
@@ -26,7 +26,7 @@ pub fn split_controls(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Htm
                 for (process, ticked) in view.ticks.iter() {
                     <label><input type="checkbox" checked={*ticked} onchange={
                         let (dispatch, process) = (dispatch.clone(), *process);
-                        Callback::from(move |_: Event| dispatch.emit(SessionMessage::Split(SplitMessage::Tick(process))))
+                        Callback::from(move |_: Event| dispatch.emit(SessionMessage::Split(SplitMessage::Tick(process)).into()))
                     } />{ process.to_string() }</label>
                 }
             </fieldset>

@@ -6,13 +6,13 @@ use yew::prelude::*;
 use super::header::{button, on_click_send};
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::input::scene_input::Selection;
-use crate::session::{SelectionMessage, SessionMessage, Shown};
+use crate::session::{Input, SelectionMessage, SessionMessage, Shown};
 use crate::ui::widgets::icon::icon;
 
 /// Greatest number of buttons that fit on a phone.
 const MAX_BUTTONS: usize = 4;
 
-pub fn bar(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
+pub fn bar(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     if !matches!(shown.selection.selection, Selection::Message(_) | Selection::Process(_) | Selection::Link(..)) {
         return html! {};
     }

@@ -10,7 +10,8 @@ use super::header::{on_click_send, text_button};
 use crate::model::ProcessId;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::{
-    FaultTrackView, NewEntryForm, PanelMessage, ScriptEntryView, ScriptMessage, SessionMessage, Shown, ViewMessage,
+    FaultTrackView, Input, NewEntryForm, PanelMessage, ScriptEntryView, ScriptMessage, SessionMessage, Shown,
+    ViewMessage,
 };
 use crate::ui::browser::browser;
 use crate::ui::panels::fault_picker::FaultPicker;
@@ -21,7 +22,7 @@ fn position_permille(event: u32, last_event: u32) -> u32 {
     (u64::from(event) * 1000 / u64::from(last_event.max(1))) as u32
 }
 
-pub fn tracks(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
+pub fn tracks(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     if !shown.view.looks.tracks {
         return html! {};
     }
@@ -50,7 +51,7 @@ pub fn tracks(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
     }
 }
 
-fn track_row(shown: &Shown, dispatch: &Callback<SessionMessage>, track: &FaultTrackView) -> Html {
+fn track_row(shown: &Shown, dispatch: &Callback<Input>, track: &FaultTrackView) -> Html {
     let last_event = shown.recording().last();
     let start_permille = track.start.event.map(|event| position_permille(event, last_event));
     let end_permille = track
@@ -87,12 +88,12 @@ fn track_row(shown: &Shown, dispatch: &Callback<SessionMessage>, track: &FaultTr
 }
 
 /// Slider that moves a script entry in time. Empty for an entry that is triggered by a condition.
-fn slider(dispatch: &Callback<SessionMessage>, entry: &ScriptEntryView, last_event: u32) -> Html {
+fn slider(dispatch: &Callback<Input>, entry: &ScriptEntryView, last_event: u32) -> Html {
     let (Some(_), Some(event)) = (entry.at, entry.event) else { return html! {} };
     let (dispatch, entry_index) = (dispatch.clone(), entry.index());
     let onchange = Callback::from(move |event: Event| {
         if let Some(event) = browser::field_number(&event) {
-            dispatch.emit(SessionMessage::Script(ScriptMessage::Move { cue: entry_index, event }));
+            dispatch.emit(ScriptMessage::Move { cue: entry_index, event }.into());
         }
     });
     html! {
@@ -101,7 +102,7 @@ fn slider(dispatch: &Callback<SessionMessage>, entry: &ScriptEntryView, last_eve
     }
 }
 
-fn remove_button(dispatch: &Callback<SessionMessage>, entry: &ScriptEntryView) -> Html {
+fn remove_button(dispatch: &Callback<Input>, entry: &ScriptEntryView) -> Html {
     let label = format!("Remove: {}", entry.sentence);
     html! {
         <button type="button" class="verb" aria-label={label.clone()} title={label}
@@ -124,7 +125,7 @@ fn field_value(id: &str) -> String {
     }
 }
 
-fn new_entry_form(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
+fn new_entry_form(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     let actions = shown.script_acts();
     let moments = shown.script_moments();
     let add_dispatch = dispatch.clone();
@@ -133,14 +134,17 @@ fn new_entry_form(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
         let (Some(action_index), Some(count), Some(delay_ms)) =
             (number(ACTION_FIELD_ID), number(COUNT_FIELD_ID), number(DELAY_FIELD_ID))
         else {
-            return add_dispatch.emit(SessionMessage::Panel(PanelMessage::Say(
-                "Choose what is to happen; milliseconds and the occurrence need whole numbers.".to_owned(),
-            )));
+            return add_dispatch.emit(
+                PanelMessage::Say(
+                    "Choose what is to happen; milliseconds and the occurrence need whole numbers.".to_owned(),
+                )
+                .into(),
+            );
         };
         let moment = number(MOMENT_FIELD_ID).map(|moment| moment as usize);
         let process = number(PROCESS_FIELD_ID).map(|process| ProcessId(process as u16));
         let form = NewEntryForm { act: action_index as usize, moment, process, count, ms: u64::from(delay_ms) };
-        add_dispatch.emit(SessionMessage::Script(ScriptMessage::Compose(form)));
+        add_dispatch.emit(ScriptMessage::Compose(form).into());
     });
     // Only the names are shown; an action is chosen by its index.
     let groups: Vec<_> = actions

@@ -5,8 +5,8 @@ use yew::prelude::*;
 use crate::question::GivenAnswer;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::{
-    ActGroup, ActMessage, BeatView, BlankView, CutRow, Density, ExerciseView, LessonMessage, Panel, Phase,
-    QuestionMessage, Session, SessionMessage,
+    ActGroup, ActMessage, BeatView, BlankView, CutRow, Density, ExerciseView, Input, LessonMessage, Panel, Phase,
+    QuestionMessage, Session,
 };
 use crate::ui::browser::browser;
 use crate::ui::layout::header::on_click_send;
@@ -32,7 +32,7 @@ impl LessonFocus {
 }
 
 /// Strip with the current beat of the lesson; empty if no lesson is open.
-pub fn lesson_strip(session: &Session, dispatch: &Callback<SessionMessage>) -> Html {
+pub fn lesson_strip(session: &Session, dispatch: &Callback<Input>) -> Html {
     let Some(beat) = session.beat_view() else { return html! {} };
     // The calm view asks a question in its picture.
     let is_asked_in_picture = session.view.density == Density::Simple && beat.exercise == ExerciseView::Answer;
@@ -70,7 +70,7 @@ fn beat_heading(beat: &BeatView) -> Html {
     }
 }
 
-fn exercise(session: &Session, beat: &BeatView, dispatch: &Callback<SessionMessage>) -> Html {
+fn exercise(session: &Session, beat: &BeatView, dispatch: &Callback<Input>) -> Html {
     match &beat.exercise {
         ExerciseView::Answer => answer_buttons(session, dispatch),
         ExerciseView::Act { groups, faults } => action_exercise(groups, *faults, dispatch),
@@ -80,7 +80,7 @@ fn exercise(session: &Session, beat: &BeatView, dispatch: &Callback<SessionMessa
 }
 
 /// The answers of the question that is asked, as buttons.
-pub fn answer_buttons(session: &Session, dispatch: &Callback<SessionMessage>) -> Html {
+pub fn answer_buttons(session: &Session, dispatch: &Callback<Input>) -> Html {
     let Some(question) = session.visible().question_view() else { return html! {} };
     let answer = |(index, answer): (u16, &crate::session::AnswerView)| {
         let note = match (answer.chosen, answer.happened) {
@@ -107,11 +107,7 @@ pub fn answer_buttons(session: &Session, dispatch: &Callback<SessionMessage>) ->
     }
 }
 
-fn action_exercise(
-    groups: &[ActGroup],
-    fault_budget: Option<(usize, u16)>,
-    dispatch: &Callback<SessionMessage>,
-) -> Html {
+fn action_exercise(groups: &[ActGroup], fault_budget: Option<(usize, u16)>, dispatch: &Callback<Input>) -> Html {
     let group = |group: &ActGroup| {
         let action_name = group.verb.word();
         let button = |target_label: &str, message: ActMessage| {
@@ -135,7 +131,7 @@ fn cut_exercise(
     rows: &[CutRow],
     sum: Option<&(String, i64, i64)>,
     is_editable: bool,
-    dispatch: &Callback<SessionMessage>,
+    dispatch: &Callback<Input>,
 ) -> Html {
     let row = |row: &CutRow| {
         let CutRow { process, inside: events_in_cut, of, .. } = *row;
@@ -174,7 +170,7 @@ fn cut_exercise(
     }
 }
 
-fn blanks_exercise(blanks: &[BlankView], is_editable: bool, dispatch: &Callback<SessionMessage>) -> Html {
+fn blanks_exercise(blanks: &[BlankView], is_editable: bool, dispatch: &Callback<Input>) -> Html {
     let blank = |(index, blank): (u16, &BlankView)| {
         let input_dispatch = dispatch.clone();
         let oninput = Callback::from(move |event: InputEvent| {
@@ -211,11 +207,11 @@ fn blanks_exercise(blanks: &[BlankView], is_editable: bool, dispatch: &Callback<
     }
 }
 
-fn check_button(dispatch: &Callback<SessionMessage>, label: &'static str) -> Html {
+fn check_button(dispatch: &Callback<Input>, label: &'static str) -> Html {
     html! { <p><button type="button" class="boxed lesson-check" onclick={on_click_send(dispatch, LessonMessage::Check)}>{ label }</button></p> }
 }
 
-fn footer(beat: &BeatView, dispatch: &Callback<SessionMessage>) -> Html {
+fn footer(beat: &BeatView, dispatch: &Callback<Input>) -> Html {
     let (number, count) = (beat.place + 1, beat.done.len());
     let next_label = match (number == count, matches!(beat.phase, Phase::Running | Phase::Told)) {
         (true, _) => "End the lesson",

@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::{
-    ChallengeMessage, ChallengeRow, ExploreMessage, ExplorePage, Panel, PanelMessage, Session, SessionMessage,
+    ChallengeMessage, ChallengeRow, ExploreMessage, ExplorePage, Input, Panel, PanelMessage, Session,
 };
 use crate::ui::browser::sheets;
 use crate::ui::challenge;
@@ -12,7 +12,7 @@ use crate::ui::layout::header::on_click_send;
 use crate::ui::widgets::icon::icon;
 
 /// Tabs for lessons, challenges and laboratories.
-pub fn tabs(session: &Session, dispatch: &Callback<SessionMessage>) -> Html {
+pub fn tabs(session: &Session, dispatch: &Callback<Input>) -> Html {
     sheets::adopt_styles(challenge::STYLES);
     let tab = |name: &'static str, shows_challenges: bool| {
         let is_current = session.workspace.challenges.is_list_shown == shows_challenges;
@@ -34,7 +34,7 @@ pub fn tabs(session: &Session, dispatch: &Callback<SessionMessage>) -> Html {
     }
 }
 
-pub fn challenges(session: &Session, dispatch: &Callback<SessionMessage>) -> Html {
+pub fn challenges(session: &Session, dispatch: &Callback<Input>) -> Html {
     let rows = session.challenge_list();
     if rows.is_empty() {
         let is_loading = !session.wanted_lessons().is_empty();

@@ -5,9 +5,7 @@ use yew::prelude::*;
 
 use crate::lesson::{LectureItem, LectureStep};
 use crate::scene::draw::glyph::GlyphKind;
-use crate::session::{
-    DrawingPanel, LectureField, LectureId, LectureMessage, LectureRow, LectureView, Session, SessionMessage,
-};
+use crate::session::{DrawingPanel, Input, LectureField, LectureId, LectureMessage, LectureRow, LectureView, Session};
 use crate::ui::app::{App, AppMessage};
 use crate::ui::browser::browser;
 use crate::ui::layout::header::on_click_send;
@@ -15,7 +13,7 @@ use crate::ui::panels::share;
 use crate::ui::widgets::fields::on_change;
 use crate::ui::widgets::icon::icon;
 
-pub fn lectures(session: &Session, dispatch: &Callback<SessionMessage>) -> Html {
+pub fn lectures(session: &Session, dispatch: &Callback<Input>) -> Html {
     let (own, shipped) = session.lecture_list();
     let resume_label =
         session.interrupted_lecture().map(|(title, step_number)| format!("Go on with “{title}”, step {step_number}"));
@@ -37,7 +35,7 @@ pub fn lectures(session: &Session, dispatch: &Callback<SessionMessage>) -> Html 
     }
 }
 
-fn row(lecture: &LectureRow, dispatch: &Callback<SessionMessage>) -> Html {
+fn row(lecture: &LectureRow, dispatch: &Callback<Input>) -> Html {
     let key = match &lecture.id {
         LectureId::Own(index) => format!("own-{index}"),
         LectureId::Shipped(index) => format!("shipped-{index}"),
@@ -62,7 +60,7 @@ fn row(lecture: &LectureRow, dispatch: &Callback<SessionMessage>) -> Html {
 }
 
 /// The steps of a lecture with the speaker's notes. In the person's own lectures they can be edited and reordered.
-pub fn lecture_details(view: &LectureView, link: &Scope<App>, dispatch: &Callback<SessionMessage>) -> Html {
+pub fn lecture_details(view: &LectureView, link: &Scope<App>, dispatch: &Callback<Input>) -> Html {
     let lecture = &view.lecture;
     let own_index = match view.id {
         LectureId::Own(index) => Some(index),
@@ -107,13 +105,7 @@ pub fn lecture_details(view: &LectureView, link: &Scope<App>, dispatch: &Callbac
     }
 }
 
-fn step_row(
-    view: &LectureView,
-    index: u16,
-    step: &LectureStep,
-    is_own: bool,
-    dispatch: &Callback<SessionMessage>,
-) -> Html {
+fn step_row(view: &LectureView, index: u16, step: &LectureStep, is_own: bool, dispatch: &Callback<Input>) -> Html {
     let title = view.step_titles.get(usize::from(index)).cloned().unwrap_or_default();
     let (last_index, number) = (view.lecture.steps.len() as u16 - 1, index + 1);
     let kind = match &step.show {
@@ -161,7 +153,7 @@ fn count_with_noun(number: usize, noun: &str) -> String {
     format!("{number} {noun}{}", if number == 1 { "" } else { "s" })
 }
 
-fn on_field_change(dispatch: &Callback<SessionMessage>, field: LectureField) -> Callback<Event> {
+fn on_field_change(dispatch: &Callback<Input>, field: LectureField) -> Callback<Event> {
     on_change(dispatch, move |text| LectureMessage::SetField(field, text))
 }
 

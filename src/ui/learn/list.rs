@@ -3,12 +3,12 @@
 use yew::html::Scope;
 use yew::prelude::*;
 
-use crate::session::{LectureId, LectureMessage, LessonMessage, LessonRow, Session, SessionMessage};
+use crate::session::{Input, LectureId, LectureMessage, LessonMessage, LessonRow, Session};
 use crate::ui::app::{App, AppMessage};
 use crate::ui::browser::browser;
 use crate::ui::layout::header::on_click_send;
 
-pub fn lessons(session: &Session, link: &Scope<App>, dispatch: &Callback<SessionMessage>) -> Html {
+pub fn lessons(session: &Session, link: &Scope<App>, dispatch: &Callback<Input>) -> Html {
     let rows = session.lesson_list();
     let has_progress = rows.iter().any(|row| row.done > 0);
     html! {
@@ -31,7 +31,7 @@ pub fn lessons(session: &Session, link: &Scope<App>, dispatch: &Callback<Session
     }
 }
 
-fn lesson_row(session: &Session, row: &LessonRow, link: &Scope<App>, dispatch: &Callback<SessionMessage>) -> Html {
+fn lesson_row(session: &Session, row: &LessonRow, link: &Scope<App>, dispatch: &Callback<Input>) -> Html {
     let label = match row.done {
         0 => "Begin",
         done if done < row.beats => "Go on",

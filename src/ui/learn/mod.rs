@@ -12,10 +12,10 @@ use yew::html::Scope;
 use yew::prelude::*;
 
 use super::app::App;
-use crate::session::{Session, SessionMessage};
+use crate::session::{Input, Session};
 
 /// Panel of Learn: a submitted solution if there is one, else the lessons or the challenges.
-pub fn panel(session: &Session, link: &Scope<App>, dispatch: &Callback<SessionMessage>) -> Html {
+pub fn panel(session: &Session, link: &Scope<App>, dispatch: &Callback<Input>) -> Html {
     match (session.class_view(), session.lecture_view(), session.lesson_end()) {
         (Some(view), ..) => submission::submissions(&view, dispatch),
         (None, Some(view), _) => lectures::lecture_details(&view, link, dispatch),

@@ -6,14 +6,14 @@ use yew::prelude::*;
 
 use crate::lesson::{Grade, GradedBeat, MAX_LEARNER_NAME_CHARS, SubmissionReport};
 use crate::scene::draw::glyph::GlyphKind;
-use crate::session::{ClassView, LessonEndView, LessonMessage, Session, SessionMessage};
+use crate::session::{ClassView, Input, LessonEndView, LessonMessage, Session};
 use crate::ui::app::{App, AppMessage};
 use crate::ui::browser::browser;
 use crate::ui::layout::header::on_click_send;
 use crate::ui::panels::share;
 use crate::ui::widgets::icon::icon;
 
-pub fn submissions(view: &ClassView, dispatch: &Callback<SessionMessage>) -> Html {
+pub fn submissions(view: &ClassView, dispatch: &Callback<Input>) -> Html {
     let csv = view.csv.clone();
     let save = Callback::from(move |_: MouseEvent| _ = browser::download("handed-in.csv", "text/csv", &csv));
     html! {
@@ -41,7 +41,7 @@ pub fn submissions(view: &ClassView, dispatch: &Callback<SessionMessage>) -> Htm
 }
 
 /// Form into which a teacher pastes any number of submission links.
-pub fn paste_form(dispatch: &Callback<SessionMessage>) -> Html {
+pub fn paste_form(dispatch: &Callback<Input>) -> Html {
     let dispatch = dispatch.clone();
     let field = NodeRef::default();
     let text_area = field.clone();
@@ -61,12 +61,7 @@ pub fn paste_form(dispatch: &Callback<SessionMessage>) -> Html {
 }
 
 /// After the last part of a lesson: what is to be remembered, the link to hand it in, and what was wrong.
-pub fn lesson_summary(
-    session: &Session,
-    view: &LessonEndView,
-    link: &Scope<App>,
-    dispatch: &Callback<SessionMessage>,
-) -> Html {
+pub fn lesson_summary(session: &Session, view: &LessonEndView, link: &Scope<App>, dispatch: &Callback<Input>) -> Html {
     let address = session.submission_link(&view.lesson_id).map(|fragment| format!("{}{fragment}", share::base_url()));
     let name_dispatch = dispatch.clone();
     let on_name = Callback::from(move |event: InputEvent| {

@@ -2,12 +2,12 @@
 
 use yew::prelude::*;
 
-use crate::session::{CausalityMessage, Panel, PanelMessage, PlaybackMessage, SessionMessage, Shown};
+use crate::session::{CausalityMessage, Input, Panel, PanelMessage, PlaybackMessage, SessionMessage, Shown};
 use crate::ui::layout::header::{on_click_send, text_button};
 
 /// Collapsible section of the inspector: timestamps, causes and effects of the current event, its relation to the
 /// pinned event, and the cut.
-pub fn collapsible(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
+pub fn collapsible(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     let open = shown.causality.pinned.is_some()
         || shown.causality.cut.is_some()
         || shown.causality.slide.is_some()
@@ -15,7 +15,7 @@ pub fn collapsible(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
     let toggle_dispatch = dispatch.clone();
     let ontoggle = Callback::from(move |event: Event| {
         if let Some(details) = event.target_dyn_into::<web_sys::Element>() {
-            toggle_dispatch.emit(SessionMessage::Causality(CausalityMessage::Show(details.has_attribute("open"))));
+            toggle_dispatch.emit(CausalityMessage::Show(details.has_attribute("open")).into());
         }
     });
     html! {
@@ -26,7 +26,7 @@ pub fn collapsible(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
     }
 }
 
-fn contents(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
+fn contents(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     let (view, shows_cone) = (&shown.causality(), shown.view.looks.cone);
     let button = |name: &'static str, message| {
         text_button(dispatch, SessionMessage::Causality(message), "boxed", html! { name })
@@ -88,7 +88,7 @@ fn contents(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
     }
 }
 
-fn event_list(name: &str, steps: &[(u32, String)], dispatch: &Callback<SessionMessage>) -> Html {
+fn event_list(name: &str, steps: &[(u32, String)], dispatch: &Callback<Input>) -> Html {
     if steps.is_empty() {
         return html! {};
     }
@@ -105,7 +105,7 @@ fn event_list(name: &str, steps: &[(u32, String)], dispatch: &Callback<SessionMe
 }
 
 /// For each violated property the events that brought it about.
-pub fn violation_causes(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
+pub fn violation_causes(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     let violations = shown.violation_causes();
     html! {
         <>

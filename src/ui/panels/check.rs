@@ -6,8 +6,8 @@ use crate::check::SchedulingMode;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::theme::Hue;
 use crate::session::{
-    CheckJob, CheckMessage, CheckProgress, CoverageReply, MAY_WAIT, PropertyReply, Session, SessionMessage, Shown,
-    budget_words,
+    CheckJob, CheckMessage, CheckProgress, CoverageReply, Input, MAY_WAIT, PropertyReply, Session, SessionMessage,
+    Shown, budget_words,
 };
 use crate::ui::layout::header::text_button;
 use crate::ui::widgets::fields::on_change;
@@ -35,7 +35,7 @@ fn field_error(id: &'static str, error: Option<String>) -> Html {
     html! { if let Some(error) = error { <p class="wrong" {id}>{ error }</p> } }
 }
 
-pub fn panel(session: &Session, dispatch: &Callback<SessionMessage>) -> Html {
+pub fn panel(session: &Session, dispatch: &Callback<Input>) -> Html {
     let checks = &session.workspace.checks;
     let running = checks.last.as_ref().is_some_and(|check| check.running);
     let is_other_run = checks
@@ -125,7 +125,7 @@ fn is_other_algorithm(shown: &Shown, check: &CheckJob) -> bool {
     check.algorithm != shown.run.entry.card.id
 }
 
-fn results(shown: &Shown, check: &CheckJob, dispatch: &Callback<SessionMessage>) -> Html {
+fn results(shown: &Shown, check: &CheckJob, dispatch: &Callback<Input>) -> Html {
     let CheckProgress {
         round,
         rounds,
@@ -182,7 +182,7 @@ fn property_result(
     property_index: usize,
     name: &str,
     reply: &PropertyReply,
-    dispatch: &Callback<SessionMessage>,
+    dispatch: &Callback<Input>,
 ) -> Html {
     let budget_clause =
         |budget: &str| if budget.is_empty() { String::new() } else { format!(" with at most {budget}") };

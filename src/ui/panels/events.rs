@@ -3,14 +3,14 @@
 use yew::prelude::*;
 
 use crate::model::ProcessId;
-use crate::session::{EventFilter, EventFilterMessage, PlaybackMessage, Session, SessionMessage, Shown};
+use crate::session::{EventFilter, EventFilterMessage, Input, PlaybackMessage, Session, SessionMessage, Shown};
 use crate::ui::browser::browser;
 use crate::ui::layout::header::{button, on_click_send, text_button};
 
 /// Events shown in the list at a time.
 const MAX_ROWS: u32 = 80;
 
-pub fn panel(session: &Session, dispatch: &Callback<SessionMessage>) -> Html {
+pub fn panel(session: &Session, dispatch: &Callback<Input>) -> Html {
     let (visible, filter) = (session.visible(), &session.workspace.events);
     let (current_event, last_event) = (visible.playback.event, visible.recording().last());
     let list = visible.event_list(filter, MAX_ROWS);
@@ -55,7 +55,7 @@ pub fn panel(session: &Session, dispatch: &Callback<SessionMessage>) -> Html {
     }
 }
 
-fn search_field(filter: &EventFilter, dispatch: &Callback<SessionMessage>) -> Html {
+fn search_field(filter: &EventFilter, dispatch: &Callback<Input>) -> Html {
     let on_input = dispatch.reform(|event: InputEvent| {
         let text = browser::field_text(&event);
         EventFilterMessage::Text(text).into()
@@ -75,7 +75,7 @@ fn search_field(filter: &EventFilter, dispatch: &Callback<SessionMessage>) -> Ht
     }
 }
 
-fn process_filter(shown: &Shown, filter: &EventFilter, dispatch: &Callback<SessionMessage>) -> Html {
+fn process_filter(shown: &Shown, filter: &EventFilter, dispatch: &Callback<Input>) -> Html {
     let onchange = dispatch.reform(|event: Event| {
         let chosen = browser::field_number(&event);
         EventFilterMessage::Process(chosen.map(ProcessId)).into()
@@ -93,7 +93,7 @@ fn process_filter(shown: &Shown, filter: &EventFilter, dispatch: &Callback<Sessi
     }
 }
 
-fn kind_filter(filter: &EventFilter, dispatch: &Callback<SessionMessage>) -> Html {
+fn kind_filter(filter: &EventFilter, dispatch: &Callback<Input>) -> Html {
     let onchange = dispatch.reform(|event: Event| {
         let chosen = browser::field_number(&event);
         EventFilterMessage::Kind(chosen.unwrap_or(0)).into()

@@ -6,9 +6,7 @@ use yew::prelude::*;
 
 use crate::document::Density;
 use crate::scene::draw::glyph::GlyphKind;
-use crate::session::{
-    AnswerDraftView, Claim, DraftField, DraftView, ExerciseMessage, MAX_DRAFT_ANSWERS, SessionMessage, Shown,
-};
+use crate::session::{AnswerDraftView, Claim, DraftField, DraftView, ExerciseMessage, Input, MAX_DRAFT_ANSWERS, Shown};
 use crate::ui::layout::header::{on_click_send, text_button};
 use crate::ui::widgets::fields::on_change;
 use crate::ui::widgets::icon::icon;
@@ -16,7 +14,7 @@ use crate::ui::widgets::icon::icon;
 /// Id of the `<datalist>` with the words that processes report in this run.
 const SUGGESTIONS_ID: &str = "said-here";
 
-pub fn panel(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
+pub fn panel(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     let step = shown.playback.event;
     let on_edit = |message: fn(String) -> ExerciseMessage| on_change(dispatch, message);
     let selected_view = shown.exercise().density;
@@ -55,7 +53,7 @@ pub fn panel(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
     }
 }
 
-fn questions(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
+fn questions(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     let own_questions = shown.own_questions();
     if own_questions.is_empty() {
         return html! {};
@@ -77,7 +75,7 @@ fn questions(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
     }
 }
 
-fn question_form(shown: &Shown, draft: &DraftView, dispatch: &Callback<SessionMessage>) -> Html {
+fn question_form(shown: &Shown, draft: &DraftView, dispatch: &Callback<Input>) -> Html {
     let on_edit = |field: DraftField| on_change(dispatch, move |text| ExerciseMessage::Write(field, text));
     html! {
         <fieldset>
@@ -104,7 +102,7 @@ fn answer_form(
     draft: &DraftView,
     answer_index: u8,
     answer: &AnswerDraftView,
-    dispatch: &Callback<SessionMessage>,
+    dispatch: &Callback<Input>,
 ) -> Html {
     let number = answer_index + 1;
     let on_edit = |field: DraftField| on_change(dispatch, move |text| ExerciseMessage::Write(field, text));

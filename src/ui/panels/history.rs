@@ -15,8 +15,8 @@ use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::path::{Point, Rect, pt};
 use crate::scene::draw::theme::{Hue, Tone};
 use crate::session::{
-    HistoryMessage, JudgedHistory, JudgementStatus, LabMessage, MAX_HISTORY_BYTES, OrderView, PanelMessage, Session,
-    SessionMessage, consistencies, models, too_long,
+    HistoryMessage, Input, JudgedHistory, JudgementStatus, LabMessage, MAX_HISTORY_BYTES, OrderView, PanelMessage,
+    Session, SessionMessage, consistencies, models, too_long,
 };
 use crate::ui::app::SharedSession;
 use crate::ui::browser::browser;
@@ -30,28 +30,24 @@ const DRAG_THRESHOLD: f32 = 4.0;
 /// Factor of one step of the zoom.
 const ZOOM_STEP: f32 = 1.5;
 
-fn on_click_send_history(dispatch: &Callback<SessionMessage>, message: HistoryMessage) -> Callback<MouseEvent> {
+fn on_click_send_history(dispatch: &Callback<Input>, message: HistoryMessage) -> Callback<MouseEvent> {
     on_click_send(dispatch, SessionMessage::History(message))
 }
 
 /// Button that opens the history in the laboratory, if that can show it.
-fn laboratory_button(judged: &JudgedHistory, dispatch: &Callback<SessionMessage>) -> Option<Html> {
+fn laboratory_button(judged: &JudgedHistory, dispatch: &Callback<Input>) -> Option<Html> {
     let link = lab::read::import_history(&judged.history, judged.model)?.link();
     Some(
         html! { <p><button type="button" class="boxed" onclick={on_click_send(dispatch, LabMessage::Open(link))}>{ "What may a read return?" }</button></p> },
     )
 }
 
-fn message_button(dispatch: &Callback<SessionMessage>, message: HistoryMessage, name: &str) -> Html {
+fn message_button(dispatch: &Callback<Input>, message: HistoryMessage, name: &str) -> Html {
     text_button(dispatch, SessionMessage::History(message), "boxed", html! { name.to_owned() })
 }
 
 /// Click handler for a button that cannot be pressed again afterwards: it moves the focus to the element `focus_id`.
-fn send_and_focus(
-    dispatch: &Callback<SessionMessage>,
-    message: HistoryMessage,
-    focus_id: &'static str,
-) -> Callback<MouseEvent> {
+fn send_and_focus(dispatch: &Callback<Input>, message: HistoryMessage, focus_id: &'static str) -> Callback<MouseEvent> {
     let dispatch = on_click_send_history(dispatch, message);
     Callback::from(move |event: MouseEvent| {
         browser::focus(focus_id);
@@ -60,12 +56,12 @@ fn send_and_focus(
 }
 
 /// A button that disappears once pressed, and so hands the focus to the panel's first field.
-fn vanishing_button(dispatch: &Callback<SessionMessage>, message: HistoryMessage, name: &str) -> Html {
+fn vanishing_button(dispatch: &Callback<Input>, message: HistoryMessage, name: &str) -> Html {
     html! { <button type="button" class="boxed" onclick={send_and_focus(dispatch, message, "panel-field")}>{ name.to_owned() }</button> }
 }
 
 fn select_field(
-    dispatch: &Callback<SessionMessage>,
+    dispatch: &Callback<Input>,
     (name, id): (&'static str, Option<&'static str>),
     names: impl Iterator<Item = &'static str>,
     selected_index: usize,
@@ -74,7 +70,7 @@ fn select_field(
     let dispatch = dispatch.clone();
     let onchange = Callback::from(move |event: Event| {
         let index = browser::field_number(&event);
-        index.into_iter().for_each(|index| dispatch.emit(SessionMessage::History(message(index))));
+        index.into_iter().for_each(|index| dispatch.emit(message(index).into()));
     });
     html! {
         <label>{ name }
@@ -86,7 +82,7 @@ fn select_field(
 }
 
 /// Field for the initial value of the object in a history from a file, if that can be chosen.
-fn initial_value_field(current: Option<String>, dispatch: &Callback<SessionMessage>) -> Html {
+fn initial_value_field(current: Option<String>, dispatch: &Callback<Input>) -> Html {
     let onchange = on_change(dispatch, HistoryMessage::Initial);
     html! {
         if let Some(current) = current {
@@ -96,28 +92,24 @@ fn initial_value_field(current: Option<String>, dispatch: &Callback<SessionMessa
 }
 
 /// Handler of a file input: reads the chosen history, unless it is too large.
-fn on_file_chosen(dispatch: Callback<SessionMessage>) -> Callback<Event> {
+fn on_file_chosen(dispatch: Callback<Input>) -> Callback<Event> {
     Callback::from(move |event: Event| {
         let input = event.target_dyn_into::<HtmlInputElement>();
         let Some(file) = input.and_then(|input| input.files()).and_then(|files| files.get(0)) else { return };
         let (dispatch, name) = (dispatch.clone(), file.name());
         if file.size() > MAX_HISTORY_BYTES as f64 {
-            return dispatch.emit(SessionMessage::Panel(PanelMessage::Say(too_long(&name))));
+            return dispatch.emit(PanelMessage::Say(too_long(&name)).into());
         }
         browser::read_file(&file, move |text| {
             dispatch.emit(match text {
-                Ok(text) => SessionMessage::History(HistoryMessage::Read { name, text }),
-                Err(error) => SessionMessage::Panel(PanelMessage::Say(format!("Not opened: {error}."))),
+                Ok(text) => HistoryMessage::Read { name, text }.into(),
+                Err(error) => SessionMessage::Panel(PanelMessage::Say(format!("Not opened: {error}."))).into(),
             });
         });
     })
 }
 
-pub fn panel(
-    session: &Session,
-    (shared, colours): (&SharedSession, &Rc<Colours>),
-    dispatch: &Callback<SessionMessage>,
-) -> Html {
+pub fn panel(session: &Session, (shared, colours): (&SharedSession, &Rc<Colours>), dispatch: &Callback<Input>) -> Html {
     let history = session.workspace.histories.judged();
     let (model_index, consistency_index) =
         history.map_or((0, session.workspace.histories.consistency), JudgedHistory::chosen_indices);
@@ -126,8 +118,7 @@ pub fn panel(
         Callback::from(move |event: Event| {
             let text = browser::field_text(&event);
             if !text.trim().is_empty() {
-                dispatch
-                    .emit(SessionMessage::History(HistoryMessage::Read { name: "What was pasted".to_owned(), text }));
+                dispatch.emit(HistoryMessage::Read { name: "What was pasted".to_owned(), text }.into());
             }
         })
     };
@@ -183,7 +174,7 @@ fn verdict_line((status, text): (JudgementStatus, String), role: &'static str) -
 }
 
 /// The chosen operation, with its buttons and the verdict on the linearization points.
-fn chosen_operation(history: &JudgedHistory, dispatch: &Callback<SessionMessage>) -> Html {
+fn chosen_operation(history: &JudgedHistory, dispatch: &Callback<Input>) -> Html {
     let has_movable_points = history.points.is_some();
     html! {
         <div class="history-chosen">
@@ -209,7 +200,7 @@ fn chosen_operation(history: &JudgedHistory, dispatch: &Callback<SessionMessage>
 fn order_list(
     history: &JudgedHistory,
     OrderView { title, rows, more: hidden_count }: OrderView,
-    dispatch: &Callback<SessionMessage>,
+    dispatch: &Callback<Input>,
 ) -> Html {
     html! {
         <section>
@@ -261,7 +252,7 @@ struct Props {
     movable: bool,
     session: SharedSession,
     colours: Rc<Colours>,
-    dispatch: Callback<SessionMessage>,
+    dispatch: Callback<Input>,
 }
 
 /// Never equal: the session changes behind its shared pointer.
@@ -295,7 +286,7 @@ impl Component for HistoryCanvas {
     }
 
     fn update(&mut self, ctx: &Context<Self>, message: CanvasMessage) -> bool {
-        let send = |message| ctx.props().dispatch.emit(SessionMessage::History(message));
+        let send = |message: HistoryMessage| ctx.props().dispatch.emit(message.into());
         match message {
             CanvasMessage::Paint => {}
             CanvasMessage::Zoom(zoom_factor) => {

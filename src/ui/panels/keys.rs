@@ -7,7 +7,8 @@ use yew::prelude::*;
 
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::{
-    Command, ExploreMessage, KeymapMessage, Panel, PanelMessage, Session, SessionMessage, Shown, commands, key_name,
+    Command, ExploreMessage, Input, KeymapMessage, Panel, PanelMessage, Session, SessionMessage, Shown, commands,
+    key_name,
 };
 use crate::ui::app::{App, AppMessage};
 use crate::ui::browser::{browser, focus};
@@ -51,7 +52,7 @@ impl App {
             return None;
         }
         // Letters typed before the search has opened go to its field.
-        let open_search = SessionMessage::Panel(PanelMessage::Show(Panel::Search));
+        let open_search = Input::from(PanelMessage::Show(Panel::Search));
         if is_character && (session.view.panel == Panel::Search || self.waiting_for_tools.contains(&open_search)) {
             return Some(ExploreMessage::Type(key).into());
         }
@@ -123,7 +124,7 @@ pub fn panel(session: &Session, link: &Scope<App>, uses_single_keys: bool, shows
     }
 }
 
-fn row(shown: &Shown, dispatch: &Callback<SessionMessage>, command: &Command) -> Html {
+fn row(shown: &Shown, dispatch: &Callback<Input>, command: &Command) -> Html {
     let name = command.name;
     let is_capturing_key = shown.view.keymap.awaits == Some(name);
     let has_custom_key = shown.view.keymap.is_own(command);

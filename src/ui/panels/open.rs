@@ -5,12 +5,12 @@ use yew::html::Scope;
 use yew::prelude::*;
 
 use crate::recorded::FieldNames;
-use crate::session::{PASTED, ReadMessage, Session, SessionMessage};
+use crate::session::{Input, PASTED, ReadMessage, Session};
 use crate::ui::app::{App, AppMessage};
 use crate::ui::browser::browser;
 use crate::ui::layout::header::text_button;
 
-pub fn panel(session: &Session, link: &Scope<App>, dispatch: &Callback<SessionMessage>) -> Html {
+pub fn panel(session: &Session, link: &Scope<App>, dispatch: &Callback<Input>) -> Html {
     let panel = &session.workspace.reading;
     let on_files_chosen = link.callback(|event: Event| {
         let files = event.target_dyn_into::<HtmlInputElement>().and_then(|input| input.files());
@@ -51,7 +51,7 @@ pub fn panel(session: &Session, link: &Scope<App>, dispatch: &Callback<SessionMe
 }
 
 /// Selectors that map the fields of a log's lines to their meanings.
-fn field_mapping(session: &Session, dispatch: &Callback<SessionMessage>) -> Html {
+fn field_mapping(session: &Session, dispatch: &Callback<Input>) -> Html {
     let panel = &session.workspace.reading;
     let field = |index: usize, meaning: &'static str| {
         let (dispatch, current) = (dispatch.clone(), panel.names.get(index).to_owned());

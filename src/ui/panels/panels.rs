@@ -8,7 +8,7 @@ use yew::prelude::*;
 use super::{causality, check, events, exercise, history, keys, open, record, setup, share, states, sweep};
 use crate::paint::colours::Colours;
 use crate::scene::draw::glyph::GlyphKind;
-use crate::session::{Panel, PanelMessage, Session, SessionMessage, Shown, WriteMessage, equivalent_program};
+use crate::session::{Input, Panel, PanelMessage, Session, Shown, WriteMessage, equivalent_program};
 use crate::ui::app::{App, SharedSession};
 use crate::ui::canvas::export;
 use crate::ui::layout::header::on_click_send;
@@ -20,7 +20,7 @@ use crate::ui::{draw, explore, lab, learn};
 pub fn panel(
     session: &Session,
     link: &Scope<App>,
-    dispatch: &Callback<SessionMessage>,
+    dispatch: &Callback<Input>,
     (uses_single_keys, shows_all_keys): (bool, bool),
     film_progress: Option<f64>,
     canvas_inputs: (&SharedSession, &Rc<Colours>),
@@ -95,7 +95,7 @@ pub fn panel(
     }
 }
 
-fn algorithm_card(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
+fn algorithm_card(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     let card = shown.card();
     let list =
         |items: &[&str]| html! { <ul class="plain">for item in items.iter() { <li>{ item.to_string() }</li> }</ul> };
@@ -136,7 +136,7 @@ fn algorithm_card(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
 }
 
 /// Button that opens the same algorithm as an editable program, where there is one.
-fn edit_program_button(algorithm: &str, dispatch: &Callback<SessionMessage>) -> Html {
+fn edit_program_button(algorithm: &str, dispatch: &Callback<Input>) -> Html {
     if equivalent_program(algorithm).is_none() {
         return html! {};
     }
@@ -151,7 +151,7 @@ fn assumption_term(name: &'static str, term: &'static str, meaning: &'static str
 }
 
 /// Panel of the fault forms, for faults that need numbers.
-fn fault_forms(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
+fn fault_forms(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     html! {
         <div class="interfere">
             { fields::fields(&[shown.target_field()], dispatch) }

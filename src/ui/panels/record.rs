@@ -3,13 +3,13 @@
 use yew::prelude::*;
 
 use crate::recorded::RecordedRun;
-use crate::session::{DrawMessage, ReadMessage, SessionMessage, Shown};
+use crate::session::{DrawMessage, Input, ReadMessage, Shown};
 use crate::ui::layout::header::text_button;
 
 /// Greatest number of remarks that are listed.
 const MAX_REMARKS: usize = 100;
 
-pub fn panel(shown: &Shown, run: &RecordedRun, dispatch: &Callback<SessionMessage>) -> Html {
+pub fn panel(shown: &Shown, run: &RecordedRun, dispatch: &Callback<Input>) -> Html {
     let (process_count, event_count, message_count) = (run.processes.len(), run.events.len(), run.messages.len());
     html! {
         <div class="open-run">

@@ -5,13 +5,13 @@ use yew::prelude::*;
 use crate::model::ProcessId;
 use crate::scene::input::scene_input::Selection;
 use crate::session::{
-    LinkCellView, Panel, PanelMessage, RunMessage, SelectionMessage, SessionMessage, SetupMessage, Shown,
+    Input, LinkCellView, Panel, PanelMessage, RunMessage, SelectionMessage, SessionMessage, SetupMessage, Shown,
 };
 use crate::ui::browser::browser;
 use crate::ui::layout::header::{on_click_send, text_button};
 use crate::ui::widgets::fields;
 
-pub fn panel(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
+pub fn panel(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     let (card, plan) = (shown.card(), shown.recording().plan());
     let process_range = card.processes;
     html! {
@@ -59,7 +59,7 @@ pub fn unmet_assumptions(shown: &Shown) -> Html {
 }
 
 /// Settings of single links: a table to choose a link from, and the fields of the chosen one.
-fn link_settings(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
+fn link_settings(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     html! {
         <details class="fold">
             <summary><b>{ "Single links" }</b><span>{ shown.links_summary() }</span></summary>
@@ -85,7 +85,7 @@ fn link_settings(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
     }
 }
 
-fn link_cell(cell: &LinkCellView, dispatch: &Callback<SessionMessage>) -> Html {
+fn link_cell(cell: &LinkCellView, dispatch: &Callback<Input>) -> Html {
     let LinkCellView { link: (from, to), sign, meaning, selected } = *cell;
     if from == to {
         return html! {};
@@ -98,7 +98,7 @@ fn link_cell(cell: &LinkCellView, dispatch: &Callback<SessionMessage>) -> Html {
 }
 
 fn number_field(
-    dispatch: &Callback<SessionMessage>,
+    dispatch: &Callback<Input>,
     name: &str,
     meaning: &str,
     value: i64,
@@ -109,10 +109,8 @@ fn number_field(
     let onchange = Callback::from(move |event: Event| {
         let typed = browser::field_text(&event);
         match typed.trim().parse().ok().and_then(&setting) {
-            Some(setting) => dispatch.emit(SessionMessage::Run(RunMessage::Configure(setting))),
-            None => {
-                dispatch.emit(SessionMessage::Panel(PanelMessage::Say(format!("{field_name} needs a whole number."))))
-            }
+            Some(setting) => dispatch.emit(RunMessage::Configure(setting).into()),
+            None => dispatch.emit(PanelMessage::Say(format!("{field_name} needs a whole number.")).into()),
         }
     });
     html! {
@@ -124,7 +122,7 @@ fn number_field(
 }
 
 /// A checkbox for each rule of the algorithm; ticked means as in the paper.
-pub fn rule_switches(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
+pub fn rule_switches(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     html! {
         <ul class="rules">
             for variant in shown.run.entry.card.variants.iter() {
@@ -132,7 +130,7 @@ pub fn rule_switches(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html
                     <label class="check">
                         <input type="checkbox" checked={!shown.has_variant(variant.id)} onchange={
                             let (dispatch, message) = (dispatch.clone(), shown.toggle_variant_message(variant.id));
-                            Callback::from(move |_: Event| dispatch.emit(message.clone()))
+                            Callback::from(move |_: Event| dispatch.emit(message.clone().into()))
                         } />
                         <span>{ variant.rule }<small>{ format!("Without it: {} Violated then: {}.", variant.instead, variant.breaks) }</small>
                             if let Some(why) = shown.idle_variant(variant.id) {

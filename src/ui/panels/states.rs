@@ -8,14 +8,14 @@ use crate::paint::svg::{SvgOptions, svg};
 use crate::scene::charts::lattice::lattice;
 use crate::scene::draw::display_list::{DisplayList, HitShape};
 use crate::scene::draw::theme::{Theme, Tone};
-use crate::session::{CausalityMessage, SessionMessage, Shown, StatesView};
+use crate::session::{CausalityMessage, Input, Shown, StatesView};
 use crate::ui::browser::browser;
 
 /// Minimum radius of a node's hit area, px, unless the nodes are too small for it.
 const MIN_HIT_RADIUS: f32 = 12.0;
 
 /// The lattice, and what can be said of it.
-pub fn panel(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
+pub fn panel(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     let view = shown.states();
     let picture = lattice(&shown.recording().causal_order(), &view.lattice, &view.path, &view.broken);
     html! {
@@ -32,7 +32,7 @@ struct Props {
     view: Rc<StatesView>,
     picture: Rc<DisplayList>,
     theme: Theme,
-    dispatch: Callback<SessionMessage>,
+    dispatch: Callback<Input>,
 }
 
 impl PartialEq for Props {
@@ -87,7 +87,7 @@ impl Component for LatticePicture {
         match message {
             StatesMessage::PointAt(index) => std::mem::replace(&mut self.current_node, index) != index,
             StatesMessage::Choose(index) => {
-                ctx.props().dispatch.emit(SessionMessage::Causality(CausalityMessage::State(index as u32)));
+                ctx.props().dispatch.emit(CausalityMessage::State(index as u32).into());
                 false
             }
             StatesMessage::Key(event) => {

@@ -5,24 +5,24 @@ use yew::prelude::*;
 use crate::model::Time;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::theme::Hue;
-use crate::session::{MOST_SEEDS, Session, SessionMessage, SweepJob, SweepMessage, SweepSorting};
+use crate::session::{Input, MOST_SEEDS, Session, SessionMessage, SweepJob, SweepMessage, SweepSorting};
 use crate::sweep::{Distribution, FinalStatus, RunOutcome};
 use crate::ui::browser::browser;
 use crate::ui::layout::header::{on_click_send, text_button};
 use crate::ui::widgets::icon::coloured_icon;
 
-fn on_click_send_sweep(dispatch: &Callback<SessionMessage>, message: SweepMessage) -> Callback<MouseEvent> {
+fn on_click_send_sweep(dispatch: &Callback<Input>, message: SweepMessage) -> Callback<MouseEvent> {
     on_click_send(dispatch, SessionMessage::Sweep(message))
 }
 
-pub fn panel(session: &Session, dispatch: &Callback<SessionMessage>) -> Html {
+pub fn panel(session: &Session, dispatch: &Callback<Input>) -> Html {
     let sweeps = &session.workspace.sweeps;
     let on_seeds_change = {
         let dispatch = dispatch.clone();
         Callback::from(move |event: Event| {
             let typed = browser::field_text(&event);
             // Text that is not a number becomes 0, which the session refuses.
-            dispatch.emit(SessionMessage::Sweep(SweepMessage::Seeds(typed.trim().parse().unwrap_or(0))));
+            dispatch.emit(SweepMessage::Seeds(typed.trim().parse().unwrap_or(0)).into());
         })
     };
     let running = sweeps.last.as_ref().is_some_and(|sweep| sweep.running);
@@ -42,7 +42,7 @@ pub fn panel(session: &Session, dispatch: &Callback<SessionMessage>) -> Html {
     }
 }
 
-fn results(sweep: &SweepJob, dispatch: &Callback<SessionMessage>) -> Html {
+fn results(sweep: &SweepJob, dispatch: &Callback<Input>) -> Html {
     let SweepJob { wanted: seed_count, tally, .. } = sweep;
     let status_text = match (sweep.running, tally.runs == *seed_count) {
         (true, _) => "running",
@@ -154,7 +154,7 @@ fn histogram(title: &str, distribution: Option<Distribution>, format_value: fn(u
     }
 }
 
-fn table(sweep: &SweepJob, dispatch: &Callback<SessionMessage>) -> Html {
+fn table(sweep: &SweepJob, dispatch: &Callback<Input>) -> Html {
     let column_header = |name: &'static str, order: SweepSorting| {
         let sorted = sweep.order == order;
         let direction = if order == SweepSorting::Seed { "ascending" } else { "descending" };
@@ -185,7 +185,7 @@ fn table(sweep: &SweepJob, dispatch: &Callback<SessionMessage>) -> Html {
     }
 }
 
-fn row(outcome: &RunOutcome, dispatch: &Callback<SessionMessage>) -> Html {
+fn row(outcome: &RunOutcome, dispatch: &Callback<Input>) -> Html {
     html! {
         <tr key={outcome.seed}>
             <td><button type="button" class="boxed" aria-label={format!("Open the run with seed {}", outcome.seed)}

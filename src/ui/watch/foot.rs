@@ -4,9 +4,7 @@ use yew::prelude::*;
 
 use super::on_choose;
 use crate::scene::draw::glyph::GlyphKind;
-use crate::session::{
-    BranchMessage, MenuChoice, MilestoneView, PlaybackMessage, SessionMessage, Shown, ViewMessage, WatchView,
-};
+use crate::session::{BranchMessage, Input, MenuChoice, MilestoneView, PlaybackMessage, Shown, ViewMessage, WatchView};
 use crate::ui::calm::playback_button;
 use crate::ui::layout::header::on_click_send;
 use crate::ui::widgets::icon::{icon, sized_icon};
@@ -15,7 +13,7 @@ use crate::ui::widgets::menu;
 /// Speeds on offer, by their indices in [`SPEEDS`](crate::session::SPEEDS), with their names.
 const WATCHED_SPEEDS: [(usize, &str); 4] = [(1, "½×"), (2, "1×"), (3, "2×"), (4, "4×")];
 
-pub fn footer(shown: &Shown, view: &WatchView, dispatch: &Callback<SessionMessage>) -> Html {
+pub fn footer(shown: &Shown, view: &WatchView, dispatch: &Callback<Input>) -> Html {
     html! {
         <footer class="foot watch-foot">
             <div class="foot-next">
@@ -33,7 +31,7 @@ pub fn footer(shown: &Shown, view: &WatchView, dispatch: &Callback<SessionMessag
     }
 }
 
-pub fn playback_controls(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
+pub fn playback_controls(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     let button =
         |message, class, label, disabled, glyph| playback_button(dispatch, message, class, label, disabled, glyph);
     let at_start = shown.playback.event == 0;
@@ -56,7 +54,7 @@ pub fn playback_controls(shown: &Shown, dispatch: &Callback<SessionMessage>) -> 
 }
 
 /// Speed while the run plays. Each press takes the next one.
-fn speed_button(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
+fn speed_button(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     let speed_index = shown.view.speed;
     let (name, next_speed) = match WATCHED_SPEEDS.iter().position(|(speed, _)| *speed == speed_index) {
         Some(offered_index) => {
@@ -71,7 +69,7 @@ fn speed_button(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
 }
 
 /// The milestones of the story on a line. Those ahead of the playhead have no label.
-pub fn story_timeline(view: &WatchView, dispatch: &Callback<SessionMessage>) -> Html {
+pub fn story_timeline(view: &WatchView, dispatch: &Callback<Input>) -> Html {
     let original = view.original.as_ref();
     let milestone = |(index, milestone): (usize, &MilestoneView)| {
         let class = classes!("mark", milestone.is_past.then_some("past"), milestone.is_current.then_some("here"));
@@ -99,7 +97,7 @@ pub fn story_timeline(view: &WatchView, dispatch: &Callback<SessionMessage>) -> 
 }
 
 /// Menu of the changes that concern the whole run.
-fn what_if_menu(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
+fn what_if_menu(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     let choice_group = |(name, choices): (&'static str, Vec<MenuChoice>)| {
         html! {
             <li key={name}>

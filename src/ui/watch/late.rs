@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use crate::lab::TOO_LATE_BADGE;
 use crate::scene::draw::glyph::GlyphKind;
-use crate::session::{LabMessage, PlaybackMessage, SessionMessage, TooLateMessage, TooLateView};
+use crate::session::{Input, LabMessage, PlaybackMessage, SessionMessage, TooLateMessage, TooLateView};
 use crate::ui::browser::browser;
 use crate::ui::layout::header::on_click_send;
 use crate::ui::widgets::icon::icon;
@@ -21,7 +21,7 @@ pub struct Props {
     pub view: TooLateView,
     /// Whether the run is presented. When this changes the slider takes the focus, because the pressed button is gone.
     pub is_presenting: bool,
-    pub dispatch: Callback<SessionMessage>,
+    pub dispatch: Callback<Input>,
 }
 
 impl Component for TooLateStrip {
@@ -55,7 +55,7 @@ impl Component for TooLateStrip {
             Callback::from(move |event: KeyboardEvent| {
                 if let Some(message) = key_message(&view, &event, is_presenting) {
                     event.prevent_default();
-                    dispatch.emit(message);
+                    dispatch.emit(message.into());
                 }
             })
         };

@@ -16,7 +16,7 @@ use yew::prelude::*;
 
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::{
-    LabMessage, MenuChoice, Panel, PanelMessage, PlaybackMessage, SelectionMessage, Session, SessionMessage, Shown,
+    Input, LabMessage, MenuChoice, Panel, PanelMessage, PlaybackMessage, SelectionMessage, Session, Shown,
     SuggestionView, SummaryView, ViewMessage, WatchView, WriteMessage, equivalent_program,
 };
 use crate::ui::calm::WatchParts;
@@ -28,7 +28,7 @@ use crate::ui::widgets::icon::{icon, sized_icon};
 pub const STYLES: &str = include_str!("../../../static/watch.css");
 
 /// The parts of the page for a run that is watched; none while something else is asked or taught.
-pub fn watch_parts(session: &Session, dispatch: &Callback<SessionMessage>) -> Option<WatchParts> {
+pub fn watch_parts(session: &Session, dispatch: &Callback<Input>) -> Option<WatchParts> {
     let view = session.watch_view()?;
     Some(WatchParts {
         heading: heading(session, &view, dispatch),
@@ -39,7 +39,7 @@ pub fn watch_parts(session: &Session, dispatch: &Callback<SessionMessage>) -> Op
 }
 
 /// The small line with the algorithm, which opens its card, and the sentence of the step.
-fn heading(shown: &Shown, view: &WatchView, dispatch: &Callback<SessionMessage>) -> Html {
+fn heading(shown: &Shown, view: &WatchView, dispatch: &Callback<Input>) -> Html {
     let on_show_card = on_click_send(dispatch, PanelMessage::Show(Panel::Card));
     html! {
         <div class="ask">
@@ -60,7 +60,7 @@ fn heading(shown: &Shown, view: &WatchView, dispatch: &Callback<SessionMessage>)
 
 /// Elements over the picture: the introduction at the start, buttons that continue the run, and the choices for what is
 /// touched.
-fn overlay(session: &Session, view: &WatchView, dispatch: &Callback<SessionMessage>) -> Html {
+fn overlay(session: &Session, view: &WatchView, dispatch: &Callback<Input>) -> Html {
     let suggestion = |(index, suggestion): (usize, &SuggestionView)| {
         let class = classes!("way", (index == 0 && view.suggestions.len() > 1).then_some("primary"));
         html! {
@@ -104,7 +104,7 @@ fn overlay(session: &Session, view: &WatchView, dispatch: &Callback<SessionMessa
 }
 
 /// Summary of what was learnt, over the picture.
-fn summary(shown: &Shown, summary: &SummaryView, dispatch: &Callback<SessionMessage>) -> Html {
+fn summary(shown: &Shown, summary: &SummaryView, dispatch: &Callback<Input>) -> Html {
     let next_run = shown.suggest_next_run();
     html! {
         <section key="summary" class="summary" aria-label="What was learnt">
@@ -131,7 +131,7 @@ fn summary(shown: &Shown, summary: &SummaryView, dispatch: &Callback<SessionMess
 }
 
 /// The pseudocode beside the run, with the lines of this step highlighted.
-pub fn pseudocode_pane(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Html {
+pub fn pseudocode_pane(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     let event_process = shown.recording().row(shown.event_for_code()).and_then(|row| row.at_process());
     let title = event_process.map_or("What each process does".to_owned(), |process| format!("What {process} just did"));
     html! {
@@ -149,10 +149,10 @@ pub fn pseudocode_pane(shown: &Shown, dispatch: &Callback<SessionMessage>) -> Ht
 }
 
 /// Click handler that sends the choice's message, closes the menu, and plays on if the choice changes the run.
-fn on_choose(dispatch: &Callback<SessionMessage>, choice: &MenuChoice) -> Callback<MouseEvent> {
+fn on_choose(dispatch: &Callback<Input>, choice: &MenuChoice) -> Callback<MouseEvent> {
     let (dispatch, choice) = (dispatch.clone(), choice.clone());
     Callback::from(move |_: MouseEvent| {
-        dispatch.emit(choice.message.clone());
+        dispatch.emit(choice.message.clone().into());
         dispatch.emit(SelectionMessage::Select(Default::default()).into());
         if choice.plays_on {
             dispatch.emit(PlaybackMessage::TogglePlay.into());

@@ -6,7 +6,7 @@ use web_sys::HtmlElement;
 use yew::prelude::*;
 
 use crate::explore::Piece;
-use crate::session::{SessionMessage, Shown};
+use crate::session::{Input, Shown};
 use crate::ui::explore::fetch_glossary;
 
 thread_local! {
@@ -14,7 +14,7 @@ thread_local! {
     static GLOSSARY_REQUESTED: Cell<bool> = const { Cell::new(false) };
 }
 
-pub fn sentence_heading(shown: &Shown, text: String, dispatch: &Callback<SessionMessage>) -> Html {
+pub fn sentence_heading(shown: &Shown, text: String, dispatch: &Callback<Input>) -> Html {
     let glossary = shown.view.glossary;
     if !GLOSSARY_REQUESTED.replace(true) && glossary.concepts().next().is_none() {
         fetch_glossary(dispatch.clone());

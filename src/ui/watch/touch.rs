@@ -5,11 +5,11 @@ use yew::prelude::*;
 
 use super::{on_choose, picture};
 use crate::scene::draw::glyph::GlyphKind;
-use crate::session::{RequestValue, SelectionMenu, SelectionMessage, SessionMessage};
+use crate::session::{Input, RequestValue, SelectionMenu, SelectionMessage};
 use crate::ui::layout::header::on_click_send;
 use crate::ui::widgets::icon::{icon, sized_icon};
 
-pub fn touch_menu(view: &SelectionMenu, dispatch: &Callback<SessionMessage>) -> Html {
+pub fn touch_menu(view: &SelectionMenu, dispatch: &Callback<Input>) -> Html {
     let close = on_click_send(dispatch, SelectionMessage::Select(Default::default()));
     html! {
         <div key="touched" id={picture::TOUCH_MENU_ID} class="touched" role="group" aria-label={format!("{}: what to do", view.name)}>
@@ -36,12 +36,12 @@ pub fn touch_menu(view: &SelectionMenu, dispatch: &Callback<SessionMessage>) -> 
     }
 }
 
-fn send_on_event<Event: 'static>(dispatch: &Callback<SessionMessage>, message: SelectionMessage) -> Callback<Event> {
+fn send_on_event<Event: 'static>(dispatch: &Callback<Input>, message: SelectionMessage) -> Callback<Event> {
     dispatch.reform(move |_| message.clone().into())
 }
 
 /// Field for the value of a request. The button beside it says what will be asked.
-fn value_field(value: &RequestValue, dispatch: &Callback<SessionMessage>) -> Html {
+fn value_field(value: &RequestValue, dispatch: &Callback<Input>) -> Html {
     let request_index = value.offer;
     let typed = dispatch.filter_reform(move |event: InputEvent| {
         let typed = event.target_dyn_into::<HtmlInputElement>()?.value().parse().ok()?;

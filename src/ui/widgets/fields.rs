@@ -3,21 +3,21 @@
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-use crate::session::{FieldControl, FieldId, FieldView, GroupView, SelectionMessage, SessionMessage};
+use crate::session::{FieldControl, FieldId, FieldView, GroupView, Input, SelectionMessage, SessionMessage};
 use crate::ui::browser::browser;
 use crate::ui::layout::header::on_click_send;
 use crate::ui::layout::side::action_button;
 
 /// Change handler that sends the message made of the field's text.
-pub fn on_change<M: Into<SessionMessage>>(
-    dispatch: &Callback<SessionMessage>,
+pub fn on_change<M: Into<Input>>(
+    dispatch: &Callback<Input>,
     message: impl Fn(String) -> M + 'static,
 ) -> Callback<Event> {
     dispatch.reform(move |event: Event| message(browser::field_text(&event)).into())
 }
 
 /// A collapsible group, with `extra_content` under its fields.
-pub fn group(view: &GroupView, dispatch: &Callback<SessionMessage>, open: bool, extra_content: Html) -> Html {
+pub fn group(view: &GroupView, dispatch: &Callback<Input>, open: bool, extra_content: Html) -> Html {
     html! {
         <details class="fold" {open}>
             <summary><b>{ view.name }</b><span>{ view.state.clone() }</span></summary>
@@ -34,7 +34,7 @@ pub fn group(view: &GroupView, dispatch: &Callback<SessionMessage>, open: bool, 
     }
 }
 
-pub fn fields(views: &[FieldView], dispatch: &Callback<SessionMessage>) -> Html {
+pub fn fields(views: &[FieldView], dispatch: &Callback<Input>) -> Html {
     html! {
         <div class="fields">
             for view in views.iter() { { field(view, dispatch) } }
@@ -42,12 +42,12 @@ pub fn fields(views: &[FieldView], dispatch: &Callback<SessionMessage>) -> Html 
     }
 }
 
-pub fn field(view: &FieldView, dispatch: &Callback<SessionMessage>) -> Html {
+pub fn field(view: &FieldView, dispatch: &Callback<Input>) -> Html {
     let (change_dispatch, id) = (dispatch.clone(), view.id());
     let control = match &view.control {
         FieldControl::Number { value, fraction } => {
             let onchange = Callback::from(move |event: Event| {
-                change_dispatch.emit(SessionMessage::Field(id, browser::field_text(&event)));
+                change_dispatch.emit(SessionMessage::Field(id, browser::field_text(&event)).into());
             });
             let step = if *fraction { "any" } else { "1" };
             html! { <input class="field" type="number" {step} value={value.clone()} {onchange} /> }
@@ -55,7 +55,7 @@ pub fn field(view: &FieldView, dispatch: &Callback<SessionMessage>) -> Html {
         FieldControl::Choice { options, chosen } => {
             let onchange = Callback::from(move |event: Event| {
                 if let Some(select) = event.target_dyn_into::<HtmlSelectElement>() {
-                    change_dispatch.emit(SessionMessage::Field(id, select.value()));
+                    change_dispatch.emit(SessionMessage::Field(id, select.value()).into());
                 }
             });
             html! {

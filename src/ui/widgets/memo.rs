@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::session::{SPEEDS, SessionMessage, Shown};
+use crate::session::{Input, SPEEDS, SessionMessage, Shown};
 use crate::ui::app::SharedSession;
 
 /// Greatest speed at which the text beside the pictures can be read, events a second.
@@ -11,7 +11,7 @@ const MAX_LEGIBLE_SPEED: f32 = 50.0;
 const TEXT_UPDATE_MS: f64 = 120.0;
 
 /// Function that draws a part of the page.
-pub type DrawFn = fn(&Shown, &Callback<SessionMessage>) -> Html;
+pub type DrawFn = fn(&Shown, &Callback<Input>) -> Html;
 
 /// A component, so that zooming and panning the diagram do not diff unchanged text.
 pub struct Memo;
@@ -19,7 +19,7 @@ pub struct Memo;
 #[derive(Properties)]
 pub struct Props {
     session: SharedSession,
-    dispatch: Callback<SessionMessage>,
+    dispatch: Callback<Input>,
     draw: DrawFn,
     /// Counter that goes up whenever the text may have changed.
     text_version: u32,
@@ -47,7 +47,7 @@ impl Component for Memo {
 }
 
 /// Part of the page that `draw` makes of the session. It is drawn again only when `text_version` has changed.
-pub fn memo(session: &SharedSession, dispatch: &Callback<SessionMessage>, text_version: u32, draw: DrawFn) -> Html {
+pub fn memo(session: &SharedSession, dispatch: &Callback<Input>, text_version: u32, draw: DrawFn) -> Html {
     html! { <Memo session={session.clone()} dispatch={dispatch.clone()} {draw} {text_version} /> }
 }
 

@@ -8,7 +8,7 @@ use gloo_timers::callback::Timeout;
 use yew::Callback;
 
 use super::web_worker::WebWorker;
-use crate::session::{CheckJob, CheckMessage, CheckProgress, CheckTask, RunningCheck, SessionMessage};
+use crate::session::{CheckJob, CheckMessage, CheckProgress, CheckTask, Input, RunningCheck};
 use crate::ui::browser::browser;
 
 /// Time between two reports of progress, ms.
@@ -42,7 +42,7 @@ pub struct CheckRunner {
 struct Search {
     check_number: u32,
     task: String,
-    dispatch: Callback<SessionMessage>,
+    dispatch: Callback<Input>,
     worker: RefCell<Option<WebWorker>>,
     /// The search and the timer of its next slice, when it runs in the page's own thread.
     in_page: RefCell<(Option<RunningCheck>, Option<Timeout>)>,
@@ -51,7 +51,7 @@ struct Search {
 }
 
 impl CheckRunner {
-    pub fn start(check: &CheckJob, dispatch: Callback<SessionMessage>) -> CheckRunner {
+    pub fn start(check: &CheckJob, dispatch: Callback<Input>) -> CheckRunner {
         let (number, task) = (check.number, check.task.to_text());
         let search = Rc::new(Search {
             check_number: number,
@@ -93,7 +93,7 @@ impl Search {
         let progress: Option<CheckProgress> = answer.and_then(|text| serde_json::from_str(&text).ok());
         let Some(progress) = progress else { return self.fall_back_to_page() };
         let is_over = progress.over;
-        self.dispatch.emit(SessionMessage::Check(CheckMessage::News(self.check_number, progress)));
+        self.dispatch.emit(CheckMessage::News(self.check_number, progress).into());
         if !is_over {
             self.request_work();
         }
@@ -109,7 +109,7 @@ impl Search {
                     search.in_page.borrow_mut().0 = Some(running);
                     search.run_slice();
                 }
-                Err(_) => search.dispatch.emit(SessionMessage::Check(CheckMessage::Failed(search.check_number))),
+                Err(_) => search.dispatch.emit(CheckMessage::Failed(search.check_number).into()),
             }
         });
     }
@@ -125,7 +125,7 @@ impl Search {
             }
         }
         self.reported_at.set(browser::now_ms());
-        self.dispatch.emit(SessionMessage::Check(CheckMessage::News(self.check_number, progress)));
+        self.dispatch.emit(CheckMessage::News(self.check_number, progress).into());
     }
 
     fn defer(self: &Rc<Self>, work: impl FnOnce(Rc<Search>) + 'static) {

@@ -9,7 +9,7 @@ use yew::Callback;
 
 use super::check_runner::CheckRunner;
 use super::sweep_runner::SweepRunner;
-use crate::session::{OpenMessage, PanelMessage, RunMessage, SessionMessage};
+use crate::session::{Input, OpenMessage, PanelMessage, RunMessage};
 use crate::ui::api::check_api;
 use crate::ui::app::SharedSession;
 use crate::ui::audience::notes;
@@ -48,7 +48,7 @@ const SLICE_MS: f64 = 30.0;
 
 impl BackgroundJobs {
     /// Starts what the session wants, and stops what it does not want any more.
-    pub fn sync(&mut self, session: &SharedSession, dispatch: Callback<SessionMessage>) {
+    pub fn sync(&mut self, session: &SharedSession, dispatch: Callback<Input>) {
         if let Some(tools) = tools::loaded() {
             (tools.sync_jobs)(&mut self.tool_jobs, session, &dispatch);
         }
@@ -56,8 +56,7 @@ impl BackgroundJobs {
         let notice = state.feedback.notice.as_ref().filter(|notice| !notice.bad).map(|notice| &notice.text);
         if self.notice.as_ref().map(|(text, _)| text) != notice {
             let dispatch = dispatch.clone();
-            let timer =
-                move || Timeout::new(NOTICE_MS, move || dispatch.emit(SessionMessage::Panel(PanelMessage::Dismiss)));
+            let timer = move || Timeout::new(NOTICE_MS, move || dispatch.emit(PanelMessage::Dismiss.into()));
             self.notice = notice.map(|text| (text.clone(), timer()));
         }
         self.files.fetch_wanted(&state, &dispatch);
@@ -71,7 +70,7 @@ impl BackgroundJobs {
 
     /// Timer for the next slice of the run that is being opened. The last message of a slice goes through the page,
     /// which shows the progress and plans the next slice.
-    fn schedule_replay_slice(&self, session: SharedSession, dispatch: Callback<SessionMessage>) -> Timeout {
+    fn schedule_replay_slice(&self, session: SharedSession, dispatch: Callback<Input>) -> Timeout {
         let spent_ms = self.replay_ms.clone();
         Timeout::new(0, move || {
             let (earlier_ms, started_ms) = (spent_ms.get(), browser::now_ms());
@@ -81,13 +80,13 @@ impl BackgroundJobs {
                 worked_ms = browser::now_ms() - started_ms;
             }
             spent_ms.set(earlier_ms + worked_ms);
-            dispatch.emit(SessionMessage::Run(RunMessage::Opening(OpenMessage::Go(spent_ms.get() as u32))));
+            dispatch.emit(RunMessage::Opening(OpenMessage::Go(spent_ms.get() as u32)).into());
         })
     }
 }
 
 /// Loads whatever a lecture may need, and shows a notice on whether the page now works offline.
-fn prefetch_for_lecture(dispatch: Callback<SessionMessage>) {
+fn prefetch_for_lecture(dispatch: Callback<Input>) {
     wasm_bindgen_futures::spawn_local(async move {
         let notice = match texts::prefetch_all().await {
             true => "Ready without network.",
@@ -98,7 +97,7 @@ fn prefetch_for_lecture(dispatch: Callback<SessionMessage>) {
 }
 
 /// Starts the sweep and the search that the session wants, and stops what it does not want any more.
-pub fn sync_tool_jobs(jobs: &mut ToolJobs, session: &SharedSession, dispatch: &Callback<SessionMessage>) {
+pub fn sync_tool_jobs(jobs: &mut ToolJobs, session: &SharedSession, dispatch: &Callback<Input>) {
     check_api::notify_subscribers(session);
     let state = session.borrow();
     let (programs, lectures) = (&state.workspace.writing.saved, &state.workspace.lectures);

@@ -12,7 +12,7 @@ use yew::Callback;
 use super::web_worker::WebWorker;
 use crate::document;
 use crate::model::Set;
-use crate::session::{SessionMessage, SweepJob, SweepMessage};
+use crate::session::{Input, SweepJob, SweepMessage};
 use crate::sweep::{FOREVER, RunOutcome, SeedRun, SweepPlan};
 use crate::ui::app::SharedSession;
 use crate::ui::browser::browser;
@@ -59,7 +59,7 @@ struct Pool {
     next_seed: Cell<u32>,
     worker_count: Cell<u32>,
     session: SharedSession,
-    dispatch: Callback<SessionMessage>,
+    dispatch: Callback<Input>,
     members: RefCell<Vec<PoolWorker>>,
     in_page: RefCell<WorkInPage>,
 }
@@ -80,7 +80,7 @@ struct WorkInPage {
 }
 
 impl SweepRunner {
-    pub fn start(sweep: &SweepJob, session: SharedSession, dispatch: Callback<SessionMessage>) -> SweepRunner {
+    pub fn start(sweep: &SweepJob, session: SharedSession, dispatch: Callback<Input>) -> SweepRunner {
         let (number, plan, last_seed) = (sweep.number, sweep.job.clone(), sweep.wanted);
         let (next_seed, worker_count, members, in_page) =
             (Cell::new(1), Cell::new(0), RefCell::default(), RefCell::default());
@@ -115,7 +115,7 @@ impl SweepRunner {
 
 impl Pool {
     fn send(&self, message: SweepMessage) {
-        self.dispatch.emit(SessionMessage::Sweep(message));
+        self.dispatch.emit(message.into());
     }
 
     /// A worker that has been told what to run.

@@ -6,7 +6,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlTextAreaElement, KeyboardEvent};
 use yew::prelude::*;
 
-use crate::session::{HighlightKind, LineMapping, LineTone, LineView, SessionMessage, WriteMessage, WriteView};
+use crate::session::{HighlightKind, Input, LineMapping, LineTone, LineView, WriteMessage, WriteView};
 use crate::ui::browser::browser;
 use crate::ui::layout::header::on_click_send;
 
@@ -24,7 +24,7 @@ const INDENT: &str = "    ";
 #[derive(Properties)]
 pub struct Props {
     pub view: WriteView,
-    pub dispatch: Callback<SessionMessage>,
+    pub dispatch: Callback<Input>,
 }
 
 /// Ignores `dispatch`, which is new on each render but does the same.

@@ -10,7 +10,7 @@ pub use run::{button_rects, set_picture_options, watch_parts};
 use yew::prelude::*;
 
 use crate::scene::draw::glyph::GlyphKind;
-use crate::session::{ProgramErrorView, SessionMessage, WriteMessage, WriteView};
+use crate::session::{Input, ProgramErrorView, WriteMessage, WriteView};
 use crate::ui::app::App;
 use crate::ui::browser::sheets;
 use crate::ui::layout::header::on_click_send;
@@ -20,7 +20,7 @@ use editor::Editor;
 const STYLES: &str = include_str!("../../../static/write.css");
 
 /// The program's editor with its error strip and its buttons; `None` while the page shows something else.
-pub fn program_editor(app: &App, dispatch: &Callback<SessionMessage>) -> Option<Html> {
+pub fn program_editor(app: &App, dispatch: &Callback<Input>) -> Option<Html> {
     let session = app.session.borrow();
     let view = run::visible_write_view(&session)?;
     sheets::adopt_styles(STYLES);
@@ -36,7 +36,7 @@ pub fn program_editor(app: &App, dispatch: &Callback<SessionMessage>) -> Option<
 }
 
 /// The first error, under the program, with a button that applies the correction if one is known.
-fn error_strip(error: &ProgramErrorView, dispatch: &Callback<SessionMessage>) -> Html {
+fn error_strip(error: &ProgramErrorView, dispatch: &Callback<Input>) -> Html {
     html! {
         <p>
             <b>{ format!("Line {}", error.line) }</b><span>{ error.sentence.clone() }</span>
@@ -47,7 +47,7 @@ fn error_strip(error: &ProgramErrorView, dispatch: &Callback<SessionMessage>) ->
     }
 }
 
-fn footer(view: &WriteView, dispatch: &Callback<SessionMessage>) -> Html {
+fn footer(view: &WriteView, dispatch: &Callback<Input>) -> Html {
     html! {
         <div class="script-foot">
             if !view.is_choosing_program { <button type="button" class="wide" onclick={on_click_send(dispatch, WriteMessage::ToggleList)}>{ "Programs" }</button> }

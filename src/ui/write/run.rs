@@ -7,7 +7,7 @@ use crate::scene::draw::display_list::HitTarget;
 use crate::scene::draw::path::Rect;
 use crate::scene::simple::{Layout, Options, Screen};
 use crate::session::{
-    BugSearch, CheckMessage, Panel, PanelMessage, Session, SessionMessage, Shown, StatusTone, WriteHeading,
+    BugSearch, CheckMessage, Input, Panel, PanelMessage, Session, SessionMessage, Shown, StatusTone, WriteHeading,
     WriteMessage, WriteView,
 };
 use crate::ui::browser::browser;
@@ -28,7 +28,7 @@ pub fn visible_write_view(session: &Session) -> Option<WriteView> {
 }
 
 /// The parts of the page for a run that is watched, whether it has a program beside it or not.
-pub fn watch_parts(session: &Session, dispatch: &Callback<SessionMessage>) -> Option<WatchParts> {
+pub fn watch_parts(session: &Session, dispatch: &Callback<Input>) -> Option<WatchParts> {
     let base_parts = watch::watch_parts(session, dispatch)?;
     let Some(view) = visible_write_view(session) else { return Some(base_parts) };
     let heading = match &view.heading {
@@ -52,12 +52,7 @@ pub fn watch_parts(session: &Session, dispatch: &Callback<SessionMessage>) -> Op
     Some(WatchParts { heading, overlay: base_parts.overlay, footer: foot, announcement })
 }
 
-fn heading(
-    shown: &Shown,
-    write_heading: &WriteHeading,
-    step_sentence: &str,
-    dispatch: &Callback<SessionMessage>,
-) -> Html {
+fn heading(shown: &Shown, write_heading: &WriteHeading, step_sentence: &str, dispatch: &Callback<Input>) -> Html {
     let on_show_card = on_click_send(dispatch, PanelMessage::Show(Panel::Card));
     html! {
         <div class="ask">
@@ -71,7 +66,7 @@ fn heading(
 }
 
 /// What the program promises, and the search for a run that breaks it.
-fn properties_row(session: &Session, view: &WriteView, dispatch: &Callback<SessionMessage>) -> Html {
+fn properties_row(session: &Session, view: &WriteView, dispatch: &Callback<Input>) -> Html {
     let property_item = |(index, view): (u8, crate::session::PropertyView)| {
         let status_text = match view.state {
             StatusTone::Holds | StatusTone::Reached => "holds",
@@ -99,7 +94,7 @@ fn properties_row(session: &Session, view: &WriteView, dispatch: &Callback<Sessi
     }
 }
 
-fn bug_search(view: &WriteView, is_fifo: bool, dispatch: &Callback<SessionMessage>) -> Html {
+fn bug_search(view: &WriteView, is_fifo: bool, dispatch: &Callback<Input>) -> Html {
     let button = |message: SessionMessage, name: &'static str| {
         html! { <button type="button" class="boxed" disabled={view.first_error.is_some()} onclick={on_click_send(dispatch, message)}>{ name }</button> }
     };

@@ -6,7 +6,7 @@ use yew::prelude::*;
 use super::editor::EDITOR_ID;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::{
-    EXAMPLE_PROGRAMS, ExampleProgram, Panel, PanelMessage, SavedProgram, Session, SessionMessage, WriteMessage,
+    EXAMPLE_PROGRAMS, ExampleProgram, Input, Panel, PanelMessage, SavedProgram, Session, WriteMessage,
 };
 use crate::ui::browser::browser;
 use crate::ui::layout::header::on_click_send;
@@ -15,7 +15,7 @@ use crate::ui::widgets::icon::{icon, inline_svg};
 /// Size of the run's thumbnail, px. The row stretches it to its own width.
 const PREVIEW_SIZE: (f32, f32) = (725.0, 112.0);
 
-pub fn program_list(session: &Session, dispatch: &Callback<SessionMessage>) -> Html {
+pub fn program_list(session: &Session, dispatch: &Callback<Input>) -> Html {
     let (open_name, stored) = (session.card().name, &session.workspace.writing.saved);
     let example = |(index, example): (usize, &ExampleProgram)| {
         let is_open = stored.open_name.is_none() && example.name() == open_name;
@@ -49,7 +49,7 @@ pub fn program_list(session: &Session, dispatch: &Callback<SessionMessage>) -> H
     }
 }
 
-pub fn footer(session: &Session, dispatch: &Callback<SessionMessage>) -> Html {
+pub fn footer(session: &Session, dispatch: &Callback<Input>) -> Html {
     let on_begin = {
         let dispatch = dispatch.clone();
         Callback::from(move |_: MouseEvent| {
