@@ -7,6 +7,7 @@ use super::document::{Document, DocumentBranch, DocumentView, OpenedDocument};
 use super::error::{DUPLICATE_FIELD, DocumentError, json_error};
 use super::exercise::Exercise;
 use super::limits::VERSION;
+use super::sections::Sections;
 use super::shorthand;
 use crate::recorded::{MAX_RECORD_BYTES, Recorded};
 use crate::sim::Plan;
@@ -21,6 +22,8 @@ struct Header {
     /// Version of the file format.
     orrery: u64,
     recorded: Option<IgnoredAny>,
+    #[serde(default)]
+    sections: Sections,
 }
 
 /// Detects whether a file holds a recorded run, at its top level or in its plan, without parsing that run.
@@ -117,15 +120,17 @@ impl Document {
 fn parse_file(text: &str) -> Result<(Document, Exercise), DocumentError> {
     let is_record = text.len() > MAX_FILE_BYTES && text.len() <= MAX_RECORD_BYTES && has_recorded_run(text);
     check_size(text, is_record, "this is hardly a run of Orrery")?;
-    let Header { orrery: version, recorded } = serde_json::from_str(text).map_err(|error| match error.classify() {
-        serde_json::error::Category::Data if !error.to_string().starts_with(DUPLICATE_FIELD) => {
-            DocumentError::NoVersion
-        }
-        _ => json_error("file", &error),
-    })?;
+    let Header { orrery: version, recorded, sections } =
+        serde_json::from_str(text).map_err(|error| match error.classify() {
+            serde_json::error::Category::Data if !error.to_string().starts_with(DUPLICATE_FIELD) => {
+                DocumentError::NoVersion
+            }
+            _ => json_error("file", &error),
+        })?;
     if !(1..=VERSION).contains(&version) {
         return Err(DocumentError::Version { what: "file", needed: version });
     }
+    sections.validate("file")?;
     if recorded.is_some() {
         let file: RecordedFile = serde_json::from_str(text).map_err(|error| json_error("file", &error))?;
         let document = Document { view: file.view, ..Document::of_recorded(&file.title, file.recorded.0) };

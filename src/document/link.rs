@@ -20,6 +20,7 @@ use super::error::{DocumentError, Warning, excerpt, json_error};
 use super::exercise::Exercise;
 use super::former;
 use super::limits::VERSION;
+use super::sections::Sections;
 use crate::clocks::ClockSetting;
 use crate::links::{LinkOverride, LinkStack, Network, TimingModel};
 use crate::model::{Card, Map, Parameter, Set, digest_of};
@@ -114,6 +115,8 @@ struct LinkBody {
     moved: Vec<MovedProcess>,
     #[serde(rename = "q", default, skip_serializing_if = "Exercise::is_empty")]
     exercise: Exercise,
+    #[serde(rename = "z", default, skip_serializing)]
+    sections: Sections,
 }
 
 /// [`DocumentBranch`] as a link holds it.
@@ -219,6 +222,7 @@ impl Document {
             layout: view.layout.clone(),
             moved: view.moved.clone(),
             exercise: Exercise::default(),
+            sections: Sections::default(),
         }
     }
 }
@@ -261,6 +265,7 @@ pub(super) fn read(encoded: &str) -> Result<(OpenedDocument, Exercise), Document
 
 /// Makes the whole document from the body of a link.
 fn document_from_body(body: LinkBody, version: u64) -> Result<(OpenedDocument, Exercise), DocumentError> {
+    body.sections.validate("link")?;
     let entry = find_catalog_entry(&body.algorithm)?;
     let mut warnings = Vec::new();
     let mut plan = Plan::new(entry.card);

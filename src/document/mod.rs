@@ -16,6 +16,7 @@ mod error;
 mod exercise;
 mod file;
 mod former;
+mod sections;
 mod shorthand;
 mod program;
 mod replay;

@@ -94,7 +94,7 @@ test("a saved file, opened again, is the same run", async () => {
   const file = await (await download).path();
   assert.match((await download).suggestedFilename(), /^raft-two-crowns\.orrery\.json$/);
   const text = await readFile(file, "utf8");
-  assert.equal(JSON.parse(text).orrery, 3);
+  assert.equal(JSON.parse(text).orrery, 4);
   const other = await open(site);
   await orrery(other.page, "load", { algorithm: "raft", scenario: "gap" });
   await press(other.page, "y");
@@ -124,7 +124,7 @@ test("a script loads an algorithm with or without a scenario, and is told what t
   assert.equal((await orrery(page, "scenario")).algorithm, "raft");
   assert.equal(await refusal(page, "load", { algorithm: "raft", scenario: "gaps" }), "Raft has no such scenario.");
   assert.equal(await refusal(page, "load", { algorithm: "rafts" }), "There is no algorithm “rafts”.");
-  assert.match(await refusal(page, "load", { plan: {}, algorithm: "raft" }), /does not say “"orrery": 3”/);
+  assert.match(await refusal(page, "load", { plan: {}, algorithm: "raft" }), /does not say “"orrery": 4”/);
   assert.deepEqual(await faults(), []);
   await context.close();
 });

@@ -255,11 +255,11 @@ fn what_is_not_ours_is_refused_in_one_sentence() {
     refused("", neither);
     refused("hello", neither);
     refused("https://example.org/#t=abc", neither);
-    refused("{}", "the file does not say “\"orrery\": 3”, so it is not a run of Orrery");
+    refused("{}", "the file does not say “\"orrery\": 4”, so it is not a run of Orrery");
     refused("{", "the file cannot be read: line 1, column 1: EOF while parsing an object");
     refused(
         "{\"orrery\": 7, \"new\": [1, 2]}",
-        "this file needs version 7; this is version 3: reload the page or update Orrery",
+        "this file needs version 7; this is version 4: reload the page or update Orrery",
     );
     refused(
         "{\"orrery\": 1, \"algoritm\": \"raft\"}",
@@ -276,7 +276,7 @@ fn what_is_not_ours_is_refused_in_one_sentence() {
         "the file cannot be read: line 1, column 53: a name stands twice",
     );
     refused("#s=A*AA", "the link is damaged: it holds a character that no link has; copy it again, whole");
-    refused("#s=CQAAAAAA", "this link needs version 9; this is version 3: reload the page or update Orrery");
+    refused("#s=CQAAAAAA", "this link needs version 9; this is version 4: reload the page or update Orrery");
     refused(
         &format!("#s={}", "A".repeat(100_000)),
         "the link is too long: 100000 characters, and the limit is 65536; save the run as a file and share that",

@@ -42,7 +42,8 @@ fn digest(document: &Document, events: u32) -> String {
     assert_eq!(grown.warnings, [], "{}", document.title);
     let mut recording = grown.branches.get(document.view.branch as usize).recording.clone();
     recording.record_to(events);
-    format!("{:016x}", recording.head().digest())
+    // A link may open at a later event than the one whose digest is known.
+    format!("{:016x}", recording.world_at(recording.last().min(events - 1)).digest())
 }
 
 #[test]
@@ -106,4 +107,13 @@ fn saved_records_give_the_run_that_was_saved() {
         let document = open(&data(&format!("{name}.orrery.json"))).expect("a file").document;
         assert_eq!(digest(&document, events), expected, "{name}");
     }
+}
+
+/// A later release may add sections to version 4. Opening such a document without them would show a different run.
+#[test]
+fn a_section_from_a_later_release_is_refused_by_name() {
+    let plan = r#""algorithm": "paxos", "plan": {"processes": 3, "seed": 1, "network": "textbook"}"#;
+    assert!(open(&format!(r#"{{"orrery": 4, {plan}}}"#)).is_ok());
+    let error = open(&format!(r#"{{"orrery": 4, {plan}, "sections": {{"comparison": [1]}}}}"#)).unwrap_err();
+    assert!(error.to_string().contains("its section “comparison” needs a newer Orrery"), "{error}");
 }

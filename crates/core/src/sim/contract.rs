@@ -57,6 +57,9 @@ pub trait Algorithm: Variables + Clone + Eq + Hash + 'static {
     /// Like [`Algorithm::CORRECTIONS`], for rules that were corrected since documents of version 2.
     const CORRECTIONS_SINCE_2: &'static [&'static str] = &[];
 
+    /// Like [`Algorithm::CORRECTIONS`], for rules that were corrected since documents of version 3.
+    const CORRECTIONS_SINCE_3: &'static [&'static str] = &[];
+
     /// Upon start: returns the initial state.
     fn on_start(ctx: &mut Context<'_, Self>) -> Self;
 

@@ -283,7 +283,7 @@ impl<A: Appearance> AlgorithmAdapter<A> {
         // Runs from documents of versions 1 and 2 have only the kinds of message that those versions knew.
         let has_legacy_rules = settings.plan.rules_version() <= 2;
         let kinds = if has_legacy_rules { &A::Message::KINDS[..A::Message::FORMER_KINDS] } else { A::Message::KINDS };
-        let corrections = [(1, A::CORRECTIONS), (2, A::CORRECTIONS_SINCE_2)];
+        let corrections = [(1, A::CORRECTIONS), (2, A::CORRECTIONS_SINCE_2), (3, A::CORRECTIONS_SINCE_3)];
         let corrections = corrections.iter().flat_map(|(version, rules)| rules.iter().map(|rule| (*version, *rule)));
         let receivers = (0..A::Request::OFFERS.len() as u8).map(A::Request::receiver);
         AlgorithmFacts {
