@@ -2,4 +2,5 @@
 
 pub(in crate::session) mod command;
 pub(in crate::session) mod former;
+pub(in crate::session) mod input_commands;
 pub(in crate::session) mod keymap;

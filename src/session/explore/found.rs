@@ -6,7 +6,9 @@ use crate::history::counted;
 use crate::lesson;
 use crate::question::QuestionRef;
 use crate::session::commands::former::former_names;
+use crate::session::commands::input_commands::input_commands;
 use crate::session::explore::page::{ExploreMessage, ExplorePage};
+use crate::session::input::Input;
 use crate::session::message::SessionMessage;
 use crate::session::session::Session;
 use crate::session::{ChallengeMessage, LessonMessage};
@@ -14,6 +16,10 @@ use crate::session::{Command, Density, Panel, PanelMessage, QuestionMessage, Run
 
 /// Most results that a group shows.
 const MAX_RESULTS: usize = 8;
+
+/// Number under which the search knows the first of the [`input_commands`]. It is above those of all other commands,
+/// lessons, and challenges.
+const FIRST_INPUT_COMMAND_NUMBER: u16 = 9_000;
 
 /// Number under which the search knows a laboratory's first move. It is above those of all commands, lessons and
 /// challenges.
@@ -62,6 +68,8 @@ impl Session {
                 found
                     .map_or_else(Vec::new, |(_, message)| vec![PanelMessage::Show(Panel::None).into(), message.clone()])
             }
+            // The command's own message isn't a released one, so only `inputs_to_open` can return it.
+            SearchTarget::Command(FIRST_INPUT_COMMAND_NUMBER..) => vec![PanelMessage::Show(Panel::None).into()],
             SearchTarget::Command(number) => {
                 let command = commands().into_iter().nth(usize::from(number)).map(|command| command.message);
                 let lesson_or_challenge = || match lesson_id_of(number) {
@@ -75,6 +83,19 @@ impl Session {
         }
     }
 
+    /// Like [`Session::messages_to_open`], including the messages that aren't released.
+    #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
+    pub(crate) fn inputs_to_open(&self, target: SearchTarget) -> Vec<Input> {
+        let command = match target {
+            SearchTarget::Command(number @ FIRST_INPUT_COMMAND_NUMBER..FIRST_LAB_MOVE_NUMBER) => {
+                input_commands().into_iter().nth(usize::from(number - FIRST_INPUT_COMMAND_NUMBER))
+            }
+            _ => None,
+        };
+        let released = self.messages_to_open(target).into_iter().map(Input::from);
+        released.chain(command.map(|command| command.input)).collect()
+    }
+
     /// Search results in groups. The group with the likeliest answer comes first.
     pub fn found_groups(&self) -> Vec<FoundGroupView> {
         let mut groups: Vec<FoundGroupView> = Vec::new();
@@ -85,6 +106,7 @@ impl Session {
                 SearchTarget::Concept(_) => "Concepts",
                 SearchTarget::Property(_) => "Properties",
                 SearchTarget::Command(FIRST_LAB_MOVE_NUMBER..) => "In this laboratory",
+                SearchTarget::Command(FIRST_INPUT_COMMAND_NUMBER..) => "Commands",
                 SearchTarget::Command(number) if lesson_id_of(number).is_some() => "Lessons",
                 SearchTarget::Command(number) if usize::from(number) >= commands().len() => "Challenges",
                 SearchTarget::Command(_) => "Commands",
@@ -169,6 +191,11 @@ pub(super) fn command_names(
     all.extend(lessons.map(|(number, name)| CommandNames { number, name, others: vec!["lesson", "course"] }));
     let challenges = (all.len() as u16..).zip(challenges.iter().copied());
     all.extend(challenges.map(|(number, name)| CommandNames { number, name, others: vec!["challenge", "puzzle"] }));
+    all.extend((FIRST_INPUT_COMMAND_NUMBER..).zip(input_commands()).map(|(number, command)| CommandNames {
+        number,
+        name: command.name,
+        others: command.synonyms.to_vec(),
+    }));
     all.extend((FIRST_LAB_MOVE_NUMBER..).zip(moves).map(|(number, &(name, _))| CommandNames {
         number,
         name,

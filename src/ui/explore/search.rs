@@ -91,9 +91,9 @@ fn result_row(result: FoundView, shared: &SharedSession, dispatch: &Callback<Inp
 
 /// Sends the messages that open a search result, in order.
 pub fn open_result(shared: &SharedSession, dispatch: &Callback<Input>, target: SearchTarget) {
-    let messages = shared.borrow().messages_to_open(target);
-    for message in messages {
-        dispatch.emit(message.into());
+    let inputs = shared.borrow().inputs_to_open(target);
+    for input in inputs {
+        dispatch.emit(input);
     }
 }
 
